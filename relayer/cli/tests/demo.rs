@@ -63,11 +63,12 @@ fn the_demo_tells_people_in_plain_lines_where_there_is_no_terminal() {
     let words = String::from_utf8(told.stdout).unwrap();
     let words = words.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(!words.contains('\u{1b}'), "colours are for terminals");
+    assert!(!words.contains("$500"), "the demo's pages show euros");
     for part in [
         "75% in favour",
         "60% in favour",
         "Day 3, ",
-        "pays $500 to the caterer",
+        "pays 500 EUR to the caterer",
         "2,600",
     ] {
         assert!(words.contains(part), "{part} is missing in\n{words}");

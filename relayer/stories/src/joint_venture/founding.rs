@@ -36,7 +36,7 @@ pub(super) async fn report_clubs(
         let step = Step {
             step: "group_founded",
             told: format!(
-                "{} is a club of {seats} members, who have one vote each. It has ${} in its treasury.",
+                "{} is a club of {seats} members, who have one vote each. It has {} EUR in its treasury.",
                 group.name,
                 format_amount(treasury)
             ),
@@ -86,7 +86,7 @@ pub(super) async fn join_committee(
     narrator.tell(own_decision(narrator, &proposal, turnout, told).await?)?;
 
     let (proposal, turnout) = venture.oem_contributes().await?;
-    let told = format!("The club pays ${OEM_CONTRIBUTION} to the committee.");
+    let told = format!("The club pays {OEM_CONTRIBUTION} EUR to the committee.");
     let step = own_decision(narrator, &proposal, turnout, &told).await?;
     narrator.tell(with_amount(step, OEM_CONTRIBUTION))?;
 
@@ -94,7 +94,7 @@ pub(super) async fn join_committee(
     expect_link(&venture.committee, &venture.buddies, LinkState::Linked).await?;
     expect_representative(&venture.buddies, Some(venture.joe())).await?;
     let told = format!(
-        "The club joins and pays ${BUDDIES_CONTRIBUTION}. As its representative, Joe can make proposals in the \
+        "The club joins and pays {BUDDIES_CONTRIBUTION} EUR. As its representative, Joe can make proposals in the \
          committee, but he can't cast the club's vote."
     );
     let step = own_decision(narrator, &proposal, turnout, &told).await?;

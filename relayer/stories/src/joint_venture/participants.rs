@@ -22,7 +22,7 @@ pub const PRICE: u128 = 500;
 /// The joint group's name.
 pub const COMMITTEE: &str = "Summer Event Committee";
 /// The joint proposal's title.
-pub const BBQ: &str = "Allocate $500 for the Combined BBQ";
+pub const BBQ: &str = "Allocate 500 EUR for the Combined BBQ";
 
 /// OEM members who vote from their own chain accounts.
 const WITH_ACCOUNTS: usize = 10;

@@ -38,7 +38,7 @@ pub(super) async fn pay_caterer(
     let step = Step {
         step: "paid",
         told: format!(
-            "Both clubs have voted yes, so the {} automatically pays ${PRICE} to the caterer.",
+            "Both clubs have voted yes, so the {} automatically pays {PRICE} EUR to the caterer.",
             venture.committee.name
         ),
         amount: u64::try_from(PRICE).ok(),
@@ -89,7 +89,7 @@ pub(super) async fn report_balances(
     let step = Step {
         step: "done",
         told: format!(
-            "The committee has ${} left, Outdoor Enthusiasts of Maine has ${}, and Swim Buddies has ${}.",
+            "The committee has {} EUR left, Outdoor Enthusiasts of Maine has {} EUR, and Swim Buddies has {} EUR.",
             held.committee,
             format_amount(held.oem.into()),
             held.swim_buddies

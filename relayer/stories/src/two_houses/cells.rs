@@ -88,7 +88,8 @@ pub(super) async fn move_contributor(
         reason: None,
     };
     let voted = workshop.call(mia.own_account()?, vote).await;
-    expect_refused("voting on one's own admission", voted, "")?;
+    let reason = format!("proposal {} is ended, not open", admission.id);
+    expect_refused("voting after the proposal has ended", voted, &reason)?;
     let left = garden.call(mia.own_account()?, ExecuteMsg::Leave {}).await;
     left.context("Mia leaves the Garden Cell")?;
     let key = mia.wallet();

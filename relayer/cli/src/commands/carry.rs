@@ -339,7 +339,15 @@ impl Report for Carried {
                 _ => {}
             }
         }
-        lines.extend(self.transactions.iter().map(Transaction::words));
+        // The chain accepts a transaction even if the group refuses every file in it.
+        let any_refused = self.files.iter().any(|file| file.reason.is_some());
+        lines.extend(self.transactions.iter().map(|sent| match sent {
+            Transaction::DryRun { cost, .. } if any_refused => format!(
+                "Nothing was sent. Sending would cost {} gas and a fee of {}.",
+                cost.gas, cost.fee
+            ),
+            _ => sent.words(),
+        }));
         lines.join("\n")
     }
 }

@@ -256,7 +256,7 @@ fn a_payment_that_the_relayer_reports_as_refused_can_not_be_made_later() {
     assert_has(&down.stderr, &["1 of 1 were not confirmed"]);
     assert_has(
         &again(&["--dry-run"]).stdout,
-        &["The payment would be cancelled."],
+        &["The payment would be cancelled.", "Sending would cost"],
     );
     assert_has(
         &again(&[]).stdout,

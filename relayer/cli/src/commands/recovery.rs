@@ -20,6 +20,9 @@ const NOT_STARTED: &str = "No recovery has started yet. It takes the same wallet
                            and at least 2, or from all other core members if there are at most 10.";
 const ENDED: &str = "The recovery has ended. Your seat keeps its wallets.";
 const WOULD_END: &str = "The recovery would end. Your seat would keep its wallets.";
+const COMPLETED: &str = "The recovery is complete. Your new wallet is now the seat's only wallet.";
+const WOULD_COMPLETE: &str =
+    "The recovery would be complete. Your new wallet would be the seat's only wallet.";
 const HOW_TO_SETTLE: &str = "The seat's money is frozen until a decision settles this. Any member can propose a settlement with `folkmoot recovery settle`.";
 
 /// Get a seat back after losing its keys, prepare for that, or contest it
@@ -240,6 +243,7 @@ async fn send(
         && before
             .and_then(|keys| keys.recovery)
             .is_some_and(|recovery| recovery.initiator == Initiator::AllOthers);
+    let completes = matches!(message, ExecuteMsg::CompleteRecovery { .. });
     let sent = session.act(&target.group, message).await?;
     let transaction = Some(Transaction::from(&sent));
     let mut status = Status::read(&reader, target.seat, transaction).await?;
@@ -251,6 +255,10 @@ async fn send(
         status.lines.push(WOULD_END.to_owned());
     } else if ends_recovery && is_gone {
         status.lines.push(ENDED.to_owned());
+    } else if completes && session.dry_run {
+        status.lines.push(WOULD_COMPLETE.to_owned());
+    } else if completes {
+        status.lines.push(COMPLETED.to_owned());
     }
     output.tell(&status)
 }

@@ -55,7 +55,7 @@ fn a_contested_recovery_is_settled_and_the_stake_stays() {
     pass(&net, group, "2");
     assert_has(
         &net.text(4, &["recovery", "complete", group, "Ann"]),
-        &[new],
+        &[new, "The recovery is complete."],
     );
     net.json(4, &["treasury", "take", group, "500ustake"]);
 }

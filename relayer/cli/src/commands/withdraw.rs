@@ -3,6 +3,7 @@
 use clap::Args;
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::{ExecuteMsg, ProposalId};
+use folkmoot_rules::Status;
 use serde::Serialize;
 
 use crate::args::ActingArgs;
@@ -56,7 +57,11 @@ pub async fn run(args: WithdrawArgs, output: &mut Output) -> Result<(), CliError
     let session = Session::acting(&sign).await?;
     let target = upstream.clone().unwrap_or_else(|| group.clone());
     let reader = Reader::new(&session.client, &target);
-    let title = reader.proposal(proposal).await?.title;
+    let view = reader.proposal(proposal).await?;
+    let can_rescind = upstream.is_none()
+        && !view.origin.is_mirror()
+        && matches!(view.status, Status::Passed | Status::ExecutionFailed);
+    let title = view.title;
     let message = match upstream {
         Some(above) if by_decision => {
             let action = Action::WithdrawUpstream {
@@ -73,7 +78,15 @@ pub async fn run(args: WithdrawArgs, output: &mut Output) -> Result<(), CliError
         },
         None => ExecuteMsg::Withdraw { proposal },
     };
-    let sent = session.act(&group, message).await?;
+    let sent = match session.act(&group, message).await {
+        Err(CliError::Refused(reason)) if can_rescind => {
+            return Err(CliError::refused(format!(
+                "{reason}. It has passed, so cancelling it takes a new vote: \
+                 `folkmoot propose {group} --title 'Cancel proposal {proposal}' --rescind {proposal}`"
+            )));
+        }
+        result => result?,
+    };
     output.tell(&Withdrawn {
         group_name: reader.group().await?.name,
         group: target.clone(),

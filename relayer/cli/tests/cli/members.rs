@@ -198,6 +198,8 @@ fn failing(net: Net) {
         let error = "proposal 1 can't be executed: no money was moved";
         assert!(said.stderr.contains(error), "{said:?}");
     }
+    let error = net.error(0, &["withdraw", &address, "1"]);
+    assert!(error.contains("--rescind 1"), "{error}");
     assert_eq!(net.funds(&address), "400");
     net.json(0, &["treasury", "contribute", &address, "100ustake"]);
     net.json(0, &["execute", &address, "1"]);

@@ -8,7 +8,8 @@ use sha2::{Digest, Sha256};
 
 use super::session::Session;
 use super::transaction::Sent;
-use crate::CliError;
+use crate::output::print_stderr;
+use crate::{CliError, display};
 
 /// Which code is the group's.
 #[derive(Args, Debug, Clone, Default)]
@@ -74,6 +75,36 @@ pub async fn group_code(client: &Client, args: &CodeArgs) -> Result<CodeInfo, Cl
             client.chain_id()
         ))),
     }
+}
+
+/// Like [`group_code`], for commands that list a code's groups. Unless `--code` is given, notes on stderr that the
+/// chain has other codes. They aren't searched, because any contract can claim to be a group.
+pub async fn code_to_search(client: &Client, args: &CodeArgs) -> Result<CodeInfo, CliError> {
+    let code = group_code(client, args).await?;
+    if args.code.is_none() {
+        let ids: Vec<u64> = client.codes().await?.iter().map(|one| one.id).collect();
+        if let Some(note) = other_codes_note(code.id, &ids) {
+            print_stderr(&note);
+        }
+    }
+    Ok(code)
+}
+
+/// Describes the codes that weren't searched, or returns `None` if there are none.
+fn other_codes_note(searched: u64, all: &[u64]) -> Option<String> {
+    const MAX_LISTED: usize = 10;
+    let others = all.iter().filter(|id| **id != searched);
+    let others: Vec<String> = others.map(u64::to_string).collect();
+    let listed = match others.len() {
+        0 => return None,
+        1..=MAX_LISTED => format!(" ({})", others.join(", ")),
+        _ => String::new(),
+    };
+    Some(format!(
+        "note: only groups that run code {searched} were searched, and this chain has {}{listed}. To find groups \
+         on another release of the contract, pass --code ID",
+        display::count(others.len() as u64, "other code")
+    ))
 }
 
 /// Like [`group_code`], but missing code isn't an error. A chain that runs the contract natively never needs a wasm.
@@ -148,6 +179,18 @@ fn wasm(path: &Path) -> Result<Vec<u8>, CliError> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_search_names_the_codes_that_it_left_out() {
+        assert_eq!(other_codes_note(1, &[1]), None);
+        let note = other_codes_note(2, &[1, 2, 3]).unwrap();
+        for part in ["run code 2", "2 other codes (1, 3).", "--code ID"] {
+            assert!(note.contains(part), "{note}");
+        }
+        let many: Vec<u64> = (1..=12).collect();
+        let note = other_codes_note(2, &many).unwrap();
+        assert!(note.contains("11 other codes."), "{note}");
+    }
 
     #[test]
     fn the_built_in_wasm_is_found_or_stored_when_no_file_is_named() {

@@ -6,7 +6,7 @@ use folkmoot_journal::{InboxItem, Matter, Model, Topic};
 use serde::Serialize;
 
 use crate::args::ChainArgs;
-use crate::chain::code::{CodeArgs, group_code};
+use crate::chain::code::{CodeArgs, code_to_search};
 use crate::chain::reader::Reader;
 use crate::commands::group::ViewerArgs;
 use crate::output::{Report, bold};
@@ -57,7 +57,7 @@ pub async fn run(args: InboxArgs, output: &mut Output) -> Result<(), CliError> {
     let client = Client::connect(&args.chain.node).await?;
     let mut model = Model::default();
     for group in client
-        .contracts_by_code(group_code(&client, &args.code).await?.id)
+        .contracts_by_code(code_to_search(&client, &args.code).await?.id)
         .await?
     {
         let reader = Reader::new(&client, &group);

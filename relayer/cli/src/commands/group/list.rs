@@ -6,7 +6,7 @@ use folkmoot_chain::Client;
 use serde::Serialize;
 
 use crate::args::ChainArgs;
-use crate::chain::code::{CodeArgs, group_code};
+use crate::chain::code::{CodeArgs, code_to_search};
 use crate::chain::reader::Reader;
 use crate::output::{Report, bold, warn};
 use crate::{CliError, Output, display};
@@ -30,7 +30,7 @@ struct GroupList {
 
 pub async fn run(args: ListArgs, output: &mut Output) -> Result<(), CliError> {
     let client = Client::connect(&args.chain.node).await?;
-    let code = group_code(&client, &args.code).await?;
+    let code = code_to_search(&client, &args.code).await?;
     let mut groups = Vec::new();
     for address in client.contracts_by_code(code.id).await? {
         groups.push(Reader::new(&client, &address).group().await?);

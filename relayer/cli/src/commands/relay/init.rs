@@ -14,7 +14,7 @@ use serde::Serialize;
 
 use super::storage;
 use crate::args::{ChainArgs, KeystoreArgs};
-use crate::chain::code::{CodeArgs, group_code};
+use crate::chain::code::{CodeArgs, code_to_search};
 use crate::chain::reader::Reader;
 use crate::keystore::address_of;
 use crate::output::{Report, bold, warn};
@@ -157,7 +157,7 @@ async fn groups(
     if keys.is_empty() {
         return Ok(found);
     }
-    let code = group_code(client, code).await?;
+    let code = code_to_search(client, code).await?;
     for address in client.contracts_by_code(code.id).await? {
         // Skip any broken contract that someone else has deployed.
         let Ok(charter) = Reader::new(client, &address).charter().await else {

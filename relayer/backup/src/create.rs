@@ -5,9 +5,10 @@ use std::path::{Path, PathBuf};
 use serde::Serialize;
 
 use crate::files::{self, WORK_PREFIX, WorkFolder};
-use crate::layout::{BACKUPS, PASSPHRASE, SITE_LOCK};
+use crate::layout::{BACKUPS, PASSPHRASE, SITE_LOCK, moved_at_height};
 use crate::manifest::{
-    CHAIN, COMMONS, CONFIG, FORMAT, JOURNAL, KEYS, LOCKED_KEYS, NAMES, PAGES, RELAYER, SITE,
+    CHAIN, COMMONS, CONFIG, FORMAT, FORMER_CONFIG, JOURNAL, KEYS, LOCKED_KEYS, NAMES, PAGES,
+    RELAYER, SITE,
 };
 use crate::{
     BackupError, Encryption, Entry, Layout, Manifest, Part, archive, blocking, postgres, sqlite,
@@ -125,7 +126,7 @@ fn check(layout: &Layout, file: &Path) -> Result<(), BackupError> {
         Err(BackupError::Exists(file.to_owned()))
     } else if chain.exists() {
         Ok(())
-    } else if layout.path_of(SITE).exists() {
+    } else if layout.path_of(SITE).exists() && moved_at_height(&layout.home).is_none() {
         Err(BackupError::MissingChain(chain))
     } else if layout.database.exists() {
         Ok(())
@@ -160,8 +161,8 @@ fn exists(path: &Path) -> Result<bool, BackupError> {
 
 /// Copies settings and keys, and returns their names.
 fn copy_files(layout: &Layout, folder: &Path) -> Result<Vec<String>, BackupError> {
-    let mut sources =
-        Vec::from([SITE, CONFIG, NAMES].map(|name| (name.to_owned(), layout.path_of(name))));
+    let settings = [SITE, CONFIG, FORMER_CONFIG, NAMES];
+    let mut sources = Vec::from(settings.map(|name| (name.to_owned(), layout.path_of(name))));
     let locked = files::names(&layout.home)?.into_iter();
     let locked =
         locked.filter(|name| name.starts_with(LOCKED_KEYS) && layout.home.join(name).is_dir());

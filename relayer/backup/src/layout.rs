@@ -7,7 +7,7 @@ use figment::providers::Env;
 use folkmoot_daemon::config::{ConfigError, ConfigFile, Home, PREFIX, Secret};
 use serde::Deserialize;
 
-use crate::manifest::{COMMONS, CONFIG, JOURNAL, KEYS, PAGES, RELAYER};
+use crate::manifest::{COMMONS, CONFIG, JOURNAL, KEYS, PAGES, RELAYER, SITE};
 
 /// The keystore's passphrase in a site's home, and the name of its systemd credential.
 pub(crate) const PASSPHRASE: &str = "passphrase";
@@ -31,6 +31,18 @@ struct Settings {
     database: Option<PathBuf>,
     passphrase_file: Option<PathBuf>,
     postgres: Option<String>,
+}
+
+/// Returns the first block of the network that the site in `folder` has moved to.
+///
+/// A missing or invalid `site.toml` gives `None`, because a mistake in the settings must not prevent a restore.
+pub(crate) fn moved_at_height(folder: &Path) -> Option<u64> {
+    #[derive(Deserialize)]
+    struct Site {
+        moved_at_height: Option<u64>,
+    }
+    let file = ConfigFile::read(&folder.join(SITE)).ok()?;
+    file.settings::<Site>().ok()?.moved_at_height
 }
 
 impl Layout {

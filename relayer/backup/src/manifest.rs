@@ -14,6 +14,8 @@ pub(crate) const MANIFEST: &str = "manifest.json";
 
 pub(crate) const SITE: &str = "site.toml";
 pub(crate) const CONFIG: &str = "relay.toml";
+/// The `relay.toml` that a site had before it moved to a network.
+pub(crate) const FORMER_CONFIG: &str = "relay.before-move.toml";
 pub(crate) const NAMES: &str = "names.json";
 pub(crate) const CHAIN: &str = "chain.sqlite";
 pub(crate) const RELAYER: &str = "folkmoot.sqlite";
@@ -73,7 +75,7 @@ pub(crate) struct Table {
 /// The kinds of files that a backup can hold.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Part {
-    /// A site's blocks and state.
+    /// A site's blocks and state. A site that has moved to a network keeps them as history.
     Chain,
     /// Receipts, ballots that wait to be submitted, and duties.
     Relayer,
@@ -105,7 +107,7 @@ impl Part {
                 JOURNAL => Self::Journal,
                 PAGES => Self::Pages,
                 COMMONS => Self::Commons,
-                SITE | CONFIG | NAMES => Self::Settings,
+                SITE | CONFIG | FORMER_CONFIG | NAMES => Self::Settings,
                 _ => return None,
             },
             Some((folder, file)) if !is_plain(folder) || !is_plain(file) => return None,

@@ -8,7 +8,7 @@ use secrecy::{ExposeSecret, SecretString};
 use serde::Serialize;
 
 use crate::files::{self, Lock, WORK_PREFIX, WorkFolder};
-use crate::layout::{BACKUPS, PASSPHRASE, SITE_LOCK};
+use crate::layout::{BACKUPS, PASSPHRASE, SITE_LOCK, moved_at_height};
 use crate::manifest::{CHAIN, COMMONS, CONFIG, KEYS, PAGES, POSTGRES, SITE};
 use crate::{
     BackupError, Decryption, Keys, Layout, Manifest, Part, archive, blocking, keys, postgres,
@@ -42,6 +42,9 @@ pub struct Restored {
     pub revoked_calendars: u64,
     /// Accounts at an identity provider that members have to link again.
     pub unlinked_accounts: u64,
+    /// Whether the home runs its own chain, so that votes and payments since the backup are lost. False for a relayer, and
+    /// for a site that has moved to a network.
+    pub chain_rolled_back: bool,
 }
 
 /// A checked backup in a work folder inside the home.
@@ -50,6 +53,7 @@ struct Unpacked {
     manifest: Manifest,
     layout: Layout,
     keys: Keys,
+    runs_chain: bool,
     _locks: Vec<Lock>,
 }
 
@@ -71,11 +75,10 @@ pub async fn restore(
     let (folder, manifest) = (unpacked.work.path(), &unpacked.manifest);
     let (mut revoked_calendars, mut unlinked_accounts, mut loaded) = (0, 0, None);
     if manifest.has(Part::Pages) {
-        let has_chain = manifest.has(Part::Chain);
         revoked_calendars = folkmoot_pages::record_restore(
             &folder.join(PAGES),
             manifest.created_at..now,
-            has_chain,
+            unpacked.runs_chain,
         )
         .await?;
     }
@@ -105,6 +108,7 @@ pub async fn restore(
         keys: unpacked.keys,
         revoked_calendars,
         unlinked_accounts,
+        chain_rolled_back: unpacked.runs_chain,
     })
 }
 
@@ -126,12 +130,16 @@ fn unpack(file: &Path, home: &Home, options: &RestoreOptions) -> Result<Unpacked
     if files::parent(&layout.database).exists() {
         locks.push(Lock::take(&layout.relayer_lock())?);
     }
-    let keys = check_keys(&manifest, work.path(), &layout, options.passphrase.as_ref())?;
+    // A site that has moved keeps its chain file, but its votes and payments are on the network.
+    let runs_chain = manifest.has(Part::Chain) && moved_at_height(work.path()).is_none();
+    let passphrase = options.passphrase.as_ref();
+    let keys = check_keys(&manifest, work.path(), &layout, passphrase, runs_chain)?;
     Ok(Unpacked {
         work,
         manifest,
         layout,
         keys,
+        runs_chain,
         _locks: locks,
     })
 }
@@ -189,6 +197,7 @@ fn check_keys(
     folder: &Path,
     layout: &Layout,
     given: Option<&SecretString>,
+    runs_chain: bool,
 ) -> Result<Keys, BackupError> {
     if !manifest.has(Part::Keys) {
         return Ok(Keys::None);
@@ -196,7 +205,7 @@ fn check_keys(
     let Some(passphrase) = given else {
         return match keys::find_passphrase(layout)? {
             Some(passphrase) => keys::open(&folder.join(KEYS), &passphrase),
-            None if manifest.has(Part::Chain) => keys::set_aside(folder, &layout.home),
+            None if runs_chain => keys::set_aside(folder, &layout.home),
             None => Ok(Keys::Unchecked),
         };
     };

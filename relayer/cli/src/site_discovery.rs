@@ -144,8 +144,15 @@ fn unchecked(command: Command) -> Command {
     command.mut_args(any_value).mut_subcommands(unchecked)
 }
 
+/// Whether the site has moved to a network, after which `folkmoot serve` refuses to start it.
+pub fn has_moved(home: &SiteHome) -> bool {
+    Settings::read(home).is_ok_and(|settings| settings.moved_at_height.is_some())
+}
+
 fn moved_config(home: &SiteHome) -> Option<Config> {
-    Settings::read(home).ok()?.moved_at_height?;
+    if !has_moved(home) {
+        return None;
+    }
     Config::read(None, home.home()).ok()
 }
 
@@ -196,8 +203,11 @@ pub fn existing(home: &HomeArgs) -> Result<SiteHome, CliError> {
 }
 
 pub fn not_running(home: &SiteHome) -> CliError {
-    CliError::refused(format!(
-        "the site in {} is not running: start it with `folkmoot serve`",
-        home.home().folder().display()
-    ))
+    let folder = home.home().folder().display();
+    CliError::refused(match has_moved(home) {
+        true => format!(
+            "the site in {folder} has moved to a network: `folkmoot relay` serves it now, and `folkmoot relay check` tests its settings"
+        ),
+        false => format!("the site in {folder} is not running: start it with `folkmoot serve`"),
+    })
 }

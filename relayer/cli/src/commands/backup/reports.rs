@@ -119,7 +119,7 @@ impl Report for RestoreReport {
             self.home
         ))];
         lines.extend(contents(manifest));
-        lines.push(match manifest.has(Part::Chain) {
+        lines.push(match self.restored.chain_rolled_back {
             true => format!("Everything that members did between {from} and {to} is lost."),
             false => format!("What the relayer stored between {from} and {to} is lost. The chain is not affected."),
         });
@@ -139,7 +139,7 @@ impl Report for RestoreReport {
         let revoked = revoked.into_iter().filter(|(count, _)| *count > 0);
         lines.extend(revoked.map(|(count, what)| format!("{what}: {count}.")));
         lines.extend(describe_keys(keys));
-        lines.push(match manifest.has(Part::Chain) {
+        lines.push(match self.restored.chain_rolled_back {
             true => "Start the site with `folkmoot serve`.".to_owned(),
             false => "Run `folkmoot relay check`, then start the relayer.".to_owned(),
         });

@@ -16,6 +16,7 @@ use crate::chain::code::group_code;
 use crate::chain::reader::Reader;
 use crate::display;
 use crate::keystore::address_of;
+use crate::site_discovery::has_moved;
 
 /// The largest difference between the chain's time and the local clock that causes no warning, in seconds.
 const MAX_DRIFT: u64 = 60;
@@ -116,7 +117,9 @@ async fn node(args: &DoctorArgs, checks: &mut Vec<Check>) -> Option<Client> {
         Ok(client) => client,
         Err(error) => {
             let fix = match args.keys.site() {
-                Some(site) if site.running().is_none() => "start the site with `folkmoot serve`",
+                Some(site) if site.running().is_none() && !has_moved(&site) => {
+                    "start the site with `folkmoot serve`"
+                }
                 _ => {
                     "start a node or name another one with --node; `folkmoot localnet` runs one for tests"
                 }

@@ -144,6 +144,47 @@ fn a_moved_site_serves_again_only_by_the_documented_way_back() {
 }
 
 #[test]
+fn a_moved_site_is_restored_as_a_relayer() {
+    let (home, _) = stopped_site();
+    let own = "max_acts_per_day = 7\n";
+    home.write("relay.toml", own);
+    home.export("genesis.json", &[]).text();
+    home.operator(&["backup", "moved.backup"]);
+
+    let new = Home::new();
+    let file = home.path("moved.backup");
+    let said = new.run(&["restore", file.to_str().unwrap()]).text();
+    assert_has(
+        &said,
+        &[
+            "The chain is not affected",
+            "the keys were not tested",
+            "start the relayer",
+        ],
+    );
+    assert!(!said.contains("folkmoot serve"), "{said}");
+    assert!(new.path("keys/relayer.age").exists() && !new.path("keys.locked").exists());
+    assert_eq!(new.read("relay.before-move.toml"), own);
+    let error = new.run(&["site", "setup-link"]).error();
+    assert_has(&error, &["has moved to a network"]);
+
+    // Without a network, only going back can serve the notice that the restore stored.
+    let settings = new.read("site.toml");
+    new.write("site.toml", &settings.replace("moved_at", "# moved_at"));
+    new.write("relay.toml", own);
+    new.write("passphrase", &home.read("passphrase"));
+    let (site, url) = new.serve();
+    let page = async { reqwest::get(url).await.unwrap().text().await.unwrap() };
+    let page = tokio::runtime::Runtime::new().unwrap().block_on(page);
+    assert_has(&page, &["Counted votes and payments are safe"]);
+    site.stop();
+
+    // The relayer does not need the site's old blocks.
+    std::fs::remove_file(home.path("chain.sqlite")).unwrap();
+    home.operator(&["backup", "without-chain.backup"]);
+}
+
+#[test]
 fn a_refused_export_changes_nothing() {
     let (home, group) = stopped_site();
     let settings = home.read("site.toml");

@@ -5,7 +5,7 @@ mod site;
 
 use serde_json::{Value, json};
 
-use super::harness::{CommandOutput, assert_has, program};
+use super::harness::{CommandOutput, Daemon, assert_has, program};
 use site::{Site, Voter, eventually};
 
 /// Founds a club from a spreadsheet. Its first member has a key in the site's keystore.
@@ -307,6 +307,34 @@ fn the_commons_and_daily_backups_stay_on_once_asked_for() {
         let mut names = backups.map(|entry| entry.unwrap().file_name());
         names.find(|name| name.to_string_lossy().starts_with("folkmoot-daily-"))
     });
+}
+
+#[test]
+fn a_passphrase_from_systemd_stays_out_of_the_home() {
+    let folder = tempfile::TempDir::new().unwrap();
+    let home = folder.path().join("home");
+    let credentials = folder.path().join("credentials");
+    let file = credentials.join("passphrase");
+    std::fs::create_dir(&credentials).unwrap();
+    std::fs::write(&file, "four words for testing\n").unwrap();
+    // The second start has to decrypt the keys that the first one made.
+    let [first, second] = [
+        ("FOLKMOOT_PASSPHRASE_FILE", &file),
+        ("CREDENTIALS_DIRECTORY", &credentials),
+    ]
+    .map(|(variable, path)| {
+        let mut command = program(folder.path());
+        command
+            .args(["serve", "--listen", "127.0.0.1:0", "--json"])
+            .env("FOLKMOOT_ADMIN_LISTEN", "127.0.0.1:0")
+            .env("FOLKMOOT_LOG", "warn")
+            .env("FOLKMOOT_HOME", &home)
+            .env(variable, path);
+        Daemon::start(command).0.stop();
+        assert!(!home.join("passphrase").exists(), "{variable}");
+        std::fs::read(home.join("keys/relayer.age")).unwrap()
+    });
+    assert_eq!(first, second);
 }
 
 #[test]

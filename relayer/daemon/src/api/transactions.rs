@@ -13,8 +13,9 @@ use serde_json::{Value, json};
 
 use super::Problem;
 
-/// The gas limit as a percentage of the simulated gas.
-const GAS_PERCENT: u64 = 150;
+/// The lowest gas limit, as a percentage of the simulated gas. The `gas_percent` setting can only raise it, because a member
+/// pays the fee even if the transaction runs out of gas.
+const MIN_GAS_PERCENT: u64 = 150;
 /// How long to wait for a block. It is shorter than the request timeout, whose error would say that nothing was sent.
 const TIMEOUT: Duration = Duration::from_secs(20);
 
@@ -115,7 +116,8 @@ pub(super) async fn draft(context: &Context, call: Call<'_>) -> Result<Value, Pr
         .simulate(build_draft(context, call, trial)?.by_amino(None, Vec::new()))
         .await
         .map_err(to_problem)?;
-    let gas = simulated.gas.saturating_mul(GAS_PERCENT) / 100;
+    let percent = context.accounts.gas_percent().max(MIN_GAS_PERCENT);
+    let gas = simulated.gas.saturating_mul(percent) / 100;
     let price = context
         .accounts
         .prices()

@@ -127,6 +127,11 @@ impl Accounts {
         &self.prices
     }
 
+    /// Returns the configured gas limit, as a percentage of the simulated gas.
+    pub fn gas_percent(&self) -> u64 {
+        self.config.gas_percent
+    }
+
     /// The feed from which writers learn the fate of their transactions. The block follower must supply it.
     pub(crate) fn blocks(&self) -> &BlockFeed {
         &self.blocks

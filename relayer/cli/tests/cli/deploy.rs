@@ -339,3 +339,19 @@ fn what_can_not_be_deployed_is_named_before_anything_is_sent() {
     );
     assert!(!net.folder.path().join("federation.manifest.json").exists());
 }
+
+#[test]
+fn choices_can_be_in_any_case() {
+    let net = Net::start();
+    let (joe, ann) = (net.address(0), net.address(1));
+    let text = format!(
+        "[[groups]]\nname = \"A\"\n[groups.charter]\nweighting = \"Equal\"\ndelegation = \"In-Votes\"\n\
+         [[groups.seats]]\nname = \"Joe\"\nwallet = \"{joe}\"\nstanding = \"CORE\"\n\
+         [[groups.seats]]\nname = \"Ann\"\nwallet = \"{ann}\"\nstanding = \"Observer\"\n"
+    );
+    net.text(0, &["deploy", write_file(&net, &text)]);
+    let deployed = manifest(&net);
+    let group = deployed["groups"][0]["address"].as_str().unwrap();
+    let listed = net.json(0, &["seat", "list", group]);
+    assert_eq!(listed["seats"][1]["standing"], "observer");
+}

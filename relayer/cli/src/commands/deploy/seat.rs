@@ -36,7 +36,8 @@ pub fn seat(entry: &SeatEntry, names: &BTreeSet<String>) -> Result<Seat, CliErro
         (None, SeatHolder::Group { name, .. }) => parse::public_name(name)?,
         (None, SeatHolder::Known(_)) => return Err(CliError::refused("it has no name")),
     };
-    let standing = match entry.standing.as_deref() {
+    let standing = entry.standing.as_deref().map(str::to_lowercase);
+    let standing = match standing.as_deref() {
         None | Some("core") => Standing::Core,
         Some("contributor") => Standing::Contributor,
         Some("observer") => Standing::Observer,

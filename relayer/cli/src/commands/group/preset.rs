@@ -56,13 +56,13 @@ pub struct PresetArgs {
     #[arg(long, value_name = "DURATION", value_parser = parse::period)]
     pub execution_window: Option<Seconds>,
     /// How many votes each member has: equal, by-members or fixed [default: the preset's]
-    #[arg(long, value_enum, hide_possible_values = true)]
+    #[arg(long, value_enum, ignore_case = true, hide_possible_values = true)]
     pub weighting: Option<WeightingArg>,
     /// Give each member as many votes as they pledged in this denomination to the latest funding cycle
     #[arg(long, value_name = "DENOM", conflicts_with = "weighting")]
     pub by_contribution: Option<String>,
     /// Where members can delegate their vote: nowhere, in-votes (not in consent rounds) or everywhere [default: nowhere]
-    #[arg(long, value_enum, hide_possible_values = true)]
+    #[arg(long, value_enum, ignore_case = true, hide_possible_values = true)]
     pub delegation: Option<DelegationArg>,
     /// An account that a relayer operates for the group; may be repeated
     #[arg(long, value_name = "ADDRESS", value_parser = parse::address)]

@@ -25,6 +25,7 @@ use self::reports::Step;
 use crate::args::SignArgs;
 use crate::chain::code::{CodeArgs, find};
 use crate::chain::session::Session;
+use crate::commands::propose::denominations::check_charter;
 use crate::{CliError, Output, site_discovery};
 
 /// Create a federation of groups from a file, or resume an interrupted deployment
@@ -54,6 +55,10 @@ pub async fn run(args: DeployArgs, output: &mut Output) -> Result<(), CliError> 
         site_discovery::adapt_charter(&mut group.charter, &args.sign);
     }
     let session = Session::open(&args.sign).await?;
+    for group in &federation.groups {
+        let checked = check_charter(&session.client, &group.charter).await;
+        checked.map_err(|error| in_group(&group.name, &error))?;
+    }
     let chain_id = session.client.chain_id();
     simulation::simulate(&federation, &args.sign.chain.prefix, chain_id)?;
     let code = find(&session.client, &args.code).await?;

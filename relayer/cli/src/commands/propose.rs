@@ -1,6 +1,6 @@
 //! `folkmoot propose`.
 
-mod denominations;
+pub mod denominations;
 mod oversight;
 mod payees;
 

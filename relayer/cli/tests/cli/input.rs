@@ -253,6 +253,29 @@ fn a_misspelt_denomination_is_refused_before_the_proposal_opens() {
 }
 
 #[test]
+fn a_budget_threshold_with_a_name_in_lower_case_is_refused() {
+    let net = Net::start();
+    write(&net, "list", format!("Joe={}", net.address(0)));
+    let federation = "[[groups]]\nname = \"A\"\nmembers_file = \"list\"\n[groups.charter]\nbudget_above = \"12eur\"\n";
+    write(&net, "federation.toml", federation);
+    let run = |line: &str| {
+        let mut command = net.command(0);
+        command.env("FOLKMOOT_DENOMINATIONS", "ustake:2:EUR");
+        CommandOutput::of(&command.args(line.split(' ')).output().unwrap())
+    };
+    for line in [
+        "group create --members-file list --budget-above 12eur",
+        "deploy federation.toml",
+    ] {
+        assert_has(
+            &run(line).error(),
+            &["If you mean EUR, write it in capitals"],
+        );
+    }
+    run("group create --members-file list --budget-above 12EUR").text();
+}
+
+#[test]
 fn doctor_notices_that_nothing_can_be_written() {
     let net = Net::start();
     write(

@@ -19,6 +19,7 @@ use crate::chain::code::{Code, CodeArgs, ensure_stored, find, is_native};
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
 use crate::chain::transaction::Transaction;
+use crate::commands::propose::denominations::check_charter;
 use crate::input::read_json;
 use crate::names::NameCache;
 use crate::output::{Report, bold, print_stderr};
@@ -90,6 +91,7 @@ pub async fn run(args: CreateArgs, output: &mut Output) -> Result<(), CliError> 
     let mut group = build_instantiate_msg(&args)?;
     site_discovery::adapt_charter(&mut group.charter, &args.sign);
     let session = Session::open(&args.sign).await?;
+    check_charter(&session.client, &group.charter).await?;
     let code = match find(&session.client, &args.code).await? {
         missing @ Code::Missing { .. } if session.dry_run => missing.info(),
         code => ensure_stored(&session, code).await?,

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use cosmos_sdk_proto::cosmos::bank::v1beta1::{QuerySupplyOfRequest, QuerySupplyOfResponse};
+use folkmoot_api::charter::{CharterSpec, Covers};
 use folkmoot_chain::{ChainError, Client};
 
 use crate::chain::reader::Reader;
@@ -19,11 +20,8 @@ pub async fn check_exist(reader: &Reader<'_>, denoms: BTreeSet<&str>) -> Result<
         if may_exist(reader.client(), denom).await? {
             continue;
         }
-        let name = denom.to_uppercase();
-        if name != denom && display::locale().denom_called(&name).is_some() {
-            return Err(CliError::refused(format!(
-                "this chain has no coins of the denomination {denom}. If you mean {name}, write it in capitals"
-            )));
+        if is_name_in_lower_case(denom) {
+            return Err(needs_capitals(denom));
         }
         let sums = reader.treasury().await?.sums;
         let held = sums
@@ -37,6 +35,36 @@ pub async fn check_exist(reader: &Reader<'_>, denoms: BTreeSet<&str>) -> Result<
         )));
     }
     Ok(())
+}
+
+/// Refuses a denomination such as `eur` in a new group's budget threshold, if a coin is called `EUR` and the chain has no `eur`.
+///
+/// Other denominations are allowed, because a group can be founded before its coin is issued.
+pub async fn check_charter(client: &Client, charter: &CharterSpec) -> Result<(), CliError> {
+    let mut denoms: BTreeSet<&str> = BTreeSet::new();
+    for procedure in &charter.procedures {
+        if let Covers::SpendsAbove(coins) = &procedure.covers {
+            denoms.extend(coins.iter().map(|coin| coin.denom.as_str()));
+        }
+    }
+    for denom in denoms {
+        if is_name_in_lower_case(denom) && !may_exist(client, denom).await? {
+            return Err(needs_capitals(denom));
+        }
+    }
+    Ok(())
+}
+
+fn is_name_in_lower_case(denom: &str) -> bool {
+    let name = denom.to_uppercase();
+    name != denom && display::locale().denom_called(&name).is_some()
+}
+
+fn needs_capitals(denom: &str) -> CliError {
+    let name = denom.to_uppercase();
+    CliError::refused(format!(
+        "this chain has no coins of the denomination {denom}. If you mean {name}, write it in capitals"
+    ))
 }
 
 async fn may_exist(client: &Client, denom: &str) -> Result<bool, ChainError> {

@@ -25,6 +25,8 @@ struct Columns {
     /// One column, or the first name and the last names.
     name: Vec<usize>,
     wallet: Option<usize>,
+    /// Other wallet columns, such as `passkey` beside `wallet`. They are read in rows where `wallet` is empty.
+    other_wallets: Vec<usize>,
     email: Option<usize>,
     standing: Option<usize>,
     weight: Option<usize>,
@@ -35,11 +37,15 @@ pub fn read(text: &str, headings: &Headings<'_>, list: &mut MemberList) {
     let rows = rows(headings, &mut skipped, list);
     list.note(Notice::SkippedLines, skipped);
     let columns = Columns::of(headings, &rows, &mut list.notices);
-    let ignored = columns.ignored(&rows);
+    let mut ignored = columns.ignored(&rows);
     if let Some(fault) = columns.second_table(headings, &rows, &ignored) {
         list.add(headings.line, Err(fault));
         return;
     }
+    ignored.retain(|column| {
+        let mut filled = rows.iter().filter(|row| row.cell(*column).is_some());
+        filled.any(|row| columns.wallet_in(row) != Some(*column))
+    });
     let named = ignored.iter().map(|column| name_column(headings, *column));
     list.note(Notice::IgnoredColumns, named.collect());
     if columns.standing.is_none() {
@@ -179,6 +185,7 @@ impl Columns {
         Self {
             name,
             wallet: named(WALLET).or_else(|| holding(MAYBE_WALLET, is_wallet)),
+            other_wallets: headings.columns(WALLET).skip(1).collect(),
             email: named(EMAIL),
             standing: named(STANDING).or_else(|| {
                 assumed(
@@ -191,7 +198,14 @@ impl Columns {
         }
     }
 
-    /// Returns the columns that have content but aren't read.
+    /// Returns the column from which this row's wallet is read.
+    fn wallet_in(&self, row: &Row) -> Option<usize> {
+        let mut others = self.other_wallets.iter().copied();
+        let filled = self.wallet.filter(|column| row.cell(*column).is_some());
+        filled.or_else(|| others.find(|column| row.cell(*column).is_some_and(is_wallet)))
+    }
+
+    /// Returns the columns that have content but aren't read in every row.
     fn ignored(&self, rows: &[Row]) -> BTreeSet<usize> {
         let read = [self.wallet, self.email, self.standing, self.weight];
         let filled = rows
@@ -273,7 +287,7 @@ impl Columns {
         Ok(Member {
             line: row.line,
             name,
-            wallet: cell(self.wallet).map(str::to_owned),
+            wallet: cell(self.wallet_in(row)).map(str::to_owned),
             email: cell(self.email).map(str::to_owned),
             standing,
             weight,

@@ -337,3 +337,22 @@ fn an_observer_never_gets_a_vote_unnoticed() {
         &[ignored(&["notes"]), notice],
     );
 }
+
+#[test]
+fn a_passkey_is_read_where_the_wallet_cell_is_empty() {
+    check(
+        "name,wallet,passkey\nAnn,$1,\nBob,,$2",
+        &["Ann", "Bob"],
+        &[],
+    );
+    check(
+        "name,wallet,passkey\nAnn,$1,$3\nBob,,$2",
+        &["Ann", "Bob"],
+        &[ignored(&["passkey"])],
+    );
+    let fault = Fault::SecondTable { name: 3, wallet: 4 };
+    assert_eq!(
+        read("name,wallet,name,passkey\nAnn,,Bob,$2"),
+        Err(vec![(1, fault)])
+    );
+}

@@ -36,6 +36,7 @@ impl Words {
         match notice {
             Notice::SkippedLines(lines) => say!(self, "list-skipped-lines", rows = rows(lines)),
             Notice::JoinedNames(lines) => say!(self, "list-joined-names", rows = rows(lines)),
+            Notice::RepeatedNames(lines) => say!(self, "list-repeated-names", rows = rows(lines)),
             Notice::IgnoredColumns(columns) => {
                 let columns = self.abridged(columns, |column| match column {
                     Column::Heading(heading) => self.quoted(heading),

@@ -65,6 +65,8 @@ impl MemberList {
         if self.members.iter().any(|member| member.email.is_some()) {
             self.notices.push(Notice::UnusedEmails);
         }
+        let repeated = repeated_names(&self.members);
+        self.note(Notice::RepeatedNames, repeated);
         let (mut seats, mut first_lines) = (Vec::new(), HashMap::new());
         for member in std::mem::take(&mut self.members) {
             let line = member.line;
@@ -89,6 +91,22 @@ impl MemberList {
             self.notices.push(notice(about));
         }
     }
+}
+
+/// Returns the lines of the members who share a name, ignoring case and extra spaces.
+fn repeated_names(members: &[Member]) -> Vec<usize> {
+    let mut by_name: HashMap<String, Vec<usize>> = HashMap::new();
+    for member in members {
+        let words: Vec<&str> = member.name.split_whitespace().collect();
+        let name = words.join(" ").to_lowercase();
+        by_name.entry(name).or_default().push(member.line);
+    }
+    let mut repeated: Vec<Vec<usize>> = by_name
+        .into_values()
+        .filter(|lines| lines.len() > 1)
+        .collect();
+    repeated.sort_unstable();
+    repeated.concat()
 }
 
 impl Member {

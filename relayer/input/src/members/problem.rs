@@ -91,6 +91,8 @@ pub enum Notice {
     ReadAsWeight(String),
     /// On these lines, several cells were joined into the name.
     JoinedNames(Vec<usize>),
+    /// Each of these lines has the same name as another, so one person may get two seats. Equal names are adjacent.
+    RepeatedNames(Vec<usize>),
     /// The list has email addresses, which seats don't use.
     UnusedEmails,
 }

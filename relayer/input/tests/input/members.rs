@@ -356,3 +356,12 @@ fn a_passkey_is_read_where_the_wallet_cell_is_empty() {
         Err(vec![(1, fault)])
     );
 }
+
+#[test]
+fn a_repeated_name_is_reported_with_its_rows() {
+    check(
+        "name,wallet\nAnn Lee,$1\nBob,$2\nann lee,$3",
+        &["Ann Lee", "Bob", "ann lee"],
+        &[Notice::RepeatedNames(vec![2, 4])],
+    );
+}

@@ -40,6 +40,7 @@ list-ignored-standing = Row { $row } says { $value } in the ignored column { $co
 list-read-as-standing = The column { $column } was read as each member's standing. Contributors and observers don't vote.
 list-read-as-weight = The column { $column } was read as each member's weight, which counts only in a group with fixed weights.
 list-joined-names = In these rows, several cells were joined into the public name: { $rows }. To choose the columns yourself, add a first row of headings.
+list-repeated-names = These rows have the same name as another row: { $rows }. Each row becomes a separate member. If one person is listed twice, keep one row.
 list-unused-emails = The email addresses were ignored, and won't be published.
 list-others = { $count } more
 list-confirm = If that is right, send the form again.

@@ -40,6 +40,7 @@ list-ignored-standing = La fila { $row } dice { $value } en la columna ignorada 
 list-read-as-standing = La columna { $column } se ha leído como la categoría de cada miembro. Los colaboradores y los observadores no votan.
 list-read-as-weight = La columna { $column } se ha leído como el peso de cada miembro, que solo cuenta en un grupo con pesos fijos.
 list-joined-names = En estas filas se han unido varias celdas para formar el nombre público: { $rows }. Para elegir las columnas, añade una primera fila de encabezados.
+list-repeated-names = Estas filas tienen el mismo nombre que otra fila: { $rows }. Cada fila será un miembro distinto. Si una persona aparece dos veces, deja una sola fila.
 list-unused-emails = Las direcciones de correo se han ignorado y no se publicarán.
 list-others = { $count } más
 list-confirm = Si es correcto, vuelve a enviar el formulario.

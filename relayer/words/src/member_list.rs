@@ -74,7 +74,13 @@ impl Words {
             Fault::AboveHeadings => say!(self, "list-above-headings"),
             Fault::NeedsHeadings => say!(self, "list-needs-headings"),
             Fault::ExtraCells => say!(self, "list-extra-cells"),
-            Fault::Name => say!(self, "list-name", limit = MAX_NAME),
+            Fault::Name => say!(self, "list-no-name"),
+            Fault::EmailWithoutName => say!(self, "list-email-without-name"),
+            Fault::LongName(bytes) => say!(self, "list-long-name", bytes = bytes, limit = MAX_NAME),
+            Fault::HiddenInName => say!(self, "list-hidden-in-name"),
+            Fault::ErrorAsName(value) => {
+                say!(self, "list-error-as-name", value = self.quoted(value))
+            }
             Fault::EmailInName => say!(self, "list-email-in-name"),
             Fault::NoWallet => say!(self, "list-no-wallet"),
             Fault::Wallet(reason) => reason.clone(),

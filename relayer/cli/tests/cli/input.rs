@@ -52,7 +52,7 @@ fn a_new_group_names_the_line_of_a_duplicate_wallet_or_an_open_quote() {
     for (list, fault) in [
         (
             format!("Ann={first}\nBob={second}\nEve={first}"),
-            "line 3: the wallet also appears on line 1",
+            "line 3: the wallet also appears on line 1. A wallet can have only one seat, so keep one row.",
         ),
         (
             format!("name,wallet,note\nAnn,{first},\"new\nBob,{second},"),

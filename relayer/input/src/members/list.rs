@@ -121,12 +121,16 @@ impl Member {
             Err(Fault::NoWallet)
         } else if has_address(&name) {
             Err(Fault::EmailInName)
-        } else if name.is_empty()
-            || values::is_error(&name)
-            || name.len() > MAX_NAME
-            || check_line("name", &name).is_err()
-        {
+        } else if name.is_empty() && self.email.is_some() {
+            Err(Fault::EmailWithoutName)
+        } else if name.is_empty() {
             Err(Fault::Name)
+        } else if values::is_error(&name) {
+            Err(Fault::ErrorAsName(name))
+        } else if name.len() > MAX_NAME {
+            Err(Fault::LongName(name.len()))
+        } else if check_line("name", &name).is_err() {
+            Err(Fault::HiddenInName)
         } else {
             Ok(Self { name, ..self })
         }
@@ -137,7 +141,11 @@ impl Member {
         holder: impl Fn(&str) -> Result<Holder, String>,
         first_lines: &mut HashMap<String, usize>,
     ) -> Result<SeatSpec, Fault> {
-        let holder = holder(&self.wallet.ok_or(Fault::NoWallet)?).map_err(Fault::Wallet)?;
+        // A cell without letters, such as the number in a row of totals, isn't a mistyped wallet.
+        let wallet = self
+            .wallet
+            .filter(|cell| cell.contains(char::is_alphabetic));
+        let holder = holder(&wallet.ok_or(Fault::NoWallet)?).map_err(Fault::Wallet)?;
         for key in holder.keys() {
             if let Some(&first) = first_lines.get(key) {
                 return Err(Fault::Duplicate { first });

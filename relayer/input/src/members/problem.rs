@@ -24,8 +24,16 @@ pub enum Fault {
     NeedsHeadings,
     /// The row has more cells than headings, and its name may have been cut short.
     ExtraCells,
-    /// The name is missing, too long or unprintable.
+    /// The name is missing.
     Name,
+    /// The name is missing, and the row has an email address that may have been meant as the name.
+    EmailWithoutName,
+    /// The name has this many bytes, which is too many.
+    LongName(usize),
+    /// The name has a control character, a direction override or another invisible character.
+    HiddenInName,
+    /// The name is this error value of a spreadsheet, such as `#REF!`.
+    ErrorAsName(String),
     /// The name, which will be public, contains an email address.
     EmailInName,
     /// The row has no wallet.

@@ -184,8 +184,6 @@ fn a_doubtful_row_is_refused_with_its_line() {
             Fault::EmailInName,
         ),
         ("name,wallet\nBob bob@example,$1", 2, Fault::EmailInName),
-        ("wallet,name\n$1,#REF!", 2, Fault::Name),
-        ("wallet,name\n$1,#N/A", 2, Fault::Name),
         ("wallet,name\n$1,Lee, Ann", 2, Fault::ExtraCells),
         (
             "name,wallet\nAnn (ann@example.org),$1",
@@ -196,9 +194,9 @@ fn a_doubtful_row_is_refused_with_its_line() {
         (
             "name,wallet\n\"Ann\nLee\",$1\nB\u{202e}ob,$2",
             4,
-            Fault::Name,
+            Fault::HiddenInName,
         ),
-        ("ann@example.org\t$1", 1, Fault::Name),
+        ("ann@example.org\t$1", 1, Fault::EmailWithoutName),
         ("Ann=$1\nBob", 2, Fault::NoWallet),
         ("name,email\nAnn,ann@example.org", 2, Fault::NoWallet),
         ("Ann=0x12", 1, Fault::Wallet("mistyped".to_owned())),
@@ -363,5 +361,23 @@ fn a_repeated_name_is_reported_with_its_rows() {
         "name,wallet\nAnn Lee,$1\nBob,$2\nann lee,$3",
         &["Ann Lee", "Bob", "ann lee"],
         &[Notice::RepeatedNames(vec![2, 4])],
+    );
+}
+
+#[test]
+fn a_refused_name_or_a_total_is_reported_by_its_cause() {
+    let long = "é".repeat(51);
+    for (name, fault) in [
+        ("", Fault::Name),
+        (long.as_str(), Fault::LongName(102)),
+        ("#REF!", Fault::ErrorAsName("#REF!".to_owned())),
+        ("#N/A", Fault::ErrorAsName("#N/A".to_owned())),
+    ] {
+        let list = format!("wallet,name\n$1,{name}");
+        assert_eq!(read(&list), Err(vec![(2, fault)]), "{name}");
+    }
+    assert_eq!(
+        read("name,wallet\nAnn,$1\nTotal,1"),
+        Err(vec![(3, Fault::NoWallet)])
     );
 }

@@ -109,3 +109,17 @@ async fn with_etag(response: Response, if_none_match: Option<HeaderValue>) -> Re
             .into_response(),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::{Method, is_heavy};
+
+    #[test]
+    fn head_is_limited_like_get() {
+        for method in [Method::GET, Method::HEAD] {
+            assert!(is_heavy(&method, "/api/v1/resources"), "{method}");
+            assert!(!is_heavy(&method, "/api/v1/events/stream"), "{method}");
+        }
+        assert!(!is_heavy(&Method::POST, "/api/v1/resources"));
+    }
+}

@@ -79,7 +79,10 @@ fn is_heavy(method: &Method, path: &str) -> bool {
     match path.rsplit('/').next().unwrap_or_default() {
         "graphql" | "feed" | "commands" => true,
         "me" | "stream" => false,
-        last => method == Method::GET && last.parse::<uuid::Uuid>().is_err(),
+        // axum runs the GET handler for HEAD too.
+        last => {
+            matches!(*method, Method::GET | Method::HEAD) && last.parse::<uuid::Uuid>().is_err()
+        }
     }
 }
 

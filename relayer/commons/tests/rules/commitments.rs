@@ -332,6 +332,36 @@ fn an_exchange_does_not_outlive_its_resource() {
 }
 
 #[test]
+fn an_approved_exchange_without_dates_keeps_its_resource_until_it_ends_or_is_disputed() {
+    for is_disputed in [false, true] {
+        let mut scene = Scene::new();
+        let van = scene.van(json!({})).unwrap();
+        let exchange = scene.exchange(1, van, json!({})).unwrap();
+        scene.adopt(exchange, &[0, 1]).unwrap();
+        let refused = refusal(&scene, 0, "withdrawn", Some(van), json!({}));
+        assert_eq!(refused.rule, Rule::Taken);
+        let remedy = format!("`folkmoot exchange dispute {exchange} REASON`");
+        assert!(refused.detail.contains(&remedy), "{refused}");
+
+        let renamed = revised(&scene, van, json!({ "name": "Old van" }));
+        scene.tell(0, "resource_revised", van, renamed).unwrap();
+        if is_disputed {
+            let complaint = json!({ "about": exchange, "reason": "Sold", "against": [IDS[1]] });
+            scene.open(0, "dispute_raised", complaint).unwrap();
+        } else {
+            for by in [0, 1] {
+                let name = "resource_exchange_step_confirmed";
+                scene
+                    .tell(by, name, exchange, json!({ "step": 1 }))
+                    .unwrap();
+            }
+        }
+        assert_eq!(scene.step(0, "withdrawn", van), Ok("withdrawn"));
+        assert_replays(&scene);
+    }
+}
+
+#[test]
 fn a_waiting_booking_is_not_offered_a_time_that_has_closed() {
     let mut scene = Scene::new();
     let van = scene.van(json!({})).unwrap();

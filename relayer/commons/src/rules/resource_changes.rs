@@ -7,7 +7,7 @@ use uuid::Uuid;
 
 use crate::schedule::{OpeningHours, without};
 use crate::{
-    Aggregate, Body, Command, Fact, Location, Period, Refusal, Resource, Rule, State, Status,
+    Aggregate, Body, Command, Fact, Kind, Location, Period, Refusal, Resource, Rule, State, Status,
 };
 
 /// A resource that moves by less than this has only had its coordinates corrected.
@@ -36,7 +36,7 @@ pub(crate) fn check(
     }
 }
 
-/// Refuses a revision that takes away a promised period. `revised` is `None` for a withdrawal.
+/// Refuses a change that takes away something that a booking or an exchange needs. `revised` is `None` for a withdrawal.
 fn check_change(
     state: &State,
     id: Uuid,
@@ -46,9 +46,37 @@ fn check_change(
     let Some(old) = state.get(id).and_then(Aggregate::resource) else {
         return Ok(());
     };
+    let mut broken = losing_time(state, id, old, revised, now);
+    if revised.is_none() {
+        broken.extend(undated_exchanges(state, id));
+    }
+    // An approved exchange is the hardest to end, so the owner hears of it before cancelling anything.
+    broken.sort_by_key(|one| one.head.status != Status::Approved);
+    let Some(first) = broken.first() else {
+        return Ok(());
+    };
+    let named = broken.iter().take(MAX_NAMED);
+    let named: Vec<_> = named.map(|one| one.head.id.to_string()).collect();
+    Err(Rule::Taken.because(format!(
+        "this change to {} affects {} of its bookings and exchanges, starting with {}; {}",
+        old.name,
+        broken.len(),
+        named.join(", "),
+        how_to_end(first)
+    )))
+}
+
+/// Returns the bookings and exchanges whose reserved time a change takes away, soonest first.
+fn losing_time<'s>(
+    state: &'s State,
+    id: Uuid,
+    old: &Resource,
+    revised: Option<&Resource>,
+    now: DateTime<Utc>,
+) -> Vec<&'s Aggregate> {
     let promised = promised(state, id, revised.is_some(), now);
     let Some(end) = promised.iter().map(|(_, period)| period.end).max() else {
-        return Ok(());
+        return Vec::new();
     };
     let ahead = Period { start: now, end };
     let open =
@@ -69,21 +97,22 @@ fn check_change(
     let broken = promised
         .into_iter()
         .filter(|(one, period)| is_lost(*period) || is_shifted(one));
-    let mut broken: Vec<_> = broken.map(|(one, _)| one).collect();
-    // An approved exchange is the hardest to end, so the owner hears of it before cancelling anything.
-    broken.sort_by_key(|one| one.head.status != Status::Approved);
-    let Some(first) = broken.first() else {
-        return Ok(());
-    };
-    let named = broken.iter().take(MAX_NAMED);
-    let named: Vec<_> = named.map(|one| one.head.id.to_string()).collect();
-    Err(Rule::Taken.because(format!(
-        "this change to {} affects {} of its bookings and exchanges, starting with {}; {}",
-        old.name,
-        broken.len(),
-        named.join(", "),
-        how_to_end(first)
-    )))
+    broken.map(|(one, _)| one).collect()
+}
+
+/// Returns the approved exchanges that need a resource but reserve no days.
+///
+/// Disputed exchanges are left out. These exchanges never expire, so the other cooperative could otherwise block a
+/// withdrawal permanently by not responding.
+fn undated_exchanges(state: &State, id: Uuid) -> impl Iterator<Item = &Aggregate> {
+    state.of(Kind::Exchange).filter(move |one| {
+        one.head.status == Status::Approved
+            && one
+                .exchange()
+                .is_some_and(|exchange| exchange.proposal.resource_id == id)
+            && one.held_days().is_none()
+            && state.held_by(one).is_none()
+    })
 }
 
 /// Returns the step by which the owner ends a booking or an exchange.
@@ -96,6 +125,9 @@ fn how_to_end(one: &Aggregate) -> String {
         ),
         Some(_) => format!(
             "first withdraw the proposed exchange on its page or with `folkmoot exchange withdraw {id}`"
+        ),
+        None if one.exchange().is_some() => format!(
+            "exchange {id} is approved and doesn't expire; both cooperatives must first confirm its last step, or you can raise a dispute on its page or with `folkmoot exchange dispute {id} REASON` and then withdraw the resource"
         ),
         None => format!(
             "first cancel the booking on its page or with `folkmoot booking cancel {id}`, which costs the booker nothing"

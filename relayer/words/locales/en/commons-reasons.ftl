@@ -38,6 +38,7 @@ why-commons-reserved-for-others = { $title } is reserved { $period }; choose ano
 why-commons-reserved-not-approved = { $title } is reserved { $period } for exchange { $id }, which is not approved; these days can't be booked until it is approved or withdrawn
 why-commons-change-affects-bookings = this change to { $name } affects { $count } of its bookings and exchanges, starting with { $ids }; { $remedy }
 why-commons-end-approved-exchange = exchange { $id } is approved, and ends after { $last } or when both cooperatives confirm its last step; to end it sooner, raise a dispute on its page or with `folkmoot exchange dispute { $exchange } REASON`, then propose a resolution that ends the dealing, which both cooperatives must approve
+why-commons-end-undated-exchange = exchange { $id } is approved and doesn't expire; both cooperatives must first confirm its last step, or you can raise a dispute on its page or with `folkmoot exchange dispute { $exchange } REASON` and then withdraw the resource
 why-commons-end-proposed-exchange = first withdraw the proposed exchange on its page or with `folkmoot exchange withdraw { $id }`
 why-commons-end-booking = first cancel the booking on its page or with `folkmoot booking cancel { $id }`, which costs the booker nothing
 

@@ -38,6 +38,7 @@ why-commons-reserved-for-others = { $title } tiene una reserva { $period }; elig
 why-commons-reserved-not-approved = { $title } tiene una reserva { $period } para el intercambio { $id }, que no está aprobado; esos días no se pueden reservar hasta que se apruebe o se retire
 why-commons-change-affects-bookings = este cambio en { $name } afecta a { $count } de sus reservas e intercambios, empezando por { $ids }; { $remedy }
 why-commons-end-approved-exchange = el intercambio { $id } está aprobado, y termina después del { $last } o cuando ambas cooperativas confirmen su último paso; para terminarlo antes, abre una disputa en su página o con `folkmoot exchange dispute { $exchange } MOTIVO`, y luego propón una solución que ponga fin al trato, que ambas cooperativas deben aprobar
+why-commons-end-undated-exchange = el intercambio { $id } está aprobado y no caduca; ambas cooperativas deben confirmar antes su último paso, o puedes abrir una disputa en su página o con `folkmoot exchange dispute { $exchange } MOTIVO` y luego retirar el recurso
 why-commons-end-proposed-exchange = retira primero el intercambio propuesto en su página o con `folkmoot exchange withdraw { $id }`
 why-commons-end-booking = cancela primero la reserva en su página o con `folkmoot booking cancel { $id }`, sin coste para quien reservó
 

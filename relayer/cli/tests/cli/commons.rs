@@ -265,6 +265,14 @@ fn returns_damaged(home: &Path, says: impl Fn(&str, &str) -> String) {
     );
     says(&format!("{back} farmer"), "name the same damage to agree");
     says(
+        &format!("{back} farmer --damage 12EUR"),
+        "The other side stated damage of 20.00 EUR. Your amount replaces theirs, so they must confirm the return again.",
+    );
+    says(
+        &format!("{back} baker --damage 20EUR"),
+        "The other side stated damage of 12.00 EUR.",
+    );
+    says(
         &format!("{back} farmer --damage 20EUR"),
         "Farm owes Bakery 21.00 EUR",
     );

@@ -3,10 +3,11 @@
 use chrono::{DateTime, Utc};
 use clap::{Args, Subcommand};
 use folkmoot_commons::wire::{Request, Reservation, Series};
-use folkmoot_commons::{Fact, Kind, Money, Period, Return, Share, Uuid};
+use folkmoot_commons::{Fact, Kind, Money, Period, Return, Share, Status, Uuid};
 
 use super::session::{CommonCommand, CommonsSession, RecordId, time};
 use super::time_zone;
+use crate::output::print_stderr;
 use crate::{CliError, parse};
 
 /// What can be done with bookings.
@@ -121,11 +122,46 @@ impl Command {
             Self::Confirm(which) => session.step(which, Fact::BookingConfirmed).await,
             Self::Cancel(which) => session.step(which, Fact::BookingCancelled).await,
             Self::HandOver(which) => session.step(which, Fact::BookingHandedOver).await,
-            Self::Return { id, damage } => {
-                let fact = Fact::BookingReturned(Return { damage });
-                session.submit(Request::about(id, fact)).await
-            }
+            Self::Return { id, damage } => confirm_return(session, id, damage).await,
             Self::Any(command) => session.run_common(Kind::Booking, command).await,
         }
     }
+}
+
+/// Confirms a return, and reports on stderr if that cancels the other side's confirmation.
+async fn confirm_return(
+    session: CommonsSession<'_>,
+    id: Uuid,
+    damage: Option<Money>,
+) -> Result<(), CliError> {
+    let replaced = conflicting_damage(&session, id, damage).await;
+    let request = Request::about(id, Fact::BookingReturned(Return { damage }));
+    session.submit(request).await?;
+    if let Some(stated) = replaced {
+        print_stderr(&format!(
+            "The other side stated {stated}. Your amount replaces theirs, so they must confirm the return again."
+        ));
+    }
+    Ok(())
+}
+
+/// Describes the damage that the other side has confirmed, if it differs from `damage`.
+///
+/// Returns `None` if the booking can't be read, so that the command itself reports the error.
+async fn conflicting_damage(
+    session: &CommonsSession<'_>,
+    id: Uuid,
+    damage: Option<Money>,
+) -> Option<String> {
+    let record = session.client.aggregate(id).await.ok()?;
+    let own = session.client.me().await.ok()?.cooperative()?;
+    let (head, stated) = (&record.head, record.booking()?.damage);
+    let other_has_confirmed = head.status == Status::InUse
+        && head.home != head.initiator.cooperative
+        && head.awaiting == [own];
+    let differs = stated != damage.filter(|damage| damage.cents != 0);
+    (other_has_confirmed && differs).then(|| match stated {
+        Some(amount) => format!("damage of {amount}"),
+        None => "that there was no damage".to_owned(),
+    })
 }

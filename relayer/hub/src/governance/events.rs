@@ -44,6 +44,15 @@ impl GovernanceLog {
         caller: &Caller,
         query: &EventQuery,
     ) -> Result<GovernanceEvents, Refusal> {
+        Ok(self.search(caller, query).await?.0)
+    }
+
+    /// Returns a page, and the groups whose matching events were omitted because they aren't known as members.
+    async fn search(
+        &self,
+        caller: &Caller,
+        query: &EventQuery,
+    ) -> Result<(GovernanceEvents, BTreeSet<String>), Refusal> {
         caller.needs(Permission::Read)?;
         let wanted = query.event_type.as_deref();
         ensure!(
@@ -58,16 +67,22 @@ impl GovernanceLog {
             let is_about = |id| id == event.aggregate_id || Some(id) == event.related_aggregate_id;
             wanted.is_none_or(|name| name == event.event_type)
                 && query.aggregate_id.is_none_or(is_about)
-                && self.chain.is_in_network(&event.group)
         };
         let (model, limit) = (self.chain.model_with_network()?, page_size(query.limit));
         let (mut items, mut after) = (Vec::new(), query.after.unwrap_or(0));
+        let mut omitted = BTreeSet::new();
         for _ in 0..MAX_BATCHES {
             if items.len() > limit || after >= model.position {
                 break;
             }
             let (batch, end) = self.read_batch(&model, after).await?;
-            items.extend(batch.into_iter().filter(|one| matches(&one.event)));
+            for one in batch.into_iter().filter(|one| matches(&one.event)) {
+                if self.chain.is_in_network(&one.event.group) {
+                    items.push(one);
+                } else {
+                    omitted.insert(one.event.group);
+                }
+            }
             after = end;
         }
         if items.len() > limit {
@@ -75,16 +90,19 @@ impl GovernanceLog {
             after = items.last().map_or(after, |last| last.position);
         }
         let next = (after < model.position).then_some(after);
-        Ok(GovernanceEvents { items, next })
+        Ok((GovernanceEvents { items, next }, omitted))
     }
 
     /// Returns a page in the form that streams send, and the position up to which the journal was searched.
+    ///
+    /// A stream never goes back, so this fails in the same case as [`Self::after`].
     pub async fn entries(
         &self,
         caller: &Caller,
         query: &EventQuery,
     ) -> Result<(Vec<Entry>, Option<u64>), Refusal> {
-        let page = self.events(caller, query).await?;
+        let (page, omitted) = self.search(caller, query).await?;
+        self.check_not_members(omitted).await?;
         let entry = |one: LoggedGovernanceEvent| {
             Ok(Entry {
                 position: one.position,
@@ -108,14 +126,21 @@ impl GovernanceLog {
         let (events, others): (Vec<_>, Vec<_>) = batch
             .into_iter()
             .partition(|one| self.chain.is_in_network(&one.event.group));
-        for group in BTreeSet::from_iter(others.into_iter().map(|one| one.event.group)) {
+        let omitted = others.into_iter().map(|one| one.event.group).collect();
+        self.check_not_members(omitted).await?;
+        Ok((events, end))
+    }
+
+    /// Fails if the chain, which may be ahead of the journal, gives any of these groups a seat in the network.
+    async fn check_not_members(&self, groups: BTreeSet<String>) -> Result<(), Refusal> {
+        for group in groups {
             ensure!(
                 self.chain.network_seat(&group).await?.is_none(),
                 Unavailable,
                 "the journal has not read yet that group {group} has joined the network"
             );
         }
-        Ok((events, end))
+        Ok(())
     }
 
     /// The governance events of all groups in one batch, and the batch's last position. Stops where the model does.

@@ -95,13 +95,12 @@ impl Recurrence {
         )
     }
 
-    /// Returns the occurrence on a date. One that starts in an hour that the clocks skip starts an hour later, and
-    /// keeps its length. Any other keeps its local times, so that it fits opening hours with the same times.
+    /// Returns the occurrence on a date. One that starts in an hour that the clocks skip starts an hour later. It
+    /// keeps its local end, so that it fits opening hours with the same times, or its length if nothing would be left.
     fn on(&self, zone: Tz, date: NaiveDate) -> Option<Period> {
         let (first, length) = (date.and_time(self.start.time()), self.end - self.start);
         let start = instant(zone, first)?;
-        let is_moved = local(zone, start) != first;
-        let end = instant(zone, first + length).filter(|end| !is_moved && *end > start);
+        let end = instant(zone, first + length).filter(|end| *end > start);
         Some(Period {
             start,
             end: end.unwrap_or(start + length),

@@ -143,15 +143,6 @@ fn a_series_in_the_hour_that_the_clocks_skip_keeps_its_length() {
     assert_eq!(series.and_then(|one| one.all()), Ok(expected.into()));
 }
 
-#[test]
-fn a_series_date_that_starts_in_the_skipped_hour_and_ends_after_it_keeps_its_length() {
-    let weekly = json!({ "start": "2027-03-21T02:30:00", "end": "2027-03-21T04:00:00", "time_zone": "Europe/Madrid", "rrule": "FREQ=WEEKLY;COUNT=3" });
-    let series: Recurrence = serde_json::from_value(weekly).unwrap();
-    let in_utc = |one: Period| format!("{}-{}", one.start.format("%R"), one.end.format("%R"));
-    let times: Vec<_> = series.all().unwrap().into_iter().map(in_utc).collect();
-    assert_eq!(times, ["01:30-03:00", "01:30-03:00", "00:30-02:00"]);
-}
-
 fn part(name: &'static str, values: &'static [&'static str]) -> BoxedStrategy<String> {
     let some = subsequence(values, 1..3).prop_map(move |all| format!(";{name}={}", all.join(",")));
     prop_oneof![Just(String::new()), some].boxed()

@@ -26,7 +26,7 @@ pub fn currencies_of_symbol(text: &str) -> &'static [&'static str] {
 /// What an amount is counted in, and how its writer marks decimals.
 ///
 /// `12.50`, `12,50`, `1,234.50`, `1.234,50` and `1 234,50` are read in every language. `1,500` could be either 1500 or 1.5.
-/// It is read as 1.5 only if the comma is the writer's decimal mark and the unit has exactly three decimals.
+/// It is read as 1.5 only if the comma is the writer's decimal mark and the unit has three decimals or more.
 #[derive(Debug, Clone, Copy)]
 pub struct AmountFormat<'a> {
     unit: &'a str,
@@ -131,7 +131,7 @@ impl<'a> AmountFormat<'a> {
         }
         let may_be_thousands = fraction.len() == 3 && is_first_group(whole);
         let is_own_mark = decimal_mark.is_some_and(|(_, mark)| mark.starts_with(self.decimal_mark));
-        if may_be_thousands && !(is_own_mark && self.decimals == 3) {
+        if may_be_thousands && !(is_own_mark && self.decimals >= 3) {
             return Err(self.ambiguous(whole, fraction));
         }
         Ok((ungrouped(whole).ok_or(AmountError::Malformed)?, fraction))
@@ -141,10 +141,6 @@ impl<'a> AmountFormat<'a> {
         let needed = fraction.trim_end_matches('0');
         let decimal = match needed {
             "" => whole.to_owned(),
-            // Without a fourth decimal, the suggestion would be ambiguous too.
-            _ if needed.len() == 3 && self.decimals > 3 => {
-                format!("{whole}{}{needed}0", self.decimal_mark)
-            }
             _ => format!("{whole}{}{needed}", self.decimal_mark),
         };
         AmountError::Ambiguous {

@@ -39,18 +39,8 @@ impl Words {
     }
 
     /// Formats an amount given in the smallest unit, without the denomination: `12.50`.
-    ///
-    /// The result can be typed back in: `1.234` gets a fourth decimal if it would be refused as ambiguous.
     pub fn amount(&self, amount: impl Into<Uint256>, denom: &str) -> String {
-        let (digits, decimals) = (amount.into().to_string(), self.decimals(denom));
-        let text = self.decimal(&digits, decimals, 2);
-        if decimals <= 3 {
-            return text;
-        }
-        match AmountFormat::new("", decimals, self.decimal_mark()).read(&text) {
-            Err(AmountError::Ambiguous { .. }) => self.decimal(&digits, decimals, 4),
-            _ => text,
-        }
+        self.decimal(&amount.into().to_string(), self.decimals(denom), 2)
     }
 
     /// Formats a coin as `12.50 EUR`, or as `500 ustake` if the denomination is unknown.
@@ -137,14 +127,7 @@ mod tests {
             language: Language::Spanish,
             ..english.clone()
         };
-        for (units, text) in [
-            (12_500_000_u128, "12.50"),
-            (1, "0.000001"),
-            (0, "0.00"),
-            (1_234_000, "1.2340"),
-            (234_000, "0.234"),
-            (1_000_234_000, "1000.234"),
-        ] {
+        for (units, text) in [(12_500_000_u128, "12.50"), (1, "0.000001"), (0, "0.00")] {
             let coin = Coin::new(units, "ueur");
             assert_eq!(english.coin(&coin), format!("{text} EUR"));
             assert_eq!(

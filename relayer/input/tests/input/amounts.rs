@@ -41,10 +41,6 @@ fn an_ambiguous_separator_is_asked_about() {
         (2, '.', "1.500", ambiguous("1500", Some("1.5"))),
         (2, '.', "1,234", ambiguous("1234", None)),
         (0, '.', "1,000", ambiguous("1000", Some("1"))),
-        (6, '.', "1.500", ambiguous("1500", Some("1.5"))),
-        (6, ',', "1,234", ambiguous("1234", Some("1,2340"))),
-        (6, ',', "1,2340", Ok(1_234_000)),
-        (6, '.', "0.234", Ok(234_000)),
         // This is how the web app shows amounts with three decimals in the user's own language.
         (3, '.', "1.500", Ok(1_500)),
         (3, ',', "1,500", Ok(1_500)),

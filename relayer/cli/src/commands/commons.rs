@@ -3,6 +3,7 @@
 mod aid;
 mod booking;
 mod coop;
+mod details;
 mod event;
 mod exchange;
 mod labour;

@@ -148,6 +148,7 @@ fn a_steward_offers_books_proposes_and_reads_the_log() {
         &format!("coop show {}", says("coop list", "Grocery")),
         "decided by proposal 2 of",
     );
+    says(&format!("resource show {press}"), "resource type: ");
     says(
         &format!("simulate --preset majority --runs 100 --like {grocery}"),
         "With turnout like last year's (4 votes)",

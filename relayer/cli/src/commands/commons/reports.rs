@@ -5,6 +5,7 @@ use folkmoot_commons::{Aggregate, Body, Complaint, Event, Fact, Status, Unit, Uu
 use serde::Serialize;
 use serde_json::{Value, json};
 
+use super::details::outline;
 use crate::display;
 use crate::output::{Report, bold, good, indent};
 
@@ -234,7 +235,7 @@ impl Report for RecordReport<'_> {
                     proof.group
                 )
             }));
-            lines.push(format!("{:#}", json!(self.one.body)["details"]));
+            lines.extend(outline(&json!(self.one.body)["details"], &name));
         }
         format!(
             "{} {}\n{}",

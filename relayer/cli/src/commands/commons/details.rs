@@ -1,0 +1,94 @@
+//! Lays out a record's details as an indented outline.
+
+use chrono::{DateTime, Utc};
+use folkmoot_commons::{Money, Uuid};
+use serde::Deserialize;
+use serde_json::Value;
+
+use crate::display;
+
+/// The fields that hold a time. Other text may look like one, and stays as it was written.
+const TIME_FIELDS: [&str; 2] = ["start", "end"];
+
+/// Returns a line for each field that has a value. `name` gives a cooperative's name, or else the ID.
+pub(super) fn outline(details: &Value, name: &dyn Fn(&Uuid) -> String) -> Vec<String> {
+    let fields = details.as_object().into_iter().flatten();
+    fields
+        .flat_map(|(key, value)| field(key, value, name))
+        .collect()
+}
+
+fn field(key: &str, value: &Value, name: &dyn Fn(&Uuid) -> String) -> Vec<String> {
+    let label = key
+        .parse()
+        .map_or_else(|_| key.replace('_', " "), |id| name(&id));
+    let items = value
+        .as_array()
+        .map_or(std::slice::from_ref(value), Vec::as_slice);
+    let lines = |item| match inline(key, item, name) {
+        Some(text) if text.is_empty() => Vec::new(),
+        Some(text) => vec![format!("{label}: {text}")],
+        None => section(&label, &outline(item, name)),
+    };
+    items.iter().flat_map(lines).collect()
+}
+
+fn section(label: &str, lines: &[String]) -> Vec<String> {
+    let heading = lines.first().map(|_| format!("{label}:"));
+    let body = lines.iter().map(|line| format!("  {line}"));
+    heading.into_iter().chain(body).collect()
+}
+
+/// Formats a value that fits on one line.
+fn inline(key: &str, value: &Value, name: &dyn Fn(&Uuid) -> String) -> Option<String> {
+    Some(match value {
+        Value::Null => String::new(),
+        Value::Bool(is_set) => if *is_set { "yes" } else { "no" }.to_owned(),
+        Value::String(text) => match (text.parse::<DateTime<Utc>>(), text.parse()) {
+            (Ok(at), _) if TIME_FIELDS.contains(&key) => {
+                display::instant(at.timestamp().cast_unsigned())
+            }
+            (_, Ok(id)) => name(&id),
+            _ => display::line(text),
+        },
+        Value::Number(_) | Value::Array(_) => display::line(&value.to_string()),
+        Value::Object(_) => Money::deserialize(value).ok()?.to_string(),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn shows_amounts_and_names_and_omits_empty_fields() {
+        let farm = Uuid::from_u128(1);
+        let details = json!({
+            "confirmers": [],
+            "cost_model": { "per": "hour", "rate": { "cents": 1250, "currency": "EUR" } },
+            "hold": false,
+            "offers": { farm.to_string(): "A pump" },
+            "purpose": "2027-03-01T01:00:00Z",
+            "request": { "description": "", "mandates": [null] },
+            "shares": [{ "cooperative": farm, "weight": 1 }, { "cooperative": farm, "weight": 2 }],
+        });
+        let expected = "\
+cost model:
+  per: hour
+  rate: 12.50 EUR
+hold: no
+offers:
+  Farm: A pump
+purpose: 2027-03-01T01:00:00Z
+shares:
+  cooperative: Farm
+  weight: 1
+shares:
+  cooperative: Farm
+  weight: 2";
+        let lines = outline(&details, &|_| "Farm".to_owned());
+        assert_eq!(lines.join("\n"), expected);
+    }
+}

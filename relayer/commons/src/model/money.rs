@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::fmt;
 use std::str::FromStr;
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, de};
 use utoipa::ToSchema;
 
 use crate::{Refusal, Rule, ensure};
@@ -70,9 +70,34 @@ impl fmt::Display for Currency {
 #[serde(deny_unknown_fields)]
 pub struct Money {
     /// In the currency's smallest unit.
+    #[serde(deserialize_with = "whole_cents")]
     pub cents: i64,
     /// Determines the size of the smallest unit.
     pub currency: Currency,
+}
+
+/// Reads an `i64`, with an error that tells somebody who wrote `12.50` what to write.
+fn whole_cents<'de, D: Deserializer<'de>>(from: D) -> Result<i64, D::Error> {
+    struct Cents;
+
+    impl de::Visitor<'_> for Cents {
+        type Value = i64;
+
+        fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+            f.write_str("a whole number of cents, such as 1250 for 12.50")
+        }
+
+        fn visit_i64<E: de::Error>(self, cents: i64) -> Result<i64, E> {
+            Ok(cents)
+        }
+
+        fn visit_u64<E: de::Error>(self, cents: u64) -> Result<i64, E> {
+            i64::try_from(cents)
+                .map_err(|_| E::invalid_value(de::Unexpected::Unsigned(cents), &self))
+        }
+    }
+
+    from.deserialize_i64(Cents)
 }
 
 impl Money {
@@ -162,5 +187,22 @@ impl FromStr for Money {
             .parse()
             .map(|cents| currency.cents(cents))
             .map_err(|_| unreadable())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Money;
+
+    #[test]
+    fn cents_with_decimals_are_explained() {
+        let read = |cents| {
+            serde_json::from_str::<Money>(&format!(r#"{{"cents":{cents},"currency":"EUR"}}"#))
+        };
+        assert_eq!(read("-1250").unwrap().to_string(), "-12.50 EUR");
+        for cents in ["12.50", "\"12,50\"", "9223372036854775808"] {
+            let error = read(cents).unwrap_err().to_string();
+            assert!(error.contains("such as 1250 for 12.50"), "{error}");
+        }
     }
 }

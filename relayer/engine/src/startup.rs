@@ -7,7 +7,7 @@ use folkmoot_chain::clock::{Backoff, Clock};
 use folkmoot_chain::{
     BlockReader, BlockSubscription, Client, Node, PollConfig, Status, WriterConfig,
 };
-use folkmoot_store::{SqliteStore, Store, StoreError};
+use folkmoot_store::{SqliteStore, Store};
 use tracing::warn;
 
 use crate::accounts::Accounts;
@@ -100,7 +100,7 @@ pub(crate) async fn open_store(
         };
         match opened {
             Ok(store) => return Ok(store),
-            Err(error) if is_locked(&error) => {
+            Err(error) if error.is_locked() => {
                 let wait = backoff.step();
                 warn!(%error, wait_ms = wait.as_millis(), "waiting for the database");
                 clock.sleep(wait).await;
@@ -108,11 +108,6 @@ pub(crate) async fn open_store(
             Err(error) => return Err(error.into()),
         }
     }
-}
-
-/// Whether another process is holding the database.
-fn is_locked(error: &StoreError) -> bool {
-    error.to_string().contains("database is locked")
 }
 
 /// Returns the latest block height and time, waiting for the node if necessary.

@@ -2,7 +2,12 @@
 
 use std::path::PathBuf;
 
+use sqlx::migrate::MigrateError;
 use thiserror::Error;
+
+/// SQLite's result code for an error without a more specific one.
+pub(crate) const SQLITE_ERROR: u32 = 1;
+const SQLITE_BUSY: u32 = 5;
 
 /// A failed store operation.
 #[derive(Debug, Error)]
@@ -21,7 +26,7 @@ pub enum StoreError {
         /// The database file.
         path: PathBuf,
         /// The migrator's error.
-        source: sqlx::migrate::MigrateError,
+        source: MigrateError,
     },
     /// The lock file, which keeps a second process out, can't be opened or locked.
     #[error("lock file {path} can't be used: {source}")]
@@ -90,4 +95,25 @@ pub enum StoreError {
         /// A description of the valid values.
         expected: &'static str,
     },
+}
+
+impl StoreError {
+    /// Returns whether another connection holds the database's write lock, so that a later attempt may succeed.
+    pub fn is_locked(&self) -> bool {
+        match self {
+            Self::Open { source, .. }
+            | Self::Database(source)
+            | Self::Migrate {
+                source: MigrateError::Execute(source) | MigrateError::ExecuteMigration(source, _),
+                ..
+            } => sqlite_code(source) == Some(SQLITE_BUSY),
+            _ => false,
+        }
+    }
+}
+
+/// Returns SQLite's primary result code, which is the low byte of the extended one.
+pub(crate) fn sqlite_code(error: &sqlx::Error) -> Option<u32> {
+    let extended: u32 = error.as_database_error()?.code()?.parse().ok()?;
+    Some(extended & 0xff)
 }

@@ -148,17 +148,16 @@ impl Services {
                 },
             ))
         };
-        let written = self
-            .0
-            .submit_all(
-                &caller,
-                events
-                    .into_iter()
-                    .map(request)
-                    .collect::<Result<_, Refusal>>()?,
-            )
-            .await
-            .map_err(explain_unknown)?;
+        let requests: Vec<_> = events
+            .into_iter()
+            .map(request)
+            .collect::<Result<_, Refusal>>()?;
+        let named: Vec<_> = requests
+            .iter()
+            .filter_map(|(_, one)| one.aggregate_id)
+            .collect();
+        let written = self.0.submit_all(&caller, requests).await;
+        let written = written.map_err(|refusal| self.explain_unknown(&caller, &named, refusal))?;
         let result = |event: &Event| EventResult {
             ok: true,
             id: event.event_id.to_string(),
@@ -167,6 +166,21 @@ impl Services {
         Ok(BatchResult {
             results: written.iter().map(result).collect(),
         })
+    }
+
+    /// The message has a field for the id of what an event creates, so callers are tempted to choose one.
+    fn explain_unknown(
+        &self,
+        caller: &Caller,
+        named: &[uuid::Uuid],
+        mut refusal: Refusal,
+    ) -> Refusal {
+        let is_unknown = |id: &uuid::Uuid| self.0.aggregate(caller, *id).is_err();
+        if refusal.rule == Rule::Unknown && named.iter().any(is_unknown) {
+            refusal.detail +=
+                "; to create one, leave aggregate_id empty, and the server assigns it";
+        }
+        refusal
     }
 }
 
@@ -278,14 +292,6 @@ fn prefetch<T: Send + 'static>(
     tokio::spawn(reading);
     // Dropping the handle cancels the reading task.
     receiver.chain(wanted.into_stream().flat_map(|_| stream::empty()))
-}
-
-/// The message has a field for the id of what an event creates, so callers are tempted to choose one.
-fn explain_unknown(mut refusal: Refusal) -> Refusal {
-    if refusal.detail.starts_with("there is no aggregate") {
-        refusal.detail += "; to create one, leave aggregate_id empty, and the server assigns it";
-    }
-    refusal
 }
 
 fn non_empty(text: String) -> Option<String> {

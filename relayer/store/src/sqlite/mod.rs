@@ -21,6 +21,7 @@ use sqlx::sqlite::{
 use sqlx::{AssertSqlSafe, SqlSafeStr, SqlStr, Sqlite};
 use tracing::warn;
 
+use crate::error::{SQLITE_ERROR, sqlite_code};
 use crate::{
     BallotRepository, CursorRepository, DutyRepository, GroupRepository, OrderRepository,
     PaymentRepository, Repository, SkipRepository, Store, StoreError,
@@ -159,7 +160,8 @@ async fn migrate(pool: &SqlitePool, path: &Path) -> Result<(), StoreError> {
 async fn roll_back_if_open(connection: &mut SqliteConnection) -> Result<bool, sqlx::Error> {
     Ok(match sqlx::query("ROLLBACK").execute(connection).await {
         Ok(_) => true,
-        Err(error) => error.to_string().contains("no transaction is active"),
+        // No transaction was open.
+        Err(error) => sqlite_code(&error) == Some(SQLITE_ERROR),
     })
 }
 

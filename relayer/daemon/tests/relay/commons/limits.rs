@@ -163,6 +163,26 @@ async fn grpc_takes_at_most_128_kib_of_event_data() {
 }
 
 #[tokio::test]
+async fn grpc_explains_an_id_that_the_caller_chose() {
+    let cluster = Cluster::shared().await;
+    let mut sent = tonic::Request::new(icn::EconomicEvent {
+        event_id: "1".to_owned(),
+        event_type: "mutual_aid_requested".to_owned(),
+        aggregate_id: folkmoot_commons::Uuid::from_u128(7).to_string(),
+        event_data: br#"{ "need": "Flour" }"#.to_vec(),
+        ..Default::default()
+    });
+    let bearer = format!("Bearer {}", cluster.token("bakery").await);
+    sent.metadata_mut()
+        .insert("authorization", bearer.parse().unwrap());
+    let mut store = event_store(&cluster).await;
+    let refused = store.append_event(sent).await.unwrap_err();
+    assert_eq!(refused.code(), Code::NotFound);
+    let message = refused.message();
+    assert!(message.contains("leave aggregate_id empty"), "{message}");
+}
+
+#[tokio::test]
 async fn grpc_counts_a_batch_before_decoding_it() {
     let cluster = Cluster::shared().await;
     let mut store = event_store(&cluster).await;

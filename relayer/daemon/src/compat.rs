@@ -1,6 +1,8 @@
-//! Released paths of items that now live in `folkmoot-engine`.
+//! Released paths of items that were renamed, or now live in `folkmoot-engine`.
 
 pub use folkmoot_engine::{health, metrics};
+
+pub use crate::api::ApiError as Problem;
 
 /// The former home of [`folkmoot_engine::jobs`] and [`folkmoot_engine::faults`].
 pub mod duty {

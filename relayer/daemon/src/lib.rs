@@ -11,4 +11,4 @@ pub mod relay;
 pub mod traces;
 
 #[doc(hidden)]
-pub use compat::*;
+pub use compat::{duty, health, metrics, peers};

@@ -5,8 +5,8 @@
 //! engine runs the same jobs, only later.
 //!
 //! To run it, call [`Engine::open`] with [`Settings`], keep an [`Engine::handle`], and [`Engine::spawn`] it into a
-//! [`TaskGroup`]. [`survey()`] is a dry run. The engine has no configuration file and no HTTP server: `folkmoot-daemon` adds
-//! those, and stores the ballots and orders that the engine submits.
+//! [`TaskGroup`]. [`survey()`] is a dry run. [`intake::Intake`] accepts members' signed ballots and orders. The engine has no
+//! configuration file and no HTTP server: `folkmoot-daemon` adds those.
 //!
 //! | Folder | Responsibility |
 //! |---|---|
@@ -14,6 +14,7 @@
 //! | `groups` | Caches the followed groups' state, and refreshes what events touch |
 //! | `scheduler` | The main loop: plans jobs, runs them, and retries failures |
 //! | `jobs` | One file for each kind of job |
+//! | `intake` | Validates and stores members' signed ballots and orders, and issues receipts |
 //! | `orders` | Submits members' signed orders |
 //! | `accounts` | Signing accounts, balances and budgets |
 //! | `contract` | Reads a group's contract, and caches its members |
@@ -30,11 +31,13 @@ mod follower;
 mod groups;
 mod handle;
 pub mod health;
+pub mod intake;
 pub mod jobs;
 mod maintenance;
 pub mod metrics;
 pub mod orders;
 pub mod peers;
+pub mod rate_limit;
 mod scheduler;
 mod settings;
 mod startup;

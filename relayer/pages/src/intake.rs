@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use cosmwasm_std::Coin;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::Signer;
 use folkmoot_founding::{CodeInfo, Founding};
@@ -11,22 +10,8 @@ use folkmoot_protocol::intake::{JsonTransport, Problem, Service};
 use folkmoot_rules::SeatId;
 use serde_json::Value;
 
+use crate::Call;
 use crate::error::Refusal;
-
-/// A contract call that a member sends and pays for from their own account.
-#[derive(Debug, Clone, Copy)]
-pub struct Call<'a> {
-    /// The client's IP address, or `None` if the client is exempt from rate limits.
-    pub from: Option<std::net::IpAddr>,
-    /// The member's account.
-    pub sender: &'a str,
-    /// The address of the group's contract.
-    pub group: &'a str,
-    /// The message to execute.
-    pub message: &'a ExecuteMsg,
-    /// The coins to send with the message.
-    pub funds: &'a [Coin],
-}
 
 /// The relayer, as the web app uses it: for queries, signed messages and the creation of groups.
 ///

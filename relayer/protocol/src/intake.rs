@@ -3,6 +3,7 @@
 //! A client asks for a form, has the member's wallet sign the form's [`Message`], sends the [`Submission`], and polls
 //! the [`Receipt`]. [`Service`] has these steps, and the types are also the JSON of the REST API.
 
+mod call;
 mod forms;
 mod json_transport;
 mod lenient;
@@ -12,6 +13,7 @@ mod receipt;
 mod service;
 mod submission;
 
+pub use call::Call;
 pub use forms::{BallotForm, BallotRequest, Message, OrderForm, OrderRequest, UnsignedOrder};
 pub use json_transport::JsonTransport;
 pub use lenient::require_defaulted_fields;

@@ -119,6 +119,7 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-plan",
             "folkmoot-rules",
             "folkmoot-store",
+            "folkmoot-wallets",
             "folkmoot-protocol",
         ],
     ),

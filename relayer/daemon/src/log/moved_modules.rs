@@ -10,6 +10,7 @@ const MOVED: &[(&str, &str)] = &[
         "folkmoot_daemon::api::middleware::connections",
     ),
     ("api::figures", "folkmoot_daemon::api::metrics"),
+    ("api::problem", "folkmoot_engine::intake::problems"),
     (
         "duty::carry_ballots",
         "folkmoot_engine::jobs::carry_ballots",

@@ -9,8 +9,8 @@ use serde_json::json;
 
 use super::advice::wallet_apps;
 use super::island;
+use crate::Call;
 use crate::error::Refusal;
-use crate::intake::Call;
 use crate::paths;
 use crate::request::{Reply, RequestContext, Submission};
 use crate::ui::{Page, Text};

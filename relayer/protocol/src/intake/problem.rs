@@ -1,10 +1,15 @@
 //! Errors in the format of RFC 9457.
 
+use std::time::Duration;
+
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
 use super::lenient::or_default;
+
+/// The field that gives the seconds until a retry, like the HTTP header of the same name.
+const RETRY_AFTER: &str = "retry_after";
 
 /// Why a request was rejected or failed. The type is stable, and the detail is for people.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -47,9 +52,36 @@ impl Problem {
         }
     }
 
+    /// Replaces the code's usual title.
+    pub fn titled(mut self, title: &str) -> Self {
+        title.clone_into(&mut self.title);
+        self
+    }
+
+    /// Adds a field for programs.
+    pub fn with(mut self, name: &str, value: impl Into<Value>) -> Self {
+        self.more.insert(name.to_owned(), value.into());
+        self
+    }
+
+    /// Adds the time until a retry, rounded up to whole seconds.
+    pub fn after(self, wait: Duration) -> Self {
+        self.with(RETRY_AFTER, wait.as_secs().saturating_add(1))
+    }
+
+    /// Returns the seconds until a retry, if the problem names them.
+    pub fn retry_after(&self) -> Option<u64> {
+        self.more.get(RETRY_AFTER).and_then(Value::as_u64)
+    }
+
+    /// The request can't be parsed.
+    pub fn malformed(detail: impl Into<String>) -> Self {
+        Self::new(Code::Malformed, detail)
+    }
+
     /// The body of a request for a form can't be parsed.
     pub fn unreadable_request(error: serde_json::Error) -> Self {
-        Self::new(Code::Malformed, format!("the body can't be read: {error}"))
+        Self::malformed(format!("the body can't be read: {error}"))
     }
 
     /// Another relayer's response can't be parsed.

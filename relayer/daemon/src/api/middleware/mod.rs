@@ -1,12 +1,10 @@
 //! Rate limits, timeouts and concurrency limits, so that no client can keep others from voting.
 //!
 //! `connections.rs` limits connections. A request counts against its client's address, must arrive in full before a
-//! timeout, and then waits for a concurrency permit. A stored ballot or order also counts against the seat that signed
-//! it.
+//! timeout, and then waits for a concurrency permit. The engine's intake has a further limit for each seat.
 
 mod client_address;
 mod connections;
-mod rate_limit;
 mod tls;
 
 use std::net::IpAddr;
@@ -22,10 +20,11 @@ use axum::http::StatusCode;
 use axum::http::request::Parts;
 use axum::middleware::Next;
 use axum::response::Response;
+use folkmoot_engine::intake::Batch;
 use folkmoot_engine::metrics::Metrics;
+use folkmoot_engine::rate_limit::KeyedLimit;
 use folkmoot_pages::ClientQueues;
-use folkmoot_protocol::intake::Code;
-use folkmoot_rules::SeatId;
+use folkmoot_protocol::intake::{Code, Problem};
 use serde::de::IgnoredAny;
 use tokio::net::TcpListener;
 use tokio::sync::Semaphore;
@@ -34,13 +33,11 @@ use tokio_rustls::TlsAcceptor;
 use tokio_util::sync::CancellationToken;
 
 pub(crate) use self::tls::acceptor;
-use super::{MAX_BODY, Problem};
+use super::{ApiError, MAX_BODY};
 use crate::config::Limits;
 use connections::Origin;
-use rate_limit::KeyedLimit;
 
 const MINUTE: Duration = Duration::from_secs(60);
-const DAY: Duration = Duration::from_secs(86_400);
 /// Steps of members' own transactions per minute, for all clients together. Group creation has a separate limit of this
 /// size.
 const TRANSACTIONS: NonZeroU32 = NonZeroU32::new(60).unwrap();
@@ -62,7 +59,6 @@ struct Inner {
     /// `None` stands for all clients of a proxy that does not name them.
     chain_requests: KeyedLimit<Option<IpAddr>>,
     chain_queues: ClientQueues,
-    seats: KeyedLimit<(String, SeatId)>,
     transactions: KeyedLimit<()>,
     own_transactions: KeyedLimit<IpAddr>,
     foundings: KeyedLimit<()>,
@@ -80,7 +76,6 @@ impl Limiter {
             addresses: KeyedLimit::new(limits.max_requests_per_minute, MINUTE),
             chain_requests: KeyedLimit::new(limits.max_requests_per_minute, MINUTE),
             chain_queues: ClientQueues::default(),
-            seats: KeyedLimit::new(limits.max_acts_per_day, DAY),
             transactions: KeyedLimit::new(TRANSACTIONS, MINUTE),
             own_transactions: KeyedLimit::new(OWN_TRANSACTIONS, MINUTE),
             foundings: KeyedLimit::new(TRANSACTIONS, MINUTE),
@@ -108,8 +103,17 @@ impl Limiter {
         Ok(())
     }
 
+    /// Counts each entry of a batch as a request. [`admit`] has already counted the first.
+    pub(super) fn count_batch<T>(
+        &self,
+        client: Client,
+        batch: &Batch<'_, T>,
+    ) -> Result<(), Problem> {
+        self.count(client, batch.count().saturating_sub(1))
+    }
+
     /// Counts requests against a client's address.
-    pub(super) fn count(&self, client: Client, requests: usize) -> Result<(), Problem> {
+    fn count(&self, client: Client, requests: usize) -> Result<(), Problem> {
         let Some(address) = client.0 else {
             return Ok(());
         };
@@ -124,20 +128,6 @@ impl Limiter {
         self.refuse(Code::TooManyRequests, detail)
             .with("limit", most.get())
             .after(wait)
-    }
-
-    /// Counts a ballot or an order against its seat's daily limit.
-    pub(super) fn count_for_seat(&self, group: &str, seat: SeatId) -> Result<(), Problem> {
-        let key = (group.to_owned(), seat);
-        self.0.seats.take(&key, 1).map_err(|wait| {
-            let most = self.0.limits.max_acts_per_day;
-            let detail = format!(
-                "this relayer takes {most} ballots and orders a day of seat {seat}; others may carry more"
-            );
-            self.refuse(Code::TooManyActs, detail)
-                .with("limit", most.get())
-                .after(wait)
-        })
     }
 
     /// Counts a step that lets anyone cause a request to the node, so that jobs keep their share of the node.
@@ -186,7 +176,7 @@ pub(super) async fn admit(
     State((limiter, permits)): State<(Limiter, Arc<Semaphore>)>,
     mut request: Request,
     next: Next,
-) -> Result<Response, Problem> {
+) -> Result<Response, ApiError> {
     let Limiter(inner) = &limiter;
     let origin = request.extensions().get::<Origin>();
     let client = Client(origin.and_then(|Origin(from)| {
@@ -211,7 +201,7 @@ pub(super) async fn admit(
         let _permit = permits.acquire().await;
         next.run(Request::from_parts(head, Body::from(body))).await
     };
-    timeout(TIMEOUT, work).await.map_err(|_| limiter.busy())
+    Ok(timeout(TIMEOUT, work).await.map_err(|_| limiter.busy())?)
 }
 
 /// Limits requests to a site's chain, after [`admit`]. The chain has one thread, so clients behind a proxy that does
@@ -221,7 +211,7 @@ pub(super) async fn limit_chain_requests(
     head: Parts,
     body: Bytes,
     next: Next,
-) -> Result<Response, Problem> {
+) -> Result<Response, ApiError> {
     let Client(address) = head.extensions.get().copied().unwrap_or_default();
     let batch = serde_json::from_slice::<Vec<IgnoredAny>>(&body).unwrap_or_default();
     let calls = u32::try_from(batch.len().max(1)).unwrap_or(u32::MAX);

@@ -4,14 +4,16 @@ use cosmwasm_std::Binary;
 use folkmoot_api::limits::MAX_BATCH;
 use folkmoot_api::msg::{SignedBallot, WalletSignature};
 use folkmoot_api::wallet::Wallet;
-use folkmoot_protocol::intake::Code;
+use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_rules::{Choice, ethereum_account};
 use folkmoot_wallets::{passkey, unchecked_proof};
 use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
-use crate::api::{Problem, json, signatures};
+use crate::intake::batch::Batch;
+use crate::intake::json::parse_json;
+use crate::intake::signatures;
 
 /// The length of a passkey's compressed public key in hexadecimal.
 const PASSKEY_DIGITS: usize = 66;
@@ -20,7 +22,7 @@ const PASSKEY_DIGITS: usize = 66;
 #[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "Ballot")]
-pub(super) struct Written {
+pub struct Written {
     choice: Choice,
     #[serde(default)]
     reason: String,
@@ -58,14 +60,14 @@ enum Answer {
 /// A wallet, as an address alone or tagged with its kind as in the contract.
 #[derive(Deserialize, JsonSchema)]
 #[serde(untagged)]
-pub(in crate::api) enum WrittenWallet {
+pub(in crate::intake) enum WrittenWallet {
     Address(String),
     Kind(Wallet),
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Batch {
+struct List {
     ballots: Vec<Value>,
 }
 
@@ -73,10 +75,10 @@ struct Batch {
 #[derive(JsonSchema)]
 #[serde(untagged)]
 #[expect(
-    dead_code,
-    reason = "it describes a body whose ballots are read one by one, each with a problem of its own"
+    missing_docs,
+    reason = "comments would be copied into the OpenAPI document"
 )]
-pub(super) enum Ballots {
+pub enum Ballots {
     One(Written),
     Several {
         #[schemars(length(min = 1, max = "MOST"))]
@@ -87,19 +89,14 @@ pub(super) enum Ballots {
 /// The batch limit as a `u32`, which schemas need.
 const MOST: u32 = MAX_BATCH as u32;
 
-pub(super) enum Submission {
-    One(Result<SignedBallot, Problem>),
-    /// A batch, in which each ballot is parsed separately.
-    Several(Vec<Result<SignedBallot, Problem>>),
-}
-
-pub(super) fn read(body: &[u8]) -> Result<Submission, Problem> {
-    let body: Value = json::from_body(body)
+/// Parses a request body in the form of [`Ballots`].
+pub fn parse_ballots(bytes: &[u8]) -> Result<Batch<'_, SignedBallot>, Problem> {
+    let body: Value = parse_json(bytes)
         .map_err(|error| Problem::malformed(format!("the body is not JSON: {error}")))?;
     if body.get("ballots").is_none() {
-        return Ok(Submission::One(ballot(body)));
+        return Ok(Batch::single(bytes, ballot(body)));
     }
-    let batch: Batch = serde_json::from_value(body).map_err(|error| {
+    let batch: List = serde_json::from_value(body).map_err(|error| {
         Problem::malformed(format!("the body is not a batch of ballots: {error}"))
     })?;
     let found = batch.ballots.len();
@@ -109,9 +106,7 @@ pub(super) fn read(body: &[u8]) -> Result<Submission, Problem> {
             .with("limit", MAX_BATCH)
             .with("found", found));
     }
-    Ok(Submission::Several(
-        batch.ballots.into_iter().map(ballot).collect(),
-    ))
+    Ok(Batch::list(bytes, batch.ballots.into_iter().map(ballot)))
 }
 
 fn ballot(value: Value) -> Result<SignedBallot, Problem> {
@@ -204,7 +199,7 @@ fn from_base64(text: &str) -> Result<Vec<u8>, Problem> {
 ///
 /// # Errors
 /// The Ethereum address is malformed or mistyped, or the passkey's key is invalid.
-pub(in crate::api) fn wallet_of(text: String) -> Result<Wallet, Problem> {
+pub(in crate::intake) fn wallet_of(text: String) -> Result<Wallet, Problem> {
     let is_key = text.len() == PASSKEY_DIGITS && text.bytes().all(|byte| byte.is_ascii_hexdigit());
     match text.starts_with("0x") || text.starts_with("0X") {
         true => checked(Wallet::Ethereum(text)),
@@ -230,20 +225,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_ballot_may_be_written_in_two_ways() {
+    fn both_forms_of_a_ballot_are_equal() {
         let short =
             br#"{"wallet":"0X5AAEB6053F3E94C9B9A09F33669435E7EF1BEAED","choice":"yes","revision":1,"expires":5,"signature":"0x0102"}"#;
         let long = br#"{"choice":"yes","reason":"","revision":1,"expires":5,
             "signatures":[{"wallet":{"ethereum":"0x5aaeb6053f3e94c9b9a09f33669435e7ef1beaed"},"signature":"AQI="}]}"#;
-        let [short, long] = [&short[..], &long[..]].map(|body| match read(body).unwrap() {
-            Submission::One(ballot) => ballot.unwrap(),
-            Submission::Several(_) => panic!("one was handed in"),
+        let [short, long] = [&short[..], &long[..]].map(|body| {
+            let mut batch = parse_ballots(body).unwrap();
+            assert!(batch.is_single);
+            batch.entries.remove(0).unwrap()
         });
         assert_eq!(short, long);
     }
 
     #[test]
-    fn what_can_not_be_read_is_said() {
+    fn a_malformed_ballot_names_its_fault() {
         for (body, part) in [
             ("", "not JSON"),
             ("[]", "can't be read"),
@@ -290,10 +286,9 @@ mod tests {
                 "unknown field",
             ),
         ] {
-            let problem = match read(body.as_bytes()) {
-                Err(problem) | Ok(Submission::One(Err(problem))) => problem,
-                Ok(_) => panic!("{body} was read"),
-            };
+            let problem = parse_ballots(body.as_bytes())
+                .and_then(|mut batch| batch.entries.remove(0))
+                .expect_err(body);
             let text = serde_json::to_string(&problem).unwrap();
             assert!(text.contains(part), "{body}: {text}");
         }

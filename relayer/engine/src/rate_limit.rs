@@ -11,14 +11,15 @@ use governor::{Quota, RateLimiter};
 /// Above this many keys, those with a full allowance are dropped, so that many clients can't exhaust memory.
 const MAX_KEYS: usize = 100_000;
 
-pub(super) struct KeyedLimit<K: Clone + Eq + Hash> {
+/// An allowance for each key, such as a client's address or a seat.
+pub struct KeyedLimit<K: Clone + Eq + Hash> {
     allowance: NonZeroU32,
     limiter: RateLimiter<K, HashMapStateStore<K>, MonotonicClock>,
 }
 
 impl<K: Clone + Eq + Hash> KeyedLimit<K> {
     /// Allows each key `allowance` units per `period`.
-    pub(super) fn new(allowance: NonZeroU32, period: Duration) -> Self {
+    pub fn new(allowance: NonZeroU32, period: Duration) -> Self {
         let one = (period / allowance.get()).max(Duration::from_nanos(1));
         // Only a period of zero has no quota.
         let quota = Quota::with_period(one).unwrap_or(Quota::per_second(allowance));
@@ -32,7 +33,7 @@ impl<K: Clone + Eq + Hash> KeyedLimit<K> {
     ///
     /// # Errors
     /// Not enough is left. The error is the time until there will be.
-    pub(super) fn take(&self, key: &K, amount: u32) -> Result<(), Duration> {
+    pub fn take(&self, key: &K, amount: u32) -> Result<(), Duration> {
         if self.limiter.len() >= MAX_KEYS {
             self.limiter.retain_recent();
         }

@@ -23,7 +23,7 @@ type Page = Arc<OnceCell<BTreeMap<SeatId, u64>>>;
 
 /// The pages of the current window. Clones share them.
 #[derive(Clone, Default)]
-pub(crate) struct ReadAhead(Arc<Mutex<Window>>);
+pub(in crate::intake) struct ReadAhead(Arc<Mutex<Window>>);
 
 #[derive(Default)]
 struct Window {

@@ -1,9 +1,7 @@
 //! The limit on the signatures of a ballot or an order.
 
 use folkmoot_api::limits::MAX_WALLETS;
-use folkmoot_protocol::intake::Code;
-
-use super::Problem;
+use folkmoot_protocol::intake::{Code, Problem};
 
 /// Refuses more signatures than any seat has wallets. Call it before parsing them, which takes curve arithmetic.
 pub(super) fn check_limit(found: usize) -> Result<(), Problem> {

@@ -4,34 +4,34 @@
 use std::collections::BTreeMap;
 use std::convert::Infallible;
 
-use folkmoot_engine::faults::FaultPoint;
-use folkmoot_engine::{Context, Handle};
+use folkmoot_protocol::intake::Problem;
 use folkmoot_rules::{ProposalId, SeatId};
-use folkmoot_store::ReceiptId;
+use folkmoot_store::StoreError;
 use tokio::sync::{mpsc, oneshot};
 use tokio_util::sync::CancellationToken;
 
 use super::checked::Checked;
-use crate::api::Problem;
-use crate::api::middleware::Limiter;
+use crate::faults::FaultPoint;
+use crate::intake::batch::Results;
+use crate::intake::problems;
+use crate::intake::quota::SeatQuota;
+use crate::{Context, Handle};
 
 /// The queue's capacity in requests. Further senders wait.
 const QUEUE: usize = 1_000;
 /// The most requests in one transaction.
 const MAX_BATCH_SIZE: usize = 256;
 
-type Results = Vec<Result<ReceiptId, Problem>>;
-
 /// Queues validated ballots for writing. Clones share the queue.
 #[derive(Clone)]
-pub(crate) struct BatchWriter {
+pub(in crate::intake) struct BatchWriter {
     requests: mpsc::Sender<Request>,
 }
 
-/// The task that drains the queue.
-pub(crate) struct BatchWriterTask {
+/// The task that writes validated ballots to the database.
+pub struct BatchWriterTask {
     context: Context,
-    limiter: Limiter,
+    quota: SeatQuota,
     engine: Handle,
     queue: mpsc::Receiver<Request>,
 }
@@ -43,15 +43,11 @@ struct Request {
 
 impl BatchWriter {
     /// Returns the handle, and the task for the caller to start.
-    pub(crate) fn new(
-        context: Context,
-        limiter: Limiter,
-        engine: Handle,
-    ) -> (Self, BatchWriterTask) {
+    pub fn new(engine: Handle, quota: SeatQuota) -> (Self, BatchWriterTask) {
         let (requests, queue) = mpsc::channel(QUEUE);
         let task = BatchWriterTask {
-            context,
-            limiter,
+            context: engine.context().clone(),
+            quota,
             engine,
             queue,
         };
@@ -63,14 +59,14 @@ impl BatchWriter {
         let (answer, saved) = oneshot::channel();
         let request = Request { ballots, answer };
         let sent = self.requests.send(request).await;
-        sent.map_err(|_| Problem::database_unavailable())?;
-        saved.await.map_err(|_| Problem::database_unavailable())
+        sent.map_err(|_| problems::database_unavailable())?;
+        saved.await.map_err(|_| problems::database_unavailable())
     }
 }
 
 impl BatchWriterTask {
     /// Writes ballots until `stop` is cancelled.
-    pub(crate) async fn run(mut self, stop: CancellationToken) -> Result<(), Infallible> {
+    pub async fn run(mut self, stop: CancellationToken) -> Result<(), Infallible> {
         let mut requests = Vec::new();
         let task = async {
             while self.queue.recv_many(&mut requests, MAX_BATCH_SIZE).await > 0 {
@@ -90,10 +86,11 @@ impl BatchWriterTask {
         let weights_by_proposal = weights_by_proposal(&batches);
         let results = match self.write(batches).await {
             Ok(results) => results,
-            Err(problem) => sizes
-                .into_iter()
-                .map(|size| vec![Err(problem.clone()); size])
-                .collect(),
+            Err(error) => {
+                let problem = problems::store_error(error);
+                let failed = |size| vec![Err(problem.clone()); size];
+                sizes.into_iter().map(failed).collect()
+            }
         };
         self.context.faults.reach(FaultPoint::BallotKept).await;
         // Notify the engine here, because the request's handler may have been cancelled.
@@ -107,7 +104,7 @@ impl BatchWriterTask {
         }
     }
 
-    async fn write(&self, batches: Vec<Vec<Checked>>) -> Result<Vec<Results>, Problem> {
+    async fn write(&self, batches: Vec<Vec<Checked>>) -> Result<Vec<Results>, StoreError> {
         self.context.store.check_room()?;
         let now = self.context.stamp();
         let mut results = Vec::with_capacity(batches.len());
@@ -120,7 +117,7 @@ impl BatchWriterTask {
             let mut saved = Vec::with_capacity(batch.len());
             for ballot in batch {
                 if new_voters.remove(&ballot.voter_key()) && !ballot.is_on_chain() {
-                    match ballot.admit_first(&self.limiter) {
+                    match ballot.admit_first(&self.quota) {
                         Ok(row) => {
                             firsts.push(row);
                             saved.push(Ok(ballot.receipt));
@@ -130,7 +127,7 @@ impl BatchWriterTask {
                 } else {
                     let earlier = std::mem::take(&mut firsts);
                     store.ballots().receive_all(earlier, now).await?;
-                    saved.push(ballot.save(store.as_mut(), &self.limiter, now).await);
+                    saved.push(ballot.save(store.as_mut(), &self.quota, now).await);
                 }
             }
             results.push(saved);

@@ -1,14 +1,14 @@
 //! Stores a validated ballot once, checking its revision against the seat's other ballots.
 
 use folkmoot_api::msg::{Cast, SignedBallot};
-use folkmoot_engine::jobs::{ReceiptResult, signers};
-use folkmoot_protocol::intake::Code;
+use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_rules::ProposalId;
-use folkmoot_store::{Ballot, BallotState, NewBallot, ReceiptId, Repository, VoterKey};
+use folkmoot_store::{Ballot, BallotState, NewBallot, ReceiptId, Repository, StoreError, VoterKey};
 
 use super::voter::Voter;
-use crate::api::Problem;
-use crate::api::middleware::Limiter;
+use crate::intake::problems::store_error;
+use crate::intake::quota::SeatQuota;
+use crate::jobs::{ReceiptResult, signers};
 
 /// A ballot whose signatures and seat have been validated.
 pub(super) struct Checked {
@@ -31,14 +31,14 @@ impl Checked {
     }
 
     /// Admits the ballot of a voter who has none in the store. The caller stores it.
-    pub(super) fn admit_first(&self, limiter: &Limiter) -> Result<NewBallot, Problem> {
-        self.admit(limiter, &[])?;
+    pub(super) fn admit_first(&self, quota: &SeatQuota) -> Result<NewBallot, Problem> {
+        self.admit(quota, &[])?;
         self.row()
     }
 
-    fn admit(&self, limiter: &Limiter, waiting: &[Ballot]) -> Result<(), Problem> {
+    fn admit(&self, quota: &SeatQuota, waiting: &[Ballot]) -> Result<(), Problem> {
         self.check_revision(waiting)?;
-        limiter.count_for_seat(&self.group, self.voter.seat.seat)
+        quota.take(&self.group, self.voter.seat.seat)
     }
 
     fn row(&self) -> Result<NewBallot, Problem> {
@@ -59,41 +59,52 @@ impl Checked {
     pub(super) async fn save(
         self,
         store: &mut dyn Repository,
-        limiter: &Limiter,
+        quota: &SeatQuota,
         now: u64,
     ) -> Result<ReceiptId, Problem> {
-        let known = store.ballots().lookup(&self.receipt).await?;
-        if let Some(known) = known {
-            self.reopen_if_possible(&known, store, now).await?;
-            return Ok(self.receipt);
+        let known = store.ballots().lookup(&self.receipt).await;
+        if let Some(known) = known.map_err(store_error)? {
+            let reopened = self.reopen_if_possible(&known, store, now).await;
+            return reopened.map(|()| self.receipt).map_err(store_error);
         }
-        let (seat, is_on_chain) = (self.voter.seat.seat, self.is_on_chain());
         let mut replaced = Vec::new();
-        if !is_on_chain {
-            let waiting = self.waiting(store).await?;
-            self.admit(limiter, &waiting)?;
+        if !self.is_on_chain() {
+            let waiting = self.waiting(store).await.map_err(store_error)?;
+            self.admit(quota, &waiting)?;
             replaced.extend(waiting.into_iter().filter(|ballot| !is_in_flight(ballot)));
         }
-        store.ballots().receive(self.row()?, now).await?;
+        let inserted = self.insert(store, self.row()?, replaced, now).await;
+        inserted.map(|()| self.receipt).map_err(store_error)
+    }
+
+    /// Inserts the ballot, and closes the pending ones that it replaces.
+    async fn insert(
+        &self,
+        store: &mut dyn Repository,
+        row: NewBallot,
+        replaced: Vec<Ballot>,
+        now: u64,
+    ) -> Result<(), StoreError> {
+        let mut ballots = store.ballots();
+        ballots.receive(row, now).await?;
         for before in replaced {
-            let said = ReceiptResult::Refused {
+            let result = ReceiptResult::Refused {
                 reason: format!(
                     "the seat replaced it by a later ballot before it was carried, receipt {}",
                     self.receipt
                 ),
                 height: None,
             };
-            let mut ballots = store.ballots();
-            ballots.refused(&before.receipt, &said.text(), now).await?;
-        }
-        if is_on_chain {
-            let said = ReceiptResult::Cast { seat, height: None };
-            store
-                .ballots()
-                .carried(&self.receipt, &said.text(), now)
+            ballots
+                .refused(&before.receipt, &result.text(), now)
                 .await?;
         }
-        Ok(self.receipt)
+        if self.is_on_chain() {
+            let seat = self.voter.seat.seat;
+            let result = ReceiptResult::Cast { seat, height: None };
+            ballots.carried(&self.receipt, &result.text(), now).await?;
+        }
+        Ok(())
     }
 
     /// Reopens a ballot that was rejected before it was ever sent, if nothing prevents it now. Its group may have been
@@ -103,7 +114,7 @@ impl Checked {
         known: &Ballot,
         store: &mut dyn Repository,
         now: u64,
-    ) -> Result<(), Problem> {
+    ) -> Result<(), StoreError> {
         if known.state != BallotState::Refused || known.tx.is_some() {
             return Ok(());
         }
@@ -124,12 +135,12 @@ impl Checked {
         })
     }
 
-    async fn waiting(&self, store: &mut dyn Repository) -> Result<Vec<Ballot>, Problem> {
+    async fn waiting(&self, store: &mut dyn Repository) -> Result<Vec<Ballot>, StoreError> {
         let seat = self.voter.seat.seat.0.into();
         let mut ballots = store.ballots();
-        Ok(ballots
+        ballots
             .waiting_of_seat(&self.group, self.proposal.0, seat)
-            .await?)
+            .await
     }
 
     fn check_revision(&self, waiting: &[Ballot]) -> Result<(), Problem> {

@@ -17,7 +17,7 @@ type Answer = Arc<OnceCell<Arc<dyn Any + Send + Sync>>>;
 
 /// The query results of one block. Clones share them.
 #[derive(Clone)]
-pub(crate) struct QueryCache {
+pub(super) struct QueryCache {
     answers: Arc<Mutex<Answers>>,
     /// Clients queue here, so that they don't get ahead of roll-ups at the node.
     permits: Arc<Semaphore>,
@@ -31,7 +31,7 @@ struct Answers {
 
 impl QueryCache {
     /// `requests_per_second` is the node's request limit, if it has one.
-    pub(crate) fn new(requests_per_second: Option<NonZeroU32>) -> Self {
+    pub(super) fn new(requests_per_second: Option<NonZeroU32>) -> Self {
         let permits = requests_per_second.map_or(MAX_CONCURRENT, |most| {
             (most.get() / 2).clamp(1, MAX_CONCURRENT)
         });

@@ -4,48 +4,50 @@ use std::sync::Arc;
 
 use folkmoot_api::msg::ProposalView;
 use folkmoot_chain::ChainError;
-use folkmoot_engine::contract::Roster;
-use folkmoot_protocol::intake::Code;
+use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_rules::ProposalId;
 
-use super::{AppState, Problem};
+use super::{Intake, problems};
+use crate::contract::Roster;
 
 /// How far beyond the newest known proposal to query, because more may have been opened since.
 const AHEAD: u64 = 16;
 
 /// Returns a followed group's roster.
-pub(super) async fn followed(state: &AppState, group: &str) -> Result<Arc<Roster>, Problem> {
-    if state.context.pulse.follows(group) {
-        return match state.context.rolls.of(group) {
+pub(super) async fn followed(intake: &Intake, group: &str) -> Result<Arc<Roster>, Problem> {
+    if intake.context.pulse.follows(group) {
+        return match intake.context.rolls.of(group) {
             Some(roster) => Ok(roster),
-            None => query_roster(state, group).await,
+            None => query_roster(intake, group).await,
         };
     }
-    let now = state.context.pulse.now();
+    let now = intake.context.pulse.now();
     if !now.started {
-        return Err(Problem::starting());
+        return Err(problems::starting());
     }
     if now.unread.contains_key(group) {
-        return Err(Problem::unreadable(group));
+        let detail = format!(
+            "this relayer can't read group {group} now, and looks again; so a ballot might not be carried"
+        );
+        return Err(Problem::new(Code::GroupUnreadable, detail).with("group", group));
     }
     let detail = format!("this relayer does not follow a group {group}");
     Err(Problem::new(Code::GroupNotFollowed, detail).with("group", group))
 }
 
 /// Queries the roster of a group that the engine hasn't read yet.
-async fn query_roster(state: &AppState, group: &str) -> Result<Arc<Roster>, Problem> {
+async fn query_roster(intake: &Intake, group: &str) -> Result<Arc<Roster>, Problem> {
     let roster = async {
-        let contract = state.context.contract(group);
+        let contract = intake.context.contract(group);
         let (view, seats) = tokio::try_join!(contract.group(), contract.seats())?;
         Ok(Arc::new(Roster::of(&view, seats)))
     };
-    let height = state.context.pulse.moment().next_height;
     let cache_key = format!("roll {group}");
-    Ok(state.queries.fetch(height, cache_key, roster).await?)
+    intake.cached(cache_key, roster).await
 }
 
 pub(super) async fn proposal(
-    state: &AppState,
+    intake: &Intake,
     roster: &Roster,
     group: &str,
     proposal: ProposalId,
@@ -59,26 +61,25 @@ pub(super) async fn proposal(
     }
     // Proposal numbers have no gaps, so the first missing one rules out all later ones.
     for before in roster.newest.0.saturating_add(1)..proposal.0 {
-        view(state, group, ProposalId(before))
+        view(intake, group, ProposalId(before))
             .await?
             .ok_or_else(unknown)?;
     }
-    view(state, group, proposal).await?.ok_or_else(unknown)
+    view(intake, group, proposal).await?.ok_or_else(unknown)
 }
 
 async fn view(
-    state: &AppState,
+    intake: &Intake,
     group: &str,
     proposal: ProposalId,
-) -> Result<Option<ProposalView>, ChainError> {
+) -> Result<Option<ProposalView>, Problem> {
     let view = async {
-        match state.context.contract(group).proposal(proposal).await {
+        match intake.context.contract(group).proposal(proposal).await {
             Ok(view) => Ok(Some(view)),
             Err(ChainError::Refused { .. }) => Ok(None),
             Err(error) => Err(error),
         }
     };
     let cache_key = format!("proposal {group}/{proposal}");
-    let height = state.context.pulse.moment().next_height;
-    state.queries.fetch(height, cache_key, view).await
+    intake.cached(cache_key, view).await
 }

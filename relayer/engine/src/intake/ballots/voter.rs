@@ -1,9 +1,7 @@
 //! The seat behind a ballot.
 
 use folkmoot_api::msg::{BallotView, SeatView};
-use folkmoot_protocol::intake::Code;
-
-use crate::api::Problem;
+use folkmoot_protocol::intake::{Code, Problem};
 
 /// A voter's seat, and its voting state on chain.
 pub(super) struct Voter {

@@ -2,10 +2,11 @@
 //! can.
 
 use folkmoot_chain::Node;
-use folkmoot_protocol::intake::Code;
-use folkmoot_store::DAY;
+use folkmoot_protocol::intake::{Code, Problem};
+use folkmoot_store::{DAY, StoreError};
 
-use super::{AppState, Problem};
+use super::{Intake, problems};
+use crate::Context;
 
 /// The most gas that submitting one ballot or order costs.
 const GAS: u64 = 400_000;
@@ -16,12 +17,12 @@ const AFTER_MIDNIGHT: u64 = 300;
 
 /// Checks that an account here submits for the group, and can pay for this kind of job before `until`.
 pub(super) async fn check_payer(
-    state: &AppState,
+    intake: &Intake,
     group: &str,
     kind: &str,
     until: u64,
 ) -> Result<(), Problem> {
-    let context = &state.context;
+    let context = &intake.context;
     let Ok(writer) = context.any_writer(group) else {
         let detail = format!(
             "this relayer follows group {group} and carries nothing for it: hand it in to the group's own relayer"
@@ -31,21 +32,19 @@ pub(super) async fn check_payer(
     let price = context.accounts.prices().current();
     let price = price.map_err(|too_dear| cannot_pay(too_dear.to_string()))?;
     let fee = price.fee(GAS);
-    let payer = payer_of(state, writer.address()).await?;
-    check_balance(state, group, payer, fee).await?;
-    check_budget(state, group, kind, fee, until).await
+    let payer = payer_of(intake, writer.address()).await?;
+    check_balance(intake, group, payer, fee).await?;
+    check_budget(intake, group, kind, fee, until).await
 }
 
 /// Returns the address that pays an account's fees.
-async fn payer_of<'a>(state: &'a AppState, address: &'a str) -> Result<&'a str, Problem> {
-    let Some(granter) = state.context.accounts.granter_of(address) else {
+async fn payer_of<'a>(intake: &'a Intake, address: &'a str) -> Result<&'a str, Problem> {
+    let Some(granter) = intake.context.accounts.granter_of(address) else {
         return Ok(address);
     };
-    let height = state.context.pulse.moment().next_height;
-    let allowance = state.context.client.fee_allowance(granter, address);
-    match state
-        .queries
-        .fetch(height, format!("allowance {address}"), allowance)
+    let allowance = intake.context.client.fee_allowance(granter, address);
+    match intake
+        .cached(format!("allowance {address}"), allowance)
         .await?
     {
         Some(_) => Ok(granter),
@@ -57,13 +56,12 @@ async fn payer_of<'a>(state: &'a AppState, address: &'a str) -> Result<&'a str, 
 }
 
 async fn check_balance(
-    state: &AppState,
+    intake: &Intake,
     group: &str,
     address: &str,
     needed: u128,
 ) -> Result<(), Problem> {
-    let (client, denom) = (&state.context.client, state.context.accounts.denom());
-    let height = state.context.pulse.moment().next_height;
+    let (client, denom) = (&intake.context.client, intake.context.accounts.denom());
     let balance = async {
         match needed {
             // If gas is free, the account only has to exist.
@@ -72,7 +70,7 @@ async fn check_balance(
         }
     };
     let cache_key = format!("balance {address} for {needed}");
-    let balance = state.queries.fetch(height, cache_key, balance).await?;
+    let balance = intake.cached(cache_key, balance).await?;
     if balance >= needed.max(1) {
         return Ok(());
     }
@@ -84,28 +82,34 @@ async fn check_balance(
 
 /// A message that can wait until tomorrow is checked against tomorrow's budget.
 async fn check_budget(
-    state: &AppState,
+    intake: &Intake,
     group: &str,
     kind: &str,
     fee: u128,
     until: u64,
 ) -> Result<(), Problem> {
-    let context = &state.context;
+    let context = &intake.context;
     let clock = context.clock.now();
     let left = until.saturating_sub(context.pulse.chain_time());
     let mut spent = 0;
     if left <= (DAY - clock % DAY).saturating_add(AFTER_MIDNIGHT) {
-        let mut store = context.store.read().await?;
-        spent = store.payments().on_day(group, clock).await?;
-        store.cancel().await?;
+        let today = spent_on_day(context, group, clock).await;
+        spent = today.map_err(problems::store_error)?;
     }
     let refusal = context.over_budget(group, kind, spent, fee);
     refusal.map_or(Ok(()), |detail| Err(cannot_pay(detail)))
 }
 
+async fn spent_on_day(context: &Context, group: &str, time: u64) -> Result<u128, StoreError> {
+    let mut store = context.store.read().await?;
+    let spent = store.payments().on_day(group, time).await?;
+    store.cancel().await?;
+    Ok(spent)
+}
+
 /// Checks that enough blocks remain before `until`, which is in the future, even if peers rank first and are down.
-pub(super) fn check_margin(state: &AppState, until: u64) -> Result<(), Problem> {
-    let context = &state.context;
+pub(super) fn check_margin(intake: &Intake, until: u64) -> Result<(), Problem> {
+    let context = &intake.context;
     let now = context.pulse.moment();
     let blocks = MIN_BLOCKS.saturating_add(context.peers.longest_wait());
     let needed = now.block_time.saturating_mul(blocks);

@@ -6,16 +6,16 @@ use cosmwasm_std::HexBinary;
 use folkmoot_api::limits::MAX_PERIOD_SECONDS;
 use folkmoot_api::msg::{ExecuteMsg, KeysView, OrderPlace, SeatView, SignedOrder, Subject};
 use folkmoot_api::wallet::Holder;
-use folkmoot_engine::contract::Roster;
-use folkmoot_protocol::intake::Code;
+use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_rules::{ProposalId, SeatId};
 
-use crate::api::signable::Signable;
-use crate::api::{AppState, Problem, admission, lookup};
+use crate::contract::Roster;
+use crate::intake::signable::Signable;
+use crate::intake::{Intake, admission, lookup};
 
 /// Validates the orders for one group.
 pub(super) struct OrderValidator<'a> {
-    state: &'a AppState,
+    intake: &'a Intake,
     group: &'a str,
     roster: Arc<Roster>,
 }
@@ -31,10 +31,10 @@ pub(super) struct ToSign {
 
 impl<'a> OrderValidator<'a> {
     /// Loads a followed group.
-    pub(super) async fn open(state: &'a AppState, group: &'a str) -> Result<Self, Problem> {
-        let roster = lookup::followed(state, group).await?;
+    pub(super) async fn open(intake: &'a Intake, group: &'a str) -> Result<Self, Problem> {
+        let roster = lookup::followed(intake, group).await?;
         Ok(Self {
-            state,
+            intake,
             group,
             roster,
         })
@@ -59,7 +59,7 @@ impl<'a> OrderValidator<'a> {
             |error: &dyn std::fmt::Display| Problem::malformed(format!("the act: {error}"));
         let json = order.act_json().map_err(|error| unreadable(&error))?;
         let place = OrderPlace {
-            chain: self.state.context.client.chain_id(),
+            chain: self.intake.context.client.chain_id(),
             group: self.group,
             group_name: &self.roster.name,
             subject: &title,
@@ -80,11 +80,10 @@ impl<'a> OrderValidator<'a> {
     }
 
     async fn takes_payment_format(&self) -> Result<bool, Problem> {
-        let height = self.state.context.pulse.moment().next_height;
-        let contract = self.state.context.contract(self.group);
+        let contract = self.intake.context.contract(self.group);
         let cache_key = format!("payment format {}", self.group);
         let answer = contract.takes_payment_format();
-        Ok(self.state.queries.fetch(height, cache_key, answer).await?)
+        self.intake.cached(cache_key, answer).await
     }
 
     /// Returns the title of an act's subject, and the hash of its current version.
@@ -97,13 +96,13 @@ impl<'a> OrderValidator<'a> {
             Subject::None => (String::new(), None),
             Subject::New(title) => (title.to_owned(), None),
             Subject::Proposal(id) => {
-                let view = lookup::proposal(self.state, &self.roster, self.group, id).await?;
+                let view = lookup::proposal(self.intake, &self.roster, self.group, id).await?;
                 (view.title, Some(view.content_hash))
             }
             Subject::Above(group, id) => {
                 // Only followed groups, so that clients can't make this relayer query arbitrary addresses.
-                let roster = lookup::followed(self.state, group).await?;
-                let view = lookup::proposal(self.state, &roster, group, id).await?;
+                let roster = lookup::followed(self.intake, group).await?;
+                let view = lookup::proposal(self.intake, &roster, group, id).await?;
                 (view.title, Some(view.content_hash))
             }
             Subject::Notice(group, id) => self.notice(group, id).await?,
@@ -119,24 +118,19 @@ impl<'a> OrderValidator<'a> {
             let detail = format!("no notice of proposal {proposal} of group {group} was taken");
             Problem::new(Code::NoticeUnknown, detail)
         };
-        let reviewed = lookup::followed(self.state, group).await?;
-        let height = self.state.context.pulse.moment().next_height;
-        let contract = self.state.context.contract(self.group);
+        let reviewed = lookup::followed(self.intake, group).await?;
+        let contract = self.intake.context.contract(self.group);
         let cache_key = format!("reviewed {}", self.group);
-        let links = self
-            .state
-            .queries
-            .fetch(height, cache_key, contract.reviewed())
-            .await?;
+        let links = self.intake.cached(cache_key, contract.reviewed()).await?;
         if links.iter().all(|link| link.group != group) {
             return Err(unknown());
         }
         if proposal > reviewed.newest {
-            lookup::proposal(self.state, &reviewed, group, proposal).await?;
+            lookup::proposal(self.intake, &reviewed, group, proposal).await?;
         }
         let cache_key = format!("notice {}/{group}/{proposal}", self.group);
         let notice = contract.notice(group, proposal);
-        let notice = self.state.queries.fetch(height, cache_key, notice).await?;
+        let notice = self.intake.cached(cache_key, notice).await?;
         let notice = notice.ok_or_else(unknown)?;
         Ok((notice.title, Some(notice.content_hash)))
     }
@@ -171,8 +165,7 @@ impl<'a> OrderValidator<'a> {
 
     /// Queries the node at most once for each seat and block, because strangers can cause this query.
     async fn keys(&self, seat: SeatId) -> Result<Option<KeysView>, Problem> {
-        let height = self.state.context.pulse.moment().next_height;
-        let contract = self.state.context.contract(self.group);
+        let contract = self.intake.context.contract(self.group);
         let cache_key = format!("keys {}/{seat}", self.group);
         let answer = async {
             match contract.keys_of(seat).await {
@@ -180,12 +173,12 @@ impl<'a> OrderValidator<'a> {
                 answer => answer,
             }
         };
-        Ok(self.state.queries.fetch(height, cache_key, answer).await?)
+        self.intake.cached(cache_key, answer).await
     }
 
     /// Checks that the order can be submitted in time, and doesn't outlast the contract's memory of it.
     pub(super) fn check_time(&self, expires: u64) -> Result<(), Problem> {
-        let now = self.state.context.pulse.moment().time;
+        let now = self.intake.context.pulse.moment().time;
         if expires <= now {
             let detail = format!("the order expired at {expires}, the chain's time is {now}");
             return Err(Problem::new(Code::OrderExpired, detail)
@@ -197,7 +190,7 @@ impl<'a> OrderValidator<'a> {
             let detail = format!("an order expires by {latest}, not at {expires}");
             return Err(Problem::new(Code::OrderTooLong, detail).with("latest", latest));
         }
-        admission::check_margin(self.state, expires)
+        admission::check_margin(self.intake, expires)
     }
 }
 

@@ -1,45 +1,30 @@
-//! `POST /api/v1/groups/{address}/order-form`: returns the message to sign for an action.
+//! Builds the message to sign for an action.
 
-use axum::Json;
-use axum::body::Bytes;
-use axum::extract::rejection::PathRejection;
-use axum::extract::{Path, State};
 use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
-use folkmoot_protocol::intake::{self, OrderForm, OrderRequest, Service, UnsignedOrder};
+use folkmoot_protocol::intake::{OrderForm, OrderRequest, Problem, UnsignedOrder};
 use folkmoot_rules::SeatId;
 use sha2::{Digest, Sha256};
 
 use super::validator::OrderValidator;
-use crate::api::ballots::wallet_of;
-use crate::api::{AppState, Problem, json};
+use crate::intake::Intake;
+use crate::intake::ballots::wallet_of;
 
 /// An order's default lifetime, in seconds.
 const DEFAULT_LIFETIME: u64 = 7 * 86_400;
 /// The size of the largest integers that every JSON parser reads exactly.
 const BITS: u32 = 53;
 
-pub(super) async fn form(
-    State(state): State<AppState>,
-    path: Result<Path<String>, PathRejection>,
-    body: Bytes,
-) -> Result<Json<OrderForm>, Problem> {
-    let Path(group) = path.map_err(|error| Problem::malformed(error.body_text()))?;
-    let request: OrderRequest =
-        json::from_body(&body).map_err(intake::Problem::unreadable_request)?;
-    Ok(Json(state.order_form(&group, &request).await?))
-}
-
 /// Returns an order that only lacks its signatures.
-pub(in crate::api) async fn fill(
-    state: &AppState,
+pub(in crate::intake) async fn fill(
+    intake: &Intake,
     group: &str,
     request: &OrderRequest,
 ) -> Result<OrderForm, Problem> {
     let wallet = wallet_of(request.wallet.clone())?;
-    let validator = OrderValidator::open(state, group).await?;
+    let validator = OrderValidator::open(intake, group).await?;
     let seat = validator.seat_of(wallet.key(), &request.act).await?;
     let (seat, signatures) = seat.ok_or_else(|| super::submit::not_a_member(wallet.key()))?;
-    let now = state.context.pulse.moment().time;
+    let now = intake.context.pulse.moment().time;
     let expires = request
         .expires
         .unwrap_or(now.saturating_add(DEFAULT_LIFETIME));
@@ -60,7 +45,7 @@ pub(in crate::api) async fn fill(
     Ok(OrderForm {
         message: to_sign.plain.into(),
         payment_format: to_sign.payment.map(Into::into),
-        chain: state.context.client.chain_id().to_owned(),
+        chain: intake.context.client.chain_id().to_owned(),
         group_name: validator.group_name().to_owned(),
         title: to_sign.title,
         signatures,

@@ -10,20 +10,20 @@ use folkmoot_api::msg::{
 };
 use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_chain::ChainError;
-use folkmoot_engine::contract::{Contract, Roster};
-use folkmoot_engine::next_ballot;
-use folkmoot_engine::status::ChainPosition;
-use folkmoot_protocol::intake::Code;
+use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_rules::{BallotFields, ProofError, ProposalId, SeatId, Status, check_lines};
 use folkmoot_store::ReceiptId;
 use folkmoot_wallets::{SignatureError, check_and_mark_signature};
 
 use super::voter::Voter;
-use crate::api::{AppState, Problem, admission, lookup};
+use crate::contract::{Contract, Roster};
+use crate::intake::{Intake, admission, lookup, problems};
+use crate::next_ballot;
+use crate::status::ChainPosition;
 
 /// Validates the ballots on one proposal.
 pub(super) struct BallotValidator<'a> {
-    state: &'a AppState,
+    intake: &'a Intake,
     contract: Contract<'a>,
     chain: &'a str,
     group: &'a str,
@@ -35,18 +35,18 @@ pub(super) struct BallotValidator<'a> {
 impl<'a> BallotValidator<'a> {
     /// Loads a proposal of a followed group.
     pub(super) async fn open(
-        state: &'a AppState,
+        intake: &'a Intake,
         group: &'a str,
         proposal: ProposalId,
     ) -> Result<Self, Problem> {
-        let roster = lookup::followed(state, group).await?;
-        let now = state.context.pulse.moment();
-        let view = lookup::proposal(state, &roster, group, proposal).await?;
+        let roster = lookup::followed(intake, group).await?;
+        let now = intake.context.pulse.moment();
+        let view = lookup::proposal(intake, &roster, group, proposal).await?;
         Ok(Self {
-            state,
+            intake,
             roster,
-            contract: state.context.contract(group),
-            chain: state.context.client.chain_id(),
+            contract: intake.context.contract(group),
+            chain: intake.context.client.chain_id(),
             group,
             proposal: view,
             now,
@@ -106,7 +106,7 @@ impl<'a> BallotValidator<'a> {
             }
             seen.push(wallet);
         }
-        ballot.signatures = check_all(self.state, &ballot.signatures, digest, text).await?;
+        ballot.signatures = check_all(self.intake, &ballot.signatures, digest, text).await?;
         Ok(ReceiptId::of(&digest, &seen.join(",")))
     }
 
@@ -120,7 +120,7 @@ impl<'a> BallotValidator<'a> {
                 .with("expires", expires)
                 .with("now", now));
         }
-        admission::check_margin(self.state, ballot.expires.min(self.proposal.deadline))
+        admission::check_margin(self.intake, ballot.expires.min(self.proposal.deadline))
     }
 
     /// Checks that voting is open.
@@ -213,12 +213,13 @@ impl<'a> BallotValidator<'a> {
         &self,
         cache_key: String,
         answer: impl Future<Output = Result<T, ChainError>>,
-    ) -> Result<T, ChainError> {
-        let queries = &self.state.queries;
-        queries.fetch(self.now.next_height, cache_key, answer).await
+    ) -> Result<T, Problem> {
+        let queries = &self.intake.queries;
+        let result = queries.fetch(self.now.next_height, cache_key, answer).await;
+        result.map_err(problems::node_error)
     }
 
-    async fn seat_vote(&self, seat: SeatId, revision: u32) -> Result<SeatVoteView, ChainError> {
+    async fn seat_vote(&self, seat: SeatId, revision: u32) -> Result<SeatVoteView, Problem> {
         if revision == next_ballot(&self.proposal, None)
             && let Some(weight) = self.unused_weight(seat).await?
         {
@@ -236,7 +237,7 @@ impl<'a> BallotValidator<'a> {
         self.fetch(cache_key, vote).await
     }
 
-    async fn unused_weight(&self, seat: SeatId) -> Result<Option<u64>, ChainError> {
+    async fn unused_weight(&self, seat: SeatId) -> Result<Option<u64>, Problem> {
         let view = &self.proposal;
         let phase = view.consent.map(|consent| consent.phase);
         let round = format!(
@@ -247,16 +248,17 @@ impl<'a> BallotValidator<'a> {
             let seats = self.roster.seat_ids().filter(|seat| page.contains(seat));
             let seats: Vec<SeatId> = seats.collect();
             let votes = self.contract.seat_votes(view.proposal, seats.clone());
-            let votes = self.state.queries.limited(votes).await?;
+            let votes = self.intake.queries.limited(votes).await?;
             Ok(seats.into_iter().zip(votes).collect())
         };
-        let pages = &self.state.read_ahead;
-        pages.unused_weight(self.now.time, round, seat, query).await
+        let pages = &self.intake.read_ahead;
+        let weight = pages.unused_weight(self.now.time, round, seat, query).await;
+        weight.map_err(problems::node_error)
     }
 
     /// Extends a cache key so that it changes whenever ballots are submitted.
     fn with_submission_count(&self, cache_key: String) -> String {
-        let carried = self.state.context.metrics.ballots_carried.get();
+        let carried = self.intake.context.metrics.ballots_carried.get();
         format!("{cache_key} after {carried}")
     }
 }
@@ -268,7 +270,7 @@ fn no_vote(seat: SeatId, proposal: ProposalId) -> Problem {
 
 /// Checks signatures over the typed data of this digest, or this text. Returns them in the form that the contract takes.
 async fn check_all(
-    state: &AppState,
+    intake: &Intake,
     signatures: &[WalletSignature],
     digest: [u8; 32],
     text: String,
@@ -286,12 +288,12 @@ async fn check_all(
         tokio::task::yield_now().await;
         return check();
     }
-    let permit = Arc::clone(&state.verifiers).acquire_owned().await;
+    let permit = Arc::clone(&intake.verifiers).acquire_owned().await;
     let checking = tokio::task::spawn_blocking(move || {
         let _permit = permit;
         check()
     });
-    checking.await.map_err(|_| Problem::starting())?
+    checking.await.map_err(|_| problems::starting())?
 }
 
 fn bad_signature(error: SignatureError) -> Problem {

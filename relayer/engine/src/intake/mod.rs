@@ -1,0 +1,97 @@
+//! Accepts members' signed ballots and orders, and issues their receipts.
+//!
+//! The intake decides nothing: it validates with the contract's own rules, and the contract validates again. Front ends use
+//! it as a [`Service`](folkmoot_protocol::intake::Service). The REST API also takes batches and requests from peers, for
+//! which [`Intake`] has further methods.
+
+mod admission;
+mod ballots;
+mod batch;
+mod json;
+mod lookup;
+mod member_transactions;
+mod orders;
+pub mod problems;
+mod proof;
+mod query_cache;
+mod quota;
+mod receipts;
+mod service;
+mod signable;
+mod signatures;
+mod sponsored;
+
+use std::num::{NonZero, NonZeroU32};
+use std::sync::Arc;
+
+use folkmoot_chain::ChainError;
+use folkmoot_protocol::intake::Problem;
+use tokio::sync::Semaphore;
+
+pub use self::ballots::{Ballots, BatchWriterTask, parse_ballots};
+use self::ballots::{BatchWriter, ReadAhead};
+pub use self::batch::Batch;
+pub use self::json::parse_json;
+pub use self::orders::{Orders, parse_orders};
+pub use self::proof::SignedReceipt;
+use self::query_cache::QueryCache;
+use self::quota::SeatQuota;
+pub use self::receipts::Found;
+use crate::{Context, Handle};
+
+/// The limits and options of an [`Intake`].
+#[derive(Debug, Clone, Copy)]
+pub struct IntakeSettings {
+    /// The maximum ballots and orders per day from one seat.
+    pub max_acts_per_day: NonZeroU32,
+    /// The node's request limit, if it has one.
+    pub requests_per_second: Option<NonZeroU32>,
+    /// Whether receipts carry a signed block hash. A site that runs its own chain signs them.
+    pub signs_receipts: bool,
+}
+
+/// The way into an engine for signed messages. Clones share their state.
+#[derive(Clone)]
+pub struct Intake {
+    context: Context,
+    engine: Handle,
+    quota: SeatQuota,
+    batch_writer: BatchWriter,
+    queries: QueryCache,
+    read_ahead: ReadAhead,
+    signs_receipts: bool,
+    /// Limits concurrent signature checks to the number of processors.
+    verifiers: Arc<Semaphore>,
+}
+
+impl Intake {
+    /// Also returns the task that stores ballots, for the caller to start.
+    pub fn new(engine: Handle, settings: IntakeSettings) -> (Self, BatchWriterTask) {
+        let context = engine.context().clone();
+        let quota = SeatQuota::new(settings.max_acts_per_day, context.metrics.clone());
+        let (batch_writer, task) = BatchWriter::new(engine.clone(), quota.clone());
+        let processors = std::thread::available_parallelism().map_or(1, NonZero::get);
+        let intake = Self {
+            context,
+            engine,
+            quota,
+            batch_writer,
+            queries: QueryCache::new(settings.requests_per_second),
+            read_ahead: ReadAhead::default(),
+            signs_receipts: settings.signs_receipts,
+            verifiers: Arc::new(Semaphore::new(processors)),
+        };
+        (intake, task)
+    }
+
+    /// Runs a query at most once per block, however many clients need its result.
+    async fn cached<T: Clone + Send + Sync + 'static>(
+        &self,
+        key: String,
+        query: impl Future<Output = Result<T, ChainError>>,
+    ) -> Result<T, Problem> {
+        let height = self.context.pulse.moment().next_height;
+        let result = self.queries.fetch(height, key, query).await;
+        result.map_err(problems::node_error)
+    }
+}

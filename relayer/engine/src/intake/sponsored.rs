@@ -1,0 +1,90 @@
+//! Sends transactions on a front end's behalf, from the relayer's account and within a group's budget.
+
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use cosmos_sdk_proto::Any;
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_chain::{BroadcastHook, Job, PendingTx, TxHash, WriteError, Writer, execute};
+use folkmoot_protocol::intake::{Code, Problem};
+use folkmoot_rules::SeatId;
+use folkmoot_store::StoreError;
+
+use super::{Intake, admission, problems};
+use crate::Context;
+use crate::accounts::CARRY_ORDERS;
+
+impl Intake {
+    /// Sends a message that anybody may send, and counts it against the seat that asked. Returns its block's height.
+    pub async fn sponsor_call(
+        &self,
+        group: &str,
+        seat: SeatId,
+        message: &ExecuteMsg,
+    ) -> Result<u64, Problem> {
+        self.quota.take(group, seat)?;
+        let writer = self.sponsor_of(group)?;
+        let call = execute(writer.address(), group, message, Vec::new());
+        let call = call.map_err(problems::node_error)?;
+        self.sponsor(&writer, group, vec![call]).await
+    }
+
+    /// Returns the account that sends a group's sponsored transactions.
+    pub fn sponsor_of(&self, group: &str) -> Result<Writer, Problem> {
+        self.context.any_writer(group).map_err(|error| {
+            Problem::new(Code::NoCarrier, error.to_string())
+                .titled("Nothing is carried for it here")
+        })
+    }
+
+    /// Sends messages within a group's budget. Returns the height of their block.
+    pub async fn sponsor(
+        &self,
+        writer: &Writer,
+        group: &str,
+        messages: Vec<Any>,
+    ) -> Result<u64, Problem> {
+        let now = self.context.pulse.chain_time();
+        admission::check_payer(self, group, CARRY_ORDERS, now).await?;
+        let charge = BudgetCharge {
+            context: self.context.clone(),
+            group: group.to_owned(),
+        };
+        let job = Job::of(messages).announced_to(Arc::new(charge));
+        Ok(writer.write(job).await.map_err(unwritten)?.height)
+    }
+}
+
+fn unwritten(error: WriteError) -> Problem {
+    match error.refusal() {
+        Some(refusal) => problems::refused(&refusal.log),
+        None => Problem::new(Code::NotSent, error.to_string()),
+    }
+}
+
+/// Charges a transaction to a group's budget for orders.
+struct BudgetCharge {
+    context: Context,
+    group: String,
+}
+
+#[async_trait]
+impl BroadcastHook for BudgetCharge {
+    async fn signed(&self, pending: &PendingTx) -> Result<(), String> {
+        let noting = async {
+            let mut store = self.context.store.begin().await?;
+            let allowed = self
+                .context
+                .record_fee(store.as_mut(), &self.group, CARRY_ORDERS, pending)
+                .await?;
+            store.save().await.map(|()| allowed)
+        };
+        noting
+            .await
+            .map_err(|error: StoreError| error.to_string())?
+    }
+
+    async fn included(&self, hash: TxHash) {
+        self.context.mark_paid(&hash.to_string()).await;
+    }
+}

@@ -128,7 +128,7 @@ fn check(layout: &Layout, file: &Path) -> Result<(), BackupError> {
         Ok(())
     } else if layout.path_of(SITE).exists() && moved_at_height(&layout.home).is_none() {
         Err(BackupError::MissingChain(chain))
-    } else if layout.database.exists() {
+    } else if layout.database.exists() || layout.postgres.is_some() {
         Ok(())
     } else {
         Err(BackupError::NothingToSave {

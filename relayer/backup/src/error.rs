@@ -73,13 +73,19 @@ pub enum BackupError {
     )]
     HiddenRows(String),
     #[error(
-        "PostgreSQL's table {0} is not empty: restore into a new database, which FOLKMOOT_POSTGRES can name"
+        "PostgreSQL's table {0} is not empty: use a new database, which FOLKMOOT_POSTGRES can name"
     )]
     TableNotEmpty(String),
     #[error(
         "the backup holds PostgreSQL tables: set FOLKMOOT_POSTGRES to the URL of an empty database"
     )]
     NoPostgres,
+    #[error(
+        "set `postgres` in relay.toml, or FOLKMOOT_POSTGRES, to the URL of the database to move to"
+    )]
+    NoDestination,
+    #[error("database {path}: {source}")]
+    SqliteMigration { path: PathBuf, source: sqlx::Error },
     #[error("the work was interrupted: {0}")]
     Interrupted(#[from] tokio::task::JoinError),
 }

@@ -2,9 +2,11 @@
 //!
 //! A backup is a gzip-compressed tar archive, optionally encrypted with age. Its first entry is a [`Manifest`] with the
 //! checksum of every other entry. [`backup`] runs while the site is up, [`restore`] fills an empty home, and
-//! [`keep_daily`] maintains a rolling set of backups.
+//! [`keep_daily`] maintains a rolling set of backups. [`move_to_postgres`] copies a home's databases with the same
+//! machinery.
 
 mod archive;
+mod component;
 mod create;
 mod daily;
 mod encryption;
@@ -13,6 +15,7 @@ mod files;
 mod keys;
 mod layout;
 mod manifest;
+mod move_to_postgres;
 mod postgres;
 mod restore;
 mod sqlite;
@@ -24,6 +27,7 @@ pub use error::BackupError;
 pub use keys::Keys;
 pub use layout::Layout;
 pub use manifest::{Entry, Manifest, Part, Postgres};
+pub use move_to_postgres::{MovedFile, move_to_postgres};
 pub use restore::{RestoreOptions, Restored, restore};
 
 /// Runs file and SQLite work off the async threads, which may be serving members.

@@ -38,7 +38,7 @@ pub struct Manifest {
     /// The last stored block of a site's chain. Empty blocks may have followed it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub chain_height: Option<u64>,
-    /// Present if the journal and the commons were in PostgreSQL.
+    /// Present if any data was in PostgreSQL.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub postgres: Option<Postgres>,
     /// In the order of the archive.
@@ -62,7 +62,23 @@ pub struct Entry {
 pub struct Postgres {
     pub(crate) journal_version: Option<i64>,
     pub(crate) commons_version: Option<i64>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) relayer_version: Option<i64>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) pages_version: Option<i64>,
     pub(crate) tables: Vec<Table>,
+}
+
+impl Postgres {
+    /// Returns each component's last migration, or `None` if it has no tables.
+    pub(crate) fn versions(&self) -> [Option<i64>; 4] {
+        [
+            self.journal_version,
+            self.commons_version,
+            self.relayer_version,
+            self.pages_version,
+        ]
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,52 +1,34 @@
-//! Copies the journal and the commons out of and into PostgreSQL as the database's owner, without `pg_dump`.
+//! Copies Folkmoot's tables out of and into PostgreSQL as the database's owner, without `pg_dump`.
 //!
 //! A backup holds rows only. A restore gets the schema, roles and grants from the migrations.
 
 use std::fs::File;
 use std::io::{Read, Write};
+use std::ops::Range;
 use std::path::Path;
 
-use folkmoot_hub::Location;
+use folkmoot_database::Source;
 use futures::TryStreamExt;
 use secrecy::{ExposeSecret, SecretString};
 use sqlx::{AssertSqlSafe, Connection, PgConnection};
 
+use crate::component::{COMPONENTS, Component};
 use crate::manifest::{POSTGRES, Table};
 use crate::{BackupError, Postgres, files};
 
-/// Each table comes after those that it refers to.
-const TABLES: [&str; 17] = [
-    "events",
-    "cursor",
-    "read_models",
-    "log",
-    "snapshots",
-    "bookmarks",
-    "member_keys",
-    IDENTITIES,
-    "sessions",
-    "public_keys",
-    "refusals",
-    "cooperatives",
-    "members",
-    "economic_events",
-    "proposals",
-    "votes",
-    "shared_resources",
-];
-const IDENTITIES: &str = "identities";
-const JOURNAL_MIGRATIONS: &str = "_sqlx_migrations";
-const COMMONS_MIGRATIONS: &str = "commons_migrations";
 /// Row-level security applies to the owner too, and hides every row unless the scope is set.
 const SESSION: &str = "SET folkmoot.scope = 'server'; SET statement_timeout = 0; \
                        SET idle_in_transaction_session_timeout = 0; SET datestyle = 'ISO'";
+
+/// Tables that `folkmoot doctor` fills in a database that is otherwise empty.
+const REPLACEABLE: [&str; 2] = ["chain", "probe"];
 
 pub(crate) fn file_name(table: &str) -> String {
     format!("{POSTGRES}/{table}.tsv")
 }
 
 async fn connect(url: &SecretString) -> Result<PgConnection, BackupError> {
-    Location::Postgres(url.clone()).check_pooling().await?;
+    Source::Postgres(url.clone()).check_pooling().await?;
     let mut db = PgConnection::connect(url.expose_secret()).await?;
     execute(&mut db, SESSION.to_owned()).await?;
     Ok(db)
@@ -88,12 +70,14 @@ async fn count(db: &mut PgConnection, table: &str) -> Result<i64, BackupError> {
     Ok(sqlx::query_scalar(sql).fetch_one(db).await?)
 }
 
+/// Returns a component's last migration, and removes its table of migrations from `found`.
 async fn version(
     db: &mut PgConnection,
-    found: &[String],
-    migrations: &str,
+    found: &mut Vec<String>,
+    component: &Component,
 ) -> Result<Option<i64>, BackupError> {
-    if !found.iter().any(|name| name == migrations) {
+    let migrations = component.migrations_table();
+    if found.extract_if(.., |name| *name == migrations).count() == 0 {
         return Ok(None);
     }
     let sql = AssertSqlSafe(format!("SELECT max(version) FROM {migrations}"));
@@ -112,20 +96,30 @@ pub(crate) async fn dump(
     )
     .await?;
     let mut found = table_names(&mut db).await?;
-    let mut saved = Postgres {
-        journal_version: version(&mut db, &found, JOURNAL_MIGRATIONS).await?,
-        commons_version: version(&mut db, &found, COMMONS_MIGRATIONS).await?,
-        tables: Vec::new(),
-    };
-    for name in TABLES {
-        if found.iter().any(|table| table == name) {
-            saved.tables.push(dump_table(&mut db, name, folder).await?);
+    let (mut versions, mut tables) = ([None; COMPONENTS.len()], Vec::new());
+    for (component, last) in COMPONENTS.iter().zip(&mut versions) {
+        *last = version(&mut db, &mut found, component).await?;
+        // Without the component's migrations, a table such as `orders` belongs to somebody else.
+        for name in component.tables.iter().filter(|_| last.is_some()) {
+            if found.extract_if(.., |table| table == name).count() > 0 {
+                tables.push(dump_table(&mut db, name, folder).await?);
+            }
         }
     }
     db.close().await?;
-    found.retain(|name| {
-        !TABLES.contains(&&**name) && name != JOURNAL_MIGRATIONS && name != COMMONS_MIGRATIONS
-    });
+    let [
+        journal_version,
+        commons_version,
+        relayer_version,
+        pages_version,
+    ] = versions;
+    let saved = Postgres {
+        journal_version,
+        commons_version,
+        relayer_version,
+        pages_version,
+        tables,
+    };
     Ok((saved, found))
 }
 
@@ -158,70 +152,85 @@ async fn dump_table(
     Ok(table)
 }
 
-/// Restored rows in an open transaction, which is rolled back if this is dropped.
-pub(crate) struct Loaded {
-    db: PgConnection,
-    /// Links to accounts at an identity provider that were removed.
-    pub(crate) unlinked_accounts: u64,
-}
+/// Rows that were loaded in an open transaction, which is rolled back if this is dropped.
+pub(crate) struct Loaded(PgConnection);
 
 impl Loaded {
+    /// Creates the tables of the components that have a version, and loads them from `folder`. They must be empty.
+    ///
+    /// The next start migrates the rows from those versions.
+    pub(crate) async fn begin(
+        url: &SecretString,
+        versions: [Option<i64>; COMPONENTS.len()],
+        tables: &[Table],
+        folder: &Path,
+    ) -> Result<Self, BackupError> {
+        let mut db = connect(url).await?;
+        let components = COMPONENTS.iter().zip(versions);
+        let components: Vec<_> = components
+            .filter(|(_, version)| version.is_some())
+            .collect();
+        let is_ours = |name: &str| components.iter().any(|(one, _)| one.tables.contains(&name));
+        for name in table_names(&mut db).await? {
+            if is_ours(&name)
+                && !REPLACEABLE.contains(&name.as_str())
+                && count(&mut db, &name).await? > 0
+            {
+                return Err(BackupError::TableNotEmpty(name));
+            }
+        }
+        for (component, version) in &components {
+            let (schema, source) = ((component.schema)(), Source::Postgres(url.clone()));
+            let migrated = schema.migrate(&source, *version).await;
+            migrated.map_err(|error| BackupError::Migration(error.into()))?;
+        }
+        execute(&mut db, "BEGIN".to_owned()).await?;
+        for table in tables {
+            if !is_ours(&table.name) {
+                return Err(BackupError::damaged(format!(
+                    "{:?} is not a table of Folkmoot",
+                    table.name
+                )));
+            }
+            if REPLACEABLE.contains(&table.name.as_str()) {
+                execute(&mut db, format!("DELETE FROM {}", table.name)).await?;
+            }
+            load_table(&mut db, table, &folder.join(file_name(&table.name))).await?;
+        }
+        Ok(Self(db))
+    }
+
+    /// Ends the commons' sessions, and returns the number of links to an identity provider that it removed.
+    pub(crate) async fn revoke_credentials(
+        &mut self,
+        saved: &Postgres,
+    ) -> Result<u64, BackupError> {
+        let mut unlinked_accounts = 0;
+        for Table { name, .. } in &saved.tables {
+            let delete = format!("DELETE FROM {name}");
+            match name.as_str() {
+                "identities" => unlinked_accounts = execute(&mut self.0, delete).await?,
+                "sessions" | "public_keys" => execute(&mut self.0, delete).await.map(drop)?,
+                _ => {}
+            }
+        }
+        Ok(unlinked_accounts)
+    }
+
+    /// Like [`folkmoot_pages::record_restore`].
+    pub(crate) async fn record_restore(
+        &mut self,
+        lost: Range<u64>,
+        has_chain: bool,
+    ) -> Result<u64, BackupError> {
+        let links = count(&mut self.0, "calendars").await?;
+        execute(&mut self.0, folkmoot_pages::restore_sql(lost, has_chain)).await?;
+        Ok(links.cast_unsigned())
+    }
+
     pub(crate) async fn commit(mut self) -> Result<(), BackupError> {
-        execute(&mut self.db, "COMMIT".to_owned()).await.map(drop)
+        execute(&mut self.0, "COMMIT".to_owned()).await.map(drop)
     }
-}
-
-/// Creates the schema in a database that has no rows of Folkmoot, loads the tables from `folder`, and deletes the
-/// credentials among them.
-pub(crate) async fn load(
-    url: &SecretString,
-    saved: &Postgres,
-    folder: &Path,
-) -> Result<Loaded, BackupError> {
-    let mut db = connect(url).await?;
-    for name in table_names(&mut db).await? {
-        if TABLES.contains(&name.as_str()) && count(&mut db, &name).await? > 0 {
-            return Err(BackupError::TableNotEmpty(name));
-        }
-    }
-    migrate(url, saved).await?;
-    execute(&mut db, "BEGIN".to_owned()).await?;
-    let mut unlinked_accounts = 0;
-    for table in &saved.tables {
-        if !TABLES.contains(&table.name.as_str()) {
-            return Err(BackupError::damaged(format!(
-                "{:?} is not a table of Folkmoot",
-                table.name
-            )));
-        }
-        load_table(&mut db, table, &folder.join(file_name(&table.name))).await?;
-        let delete = format!("DELETE FROM {}", table.name);
-        match table.name.as_str() {
-            IDENTITIES => unlinked_accounts = execute(&mut db, delete).await?,
-            "sessions" | "public_keys" => execute(&mut db, delete).await.map(drop)?,
-            _ => {}
-        }
-    }
-    Ok(Loaded {
-        db,
-        unlinked_accounts,
-    })
-}
-
-/// The commons get the backup's version of their schema. The next start migrates the rows from there.
-async fn migrate(url: &SecretString, saved: &Postgres) -> Result<(), BackupError> {
-    let location = Location::Postgres(url.clone());
-    if saved.journal_version.is_some() {
-        location
-            .open()
-            .await
-            .map_err(|error| BackupError::Migration(error.into()))?;
-    }
-    if saved.commons_version.is_some() {
-        let migrated = folkmoot_hub::migrate(&location, saved.commons_version).await;
-        migrated.map_err(|error| BackupError::Migration(error.into()))?;
-    }
-    Ok(())
 }
 
 async fn load_table(db: &mut PgConnection, table: &Table, path: &Path) -> Result<(), BackupError> {
@@ -246,6 +255,18 @@ async fn load_table(db: &mut PgConnection, table: &Table, path: &Path) -> Result
         format!("INSERT INTO {name} SELECT * FROM restored; DROP TABLE restored"),
     )
     .await?;
+    if table.columns.iter().any(|column| column == "id") {
+        let sequence = sqlx::query_scalar("SELECT pg_get_serial_sequence($1, 'id')").bind(&name);
+        let sequence: Option<String> = sequence.fetch_one(&mut *db).await?;
+        if let Some(sequence) = sequence {
+            let advance =
+                AssertSqlSafe(format!("SELECT setval($1::regclass, max(id)) FROM {name}"));
+            sqlx::query(advance)
+                .bind(sequence)
+                .execute(&mut *db)
+                .await?;
+        }
+    }
     match count(db, &table.name).await? {
         rows if rows == table.rows => Ok(()),
         rows => Err(BackupError::damaged(format!(

@@ -92,8 +92,14 @@ pub async fn restore(
             .postgres
             .as_ref()
             .ok_or(BackupError::NoPostgres)?;
-        let rows = postgres::load(&url.reveal()?, saved, folder).await?;
-        unlinked_accounts += rows.unlinked_accounts;
+        let mut rows =
+            postgres::Loaded::begin(&url.reveal()?, saved.versions(), &saved.tables, folder)
+                .await?;
+        unlinked_accounts += rows.revoke_credentials(saved).await?;
+        if saved.pages_version.is_some() {
+            let lost = manifest.created_at..now;
+            revoked_calendars += rows.record_restore(lost, unpacked.runs_chain).await?;
+        }
         loaded = Some(rows);
     }
     let home = unpacked.layout.home.clone();

@@ -2,11 +2,14 @@
 //!
 //! Only SQLite may open a live database: closing any other handle to the file would release this process's locks on it.
 
+use std::io::{BufWriter, Write};
 use std::path::Path;
 use std::time::Duration;
 
+use rusqlite::types::ValueRef;
 use rusqlite::{Connection, OpenFlags};
 
+use crate::manifest::Table;
 use crate::{BackupError, files};
 
 /// How long a writer may keep the database locked.
@@ -72,4 +75,46 @@ pub(crate) fn revoke_credentials(commons: &Path) -> Result<usize, BackupError> {
         }
         db.execute("DELETE FROM identities", [])
     })
+}
+
+/// Writes a table to the file `to`, in the text format of PostgreSQL's `COPY`.
+pub(crate) fn export(database: &Path, name: &str, to: &Path) -> Result<Table, BackupError> {
+    let mut file = BufWriter::new(files::create(to)?);
+    let mut written = Ok(());
+    let table = with(database, OpenFlags::SQLITE_OPEN_READ_WRITE, |db| {
+        let mut select = db.prepare(&format!("SELECT * FROM {name}"))?;
+        let columns: Vec<String> = select.column_names().into_iter().map(Into::into).collect();
+        let (mut cursor, mut rows) = (select.query([])?, 0);
+        while written.is_ok()
+            && let Some(row) = cursor.next()?
+        {
+            let cells = (0..columns.len()).map(|nth| row.get_ref(nth).map(copy_text));
+            written = writeln!(file, "{}", cells.collect::<Result<Vec<_>, _>>()?.join("\t"));
+            rows += 1;
+        }
+        let name = name.to_owned();
+        Ok(Table {
+            name,
+            columns,
+            rows,
+        })
+    })?;
+    (written.and_then(|()| file.flush())).map_err(BackupError::io(to))?;
+    Ok(table)
+}
+
+fn copy_text(cell: ValueRef<'_>) -> String {
+    match cell {
+        ValueRef::Null => r"\N".to_owned(),
+        ValueRef::Integer(number) => number.to_string(),
+        ValueRef::Real(number) => number.to_string(),
+        ValueRef::Blob(bytes) => format!(r"\\x{}", hex::encode(bytes)),
+        ValueRef::Text(text) => String::from_utf8_lossy(text)
+            .replace('\\', r"\\")
+            .replace('\t', r"\t")
+            .replace('\n', r"\n")
+            .replace('\r', r"\r")
+            // PostgreSQL can't store this character.
+            .replace('\0', "\u{fffd}"),
+    }
 }

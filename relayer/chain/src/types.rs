@@ -232,8 +232,15 @@ impl Serialize for Checksum {
     }
 }
 
+impl<'de> Deserialize<'de> for Checksum {
+    fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let bytes = hex::FromHex::from_hex(String::deserialize(deserializer)?);
+        bytes.map(Self).map_err(serde::de::Error::custom)
+    }
+}
+
 /// A stored code's on-chain metadata.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CodeInfo {
     /// The id that the chain assigned on upload.
     pub id: u64,

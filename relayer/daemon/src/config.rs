@@ -28,6 +28,7 @@ use std::time::Duration;
 use figment::Figment;
 use figment::providers::{Format, Serialized, Toml};
 use folkmoot_chain::keystore::KeyName;
+use folkmoot_database::Source;
 use folkmoot_engine::{PeerAddresses, Settings};
 use folkmoot_journal::Location;
 use serde::Serialize;
@@ -76,7 +77,7 @@ pub struct Config {
     pub pages: Option<Site>,
     /// The commons' settings, if they are enabled. The commons need the web app.
     pub commons: Option<Commons>,
-    /// The PostgreSQL URL for the journal and the commons. Without it, they are files next to the database.
+    /// The PostgreSQL URL. Without it, all data is in `database` and the files next to it.
     pub postgres: Option<Secret>,
     /// The certificates to serve with and to trust.
     pub tls: Tls,
@@ -121,15 +122,15 @@ pub struct GroupAccount {
 
 impl Config {
     /// Picks out the settings that the engine needs.
-    pub(crate) fn engine_settings(&self, options: &Options) -> Settings {
-        Settings {
+    pub(crate) fn engine_settings(&self, options: &Options) -> Result<Settings, ConfigError> {
+        Ok(Settings {
             nodes: self.nodes.clone(),
             requests_per_second: self.requests_per_second,
             chain_id: self.chain_id.clone(),
             prefix: self.prefix.clone(),
             fees: self.fees.clone(),
             gas_percent: options.gas_percent,
-            database: self.database.clone(),
+            database: self.relayer_database()?,
             poll_interval: self.poll_interval,
             websocket: self.websocket,
             start_height: self.start_height,
@@ -137,7 +138,7 @@ impl Config {
             skip: self.skip.clone(),
             dropped: self.dropped(),
             proposal_id: |group, number| folkmoot_hub::proposal_id(group, number).to_string(),
-        }
+        })
     }
 
     /// Returns the groups that the operator has dropped from the web app.
@@ -162,6 +163,27 @@ impl Config {
     /// As [`Config::journal`].
     pub fn commons_database(&self) -> Result<Location, ConfigError> {
         self.location("commons.sqlite")
+    }
+
+    /// Returns the location of the relayer's jobs and receipts. An existing file is used even if `postgres` is set.
+    ///
+    /// # Errors
+    /// As [`Config::journal`].
+    pub fn relayer_database(&self) -> Result<Source, ConfigError> {
+        self.file_or_postgres(self.database.clone())
+    }
+
+    /// Like [`Config::relayer_database`], for the web app's data.
+    pub(crate) fn pages_database(&self) -> Result<Source, ConfigError> {
+        self.file_or_postgres(self.database.with_extension("pages.sqlite"))
+    }
+
+    fn file_or_postgres(&self, file: PathBuf) -> Result<Source, ConfigError> {
+        match &self.postgres {
+            // A file that can't be inspected must not be mistaken for a missing one.
+            Some(url) if !file.try_exists().unwrap_or(true) => url.reveal().map(Source::Postgres),
+            _ => Ok(Source::File(file)),
+        }
     }
 
     fn location(&self, extension: &str) -> Result<Location, ConfigError> {

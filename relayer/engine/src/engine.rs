@@ -3,11 +3,13 @@
 use std::sync::Arc;
 
 use folkmoot_chain::clock::Clock;
+use folkmoot_store::AdvisoryLock;
 
 use crate::accounts::balances;
 use crate::error::EngineError;
 use crate::faults::Faults;
 use crate::handle::Handle;
+use crate::leadership::Leadership;
 use crate::maintenance::{orphaned_ballots, retention};
 use crate::orders::OrderSubmitter;
 use crate::peers::sync;
@@ -24,12 +26,14 @@ pub struct Engine {
     orders: OrderSubmitter,
     proposal_id: ProposalIdFn,
     start_height: u64,
+    leader_lock: Option<AdvisoryLock>,
 }
 
 impl Engine {
     /// Connects to the chain and opens the database, waiting for an unreachable node or a locked database.
     ///
-    /// Only one engine may use a database. The caller ensures that, by holding its [`folkmoot_store::Lock`].
+    /// Engines on one PostgreSQL database pick a leader. Only one may use a file: the caller ensures that, by holding its
+    /// [`folkmoot_store::Lock`].
     ///
     /// # Errors
     /// A failure that waiting can't fix.
@@ -43,6 +47,8 @@ impl Engine {
         let store = startup::open_store(settings, &client, clock.as_ref()).await?;
         let head = startup::head(&client, clock.as_ref()).await?;
         let start_height = startup::cursor(settings, &head, &store).await?;
+        let mut leader_lock = store.leader_lock();
+        let leadership = Leadership::begin(leader_lock.as_mut()).await;
         let mut context = startup::context(settings, client, Arc::new(store), keys, clock, faults)?;
         let operated = context.accounts.operated().into_iter().collect();
         context.pulse = Arc::new(SharedStatus::starting(head.time, operated));
@@ -50,13 +56,22 @@ impl Engine {
         balances::restore_totals(&context).await?;
         let orders = OrderSubmitter::default();
         let dropped = settings.dropped.clone();
-        let (handle, commands) = Handle::new(context.clone(), orders.clone(), dropped);
+        let (handle, commands) =
+            Handle::new(context.clone(), orders.clone(), dropped, leadership.clone());
         Ok(Self {
             handle,
-            scheduler: Scheduler::new(context, reader, commands, settings.skip.clone(), &orders),
+            scheduler: Scheduler::new(
+                context,
+                reader,
+                commands,
+                settings.skip.clone(),
+                &orders,
+                leadership,
+            ),
             orders,
             proposal_id: settings.proposal_id,
             start_height,
+            leader_lock,
         })
     }
 
@@ -74,14 +89,22 @@ impl Engine {
     pub fn spawn(self, tasks: &mut TaskGroup) {
         let context = || self.handle.context().clone();
         let stop = || self.handle.stop_token();
+        let role = || self.handle.leadership().clone();
+        if let Some(lock) = self.leader_lock {
+            tasks.spawn("leadership", role().watch(lock, stop()));
+        }
         tasks.spawn("balances", balances::watch(context(), stop()));
-        tasks.spawn("strays", orphaned_ballots::watch(context(), stop()));
-        tasks.spawn("handover", sync::watch(context(), stop()));
-        tasks.spawn("upkeep", retention::watch(context(), stop()));
-        tasks.spawn("worker", self.scheduler.run(stop()));
         tasks.spawn(
-            "porter",
-            self.orders.watch(context(), self.proposal_id, stop()),
+            "orphaned ballots",
+            orphaned_ballots::watch(context(), role(), stop()),
+        );
+        tasks.spawn("peer sync", sync::watch(context(), stop()));
+        tasks.spawn("retention", retention::watch(context(), stop()));
+        tasks.spawn("scheduler", self.scheduler.run(stop()));
+        tasks.spawn(
+            "orders",
+            self.orders
+                .watch(context(), role(), self.proposal_id, stop()),
         );
     }
 }

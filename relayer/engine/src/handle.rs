@@ -10,6 +10,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::context::Context;
 use crate::error::EngineError;
+use crate::leadership::Leadership;
 use crate::orders::OrderSubmitter;
 
 /// The capacity of the scheduler's command queue. Further senders wait.
@@ -43,6 +44,7 @@ pub struct Handle {
     commands: mpsc::Sender<Command>,
     orders: OrderSubmitter,
     dropped: Arc<BTreeSet<String>>,
+    leadership: Leadership,
     stop: CancellationToken,
 }
 
@@ -52,6 +54,7 @@ impl Handle {
         context: Context,
         orders: OrderSubmitter,
         dropped: BTreeSet<String>,
+        leadership: Leadership,
     ) -> (Self, mpsc::Receiver<Command>) {
         let (commands, queue) = mpsc::channel(QUEUE);
         let handle = Self {
@@ -59,6 +62,7 @@ impl Handle {
             commands,
             orders,
             dropped: Arc::new(dropped),
+            leadership,
             stop: CancellationToken::new(),
         };
         (handle, queue)
@@ -67,6 +71,20 @@ impl Handle {
     /// Returns the engine's chain client, database, accounts and status.
     pub fn context(&self) -> &Context {
         &self.context
+    }
+
+    /// Whether this process sends the transactions. Of several processes on one PostgreSQL database, one does.
+    pub fn is_leader(&self) -> bool {
+        self.leadership.is_leader()
+    }
+
+    /// Whether other processes may use the same database.
+    pub fn is_shared(&self) -> bool {
+        self.leadership.is_shared()
+    }
+
+    pub(crate) fn leadership(&self) -> &Leadership {
+        &self.leadership
     }
 
     /// Returns the token that stops the engine when it is cancelled.

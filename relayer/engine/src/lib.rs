@@ -18,6 +18,7 @@
 //! | `orders` | Submits members' signed orders |
 //! | `accounts` | Signing accounts, balances and budgets |
 //! | `contract` | Reads a group's contract, and caches its members |
+//! | `leadership` | Picks the one process on a shared database that sends transactions |
 //! | `peers` | Takes turns and shares messages with other relayers |
 //! | `maintenance` | Deletes old records, and closes orphaned ballots |
 
@@ -33,6 +34,7 @@ mod handle;
 pub mod health;
 pub mod intake;
 pub mod jobs;
+mod leadership;
 mod maintenance;
 pub mod metrics;
 pub mod orders;

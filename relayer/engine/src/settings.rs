@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
-use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
 use folkmoot_chain::{GasPrice, Signer};
+use folkmoot_store::Source;
 
 /// Derives a proposal's ID in the commons API from its group's address and its number.
 pub type ProposalIdFn = fn(&str, u64) -> String;
@@ -26,8 +26,8 @@ pub struct Settings {
     pub fees: Fees,
     /// The gas limit as a percentage of the simulated gas. `None` keeps the writer's default.
     pub gas_percent: Option<u64>,
-    /// The SQLite database file.
-    pub database: PathBuf,
+    /// The database of jobs and receipts.
+    pub database: Source,
     /// The interval between checks for a new block.
     pub poll_interval: Duration,
     /// Whether to learn of new blocks through the node's WebSocket.

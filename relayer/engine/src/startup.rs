@@ -7,7 +7,7 @@ use folkmoot_chain::clock::{Backoff, Clock};
 use folkmoot_chain::{
     BlockReader, BlockSubscription, Client, Node, PollConfig, Status, WriterConfig,
 };
-use folkmoot_store::{SqliteStore, Store};
+use folkmoot_store::{SqlStore, Store};
 use tracing::warn;
 
 use crate::accounts::Accounts;
@@ -86,15 +86,15 @@ pub(crate) fn check_chain(settings: &Settings, client: &Client) -> Result<(), En
     }
 }
 
-/// Opens the database, waiting while it is locked.
+/// Opens the database, waiting while it is locked or unreachable.
 pub(crate) async fn open_store(
     settings: &Settings,
     client: &Client,
     clock: &dyn Clock,
-) -> Result<SqliteStore, EngineError> {
+) -> Result<SqlStore, EngineError> {
     let mut backoff = Backoff::new(BACKOFF.0, BACKOFF.1);
     loop {
-        let opened = match SqliteStore::open(&settings.database).await {
+        let opened = match SqlStore::connect(settings.database.clone()).await {
             Ok(store) => store.bind(client.chain_id()).await.map(|()| store),
             Err(error) => Err(error),
         };
@@ -130,7 +130,7 @@ pub(crate) async fn head(client: &Client, clock: &dyn Clock) -> Result<Status, E
 pub(crate) async fn cursor(
     settings: &Settings,
     head: &Status,
-    store: &SqliteStore,
+    store: &SqlStore,
 ) -> Result<u64, EngineError> {
     let start = settings.start_height;
     let start = start.unwrap_or_else(|| head.height.saturating_add(1));

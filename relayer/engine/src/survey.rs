@@ -6,7 +6,7 @@ use std::sync::Arc;
 use folkmoot_chain::clock::Clock;
 use folkmoot_chain::{Client, Node};
 use folkmoot_plan::{Duty, DutyTracker, Now, View, plan};
-use folkmoot_store::{SqliteStore, Store};
+use folkmoot_store::SqlStore;
 
 use crate::error::EngineError;
 use crate::faults::NoFaults;
@@ -39,10 +39,10 @@ pub async fn survey(
     let limit = settings.requests_per_second;
     let client = Client::connect_within(&settings.nodes, limit, Arc::clone(&clock)).await?;
     startup::check_chain(settings, &client)?;
-    let store: Arc<dyn Store> = match settings.database.exists() {
-        true => Arc::new(SqliteStore::open(&settings.database).await?),
-        false => Arc::new(SqliteStore::in_memory().await?),
-    };
+    let store = Arc::new(match SqlStore::existing(settings.database.clone()).await? {
+        Some(store) => store,
+        None => SqlStore::in_memory().await?,
+    });
     let context = startup::context(settings, client, store, keys, clock, Arc::new(NoFaults))?;
     let mut cache = GroupCache::default();
     for group in context.accounts.operated() {

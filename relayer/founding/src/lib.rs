@@ -27,7 +27,7 @@ pub enum FoundingError {
 const MAX_LABEL: usize = 128;
 
 /// The plan for creating one group.
-#[derive(Debug)]
+#[derive(Debug, serde::Serialize, serde::Deserialize)]
 pub struct Founding {
     /// The group's name, charter and complete list of seats.
     pub group: InstantiateMsg,

@@ -33,7 +33,7 @@ mod settings;
 mod time;
 
 pub use audit::{RefusalQuery, Refused};
-pub use database::{DatabaseError, migrate};
+pub use database::{DatabaseError, migrate, schema};
 pub use downloads::{Download, DownloadSignature};
 pub use event_store::{Checkpoint, Entry, Verified, VerifyError, verify};
 pub use federation::{Feed, FeedEntry, FeedRequest, is_loopback};

@@ -2,3 +2,4 @@
 
 pub use crate::follower::diff::CheckReport as Checked;
 pub use crate::notifications::NewsKind as Happening;
+pub use crate::store::sql::SqlStore as SqliteStore;

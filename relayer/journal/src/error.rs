@@ -47,3 +47,10 @@ pub enum JournalError {
     #[error(transparent)]
     Chain(#[from] ChainError),
 }
+
+impl JournalError {
+    /// Returns whether the database is locked or unreachable, so that a later attempt may succeed.
+    pub fn is_database_unavailable(&self) -> bool {
+        matches!(self, Self::Database(error) if folkmoot_database::is_transient(error))
+    }
+}

@@ -42,5 +42,5 @@ pub use model::succession::Succession;
 pub use model::{Group, Model};
 pub use notifications::{News, NewsKind};
 pub use store::location::Location;
-pub use store::sqlite::SqliteStore;
+pub use store::sql::{SqlStore, schema};
 pub use store::{Row, Store, verify};

@@ -1,10 +1,8 @@
 //! The storage interface, and the hash chain logic that its implementations share.
 
 pub(crate) mod location;
-mod pooler_check;
-mod postgres;
 pub(crate) mod rows;
-pub(crate) mod sqlite;
+pub(crate) mod sql;
 
 use std::collections::HashSet;
 

@@ -1,12 +1,15 @@
-//! The web app's own SQLite database, in which deleted data is overwritten.
+//! The web app's own database.
 
-use std::path::{Path, PathBuf};
+use std::ops::Deref;
+use std::path::PathBuf;
 
 use axum::http::StatusCode;
-use sqlx::SqlitePool;
-use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions};
+use folkmoot_database::{Schema, Source};
 
 use crate::error::Refusal;
+
+/// PostgreSQL's error code for a NUL character, which it can't store.
+const INVALID_CHARACTER: &str = "22021";
 
 /// The web app's database can't be opened.
 #[derive(Debug, thiserror::Error)]
@@ -17,42 +20,69 @@ pub struct DatabaseError {
 }
 
 impl DatabaseError {
-    pub(crate) fn at(path: &Path) -> impl FnOnce(sqlx::Error) -> Self {
-        let path = path.to_owned();
+    pub(crate) fn at(database: &Source) -> impl FnOnce(sqlx::Error) -> Self + use<> {
+        let path = database.name().to_owned();
         |source| Self { path, source }
+    }
+
+    /// Returns whether the database is locked or unreachable, so that a later attempt may succeed.
+    pub fn is_transient(&self) -> bool {
+        folkmoot_database::is_transient(&self.source)
     }
 }
 
-/// Holds sessions, discussions, mail subscriptions, calendar tokens and the record of restores.
-pub(crate) struct Database(pub(crate) SqlitePool);
+/// Returns the web app's tables and migrations.
+pub fn schema() -> Schema {
+    Schema {
+        sqlite: sqlx::migrate!(),
+        postgres: sqlx::migrate!("./migrations/postgres"),
+        // Deleted text is overwritten. A write-ahead log would retain it.
+        pragmas: "PRAGMA journal_mode = DELETE; PRAGMA secure_delete = ON",
+        lock_table: "restores",
+    }
+    .with_migrations_table("pages_migrations")
+}
+
+/// Holds sessions, pending signatures, discussions, mail subscriptions, calendar tokens and the record of restores.
+#[derive(Clone)]
+pub(crate) struct Database(folkmoot_database::Database);
 
 impl Database {
-    pub(crate) async fn open(path: &Path) -> Result<Self, DatabaseError> {
-        // A write-ahead log would retain deleted text until it was overwritten.
-        let options = SqliteConnectOptions::new()
-            .filename(path)
-            .journal_mode(SqliteJournalMode::Delete)
-            .pragma("secure_delete", "ON");
-        let opening = async {
-            let mut file = std::fs::OpenOptions::new();
-            #[cfg(unix)]
-            std::os::unix::fs::OpenOptionsExt::mode(&mut file, 0o600);
-            file.create(true).append(true).open(path)?;
-            let pool = SqlitePoolOptions::new()
-                .max_connections(1)
-                .connect_with(options)
-                .await?;
-            sqlx::migrate!().run(&pool).await?;
-            Ok(Self(pool))
-        };
-        opening.await.map_err(DatabaseError::at(path))
+    pub(crate) async fn open(source: Source) -> Result<Self, DatabaseError> {
+        let failed = DatabaseError::at(&source);
+        let opened = folkmoot_database::Database::open(source, &schema()).await;
+        opened.map(Self).map_err(failed)
+    }
+}
+
+impl Deref for Database {
+    type Target = folkmoot_database::Database;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}
+
+/// A boolean column. SQLite has no such type, so it is an integer in both databases.
+#[derive(sqlx::Type)]
+#[sqlx(transparent, no_pg_array)]
+pub(crate) struct Flag(i64);
+
+impl From<Flag> for bool {
+    fn from(Flag(number): Flag) -> Self {
+        number != 0
     }
 }
 
 impl From<sqlx::Error> for Refusal {
     fn from(error: sqlx::Error) -> Self {
-        // This is safe to log, because SQLite's errors contain no values.
-        tracing::warn!(%error, "the pages' database does not answer");
+        let code = error.as_database_error().and_then(|error| error.code());
+        if code.is_some_and(|code| code == INVALID_CHARACTER) {
+            return Self::new(StatusCode::BAD_REQUEST, "refused")
+                .because("the text contains a NUL character");
+        }
+        // This is safe to log, because the message contains no values.
+        tracing::warn!(%error, "the web app's database is unavailable");
         Self::new(StatusCode::SERVICE_UNAVAILABLE, "try-later")
     }
 }

@@ -5,7 +5,6 @@
 //! `templates/`), so text that members wrote is always escaped. Every page works without JavaScript.
 
 mod assets;
-mod cache;
 mod commons;
 mod compat;
 mod database;
@@ -29,7 +28,7 @@ mod wizards;
 
 #[doc(hidden)]
 pub use compat::*;
-pub use database::DatabaseError;
+pub use database::{DatabaseError, schema};
 pub use discussion::files::Upload;
 pub use error::Refusal;
 pub use folkmoot_protocol::intake::Call;
@@ -37,6 +36,6 @@ pub use host::{Host, MailSettings};
 pub use intake::Intake;
 pub use notifications::{Mail, MailError};
 pub use request::{ClientAddr, ClientQueues, ClientTurn, QueueFull};
-pub use restores::record_restore;
+pub use restores::{record_restore, restore_sql};
 pub use site::{ChainEndpoints, Pages, PlaygroundCommand, PlaygroundCommands, Settings};
 pub use wizards::ANYBODY;

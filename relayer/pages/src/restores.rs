@@ -3,12 +3,17 @@
 use std::ops::Range;
 use std::path::Path;
 
-use crate::database::{Database, DatabaseError};
+use folkmoot_database::{Source, execute};
+
+use crate::database::{Database, DatabaseError, Flag};
 
 #[derive(sqlx::FromRow)]
 pub(crate) struct Restore {
+    #[sqlx(try_from = "i64")]
     pub(crate) backup_at: u64,
+    #[sqlx(try_from = "i64")]
     pub(crate) restored_at: u64,
+    #[sqlx(try_from = "Flag")]
     pub(crate) has_chain: bool,
 }
 
@@ -25,25 +30,32 @@ pub async fn record_restore(
     lost: Range<u64>,
     has_chain: bool,
 ) -> Result<u64, DatabaseError> {
-    let Database(db) = Database::open(database).await?;
+    let source = Source::File(database.to_owned());
+    let failed = DatabaseError::at(&source);
+    let db = Database::open(source).await?;
     let recorded = async {
-        sqlx::query("INSERT INTO restores (backup_at, restored_at, has_chain) VALUES (?, ?, ?)")
-            .bind(lost.start.cast_signed())
-            .bind(lost.end.cast_signed())
-            .bind(has_chain)
-            .execute(&db)
-            .await?;
-        sqlx::query("DELETE FROM sessions").execute(&db).await?;
-        sqlx::query("DELETE FROM calendars").execute(&db).await
+        let mut transaction = db.begin_write().await?;
+        let links = sqlx::query_scalar("SELECT count(*) FROM calendars");
+        let links: i64 = links.fetch_one(transaction.connection()).await?;
+        execute(transaction.connection(), &restore_sql(lost, has_chain)).await?;
+        transaction.commit().await.map(|()| links.cast_unsigned())
     }
     .await;
     db.close().await;
-    let revoked = recorded.map_err(DatabaseError::at(database))?;
-    Ok(revoked.rows_affected())
+    recorded.map_err(failed)
+}
+
+/// Returns the statements that [`record_restore`] runs, for a caller that restores into PostgreSQL.
+pub fn restore_sql(lost: Range<u64>, has_chain: bool) -> String {
+    let (from, to, has_chain) = (lost.start, lost.end, u8::from(has_chain));
+    format!(
+        "INSERT INTO restores (backup_at, restored_at, has_chain) VALUES ({from}, {to}, {has_chain}); \
+         DELETE FROM tokens; DELETE FROM calendars"
+    )
 }
 
 /// Returns all restores, newest first.
 pub(crate) async fn read(db: &Database) -> Result<Vec<Restore>, sqlx::Error> {
     let all = sqlx::query_as("SELECT * FROM restores ORDER BY restored_at DESC");
-    all.fetch_all(&db.0).await
+    all.fetch_all(db.readers()).await
 }

@@ -72,14 +72,14 @@ fn mail(form: &mut Form<'_>) -> Option<MailSettings> {
     None
 }
 
-pub(crate) fn founder(req: &RequestContext) -> Reply {
+pub(crate) async fn founder(req: &RequestContext) -> Reply {
     let (host, token) = (host(req)?, req.segment("token"));
     if host.public_url().is_none() {
         return Ok(Answer::redirect(format!("/setup/{token}")));
     }
     let mut page = Page::named(req, "setup");
     page.say("setup-founder");
-    if let Some(wallet) = require_sign_in(&mut page) {
+    if let Some(wallet) = require_sign_in(&mut page).await {
         let form = Form::new(req, "finish-setup");
         if form.is_sent() {
             let finished = host.finish_setup(token, wallet).map_err(refused);

@@ -5,13 +5,12 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use folkmoot_api::wallet::Wallet;
-use folkmoot_founding::Founding;
+use folkmoot_database::Source;
 use folkmoot_journal::Model;
 use folkmoot_rules::Seconds;
 use folkmoot_words::Denomination;
 use tokio::sync::{Mutex, mpsc, oneshot, watch};
 
-use crate::cache::ExpiringCache;
 use crate::database::{Database, DatabaseError};
 use crate::discussion::anchor_older_posts;
 use crate::host::Host;
@@ -19,11 +18,8 @@ use crate::intake::Intake;
 use crate::notifications::{Mail, Retries, StreamLimits};
 use crate::request::Renderer;
 use crate::restores::{self, Restore};
-use crate::sessions::Sessions;
-use crate::signing::SigningRequest;
+use crate::token::Tokens;
 
-/// How long a signing request or a planned group is kept.
-const PENDING_LIFETIME: Seconds = Seconds::days(1);
 /// How long a page waits for the journal to catch up with a change.
 const JOURNAL_TIMEOUT: Duration = Duration::from_secs(3);
 
@@ -95,10 +91,8 @@ pub(crate) struct Site {
     /// The commons, if this relayer serves them.
     pub(crate) hub: Option<Arc<folkmoot_hub::Hub>>,
     pub(crate) intake: Box<dyn Intake>,
-    pub(crate) signing_requests: ExpiringCache<SigningRequest>,
-    pub(crate) sessions: Sessions,
-    /// Groups that will be created together with a joint venture or a partnership.
-    pub(crate) planned: ExpiringCache<Arc<Founding>>,
+    /// Sessions, signing requests and planned groups.
+    pub(crate) tokens: Tokens,
     pub(crate) db: Database,
     /// Read once: a restore needs the site to be stopped.
     pub(crate) restores: Vec<Restore>,
@@ -123,14 +117,27 @@ impl Pages {
         hub: Option<Arc<folkmoot_hub::Hub>>,
         intake: impl Intake + 'static,
     ) -> Result<Self, DatabaseError> {
-        let db = Database::open(&settings.talk).await?;
+        let database = Source::File(settings.talk.clone());
+        Self::open_at(database, settings, model, hub, intake).await
+    }
+
+    /// Like [`Pages::open`], with a database other than [`Settings::talk`].
+    ///
+    /// # Errors
+    /// The database can't be opened.
+    pub async fn open_at(
+        database: Source,
+        settings: Settings,
+        model: watch::Receiver<Arc<Model>>,
+        hub: Option<Arc<folkmoot_hub::Hub>>,
+        intake: impl Intake + 'static,
+    ) -> Result<Self, DatabaseError> {
+        let db = Database::open(database).await?;
         let restores = restores::read(&db).await;
-        tokio::spawn(anchor_older_posts(db.0.clone(), model.clone()));
+        tokio::spawn(anchor_older_posts(db.clone(), model.clone()));
         Ok(Self(Arc::new(Site {
-            restores: restores.map_err(DatabaseError::at(&settings.talk))?,
-            sessions: Sessions::load(db.0.clone())
-                .await
-                .map_err(DatabaseError::at(&settings.talk))?,
+            restores: restores.map_err(DatabaseError::at(db.source()))?,
+            tokens: Tokens::new(db.clone()),
             db,
             streams: StreamLimits::new(settings.max_streams),
             renderer: Renderer::new(),
@@ -139,8 +146,6 @@ impl Pages {
             model,
             hub,
             intake: Box::new(intake),
-            signing_requests: ExpiringCache::new(PENDING_LIFETIME),
-            planned: ExpiringCache::new(PENDING_LIFETIME),
             host: OnceLock::new(),
             playground: OnceLock::new(),
             endpoints: watch::Sender::new(None),
@@ -152,9 +157,9 @@ impl Pages {
         &self.0.settings.origin
     }
 
-    /// Deletes expired sessions from the database. Errors are logged.
+    /// Deletes expired sessions and signing requests from the database. Errors are logged.
     pub async fn prune_sessions(&self) {
-        drop(self.0.sessions.prune(self.0.intake.now()).await);
+        drop(self.0.tokens.prune(self.0.intake.now()).await);
     }
 
     /// Connects the web app to a site that runs its own chain. Only the first call has an effect.

@@ -11,6 +11,9 @@ use serde_json::{Map, Value, json};
 use crate::home::write_private;
 use crate::{RELAYER_KEY, SiteError, SiteHome, random_hex};
 
+/// Either file shows that a relayer has run in a folder. One that uses PostgreSQL leaves only its lock file.
+const RELAYER_FILES: [&str; 2] = ["folkmoot.sqlite", "folkmoot.sqlite.lock"];
+
 const HEADER: &str = "# Written by `folkmoot serve`. Stop the site before you edit this file.\n\
                       # All other settings go in relay.toml, or in FOLKMOOT_ variables.\n";
 
@@ -63,7 +66,7 @@ impl Settings {
         match (home.is_site(), chain.exists()) {
             (true, true) => return Self::read_unmoved(home),
             (true, false) => return Err(SiteError::ChainMissing(chain)),
-            (false, false) if home.path("folkmoot.sqlite").exists() => {
+            (false, false) if RELAYER_FILES.iter().any(|name| home.path(name).exists()) => {
                 return Err(SiteError::HomeInUse(home.home().folder().to_owned()));
             }
             (false, _) => {}

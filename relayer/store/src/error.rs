@@ -5,10 +5,6 @@ use std::path::PathBuf;
 use sqlx::migrate::MigrateError;
 use thiserror::Error;
 
-/// SQLite's result code for an error without a more specific one.
-pub(crate) const SQLITE_ERROR: u32 = 1;
-const SQLITE_BUSY: u32 = 5;
-
 /// A failed store operation.
 #[derive(Debug, Error)]
 pub enum StoreError {
@@ -98,7 +94,7 @@ pub enum StoreError {
 }
 
 impl StoreError {
-    /// Returns whether another connection holds the database's write lock, so that a later attempt may succeed.
+    /// Returns whether the database is locked or unreachable, so that a later attempt may succeed.
     pub fn is_locked(&self) -> bool {
         match self {
             Self::Open { source, .. }
@@ -106,14 +102,8 @@ impl StoreError {
             | Self::Migrate {
                 source: MigrateError::Execute(source) | MigrateError::ExecuteMigration(source, _),
                 ..
-            } => sqlite_code(source) == Some(SQLITE_BUSY),
+            } => folkmoot_database::is_transient(source),
             _ => false,
         }
     }
-}
-
-/// Returns SQLite's primary result code, which is the low byte of the extended one.
-pub(crate) fn sqlite_code(error: &sqlx::Error) -> Option<u32> {
-    let extended: u32 = error.as_database_error()?.code()?.parse().ok()?;
-    Some(extended & 0xff)
 }

@@ -25,7 +25,7 @@ mod receipt;
 mod repository;
 mod signed_tx;
 mod skip;
-mod sqlite;
+mod sql;
 
 pub use ballot::{
     Ballot, BallotFilter, BallotRepository, BallotState, NewBallot, Received, VoterKey, Waiting,
@@ -35,6 +35,7 @@ pub use compat::*;
 pub use cursor::CursorRepository;
 pub use duty::{Duty, DutyFilter, DutyRepository, DutyState, FailedAttempt, NewDuty, Planned};
 pub use error::StoreError;
+pub use folkmoot_database::{AdvisoryLock, Source};
 pub use group::{Group, GroupRepository};
 pub use lock::Lock;
 pub use order::{NewOrder, Order as SignedOrder, OrderRepository};
@@ -44,4 +45,4 @@ pub use receipt::ReceiptId;
 pub use repository::{Repository, Store};
 pub use signed_tx::SignedTx;
 pub use skip::SkipRepository;
-pub use sqlite::SqliteStore;
+pub use sql::{SqlStore, schema};

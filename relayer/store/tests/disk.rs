@@ -2,10 +2,10 @@
 #![cfg(target_os = "linux")]
 
 use faults::Disk;
-use folkmoot_store::{NewBallot, ReceiptId, SqliteStore, Store, StoreError};
+use folkmoot_store::{NewBallot, ReceiptId, SqlStore, Store, StoreError};
 use serde_json::json;
 
-async fn keep(store: &SqliteStore, number: u64) -> Result<(), StoreError> {
+async fn keep(store: &SqlStore, number: u64) -> Result<(), StoreError> {
     let mut book = store.begin().await?;
     let ballot = NewBallot {
         receipt: ReceiptId::of(&number.to_be_bytes(), "wallet"),
@@ -26,7 +26,7 @@ async fn a_full_disk_refuses_and_heals_by_itself() {
         eprintln!("skipped: no disk can be mounted here");
         return;
     };
-    let store = SqliteStore::open(&folder.path().join("book.sqlite"))
+    let store = SqlStore::open(&folder.path().join("book.sqlite"))
         .await
         .unwrap();
     keep(&store, 0).await.unwrap();

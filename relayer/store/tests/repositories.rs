@@ -7,21 +7,27 @@ use std::future::Future;
 use std::path::Path;
 use std::sync::Arc;
 
-use folkmoot_store::{DutyState, NewDuty, PageRequest, Planned, SqliteStore, Store, StoreError};
+use folkmoot_store::{
+    DutyState, NewDuty, PageRequest, Planned, Source, SqlStore, Store, StoreError,
+};
 
-/// Runs a scenario on an in-memory database, and again on a file.
+/// Runs a scenario on an in-memory database, on a file, and on PostgreSQL if `TEST_POSTGRES` names a server.
 async fn told<F, Fut>(story: F)
 where
     F: Fn(Arc<dyn Store>) -> Fut,
     Fut: Future<Output = ()>,
 {
-    story(Arc::new(SqliteStore::in_memory().await.unwrap())).await;
+    story(Arc::new(SqlStore::in_memory().await.unwrap())).await;
     let folder = tempfile::tempdir().unwrap();
     story(Arc::new(open(&folder.path().join("book.sqlite")).await)).await;
+    if let Some(url) = faults::new_postgres_database().await {
+        let store = SqlStore::connect(Source::Postgres(url.into())).await;
+        story(Arc::new(store.unwrap())).await;
+    }
 }
 
-async fn open(path: &Path) -> SqliteStore {
-    SqliteStore::open(path).await.unwrap()
+async fn open(path: &Path) -> SqlStore {
+    SqlStore::open(path).await.unwrap()
 }
 
 #[tokio::test]
@@ -139,7 +145,7 @@ async fn two_relayers_on_one_file_never_both_claim_a_duty() {
     assert_eq!(by_one + by_two, 20);
 }
 
-async fn claim_all(store: SqliteStore) -> u32 {
+async fn claim_all(store: SqlStore) -> u32 {
     let mut claimed = 0;
     for number in 0..20 {
         let mut book = store.begin().await.unwrap();
@@ -165,9 +171,9 @@ async fn a_file_that_is_no_database_is_refused_by_name() {
         "Dear all, this is a letter and no database at all. ".repeat(40),
     )
     .unwrap();
-    let error = SqliteStore::open(&path).await.unwrap_err().to_string();
+    let error = SqlStore::open(&path).await.unwrap_err().to_string();
     assert!(error.contains("letter.txt"), "{error}");
-    let error = SqliteStore::open(&folder.path().join("no/such/folder.sqlite"))
+    let error = SqlStore::open(&folder.path().join("no/such/folder.sqlite"))
         .await
         .unwrap_err()
         .to_string();

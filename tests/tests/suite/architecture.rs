@@ -22,7 +22,8 @@ const ARROWS: &[(&str, &[&str])] = &[
     ),
     ("model", &["folkmoot-group", "folkmoot-rules"]),
     ("folkmoot-plan", &["folkmoot-rules"]),
-    ("folkmoot-store", &[]),
+    ("folkmoot-database", &[]),
+    ("folkmoot-store", &["folkmoot-database"]),
     ("folkmoot-ecdsa", &[]),
     ("folkmoot-localnet", &["folkmoot-ecdsa"]),
     ("folkmoot-wasmd", &[]),
@@ -37,6 +38,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-hub",
         &[
+            "folkmoot-database",
             "folkmoot-api",
             "folkmoot-chain",
             "folkmoot-commons",
@@ -62,6 +64,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-journal",
         &[
+            "folkmoot-database",
             "folkmoot-api",
             "folkmoot-chain",
             "folkmoot-rules",
@@ -73,6 +76,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-pages",
         &[
+            "folkmoot-database",
             // Only for signing downloads and comparing names. Pages never query a node.
             "folkmoot-chain",
             "folkmoot-commons",
@@ -91,6 +95,9 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-backup",
         &[
+            "folkmoot-database",
+            "folkmoot-journal",
+            "folkmoot-store",
             "folkmoot-chain",
             "folkmoot-daemon",
             "folkmoot-hub",
@@ -126,6 +133,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-daemon",
         &[
+            "folkmoot-database",
             "folkmoot-engine",
             "folkmoot-commons",
             "folkmoot-gateway",

@@ -14,7 +14,7 @@ async fn a_site_comes_back_whole_and_without_its_stored_credentials() {
     let site = Site::new().await;
     site.execute(
         "home/folkmoot.pages.sqlite",
-        "INSERT INTO calendars VALUES ('token', 'wallet', ''); INSERT INTO sessions VALUES ('hash', 0, '{}', 1, 2)",
+        "INSERT INTO calendars VALUES ('token', 'wallet', ''); INSERT INTO tokens VALUES ('hash', 'session', 'session', '{}', 1, 1, 1, 2)",
     );
     site.execute(
         "home/folkmoot.commons.sqlite",
@@ -63,7 +63,7 @@ async fn a_site_comes_back_whole_and_without_its_stored_credentials() {
         ("folkmoot.commons", "SELECT count(*) FROM identities", 0),
         ("folkmoot.commons", "SELECT count(*) FROM sessions", 0),
         ("folkmoot.commons", "SELECT count(*) FROM public_keys", 0),
-        ("folkmoot.pages", "SELECT count(*) FROM sessions", 0),
+        ("folkmoot.pages", "SELECT count(*) FROM tokens", 0),
         ("folkmoot.pages", "SELECT count(*) FROM calendars", 0),
         (
             "folkmoot.pages",

@@ -59,7 +59,7 @@ enum Command {
 pub async fn run(args: JournalArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
         Command::Check(config) => {
-            let checked = follower(&config.read()?)
+            let checked = follower(&read(&config).await?)
                 .await?
                 .check(&BTreeSet::new())
                 .await?;
@@ -72,10 +72,10 @@ pub async fn run(args: JournalArgs, output: &mut Output) -> Result<(), CliError>
             }
         }
         Command::Verify { against, config } => {
-            output.tell(&verify(&config.read()?, against.as_deref()).await?)
+            output.tell(&verify(&read(&config).await?, against.as_deref()).await?)
         }
         Command::Rebuild(config) => {
-            let mut follower = follower(&config.read()?).await?;
+            let mut follower = follower(&read(&config).await?).await?;
             follower.rebuild(&BTreeSet::new()).await?;
             let model = follower.model();
             match model.unread.first_key_value() {
@@ -93,7 +93,7 @@ pub async fn run(args: JournalArgs, output: &mut Output) -> Result<(), CliError>
             limit,
             config,
         } => {
-            for entry in store(&config.read()?)
+            for entry in store(&read(&config).await?)
                 .await?
                 .entries(after.into(), limit)
                 .await?
@@ -108,6 +108,11 @@ pub async fn run(args: JournalArgs, output: &mut Output) -> Result<(), CliError>
             Ok(())
         }
     }
+}
+
+async fn read(args: &ConfigArgs) -> Result<Config, CliError> {
+    let config = folkmoot_daemon::relay::effective_storage(&args.read()?).await;
+    config.map_err(|error| CliError::other("the journal can't be found", error))
 }
 
 async fn store(config: &Config) -> Result<Arc<dyn Store>, CliError> {

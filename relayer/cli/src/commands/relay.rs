@@ -5,6 +5,7 @@ mod config;
 mod duties;
 mod explain;
 mod init;
+mod move_to_postgres;
 mod plan;
 mod replay;
 mod retry;
@@ -114,6 +115,12 @@ enum Command {
         #[command(flatten)]
         config: ConfigArgs,
     },
+    /// Move a stopped relayer's or site's SQLite databases into the PostgreSQL database that the configuration names
+    #[command(after_help = "Example:\n  folkmoot relay move-to-postgres")]
+    MoveToPostgres {
+        #[command(flatten)]
+        config: ConfigArgs,
+    },
 }
 
 fn duty_state(text: &str) -> Result<DutyState, String> {
@@ -147,6 +154,7 @@ pub async fn run(args: RelayArgs, output: &mut Output) -> Result<(), CliError> {
             config,
         } => duties::run(&config.read()?, state, group, limit, output).await,
         Command::Retry { key, config, .. } => retry::run(&config.read()?, key, output).await,
+        Command::MoveToPostgres { config } => move_to_postgres::run(&config, output).await,
         Command::Replay { from, config } => replay::run(&config.read()?, from, output).await,
     }
 }

@@ -130,7 +130,8 @@ settings! {
     /// Keys that used to sign for your groups, as NAME or NAME/ACCOUNT. Members' data keys in the commons are encrypted
     /// with their group's account. Any that use a former key are re-encrypted within a minute.
     former_keys: Vec<String>, Default [];
-    /// A PostgreSQL URL, to store the journal and the commons there instead of in SQLite. Write `file:NAME` to read the
+    /// A PostgreSQL URL, to store all data there. `folkmoot relay move-to-postgres` moves existing files over. Write
+    /// `file:NAME` to read the
     /// URL from a file.
     postgres: Option<String>, Nothing "postgres://USER:PASSWORD@localhost/folkmoot";
     /// A certificate chain (PEM). If set, `listen` and `grpc_listen` use TLS.

@@ -19,7 +19,8 @@ use crate::api::LocalClient;
 use crate::config::Config;
 
 /// The first and longest delays while waiting for PostgreSQL.
-const BACKOFF: (Duration, Duration) = (Duration::from_millis(200), Duration::from_secs(30));
+pub(super) const BACKOFF: (Duration, Duration) =
+    (Duration::from_millis(200), Duration::from_secs(30));
 
 /// A relayer's running commons services.
 pub struct Serving {

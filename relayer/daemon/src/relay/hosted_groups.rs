@@ -17,6 +17,8 @@ use crate::config::MAX_HOSTED;
 
 /// How often to list the groups: a creation can reach a block after its page has timed out.
 const INTERVAL: Duration = Duration::from_secs(600);
+/// The same interval while another process may create groups.
+const SHARED_INTERVAL: Duration = Duration::from_secs(2);
 /// The most subgroups served under one group, so that it can't use up the capacity for all others.
 const MAX_SUBGROUPS: usize = 20;
 
@@ -24,6 +26,11 @@ const MAX_SUBGROUPS: usize = 20;
 pub(super) async fn watch(engine: Handle) -> Result<(), Infallible> {
     let (context, stop) = (engine.context(), engine.stop_token());
     let watching = async {
+        let interval = if engine.is_shared() {
+            SHARED_INTERVAL
+        } else {
+            INTERVAL
+        };
         let mut backoff = Backoff::new(Duration::from_secs(1), INTERVAL);
         loop {
             let found = host_all(&engine).await.inspect_err(
@@ -31,7 +38,7 @@ pub(super) async fn watch(engine: Handle) -> Result<(), Infallible> {
             );
             context
                 .clock
-                .sleep(found.map_or_else(|_| backoff.step(), |()| INTERVAL))
+                .sleep(found.map_or_else(|_| backoff.step(), |()| interval))
                 .await;
         }
     };

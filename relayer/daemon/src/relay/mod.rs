@@ -10,6 +10,7 @@ mod running;
 mod signers;
 mod site;
 mod start;
+mod storage;
 mod survey;
 
 pub use commons::Serving;
@@ -22,6 +23,7 @@ pub use hosting::Hosting;
 pub use running::Relay;
 pub use signers::Signers;
 pub use start::{start, start_hosted, start_with, start_with_options};
+pub use storage::effective_storage;
 pub use survey::survey;
 
 // The released names of types that now live in the engine.

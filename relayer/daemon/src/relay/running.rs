@@ -77,6 +77,11 @@ impl Relay {
         Arc::clone(&self.engine.context().store)
     }
 
+    /// Whether this process sends the transactions. Of several processes on one PostgreSQL database, one does.
+    pub fn is_leader(&self) -> bool {
+        self.engine.is_leader()
+    }
+
     /// Returns the live Prometheus metrics.
     pub fn metrics(&self) -> &Metrics {
         &self.engine.context().metrics

@@ -5,10 +5,13 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use folkmoot_engine::{Context, Handle, TaskGroup};
+use folkmoot_chain::clock::Backoff;
+use folkmoot_engine::{Handle, TaskGroup};
 use folkmoot_pages::{Pages, Settings};
 use tokio_util::sync::CancellationToken;
+use tracing::warn;
 
+use super::commons::BACKOFF;
 use super::indexer::Indexer;
 use super::{RelayError, commons, hosted_groups};
 use crate::api::{AppState, LocalClient};
@@ -45,13 +48,28 @@ pub(super) async fn open(
     };
     let client = LocalClient::new(state.clone(), None);
     state.hub = commons::open(config, context, &settings.origin, &indexer, client).await?;
-    let pages = Pages::open(
-        settings,
-        indexer.model(),
-        state.hub.clone(),
-        LocalClient::new(state.clone(), site.code_id),
-    )
-    .await?;
+    let (database, mut backoff) = (config.pages_database()?, Backoff::new(BACKOFF.0, BACKOFF.1));
+    let pages = loop {
+        let (hub, client) = (
+            state.hub.clone(),
+            LocalClient::new(state.clone(), site.code_id),
+        );
+        match Pages::open_at(
+            database.clone(),
+            settings.clone(),
+            indexer.model(),
+            hub,
+            client,
+        )
+        .await
+        {
+            Err(error) if error.is_transient() => {
+                warn!(%error, "waiting for the web app's database");
+                context.clock.sleep(backoff.step()).await;
+            }
+            opened => break opened?,
+        }
+    };
     if let Some(hosting) = &state.hosting {
         pages.set_host(Arc::clone(&hosting.host));
     }
@@ -74,16 +92,18 @@ pub(super) fn spawn(
     }
     let stop = engine.stop_token();
     tasks.spawn("journal", indexer.watch(stop.clone()));
-    tasks.spawn("mail", mail(engine.context().clone(), pages, stop));
+    tasks.spawn("mail", mail(engine.clone(), pages, stop));
 }
 
 /// Sends the web app's queued email and deletes its expired sessions, until `stop` is cancelled.
-async fn mail(context: Context, pages: Pages, stop: CancellationToken) -> Result<(), Infallible> {
+async fn mail(engine: Handle, pages: Pages, stop: CancellationToken) -> Result<(), Infallible> {
     let sending = async {
         loop {
-            context.clock.sleep(MAIL_INTERVAL).await;
-            pages.send_mail().await;
-            pages.prune_sessions().await;
+            engine.context().clock.sleep(MAIL_INTERVAL).await;
+            if engine.is_leader() {
+                pages.send_mail().await;
+                pages.prune_sessions().await;
+            }
         }
     };
     stop.run_until_cancelled(sending).await;

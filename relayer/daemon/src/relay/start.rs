@@ -1,5 +1,6 @@
 //! Starts a relayer: the engine, the web app, the commons and the HTTP servers.
 
+use std::pin::Pin;
 use std::sync::Arc;
 
 use folkmoot_chain::clock::Clock;
@@ -10,7 +11,7 @@ use tokio_util::task::AbortOnDropHandle;
 use tracing::info;
 
 use super::listener::listen;
-use super::{Hosting, Relay, RelayError, Signers, commons, site};
+use super::{Hosting, Relay, RelayError, Signers, commons, site, storage};
 use crate::api::{self, AppState};
 use crate::config::{Config, Options};
 
@@ -74,7 +75,19 @@ pub async fn start_hosted(
     .await
 }
 
-async fn launch(
+/// The future is boxed, because it is too large for the stack of a caller that starts several relayers.
+fn launch<'a>(
+    config: &'a Config,
+    options: &'a Options,
+    signers: Signers,
+    clock: Arc<dyn Clock>,
+    faults: Arc<dyn Faults>,
+    hosting: Option<Hosting>,
+) -> Pin<Box<dyn Future<Output = Result<Relay, RelayError>> + Send + 'a>> {
+    Box::pin(assemble(config, options, signers, clock, faults, hosting))
+}
+
+async fn assemble(
     config: &Config,
     options: &Options,
     signers: Signers,
@@ -84,7 +97,8 @@ async fn launch(
 ) -> Result<Relay, RelayError> {
     let provider_options = options.provider()?;
     let lock = lock_database(config)?;
-    let settings = config.engine_settings(options);
+    let config = &storage::wait_for(config, clock.as_ref()).await?;
+    let settings = config.engine_settings(options)?;
     let engine = Engine::open(&settings, signers.keys, clock, faults).await?;
     let (handle, from) = (engine.handle(), engine.start_height());
     let members = listen(config.listen).await?;
@@ -107,7 +121,7 @@ async fn launch(
     tasks.spawn("api", serving);
     let serving = api::serve_operator(operator.listener, state, stop.clone());
     tasks.spawn("admin", serving);
-    tasks.spawn("keeper", batch_writer.run(stop));
+    tasks.spawn("ballot writer", batch_writer.run(stop));
 
     let relay = Relay {
         api: format!("{}://{api}", config.tls.scheme()),

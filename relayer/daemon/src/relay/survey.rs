@@ -18,6 +18,6 @@ pub async fn survey(
     signers: Signers,
     clock: Arc<dyn Clock>,
 ) -> Result<Survey, RelayError> {
-    let settings = config.engine_settings(&Options::default());
+    let settings = config.engine_settings(&Options::default())?;
     Ok(folkmoot_engine::survey(&settings, signers.keys, clock).await?)
 }

@@ -81,6 +81,17 @@ impl BlockFollower {
         self.saved
     }
 
+    /// Accepts the cursor that another process has saved, so that it isn't mistaken for an operator's request to replay.
+    pub(crate) async fn adopt_cursor(&mut self) -> Result<(), JobError> {
+        let mut store = self.context.store.read().await?;
+        let stored = store
+            .cursor()
+            .next_height(self.context.client.chain_id())
+            .await?;
+        self.saved = stored.unwrap_or(self.saved);
+        Ok(store.cancel().await?)
+    }
+
     /// Reads blocks again, starting at `from`.
     pub(crate) fn read_again(&mut self, from: u64) {
         self.reader.go_to(from.min(self.reader.next_height()));
@@ -140,9 +151,11 @@ impl BlockFollower {
         let chain = self.context.client.chain_id();
         let mut store = self.context.store.read().await?;
         let hash = store.cursor().last_hash(chain).await?;
+        let stored = store.cursor().next_height(chain).await?;
         store.cancel().await?;
         let next = self.reader.next_height();
-        if let Some(hash) = hash {
+        // Another process may have moved the cursor since this one read it.
+        if let Some(hash) = hash.filter(|_| stored == Some(next)) {
             self.history.insert_hash(next.saturating_sub(1), hash);
         }
         let status = self.context.client.status().await?;

@@ -2,6 +2,7 @@
 
 use folkmoot_plan::{DutyTracker, Key, Kind, MAX_BALLOTS_PER_BATCH, Progress, WaitingBallot};
 use folkmoot_rules::{Moment, ProposalId, SeatId};
+use folkmoot_store::{StoreError, Waiting};
 use futures::future::{BoxFuture, Shared};
 use futures::{FutureExt, StreamExt, TryStreamExt};
 use tracing::warn;
@@ -24,6 +25,19 @@ const MAX_PROPOSALS: u32 = 500;
 /// Resolves when queries about ballots have delayed the other groups for long enough.
 type Slice<'a> = Shared<BoxFuture<'a, ()>>;
 
+/// Returns a summary for each proposal that has pending ballots.
+pub(crate) async fn pending_ballots(context: &Context) -> Result<Vec<Waiting>, StoreError> {
+    let (mut store, mut all) = (context.store.read().await?, Vec::<Waiting>::new());
+    loop {
+        let mark = all.last().map_or(0, |last| last.mark);
+        let page = store.ballots().waiting(mark, MAX_PROPOSALS).await?;
+        if page.is_empty() {
+            return store.cancel().await.map(|()| all);
+        }
+        all.extend(page);
+    }
+}
+
 impl GroupCache {
     /// Marks a proposal's pending ballots as stale.
     pub(crate) fn touch_ballots(&mut self, group: &str, proposal: ProposalId) {
@@ -45,19 +59,9 @@ impl GroupCache {
 
     /// Finds the proposals that have pending ballots in the database.
     pub(crate) async fn find_ballots(&mut self, context: &Context) -> Result<(), JobError> {
-        let mut store = context.store.read().await?;
-        let mut mark = 0;
-        loop {
-            let waiting = store.ballots().waiting(mark, MAX_PROPOSALS).await?;
-            let Some(last) = waiting.last() else {
-                break;
-            };
-            mark = last.mark;
-            for one in &waiting {
-                self.touch_ballots(&one.group, ProposalId(one.proposal));
-            }
+        for one in pending_ballots(context).await? {
+            self.touch_ballots(&one.group, ProposalId(one.proposal));
         }
-        store.cancel().await?;
         Ok(())
     }
 

@@ -22,6 +22,7 @@ use crate::context::Context;
 use crate::contract::Contract;
 use crate::jobs::{JobError, Reason};
 use crate::metrics::Metrics;
+pub(crate) use ballots::pending_ballots;
 pub(crate) use changes::CacheChanges;
 use changes::SaveState;
 use convert::{GroupFacts, is_over};

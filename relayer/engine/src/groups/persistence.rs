@@ -86,6 +86,12 @@ impl GroupCache {
         }
     }
 
+    /// Makes the next save replace everything that another process has saved.
+    pub(crate) fn forget_saved(&mut self) {
+        self.saved.is_synced = false;
+        self.saved.fresh = self.groups.keys().cloned().collect();
+    }
+
     /// Restores the saved state of the groups that this relayer signs for, and of their neighbours. Call this only if
     /// every block since the save will be read.
     pub(crate) async fn restore(&mut self, context: &Context) -> Result<(), JobError> {

@@ -14,6 +14,7 @@ use crate::context::Context;
 use crate::contract::Contract;
 use crate::groups::is_group_error;
 use crate::jobs::{JobError, Reason, ReceiptResult, recorded_if_sent, settle};
+use crate::leadership::Leadership;
 use crate::status::ChainStatus;
 
 /// The interval between sweeps. The first sweep waits too, so that all groups are registered by then.
@@ -24,11 +25,17 @@ const OVERDUE: u64 = 3_600;
 const PAGE: u32 = 500;
 
 /// Sweeps periodically until `stop` is cancelled.
-pub(crate) async fn watch(context: Context, stop: CancellationToken) -> Result<(), Infallible> {
+pub(crate) async fn watch(
+    context: Context,
+    role: Leadership,
+    stop: CancellationToken,
+) -> Result<(), Infallible> {
     let watching = async {
         loop {
             context.clock.sleep(INTERVAL).await;
-            if let Err(error) = sweep(&context, &context.pulse.now()).await {
+            if role.is_leader()
+                && let Err(error) = sweep(&context, &context.pulse.now()).await
+            {
                 warn!(%error, "stray ballots are looked at later");
             }
         }

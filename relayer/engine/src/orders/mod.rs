@@ -18,12 +18,13 @@ use tracing::warn;
 
 use crate::accounts::CARRY_ORDERS;
 use crate::context::Context;
+use crate::leadership::Leadership;
 use crate::peers::HeightAndTime;
 use crate::scheduler::retry;
 use crate::settings::ProposalIdFn;
 pub use outcome::{OrderOutcome, order_events};
 
-/// The polling interval without pending orders, and with them.
+/// The polling interval without pending orders, and with them or while other processes may store some.
 const INTERVAL: (Duration, Duration) = (Duration::from_secs(5), Duration::from_secs(1));
 
 /// A handle to the task that submits orders. Clones share it.
@@ -76,6 +77,7 @@ impl OrderSubmitter {
     pub(crate) async fn watch(
         self,
         context: Context,
+        role: Leadership,
         proposal_id: ProposalIdFn,
         stop: CancellationToken,
     ) -> Result<(), Infallible> {
@@ -86,6 +88,7 @@ impl OrderSubmitter {
                 waiters.append(&mut self.waiters());
                 let scans = std::mem::take(&mut *self.scans());
                 match waiting(&context).await {
+                    Ok(_) if !role.is_leader() => work.start_due(&context, Vec::new(), proposal_id),
                     Ok(orders) => work.start_due(&context, orders, proposal_id),
                     Err(error) => warn!(%error, "the orders that wait can't be read"),
                 }
@@ -94,7 +97,7 @@ impl OrderSubmitter {
                 if work.in_flight.is_empty() {
                     waiters.clear();
                 }
-                let pause = if work.orders.is_empty() {
+                let pause = if work.orders.is_empty() && !role.is_shared() {
                     INTERVAL.0
                 } else {
                     INTERVAL.1

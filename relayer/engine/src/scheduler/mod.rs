@@ -10,6 +10,8 @@ mod queue;
 mod recheck;
 mod repeat_guard;
 pub(crate) mod retry;
+mod role;
+mod status;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -17,8 +19,9 @@ use std::time::Duration;
 
 use folkmoot_chain::clock::Backoff;
 use folkmoot_chain::{BlockReader, BlockView, ChainError, Client};
-use folkmoot_plan::{Duty, DutyTracker, Key, Kind, Now, Progress, plan};
+use folkmoot_plan::{Duty, DutyTracker, Kind, Now, Progress, plan};
 use folkmoot_rules::ProposalId;
+use folkmoot_store::Waiting;
 use tokio::sync::{mpsc, oneshot};
 use tokio_util::sync::CancellationToken;
 use tracing::{debug, info, warn};
@@ -29,6 +32,7 @@ use crate::follower::BlockFollower;
 use crate::groups::{GroupCache, touched};
 use crate::handle::Command;
 use crate::jobs::JobError;
+use crate::leadership::Leadership;
 use crate::orders::OrderSubmitter;
 use crate::peers::{HeightAndTime, Rotation};
 use crate::status::Rollback;
@@ -38,12 +42,12 @@ use operator::{OperatorRequest, OperatorRequests};
 use pool::{Ended, JobPool};
 use recheck::Rechecks;
 
-/// The longest gap that counts as the usual interval between blocks, in seconds.
-const MAX_BLOCK_TIME: u64 = 10;
 /// How many seconds of history a rollback is assumed to have lost, because the fork point is unknown.
 const ROLLBACK_WINDOW: u64 = 7 * 86_400;
 /// The interval between planning rounds when nothing happens.
 const PLAN_INTERVAL: Duration = Duration::from_secs(5);
+/// The same interval while other processes may store ballots.
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// The first and longest delays while the node or the database is unavailable.
 const BACKOFF: (Duration, Duration) = (Duration::from_millis(200), Duration::from_secs(30));
 
@@ -63,6 +67,11 @@ pub(crate) struct Scheduler {
     backoff: Backoff,
     /// The last rollback for which receipts were reopened.
     reopened: Option<Rollback>,
+    leadership: Leadership,
+    /// Whether the scheduler acts as the leader. It follows `leadership` at the start of each round.
+    is_leading: bool,
+    /// The pending ballots at the last poll of a shared database.
+    polled_ballots: Vec<Waiting>,
 }
 
 impl Scheduler {
@@ -72,6 +81,7 @@ impl Scheduler {
         commands: mpsc::Receiver<Command>,
         skip: BTreeSet<String>,
         orders: &OrderSubmitter,
+        leadership: Leadership,
     ) -> Self {
         Self {
             follower: BlockFollower::new(context.clone(), reader),
@@ -88,6 +98,9 @@ impl Scheduler {
             waiters: Vec::new(),
             backoff: Backoff::new(BACKOFF.0, BACKOFF.1),
             reopened: None,
+            is_leading: leadership.is_leader(),
+            leadership,
+            polled_ballots: Vec::new(),
         }
     }
 
@@ -101,14 +114,18 @@ impl Scheduler {
             let Some(worked) = stop.run_until_cancelled(self.work()).await else {
                 break;
             };
+            // After a failed takeover, the next attempt waits for the delay.
+            let is_role_current = worked.is_ok();
             let wait = match worked {
+                Ok(()) if self.leadership.is_shared() => POLL_INTERVAL,
                 Ok(()) => PLAN_INTERVAL,
                 Err(error) => self.back_off(&error),
             };
             tokio::select! {
                 biased;
                 () = stop.cancelled() => break,
-                request = self.operator.next(&self.tracker, self.follower.saved()) => self.apply_request(request),
+                request = self.operator.next(&self.tracker, self.follower.saved()), if self.is_leading => self.apply_request(request),
+                () = self.leadership.changed(self.is_leading), if is_role_current => {}
                 Some(ended) = self.pool.next() => self.all_ended(ended).await,
                 // Blocks come before commands, because commands may never stop arriving.
                 block = self.follower.next() => self.read(block).await,
@@ -136,44 +153,6 @@ impl Scheduler {
         let wait = self.backoff.step();
         warn!(%error, wait_ms = wait.as_millis(), "trying again");
         wait
-    }
-
-    /// Recovers interrupted jobs, restores the cache, and follows the groups that this relayer signs for.
-    async fn begin(&mut self) {
-        let running = loop {
-            match queue::open(&self.context, &mut self.tracker).await {
-                Ok(running) => break running,
-                Err(error) => self.sleep_after(&error.into()).await,
-            }
-        };
-        while let Err(error) = self
-            .operator
-            .poll(&self.tracker, self.follower.saved())
-            .await
-        {
-            self.sleep_after(&error.into()).await;
-        }
-        for duty in running {
-            if let Ok(key) = duty.key.parse::<Key>() {
-                self.tracker.note(key.clone(), Progress::Running);
-                self.pool.recover_job(duty, key);
-            }
-        }
-        let is_continuous = loop {
-            match self.follower.begin().await {
-                Ok(is_continuous) => break is_continuous,
-                Err(error) => self.sleep_after(&error).await,
-            }
-        };
-        if is_continuous && let Err(error) = self.cache.restore(&self.context).await {
-            warn!(%error, "what was known of the groups is read anew");
-        }
-        for group in self.context.accounts.operated() {
-            self.cache.follow(&group);
-        }
-        while let Err(error) = self.cache.find_ballots(&self.context).await {
-            self.sleep_after(&error).await;
-        }
     }
 
     async fn sleep_after(&mut self, error: &JobError) {
@@ -229,7 +208,7 @@ impl Scheduler {
             self.cache.invalidate_all();
         }
         // Continue with whatever is possible without the database.
-        let mut unwritten = self.save().await.err();
+        let mut unwritten = self.sync_with_database().await.err();
         match self.refresh().await? {
             Some(outage) if outage.is_store_error() => unwritten = Some(outage),
             Some(outage) => return Err(outage),
@@ -253,6 +232,9 @@ impl Scheduler {
 
     /// Saves the cursor and the group cache.
     async fn save(&mut self) -> Result<(), JobError> {
+        if !self.is_leading {
+            return Ok(());
+        }
         // This must come first: once the cursor has moved, a restart can't detect the rollback.
         self.reopen_receipts().await?;
         let changes = self.cache.unsaved(&self.context);
@@ -298,42 +280,11 @@ impl Scheduler {
         }
     }
 
-    fn publish_status(&self) {
-        let next_height = self.follower.next_height();
-        let (chain_time, followed) = (self.follower.last_time(), self.cache.followed());
-        let (unread, newer) = (self.cache.unread(), self.cache.newer());
-        let history = self.follower.history().clone();
-        let rollback = self.follower.rollback().cloned();
-        let blindness = self.follower.read_failure().map(str::to_owned);
-        let is_complete = self.cache.are_complete();
-        let count = i64::try_from(unread.len()).unwrap_or(i64::MAX);
-        self.context.metrics.groups_unread.set(count);
-        self.context.pulse.update(|now| {
-            let blocks = next_height.saturating_sub(now.next_height);
-            let passed = chain_time.saturating_sub(now.chain_time);
-            if let Some(each) = passed.checked_div(blocks)
-                && now.started
-            {
-                now.block_time = each.clamp(1, MAX_BLOCK_TIME);
-            }
-            now.next_height = next_height;
-            now.chain_time = match now.set_back == rollback {
-                true => now.chain_time.max(chain_time),
-                // After a rollback, the chain's time can go backwards.
-                false => chain_time,
-            };
-            now.trail = history;
-            now.set_back = rollback;
-            now.blindness = blindness;
-            now.followed = followed;
-            now.unread = unread;
-            now.newer = newer;
-            now.started |= is_complete;
-        });
-    }
-
     /// Plans and starts jobs, and returns how many were started.
     async fn plan(&mut self) -> Result<usize, JobError> {
+        if !self.is_leading {
+            return Ok(0);
+        }
         let clock = self.context.clock.now();
         let (chain, is_guess) = self.follower.time(clock).await?;
         let view = self.cache.view(&self.context);

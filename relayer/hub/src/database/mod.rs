@@ -8,6 +8,6 @@ mod transaction;
 
 pub(crate) use bulk::{BulkInsert, Statement, bind_cell};
 pub use error::DatabaseError;
-pub use pools::migrate;
 pub(crate) use pools::{Database, Service};
+pub use pools::{migrate, schema};
 pub(crate) use sql::{ColumnType, SMALL_INSERT_ROWS, readers};

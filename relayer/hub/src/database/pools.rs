@@ -1,21 +1,16 @@
 //! Connection pools, migrations and bookmarks.
 
-use std::time::Duration;
-
+use folkmoot_database::{Dialect, Schema};
 use folkmoot_journal::Location;
 use prometheus_client::metrics::counter::Counter;
-use secrecy::ExposeSecret;
 use serde_json::Value;
-use sqlx::any::{AnyConnectOptions, AnyPoolOptions};
-use sqlx::{AnyPool, AssertSqlSafe, ConnectOptions};
+use sqlx::AnyPool;
 use uuid::Uuid;
 
 use super::error::DatabaseError;
 use super::sql::ColumnType;
 use super::transaction::Transaction;
 
-/// How long to wait for an unreachable or busy database before asking the caller to retry.
-const ACQUIRE_TIMEOUT: Duration = Duration::from_secs(10);
 /// `secure_delete` keeps erased keys out of free pages. The cache is small because a commit may walk all of it.
 const PRAGMAS: &str = "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; PRAGMA cache_size = -8000; PRAGMA wal_autocheckpoint = 10000";
 
@@ -38,9 +33,21 @@ pub(crate) struct Database {
     /// Indexed by [`Service`].
     pools: [AnyPool; 5],
     is_postgres: bool,
-
     /// Counts how often a pool is used.
     pub use_count: Counter,
+}
+
+/// Returns the commons' tables and migrations.
+pub fn schema() -> Schema {
+    let mut sqlite = sqlx::migrate!("./migrations/sqlite");
+    sqlite.dangerous_set_table_name("commons_migrations");
+    Schema {
+        sqlite,
+        postgres: sqlx::migrate!("./migrations/postgres"),
+        pragmas: PRAGMAS,
+        lock_table: "log",
+    }
+    .with_migrations_table("commons_migrations")
 }
 
 /// Migrates the schema up or down to a version, by default the latest.
@@ -48,82 +55,23 @@ pub(crate) struct Database {
 /// # Errors
 /// The database is unreachable, or has migrations that this release doesn't know.
 pub async fn migrate(location: &Location, version: Option<i64>) -> Result<(), DatabaseError> {
-    location.check_pooling().await?;
-    let mut migrator = match location {
-        Location::Sqlite(_) => sqlx::migrate!("./migrations/sqlite"),
-        Location::Postgres(_) => sqlx::migrate!("./migrations/postgres"),
-    };
-    // In PostgreSQL, the journal's migrations share the database.
-    migrator.dangerous_set_table_name("commons_migrations");
-    let (owner, version) = (
-        lazy_pool(options(location)?, 1, "SELECT 1".to_owned()),
-        version.unwrap_or(i64::MAX),
-    );
-    migrator
-        .undo(&owner, version)
-        .await
-        .map_err(sqlx::Error::from)?;
-    migrator
-        .run_to(version, &owner)
-        .await
-        .map_err(sqlx::Error::from)?;
-    owner.close().await;
-    Ok(())
-}
-
-fn options(location: &Location) -> Result<AnyConnectOptions, sqlx::Error> {
-    sqlx::any::install_default_drivers();
-    let options: AnyConnectOptions = match location {
-        Location::Postgres(url) => url.expose_secret().parse()?,
-        Location::Sqlite(path) => {
-            let mut file = std::fs::OpenOptions::new();
-            #[cfg(unix)]
-            std::os::unix::fs::OpenOptionsExt::mode(&mut file, 0o600);
-            // Open only a new file. Closing an existing one would release this process's locks on it.
-            if !path.exists() {
-                file.create(true).append(true).open(path)?;
-            }
-            let path = std::path::absolute(path)?
-                .to_string_lossy()
-                .replace('%', "%25");
-            format!("sqlite://{}", path.replace('?', "%3F").replace('#', "%23")).parse()?
-        }
-    };
-    Ok(options.disable_statement_logging())
-}
-
-fn lazy_pool(options: AnyConnectOptions, size: u32, setup: String) -> AnyPool {
-    let pool = AnyPoolOptions::new()
-        .max_connections(size)
-        .acquire_timeout(ACQUIRE_TIMEOUT);
-    // Unlike a connection to a server, a file doesn't need a health check.
-    let pool = pool.test_before_acquire(options.database_url.scheme() != "sqlite");
-    pool.after_connect(move |db, _| {
-        let setup = sqlx::Executor::execute(db, sqlx::raw_sql(AssertSqlSafe(setup.clone())));
-        Box::pin(async move { setup.await.map(drop) })
-    })
-    .connect_lazy_with(options)
+    Ok(schema().migrate(&location.source(), version).await?)
 }
 
 impl Database {
     /// Creates the pools. They connect on demand, and reconnect after a failure.
     pub fn open(location: &Location) -> Result<Self, DatabaseError> {
-        let (options, is_postgres) = (
-            options(location)?,
-            matches!(location, Location::Postgres(_)),
-        );
+        let source = location.source();
+        let is_postgres = source.dialect() == Dialect::Postgres;
         let pools = if is_postgres {
             // Disable sequential scans, or a plan made while the log is empty would keep reading the whole table.
-            let setup = |role| {
-                format!(
-                    "SET ROLE folkmoot_{role}; SET folkmoot.scope = 'server'; SET enable_seqscan = off; SET jit = off"
-                )
-            };
-            ROLES.map(|role| lazy_pool(options.clone(), 2, setup(role)))
+            let setup = "SET folkmoot.scope = 'server'; SET enable_seqscan = off; SET jit = off";
+            let [events, projections, identity, feeds, reader] =
+                ROLES.map(|role| source.pool(2, &format!("SET ROLE folkmoot_{role}; {setup}")));
+            [events?, projections?, identity?, feeds?, reader?]
         } else {
             // Writers queue for one connection instead of polling for the file lock.
-            let [writing, reading] =
-                [1, 4].map(|size| lazy_pool(options.clone(), size, PRAGMAS.to_owned()));
+            let (writing, reading) = (source.pool(1, PRAGMAS)?, source.pool(4, PRAGMAS)?);
             [
                 writing.clone(),
                 writing.clone(),
@@ -135,7 +83,6 @@ impl Database {
         Ok(Self {
             pools,
             is_postgres,
-
             use_count: Counter::default(),
         })
     }
@@ -173,16 +120,12 @@ impl Database {
 
     /// Begins a write transaction. In SQLite, it takes the write lock immediately.
     pub async fn begin_write(&self, service: Service) -> Result<Transaction, DatabaseError> {
-        self.begin(
-            service,
-            if self.is_postgres {
-                "BEGIN"
-            } else {
-                "BEGIN IMMEDIATE"
-            }
-            .to_owned(),
-        )
-        .await
+        let begin = if self.is_postgres {
+            "BEGIN"
+        } else {
+            "BEGIN IMMEDIATE"
+        };
+        self.begin(service, begin).await
     }
 
     /// Begins a read transaction. Given a cooperative, PostgreSQL's row-level security hides the rows that it may not
@@ -193,34 +136,21 @@ impl Database {
     ) -> Result<Transaction, DatabaseError> {
         match cooperative.filter(|_| self.is_postgres) {
             Some(id) => {
-                self.begin(
-                    Service::Reader,
-                    format!("BEGIN; SET LOCAL folkmoot.scope = '{id}'"),
-                )
-                .await
+                let begin = format!("BEGIN; SET LOCAL folkmoot.scope = '{id}'");
+                self.begin(Service::Reader, &begin).await
             }
-            None => self.begin(Service::Feeds, "BEGIN".to_owned()).await,
+            None => self.begin(Service::Feeds, "BEGIN").await,
         }
     }
 
-    async fn begin(
+    /// If `statement` is empty, the caller's first statement must begin the transaction.
+    pub async fn begin(
         &self,
         service: Service,
-        statement: String,
+        statement: &str,
     ) -> Result<Transaction, DatabaseError> {
-        let mut transaction = self.acquire(service).await?;
-        sqlx::Executor::execute(
-            &mut *transaction.db,
-            sqlx::raw_sql(AssertSqlSafe(statement)),
-        )
-        .await?;
-        Ok(transaction)
-    }
-
-    /// Acquires a connection for a transaction that the caller's first statement must begin.
-    pub async fn acquire(&self, service: Service) -> Result<Transaction, DatabaseError> {
-        let connection = self.pool(service).acquire().await?;
-        Ok(Transaction::new(connection, self.is_postgres))
+        let inner = folkmoot_database::Transaction::begin(self.pool(service), statement).await?;
+        Ok(Transaction::new(inner, self.is_postgres))
     }
 
     /// Inserts rows in a transaction of their own, replacing those with the same ids.

@@ -2,29 +2,27 @@
 
 use serde_json::{Map, Value};
 use sqlx::any::AnyArguments;
-use sqlx::pool::PoolConnection;
 use sqlx::query::Query;
-use sqlx::{Any, AssertSqlSafe};
+use sqlx::{Any, AnyConnection, AssertSqlSafe};
 use uuid::Uuid;
 
 use super::bulk::BulkInsert;
 use super::error::DatabaseError;
 use super::sql::{insert_sizes, on_conflict, sqlite_values};
 
-/// A transaction. Dropping it uncommitted closes the connection, so that no state leaks to the next user.
+/// A transaction. Dropping it rolls it back.
 pub(crate) struct Transaction {
-    pub db: PoolConnection<Any>,
+    inner: folkmoot_database::Transaction,
     is_postgres: bool,
-    is_committed: bool,
 }
 
 impl Transaction {
-    pub(super) fn new(db: PoolConnection<Any>, is_postgres: bool) -> Self {
-        Self {
-            db,
-            is_postgres,
-            is_committed: false,
-        }
+    pub(super) fn new(inner: folkmoot_database::Transaction, is_postgres: bool) -> Self {
+        Self { inner, is_postgres }
+    }
+
+    pub fn connection(&mut self) -> &mut AnyConnection {
+        self.inner.connection()
     }
 
     /// Inserts rows, replacing those with the same ids. Each row is an object whose keys are column names, which must
@@ -42,7 +40,7 @@ impl Transaction {
             let statement =
                 format!("INSERT INTO {table} ({names}) SELECT {names} FROM {source} {conflict}");
             let query = sqlx::query(AssertSqlSafe(statement)).bind(serde_json::to_string(rows)?);
-            return Ok(query.execute(&mut *self.db).await.map(drop)?);
+            return Ok(query.execute(self.connection()).await.map(drop)?);
         }
         let mut cells = rows
             .iter()
@@ -52,7 +50,7 @@ impl Transaction {
             let statement = sqlite_values(table, &names, columns.len(), count, &conflict);
             let values = cells.by_ref().take(count * columns.len());
             let query = values.fold(sqlx::query(AssertSqlSafe(statement)), bind);
-            query.execute(&mut *self.db).await?;
+            query.execute(self.connection()).await?;
         }
         Ok(())
     }
@@ -63,7 +61,7 @@ impl Transaction {
         rows: BulkInsert<N>,
     ) -> Result<(), DatabaseError> {
         for statement in rows.into_statements(self.is_postgres) {
-            statement.execute(&mut *self.db).await?;
+            statement.execute(self.connection()).await?;
         }
         Ok(())
     }
@@ -75,13 +73,13 @@ impl Transaction {
             "DELETE FROM {table} WHERE id = $1{cast}"
         )))
         .bind(id.to_string())
-        .execute(&mut *self.db)
+        .execute(self.connection())
         .await?;
         Ok(())
     }
 
     pub async fn commit(self) -> Result<(), DatabaseError> {
-        self.commit_with(sqlx::query("COMMIT")).await
+        Ok(self.inner.commit().await?)
     }
 
     /// Commits by running a statement that ends with `COMMIT`.
@@ -89,17 +87,9 @@ impl Transaction {
         mut self,
         last: Query<'static, Any, AnyArguments>,
     ) -> Result<(), DatabaseError> {
-        last.execute(&mut *self.db).await?;
-        self.is_committed = true;
+        last.execute(self.connection()).await?;
+        self.inner.release();
         Ok(())
-    }
-}
-
-impl Drop for Transaction {
-    fn drop(&mut self) {
-        if !self.is_committed {
-            self.db.close_on_drop();
-        }
     }
 }
 

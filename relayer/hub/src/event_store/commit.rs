@@ -106,9 +106,9 @@ impl PreparedAppend {
                 .ok_or(shortened);
         }
         let append = async {
-            let mut transaction = database.acquire(Service::Events).await?;
+            let mut transaction = database.begin(Service::Events, "").await?;
             for statement in leading {
-                statement.execute(&mut *transaction.db).await?;
+                statement.execute(transaction.connection()).await?;
             }
             transaction.commit_with(last).await
         };

@@ -257,7 +257,7 @@ impl Log {
             page = self.bind_streams(page, aggregates);
         }
         let mut transaction = self.database.begin_read(reader).await?;
-        let lines: String = page.fetch_one(&mut *transaction.db).await?.try_get(0)?;
+        let lines: String = page.fetch_one(transaction.connection()).await?.try_get(0)?;
         transaction.commit().await?;
         let mut found: Vec<_> = lines
             .lines()

@@ -3,11 +3,11 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use secrecy::{ExposeSecret, SecretString};
+use folkmoot_database::Source;
+use secrecy::SecretString;
 
-use super::pooler_check;
-use super::postgres::PostgresStore;
-use crate::{JournalError, SqliteStore, Store};
+use super::sql::SqlStore;
+use crate::{JournalError, Store};
 
 /// The database that stores the journal.
 #[derive(Clone, Debug)]
@@ -24,21 +24,25 @@ impl Location {
     /// # Errors
     /// The database is unreachable, or is not a journal.
     pub async fn open(&self) -> Result<Arc<dyn Store>, JournalError> {
-        self.check_pooling().await?;
-        Ok(match self {
-            Self::Sqlite(path) => Arc::new(SqliteStore::open(path).await?),
-            Self::Postgres(url) => Arc::new(PostgresStore::open(url.expose_secret()).await?),
-        })
+        Ok(Arc::new(SqlStore::connect(self.source()).await?))
     }
 
-    /// Checks that each connection to PostgreSQL has a session of its own.
+    /// Returns whether a journal has been written here. It creates nothing.
     ///
     /// # Errors
-    /// The database is unreachable, or behind a pooler that shares sessions.
-    pub async fn check_pooling(&self) -> Result<(), sqlx::Error> {
+    /// The database is unreachable.
+    pub async fn has_journal(&self) -> Result<bool, JournalError> {
         match self {
-            Self::Sqlite(_) => Ok(()),
-            Self::Postgres(url) => pooler_check::check(url.expose_secret()).await,
+            Self::Sqlite(path) => Ok(path.exists()),
+            Self::Postgres(_) => Ok(self.source().has_rows("cursor").await?),
+        }
+    }
+
+    /// Returns the same location in the form that `folkmoot-database` takes.
+    pub fn source(&self) -> Source {
+        match self {
+            Self::Sqlite(path) => Source::File(path.clone()),
+            Self::Postgres(url) => Source::Postgres(url.clone()),
         }
     }
 }

@@ -117,11 +117,7 @@ pub(crate) async fn callback(req: &RequestContext) -> Reply {
     };
     let issuer = issuer_of(hub).to_owned();
     let account = Session::Account { issuer, claims };
-    let session = req
-        .site
-        .sessions
-        .begin(account, req.from, req.clock())
-        .await?;
+    let session = req.site.tokens.put(&account, req.from, req.clock()).await?;
     Ok(Answer::Redirect(
         "/commons".to_owned(),
         vec![("session", session), ("wallet", wallet)],

@@ -7,8 +7,9 @@ use std::sync::Arc;
 
 use folkmoot_journal::{Group, Model};
 use folkmoot_rules::{ProposalId, SeatId};
-use sqlx::SqlitePool;
 use tokio::sync::watch;
+
+use crate::database::Database;
 
 /// `seat_since` of a row from before the column existed. It matches any seat.
 pub(super) const UNANCHORED: i64 = 0;
@@ -51,12 +52,12 @@ pub(super) fn opening(group: &Group, thread: &str) -> String {
 
 /// Anchors the rows that an earlier release wrote, as soon as the journal shows their group. Ends when none is left, or
 /// when the journal stops.
-pub(crate) async fn anchor_older_posts(db: SqlitePool, mut models: watch::Receiver<Arc<Model>>) {
+pub(crate) async fn anchor_older_posts(db: Database, mut models: watch::Receiver<Arc<Model>>) {
     let anchoring = async {
         let waiting = sqlx::query_scalar(
             "SELECT DISTINCT grp FROM posts WHERE seat_since = 0 OR (opening = '' AND thread LIKE 'proposal-%')",
         );
-        let mut waiting: Vec<String> = waiting.fetch_all(&db).await?;
+        let mut waiting: Vec<String> = waiting.fetch_all(db.readers()).await?;
         loop {
             let model = Arc::clone(&models.borrow_and_update());
             for group in waiting.iter().filter_map(|address| model.group(address)) {
@@ -73,35 +74,47 @@ pub(crate) async fn anchor_older_posts(db: SqlitePool, mut models: watch::Receiv
     }
 }
 
-async fn anchor_group(db: &SqlitePool, group: &Group) -> Result<(), sqlx::Error> {
-    let mut db = db.begin().await?;
+async fn anchor_group(db: &Database, group: &Group) -> Result<(), sqlx::Error> {
+    let mut db = db.begin_write().await?;
     let seats = sqlx::query_scalar(
-        "SELECT seat FROM posts WHERE grp = ?1 UNION SELECT answers.seat FROM answers JOIN posts ON id = poll WHERE grp = ?1",
+        "SELECT seat FROM posts WHERE grp = $1 UNION SELECT answers.seat FROM answers JOIN posts ON id = poll WHERE grp = $1",
     );
-    let seats: Vec<u32> = seats.bind(group.address()).fetch_all(&mut *db).await?;
+    let seats: Vec<i64> = seats
+        .bind(group.address())
+        .fetch_all(db.connection())
+        .await?;
     for seat in seats {
         for update in [
-            "UPDATE OR IGNORE posts SET seat_since = ?3 WHERE grp = ?1 AND seat = ?2 AND seat_since = 0",
-            "UPDATE answers SET seat_since = ?3 WHERE seat = ?2 AND seat_since = 0 AND poll IN (SELECT id FROM posts WHERE grp = ?1)",
+            "UPDATE posts SET seat_since = $3 WHERE grp = $1 AND seat = $2 AND seat_since = 0 AND NOT (kind = 'share' AND \
+             thread IN (SELECT thread FROM posts WHERE grp = $1 AND seat = $2 AND seat_since = $3 AND kind = 'share'))",
+            "UPDATE answers SET seat_since = $3 WHERE seat = $2 AND seat_since = 0 AND poll IN (SELECT id FROM posts WHERE grp = $1)",
         ] {
             let update = sqlx::query(update).bind(group.address()).bind(seat);
             update
-                .bind(seat_since(group, SeatId(seat)))
-                .execute(&mut *db)
+                .bind(seat_since(
+                    group,
+                    SeatId(seat.try_into().unwrap_or_default()),
+                ))
+                .execute(db.connection())
                 .await?;
         }
     }
     let threads = sqlx::query_scalar(
-        "SELECT DISTINCT thread FROM posts WHERE grp = ? AND opening = '' AND thread LIKE 'proposal-%'",
+        "SELECT DISTINCT thread FROM posts WHERE grp = $1 AND opening = '' AND thread LIKE 'proposal-%'",
     );
-    let threads: Vec<String> = threads.bind(group.address()).fetch_all(&mut *db).await?;
+    let threads: Vec<String> = threads
+        .bind(group.address())
+        .fetch_all(db.connection())
+        .await?;
     for thread in threads {
-        sqlx::query("UPDATE posts SET opening = ? WHERE grp = ? AND thread = ? AND opening = ''")
-            .bind(opening(group, &thread))
-            .bind(group.address())
-            .bind(&thread)
-            .execute(&mut *db)
-            .await?;
+        sqlx::query(
+            "UPDATE posts SET opening = $1 WHERE grp = $2 AND thread = $3 AND opening = ''",
+        )
+        .bind(opening(group, &thread))
+        .bind(group.address())
+        .bind(&thread)
+        .execute(db.connection())
+        .await?;
     }
     db.commit().await
 }

@@ -19,7 +19,7 @@ pub(crate) async fn thread(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "talk");
     page.facts([("proposal", req.proposal_link(group, proposal))]);
     page.say("talk-is-private");
-    if let Some(seat) = require_seat(&mut page, group)? {
+    if let Some(seat) = require_seat(&mut page, group).await? {
         let thread = anchors::thread_of(proposal.view.proposal);
         conversation(&mut page, group, seat, &thread, Kind::Remark).await?;
         files::attach(&mut page, group, &thread).await;

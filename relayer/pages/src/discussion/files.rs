@@ -35,7 +35,7 @@ pub struct Upload(pub usize);
 
 impl Upload {
     /// Decides from the headers, before the body is read, so that non-members keep the ordinary limit.
-    pub(crate) fn of(pages: &Pages, head: &Parts) -> Option<Self> {
+    pub(crate) async fn of(pages: &Pages, head: &Parts) -> Option<Self> {
         let path = head
             .uri
             .path()
@@ -45,7 +45,7 @@ impl Upload {
             .filter(|_| head.method == Method::POST)?
             .split_once("/proposals/")?;
         let mut req = RequestContext::new(pages, head);
-        req.load_session();
+        req.load_session().await;
         req.model.group(group)?.state.seats.of(req.signed_in()?)?;
         usize::try_from(MAX_FILE + FORM_OVERHEAD).ok().map(Self)
     }
@@ -125,7 +125,7 @@ pub(super) fn show(page: &mut Page<'_>, file: &Post) {
 /// Serves a file to the members of its group, and to its author even after they have left.
 pub(crate) async fn download(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "file");
-    let Some(wallet) = require_sign_in(&mut page) else {
+    let Some(wallet) = require_sign_in(&mut page).await else {
         return page.finish();
     };
     let file = req.site.db.get(req.id()?).await?;

@@ -10,7 +10,7 @@ use crate::ui::Page;
 /// Lists all of a wallet's posts for export or deletion, even after the member has left.
 pub(crate) async fn own(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "my-words");
-    let Some(wallet) = require_sign_in(&mut page) else {
+    let Some(wallet) = require_sign_in(&mut page).await else {
         return page.finish();
     };
     handle_delete(&mut page).await?;

@@ -138,7 +138,7 @@ pub(crate) async fn index(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "polls");
     page.say("polls-bind-nobody");
     page.say("talk-is-private");
-    if require_seat(&mut page, group)?.is_none() {
+    if require_seat(&mut page, group).await?.is_none() {
         return page.finish();
     }
     let posts = req.site.db.thread(group, POLLS).await?;
@@ -252,7 +252,7 @@ fn candidate(words: &Words, group: &Group, line: &str) -> Result<Choice, String>
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, words) = (req.group()?, &req.words);
     let mut page = Page::named(req, "polls");
-    let Some(seat) = require_seat(&mut page, group)? else {
+    let Some(seat) = require_seat(&mut page, group).await? else {
         return page.finish();
     };
     let poll = Poll::read(req, group, req.segment("id")).await?;
@@ -380,7 +380,7 @@ pub(crate) async fn fill_in(
     if req.query_param("poll").is_empty() {
         return Ok(true);
     }
-    if require_seat(page, group)?.is_none() {
+    if require_seat(page, group).await?.is_none() {
         return Ok(false);
     }
     let poll = Poll::read(req, group, req.query_param("poll")).await?;

@@ -12,7 +12,10 @@ use crate::signing::require_sign_in;
 use crate::ui::Page;
 
 /// Returns the signed-in member's seat. Without a session, it adds the sign-in form and returns `None`.
-pub(super) fn require_seat(page: &mut Page<'_>, group: &Group) -> Result<Option<SeatId>, Refusal> {
+pub(super) async fn require_seat(
+    page: &mut Page<'_>,
+    group: &Group,
+) -> Result<Option<SeatId>, Refusal> {
     let seat = |wallet| {
         group
             .state
@@ -21,7 +24,7 @@ pub(super) fn require_seat(page: &mut Page<'_>, group: &Group) -> Result<Option<
             .map(|seat| seat.seat)
             .ok_or_else(|| Refusal::forbidden("not-a-member"))
     };
-    require_sign_in(page).map(seat).transpose()
+    require_sign_in(page).await.map(seat).transpose()
 }
 
 /// Builds a post by the signed-in member.

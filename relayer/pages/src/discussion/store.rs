@@ -3,17 +3,19 @@
 use axum::http::StatusCode;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
-use sqlx::{FromRow, SqliteExecutor};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use sqlx::{AnyExecutor, AssertSqlSafe, FromRow};
 
 use super::anchors;
 use crate::database::Database;
 use crate::error::Refusal;
 
 /// The most posts that one seat can make in 24 hours.
-const MAX_POSTS_PER_DAY: u32 = 100;
+const MAX_POSTS_PER_DAY: i64 = 100;
 
-#[derive(Clone, Copy, PartialEq, Eq, sqlx::Type)]
-#[sqlx(rename_all = "lowercase")]
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
 pub(super) enum Kind {
     /// The opening question of a sharing round.
     Round,
@@ -29,17 +31,28 @@ pub(super) enum Kind {
     Poll,
 }
 
+impl TryFrom<String> for Kind {
+    type Error = serde_json::Error;
+
+    fn try_from(name: String) -> Result<Self, Self::Error> {
+        serde_json::from_value(name.into())
+    }
+}
+
 #[derive(FromRow)]
 pub(super) struct Post {
     pub(super) id: i64,
     #[sqlx(rename = "grp")]
     pub(super) group: String,
     pub(super) thread: String,
+    #[sqlx(try_from = "i64")]
     pub(super) seat: u32,
     pub(super) wallet: String,
+    #[sqlx(try_from = "i64")]
     pub(super) at: u64,
     pub(super) text: String,
     pub(super) details: String,
+    #[sqlx(try_from = "String")]
     pub(super) kind: Kind,
     /// See [`anchors::seat_since`].
     pub(super) seat_since: i64,
@@ -64,36 +77,39 @@ impl Post {
 #[derive(FromRow)]
 pub(super) struct FileUsage {
     /// The number of files from this seat in this thread.
+    #[sqlx(try_from = "i64")]
     pub(super) in_thread: u64,
     /// The size of this seat's files, in bytes.
+    #[sqlx(try_from = "i64")]
     pub(super) of_seat: u64,
     /// The size of all the group's files, in bytes.
+    #[sqlx(try_from = "i64")]
     pub(super) of_group: u64,
 }
 
 impl Database {
     /// Stores a post, and returns its ID.
     pub(super) async fn add(&self, post: &Post) -> Result<i64, Refusal> {
-        Self::insert(&self.0, post).await
+        Self::insert(self.writer(), post).await
     }
 
-    async fn insert(db: impl SqliteExecutor<'_>, post: &Post) -> Result<i64, Refusal> {
+    async fn insert(db: impl AnyExecutor<'_>, post: &Post) -> Result<i64, Refusal> {
         let added = sqlx::query_scalar(
             "INSERT INTO posts (grp, thread, seat, wallet, at, text, details, kind, seat_since, opening) \
-             SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?10, ?11 \
-             WHERE (SELECT count(*) FROM posts WHERE grp = ?1 AND seat = ?3 AND at > ?5 - 86400) < ?9 RETURNING id",
+             SELECT $1, $2, $3, $4, $5, $6, $7, $8, $10, $11 \
+             WHERE (SELECT count(*) FROM posts WHERE grp = $1 AND seat = $3 AND at > $5 - 86400) < $9 RETURNING id",
         );
         let added = added
             .bind(&post.group)
             .bind(&post.thread)
-            .bind(post.seat)
+            .bind(i64::from(post.seat))
             .bind(&post.wallet)
             .bind(post.at.cast_signed());
         // Fetch all rows although there is at most one: the write is confirmed only when the statement completes.
         match added
             .bind(&post.text)
             .bind(&post.details)
-            .bind(post.kind)
+            .bind(json!(post.kind).as_str())
             .bind(MAX_POSTS_PER_DAY)
             .bind(post.seat_since)
             .bind(&post.opening)
@@ -117,34 +133,37 @@ impl Database {
         content: &[u8],
         check_quota: impl FnOnce(FileUsage) -> Result<(), Refusal>,
     ) -> Result<(), Refusal> {
-        let mut db = self.0.begin().await?;
-        let id = Self::insert(&mut *db, post).await?;
+        let mut db = self.begin_write().await?;
+        let id = Self::insert(db.connection(), post).await?;
         let usage = sqlx::query_as(
-            "SELECT 1 + count(*) FILTER (WHERE seat = ?2 AND seat_since IN (0, ?5) AND thread = ?3 AND opening IN ('', ?6)) AS in_thread, \
-             ?4 + coalesce(sum(length(content)) FILTER (WHERE seat = ?2 AND seat_since IN (0, ?5)), 0) AS of_seat, \
-             ?4 + coalesce(sum(length(content)), 0) AS of_group FROM posts JOIN files ON post = id WHERE grp = ?1",
+            "SELECT 1 + count(*) FILTER (WHERE seat = $2 AND seat_since IN (0, $5) AND thread = $3 AND opening IN ('', $6)) AS in_thread, \
+             $4 + coalesce(sum(length(content)) FILTER (WHERE seat = $2 AND seat_since IN (0, $5)), 0) AS of_seat, \
+             $4 + coalesce(sum(length(content)), 0) AS of_group FROM posts JOIN files ON post = id WHERE grp = $1",
         );
-        let usage = usage.bind(&post.group).bind(post.seat).bind(&post.thread);
+        let usage = usage
+            .bind(&post.group)
+            .bind(i64::from(post.seat))
+            .bind(&post.thread);
         check_quota(
             usage
                 .bind((content.len() as u64).cast_signed())
                 .bind(post.seat_since)
                 .bind(&post.opening)
-                .fetch_one(&mut *db)
+                .fetch_one(db.connection())
                 .await?,
         )?;
-        sqlx::query("INSERT INTO files (post, content) VALUES (?, ?)")
+        sqlx::query("INSERT INTO files (post, content) VALUES ($1, $2)")
             .bind(id)
             .bind(content)
-            .execute(&mut *db)
+            .execute(db.connection())
             .await?;
         Ok(db.commit().await?)
     }
 
     pub(super) async fn content(&self, file: i64) -> Result<Vec<u8>, Refusal> {
-        let found = sqlx::query_scalar("SELECT content FROM files WHERE post = ?")
+        let found = sqlx::query_scalar("SELECT content FROM files WHERE post = $1")
             .bind(file)
-            .fetch_optional(&self.0)
+            .fetch_optional(self.readers())
             .await?;
         found.ok_or_else(|| Refusal::missing("no-such-path"))
     }
@@ -159,14 +178,19 @@ impl Database {
         at: u64,
     ) -> Result<(), Refusal> {
         let answer = sqlx::query(
-            "REPLACE INTO answers (poll, seat, wallet, at, choice, seat_since) SELECT id, ?, ?, ?, ?, ? FROM posts WHERE id = ? AND text != ''",
+            "INSERT INTO answers (poll, seat, wallet, at, choice, seat_since) \
+             SELECT id, $1, $2, $3, $4, $5 FROM posts WHERE id = $6 AND text != '' \
+             ON CONFLICT (poll, seat) DO UPDATE SET wallet = $2, at = $3, choice = $4, seat_since = $5",
         );
-        let answer = answer.bind(seat.0).bind(wallet).bind(at.cast_signed());
+        let answer = answer
+            .bind(i64::from(seat.0))
+            .bind(wallet)
+            .bind(at.cast_signed());
         answer
             .bind((choice as u64).cast_signed())
             .bind(anchors::seat_since(group, seat))
             .bind(poll)
-            .execute(&self.0)
+            .execute(self.writer())
             .await?;
         Ok(())
     }
@@ -178,30 +202,35 @@ impl Database {
         poll: i64,
     ) -> Result<Vec<(u32, u32, String)>, Refusal> {
         let answers =
-            sqlx::query_as("SELECT seat, choice, wallet, seat_since FROM answers WHERE poll = ?");
-        let answers: Vec<(u32, u32, String, i64)> = answers.bind(poll).fetch_all(&self.0).await?;
+            sqlx::query_as("SELECT seat, choice, wallet, seat_since FROM answers WHERE poll = $1");
+        let answers: Vec<(i64, i64, String, i64)> =
+            answers.bind(poll).fetch_all(self.readers()).await?;
         let current = answers
             .into_iter()
-            .filter(|(seat, .., since)| anchors::is_same_seat(group, SeatId(*seat), *since));
-        Ok(current
-            .map(|(seat, choice, wallet, _)| (seat, choice, wallet))
-            .collect())
+            .filter_map(|(seat, choice, wallet, since)| {
+                let answer = (seat.try_into().ok()?, choice.try_into().ok()?, wallet);
+                anchors::is_same_seat(group, SeatId(answer.0), since).then_some(answer)
+            });
+        Ok(current.collect())
     }
 
     /// Returns a wallet's answers as posts, with the question as their text and the choice as their details.
     pub(super) async fn answers_of(&self, wallet: &str) -> Result<Vec<Post>, Refusal> {
-        let answers = sqlx::query_as(
-            "SELECT id, grp, thread, a.seat, a.wallet, a.at, text, kind, a.seat_since, opening, \
-             json_object('answer', json_extract(details, '$.choices[' || choice || '].label')) AS details \
-             FROM answers a JOIN posts ON id = poll WHERE a.wallet = ? ORDER BY id DESC",
+        let details = self.dialect().pick(
+            "json_object('answer', details ->> 'choices' ->> choice ->> 'label')",
+            "json_build_object('answer', details::json -> 'choices' -> choice::int -> 'label')::text",
         );
-        Ok(answers.bind(wallet).fetch_all(&self.0).await?)
+        let answers = sqlx::query_as(AssertSqlSafe(format!(
+            "SELECT id, grp, thread, a.seat, a.wallet, a.at, text, kind, a.seat_since, opening, {details} AS details \
+             FROM answers a JOIN posts ON id = poll WHERE a.wallet = $1 ORDER BY id DESC"
+        )));
+        Ok(answers.bind(wallet).fetch_all(self.readers()).await?)
     }
 
     pub(super) async fn get(&self, id: i64) -> Result<Post, Refusal> {
-        let found = sqlx::query_as("SELECT * FROM posts WHERE id = ?")
+        let found = sqlx::query_as("SELECT * FROM posts WHERE id = $1")
             .bind(id)
-            .fetch_optional(&self.0)
+            .fetch_optional(self.readers())
             .await?;
         found.ok_or_else(|| Refusal::missing("no-such-path"))
     }
@@ -209,11 +238,11 @@ impl Database {
     /// Returns a thread's posts, oldest first. Omits the details of drafts, and posts whose seat or proposal was lost
     /// in a rollback.
     pub(super) async fn thread(&self, group: &Group, thread: &str) -> Result<Vec<Post>, Refusal> {
-        let posts = "SELECT id, grp, thread, seat, wallet, at, text, iif(kind = 'draft', '', details) AS details, kind, seat_since, opening FROM posts WHERE grp = ? AND thread = ? ORDER BY id";
+        let posts = "SELECT id, grp, thread, seat, wallet, at, text, CASE kind WHEN 'draft' THEN '' ELSE details END AS details, kind, seat_since, opening FROM posts WHERE grp = $1 AND thread = $2 ORDER BY id";
         let mut posts: Vec<Post> = sqlx::query_as(posts)
             .bind(group.address())
             .bind(thread)
-            .fetch_all(&self.0)
+            .fetch_all(self.readers())
             .await?;
         posts.retain(|post| post.belongs_to(group));
         Ok(posts)
@@ -222,9 +251,9 @@ impl Database {
     /// Returns a wallet's posts, newest first.
     pub(super) async fn of_wallet(&self, wallet: &str) -> Result<Vec<Post>, Refusal> {
         Ok(
-            sqlx::query_as("SELECT * FROM posts WHERE wallet = ? AND text != '' ORDER BY id DESC")
+            sqlx::query_as("SELECT * FROM posts WHERE wallet = $1 AND text != '' ORDER BY id DESC")
                 .bind(wallet)
-                .fetch_all(&self.0)
+                .fetch_all(self.readers())
                 .await?,
         )
     }
@@ -232,9 +261,9 @@ impl Database {
     /// Erases a post's text, and with it any file or poll answers. The row remains, so that nobody can speak twice in a
     /// round.
     pub(super) async fn erase(&self, id: i64) -> Result<(), Refusal> {
-        sqlx::query("UPDATE posts SET text = '', details = '' WHERE id = ?")
+        sqlx::query("UPDATE posts SET text = '', details = '' WHERE id = $1")
             .bind(id)
-            .execute(&self.0)
+            .execute(self.writer())
             .await?;
         Ok(())
     }

@@ -32,7 +32,7 @@ pub(crate) async fn index(req: &RequestContext) -> Reply {
     let group = req.group()?;
     let mut page = Page::named(req, "talk");
     page.say("talk-is-private");
-    if require_seat(&mut page, group)?.is_none() {
+    if require_seat(&mut page, group).await?.is_none() {
         return page.finish();
     }
     page.buttons([req.link("page-polls", paths::below(group.address(), "polls"))]);
@@ -92,7 +92,7 @@ pub(crate) async fn share_draft(req: &RequestContext, group: &Group, spec: Propo
 pub(crate) async fn topic(req: &RequestContext) -> Reply {
     let group = req.group()?;
     let mut page = Page::named(req, "talk");
-    let Some(seat) = require_seat(&mut page, group)? else {
+    let Some(seat) = require_seat(&mut page, group).await? else {
         return page.finish();
     };
     let topic = req.site.db.get(req.id()?).await?;

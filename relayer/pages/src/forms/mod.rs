@@ -302,7 +302,7 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
         signing::ask_for_wallet(&mut page);
         return page.finish();
     }
-    if is_call && signing::require_sign_in(&mut page).is_none() {
+    if is_call && signing::require_sign_in(&mut page).await.is_none() {
         return page.finish();
     }
     match (form.submitted(message.zip(wallet)), seat) {

@@ -15,10 +15,10 @@ pub(crate) fn of_group(req: &RequestContext) -> Reply {
 }
 
 pub(crate) async fn of_member(req: &RequestContext) -> Reply {
-    let kept = sqlx::query_as("SELECT wallet, groups FROM calendars WHERE token = ?")
+    let kept = sqlx::query_as("SELECT wallet, groups FROM calendars WHERE token = $1")
         .bind(req.segment("member"));
     let (wallet, groups): (String, String) = kept
-        .fetch_optional(&req.site.db.0)
+        .fetch_optional(req.site.db.readers())
         .await?
         .ok_or_else(|| Refusal::missing("no-such-path"))?;
     let mut all = Vec::new();

@@ -6,9 +6,10 @@ use folkmoot_words::{Language, TimeZone, Words, say};
 use lettre::Message;
 use lettre::message::SinglePart;
 use lettre::message::header::{HeaderName, HeaderValue};
-use sqlx::FromRow;
+use sqlx::{AssertSqlSafe, FromRow};
 
 use super::smtp::{Failure, public_address};
+use crate::database::Flag;
 use crate::error::Refusal;
 use crate::site::Site;
 use crate::token::random_token;
@@ -24,8 +25,9 @@ pub(super) struct Subscription {
     pub(super) address: String,
     pub(super) language: String,
     pub(super) zone: String,
+    #[sqlx(try_from = "Flag")]
     pub(super) is_digest: bool,
-    pub(super) since: Option<u64>,
+    pub(super) since: Option<i64>,
     /// See [`groups_of`](super::groups_of).
     pub(super) groups: String,
 }
@@ -45,14 +47,15 @@ impl Site {
     /// Records keys as mailed to a wallet, and returns how many of them were new.
     async fn record_mailed(&self, wallet: &str, keys: &[String]) -> Result<u64, Refusal> {
         let now = self.model.borrow().now.at.cast_signed();
-        let note = sqlx::query(
-            "INSERT OR IGNORE INTO mailed (wallet, what, at) SELECT ?, value, ? FROM json_each(?)",
-        );
+        let note = sqlx::query(AssertSqlSafe(format!(
+            "INSERT INTO mailed (wallet, what, at) SELECT $1, value, $2 FROM {} WHERE true ON CONFLICT DO NOTHING",
+            self.db.dialect().json_strings(3)
+        )));
         Ok(note
             .bind(wallet)
             .bind(now)
             .bind(serde_json::json!(keys).to_string())
-            .execute(&self.db.0)
+            .execute(self.db.writer())
             .await?
             .rows_affected())
     }
@@ -92,25 +95,27 @@ impl Site {
             }
         })?;
         let keep = sqlx::query(
-            "REPLACE INTO subscriptions (token, wallet, address, language, zone, is_digest, groups) VALUES (?, ?, ?, ?, ?, ?, ?)",
+            "INSERT INTO subscriptions (token, wallet, address, language, zone, is_digest, groups) \
+             VALUES ($1, $2, $3, $4, $5, $6, $7) ON CONFLICT (wallet) DO UPDATE \
+             SET token = $1, address = $3, language = $4, zone = $5, is_digest = $6, groups = $7, since = NULL",
         );
         keep.bind(&new.token)
             .bind(&new.wallet)
             .bind(&new.address)
             .bind(&new.language)
             .bind(&new.zone)
-            .bind(new.is_digest)
+            .bind(i64::from(new.is_digest))
             .bind(&new.groups)
-            .execute(&self.db.0)
+            .execute(self.db.writer())
             .await?;
         Ok(())
     }
 
     /// Deletes the subscription, including its address.
     pub(super) async fn unsubscribe(&self, token: &str) -> Result<(), Refusal> {
-        sqlx::query("DELETE FROM subscriptions WHERE token = ?")
+        sqlx::query("DELETE FROM subscriptions WHERE token = $1")
             .bind(token)
-            .execute(&self.db.0)
+            .execute(self.db.writer())
             .await?;
         Ok(())
     }

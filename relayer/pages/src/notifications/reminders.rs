@@ -73,7 +73,7 @@ impl Subscription {
         }
         let since = self
             .since
-            .unwrap_or(now)
+            .map_or(now, i64::cast_unsigned)
             .max(now.saturating_sub(MAX_NEWS_AGE.0));
         let news = super::news_for(model, &self.wallet).into_iter();
         let fresh = news.filter(|one| {
@@ -99,7 +99,7 @@ impl Pages {
 impl Site {
     async fn send_all(&self) -> Result<(), Refusal> {
         let retries = &mut *self.mail_retries.lock().await;
-        let (db, model) = (&self.db.0, Arc::clone(&self.model.borrow()));
+        let (db, model) = (self.db.writer(), Arc::clone(&self.model.borrow()));
         // Until the journal is loaded nothing appears to be due, so a pending mail would be marked as sent.
         if model.now.at == 0 || model.groups.is_empty() {
             return Ok(());
@@ -116,12 +116,12 @@ impl Site {
             if !retries.is_due(&to.wallet, self.intake.now()) {
                 continue;
             }
-            let noted = sqlx::query_as("SELECT what, at, under_way FROM mailed WHERE wallet = ?");
-            let noted: Vec<(String, u64, Option<String>)> =
+            let noted = sqlx::query_as("SELECT what, at, under_way FROM mailed WHERE wallet = $1");
+            let noted: Vec<(String, i64, Option<String>)> =
                 noted.bind(&to.wallet).fetch_all(db).await?;
             let noted: HashMap<_, _> = noted
                 .into_iter()
-                .map(|(key, at, id)| (key, (at, id)))
+                .map(|(key, at, id)| (key, (at.cast_unsigned(), id)))
                 .collect();
             // Finish a pending mail before sending news, because a retry must not add content under the same
             // Message-ID.
@@ -142,7 +142,7 @@ impl Site {
             self.deliver(&to, &model, &random_token(), is_new, retries)
                 .await?;
         }
-        sqlx::query("DELETE FROM mailed WHERE at < ?")
+        sqlx::query("DELETE FROM mailed WHERE at < $1")
             .bind(
                 model
                     .now
@@ -179,15 +179,17 @@ impl Site {
         };
         // Record the mail before each attempt. Otherwise a database that can't be written would cause a duplicate every
         // minute.
-        let note = sqlx::query(
-            "REPLACE INTO mailed (wallet, what, at, under_way) SELECT ?, value, ?, ? FROM json_each(?)",
-        );
+        let note = sqlx::query(sqlx::AssertSqlSafe(format!(
+            "INSERT INTO mailed (wallet, what, at, under_way) SELECT DISTINCT $1, value, $2, $3 FROM {} WHERE true \
+             ON CONFLICT (wallet, what) DO UPDATE SET at = $2, under_way = $3",
+            self.db.dialect().json_strings(4)
+        )));
         let note = note
             .bind(&to.wallet)
             .bind(model.now.at.cast_signed())
             .bind(id);
         note.bind(serde_json::json!(keys).to_string())
-            .execute(&self.db.0)
+            .execute(self.db.writer())
             .await?;
         let sent = self.send(to, &words, id, subject, &lines).await;
         if retries.record(&to.wallet, sent, self.intake.now()) {
@@ -199,8 +201,12 @@ impl Site {
     /// Marks a mail as no longer pending.
     async fn mark_sent(&self, to: &Subscription, id: &str) -> Result<(), Refusal> {
         let settle =
-            sqlx::query("UPDATE mailed SET under_way = NULL WHERE wallet = ? AND under_way = ?");
-        settle.bind(&to.wallet).bind(id).execute(&self.db.0).await?;
+            sqlx::query("UPDATE mailed SET under_way = NULL WHERE wallet = $1 AND under_way = $2");
+        settle
+            .bind(&to.wallet)
+            .bind(id)
+            .execute(self.db.writer())
+            .await?;
         Ok(())
     }
 }

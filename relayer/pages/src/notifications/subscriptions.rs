@@ -34,7 +34,7 @@ pub(crate) async fn settings(req: &RequestContext) -> Reply {
             Text::uri(&req.feed_url(&format!("/members/{wallet}/feed.atom"))),
         )]);
     }
-    let Some(wallet) = require_sign_in(&mut page) else {
+    let Some(wallet) = require_sign_in(&mut page).await else {
         return page.finish();
     };
     if super::seats(&req.model, wallet).next().is_none() {
@@ -52,9 +52,9 @@ pub(crate) async fn settings(req: &RequestContext) -> Reply {
 
 /// Lists the groups that the member's mail or calendar doesn't cover yet, each with a button to add it.
 async fn later_groups(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> {
-    let (req, db) = (page.req, &page.req.site.db.0);
+    let (req, db) = (page.req, page.req.site.db.writer());
     let kept = sqlx::query_scalar(
-        "SELECT groups FROM subscriptions WHERE wallet = ?1 UNION SELECT groups FROM calendars WHERE wallet = ?1",
+        "SELECT groups FROM subscriptions WHERE wallet = $1 UNION SELECT groups FROM calendars WHERE wallet = $1",
     );
     let kept: Vec<String> = kept.bind(wallet).fetch_all(db).await?;
     page.say("told-of-groups");
@@ -65,8 +65,8 @@ async fn later_groups(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> 
         let form = Form::about(req, "tell-too", group.address());
         if form.is_sent() {
             for add in [
-                "UPDATE subscriptions SET groups = groups || ' ' || ? WHERE wallet = ?",
-                "UPDATE calendars SET groups = groups || ' ' || ? WHERE wallet = ?",
+                "UPDATE subscriptions SET groups = groups || ' ' || $1 WHERE wallet = $2",
+                "UPDATE calendars SET groups = groups || ' ' || $1 WHERE wallet = $2",
             ] {
                 sqlx::query(add)
                     .bind(group.address())
@@ -85,19 +85,22 @@ async fn later_groups(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> 
 async fn calendar(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> {
     let (req, db, form) = (
         page.req,
-        &page.req.site.db.0,
+        page.req.site.db.writer(),
         Form::new(page.req, "calendar"),
     );
     if form.is_sent() {
-        sqlx::query("REPLACE INTO calendars (token, wallet, groups) VALUES (?, ?, ?)")
-            .bind(random_token())
-            .bind(wallet)
-            .bind(super::groups_of(&req.model, wallet))
-            .execute(db)
-            .await?;
+        sqlx::query(
+            "INSERT INTO calendars (token, wallet, groups) VALUES ($1, $2, $3) \
+             ON CONFLICT (wallet) DO UPDATE SET token = $1, groups = $3",
+        )
+        .bind(random_token())
+        .bind(wallet)
+        .bind(super::groups_of(&req.model, wallet))
+        .execute(db)
+        .await?;
         page.attempt(Ok(Answer::redirect(req.local_url())));
     }
-    let token: Option<String> = sqlx::query_scalar("SELECT token FROM calendars WHERE wallet = ?")
+    let token: Option<String> = sqlx::query_scalar("SELECT token FROM calendars WHERE wallet = $1")
         .bind(wallet)
         .fetch_optional(db)
         .await?;
@@ -111,11 +114,12 @@ async fn calendar(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> {
 }
 
 async fn by_mail(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> {
-    let (req, words, db) = (page.req, &page.req.words, &page.req.site.db.0);
-    let kept: Option<Subscription> = sqlx::query_as("SELECT * FROM subscriptions WHERE wallet = ?")
-        .bind(wallet)
-        .fetch_optional(db)
-        .await?;
+    let (req, words, db) = (page.req, &page.req.words, page.req.site.db.writer());
+    let kept: Option<Subscription> =
+        sqlx::query_as("SELECT * FROM subscriptions WHERE wallet = $1")
+            .bind(wallet)
+            .fetch_optional(db)
+            .await?;
     if let Some(kept) = kept {
         page.text(say!(
             words,
@@ -181,11 +185,11 @@ pub(crate) async fn confirm(req: &RequestContext) -> Reply {
         return Err(Refusal::new(StatusCode::SERVICE_UNAVAILABLE, "try-later"));
     }
     let confirm =
-        sqlx::query("UPDATE subscriptions SET since = coalesce(since, ?) WHERE token = ?")
+        sqlx::query("UPDATE subscriptions SET since = coalesce(since, $1) WHERE token = $2")
             .bind(req.now().cast_signed());
     if confirm
         .bind(req.segment("token"))
-        .execute(&req.site.db.0)
+        .execute(req.site.db.writer())
         .await?
         .rows_affected()
         == 0

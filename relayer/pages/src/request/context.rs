@@ -112,8 +112,9 @@ impl RequestContext {
     }
 
     /// Looks up the session cookie. If the database fails, the visitor counts as signed out, so public pages still work.
-    pub(crate) fn load_session(&mut self) {
-        self.session = self.site.sessions.get(self.cookie("session"), self.clock());
+    pub(crate) async fn load_session(&mut self) {
+        let found = self.site.tokens.get(self.cookie("session"), self.clock());
+        self.session = found.await.unwrap_or_default();
     }
 
     /// Returns the path and query of this request.

@@ -33,7 +33,7 @@ impl FromRequest<Pages> for RequestContext {
                 return Err(req.respond(Err(Refusal::forbidden("forged"))));
             }
         }
-        req.load_session();
+        req.load_session().await;
         Ok(req)
     }
 }

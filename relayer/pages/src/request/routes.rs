@@ -44,7 +44,7 @@ impl Pages {
             .route("/preferences", page!(preferences::show))
             .route("/playground", page!(playground::show, await))
             .route("/setup/{token}", page!(setup::address))
-            .route("/setup/{token}/founder", page!(setup::founder))
+            .route("/setup/{token}/founder", page!(setup::founder, await))
             .route("/found", page!(wizards::menu))
             .route("/found/group", page!(wizards::group, await))
             .route("/found/joint", page!(wizards::joint, await))
@@ -127,7 +127,7 @@ async fn redirect_to_stop(req: RequestContext) -> Response {
 /// Middleware outside the limits. It raises the body limit for a member's upload, and renders JSON errors as pages.
 async fn around_limits(State(pages): State<Pages>, request: Request, next: Next) -> Response {
     let (mut head, body) = request.into_parts();
-    if let Some(upload) = Upload::of(&pages, &head) {
+    if let Some(upload) = Upload::of(&pages, &head).await {
         head.extensions.insert(upload);
     }
     let response = next.run(Request::from_parts(head.clone(), body)).await;

@@ -17,12 +17,3 @@ pub(crate) struct Submission {
     pub(crate) action: String,
     pub(crate) values: Values,
 }
-
-impl Submission {
-    /// Estimates the memory that the submission uses.
-    pub(crate) fn bytes(&self) -> usize {
-        let entry =
-            |(name, value): (&String, &String)| name.len() + value.len() + 4 * size_of::<String>();
-        self.action.len() + self.values.iter().map(entry).sum::<usize>()
-    }
-}

@@ -11,7 +11,6 @@ mod wallet;
 pub(crate) use advice::warn_if_unsynced;
 pub(crate) use prepare::{ballot, order};
 pub(crate) use receipt::receipt;
-pub(crate) use request::SigningRequest;
 pub(crate) use sign::sign;
 pub(crate) use transaction::transaction;
 pub(crate) use wallet::{ask_for_wallet, choose_wallet, island, require_sign_in};

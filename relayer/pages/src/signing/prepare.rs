@@ -5,10 +5,10 @@ use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_journal::Group;
 use folkmoot_protocol::intake::{BallotRequest, Message, OrderRequest};
 use folkmoot_rules::{Choice, ProposalId, Seconds};
-use serde_json::json;
 
-use super::request::{SigningKind, SigningRequest};
+use super::request::{SigningKind, SigningRequest, browser_id};
 use crate::error::Refusal;
+use crate::paths;
 use crate::request::{Answer, Reply, RequestContext, Submission};
 use crate::token::random_token;
 
@@ -42,14 +42,15 @@ pub(crate) async fn ballot(
         ballot: form.unsigned(request),
         content_hash: form.content_hash,
     };
-    Ok(store_and_redirect(
+    store_and_redirect(
         req,
         kind,
         Some(group),
         wallet,
         form.message,
         form.signatures,
-    ))
+    )
+    .await
 }
 
 /// Prepares an order, and redirects to the page for signing it.
@@ -73,22 +74,17 @@ pub(crate) async fn order(
     let kind = SigningKind::Order {
         order: form.unsigned(request),
         name,
-        summary,
+        summary: (summary.into_iter())
+            .map(|(name, value)| (name.to_owned(), value))
+            .collect(),
     };
     let message = form.payment_format.unwrap_or(form.message);
-    Ok(store_and_redirect(
-        req,
-        kind,
-        Some(group),
-        wallet,
-        message,
-        form.signatures,
-    ))
+    store_and_redirect(req, kind, Some(group), wallet, message, form.signatures).await
 }
 
 /// Prepares a sign-in message (EIP-4361, which CAIP-122 extends to other wallets), and redirects to the page for
 /// signing it.
-pub(super) fn sign_in(req: &RequestContext, wallet: &Wallet) -> Answer {
+pub(super) async fn sign_in(req: &RequestContext, wallet: &Wallet) -> Reply {
     let (settings, now) = (&req.site.settings, req.clock());
     let (origin, expires) = (&settings.origin, SIGN_IN_LIFETIME.after(now));
     let text = folkmoot_wallets::SignIn {
@@ -100,10 +96,7 @@ pub(super) fn sign_in(req: &RequestContext, wallet: &Wallet) -> Answer {
         expires,
     }
     .to_string();
-    let kind = SigningKind::SignIn {
-        expires,
-        back: req.local_url().to_owned(),
-    };
+    let kind = SigningKind::SignIn { expires };
     // There is no typed data, so its digest must be unpredictable. Anyone who knows a wallet's public key can forge
     // signatures for some digests, such as zero.
     let message = Message {
@@ -111,17 +104,17 @@ pub(super) fn sign_in(req: &RequestContext, wallet: &Wallet) -> Answer {
         digest: random_token() + &random_token(),
         ..Message::default()
     };
-    store_and_redirect(req, kind, None, wallet, message, 1)
+    store_and_redirect(req, kind, None, wallet, message, 1).await
 }
 
-fn store_and_redirect(
+async fn store_and_redirect(
     req: &RequestContext,
     kind: SigningKind,
     group: Option<&Group>,
     wallet: &Wallet,
     message: Message,
     needed: usize,
-) -> Answer {
+) -> Reply {
     let wallets = match group
         .and_then(|group| group.state.seats.of(wallet.key()))
         .map(|seat| &seat.holder)
@@ -129,11 +122,9 @@ fn store_and_redirect(
         Some(Holder::Keys { wallets, .. }) => wallets.clone(),
         _ => vec![wallet.clone()],
     };
-    let submission = Submission::of(req);
-    // Parsed JSON takes several times as much memory as its text.
-    let text_bytes = json!([message, kind.unsigned()]).to_string().len();
-    let bytes = 4 * text_bytes + 3 * submission.bytes() + req.csrf.len();
     let group = group.map(Group::address).unwrap_or_default().to_owned();
+    // The page that asks for a sign-in may have a secret in its URL, which must not be stored.
+    let is_sign_in = matches!(kind, SigningKind::SignIn { .. });
     let request = SigningRequest {
         kind,
         group,
@@ -141,14 +132,18 @@ fn store_and_redirect(
         needed,
         wallets,
         signatures: Vec::new(),
-        submission,
-        author: req.csrf.clone(),
+        submission: if is_sign_in {
+            Submission::default()
+        } else {
+            Submission::shared(req)
+        },
+        author: browser_id(req),
         receipt: None,
     };
-    Answer::redirect(format!(
-        "/sign/{}",
-        req.site
-            .signing_requests
-            .put(request, bytes, req.from, req.clock())
-    ))
+    let token = req.site.tokens.put(&request, req.from, req.clock()).await?;
+    let path = format!("/sign/{token}");
+    Ok(Answer::redirect(match is_sign_in {
+        true => paths::with(&path, &[("back", req.local_url())]),
+        false => path,
+    }))
 }

@@ -5,6 +5,7 @@ use folkmoot_protocol::intake::{Receipt, ReceiptState};
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
+use super::request::SigningRequest;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
@@ -19,6 +20,8 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     let receipt = req.site.intake.service().receipt(id).await?;
     let height = receipt.height;
     let model = req.site.model_at(height.unwrap_or_default()).await;
+    let request = req.site.tokens.get(req.query_param("paper"), req.clock());
+    let request: Option<SigningRequest> = request.await.unwrap_or_default();
     let mut page = Page::named(req, "receipt");
     page.live(
         (receipt.state == ReceiptState::Received).then_some(POLL_SECONDS),
@@ -53,11 +56,7 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
                         say!(words, "receipt-refused"),
                         receipt.reason.as_deref().unwrap_or_default(),
                     ));
-                    if let Some(request) = req
-                        .site
-                        .signing_requests
-                        .get(req.query_param("paper"), req.clock())
-                    {
+                    if let Some(request) = &request {
                         page.form(request.submission.edit_button(req, "change"));
                     }
                 }

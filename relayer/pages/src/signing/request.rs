@@ -5,13 +5,16 @@ use cosmwasm_std::HexBinary;
 use folkmoot_api::msg::{SignedBallot, SignedOrder, WalletSignature};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_protocol::intake::{self, Message};
-use folkmoot_rules::ProposalId;
+use folkmoot_rules::{ProposalId, Seconds};
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use sha2::{Digest, Sha256};
 
 use crate::error::Refusal;
-use crate::request::Submission;
+use crate::request::{RequestContext, Submission};
+use crate::token::Expiring;
 
-#[derive(Clone)]
+#[derive(Serialize, Deserialize)]
 pub(crate) struct SigningRequest {
     pub(super) kind: SigningKind,
     pub(super) group: String,
@@ -23,13 +26,13 @@ pub(crate) struct SigningRequest {
     pub(super) signatures: Vec<WalletSignature>,
     /// The form that led to this request.
     pub(super) submission: Submission,
-    /// The CSRF token of the browser that created the request. A sign-in is valid only in that browser.
+    /// The [`browser_id`] of the request's creator. A sign-in is valid only in that browser.
     pub(super) author: String,
     /// The ID of the receipt, once the message has been submitted.
     pub(super) receipt: Option<String>,
 }
 
-#[derive(Clone)]
+#[derive(Serialize, Deserialize)]
 pub(super) enum SigningKind {
     Ballot {
         proposal: ProposalId,
@@ -42,12 +45,21 @@ pub(super) enum SigningKind {
         /// The catalog key of the action's name.
         name: String,
         /// The fields that the member filled in.
-        summary: Vec<(&'static str, String)>,
+        summary: Vec<(String, String)>,
     },
     SignIn {
         expires: u64,
-        back: String,
     },
+}
+
+impl Expiring for SigningRequest {
+    const KIND: &'static str = "signing";
+    const LIFETIME: Seconds = Seconds::days(1);
+}
+
+/// Identifies a browser by a hash of its CSRF token, which must not be stored.
+pub(super) fn browser_id(req: &RequestContext) -> String {
+    hex::encode(Sha256::digest(&req.csrf))
 }
 
 impl SigningKind {

@@ -7,7 +7,7 @@ use sha2::{Digest, Sha256};
 
 use super::advice::wallet_apps;
 use super::island;
-use super::request::{SigningKind, SigningRequest};
+use super::request::{SigningKind, SigningRequest, browser_id};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
@@ -20,14 +20,11 @@ fn expired() -> Refusal {
 }
 
 pub(crate) async fn sign(req: &RequestContext) -> Reply {
-    let (signing_requests, token, now) = (
-        &req.site.signing_requests,
-        req.segment("token"),
-        req.clock(),
-    );
-    let mut request = signing_requests.get(token, now).ok_or_else(expired)?;
+    let (tokens, token, now) = (&req.site.tokens, req.segment("token"), req.clock());
+    let mut request: SigningRequest = tokens.get(token, now).await?.ok_or_else(expired)?;
+    let is_elsewhere = request.author != browser_id(req);
     let is_sign_in = match &request.kind {
-        SigningKind::SignIn { expires, .. } if request.author != req.csrf || *expires <= now => {
+        SigningKind::SignIn { expires, .. } if is_elsewhere || *expires <= now => {
             return Err(expired());
         }
         kind => matches!(kind, SigningKind::SignIn { .. }),
@@ -42,9 +39,8 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
     {
         Some(Ok(signature)) if is_sign_in => return begin_session(req, &signature).await,
         Some(Ok(signature)) => {
-            request = signing_requests
-                .update(token, now, |request| request.add(signature))
-                .ok_or_else(expired)?;
+            let add = |request: &mut SigningRequest| request.add(signature);
+            request = tokens.update(token, now, add).await?.ok_or_else(expired)?;
             if request.missing() > 0 {
                 return Ok(Answer::redirect(req.local_url()));
             }
@@ -55,7 +51,9 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
     if request.missing() == 0 && request.receipt.is_none() && !req.posted.is_empty() {
         match request.submit(req).await {
             Ok(receipt) => {
-                signing_requests.update(token, now, |kept| kept.receipt = Some(receipt.clone()));
+                let remember = |kept: &mut SigningRequest| kept.receipt = Some(receipt.clone());
+                // If this fails, submitting again returns the same receipt.
+                drop(tokens.update(token, now, remember).await);
                 request.receipt = Some(receipt);
             }
             Err(refusal) => page.refusal(&refusal),
@@ -66,7 +64,7 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
             "/receipts/{receipt}?paper={token}"
         )));
     }
-    if request.author != req.csrf {
+    if is_elsewhere {
         page.warning(say!(req.words, "prepared-elsewhere"));
     }
     describe(&mut page, &request)?;
@@ -86,24 +84,19 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
 
 /// Starts a session. The signing request is removed, so a sign-in message works only once.
 async fn begin_session(req: &RequestContext, signature: &WalletSignature) -> Reply {
-    let Some(SigningRequest {
-        kind: SigningKind::SignIn { back, .. },
-        ..
-    }) = req
+    let taken = req
         .site
-        .signing_requests
-        .take(req.segment("token"), req.clock())
-    else {
-        return Err(expired());
-    };
+        .tokens
+        .take::<SigningRequest>(req.segment("token"), req.clock());
+    taken.await?.ok_or_else(expired)?;
     let wallet = signature.wallet.to_string();
     let session = req
         .site
-        .sessions
-        .begin(Session::Wallet(wallet.clone()), req.from, req.clock())
+        .tokens
+        .put(&Session::Wallet(wallet.clone()), req.from, req.clock())
         .await?;
     Ok(Answer::Redirect(
-        back,
+        req.query_param("back").to_owned(),
         vec![("session", session), ("wallet", wallet)],
     ))
 }
@@ -198,7 +191,7 @@ fn ways_to_sign<'v>(page: &mut Page<'v>, request: &SigningRequest, form: Form<'v
     );
     let path = match &request.kind {
         // A sign-in is valid only in the browser that began it, so the wallet app must start again.
-        SigningKind::SignIn { back, .. } => paths::wallet(back),
+        SigningKind::SignIn { .. } => paths::wallet(page.req.query_param("back")),
         _ => page.req.uri.path().to_owned(),
     };
     wallet_apps(page, &request.wallets, &path);

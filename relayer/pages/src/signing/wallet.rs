@@ -9,6 +9,7 @@ use super::prepare::sign_in;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
+use crate::sessions::Session;
 use crate::ui::{Block, Form, Island, Page, Text};
 
 /// Signed when an Ethereum account is connected, to detect smart accounts. The signature grants nothing.
@@ -111,7 +112,10 @@ pub(crate) async fn choose_wallet(req: &RequestContext) -> Reply {
 
 /// Ends the session, and remembers another wallet. An empty `wallet` means none.
 async fn switch(req: &RequestContext, wallet: String) -> Reply {
-    req.site.sessions.end(req.cookie("session")).await;
+    req.site
+        .tokens
+        .take::<Session>(req.cookie("session"), req.clock())
+        .await?;
     let unsynced = if req.form_value(UNSYNCED).is_empty() {
         ""
     } else {
@@ -169,7 +173,7 @@ pub(crate) fn ask_for_wallet(page: &mut Page<'_>) {
 
 /// Returns the signed-in wallet. Without a session, it adds the sign-in form and echoes any posted text so that it
 /// isn't lost.
-pub(crate) fn require_sign_in<'v>(page: &mut Page<'v>) -> Option<&'v str> {
+pub(crate) async fn require_sign_in<'v>(page: &mut Page<'v>) -> Option<&'v str> {
     let req = page.req;
     let signed_in = req.signed_in();
     match &req.wallet {
@@ -178,7 +182,7 @@ pub(crate) fn require_sign_in<'v>(page: &mut Page<'v>) -> Option<&'v str> {
         Some(wallet) => {
             let form = Form::new(req, "sign-in");
             if form.is_sent() {
-                page.attempt(Ok(sign_in(req, wallet)));
+                page.attempt(sign_in(req, wallet).await);
             } else if !req.posted.is_empty() {
                 page.refusal(&Refusal::forbidden("signed-out"));
                 for (_, typed) in req

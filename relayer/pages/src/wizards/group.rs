@@ -14,7 +14,7 @@ use crate::ui::{Control, Form, Page};
 
 pub(crate) async fn group(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "found-group");
-    let Some(wallet) = super::founder(&mut page)? else {
+    let Some(wallet) = super::founder(&mut page).await? else {
         return page.finish();
     };
     let is_partner = req.query_param("back").starts_with("/found/");

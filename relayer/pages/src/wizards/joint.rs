@@ -19,14 +19,14 @@ const PATH: &str = "/found/joint?with=";
 
 pub(crate) async fn joint(req: &RequestContext) -> Reply {
     let (words, mut page) = (&req.words, Page::named(req, "found-joint"));
-    let Some(wallet) = super::founder(&mut page)? else {
+    let Some(wallet) = super::founder(&mut page).await? else {
         return page.finish();
     };
     let chosen: BTreeSet<&str> = req.query_param("with").split_terminator('.').collect();
-    let mut partners: Vec<_> = chosen
-        .iter()
-        .filter_map(|key| Partner::of(req, key))
-        .collect();
+    let mut partners = Vec::new();
+    for key in &chosen {
+        partners.extend(Partner::find(req, key).await?);
+    }
     let is_whole = partners.len() == chosen.len();
     if !is_whole {
         page.warning(say!(words, "partner-gone"));
@@ -64,7 +64,7 @@ pub(crate) async fn joint(req: &RequestContext) -> Reply {
     if let Some(group) = form.submitted(group) {
         let new: Vec<_> = partners
             .iter()
-            .filter_map(|one| one.planned.as_deref())
+            .filter_map(|one| one.planned.as_ref())
             .collect();
         page.attempt(super::plan(req, wallet, group, &new).await);
     }

@@ -40,8 +40,8 @@ pub(crate) fn menu(req: &RequestContext) -> Reply {
 
 /// Returns the signed-in wallet if it may create groups. Without a session, it adds the sign-in form and returns
 /// `None`.
-fn founder<'v>(page: &mut Page<'v>) -> Result<Option<&'v str>, Refusal> {
-    let (founders, wallet) = (page.req.site.founders(), require_sign_in(page));
+async fn founder<'v>(page: &mut Page<'v>) -> Result<Option<&'v str>, Refusal> {
+    let (founders, wallet) = (page.req.site.founders(), require_sign_in(page).await);
     match founders
         .iter()
         .any(|one| one == ANYBODY || wallet.is_none_or(|wallet| one == wallet))

@@ -1,16 +1,21 @@
 //! The partner groups that a wizard combines.
 
-use std::sync::Arc;
-
 use folkmoot_api::msg::InstantiateMsg;
 use folkmoot_founding::Founding;
 use folkmoot_rules::Seconds;
 use folkmoot_words::say;
 
+use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
+use crate::token::Expiring;
 use crate::ui::Text;
 
 pub(super) const DAY: u64 = Seconds::days(1).0;
+
+impl Expiring for Founding {
+    const KIND: &'static str = "planned-group";
+    const LIFETIME: Seconds = Seconds::days(1);
+}
 
 /// An existing group, or one that will be created with the others.
 pub(super) struct Partner<'v> {
@@ -20,12 +25,20 @@ pub(super) struct Partner<'v> {
     pub(super) name: String,
     /// Rounded up to whole days.
     pub(super) lead_time: Seconds,
-    pub(super) planned: Option<Arc<Founding>>,
+    pub(super) planned: Option<Founding>,
 }
 
 impl<'v> Partner<'v> {
-    pub(super) fn of(req: &RequestContext, key: &'v str) -> Option<Self> {
-        let planned = req.site.planned.get(key, req.clock());
+    /// Returns `None` if there is no such group, or its plan has expired.
+    pub(super) async fn find(req: &RequestContext, key: &'v str) -> Result<Option<Self>, Refusal> {
+        let planned = match req.model.group(key) {
+            Some(_) => None,
+            None => req.site.tokens.get(key, req.clock()).await?,
+        };
+        Ok(Self::new(req, key, planned))
+    }
+
+    fn new(req: &RequestContext, key: &'v str, planned: Option<Founding>) -> Option<Self> {
         let (address, name, lead) = match &planned {
             Some(new) => (
                 new.address().ok()?,
@@ -63,12 +76,7 @@ impl<'v> Partner<'v> {
 /// Saves a new partner for the final plan. Nothing is created yet.
 pub(super) async fn add(req: &RequestContext, wallet: &str, group: InstantiateMsg) -> Reply {
     let new = super::founding(req, wallet, group).await?;
-    // The salt contains the whole group as JSON, so it approximates the size.
-    let bytes = 2 * new.salt.len();
-    let key = req
-        .site
-        .planned
-        .put(Arc::new(new), bytes, req.from, req.clock());
+    let key = req.site.tokens.put(&new, req.from, req.clock()).await?;
     Ok(Answer::redirect(format!(
         "{}{key}",
         req.query_param("back")

@@ -21,7 +21,10 @@ const SIDES: [&str; 2] = ["house", "cell"];
 pub(crate) async fn partnership(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "found-partnership");
     page.say("about-found-partnership");
-    let sides = SIDES.map(|side| Partner::of(req, req.query_param(side)));
+    let sides = [
+        Partner::find(req, req.query_param(SIDES[0])).await?,
+        Partner::find(req, req.query_param(SIDES[1])).await?,
+    ];
     let is_gone =
         |(side, found): (&&str, &Option<_>)| found.is_none() && !req.query_param(side).is_empty();
     if SIDES.iter().zip(&sides).any(is_gone) {
@@ -69,7 +72,7 @@ fn choose(page: &mut Page<'_>, house: Option<&Partner<'_>>) {
 /// Shows one plan for both sides, at least one of which is new.
 async fn plan(req: &RequestContext, house: &Partner<'_>, cell: &Partner<'_>) -> Reply {
     let mut page = Page::named(req, "plan");
-    if super::founder(&mut page)?.is_none() {
+    if super::founder(&mut page).await?.is_none() {
         return page.finish();
     }
     page.facts([
@@ -83,7 +86,7 @@ async fn plan(req: &RequestContext, house: &Partner<'_>, cell: &Partner<'_>) -> 
     ]);
     let new: Vec<_> = [house, cell]
         .iter()
-        .filter_map(|one| one.planned.as_deref())
+        .filter_map(|one| one.planned.as_ref())
         .collect();
     let next = paths::with(PATH, &[("house", &house.address), ("cell", &cell.address)]);
     super::review_plan(page, &new, next, None).await

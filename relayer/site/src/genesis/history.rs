@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use folkmoot_chain::Client;
 use folkmoot_daemon::config::Config;
+use folkmoot_daemon::relay::effective_storage;
 use folkmoot_journal::{Follower, Model};
 use folkmoot_localnet::ChainFile;
 
@@ -40,6 +41,7 @@ async fn read(
     groups: &BTreeSet<String>,
 ) -> Result<Model, GenesisError> {
     let client = Client::connect(node).await.map_err(SiteError::from)?;
+    let config = effective_storage(config).await.map_err(SiteError::from)?;
     let store = config.journal().map_err(SiteError::from)?.open().await?;
     let mut follower = Follower::open(store, client, config.journal_reads()).await?;
     follower.catch_up(groups).await?;

@@ -6,7 +6,7 @@ use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::keystore::{KeyInfo, KeyKind, Keystore};
 use folkmoot_chain::{Client, Node};
 use folkmoot_daemon::config::Config;
-use folkmoot_store::{SqliteStore, Store, StoreError};
+use folkmoot_store::{Source, SqlStore, Store, StoreError};
 
 use super::args::DoctorArgs;
 use super::disk;
@@ -35,7 +35,7 @@ pub async fn all(args: DoctorArgs, checks: &mut Vec<Check>) {
     if let Some(config) = config {
         checks.extend(groups(&config, client.as_ref()).await);
         let chain = client.as_ref().map(Client::chain_id);
-        checks.push(database(&config.database, chain).await);
+        checks.push(database(&config, chain).await);
         checks.push(disk::check(&config.database));
     } else if let Some(site) = args.keys.site() {
         checks.push(disk::check(&site.chain_file()));
@@ -263,16 +263,26 @@ async fn balance(client: &Client, name: &str, address: &str, denom: &str) -> Che
 
 /// Checks that the database opens, belongs to this chain and is writable. A missing one is fine: the relayer creates
 /// it.
-pub async fn database(path: &Path, chain_id: Option<&str>) -> Check {
-    let shown = path.display();
-    if !path.exists() {
+pub async fn database(config: &Config, chain_id: Option<&str>) -> Check {
+    let source = match config.relayer_database() {
+        Ok(source) => source,
+        Err(error) => {
+            return Check::broken(
+                "database",
+                error.to_string(),
+                "correct the setting `postgres`",
+            );
+        }
+    };
+    let shown = source.name().display();
+    if matches!(&source, Source::File(path) if !path.exists()) {
         return Check::ok(
             "database",
             format!("{shown} does not exist yet; the relayer will create it"),
         );
     }
     let checked = async {
-        let store = SqliteStore::open(path).await?;
+        let store = SqlStore::connect(source.clone()).await?;
         if let Some(chain_id) = chain_id {
             store.bind(chain_id).await?;
         }
@@ -289,6 +299,11 @@ pub async fn database(path: &Path, chain_id: Option<&str>) -> Check {
                 fix,
             )
         }
+        Err(error) if error.is_locked() => Check::broken(
+            "database",
+            error.to_string(),
+            "check that the database is running and reachable",
+        ),
         Err(error) => {
             let fix =
                 "set a different database file in the configuration, or restore the right one";

@@ -22,7 +22,7 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
         accounts::check(config, client, &unreadable, &mut found).await;
     }
     let chain = client.as_ref().map(|client| client.chain_id());
-    found.push(checks::database(&config.database, chain).await);
+    found.push(checks::database(config, chain).await);
     found.push(disk::check(&config.database));
     print_checks(found, output)
 }

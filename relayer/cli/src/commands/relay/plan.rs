@@ -7,7 +7,7 @@ use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_daemon::config::Config;
 use folkmoot_daemon::relay::survey;
 use folkmoot_plan::Key;
-use folkmoot_store::{Duty, DutyState, SqliteStore, Store};
+use folkmoot_store::{Duty, DutyState, SqlStore, Store};
 use serde::Serialize;
 
 use super::watch_only::watch_only_signers;
@@ -54,17 +54,14 @@ pub enum Next {
 
 /// The stored state of jobs. If the database doesn't exist, no job has been tried.
 pub struct JobRecords {
-    store: Option<SqliteStore>,
+    store: Option<SqlStore>,
     skip: std::collections::BTreeSet<String>,
 }
 
 impl JobRecords {
     /// Opens the configured database, if it exists.
     pub async fn open(config: &Config) -> Result<Self, CliError> {
-        let store = match config.database.exists() {
-            true => Some(SqliteStore::open(&config.database).await?),
-            false => None,
-        };
+        let store = super::storage::existing_database(config).await?;
         let skip = config.skip.clone();
         Ok(Self { store, skip })
     }

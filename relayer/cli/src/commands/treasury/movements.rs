@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use clap::Args;
 use folkmoot_chain::Client;
-use folkmoot_journal::{Follower, Group, Movement, SqliteStore};
+use folkmoot_journal::{Follower, Group, Movement, SqlStore};
 use folkmoot_words::{Words, csv, spreadsheet_time};
 use serde::Serialize;
 
@@ -64,7 +64,7 @@ pub async fn read_history(chain: &ChainArgs, group: &str) -> Result<(Arc<Group>,
     let folder = tempfile::tempdir()
         .map_err(|error| CliError::other("can't create a temporary folder", error))?;
     let mut follower = Follower::open(
-        Arc::new(SqliteStore::open(&folder.path().join("journal")).await?),
+        Arc::new(SqlStore::open(&folder.path().join("journal")).await?),
         client.clone(),
         CONCURRENT_REQUESTS,
     )

@@ -71,20 +71,6 @@ pub async fn count(db: &mut AnyConnection, rows: &str) -> i64 {
         .unwrap()
 }
 
-async fn new_database() -> Option<Secret> {
-    let (url, name) = (
-        service("POSTGRES")?,
-        format!("test_{}", Uuid::new_v4().simple()),
-    );
-    run(&mut connect(&url).await, &format!("CREATE DATABASE {name}"))
-        .await
-        .unwrap();
-    Some(Secret(format!(
-        "{}/{name}",
-        url.rsplit_once('/').unwrap().0
-    )))
-}
-
 /// Starts a TCP proxy with no target. Returns its port, and a sender that sets the target.
 pub async fn line() -> (u16, watch::Sender<Option<SocketAddr>>) {
     let (listener, (line, target)) = (
@@ -245,7 +231,7 @@ impl Cluster {
             let mut config = Config {
                 pages: Some(Site::default()),
                 commons: Some(commons),
-                postgres: new_database().await,
+                postgres: faults::new_postgres_database().await.map(Secret),
                 tls,
                 ..self.world.config(&format!("{nth}.db"))
             };
@@ -306,7 +292,7 @@ impl Cluster {
         self.reconnect(nth);
     }
 
-    /// Starts a second instance of the first server. It has its own relayer database, but shares the commons database.
+    /// Starts a second instance of the first server. With PostgreSQL it shares all its data.
     pub async fn start_replica(&self) -> Relay {
         let mut config = self.servers[0].config.clone();
         config.database.set_extension("second");

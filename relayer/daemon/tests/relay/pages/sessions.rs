@@ -41,7 +41,7 @@ async fn stored(club: &Club) -> Vec<String> {
     let file = club.config.database.with_extension("pages.sqlite");
     let options = SqliteConnectOptions::new().filename(file);
     let db = SqlitePool::connect_with(options).await.unwrap();
-    let ids = sqlx::query_scalar("SELECT id FROM sessions")
+    let ids = sqlx::query_scalar("SELECT id FROM tokens WHERE kind = 'session'")
         .fetch_all(&db)
         .await;
     db.close().await;

@@ -2,10 +2,11 @@
 
 use folkmoot_chain::{Client, FeeMarket};
 use folkmoot_daemon::config::Config;
-use folkmoot_store::{SqliteStore, Store};
+use folkmoot_store::Store;
 use tendermint_rpc::{Client as _, HttpClient};
 
 use crate::commands::doctor::report::Check;
+use crate::commands::relay::storage::existing_database;
 
 /// How many blocks a node may lag behind the most advanced one.
 const MAX_BEHIND: u64 = 10;
@@ -78,10 +79,7 @@ async fn query_status(url: &str) -> Result<NodeStatus, String> {
 
 /// Returns the next height that the relayer will read, if it has read any blocks.
 async fn next_height(config: &Config, chain: Option<&str>) -> Option<u64> {
-    if !config.database.exists() {
-        return None;
-    }
-    let store = SqliteStore::open(&config.database).await.ok()?;
+    let store = existing_database(config).await.ok()??;
     let mut repository = store.read().await.ok()?;
     let next = repository.cursor().next_height(chain?).await.ok()?;
     repository.cancel().await.ok()?;

@@ -1,18 +1,17 @@
-//! [`GroupRepository`] for SQLite.
+//! [`GroupRepository`] in SQL.
 
 use async_trait::async_trait;
-use sqlx::query_builder::QueryBuilder;
-use sqlx::sqlite::SqliteRow;
-use sqlx::{Row, SqliteConnection};
+use sqlx::any::AnyRow;
+use sqlx::{AnyConnection, Row};
 
-use super::columns::fetch_page;
+use super::listing::Listing;
 use crate::{Group, GroupRepository, Page, PageRequest, StoreError};
 
 pub(super) struct Groups<'a> {
-    pub(super) db: &'a mut SqliteConnection,
+    pub(super) db: &'a mut AnyConnection,
 }
 
-fn group(row: &SqliteRow) -> Result<Group, StoreError> {
+fn group(row: &AnyRow) -> Result<Group, StoreError> {
     Ok(Group {
         address: row.try_get("address")?,
         knowledge: row.try_get("knowledge")?,
@@ -23,8 +22,8 @@ fn group(row: &SqliteRow) -> Result<Group, StoreError> {
 impl GroupRepository for Groups<'_> {
     async fn keep(&mut self, group: &Group) -> Result<(), StoreError> {
         sqlx::query(
-            "INSERT INTO groups (address, knowledge) VALUES (?, ?) \
-             ON CONFLICT DO UPDATE SET knowledge = excluded.knowledge",
+            "INSERT INTO groups (address, knowledge) VALUES ($1, $2) \
+             ON CONFLICT (address) DO UPDATE SET knowledge = excluded.knowledge",
         )
         .bind(&group.address)
         .bind(&group.knowledge)
@@ -34,7 +33,7 @@ impl GroupRepository for Groups<'_> {
     }
 
     async fn forget(&mut self, address: &str) -> Result<(), StoreError> {
-        sqlx::query("DELETE FROM groups WHERE address = ?")
+        sqlx::query("DELETE FROM groups WHERE address = $1")
             .bind(address)
             .execute(&mut *self.db)
             .await?;
@@ -49,7 +48,6 @@ impl GroupRepository for Groups<'_> {
     }
 
     async fn list(&mut self, page: PageRequest) -> Result<Page<Group>, StoreError> {
-        let query = QueryBuilder::new("SELECT * FROM groups WHERE 1 = 1");
-        fetch_page(self.db, query, page, group).await
+        Listing::of("groups").page(self.db, page, group).await
     }
 }

@@ -1,20 +1,20 @@
-//! [`CursorRepository`] for SQLite.
+//! [`CursorRepository`] in SQL.
 
 use async_trait::async_trait;
-use sqlx::SqliteConnection;
+use sqlx::AnyConnection;
 
 use super::columns::{scalar_u64, to_i64};
 use crate::{CursorRepository, StoreError};
 
 pub(super) struct Cursors<'a> {
-    pub(super) db: &'a mut SqliteConnection,
+    pub(super) db: &'a mut AnyConnection,
 }
 
 #[async_trait]
 impl CursorRepository for Cursors<'_> {
     async fn next_height(&mut self, chain_id: &str) -> Result<Option<u64>, StoreError> {
         let height: Option<i64> =
-            sqlx::query_scalar("SELECT next_height FROM cursors WHERE chain_id = ?")
+            sqlx::query_scalar("SELECT next_height FROM cursors WHERE chain_id = $1")
                 .bind(chain_id)
                 .fetch_optional(&mut *self.db)
                 .await?;
@@ -23,7 +23,7 @@ impl CursorRepository for Cursors<'_> {
 
     async fn start(&mut self, chain_id: &str, height: u64) -> Result<bool, StoreError> {
         let done = sqlx::query(
-            "INSERT INTO cursors (chain_id, next_height) VALUES (?, ?) ON CONFLICT DO NOTHING",
+            "INSERT INTO cursors (chain_id, next_height) VALUES ($1, $2) ON CONFLICT DO NOTHING",
         )
         .bind(chain_id)
         .bind(to_i64("height", height)?)
@@ -39,7 +39,7 @@ impl CursorRepository for Cursors<'_> {
         next: u64,
     ) -> Result<(), StoreError> {
         let done = sqlx::query(
-            "UPDATE cursors SET next_height = ?, last_hash = NULL WHERE chain_id = ? AND next_height = ?",
+            "UPDATE cursors SET next_height = $1, last_hash = NULL WHERE chain_id = $2 AND next_height = $3",
         )
         .bind(to_i64("height", next)?)
         .bind(chain_id)
@@ -65,7 +65,7 @@ impl CursorRepository for Cursors<'_> {
 
     async fn last_hash(&mut self, chain_id: &str) -> Result<Option<String>, StoreError> {
         let hash: Option<Option<String>> =
-            sqlx::query_scalar("SELECT last_hash FROM cursors WHERE chain_id = ?")
+            sqlx::query_scalar("SELECT last_hash FROM cursors WHERE chain_id = $1")
                 .bind(chain_id)
                 .fetch_optional(&mut *self.db)
                 .await?;
@@ -73,7 +73,7 @@ impl CursorRepository for Cursors<'_> {
     }
 
     async fn keep_hash(&mut self, chain_id: &str, hash: &str) -> Result<(), StoreError> {
-        sqlx::query("UPDATE cursors SET last_hash = ? WHERE chain_id = ?")
+        sqlx::query("UPDATE cursors SET last_hash = $1 WHERE chain_id = $2")
             .bind(hash)
             .bind(chain_id)
             .execute(&mut *self.db)

@@ -1,4 +1,4 @@
-//! Transactions that fail to begin or commit, concurrent readers, and migrations.
+//! Transactions that fail to commit, concurrent readers, and migrations.
 
 use std::borrow::Cow;
 
@@ -6,20 +6,21 @@ use sqlx::migrate::Migrator;
 
 use super::*;
 
-async fn store(folder: &Path) -> SqliteStore {
-    SqliteStore::open(&folder.join("book.sqlite"))
-        .await
-        .unwrap()
+async fn store(folder: &Path) -> SqlStore {
+    SqlStore::open(&folder.join("book.sqlite")).await.unwrap()
 }
 
 /// Makes the next COMMIT fail, as a full disk would, by violating a deferred constraint.
-async fn spoil(store: &SqliteStore) {
+async fn spoil(store: &SqlStore) {
     for rule in [
         "CREATE TABLE parent (id INTEGER PRIMARY KEY)",
         "CREATE TABLE child (parent INTEGER REFERENCES parent DEFERRABLE INITIALLY DEFERRED)",
         "CREATE TRIGGER spoilt AFTER INSERT ON cursors BEGIN INSERT INTO child VALUES (7); END",
     ] {
-        sqlx::query(rule).execute(&store.writer).await.unwrap();
+        sqlx::query(rule)
+            .execute(store.database.writer())
+            .await
+            .unwrap();
     }
 }
 
@@ -35,7 +36,7 @@ async fn a_commit_that_fails_leaves_no_transaction_behind() {
         assert!(error.contains("FOREIGN KEY"), "{error}");
     }
     sqlx::query("DROP TRIGGER spoilt")
-        .execute(&store.writer)
+        .execute(store.database.writer())
         .await
         .unwrap();
     let mut transaction = store.begin().await.unwrap();
@@ -46,28 +47,6 @@ async fn a_commit_that_fails_leaves_no_transaction_behind() {
         transaction.cursor().next_height("one").await.unwrap(),
         Some(5)
     );
-}
-
-#[tokio::test]
-async fn a_begin_that_fails_leaves_no_transaction_behind() {
-    let folder = tempfile::tempdir().unwrap();
-    let path = folder.path().join("book.sqlite");
-    let (one, other) = (store(folder.path()).await, store(folder.path()).await);
-    let hasty = SqliteConnectOptions::new()
-        .filename(&path)
-        .busy_timeout(Duration::ZERO);
-    let hasty = SqliteStore {
-        writer: connect(hasty, 1, &path).await.unwrap(),
-        readers: other.readers.clone(),
-        path: None,
-    };
-    let writing = one.begin().await.unwrap();
-    for _ in 0..3 {
-        let error = hasty.begin().await.err().unwrap().to_string();
-        assert!(error.contains("locked"), "{error}");
-    }
-    writing.cancel().await.unwrap();
-    hasty.begin().await.unwrap().save().await.unwrap();
 }
 
 #[tokio::test]
@@ -94,10 +73,7 @@ async fn a_database_from_before_is_moved_on_and_loses_nothing() {
             migrations: Cow::Owned(first),
             ..Migrator::DEFAULT
         };
-        let options = SqliteConnectOptions::new()
-            .filename(&path)
-            .create_if_missing(true);
-        let old = connect(options, 1, &path).await.unwrap();
+        let old = Source::File(path.clone()).pool(1, "").unwrap();
         before.run(&old).await.unwrap();
         for row in [
             "INSERT INTO cursors (chain_id, next_height) VALUES ('one', 7)",

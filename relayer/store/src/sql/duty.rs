@@ -1,24 +1,24 @@
-//! [`DutyRepository`] for SQLite.
+//! [`DutyRepository`] in SQL.
 
 use async_trait::async_trait;
-use sqlx::query_builder::QueryBuilder;
-use sqlx::sqlite::{SqliteQueryResult, SqliteRow};
-use sqlx::{Row, SqliteConnection};
+use sqlx::any::{AnyQueryResult, AnyRow};
+use sqlx::{AnyConnection, Row};
 
 use super::columns::{
-    fetch_page, get_u64, get_u64_option, scalar_u64, signed_tx, to_i64, to_i64_option,
+    get_u32, get_u64, get_u64_option, printable, scalar_u64, signed_tx, to_i64, to_i64_option,
     unknown_state,
 };
+use super::listing::Listing;
 use crate::{
     Duty, DutyFilter, DutyRepository, DutyState, FailedAttempt, MAX_PAGE, NewDuty, Page,
     PageRequest, Planned, SignedTx, StoreError,
 };
 
 pub(super) struct Duties<'a> {
-    pub(super) db: &'a mut SqliteConnection,
+    pub(super) db: &'a mut AnyConnection,
 }
 
-fn duty(row: &SqliteRow) -> Result<Duty, StoreError> {
+fn duty(row: &AnyRow) -> Result<Duty, StoreError> {
     let state: String = row.try_get("state")?;
     Ok(Duty {
         key: row.try_get("unique_key")?,
@@ -26,9 +26,9 @@ fn duty(row: &SqliteRow) -> Result<Duty, StoreError> {
         group: row.try_get("group_address")?,
         proposal: get_u64_option(row, "proposal")?,
         state: DutyState::of_name(&state).ok_or_else(|| unknown_state(&state))?,
-        attempts: row.try_get("attempts")?,
-        failures: row.try_get("failures")?,
-        foreseen: row.try_get("foreseen")?,
+        attempts: get_u32(row, "attempts")?,
+        failures: get_u32(row, "failures")?,
+        foreseen: get_u64(row, "foreseen")? != 0,
         not_before: get_u64(row, "not_before")?,
         last_error: row.try_get("last_error")?,
         tx: signed_tx(row)?,
@@ -50,7 +50,7 @@ impl Duties<'_> {
         &mut self,
         key: &str,
         expected: &str,
-        done: &SqliteQueryResult,
+        done: &AnyQueryResult,
     ) -> Result<(), StoreError> {
         if done.rows_affected() == 1 {
             return Ok(());
@@ -71,7 +71,7 @@ impl DutyRepository for Duties<'_> {
         let now = to_i64("now", now)?;
         let done = sqlx::query(
             "INSERT INTO duties (unique_key, kind, group_address, proposal, state, not_before, created_at, updated_at) \
-             VALUES (?, ?, ?, ?, 'planned', ?, ?, ?) ON CONFLICT DO NOTHING",
+             VALUES ($1, $2, $3, $4, 'planned', $5, $6, $7) ON CONFLICT DO NOTHING",
         )
         .bind(&duty.key)
         .bind(&duty.kind)
@@ -90,7 +90,7 @@ impl DutyRepository for Duties<'_> {
     }
 
     async fn lookup(&mut self, key: &str) -> Result<Option<Duty>, StoreError> {
-        let row = sqlx::query("SELECT * FROM duties WHERE unique_key = ?")
+        let row = sqlx::query("SELECT * FROM duties WHERE unique_key = $1")
             .bind(key)
             .fetch_optional(&mut *self.db)
             .await?;
@@ -99,10 +99,10 @@ impl DutyRepository for Duties<'_> {
 
     async fn due(&mut self, now: u64, limit: u32) -> Result<Vec<Duty>, StoreError> {
         let rows = sqlx::query(
-            "SELECT * FROM duties WHERE state = 'planned' AND not_before <= ? ORDER BY not_before, id LIMIT ?",
+            "SELECT * FROM duties WHERE state = 'planned' AND not_before <= $1 ORDER BY not_before, id LIMIT $2",
         )
         .bind(to_i64("now", now)?)
-        .bind(limit.min(MAX_PAGE))
+        .bind(i64::from(limit.min(MAX_PAGE)))
         .fetch_all(&mut *self.db)
         .await?;
         rows.iter().map(duty).collect()
@@ -118,8 +118,8 @@ impl DutyRepository for Duties<'_> {
 
     async fn claim(&mut self, key: &str, now: u64) -> Result<Duty, StoreError> {
         let done = sqlx::query(
-            "UPDATE duties SET state = 'running', attempts = attempts + (not_before <= ?1), updated_at = ?1 \
-             WHERE unique_key = ?2 AND state = 'planned'",
+            "UPDATE duties SET state = 'running', attempts = attempts + CASE WHEN not_before <= $1 THEN 1 ELSE 0 END, \
+             updated_at = $1 WHERE unique_key = $2 AND state = 'planned'",
         )
         .bind(to_i64("now", now)?)
         .bind(key)
@@ -131,8 +131,8 @@ impl DutyRepository for Duties<'_> {
 
     async fn signed(&mut self, key: &str, tx: &SignedTx, now: u64) -> Result<(), StoreError> {
         let done = sqlx::query(
-            "UPDATE duties SET tx_hash = ?, tx_from = ?, tx_timeout = ?, tx_place = ?, updated_at = ? \
-             WHERE unique_key = ? AND state = 'running'",
+            "UPDATE duties SET tx_hash = $1, tx_from = $2, tx_timeout = $3, tx_place = $4, updated_at = $5 \
+             WHERE unique_key = $6 AND state = 'running'",
         )
         .bind(&tx.hash)
         .bind(to_i64("from height", tx.from_height)?)
@@ -147,8 +147,8 @@ impl DutyRepository for Duties<'_> {
 
     async fn finish(&mut self, key: &str, now: u64) -> Result<(), StoreError> {
         let done = sqlx::query(
-            "UPDATE duties SET state = 'done', last_error = NULL, failures = 0, updated_at = ? \
-             WHERE unique_key = ? AND state IN ('planned', 'running')",
+            "UPDATE duties SET state = 'done', last_error = NULL, failures = 0, updated_at = $1 \
+             WHERE unique_key = $2 AND state IN ('planned', 'running')",
         )
         .bind(to_i64("now", now)?)
         .bind(key)
@@ -164,13 +164,13 @@ impl DutyRepository for Duties<'_> {
         now: u64,
     ) -> Result<(), StoreError> {
         let done = sqlx::query(
-            "UPDATE duties SET state = 'planned', not_before = ?, last_error = ?, failures = failures + ?, \
-             foreseen = ?, updated_at = ? WHERE unique_key = ? AND state = 'running'",
+            "UPDATE duties SET state = 'planned', not_before = $1, last_error = $2, failures = failures + $3, \
+             foreseen = $4, updated_at = $5 WHERE unique_key = $6 AND state = 'running'",
         )
         .bind(to_i64("not before", attempt.not_before)?)
-        .bind(attempt.error)
-        .bind(attempt.paid)
-        .bind(attempt.foreseen)
+        .bind(printable(attempt.error))
+        .bind(i64::from(attempt.paid))
+        .bind(i64::from(attempt.foreseen))
         .bind(to_i64("now", now)?)
         .bind(key)
         .execute(&mut *self.db)
@@ -180,10 +180,10 @@ impl DutyRepository for Duties<'_> {
 
     async fn fail(&mut self, key: &str, error: &str, now: u64) -> Result<(), StoreError> {
         let done = sqlx::query(
-            "UPDATE duties SET state = 'failed', last_error = ?, updated_at = ? \
-             WHERE unique_key = ? AND state IN ('planned', 'running')",
+            "UPDATE duties SET state = 'failed', last_error = $1, updated_at = $2 \
+             WHERE unique_key = $3 AND state IN ('planned', 'running')",
         )
-        .bind(error)
+        .bind(printable(error))
         .bind(to_i64("now", now)?)
         .bind(key)
         .execute(&mut *self.db)
@@ -193,8 +193,8 @@ impl DutyRepository for Duties<'_> {
 
     async fn reopen(&mut self, key: &str, not_before: u64, now: u64) -> Result<(), StoreError> {
         let done = sqlx::query(
-            "UPDATE duties SET state = 'planned', not_before = ?, updated_at = ? \
-             WHERE unique_key = ? AND state IN ('planned', 'done', 'failed')",
+            "UPDATE duties SET state = 'planned', not_before = $1, updated_at = $2 \
+             WHERE unique_key = $3 AND state IN ('planned', 'done', 'failed')",
         )
         .bind(to_i64("not before", not_before)?)
         .bind(to_i64("now", now)?)
@@ -210,26 +210,17 @@ impl DutyRepository for Duties<'_> {
         filter: &DutyFilter,
         page: PageRequest,
     ) -> Result<Page<Duty>, StoreError> {
-        let mut query = QueryBuilder::new("SELECT * FROM duties WHERE 1 = 1");
-        if let Some(state) = filter.state {
-            query.push(" AND state = ").push_bind(state.name());
-        }
-        if let Some(group) = &filter.group {
-            query.push(" AND group_address = ").push_bind(group.clone());
-        }
-        if let Some(kind) = &filter.kind {
-            query.push(" AND kind = ").push_bind(kind.clone());
-        }
-        if let Some(proposal) = filter.proposal {
-            query
-                .push(" AND proposal = ")
-                .push_bind(to_i64("proposal", proposal)?);
-        }
-        fetch_page(self.db, query, page, duty).await
+        Listing::of("duties")
+            .and("state =", filter.state.map(DutyState::name))?
+            .and("group_address =", filter.group.as_deref())?
+            .and("kind =", filter.kind.as_deref())?
+            .and("proposal =", to_i64_option("proposal", filter.proposal)?)?
+            .page(self.db, page, duty)
+            .await
     }
 
     async fn count(&mut self, state: DutyState) -> Result<u64, StoreError> {
-        let count: i64 = sqlx::query_scalar("SELECT COUNT(*) FROM duties WHERE state = ?")
+        let count: i64 = sqlx::query_scalar("SELECT COUNT(*) FROM duties WHERE state = $1")
             .bind(state.name())
             .fetch_one(&mut *self.db)
             .await?;
@@ -239,10 +230,10 @@ impl DutyRepository for Duties<'_> {
     async fn forget(&mut self, before: u64, limit: u32) -> Result<u64, StoreError> {
         let done = sqlx::query(
             "DELETE FROM duties WHERE id IN (SELECT id FROM duties \
-             WHERE state IN ('done', 'failed') AND updated_at < ? LIMIT ?)",
+             WHERE state IN ('done', 'failed') AND updated_at < $1 LIMIT $2)",
         )
         .bind(to_i64("before", before)?)
-        .bind(limit)
+        .bind(i64::from(limit))
         .execute(&mut *self.db)
         .await?;
         Ok(done.rows_affected())

@@ -1,20 +1,20 @@
-//! [`PaymentRepository`] for SQLite.
+//! [`PaymentRepository`] in SQL.
 
 use std::collections::BTreeMap;
 
 use async_trait::async_trait;
-use sqlx::sqlite::SqliteRow;
-use sqlx::{Row, SqliteConnection};
+use sqlx::any::AnyRow;
+use sqlx::{AnyConnection, Row};
 
 use super::columns::{get_u64, to_i64};
 use crate::payment::DAY;
 use crate::{Payment, PaymentRepository, Spent, StoreError};
 
 pub(super) struct Payments<'a> {
-    pub(super) db: &'a mut SqliteConnection,
+    pub(super) db: &'a mut AnyConnection,
 }
 
-fn amount(row: &SqliteRow) -> Result<u128, StoreError> {
+fn amount(row: &AnyRow) -> Result<u128, StoreError> {
     let text: String = row.try_get("amount")?;
     text.parse().map_err(|_| StoreError::Value {
         what: "amount",
@@ -23,12 +23,12 @@ fn amount(row: &SqliteRow) -> Result<u128, StoreError> {
     })
 }
 
-fn sum(rows: &[SqliteRow]) -> Result<u128, StoreError> {
+fn sum(rows: &[AnyRow]) -> Result<u128, StoreError> {
     let add = |sum: u128, row| Ok(sum.saturating_add(amount(row)?));
     rows.iter().try_fold(0, add)
 }
 
-fn payment(row: &SqliteRow) -> Result<Payment, StoreError> {
+fn payment(row: &AnyRow) -> Result<Payment, StoreError> {
     Ok(Payment {
         hash: row.try_get("tx_hash")?,
         place: get_u64(row, "tx_place")?,
@@ -45,7 +45,7 @@ impl Payments<'_> {
     async fn add(&mut self, paid: &Payment, now: u64) -> Result<(), StoreError> {
         let day = to_i64("day", now / DAY)?;
         let before = sqlx::query(
-            "SELECT amount FROM spending WHERE group_address = ? AND kind = ? AND day = ?",
+            "SELECT amount FROM spending WHERE group_address = $1 AND kind = $2 AND day = $3",
         )
         .bind(&paid.group)
         .bind(&paid.kind)
@@ -55,8 +55,8 @@ impl Payments<'_> {
         let before = before.as_ref().map(amount).transpose()?.unwrap_or(0);
         let sum = before.saturating_add(paid.amount);
         sqlx::query(
-            "INSERT INTO spending (group_address, kind, day, amount) VALUES (?, ?, ?, ?) \
-             ON CONFLICT DO UPDATE SET amount = excluded.amount",
+            "INSERT INTO spending (group_address, kind, day, amount) VALUES ($1, $2, $3, $4) \
+             ON CONFLICT (group_address, kind, day) DO UPDATE SET amount = excluded.amount",
         )
         .bind(&paid.group)
         .bind(&paid.kind)
@@ -72,13 +72,13 @@ impl Payments<'_> {
 impl PaymentRepository for Payments<'_> {
     async fn signed(&mut self, payment: &Payment, now: u64) -> Result<(), StoreError> {
         // A transaction signed more than a day ago has been included or lost.
-        sqlx::query("DELETE FROM payments WHERE signed_at < ?")
+        sqlx::query("DELETE FROM payments WHERE signed_at < $1")
             .bind(to_i64("now", now.saturating_sub(DAY))?)
             .execute(&mut *self.db)
             .await?;
         sqlx::query(
             "INSERT INTO payments (tx_hash, tx_place, group_address, kind, payer, amount, tx_timeout, signed_at) \
-             VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
+             VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING",
         )
         .bind(&payment.hash)
         .bind(to_i64("place", payment.place)?)
@@ -95,7 +95,7 @@ impl PaymentRepository for Payments<'_> {
 
     async fn signed_in(&mut self, hash: &str, group: &str) -> Result<u128, StoreError> {
         let rows =
-            sqlx::query("SELECT amount FROM payments WHERE tx_hash = ? AND group_address = ?")
+            sqlx::query("SELECT amount FROM payments WHERE tx_hash = $1 AND group_address = $2")
                 .bind(hash)
                 .bind(group)
                 .fetch_all(&mut *self.db)
@@ -104,7 +104,7 @@ impl PaymentRepository for Payments<'_> {
     }
 
     async fn paid(&mut self, hash: &str, now: u64) -> Result<Vec<Payment>, StoreError> {
-        let found = sqlx::query("DELETE FROM payments WHERE tx_hash = ? RETURNING *")
+        let found = sqlx::query("DELETE FROM payments WHERE tx_hash = $1 RETURNING *")
             .bind(hash)
             .fetch_all(&mut *self.db)
             .await?;
@@ -116,7 +116,7 @@ impl PaymentRepository for Payments<'_> {
     }
 
     async fn on_day(&mut self, group: &str, time: u64) -> Result<u128, StoreError> {
-        let rows = sqlx::query("SELECT amount FROM spending WHERE group_address = ? AND day = ?")
+        let rows = sqlx::query("SELECT amount FROM spending WHERE group_address = $1 AND day = $2")
             .bind(group)
             .bind(to_i64("day", time / DAY)?)
             .fetch_all(&mut *self.db)

@@ -1,8 +1,8 @@
-//! [`OrderRepository`] for SQLite.
+//! [`OrderRepository`] in SQL.
 
 use async_trait::async_trait;
-use sqlx::sqlite::{SqliteQueryResult, SqliteRow};
-use sqlx::{Row, SqliteConnection};
+use sqlx::any::{AnyQueryResult, AnyRow};
+use sqlx::{AnyConnection, Row};
 
 use super::columns::{get_u64, signed_tx, to_i64, unknown_state};
 use crate::{
@@ -11,10 +11,10 @@ use crate::{
 };
 
 pub(super) struct Orders<'a> {
-    pub(super) db: &'a mut SqliteConnection,
+    pub(super) db: &'a mut AnyConnection,
 }
 
-fn order(row: &SqliteRow) -> Result<Order, StoreError> {
+fn order(row: &AnyRow) -> Result<Order, StoreError> {
     let state: String = row.try_get("state")?;
     let receipt: String = row.try_get("receipt")?;
     let payload: String = row.try_get("payload")?;
@@ -43,7 +43,7 @@ impl Orders<'_> {
     async fn check_changed(
         &mut self,
         receipt: &ReceiptId,
-        done: &SqliteQueryResult,
+        done: &AnyQueryResult,
     ) -> Result<(), StoreError> {
         if done.rows_affected() == 1 {
             return Ok(());
@@ -67,7 +67,7 @@ impl OrderRepository for Orders<'_> {
         let now = to_i64("now", now)?;
         sqlx::query(
             "INSERT INTO orders (receipt, group_address, seat, wallet, payload, expires, state, received_at, updated_at) \
-             VALUES (?, ?, ?, ?, ?, ?, 'received', ?, ?) ON CONFLICT DO NOTHING",
+             VALUES ($1, $2, $3, $4, $5, $6, 'received', $7, $8) ON CONFLICT DO NOTHING",
         )
         .bind(order.receipt.as_str())
         .bind(&order.group)
@@ -83,7 +83,7 @@ impl OrderRepository for Orders<'_> {
     }
 
     async fn lookup(&mut self, receipt: &ReceiptId) -> Result<Option<Order>, StoreError> {
-        let row = sqlx::query("SELECT * FROM orders WHERE receipt = ?")
+        let row = sqlx::query("SELECT * FROM orders WHERE receipt = $1")
             .bind(receipt.as_str())
             .fetch_optional(&mut *self.db)
             .await?;
@@ -92,10 +92,10 @@ impl OrderRepository for Orders<'_> {
 
     async fn waiting(&mut self, after: i64, limit: u32) -> Result<Vec<Order>, StoreError> {
         let rows = sqlx::query(
-            "SELECT * FROM orders WHERE state = 'received' AND id > ? ORDER BY id LIMIT ?",
+            "SELECT * FROM orders WHERE state = 'received' AND id > $1 ORDER BY id LIMIT $2",
         )
         .bind(after)
-        .bind(limit.min(MAX_PAGE))
+        .bind(i64::from(limit.min(MAX_PAGE)))
         .fetch_all(&mut *self.db)
         .await?;
         rows.iter().map(order).collect()
@@ -109,8 +109,8 @@ impl OrderRepository for Orders<'_> {
     ) -> Result<(), StoreError> {
         for (place, receipt) in (0..).zip(receipts) {
             let done = sqlx::query(
-                "UPDATE orders SET tx_hash = ?, tx_from = ?, tx_timeout = ?, tx_place = ?, updated_at = ? \
-                 WHERE receipt = ? AND state = 'received'",
+                "UPDATE orders SET tx_hash = $1, tx_from = $2, tx_timeout = $3, tx_place = $4, updated_at = $5 \
+                 WHERE receipt = $6 AND state = 'received'",
             )
             .bind(&tx.hash)
             .bind(to_i64("from height", tx.from_height)?)
@@ -133,7 +133,7 @@ impl OrderRepository for Orders<'_> {
         now: u64,
     ) -> Result<(), StoreError> {
         let done = sqlx::query(
-            "UPDATE orders SET state = ?, result = ?, updated_at = ? WHERE receipt = ? AND state = 'received'",
+            "UPDATE orders SET state = $1, result = $2, updated_at = $3 WHERE receipt = $4 AND state = 'received'",
         )
         .bind(to.name())
         .bind(result)
@@ -146,7 +146,7 @@ impl OrderRepository for Orders<'_> {
 
     async fn set_back(&mut self, height: u64, time: u64) -> Result<u64, StoreError> {
         let done = sqlx::query(
-            "UPDATE orders SET state = 'received' WHERE state = 'carried' AND (tx_timeout > ? OR expires > ?)",
+            "UPDATE orders SET state = 'received' WHERE state = 'carried' AND (tx_timeout > $1 OR expires > $2)",
         )
         .bind(to_i64("height", height)?)
         .bind(to_i64("time", time)?)
@@ -158,10 +158,10 @@ impl OrderRepository for Orders<'_> {
     async fn forget(&mut self, before: u64, limit: u32) -> Result<u64, StoreError> {
         let done = sqlx::query(
             "DELETE FROM orders WHERE id IN (SELECT id FROM orders \
-             WHERE state IN ('carried', 'refused') AND updated_at < ? LIMIT ?)",
+             WHERE state IN ('carried', 'refused') AND updated_at < $1 LIMIT $2)",
         )
         .bind(to_i64("before", before)?)
-        .bind(limit)
+        .bind(i64::from(limit))
         .execute(&mut *self.db)
         .await?;
         Ok(done.rows_affected())

@@ -1,26 +1,30 @@
-//! [`BallotRepository`] for SQLite.
+//! [`BallotRepository`] in SQL.
 
 use std::collections::BTreeSet;
 
 use async_trait::async_trait;
-use sqlx::query_builder::QueryBuilder;
-use sqlx::sqlite::SqliteRow;
-use sqlx::{Row, SqliteConnection};
+use folkmoot_database::Dialect;
+use sqlx::any::AnyRow;
+use sqlx::{AnyConnection, AssertSqlSafe, Row};
 
 use super::columns::{
-    fetch_page, get_u64, get_u64_option, scalar_u64, signed_tx, to_i64, to_i64_option,
-    unknown_state,
+    get_u64, get_u64_option, scalar_u64, signed_tx, to_i64, to_i64_option, unknown_state,
 };
+use super::listing::Listing;
 use crate::{
     Ballot, BallotFilter, BallotRepository, BallotState, MAX_PAGE, NewBallot, Page, PageRequest,
     ReceiptId, Received, SignedTx, StoreError, VoterKey, Waiting,
 };
 
+/// The concatenation keeps the database from scanning the index of states instead of looking up each receipt.
+const IS_PENDING: &str = "state || '' = 'received'";
+
 pub(super) struct Ballots<'a> {
-    pub(super) db: &'a mut SqliteConnection,
+    pub(super) db: &'a mut AnyConnection,
+    pub(super) dialect: Dialect,
 }
 
-fn ballot(row: &SqliteRow) -> Result<Ballot, StoreError> {
+fn ballot(row: &AnyRow) -> Result<Ballot, StoreError> {
     let state: String = row.try_get("state")?;
     let receipt: String = row.try_get("receipt")?;
     let payload: String = row.try_get("payload")?;
@@ -57,11 +61,12 @@ impl Ballots<'_> {
                 ballot.payload.to_string(),
             ]));
         }
-        let done = sqlx::query(
+        let done = sqlx::query(AssertSqlSafe(format!(
             "INSERT INTO ballots (receipt, group_address, proposal, seat, wallet, payload, state, received_at, updated_at) \
-             SELECT value ->> 0, value ->> 1, value ->> 2, value ->> 3, value ->> 4, value ->> 5, 'received', ?2, ?2 \
-             FROM json_each(?1) WHERE true ON CONFLICT DO NOTHING",
-        )
+             SELECT value ->> 0, value ->> 1, CAST(value ->> 2 AS BIGINT), CAST(value ->> 3 AS BIGINT), value ->> 4, \
+             value ->> 5, 'received', $2, $2 FROM {} WHERE true ON CONFLICT DO NOTHING",
+            self.dialect.json_rows(1)
+        )))
         .bind(serde_json::Value::from(rows).to_string())
         .bind(to_i64("now", now)?)
         .execute(&mut *self.db)
@@ -98,7 +103,7 @@ impl Ballots<'_> {
         now: u64,
     ) -> Result<(), StoreError> {
         let done = sqlx::query(
-            "UPDATE ballots SET state = ?, result = ?, updated_at = ? WHERE receipt = ? AND state = 'received'",
+            "UPDATE ballots SET state = $1, result = $2, updated_at = $3 WHERE receipt = $4 AND state = 'received'",
         )
         .bind(to.name())
         .bind(result)
@@ -131,7 +136,7 @@ impl BallotRepository for Ballots<'_> {
     }
 
     async fn lookup(&mut self, receipt: &ReceiptId) -> Result<Option<Ballot>, StoreError> {
-        let row = sqlx::query("SELECT * FROM ballots WHERE receipt = ?")
+        let row = sqlx::query("SELECT * FROM ballots WHERE receipt = $1")
             .bind(receipt.as_str())
             .fetch_optional(&mut *self.db)
             .await?;
@@ -141,11 +146,11 @@ impl BallotRepository for Ballots<'_> {
     async fn waiting(&mut self, after: i64, limit: u32) -> Result<Vec<Waiting>, StoreError> {
         let rows = sqlx::query(
             "SELECT group_address, proposal, COUNT(*) AS ballots, MIN(received_at) AS since, MIN(id) AS mark \
-             FROM ballots WHERE state = 'received' GROUP BY group_address, proposal HAVING MIN(id) > ? \
-             ORDER BY MIN(id) LIMIT ?",
+             FROM ballots WHERE state = 'received' GROUP BY group_address, proposal HAVING MIN(id) > $1 \
+             ORDER BY MIN(id) LIMIT $2",
         )
         .bind(after)
-        .bind(limit.min(MAX_PAGE))
+        .bind(i64::from(limit.min(MAX_PAGE)))
         .fetch_all(&mut *self.db)
         .await?;
         rows.iter()
@@ -168,11 +173,11 @@ impl BallotRepository for Ballots<'_> {
         limit: u32,
     ) -> Result<Vec<Ballot>, StoreError> {
         let rows = sqlx::query(
-            "SELECT * FROM ballots WHERE state = 'received' AND group_address = ? AND proposal = ? ORDER BY id LIMIT ?",
+            "SELECT * FROM ballots WHERE state = 'received' AND group_address = $1 AND proposal = $2 ORDER BY id LIMIT $3",
         )
         .bind(group)
         .bind(to_i64("proposal", proposal)?)
-        .bind(limit)
+        .bind(i64::from(limit))
         .fetch_all(&mut *self.db)
         .await?;
         rows.iter().map(ballot).collect()
@@ -185,13 +190,13 @@ impl BallotRepository for Ballots<'_> {
         seat: u64,
     ) -> Result<Vec<Ballot>, StoreError> {
         let rows = sqlx::query(
-            "SELECT * FROM ballots WHERE group_address = ? AND proposal = ? AND seat = ? AND state = 'received' \
-             ORDER BY id LIMIT ?",
+            "SELECT * FROM ballots WHERE group_address = $1 AND proposal = $2 AND seat = $3 AND state = 'received' \
+             ORDER BY id LIMIT $4",
         )
         .bind(group)
         .bind(to_i64("proposal", proposal)?)
         .bind(to_i64("seat", seat)?)
-        .bind(MAX_PAGE)
+        .bind(i64::from(MAX_PAGE))
         .fetch_all(&mut *self.db)
         .await?;
         rows.iter().map(ballot).collect()
@@ -201,11 +206,16 @@ impl BallotRepository for Ballots<'_> {
         &mut self,
         voters: &[VoterKey],
     ) -> Result<BTreeSet<VoterKey>, StoreError> {
-        let known: Vec<u32> = sqlx::query_scalar(
-            "SELECT key FROM json_each(?) WHERE EXISTS (SELECT 1 FROM ballots INDEXED BY ballots_of_seat \
-             WHERE group_address = value ->> 'group' AND proposal = value ->> 'proposal' AND seat = value ->> 'seat')",
-        )
-        .bind(serde_json::json!(voters).to_string())
+        let rows = voters.iter().enumerate();
+        let rows = rows.map(|(index, voter)| (index, &voter.group, voter.proposal, voter.seat));
+        let known: Vec<i64> = sqlx::query_scalar(AssertSqlSafe(format!(
+            "SELECT CAST(value ->> 0 AS BIGINT) FROM {} WHERE EXISTS (SELECT 1 FROM ballots {} \
+             WHERE group_address = value ->> 1 AND proposal = CAST(value ->> 2 AS BIGINT) \
+             AND seat = CAST(value ->> 3 AS BIGINT) LIMIT 1 OFFSET 0)",
+            self.dialect.json_rows(1),
+            self.dialect.pick("INDEXED BY ballots_of_seat", "")
+        )))
+        .bind(serde_json::json!(rows.collect::<Vec<_>>()).to_string())
         .fetch_all(&mut *self.db)
         .await?;
         let mut new: BTreeSet<VoterKey> = voters.iter().cloned().collect();
@@ -221,12 +231,12 @@ impl BallotRepository for Ballots<'_> {
         tx: &SignedTx,
         now: u64,
     ) -> Result<(), StoreError> {
-        // The `+` keeps SQLite from scanning the index of states instead of looking up each receipt.
         let ids: Vec<&str> = receipts.iter().map(ReceiptId::as_str).collect();
-        let done = sqlx::query(
-            "UPDATE ballots SET tx_hash = ?, tx_from = ?, tx_timeout = ?, tx_place = ?, updated_at = ? \
-             WHERE receipt IN (SELECT value FROM json_each(?)) AND +state = 'received'",
-        )
+        let done = sqlx::query(AssertSqlSafe(format!(
+            "UPDATE ballots SET tx_hash = $1, tx_from = $2, tx_timeout = $3, tx_place = $4, updated_at = $5 \
+             WHERE receipt IN (SELECT value FROM {}) AND {IS_PENDING}",
+            self.dialect.json_strings(6)
+        )))
         .bind(&tx.hash)
         .bind(to_i64("from height", tx.from_height)?)
         .bind(to_i64("timeout height", tx.timeout_height)?)
@@ -258,15 +268,13 @@ impl BallotRepository for Ballots<'_> {
         results: &[(ReceiptId, String)],
         now: u64,
     ) -> Result<u64, StoreError> {
-        let results: serde_json::Map<_, _> = (results.iter())
-            .map(|(receipt, result)| (receipt.to_string(), result.as_str().into()))
-            .collect();
-        let done = sqlx::query(
-            "UPDATE ballots SET state = 'carried', result = given.value, updated_at = ? \
-             FROM json_each(?) AS given WHERE receipt = given.key AND +state = 'received'",
-        )
+        let done = sqlx::query(AssertSqlSafe(format!(
+            "UPDATE ballots SET state = 'carried', result = value ->> 1, updated_at = $1 \
+             FROM {} WHERE receipt = value ->> 0 AND {IS_PENDING}",
+            self.dialect.json_rows(2)
+        )))
         .bind(to_i64("now", now)?)
-        .bind(serde_json::Value::from(results).to_string())
+        .bind(serde_json::json!(results).to_string())
         .execute(&mut *self.db)
         .await?;
         Ok(done.rows_affected())
@@ -284,8 +292,8 @@ impl BallotRepository for Ballots<'_> {
 
     async fn reopen(&mut self, receipt: &ReceiptId, now: u64) -> Result<(), StoreError> {
         let done = sqlx::query(
-            "UPDATE ballots SET state = 'received', result = NULL, updated_at = ? \
-             WHERE receipt = ? AND state = 'refused' AND tx_hash IS NULL",
+            "UPDATE ballots SET state = 'received', result = NULL, updated_at = $1 \
+             WHERE receipt = $2 AND state = 'refused' AND tx_hash IS NULL",
         )
         .bind(to_i64("now", now)?)
         .bind(receipt.as_str())
@@ -309,9 +317,10 @@ impl BallotRepository for Ballots<'_> {
     }
 
     async fn set_back(&mut self, height: u64, time: u64) -> Result<u64, StoreError> {
-        let done = sqlx::query(
-            "UPDATE ballots SET state = 'received' WHERE state = 'carried' AND (tx_timeout > ? OR payload ->> 'expires' > ?)",
-        )
+        let done = sqlx::query(AssertSqlSafe(format!(
+            "UPDATE ballots SET state = 'received' WHERE state = 'carried' AND (tx_timeout > $1 OR {} > $2)",
+            (self.dialect).pick("payload ->> 'expires'", "(payload::json ->> 'expires')::numeric")
+        )))
         .bind(to_i64("height", height)?)
         .bind(to_i64("time", time)?)
         .execute(&mut *self.db)
@@ -324,23 +333,16 @@ impl BallotRepository for Ballots<'_> {
         filter: &BallotFilter,
         page: PageRequest,
     ) -> Result<Page<Ballot>, StoreError> {
-        let mut query = QueryBuilder::new("SELECT * FROM ballots WHERE 1 = 1");
-        if let Some(state) = filter.state {
-            query.push(" AND state = ").push_bind(state.name());
-        }
-        if let Some(group) = &filter.group {
-            query.push(" AND group_address = ").push_bind(group.clone());
-        }
-        if let Some(proposal) = filter.proposal {
-            query
-                .push(" AND proposal = ")
-                .push_bind(to_i64("proposal", proposal)?);
-        }
-        fetch_page(self.db, query, page, ballot).await
+        Listing::of("ballots")
+            .and("state =", filter.state.map(BallotState::name))?
+            .and("group_address =", filter.group.as_deref())?
+            .and("proposal =", to_i64_option("proposal", filter.proposal)?)?
+            .page(self.db, page, ballot)
+            .await
     }
 
     async fn count(&mut self, state: BallotState) -> Result<u64, StoreError> {
-        let count: i64 = sqlx::query_scalar("SELECT COUNT(*) FROM ballots WHERE state = ?")
+        let count: i64 = sqlx::query_scalar("SELECT COUNT(*) FROM ballots WHERE state = $1")
             .bind(state.name())
             .fetch_one(&mut *self.db)
             .await?;
@@ -350,10 +352,10 @@ impl BallotRepository for Ballots<'_> {
     async fn forget(&mut self, before: u64, limit: u32) -> Result<u64, StoreError> {
         let done = sqlx::query(
             "DELETE FROM ballots WHERE id IN (SELECT id FROM ballots \
-             WHERE state IN ('carried', 'refused') AND updated_at < ? LIMIT ?)",
+             WHERE state IN ('carried', 'refused') AND updated_at < $1 LIMIT $2)",
         )
         .bind(to_i64("before", before)?)
-        .bind(limit)
+        .bind(i64::from(limit))
         .execute(&mut *self.db)
         .await?;
         Ok(done.rows_affected())

@@ -1,12 +1,11 @@
-//! Conversions between SQLite columns and the store's types.
+//! Conversions between columns and the store's types.
 
 use sqlx::Row;
-use sqlx::query_builder::QueryBuilder;
-use sqlx::sqlite::{Sqlite, SqliteConnection, SqliteRow};
+use sqlx::any::AnyRow;
 
-use crate::{Order, Page, PageRequest, SignedTx, StoreError};
+use crate::{SignedTx, StoreError};
 
-/// Converts a value to SQLite's signed integer type. `what` names the value in the error.
+/// Converts a value to the databases' signed integer type. `what` names the value in the error.
 pub(super) fn to_i64(what: &'static str, value: u64) -> Result<i64, StoreError> {
     i64::try_from(value).map_err(|_| StoreError::Value {
         what,
@@ -30,12 +29,17 @@ fn unsigned(what: &'static str, value: i64) -> Result<u64, StoreError> {
     })
 }
 
-pub(super) fn get_u64(row: &SqliteRow, column: &'static str) -> Result<u64, StoreError> {
+pub(super) fn get_u64(row: &AnyRow, column: &'static str) -> Result<u64, StoreError> {
     unsigned(column, row.try_get(column)?)
 }
 
+/// Reads a counter, which saturates instead of failing.
+pub(super) fn get_u32(row: &AnyRow, column: &'static str) -> Result<u32, StoreError> {
+    Ok(get_u64(row, column)?.try_into().unwrap_or(u32::MAX))
+}
+
 pub(super) fn get_u64_option(
-    row: &SqliteRow,
+    row: &AnyRow,
     column: &'static str,
 ) -> Result<Option<u64>, StoreError> {
     let value: Option<i64> = row.try_get(column)?;
@@ -48,7 +52,7 @@ pub(super) fn scalar_u64(value: i64) -> Result<u64, StoreError> {
 }
 
 /// Reads a row's signed transaction, if one was recorded.
-pub(super) fn signed_tx(row: &SqliteRow) -> Result<Option<SignedTx>, StoreError> {
+pub(super) fn signed_tx(row: &AnyRow) -> Result<Option<SignedTx>, StoreError> {
     let hash: Option<String> = row.try_get("tx_hash")?;
     let from = get_u64_option(row, "tx_from")?;
     let timeout = get_u64_option(row, "tx_timeout")?;
@@ -72,32 +76,7 @@ pub(super) fn unknown_state(name: &str) -> StoreError {
     }
 }
 
-/// Runs a list query for one page, and converts each row with `read`. It fetches one extra row, to detect whether
-/// another page follows.
-pub(super) async fn fetch_page<T>(
-    db: &mut SqliteConnection,
-    mut query: QueryBuilder<Sqlite>,
-    page: PageRequest,
-    read: fn(&SqliteRow) -> Result<T, StoreError>,
-) -> Result<Page<T>, StoreError> {
-    let newest = page.order == Order::NewestFirst;
-    if let Some(mark) = page.after {
-        query
-            .push(if newest { " AND id < " } else { " AND id > " })
-            .push_bind(mark);
-    }
-    query
-        .push(if newest {
-            " ORDER BY id DESC"
-        } else {
-            " ORDER BY id"
-        })
-        .push(" LIMIT ")
-        .push_bind(i64::from(page.take()) + 1);
-    let rows = query.build().fetch_all(db).await?;
-    let entries: Result<Vec<_>, StoreError> = rows
-        .iter()
-        .map(|row| Ok((row.try_get("id")?, read(row)?)))
-        .collect();
-    Ok(Page::of(entries?, page.take()))
+/// Replaces NUL characters, which PostgreSQL can't store. Any contract can put them in an error.
+pub(super) fn printable(text: &str) -> String {
+    text.replace('\0', "\u{fffd}")
 }

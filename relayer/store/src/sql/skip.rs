@@ -1,20 +1,20 @@
-//! [`SkipRepository`] for SQLite.
+//! [`SkipRepository`] in SQL.
 
 use async_trait::async_trait;
-use sqlx::SqliteConnection;
+use sqlx::AnyConnection;
 
 use super::columns::to_i64;
 use crate::{SkipRepository, StoreError};
 
 pub(super) struct Skips<'a> {
-    pub(super) db: &'a mut SqliteConnection,
+    pub(super) db: &'a mut AnyConnection,
 }
 
 #[async_trait]
 impl SkipRepository for Skips<'_> {
     async fn skip(&mut self, key: &str, now: u64) -> Result<bool, StoreError> {
         let done = sqlx::query(
-            "INSERT INTO skipped_duties (unique_key, since) VALUES (?, ?) ON CONFLICT DO NOTHING",
+            "INSERT INTO skipped_duties (unique_key, since) VALUES ($1, $2) ON CONFLICT DO NOTHING",
         )
         .bind(key)
         .bind(to_i64("now", now)?)
@@ -24,7 +24,7 @@ impl SkipRepository for Skips<'_> {
     }
 
     async fn take_up(&mut self, key: &str) -> Result<bool, StoreError> {
-        let done = sqlx::query("DELETE FROM skipped_duties WHERE unique_key = ?")
+        let done = sqlx::query("DELETE FROM skipped_duties WHERE unique_key = $1")
             .bind(key)
             .execute(&mut *self.db)
             .await?;

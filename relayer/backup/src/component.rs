@@ -1,0 +1,80 @@
+//! The components that have a database, and their tables.
+
+use folkmoot_database::Schema;
+
+use crate::manifest::{COMMONS, JOURNAL, PAGES, RELAYER};
+
+/// A part of the server whose data is in an SQLite file of its own, or in PostgreSQL.
+pub(crate) struct Component {
+    /// The file's name in a backup.
+    pub file: &'static str,
+    pub schema: fn() -> Schema,
+    /// Each table comes after those that it refers to.
+    pub tables: &'static [&'static str],
+}
+
+/// In the order of `Postgres::versions`.
+pub(crate) const COMPONENTS: [Component; 4] = [
+    Component {
+        file: JOURNAL,
+        schema: folkmoot_journal::schema,
+        tables: &["events", "cursor", "read_models"],
+    },
+    Component {
+        file: COMMONS,
+        schema: folkmoot_hub::schema,
+        tables: &[
+            "log",
+            "snapshots",
+            "bookmarks",
+            "member_keys",
+            "identities",
+            "sessions",
+            "public_keys",
+            "refusals",
+            "cooperatives",
+            "members",
+            "economic_events",
+            "proposals",
+            "votes",
+            "shared_resources",
+        ],
+    },
+    Component {
+        file: RELAYER,
+        schema: folkmoot_store::schema,
+        tables: &[
+            "chain",
+            "cursors",
+            "groups",
+            "duties",
+            "skipped_duties",
+            "ballots",
+            "orders",
+            "payments",
+            "spending",
+            "probe",
+        ],
+    },
+    Component {
+        file: PAGES,
+        schema: folkmoot_pages::schema,
+        tables: &[
+            "posts",
+            "files",
+            "answers",
+            "subscriptions",
+            "mailed",
+            "calendars",
+            "restores",
+            "tokens",
+        ],
+    },
+];
+
+impl Component {
+    /// Returns the name of the table that lists the migrations applied to PostgreSQL.
+    pub fn migrations_table(&self) -> String {
+        (self.schema)().postgres.table_name.into_owned()
+    }
+}

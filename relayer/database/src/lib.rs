@@ -1,0 +1,23 @@
+//! Opens, migrates and transacts with SQLite and PostgreSQL through one interface.
+//!
+//! The relayer, the journal, the web app and the commons each describe their tables with a [`Schema`], and open it at a
+//! [`Source`]. In SQLite each has a file of its own. In PostgreSQL they share one database.
+//!
+//! Write each query once, with `$1` parameters and `i64` for every number. [`Dialect`] covers the few differences.
+
+mod database;
+mod dialect;
+mod error;
+mod lock;
+mod pooler_check;
+mod schema;
+mod source;
+mod transaction;
+
+pub use database::Database;
+pub use dialect::Dialect;
+pub use error::is_transient;
+pub use lock::AdvisoryLock;
+pub use schema::Schema;
+pub use source::{Source, execute};
+pub use transaction::Transaction;

@@ -1,0 +1,63 @@
+//! However a transaction ends, the next one starts clean.
+#![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
+
+use std::path::Path;
+
+use folkmoot_database::{Database, Schema, Source, execute, is_transient};
+use sqlx::migrate::Migrator;
+
+async fn open(path: &Path) -> Result<Database, sqlx::Error> {
+    let schema = Schema {
+        sqlite: Migrator::DEFAULT,
+        postgres: Migrator::DEFAULT,
+        pragmas: "PRAGMA busy_timeout = 0; CREATE TABLE IF NOT EXISTS notes (text TEXT)",
+        lock_table: "notes",
+    };
+    Database::open(Source::File(path.to_owned()), &schema).await
+}
+
+async fn notes(database: &Database) -> i64 {
+    let count = sqlx::query_scalar("SELECT count(*) FROM notes");
+    count.fetch_one(database.writer()).await.unwrap()
+}
+
+#[tokio::test]
+async fn dropping_a_transaction_rolls_it_back() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = open(&folder.path().join("a ?#%ü name.db")).await.unwrap();
+    for (commits, expected) in [(false, 0), (true, 1)] {
+        let mut transaction = database.begin_write().await.unwrap();
+        let insert = "INSERT INTO notes VALUES ('a')";
+        execute(transaction.connection(), insert).await.unwrap();
+        match commits {
+            true => transaction.commit().await.unwrap(),
+            false => drop(transaction),
+        }
+        assert_eq!(notes(&database).await, expected);
+    }
+    assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 1);
+}
+
+#[tokio::test]
+async fn a_locked_database_is_a_transient_error() {
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("db");
+    let (one, other) = (open(&path).await.unwrap(), open(&path).await.unwrap());
+    let writing = one.begin_write().await.unwrap();
+    for _ in 0..3 {
+        assert!(is_transient(&other.begin_write().await.err().unwrap()));
+    }
+    writing.roll_back().await.unwrap();
+    other.begin_write().await.unwrap().commit().await.unwrap();
+}
+
+#[tokio::test]
+async fn an_unusable_file_fails_at_once_with_its_cause() {
+    let folder = tempfile::tempdir().unwrap();
+    std::fs::write(folder.path().join("text"), "text ".repeat(200)).unwrap();
+    for (name, cause) in [("text", "not a database"), ("missing/db", "No such file")] {
+        let error = open(&folder.path().join(name)).await.unwrap_err();
+        assert!(error.to_string().contains(cause), "{error}");
+        assert!(!is_transient(&error), "{error}");
+    }
+}

@@ -1,0 +1,232 @@
+//! The store in SQLite or PostgreSQL.
+
+mod ballot;
+mod columns;
+mod cursor;
+mod disk;
+mod duty;
+mod group;
+mod listing;
+mod order;
+mod payment;
+mod skip;
+
+use std::path::Path;
+
+use async_trait::async_trait;
+use folkmoot_database::{AdvisoryLock, Database, Schema, Source, Transaction};
+
+use crate::{
+    BallotRepository, CursorRepository, DutyRepository, GroupRepository, OrderRepository,
+    PaymentRepository, Repository, SkipRepository, Store, StoreError,
+};
+
+/// `FULL`, because a receipt promises that the ballot survives a power failure. Without `temp_store`, a statement that
+/// writes many rows would keep its undo log in a temporary file.
+const PRAGMAS: &str = "PRAGMA busy_timeout = 10000; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; \
+                       PRAGMA temp_store = MEMORY; PRAGMA wal_autocheckpoint = 32";
+/// The table that stands for the whole store in PostgreSQL's locks.
+const LOCK_TABLE: &str = "chain";
+
+/// Returns the store's tables and migrations.
+pub fn schema() -> Schema {
+    Schema {
+        sqlite: sqlx::migrate!("./migrations/sqlite"),
+        postgres: sqlx::migrate!("./migrations/postgres"),
+        pragmas: PRAGMAS,
+        lock_table: LOCK_TABLE,
+    }
+    .with_migrations_table("relayer_migrations")
+}
+
+/// A [`Store`] in SQLite or PostgreSQL. Clones share their connections.
+#[derive(Debug, Clone)]
+pub struct SqlStore {
+    database: Database,
+}
+
+impl SqlStore {
+    /// Opens or creates the database, and runs any pending migrations.
+    ///
+    /// # Errors
+    /// Fails if the database can't be opened, or isn't a relayer's.
+    pub async fn connect(source: Source) -> Result<Self, StoreError> {
+        let path = source.name().to_owned();
+        match Database::open(source, &schema()).await {
+            Ok(database) => Ok(Self { database }),
+            Err(sqlx::Error::Migrate(source)) => Err(StoreError::Migrate {
+                path,
+                source: *source,
+            }),
+            Err(source) => Err(StoreError::Open { path, source }),
+        }
+    }
+
+    /// Like [`Self::connect`], for an SQLite file.
+    ///
+    /// # Errors
+    /// As [`Self::connect`].
+    pub async fn open(path: &Path) -> Result<Self, StoreError> {
+        Self::connect(Source::File(path.to_owned())).await
+    }
+
+    /// Like [`Self::connect`], but returns `None` instead of creating a file.
+    ///
+    /// # Errors
+    /// As [`Self::connect`].
+    pub async fn existing(source: Source) -> Result<Option<Self>, StoreError> {
+        match &source {
+            Source::File(path) if !path.exists() => Ok(None),
+            _ => Self::connect(source).await.map(Some),
+        }
+    }
+
+    /// Creates an in-memory store for demos and tests. Its data is lost when the last clone is dropped.
+    ///
+    /// # Errors
+    /// Fails if SQLite can't allocate the database.
+    pub async fn in_memory() -> Result<Self, StoreError> {
+        Self::connect(Source::Memory).await
+    }
+
+    /// Returns the id of the chain that the database is bound to, or `None` before its first use.
+    pub async fn chain_id(&self) -> Result<Option<String>, StoreError> {
+        let found = sqlx::query_scalar("SELECT chain_id FROM chain WHERE id = 1");
+        Ok(found.fetch_optional(self.database.readers()).await?)
+    }
+
+    /// Returns the lock that decides which of several processes runs the jobs. Only PostgreSQL can be shared, so other
+    /// databases have none.
+    pub fn leader_lock(&self) -> Option<AdvisoryLock> {
+        let source = self.database.source();
+        matches!(source, Source::Postgres(_)).then(|| AdvisoryLock::new(source.clone(), LOCK_TABLE))
+    }
+
+    /// Waits for open transactions to end, then closes the database.
+    pub async fn close(&self) {
+        self.database.close().await;
+    }
+
+    /// Takes the durability settings for SQLite and for PostgreSQL.
+    async fn begin_writing(
+        &self,
+        sqlite: &str,
+        postgres: &str,
+    ) -> Result<Box<dyn Repository>, StoreError> {
+        let pages = disk::checkpoint_pages(self.database.source());
+        let sqlite = format!("PRAGMA synchronous = {sqlite}; PRAGMA wal_autocheckpoint = {pages};");
+        let settings = self.database.dialect().pick(sqlite.as_str(), postgres);
+        Ok(self.repository(self.database.begin_write_with(settings).await?))
+    }
+
+    fn repository(&self, transaction: Transaction) -> Box<dyn Repository> {
+        let store = self.clone();
+        Box::new(SqlRepository { store, transaction })
+    }
+}
+
+#[async_trait]
+impl Store for SqlStore {
+    async fn begin(&self) -> Result<Box<dyn Repository>, StoreError> {
+        self.begin_writing("FULL", "").await
+    }
+
+    async fn begin_light(&self) -> Result<Box<dyn Repository>, StoreError> {
+        self.begin_writing("NORMAL", "SET LOCAL synchronous_commit = off;")
+            .await
+    }
+
+    async fn read(&self) -> Result<Box<dyn Repository>, StoreError> {
+        Ok(self.repository(self.database.begin_read().await?))
+    }
+
+    async fn bind(&self, chain_id: &str) -> Result<(), StoreError> {
+        sqlx::query("INSERT INTO chain (id, chain_id) VALUES (1, $1) ON CONFLICT DO NOTHING")
+            .bind(chain_id)
+            .execute(self.database.writer())
+            .await?;
+        match self.chain_id().await? {
+            Some(stored) if stored != chain_id => Err(StoreError::OtherChain {
+                stored,
+                asked: chain_id.to_owned(),
+            }),
+            _ => Ok(()),
+        }
+    }
+
+    fn check_room(&self) -> Result<(), StoreError> {
+        disk::check_room(self.database.source())
+    }
+
+    async fn probe(&self) -> Result<(), StoreError> {
+        // In SQLite this is about as much as storing a ballot writes.
+        let filler = (self.database.dialect()).pick("randomblob(32768)", "''::bytea");
+        let written = sqlx::query(sqlx::AssertSqlSafe(format!(
+            "INSERT INTO probe (id, filler) VALUES (1, {filler}) ON CONFLICT (id) DO UPDATE SET filler = excluded.filler"
+        )));
+        if let Err(error) = written.execute(self.database.writer()).await {
+            disk::checkpoint(&self.database).await;
+            return Err(error.into());
+        }
+        self.check_room()
+    }
+}
+
+struct SqlRepository {
+    store: SqlStore,
+    transaction: Transaction,
+}
+
+#[async_trait]
+impl Repository for SqlRepository {
+    fn cursor(&mut self) -> Box<dyn CursorRepository + '_> {
+        let db = self.transaction.connection();
+        Box::new(cursor::Cursors { db })
+    }
+
+    fn duties(&mut self) -> Box<dyn DutyRepository + '_> {
+        let db = self.transaction.connection();
+        Box::new(duty::Duties { db })
+    }
+
+    fn skips(&mut self) -> Box<dyn SkipRepository + '_> {
+        let db = self.transaction.connection();
+        Box::new(skip::Skips { db })
+    }
+
+    fn ballots(&mut self) -> Box<dyn BallotRepository + '_> {
+        let dialect = self.store.database.dialect();
+        let db = self.transaction.connection();
+        Box::new(ballot::Ballots { db, dialect })
+    }
+
+    fn payments(&mut self) -> Box<dyn PaymentRepository + '_> {
+        let db = self.transaction.connection();
+        Box::new(payment::Payments { db })
+    }
+
+    fn orders(&mut self) -> Box<dyn OrderRepository + '_> {
+        let db = self.transaction.connection();
+        Box::new(order::Orders { db })
+    }
+
+    fn groups(&mut self) -> Box<dyn GroupRepository + '_> {
+        let db = self.transaction.connection();
+        Box::new(group::Groups { db })
+    }
+
+    async fn save(self: Box<Self>) -> Result<(), StoreError> {
+        let committed = self.transaction.commit().await;
+        if committed.is_err() {
+            disk::checkpoint(&self.store.database).await;
+        }
+        Ok(committed?)
+    }
+
+    async fn cancel(self: Box<Self>) -> Result<(), StoreError> {
+        Ok(self.transaction.roll_back().await?)
+    }
+}
+
+#[cfg(test)]
+mod tests;

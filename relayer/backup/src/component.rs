@@ -25,6 +25,7 @@ pub(crate) const COMPONENTS: [Component; 4] = [
         schema: folkmoot_hub::schema,
         tables: &[
             "log",
+            "event_ids",
             "snapshots",
             "bookmarks",
             "member_keys",

@@ -48,5 +48,6 @@ pub use rules::decide::{Decided, decide, replay};
 pub use rules::due::{adoption_command, due};
 pub use schedule::{Period, Recurrence};
 pub use search::{Found, Matches, Scan, Search};
+pub use state::aggregates::Archive;
 pub use state::{State, Undo};
 pub use uuid::Uuid;

@@ -1,10 +1,14 @@
-//! The in-memory store of all aggregates, with its indexes and queries.
+//! All aggregates that a server knows, with their indexes and queries.
+
+pub(crate) mod aggregates;
 
 use std::collections::{BTreeSet, HashMap};
+use std::sync::Arc;
 
 use chrono_tz::Tz;
 use uuid::Uuid;
 
+use self::aggregates::{Aggregates, Archive};
 use crate::error::not_found;
 use crate::search::{Index, Listing, ReservedPeriod};
 use crate::{
@@ -12,10 +16,13 @@ use crate::{
 };
 
 /// All aggregates that a server knows, in the order in which it first saw them.
+///
+/// By default they are all in memory. With an [`Archive`], idle ones can be [evicted](Self::evict), and are then fetched on
+/// demand.
 #[derive(Debug, Default)]
 pub struct State {
-    all: Vec<Aggregate>,
-    places: HashMap<Uuid, usize>,
+    aggregates: Aggregates,
+    /// Indexes the aggregates that are in memory.
     indexes: HashMap<IndexKey, BTreeSet<usize>>,
     pub(crate) search_index: Index,
 }
@@ -63,6 +70,21 @@ fn index_keys(aggregate: &Aggregate) -> impl Iterator<Item = IndexKey> + use<> {
     .flatten()
 }
 
+/// Whether an aggregate can leave memory: nobody is waiting for it, and it holds no time.
+fn is_idle(aggregate: &Aggregate) -> bool {
+    let head = &aggregate.head;
+    can_be_idle(aggregate.kind())
+        && head.awaiting.is_empty()
+        // Its dispute stays pending, and looks at it in every round.
+        && head.status != Status::Annulled
+        && index_keys(aggregate).all(|key| matches!(key, IndexKey::Kind(_)))
+}
+
+/// Cooperatives, members and disputes always stay in memory.
+fn can_be_idle(kind: Kind) -> bool {
+    kind.is_dealing() || kind == Kind::Resource
+}
+
 fn reserved_resource(aggregate: &Aggregate) -> Option<Uuid> {
     (aggregate.slot().map(|(id, _)| id)).or_else(|| aggregate.held_days().map(|(id, _)| id))
 }
@@ -82,42 +104,87 @@ fn reserved_period(place: usize, aggregate: &Aggregate, zone: Tz) -> Option<Rese
 
 /// The data needed to reverse one [`State::put`].
 #[derive(Debug)]
-pub struct Undo(Option<Aggregate>);
+pub struct Undo(Option<(usize, Aggregate)>);
 
 impl State {
+    /// Creates an empty state whose idle aggregates can be evicted.
+    pub fn with_archive(archive: Arc<dyn Archive>) -> Self {
+        Self {
+            aggregates: Aggregates::with_archive(archive),
+            ..Self::default()
+        }
+    }
+
     /// Inserts an aggregate, or replaces its earlier version.
     pub fn put(&mut self, aggregate: Aggregate) -> Undo {
-        let place = *self
-            .places
-            .entry(aggregate.head.id)
-            .or_insert(self.all.len());
+        let Head { id, version, .. } = aggregate.head;
+        let (place, archived) = match self.aggregates.known_place(id) {
+            Some(place) if self.in_memory_at(place).is_some() => (place, None),
+            None if version == 1 => (self.len(), None),
+            _ => (self.aggregates.find(id)).map_or((self.len(), None), |(place, one)| {
+                (place, Some(one.clone()))
+            }),
+        };
+        let before = self.replace(place, aggregate).or(archived);
+        Undo(before.map(|before| (place, before)))
+    }
+
+    /// Like [`State::put`], for a stored aggregate whose index in [`State::all`] is known. It never reads the archive.
+    pub fn load(&mut self, place: usize, aggregate: Aggregate) {
+        self.replace(place.min(self.len()), aggregate);
+    }
+
+    fn replace(&mut self, place: usize, aggregate: Aggregate) -> Option<Aggregate> {
         self.remove_from_indexes(place);
         for key in index_keys(&aggregate) {
             self.indexes.entry(key).or_default().insert(place);
         }
         self.add_to_search_index(place, &aggregate);
-        match self.all.get_mut(place) {
-            Some(kept) => Undo(Some(std::mem::replace(kept, aggregate))),
-            None => {
-                self.all.push(aggregate);
-                Undo(None)
-            }
-        }
+        self.aggregates.set(place, aggregate)
     }
 
     /// Reverses the latest calls to [`State::put`]. Pass their results in the order of the calls.
     pub fn undo(&mut self, puts: Vec<Undo>) {
         for Undo(before) in puts.into_iter().rev() {
             match before {
-                Some(before) => drop(self.put(before)),
+                Some((place, before)) => self.load(place, before),
                 None => {
-                    self.remove_from_indexes(self.all.len().saturating_sub(1));
-                    if let Some(last) = self.all.pop() {
-                        self.places.remove(&last.head.id);
-                    }
+                    self.remove_from_indexes(self.len().saturating_sub(1));
+                    self.aggregates.pop();
                 }
             }
         }
+    }
+
+    /// Drops idle aggregates from memory, except about the newest `keep`, and forgets what was fetched. The archive must
+    /// already have every change.
+    pub fn evict(&mut self, keep: usize) {
+        for (place, aggregate) in self.aggregates.evict(keep, is_idle) {
+            self.unindex(IndexKey::Kind(aggregate.kind()), place);
+            if self.search_index.get(place).is_none() {
+                self.aggregates.forget_place(aggregate.head.id);
+            }
+        }
+    }
+
+    /// Fetches evicted aggregates in one query, ahead of their lookups.
+    pub fn prefetch(&self, ids: impl IntoIterator<Item = Uuid>) {
+        self.aggregates.fetch(ids);
+    }
+
+    /// Saves lookups in the archive for aggregates that the caller knows not to exist, until the next eviction.
+    pub fn assume_absent(&self, ids: impl IntoIterator<Item = Uuid>) {
+        self.aggregates.assume_absent(ids);
+    }
+
+    /// Counts the archive's failures. If the number rises during a lookup, the lookup may have missed aggregates that exist.
+    pub fn archive_failures(&self) -> u64 {
+        self.aggregates.failures()
+    }
+
+    /// Whether all aggregates of a kind are in memory, so that [`State::of`] is cheap.
+    pub fn has_all_in_memory(&self, kind: Kind) -> bool {
+        !(can_be_idle(kind) && self.aggregates.has_evicted())
     }
 
     fn add_to_search_index(&mut self, place: usize, aggregate: &Aggregate) {
@@ -128,10 +195,14 @@ impl State {
             let zone = resource.zone();
             let calendar = self.indexes.get(&IndexKey::Calendar(aggregate.head.id));
             let taken = (calendar.into_iter().flatten())
-                .filter_map(|place| reserved_period(*place, self.all.get(*place)?, zone))
+                .filter_map(|place| reserved_period(*place, self.in_memory_at(*place)?, zone))
                 .collect();
-            self.search_index
-                .insert(place, aggregate.head.home, resource, taken);
+            self.search_index.insert(
+                place,
+                (aggregate.head.id, aggregate.head.home),
+                resource,
+                taken,
+            );
         } else if let Some(listing) =
             reserved_resource(aggregate).and_then(|id| self.listing_mut(id))
         {
@@ -142,22 +213,37 @@ impl State {
     }
 
     fn listing(&self, resource: Uuid) -> Option<&Listing> {
-        self.search_index.get(self.place(resource)?)
+        self.search_index
+            .get(self.aggregates.known_place(resource)?)
     }
 
     fn listing_mut(&mut self, resource: Uuid) -> Option<&mut Listing> {
-        let place = self.place(resource)?;
+        let place = self.aggregates.known_place(resource)?;
         self.search_index.get_mut(place)
     }
 
     fn remove_from_indexes(&mut self, place: usize) {
         self.search_index.remove(place);
-        let resource = self.all.get(place).and_then(reserved_resource);
+        let resource = self.in_memory_at(place).and_then(reserved_resource);
         if let Some(listing) = resource.and_then(|id| self.listing_mut(id)) {
             listing.taken.retain(|taken| taken.place != place);
         }
-        for key in self.all.get(place).into_iter().flat_map(index_keys) {
-            self.indexes.entry(key).or_default().remove(&place);
+        for key in self
+            .in_memory_at(place)
+            .map(index_keys)
+            .into_iter()
+            .flatten()
+        {
+            self.unindex(key, place);
+        }
+    }
+
+    fn unindex(&mut self, key: IndexKey, place: usize) {
+        if let Some(places) = self.indexes.get_mut(&key)
+            && places.remove(&place)
+            && places.is_empty()
+        {
+            self.indexes.remove(&key);
         }
     }
 
@@ -166,35 +252,67 @@ impl State {
             .get(&key)
             .into_iter()
             .flatten()
-            .filter_map(|place| self.all.get(*place))
+            .filter_map(|place| self.in_memory_at(*place))
     }
 
-    /// Returns all aggregates, oldest first.
+    /// Returns the number of aggregates, including evicted ones.
+    #[expect(clippy::len_without_is_empty, reason = "it is used as the next index")]
+    pub fn len(&self) -> usize {
+        self.aggregates.len()
+    }
+
+    /// Returns all aggregates, oldest first. If any have been evicted, this reads the whole archive, and omits them if
+    /// that [fails](State::archive_failures).
     pub fn all(&self) -> &[Aggregate] {
-        &self.all
+        self.aggregates.all()
     }
 
-    /// Returns the aggregates of a kind, oldest first.
+    /// Returns the aggregates in memory, oldest first. They include all that wait for a decision, a confirmation, a payment
+    /// or a deadline, and all that reserve a resource.
+    pub fn in_memory(&self) -> impl DoubleEndedIterator<Item = &Aggregate> {
+        self.aggregates.in_memory()
+    }
+
+    pub(crate) fn in_memory_at(&self, place: usize) -> Option<&Aggregate> {
+        self.aggregates.at(place)
+    }
+
+    /// Returns the aggregates of a kind, oldest first. This is as expensive as [`State::all`] unless the state
+    /// [has them all in memory](State::has_all_in_memory).
     pub fn of(&self, kind: Kind) -> impl DoubleEndedIterator<Item = &Aggregate> {
-        self.indexed(IndexKey::Kind(kind))
+        self.of_after(kind, None)
     }
 
-    /// Returns the aggregates of a kind that come after an index in [`State::all`], oldest first.
-    pub fn of_after(&self, kind: Kind, place: Option<usize>) -> impl Iterator<Item = &Aggregate> {
-        let index = self.indexes.get(&IndexKey::Kind(kind)).into_iter();
-        index
-            .flat_map(move |places| places.range(place.map_or(0, |place| place + 1)..))
-            .filter_map(|place| self.all.get(*place))
+    /// Like [`State::of`], for the aggregates that come after an index in [`State::all`].
+    pub fn of_after(
+        &self,
+        kind: Kind,
+        place: Option<usize>,
+    ) -> impl DoubleEndedIterator<Item = &Aggregate> {
+        let from = place.map_or(0, |place| place + 1);
+        let (index, all) = match self.has_all_in_memory(kind) {
+            true => (self.indexes.get(&IndexKey::Kind(kind)), None),
+            false => (None, self.all().get(from..)),
+        };
+        (index
+            .into_iter()
+            .flat_map(move |places| places.range(from..)))
+        .filter_map(|place| self.in_memory_at(*place))
+        .chain(
+            all.into_iter()
+                .flatten()
+                .filter(move |one| one.kind() == kind),
+        )
     }
 
     /// Looks up an aggregate by id, without checking who may read it.
     pub fn get(&self, id: Uuid) -> Option<&Aggregate> {
-        self.all.get(self.place(id)?)
+        Some(self.aggregates.find(id)?.1)
     }
 
     /// Returns an aggregate's index in [`State::all`].
     pub fn place(&self, id: Uuid) -> Option<usize> {
-        self.places.get(&id).copied()
+        (self.aggregates.known_place(id)).or_else(|| Some(self.aggregates.find(id)?.0))
     }
 
     /// Returns the aggregates that have a motion, may lapse, or may be ready for the server to conclude.

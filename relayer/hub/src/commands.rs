@@ -91,15 +91,19 @@ impl Commands {
         requests: Vec<(String, Request)>,
     ) -> Result<Vec<Event>, Refusal> {
         check_batch_size(requests.len())?;
+        let changed = requests.iter().filter_map(|(_, one)| one.aggregate_id);
+        self.store.read(|state| state.prefetch(changed));
         let mut commands = Vec::new();
         for (key, request) in requests {
             commands.push(self.build_command(caller, &key, request).await?);
         }
+        let referenced = commands.iter().flat_map(|one| one.fact.references());
+        self.store.read(|state| state.prefetch(referenced));
         let mut servers = commands
             .iter()
             .map(|command| {
                 self.store
-                    .read(|state| self.accounts.home_server(state, command))
+                    .try_read(|state| self.accounts.home_server(state, command))
             })
             .collect::<Result<Vec<_>, _>>()?;
         servers.dedup();
@@ -108,13 +112,16 @@ impl Commands {
             Invalid,
             "the commands of a batch must be for one server"
         );
-        // A repeated key is answered from the local log, even if the home server is down.
-        let is_new = |one: &Command| !self.store.log().contains(one.event_id);
-        match servers
-            .pop()
-            .flatten()
-            .filter(|_| commands.iter().any(is_new))
-        {
+        let mut server = servers.pop().flatten();
+        if server.is_some() {
+            // A repeated key is answered from the local log, even if the home server is down.
+            let ids: std::collections::BTreeSet<_> =
+                commands.iter().map(|one| one.event_id).collect();
+            let ids = Vec::from_iter(ids);
+            let known = Box::pin(self.store.log().find(&ids)).await?;
+            server = server.filter(|_| known.len() < ids.len());
+        }
+        match server {
             None => self.store.append(commands).await,
             Some(server) => {
                 self.check_homes(&commands)?;
@@ -213,7 +220,7 @@ impl Commands {
             ..Command::new(actor, key, aggregate_id, fact)
         };
         self.store
-            .read(|state| authorize(state, caller, &command))?;
+            .try_read(|state| authorize(state, caller, &command))?;
         Ok(command)
     }
 

@@ -58,9 +58,9 @@ impl Disputes {
                 about,
                 reason,
                 against,
-                public: self
-                    .store
-                    .read(|state| state.get(about).and_then(Aggregate::mutual_aid).is_some()),
+                public: self.store.try_read(|state| {
+                    Ok(state.get(about).and_then(Aggregate::mutual_aid).is_some())
+                })?,
                 evidence,
             }),
         );

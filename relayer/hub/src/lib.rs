@@ -35,7 +35,7 @@ mod time;
 pub use audit::{RefusalQuery, Refused};
 pub use database::{DatabaseError, migrate, schema};
 pub use downloads::{Download, DownloadSignature};
-pub use event_store::{Checkpoint, Entry, Verified, VerifyError, verify};
+pub use event_store::{Checkpoint, Entry, Filter, Verified, VerifyError, verify};
 pub use federation::{Feed, FeedEntry, FeedRequest, is_loopback};
 pub use folkmoot_journal::Location;
 pub use governance::{cited, proposal_id};

@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use folkmoot_chain::clock::Clock;
 use folkmoot_commons::wire::Vote;
-use folkmoot_commons::{Aggregate, Body, Event, Fact, Kind, Refusal, Status, ValueFlows};
-use folkmoot_journal::Proposal;
+use folkmoot_commons::{Aggregate, Body, Event, Fact, Kind, Refusal, State, Status, ValueFlows};
+use folkmoot_journal::{Group, Proposal};
 use prometheus_client::metrics::gauge::Gauge;
 use serde_json::value::RawValue;
 use serde_json::{Value, json};
@@ -43,9 +43,9 @@ struct Progress {
     position: Option<u64>,
     /// Whether erased data is gone from the disk too. This is unknown at startup, so it starts as false.
     is_scrubbed: bool,
-    /// The block height, journal position and number of cooperatives that `proposals` reflects.
-    moment: (u64, u64, usize),
-    proposals: BTreeMap<Uuid, Arc<Proposal>>,
+    /// The number of cooperatives, and the groups, that the proposals and votes reflect.
+    cooperatives: usize,
+    groups: BTreeMap<String, Arc<Group>>,
 }
 
 pub(crate) struct Projector {
@@ -127,23 +127,14 @@ impl Projector {
         for entry in page {
             let event = entry.event()?;
             progress.is_scrubbed &= !matches!(event.fact, Fact::MemberErased(_));
-            touched.insert(event.aggregate_id);
+            if may_change_a_row(&event) {
+                touched.insert(event.aggregate_id);
+            }
             add_economic(&mut events, &entry, &event)?;
         }
-        let has_table = |one: &&Aggregate| {
-            matches!(
-                one.kind(),
-                Kind::Cooperative | Kind::Member | Kind::Resource
-            )
-        };
-        let touched: Vec<Aggregate> = self.store.read(|state| {
-            touched
-                .iter()
-                .filter_map(|id| state.get(*id))
-                .filter(has_table)
-                .cloned()
-                .collect()
-        });
+        let touched = self
+            .store
+            .try_read(|state| Ok(with_rows(state, &touched)))?;
         // Tables are written in name order, which puts cooperatives before the rows that refer to them.
         let mut tables: BTreeMap<&'static str, Vec<Value>> = BTreeMap::new();
         for one in touched
@@ -207,56 +198,35 @@ impl Projector {
         Ok(Some((table, row)))
     }
 
-    /// Updates the proposals and votes. The journal keeps the same `Arc` for a proposal until it changes.
+    /// Updates the proposals and votes. The journal keeps the same `Arc` for a group or proposal until it changes.
     async fn project_proposals(&self, progress: &mut Progress) -> Result<(), DatabaseError> {
         let model = self.chain.model();
-        let moment = (
-            model.now.height.0,
-            model.position,
-            self.store.read(|state| state.cooperatives().count()),
-        );
-        if moment == progress.moment {
-            return Ok(());
-        }
-        let (mut all, mut proposals, mut votes) = (BTreeMap::new(), Vec::new(), Vec::new());
+        let mut groups = model.groups.clone();
+        groups.retain(|address, _| self.chain.is_in_network(address));
+        let cooperatives = self.store.read(|state| state.cooperatives().count());
         // A new cooperative gives its voters ids, so all rows must be rewritten.
-        let is_unchanged = |id: &Uuid, one: &Arc<Proposal>| {
-            moment.2 == progress.moment.2
-                && progress
-                    .proposals
-                    .get(id)
-                    .is_some_and(|kept| Arc::ptr_eq(kept, one))
-        };
-        for group in model
-            .groups
-            .values()
-            .filter(|group| self.chain.is_in_network(group.address()))
-        {
-            for (number, one) in &group.state.proposals {
-                let id = proposal_id(group.address(), number.0);
-                all.insert(id, Arc::clone(one));
-                if is_unchanged(&id, one) {
-                    continue;
-                }
-                let results = self.proposals.results_of(group, one);
-                let mut row = columns(
-                    &results,
-                    "id title description initiator_id related_event_id voting_rules status deadline created_at",
-                );
-                (row["stakeholders"], row["readers"]) = (
-                    json!(self.store.cooperative_of(group.address()).as_slice()),
-                    json!("*"),
-                );
-                proposals.push(row);
-                votes.extend(results.votes.iter().map(|vote| vote_row(id, vote)));
-            }
+        let is_valid = cooperatives == progress.cooperatives;
+        let mut stale = BTreeSet::new();
+        for (group, number, _) in differing(&progress.groups, &groups, is_valid) {
+            stale.insert(proposal_id(group.address(), number));
         }
-        let stale: BTreeSet<Uuid> = all
-            .keys()
-            .chain(progress.proposals.keys())
-            .copied()
-            .filter(|id| !all.get(id).is_some_and(|one| is_unchanged(id, one)))
-            .collect();
+        let (mut proposals, mut votes) = (Vec::new(), Vec::new());
+        for (group, number, one) in differing(&groups, &progress.groups, is_valid) {
+            let id = proposal_id(group.address(), number);
+            stale.insert(id);
+            let results =
+                (self.store).unless_archive_fails(|| self.proposals.results_of(group, one))?;
+            let mut row = columns(
+                &results,
+                "id title description initiator_id related_event_id voting_rules status deadline created_at",
+            );
+            (row["stakeholders"], row["readers"]) = (
+                json!(self.store.cooperative_of(group.address()).as_slice()),
+                json!("*"),
+            );
+            proposals.push(row);
+            votes.extend(results.votes.iter().map(|vote| vote_row(id, vote)));
+        }
         if !stale.is_empty() {
             let database = self.store.database();
             let mut transaction = database.begin_write(Service::Projections).await?;
@@ -267,9 +237,55 @@ impl Projector {
             transaction.upsert("votes", &votes).await?;
             transaction.commit().await?;
         }
-        (progress.moment, progress.proposals) = (moment, all);
+        (progress.cooperatives, progress.groups) = (cooperatives, groups);
         Ok(())
     }
+}
+
+/// Whether an event may be about an aggregate that has a table, as far as the event alone shows.
+fn may_change_a_row(event: &Event) -> bool {
+    event.version > 1
+        || matches!(
+            event.fact,
+            Fact::CooperativeProposed(_) | Fact::MemberRegistered(_) | Fact::ResourceRegistered(_)
+        )
+}
+
+/// Returns those of the aggregates whose kind has a table.
+fn with_rows(state: &State, ids: &BTreeSet<Uuid>) -> Vec<Aggregate> {
+    state.prefetch(ids.iter().copied());
+    (ids.iter().filter_map(|id| state.get(*id)))
+        .filter(|one| {
+            matches!(
+                one.kind(),
+                Kind::Cooperative | Kind::Member | Kind::Resource
+            )
+        })
+        .cloned()
+        .collect()
+}
+
+/// Returns the proposals of `groups` that `others` lacks or has in another version, each with its group and number. Returns
+/// them all unless `compares` is set.
+fn differing<'g>(
+    groups: &'g BTreeMap<String, Arc<Group>>,
+    others: &BTreeMap<String, Arc<Group>>,
+    compares: bool,
+) -> Vec<(&'g Arc<Group>, u64, &'g Arc<Proposal>)> {
+    let mut found = Vec::new();
+    for (address, group) in groups {
+        let other = others.get(address).filter(|_| compares);
+        if other.is_some_and(|other| Arc::ptr_eq(other, group)) {
+            continue;
+        }
+        for (number, one) in &group.state.proposals {
+            let kept = other.and_then(|other| other.state.proposals.get(number));
+            if !kept.is_some_and(|kept| Arc::ptr_eq(kept, one)) {
+                found.push((group, number.0, one));
+            }
+        }
+    }
+    found
 }
 
 fn vote_row(proposal: Uuid, vote: &Vote) -> Value {

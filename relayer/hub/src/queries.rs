@@ -6,13 +6,13 @@ use folkmoot_commons::wire::{
     AggregateQuery, Aggregates, EventQuery, Events, GovernanceEvent, Logged, page_size,
 };
 use folkmoot_commons::{
-    Caller, Fact, Found, Period, Permission, Refusal, Rule, Search, Status, ensure,
+    Aggregate, Caller, Fact, Found, Period, Permission, Refusal, Rule, Search, Status, ensure,
 };
 use uuid::Uuid;
 
 use crate::blocking::offload;
 use crate::chain::ChainReader;
-use crate::event_store::{Entry, EventStore};
+use crate::event_store::{Entry, EventStore, Filter, Start};
 use crate::permissions::scope;
 
 /// The most events that one request for audit trails may return.
@@ -38,24 +38,27 @@ impl Queries {
         query: &AggregateQuery,
     ) -> Result<Aggregates, Refusal> {
         caller.needs(Permission::Read)?;
-        self.store.read(|state| {
-            if let Some(after) = query.after {
+        let mut place = None;
+        if let Some(after) = query.after {
+            place = self.store.try_read(|state| {
+                let is_listed = |one: &Aggregate| one.kind() == query.kind && caller.sees(one);
                 ensure!(
-                    (state.get(after))
-                        .is_some_and(|one| one.kind() == query.kind && caller.sees(one)),
+                    state.get(after).is_some_and(is_listed),
                     Unknown,
                     "there is no {} {after}",
                     query.kind
                 );
-            }
-            let place = query.after.and_then(|id| state.place(id));
-            let all = state.of_after(query.kind, place);
-            let all = all.filter(|one| caller.sees(one));
-            Ok(Aggregates::page(
-                all.filter(|one| query.status.is_none_or(|status| status == one.head.status)),
-                query.limit,
-            ))
-        })
+                Ok(state.place(after))
+            })?;
+        }
+        let (filter, limit) = (
+            Filter::Kind(query.kind, query.status),
+            page_size(query.limit) + 1,
+        );
+        let found = self
+            .store
+            .list(caller, filter, Start::After(place), limit)?;
+        Ok(Aggregates::page(found.iter(), query.limit))
     }
 
     /// Searches the resources of the network's current cooperatives. Writes continue during the search.
@@ -68,7 +71,7 @@ impl Queries {
             None => scan,
         };
         let matches = offload(|| scan.run())?;
-        Ok(self.store.read(|state| matches.found(state)))
+        self.store.try_read(|state| Ok(matches.found(state)))
     }
 
     /// Returns the periods within `time` in which the caller's cooperative can book a resource, as far as this server

@@ -52,6 +52,15 @@ impl Words {
         )
     }
 
+    /// Formats an amount of a currency that has `decimals` decimals, given in its smallest unit, without the currency.
+    pub fn minor_units(&self, units: i64, decimals: usize) -> String {
+        let sign = if units < 0 { "-" } else { "" };
+        format!(
+            "{sign}{}",
+            self.decimal(&units.unsigned_abs().to_string(), decimals, decimals)
+        )
+    }
+
     /// Formats several coins as a list.
     pub fn coins(&self, coins: &[Coin]) -> String {
         self.list(coins.iter().map(|coin| self.coin(coin)))

@@ -1,6 +1,7 @@
 //! Benchmarks the commons server over gRPC and HTTP. The clients, server and database share one machine. To use
 //! PostgreSQL, point `TEST_POSTGRES` at an empty database.
 
+mod history;
 mod resources;
 mod search;
 mod stalls;
@@ -9,6 +10,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use folkmoot_client::Client;
+use folkmoot_commons::Caller;
 use folkmoot_commons::wire::Grant;
 use folkmoot_gateway::grpc::icn::event_store_client::EventStoreClient;
 use folkmoot_gateway::grpc::icn::{EconomicEvent, EventBatch, EventQuery};
@@ -26,6 +28,7 @@ struct Bench {
     store: EventStoreClient<Channel>,
     http: reqwest::Client,
     token: String,
+    caller: Caller,
 }
 
 fn event(name: &str, data: &Value) -> EconomicEvent {
@@ -115,6 +118,7 @@ async fn start() -> Result<(Rpc, Bench), Failure> {
         Default::default(),
     ));
     let bench = Bench {
+        caller: hub.caller(&baker.address, None)?,
         hub,
         store: EventStoreClient::connect(url).await?,
         http: reqwest::Client::new(),
@@ -134,6 +138,12 @@ pub async fn measure_search(resources: usize) -> Result<(), Failure> {
     bench.rush().await?;
     // A small run uses small batches, so that it also finishes in a development build.
     bench.stalls(&host, (resources / 100).clamp(1, 1_000)).await
+}
+
+/// Measures memory after this many events, with a fixed number of open aggregates.
+pub async fn measure_memory(events: u64) -> Result<(), Failure> {
+    let (_host, bench) = start().await?;
+    bench.write_history(events).await
 }
 
 /// Measures appends, projections and streaming, while growing the log to `events` events.

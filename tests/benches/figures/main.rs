@@ -6,7 +6,7 @@
 //! - `small`: a relayer of five groups on a rate-limited node.
 //! - `crowd [SECONDS]`: voting during a flood of junk requests, for ten minutes by default.
 //! - `journal`, `pages`: building the journal, and serving the web app.
-//! - `commons [EVENTS]`, `search [RESOURCES]`: the commons' event store and search.
+//! - `commons [EVENTS]`, `memory EVENTS`, `search [RESOURCES]`: the commons' event store, memory and search.
 //!
 //! Votes are measured end to end. A transaction is sent over JSON-RPC, decoded, verified, executed and included in a
 //! block. A signed ballot is timed from its posting to the relayer until the contract has counted it. Each voter has
@@ -47,12 +47,13 @@ async fn main() -> Result<(), Failure> {
         ["pages"] => pages::measure_pages().await,
         ["commons"] => commons::measure(1_000_000).await,
         ["commons", events] => commons::measure(events.parse()?).await,
+        ["memory", events] => commons::measure_memory(events.parse()?).await,
         ["search"] => commons::measure_search(100_000).await,
         ["search", resources] => commons::measure_search(resources.parse()?).await,
         ["small"] => relayer::measure_small().await,
         ["ballots"] => ballots::measure_many().await,
         ["crowd"] => crowd::measure(STORM).await,
         ["crowd", seconds] => crowd::measure(Duration::from_secs(seconds.parse()?)).await,
-        _ => Err("say nothing, or: town, small, journal, pages, commons [EVENTS], search [RESOURCES], ballots, crowd [SECONDS]".into()),
+        _ => Err("say nothing, or: town, small, journal, pages, commons [EVENTS], memory EVENTS, search [RESOURCES], ballots, crowd [SECONDS]".into()),
     }
 }

@@ -1,4 +1,4 @@
-//! The journal and the commons in PostgreSQL, as an owner who is not a superuser.
+//! All databases in PostgreSQL, as an owner who is not a superuser.
 
 use std::fs;
 
@@ -14,7 +14,25 @@ const ROWS: &str = r#"
     INSERT INTO cursor VALUES (1, '{}');
     INSERT INTO read_models VALUES ('group', 'about', 1, '');
     INSERT INTO log SELECT n, n, n, 1, 'type', 'private', repeat('x', 100), 'hash' FROM generate_series(1, 2000) n;
-    INSERT INTO snapshots VALUES (1, 1, 'private', '{}', 'van', 1, 2), (2, 2, '*', '{}', NULL, NULL, NULL);
+    INSERT INTO snapshots VALUES (1, 1, 'private', '{}', 'van', 1, 2, 'booking'), (2, 2, '*', '{}', NULL, NULL, NULL, 'labor');
+    INSERT INTO event_ids VALUES ('1', 1), ('', 1);
+    INSERT INTO chain VALUES (1, 'a-1');
+    INSERT INTO cursors VALUES ('a-1', 9, NULL);
+    INSERT INTO groups VALUES (7, 'group', '{}');
+    INSERT INTO duties (unique_key, kind, group_address, state, not_before, created_at, updated_at) VALUES ('k', 'execute', 'g', 'done', 1, 1, 1);
+    INSERT INTO skipped_duties VALUES ('k', 1);
+    INSERT INTO ballots (receipt, group_address, proposal, wallet, payload, state, received_at, updated_at) VALUES ('r', 'g', 1, 'w', '{}', 'received', 1, 1);
+    INSERT INTO orders (receipt, group_address, seat, wallet, payload, expires, state, received_at, updated_at) VALUES ('r', 'g', 1, 'w', '{}', 2, 'received', 1, 1);
+    INSERT INTO payments VALUES ('hash', 0, 'g', 'execute', 'payer', '5', 1, 1);
+    INSERT INTO spending VALUES ('g', 'execute', 1, '5');
+    INSERT INTO probe VALUES (1, '');
+    INSERT INTO posts VALUES (4, 'g', 'topics', 1, 'w', 1, 'Van?', '{}', 'poll');
+    INSERT INTO files VALUES (4, '\x00ff');
+    INSERT INTO answers VALUES (4, 1, 'w', 1, 0);
+    INSERT INTO subscriptions VALUES ('token', 'w', 'a@example.org', 'en', 'UTC', 0, NULL);
+    INSERT INTO mailed VALUES ('w', 'key', 1);
+    INSERT INTO calendars VALUES ('token', 'w');
+    INSERT INTO tokens VALUES ('hash', 'session', 'session', '{}', 1, 1, 1, 2);
     INSERT INTO bookmarks VALUES ('checkpoints', '[]');
     INSERT INTO member_keys VALUES ('member', 'private', 'secret', NULL);
     INSERT INTO identities VALUES ('account', 'private', 'member', 'wallet');
@@ -83,6 +101,9 @@ async fn site_on_postgres() -> (Site, Database) {
     let location = Location::Postgres(old.url.as_str().into());
     location.open().await.unwrap();
     folkmoot_hub::migrate(&location, None).await.unwrap();
+    for schema in [folkmoot_store::schema(), folkmoot_pages::schema()] {
+        schema.migrate(&location.source(), None).await.unwrap();
+    }
     old.run(ROWS).await;
     fs::write(
         site.at("home/relay.toml"),
@@ -96,7 +117,7 @@ async fn site_on_postgres() -> (Site, Database) {
 #[ignore = "needs PostgreSQL: scripts/commons-tests runs it"]
 async fn every_row_of_every_table_comes_back() {
     let (site, mut old) = site_on_postgres().await;
-    let tables = "SELECT string_agg(tablename, ' ') FROM pg_tables WHERE schemaname = 'public' AND tablename NOT LIKE '%migrations'";
+    let tables = "SELECT string_agg(tablename, ' ') FROM pg_tables WHERE schemaname = 'public' AND tablename NOT LIKE '%migrations' AND tablename <> 'restores'";
     let tables = old.text(tables).await;
     old.run("CREATE TABLE foreign_table (a INT)").await;
     let backup = site.backup("b").await.unwrap();
@@ -128,13 +149,23 @@ async fn every_row_of_every_table_comes_back() {
     for table in tables.split(' ') {
         let rows = old.rows(table).await;
         assert_ne!(rows, "", "{table} needs a row in this test");
-        let is_revoked = ["identities", "sessions", "public_keys"].contains(&table);
+        let is_revoked = [
+            "identities",
+            "sessions",
+            "public_keys",
+            "calendars",
+            "tokens",
+        ]
+        .contains(&table);
         assert_eq!(
             new.rows(table).await,
             if is_revoked { "" } else { &rows },
             "{table}"
         );
     }
+    assert_eq!(new.text("SELECT count(*)::text FROM restores").await, "1");
+    let next = "INSERT INTO groups (address, knowledge) VALUES ('new', '') RETURNING id::text";
+    assert_eq!(new.text(next).await, "8", "sequences continue");
     new.run("SET ROLE folkmoot_feeds").await;
     assert_eq!(
         new.text("SELECT count(*)::text FROM log").await,

@@ -72,6 +72,19 @@ macro_rules! facts {
 }
 
 impl Fact {
+    /// Returns the other aggregates that the rules will look up for this fact, so that they can be fetched together.
+    pub fn references(&self) -> impl Iterator<Item = uuid::Uuid> + use<> {
+        let ids = match self {
+            Self::BookingRequested(one) | Self::BookingQueued(one) => {
+                [Some(one.resource_id), one.exchange_id]
+            }
+            Self::ExchangeProposed(one) => [Some(one.resource_id), None],
+            Self::DisputeRaised(one) => [Some(one.about), None],
+            _ => [None, None],
+        };
+        ids.into_iter().flatten()
+    }
+
     /// Returns the opening hours that the fact sets.
     pub fn schedule(&self) -> &[Recurrence] {
         match self {

@@ -39,7 +39,9 @@ pub struct Payment {
 }
 
 /// An on-chain decision by which a cooperative adopted a document.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+#[derive(
+    Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema,
+)]
 pub struct Proof {
     /// The cooperative that the decision binds.
     pub cooperative: Uuid,

@@ -26,7 +26,9 @@ pub fn due(state: &State, now: DateTime<Utc>) -> impl Iterator<Item = Command> {
             }
             (Body::Exchange(_), Status::Approved) => Fact::ExchangeExecuted,
             (Body::Exchange(_), Status::Executed) => Fact::ExchangeSettled,
-            (Body::Dispute(dispute), _) => {
+            (Body::Dispute(dispute), _)
+                if dispute.resolution.as_ref().is_some_and(|one| one.annul) =>
+            {
                 let subject = state
                     .get(dispute.complaint.about)
                     .filter(|subject| dispute.annuls(head, subject))?;

@@ -75,7 +75,7 @@ fn reserved_error(
 ) -> Refusal {
     let title = state.get(resource).map_or("", |one| &one.head.title);
     let period = taken.period.in_zone(state.zone(resource));
-    let head = state.all().get(taken.place).map(|one| &one.head);
+    let head = state.in_memory_at(taken.place).map(|one| &one.head);
     let own = head.filter(|head| booker.is_some_and(|id| head.participants.contains(&id)));
     Rule::Taken.because(match own.map(|head| (head.id, head.status)) {
         Some((id, Status::Proposed)) => format!(

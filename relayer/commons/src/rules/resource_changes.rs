@@ -7,7 +7,7 @@ use uuid::Uuid;
 
 use crate::schedule::{OpeningHours, without};
 use crate::{
-    Aggregate, Body, Command, Fact, Kind, Location, Period, Refusal, Resource, Rule, State, Status,
+    Aggregate, Body, Command, Fact, Location, Period, Refusal, Resource, Rule, State, Status,
 };
 
 /// A resource that moves by less than this has only had its coordinates corrected.
@@ -105,7 +105,7 @@ fn losing_time<'s>(
 /// Disputed exchanges are left out. These exchanges never expire, so the other cooperative could otherwise block a
 /// withdrawal permanently by not responding.
 fn undated_exchanges(state: &State, id: Uuid) -> impl Iterator<Item = &Aggregate> {
-    state.of(Kind::Exchange).filter(move |one| {
+    state.pending().filter(move |one| {
         one.head.status == Status::Approved
             && one
                 .exchange()
@@ -149,7 +149,7 @@ fn promised(
         _ => true,
     };
     let mut all: Vec<_> = (state.taken(id).iter())
-        .filter_map(|taken| Some((state.all().get(taken.place)?, taken.period)))
+        .filter_map(|taken| Some((state.in_memory_at(taken.place)?, taken.period)))
         .filter(|(one, period)| period.end > now && relies(one))
         .collect();
     all.sort_by_key(|(_, period)| period.start);

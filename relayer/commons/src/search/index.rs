@@ -18,6 +18,7 @@ const CHUNK: usize = 256;
 #[derive(Clone, Debug)]
 pub(crate) struct Listing {
     pub(super) place: usize,
+    pub(super) id: Uuid,
     pub(super) text: Text,
     pub(super) resource_type: u32,
     pub(super) owner: u32,
@@ -74,7 +75,7 @@ impl Index {
     pub fn insert(
         &mut self,
         place: usize,
-        owner: Uuid,
+        (id, owner): (Uuid, Uuid),
         resource: &Resource,
         taken: Vec<ReservedPeriod>,
     ) {
@@ -85,6 +86,7 @@ impl Index {
         let (name, description) = (resource.name.as_str(), resource.description.as_str());
         let listing = Listing {
             place,
+            id,
             text: Text::of(&[name, &resource.resource_type, description, address].join(" ")),
             resource_type: self.types.number(resource.resource_type.to_lowercase()),
             owner: self.owners.number(owner),

@@ -30,7 +30,7 @@ pub struct Scan {
 
 /// The outcome of a [`Scan`], before the page's resources are read.
 pub struct Matches {
-    page: Vec<usize>,
+    page: Vec<Uuid>,
     has_more: bool,
     /// The commonest types, each with its count.
     types: Vec<(usize, u64)>,
@@ -142,7 +142,7 @@ impl Scan {
                 owners[listing.owner as usize] += 1;
                 access[listing.access as usize] += 1;
                 if page.len() <= self.limit && Some(listing.place) > self.after {
-                    page.push(listing.place);
+                    page.push(listing.id);
                 }
             }
         }
@@ -166,7 +166,8 @@ impl Scan {
 impl Matches {
     /// Reads the page from the state that the search was prepared with, or from a later version of it.
     pub fn found(self, state: &State) -> Found {
-        let page = self.page.iter().filter_map(|place| state.all().get(*place));
+        state.prefetch(self.page.iter().copied());
+        let page = self.page.iter().filter_map(|id| state.get(*id));
         let items: Vec<_> = page.cloned().collect();
         let (types, owners) = (
             &state.search_index.types.values,
@@ -268,7 +269,9 @@ mod tests {
         }))
         .unwrap();
         let mut state = State::default();
-        state.search_index.insert(0, Uuid::nil(), &van, Vec::new());
+        state
+            .search_index
+            .insert(0, (Uuid::max(), Uuid::nil()), &van, Vec::new());
         let auditor = Caller {
             wallet: String::new(),
             actor: None,
@@ -279,13 +282,13 @@ mod tests {
             scan.filter.steps = spent;
             scan.run().map(|matches| matches.page)
         };
-        assert_eq!(run(&Search::default(), MAX_STEPS).unwrap(), [0]);
+        assert_eq!(run(&Search::default(), MAX_STEPS).unwrap(), [Uuid::max()]);
         for filters in [
             json!({ "q": "van" }),
             json!({ "free_from": "2027-03-01T09:00:00Z", "free_until": "2027-03-01T10:00:00Z" }),
         ] {
             let search: Search = serde_json::from_value(filters).unwrap();
-            assert_eq!(run(&search, 0).unwrap(), [0]);
+            assert_eq!(run(&search, 0).unwrap(), [Uuid::max()]);
             let refused = run(&search, MAX_STEPS).unwrap_err();
             assert_eq!(refused.rule, Rule::Invalid);
             assert!(refused.detail.contains("20000000 steps"), "{refused}");

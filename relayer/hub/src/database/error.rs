@@ -17,6 +17,13 @@ pub enum DatabaseError {
 }
 
 impl DatabaseError {
+    /// The error after a failed lookup of an evicted aggregate. Its cause has been logged already.
+    pub(crate) fn archive_unavailable() -> Self {
+        Self::Sql(sqlx::Error::Io(std::io::Error::other(
+            "an older record can't be read",
+        )))
+    }
+
     /// Returns true if another process inserted the same row first.
     pub(crate) fn is_conflict(&self) -> bool {
         matches!(self, Self::Sql(sqlx::Error::Database(error)) if error.is_unique_violation())

@@ -32,7 +32,7 @@ const LOG: [(&str, ColumnType); 8] = [
     ("hash", ColumnType::Text),
 ];
 
-const SNAPSHOTS: [(&str, ColumnType); 7] = [
+const SNAPSHOTS: [(&str, ColumnType); 10] = [
     ("id", ColumnType::Integer),
     ("position", ColumnType::Integer),
     ("readers", ColumnType::Text),
@@ -40,6 +40,9 @@ const SNAPSHOTS: [(&str, ColumnType); 7] = [
     ("resource_id", ColumnType::Text),
     ("starts", ColumnType::Integer),
     ("ends", ColumnType::Integer),
+    ("kind", ColumnType::Text),
+    ("status", ColumnType::Text),
+    ("payments", ColumnType::Integer),
 ];
 
 /// The log's tables and the index of its event ids. Clones share both.
@@ -62,14 +65,8 @@ impl Log {
         &self.database
     }
 
-    /// Indexes the next events' ids and positions, in log order.
-    pub(super) fn extend_index(&self, events: impl IntoIterator<Item = (Uuid, u64)>) {
-        self.index.extend(events);
-    }
-
-    /// Returns true if an event is indexed, without querying the database.
-    pub fn contains(&self, id: Uuid) -> bool {
-        self.index.contains(id)
+    pub(super) fn index(&self) -> &Index {
+        &self.index
     }
 
     /// Builds the statements that append events after a tip, and returns the new tip. Each event comes with its
@@ -118,32 +115,40 @@ impl Log {
                 &resource,
                 &starts,
                 &ends,
+                &aggregate.kind(),
+                &aggregate.head.status,
+                &aggregate.head.paid.len(),
             ]);
         }
         let append = PreparedAppend::new(self.database.is_postgres(), previous, log, snapshots);
         Ok((append, tip))
     }
 
-    /// Returns the aggregates that changed after a position, oldest first, and the tip that they reflect.
+    /// Passes the aggregates that changed after a position to `take`, in batches and with their places, oldest first.
+    /// Returns the position that they reflect.
     pub async fn snapshots(
         &self,
         mut position: u64,
-    ) -> Result<(Vec<Aggregate>, Tip), DatabaseError> {
-        let mut all = Vec::new();
-        // Sort in memory, because `ORDER BY id` would make the database scan the whole table.
-        let query = sqlx::query_as::<_, (i64, i64, String)>(
-            "SELECT id, position, body FROM snapshots WHERE position > $1",
-        );
-        let mut rows = query
-            .bind(position.cast_signed())
-            .fetch(self.database.pool(Service::Events));
-        while let Some((index, at, body)) = rows.try_next().await? {
+        mut take: impl FnMut(Vec<(usize, Aggregate)>),
+    ) -> Result<u64, DatabaseError> {
+        let (is_whole, mut batch) = (position == 0, Vec::new());
+        // Sort a part in memory, because `ORDER BY id` makes the database scan the whole table.
+        let query = sqlx::query_as::<_, (i64, i64, String)>(match is_whole {
+            true => "SELECT id, position, body FROM snapshots WHERE position + 0 > $1 ORDER BY id",
+            false => "SELECT id, position, body FROM snapshots WHERE position > $1",
+        });
+        let mut rows =
+            (query.bind(position.cast_signed())).fetch(self.database.pool(Service::Events));
+        while let Some((place, at, body)) = rows.try_next().await? {
             position = position.max(at.cast_unsigned());
-            all.push((index, serde_json::from_str(&body)?));
+            batch.push((place as usize, serde_json::from_str(&body)?));
+            if is_whole && batch.len() == PAGE_SIZE {
+                take(std::mem::take(&mut batch));
+            }
         }
-        all.sort_unstable_by_key(|(index, _)| *index);
-        let all = all.into_iter().map(|(_, one)| one).collect();
-        Ok((all, self.tip_at(position).await?))
+        batch.sort_unstable_by_key(|(place, _)| *place);
+        take(batch);
+        Ok(position)
     }
 
     /// Returns the tip at a position, or at the end of the log if that comes first.
@@ -158,25 +163,9 @@ impl Log {
         Ok(found.as_ref().map(Entry::tip).unwrap_or_default())
     }
 
-    /// Returns the ids and positions of the events in `after + 1..=until`, in order.
-    pub async fn ids(&self, after: u64, until: u64) -> Result<Vec<(Uuid, u64)>, DatabaseError> {
-        let query = sqlx::query_as::<_, (String, i64)>(
-            "SELECT id, position FROM log WHERE position > $1 AND position <= $2 ORDER BY position",
-        );
-        let rows = query
-            .bind(to_i64(after))
-            .bind(to_i64(until))
-            .fetch(self.database.pool(Service::Events));
-        let ids = rows.and_then(async |(id, position)| {
-            let id = Uuid::try_parse(&id).map_err(|error| sqlx::Error::Decode(error.into()))?;
-            Ok((id, position.cast_unsigned()))
-        });
-        Ok(ids.try_collect().await?)
-    }
-
-    /// Returns the indexed events with these ids. New commands have none, and cost no query.
+    /// Returns the indexed events with these ids.
     pub async fn find(&self, ids: &[Uuid]) -> Result<Vec<Entry>, DatabaseError> {
-        let (positions, _) = self.index.find(ids);
+        let (positions, _) = self.index.find(&self.database, ids).await?;
         if positions.is_empty() {
             return Ok(Vec::new());
         }
@@ -200,6 +189,7 @@ impl Log {
         let query = sqlx::query(AssertSqlSafe(statement)).bind(i64::from(version));
         let found = self
             .bind_streams(query, &[aggregate])
+            .await?
             .fetch_optional(self.database.pool(Service::Feeds))
             .await?;
         Ok(found.as_ref().map(Entry::from_row).transpose()?)
@@ -241,8 +231,12 @@ impl Log {
             [] => "log".to_owned(),
             _ => self.streams(5),
         };
+        let of_type = match query.event_type {
+            Some(_) if aggregates.is_empty() => "event_type = $2",
+            _ => "$2 IN ('', event_type)",
+        };
         let statement = format!(
-            "{SELECT} FROM {source} WHERE position > $1 AND $2 IN ('', event_type) AND (readers = '*' OR readers LIKE $3) ORDER BY position LIMIT $4"
+            "{SELECT} FROM {source} WHERE position > $1 AND {of_type} AND (readers = '*' OR readers LIKE $3) ORDER BY position LIMIT $4"
         );
         // Fetch the page as one text with a line for each event. The driver's cost per row would otherwise dominate.
         let statement = format!(
@@ -254,7 +248,7 @@ impl Log {
             .bind(reader.map_or_else(|| "%".to_owned(), |id| format!("%{id}%")))
             .bind(to_i64(limit as u64));
         if !aggregates.is_empty() {
-            page = self.bind_streams(page, aggregates);
+            page = self.bind_streams(page, aggregates).await?;
         }
         let mut transaction = self.database.begin_read(reader).await?;
         let lines: String = page.fetch_one(transaction.connection()).await?.try_get(0)?;
@@ -270,8 +264,8 @@ impl Log {
     /// Returns a subquery for the events of some aggregates. [`Self::bind_streams`] binds its three parameters,
     /// starting at `parameter`.
     ///
-    /// The in-memory index finds each stream's first event, and the database's index finds the rest. The subquery stops
-    /// where the in-memory index does, so that no stream lacks its first event.
+    /// The [`Index`] finds each stream's first event, and an ordinary index finds the rest. The subquery stops where the
+    /// [`Index`] does, so that no stream lacks its first event.
     fn streams(&self, parameter: usize) -> String {
         let firsts = self.database.in_array(parameter, ColumnType::Integer);
         let (named, end) = (
@@ -284,16 +278,16 @@ impl Log {
         )
     }
 
-    fn bind_streams<'q>(
+    async fn bind_streams<'q>(
         &self,
         query: Query<'q, Any, AnyArguments>,
         aggregates: &[Uuid],
-    ) -> Query<'q, Any, AnyArguments> {
-        let (firsts, end) = self.index.find(aggregates);
-        query
+    ) -> Result<Query<'q, Any, AnyArguments>, DatabaseError> {
+        let (firsts, end) = self.index.find(&self.database, aggregates).await?;
+        Ok(query
             .bind(json!(firsts).to_string())
             .bind(json!(aggregates).to_string())
-            .bind(to_i64(end))
+            .bind(to_i64(end)))
     }
 }
 

@@ -3,14 +3,20 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use folkmoot_commons::{Aggregate, Caller, Command, Event, Kind, Proof, Refusal, Rule, State};
+use folkmoot_commons::{
+    Aggregate, Caller, Command, Event, Kind, Permission, Proof, Refusal, Rule, State,
+};
+use folkmoot_journal::Location;
 use tokio::sync::watch;
 use uuid::Uuid;
 
+use super::archive::{Filter, Snapshots, Start};
+use super::draft::Item;
 use super::eligibility::Eligibility;
 use super::entry::Tip;
 use super::log::Log;
-use super::writer::{Item, Writer};
+use super::memory::Citations;
+use super::writer::Writer;
 use crate::chain::ChainReader;
 use crate::database::{Database, DatabaseError};
 
@@ -18,6 +24,7 @@ use crate::database::{Database, DatabaseError};
 pub(crate) struct EventStore {
     log: Log,
     writer: Writer,
+    snapshots: Arc<Snapshots>,
     chain: Arc<ChainReader>,
     /// The decisions that were missing from the chain when proofs were last checked.
     lost_decisions: watch::Sender<BTreeSet<Proof>>,
@@ -25,10 +32,16 @@ pub(crate) struct EventStore {
 
 impl EventStore {
     /// Loads the state from the snapshots and starts the writer.
-    pub async fn open(database: Database, chain: &Arc<ChainReader>) -> Result<Self, DatabaseError> {
+    pub async fn open(
+        database: Database,
+        location: &Location,
+        chain: &Arc<ChainReader>,
+    ) -> Result<Self, DatabaseError> {
         let log = Log::new(database);
+        let snapshots = Arc::new(Snapshots::new(location.clone(), log.index().clone()));
         Ok(Self {
-            writer: Writer::open(log.clone()).await?,
+            writer: Writer::open(log.clone(), snapshots.clone()).await?,
+            snapshots,
             log,
             chain: Arc::clone(chain),
             lost_decisions: watch::Sender::default(),
@@ -45,12 +58,95 @@ impl EventStore {
 
     /// Calls `look` with the current state. Writes are blocked until it returns.
     pub fn read<T>(&self, look: impl FnOnce(&State) -> T) -> T {
-        look(&self.writer.state())
+        look(&self.writer.memory().state)
+    }
+
+    /// Like [`Self::read`], for a caller that must not mistake an unreadable aggregate for a missing one.
+    pub fn try_read<T>(
+        &self,
+        look: impl FnOnce(&State) -> Result<T, Refusal>,
+    ) -> Result<T, Refusal> {
+        self.read(|state| {
+            match (
+                state.archive_failures(),
+                look(state),
+                state.archive_failures(),
+            ) {
+                (before, found, after) if before == after => found,
+                _ => Err(DatabaseError::archive_unavailable().into()),
+            }
+        })
+    }
+
+    /// Like [`Self::try_read`], for code that takes the lock by itself.
+    pub fn unless_archive_fails<T>(&self, work: impl FnOnce() -> T) -> Result<T, DatabaseError> {
+        let failures = self.read(State::archive_failures);
+        let done = work();
+        match self.read(State::archive_failures) == failures {
+            true => Ok(done),
+            false => Err(DatabaseError::archive_unavailable()),
+        }
+    }
+
+    /// Like [`Self::read`], with the decisions that the aggregates rely on.
+    pub fn read_citations<T>(&self, look: impl FnOnce(&State, &Citations) -> T) -> T {
+        let memory = self.writer.memory();
+        look(&memory.state, &memory.citations)
+    }
+
+    /// Returns up to `limit` aggregates that the caller may read.
+    pub fn list(
+        &self,
+        caller: &Caller,
+        filter: Filter,
+        start: Start,
+        limit: usize,
+    ) -> Result<Vec<Aggregate>, Refusal> {
+        let in_memory = self.read(|state| {
+            let all: Box<dyn Iterator<Item = &Aggregate>> = match (filter, start) {
+                (Filter::Kind(kind, _), _) if !state.has_all_in_memory(kind) => return None,
+                (Filter::Kind(kind, _), Start::After(place)) => {
+                    Box::new(state.of_after(kind, place))
+                }
+                (Filter::Kind(kind, _), Start::Newest) => Box::new(state.of(kind).rev()),
+                (_, Start::Newest) if state.has_all_in_memory(Kind::Booking) => {
+                    Box::new(state.in_memory().rev())
+                }
+                _ => return None,
+            };
+            let found = all.filter(|one| filter.matches(one) && caller.sees(one));
+            Some(found.take(limit).cloned().collect())
+        });
+        let reader = match (in_memory, caller.cooperative()) {
+            (Some(found), _) => return Ok(found),
+            _ if caller.may_everywhere(Permission::Read) => None,
+            (None, None) => return Ok(Vec::new()),
+            (None, own) => own,
+        };
+        let found = self
+            .snapshots
+            .list(filter, reader, (start, self.read(State::len)), limit)?
+            .into_iter();
+        // The `readers` column is only an index. Access is decided by the aggregate itself.
+        Ok(found
+            .map(|(_, one)| one)
+            .filter(|one| caller.sees(one))
+            .collect())
+    }
+
+    pub fn set_cache_size(&self, size: usize) {
+        self.writer.set_cache_size(size);
+    }
+
+    /// Moves older event ids from memory to the database.
+    pub async fn flush_index(&self) -> Result<(), Refusal> {
+        let keep = self.writer.memory().cache_size;
+        Ok(self.log.index().flush(self.database(), keep).await?)
     }
 
     /// Returns an aggregate's current state.
     pub fn aggregate(&self, caller: &Caller, id: Uuid) -> Result<Aggregate, Refusal> {
-        self.read(|state| caller.find(state, id).cloned())
+        self.try_read(|state| caller.find(state, id).cloned())
     }
 
     /// Returns the address of a cooperative's group.

@@ -82,8 +82,10 @@ pub async fn verify(
     checkpoints.extend_from_slice(&latest);
     // A server may be writing, so read the end of the log first. The snapshots are then at least as new.
     let least = log.tip_at(u64::MAX).await?.position;
-    let (snapshots, end) = log.snapshots(0).await?;
-    let (state, tip) = replay_log(&log, end.position.max(least)).await?;
+    let mut snapshots = Vec::new();
+    let collect = |batch: Vec<_>| snapshots.extend(batch.into_iter().map(|(_, one)| one));
+    let end = log.snapshots(0, collect).await?;
+    let (state, tip) = replay_log(&log, end.max(least)).await?;
     let matching = snapshots
         .iter()
         .zip(state.all())

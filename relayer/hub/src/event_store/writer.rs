@@ -4,22 +4,20 @@
 //! load, the next batch is decided while the previous one is being stored.
 
 use std::collections::{HashMap, HashSet};
-use std::sync::{Arc, RwLock, RwLockReadGuard};
+use std::sync::{Arc, RwLock, RwLockReadGuard, RwLockWriteGuard};
 
-use chrono::{DateTime, Utc};
-use folkmoot_commons::{
-    Command, Decided, Event, Fact, Refusal, Rule, State, Undo, decide, ensure, replay,
-};
+use folkmoot_commons::{Archive, Event, Rule};
 use tokio::runtime::Handle;
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio::task::spawn_blocking;
 use uuid::Uuid;
 
 use super::commit::{PreparedAppend, WarmConnection};
-use super::eligibility::Eligibility;
+use super::draft::{Changes, Item, Outcome, decide_all};
 use super::entry::{Entry, Tip};
 use super::limits::estimate_cost;
 use super::log::Log;
+use super::memory::Memory;
 use crate::blocking::{lock, offload_if};
 use crate::database::DatabaseError;
 
@@ -34,32 +32,6 @@ const OFFLOAD_COST: usize = 64;
 /// How many times a batch is attempted while other processes keep appending first.
 const MAX_ATTEMPTS: usize = 20;
 
-/// The source of one event.
-pub(super) enum Item {
-    /// A command, with the time and the eligibility checks under which to decide it.
-    Command(Command, DateTime<Utc>, Arc<Eligibility>),
-    /// An event that another server has written.
-    Replica(Event),
-}
-
-impl Item {
-    fn fact(&self) -> &Fact {
-        match self {
-            Self::Command(command, ..) => &command.fact,
-            Self::Replica(event) => &event.fact,
-        }
-    }
-
-    fn id(&self) -> Uuid {
-        match self {
-            Self::Command(command, ..) => command.event_id,
-            Self::Replica(event) => event.event_id,
-        }
-    }
-}
-
-type Outcome = Result<Vec<Event>, Refusal>;
-
 /// Items that are written atomically.
 struct Job {
     items: Vec<Item>,
@@ -70,7 +42,7 @@ struct Job {
 
 /// A handle to the writer task and the state that it maintains.
 pub(super) struct Writer {
-    state: Arc<RwLock<State>>,
+    memory: Arc<RwLock<Memory>>,
     jobs: mpsc::Sender<Job>,
     pub tip: watch::Receiver<Tip>,
     is_busy: watch::Receiver<bool>,
@@ -78,17 +50,17 @@ pub(super) struct Writer {
 
 impl Writer {
     /// Loads the state from the snapshots and starts the writer task, which ends when the handle is dropped.
-    pub async fn open(log: Log) -> Result<Self, DatabaseError> {
+    pub async fn open(log: Log, archive: Arc<dyn Archive>) -> Result<Self, DatabaseError> {
         let task = WriterTask {
             log,
-            state: Arc::default(),
+            memory: Arc::new(RwLock::new(Memory::new(archive))),
             tip: watch::Sender::default(),
             is_busy: watch::Sender::default(),
         };
         task.catch_up().await?;
         let (jobs, queue) = mpsc::channel(MAX_BATCH_JOBS);
         let handle = Self {
-            state: Arc::clone(&task.state),
+            memory: Arc::clone(&task.memory),
             jobs,
             tip: task.tip.subscribe(),
             is_busy: task.is_busy.subscribe(),
@@ -97,8 +69,13 @@ impl Writer {
         Ok(handle)
     }
 
-    pub fn state(&self) -> RwLockReadGuard<'_, State> {
-        lock(|| self.state.try_read(), || self.state.read())
+    pub fn memory(&self) -> RwLockReadGuard<'_, Memory> {
+        lock(|| self.memory.try_read(), || self.memory.read())
+    }
+
+    /// Takes effect with the next batch.
+    pub fn set_cache_size(&self, size: usize) {
+        lock_for_writing(&self.memory).cache_size = size;
     }
 
     pub async fn write(&self, items: Vec<Item>) -> Outcome {
@@ -122,7 +99,7 @@ impl Writer {
 
 struct WriterTask {
     log: Log,
-    state: Arc<RwLock<State>>,
+    memory: Arc<RwLock<Memory>>,
     tip: watch::Sender<Tip>,
     is_busy: watch::Sender<bool>,
 }
@@ -130,8 +107,7 @@ struct WriterTask {
 /// The result of deciding a batch. It is valid only if the log still ends where it did then.
 struct Plan {
     outcomes: Vec<Outcome>,
-    /// The new events, each with its aggregate's index in the state.
-    new: Vec<(usize, Decided)>,
+    new: Changes,
     /// `None` if there are no new events, or once the commit has started.
     statements: Option<PreparedAppend>,
     /// The tip after the commit.
@@ -220,9 +196,15 @@ impl WriterTask {
         next.plan = ahead;
         let ids = plan.new.iter().map(|(_, one)| one.event.event_id);
         let first = self.tip.borrow().position + 1;
-        self.log.extend_index(ids.zip(first..));
-        let changed = plan.new.into_iter().map(|(_, one)| one.aggregate);
-        offload_if(plan.is_slow, || self.publish(changed, plan.tip));
+        self.log.index().extend(ids.zip(first..));
+        let changed = plan
+            .new
+            .into_iter()
+            .map(|(place, one)| (place, one.aggregate));
+        offload_if(plan.is_slow, || {
+            lock_for_writing(&self.memory).load(changed)
+        });
+        self.tip.send_replace(plan.tip);
         Ok(plan.outcomes)
     }
 
@@ -265,26 +247,14 @@ impl WriterTask {
         known: HashMap<Uuid, Event>,
         previous: Option<&Plan>,
     ) -> Result<Plan, DatabaseError> {
-        let (outcomes, new) = self.change(|state| {
-            let earlier = previous.iter().flat_map(|plan| &plan.new);
-            let earlier = earlier
-                .map(|(_, one)| state.put(one.aggregate.clone()))
-                .collect();
-            let mut draft = Draft {
-                state,
-                known,
-                new: Vec::new(),
-                added: HashMap::new(),
-                undo_log: Vec::new(),
-            };
-            let outcomes = jobs
-                .iter()
-                .map(|job| draft.add_atomically(&job.items))
-                .collect();
-            draft.state.undo(draft.undo_log);
-            draft.state.undo(earlier);
-            (outcomes, draft.new)
-        });
+        let (outcomes, new) = {
+            let mut memory = lock_for_writing(&self.memory);
+            memory.evict();
+            let earlier = previous.map_or(&[][..], |plan| &plan.new);
+            let items = jobs.iter().map(|job| job.items.as_slice());
+            decide_all(&mut memory.state, items, known, earlier)
+                .ok_or_else(DatabaseError::archive_unavailable)?
+        };
         let tip = previous.map_or_else(|| self.tip.borrow().clone(), |plan| plan.tip.clone());
         let (statements, tip) = self.log.prepare_append(tip, &new)?;
         Ok(Plan {
@@ -330,21 +300,25 @@ impl WriterTask {
         if self.log.tip_at(last.position).await? != last {
             return Err(DatabaseError::Shortened(last.position));
         }
-        let (changed, tip) = self.log.snapshots(last.position).await?;
-        let ids = self.log.ids(last.position, tip.position).await?;
-        self.log.extend_index(ids);
-        offload_if(changed.len() >= OFFLOAD_COST, || self.publish(changed, tip));
+        let load = |batch: Vec<_>| {
+            offload_if(batch.len() >= OFFLOAD_COST, || {
+                let mut memory = lock_for_writing(&self.memory);
+                memory.load(batch);
+                // Later on, the index can't find these aggregates yet. At startup nobody looks for them.
+                if last.position == 0 && self.tip.receiver_count() == 0 {
+                    memory.evict();
+                }
+            });
+        };
+        let end = self.log.snapshots(last.position, load).await?;
+        self.log.index().catch_up(self.log.database(), end).await?;
+        self.tip.send_replace(self.log.tip_at(end).await?);
         Ok(true)
     }
+}
 
-    fn publish(&self, changed: impl IntoIterator<Item = folkmoot_commons::Aggregate>, tip: Tip) {
-        self.change(|state| changed.into_iter().for_each(|one| drop(state.put(one))));
-        self.tip.send_replace(tip);
-    }
-
-    fn change<T>(&self, change: impl FnOnce(&mut State) -> T) -> T {
-        change(&mut lock(|| self.state.try_write(), || self.state.write()))
-    }
+fn lock_for_writing(memory: &RwLock<Memory>) -> RwLockWriteGuard<'_, Memory> {
+    lock(|| memory.try_write(), || memory.write())
 }
 
 /// Takes jobs from the queue until the batch is worth deciding ahead. This is cancel safe.
@@ -375,67 +349,4 @@ async fn receive(queue: &mut mpsc::Receiver<Job>, jobs: &mut Vec<Job>) -> bool {
 
 fn cost(jobs: &[Job]) -> usize {
     jobs.iter().map(|job| job.cost).sum()
-}
-
-/// The state with a batch's changes applied, and the records needed to undo them.
-struct Draft<'s> {
-    state: &'s mut State,
-    known: HashMap<Uuid, Event>,
-    /// The new events, each with its aggregate's index in the state.
-    new: Vec<(usize, Decided)>,
-    /// Maps an event's id to its index in `new`.
-    added: HashMap<Uuid, usize>,
-    undo_log: Vec<Undo>,
-}
-
-impl Draft<'_> {
-    fn add_atomically(&mut self, items: &[Item]) -> Outcome {
-        let before = self.new.len();
-        let outcome: Outcome = items.iter().map(|item| self.add(item)).collect();
-        if outcome.is_err() {
-            self.state.undo(self.undo_log.split_off(before));
-            for (_, undone) in self.new.drain(before..) {
-                self.added.remove(&undone.event.event_id);
-            }
-        }
-        outcome
-    }
-
-    fn add(&mut self, item: &Item) -> Result<Event, Refusal> {
-        let added = self
-            .added
-            .get(&item.id())
-            .map(|nth| &self.new[*nth].1.event);
-        if let Some(known) = added.or_else(|| self.known.get(&item.id())) {
-            let is_same = match item {
-                Item::Command(command, ..) => command.statement() == known.command().statement(),
-                Item::Replica(event) => event == known,
-            };
-            ensure!(
-                is_same,
-                KeyReused,
-                "this idempotency key made event {}, which says something else",
-                known.event_id
-            );
-            return Ok(known.clone());
-        }
-        let decided = match item {
-            Item::Command(command, now, eligibility) => {
-                let decided = decide(self.state, command, *now)?;
-                eligibility.check(self.state, &decided.aggregate)?;
-                decided
-            }
-            Item::Replica(event) => replay(self.state, event)?,
-        };
-        let event = decided.event.clone();
-        let place = self
-            .state
-            .place(event.aggregate_id)
-            .unwrap_or(self.state.all().len());
-        self.undo_log
-            .push(self.state.put(decided.aggregate.clone()));
-        self.added.insert(event.event_id, self.new.len());
-        self.new.push((place, decided));
-        Ok(event)
-    }
 }

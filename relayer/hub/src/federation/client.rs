@@ -69,7 +69,10 @@ impl FederationClient {
         let now = self.chain.now()?;
         for command in &mut commands {
             let group = self.store.group_of(command.actor.cooperative)?;
-            let caveats = Some(self.store.read(|state| command.caveats(state, now)));
+            let caveats = Some(
+                self.store
+                    .try_read(|state| Ok(command.caveats(state, now)))?,
+            );
             let seal = self
                 .accounts
                 .seal(&group, &command.text_to_seal(caveats))

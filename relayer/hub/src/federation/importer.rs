@@ -94,7 +94,7 @@ impl Importer {
         );
         let known = self
             .store
-            .read(|state| state.get(event.aggregate_id).map(|one| one.head.clone()));
+            .try_read(|state| Ok(state.get(event.aggregate_id).map(|one| one.head.clone())))?;
         let affected = known.map_or(event.participants, |head| head.participants);
         if !affected.iter().any(|id| {
             self.store
@@ -196,7 +196,7 @@ impl Importer {
 
     async fn verify_and_append(&self, groups: &[String], event: &Event) -> Result<(), Refusal> {
         self.check_time(event).await?;
-        let before = self.store.read(|state| {
+        let before = self.store.try_read(|state| {
             replay(state, event).map(|_| state.get(event.aggregate_id).map(|one| one.head.clone()))
         })?;
         // An action by another server's member needs that server's seal.

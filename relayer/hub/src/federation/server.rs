@@ -115,7 +115,7 @@ impl FederationServer {
             );
             ensure!(
                 self.store
-                    .read(|state| self.accounts.home_server(state, command))?
+                    .try_read(|state| self.accounts.home_server(state, command))?
                     .is_none(),
                 Unknown,
                 "what command {id} is about is not written by this server"

@@ -13,10 +13,11 @@ use uuid::Uuid;
 
 use super::content::linked_hash;
 use super::motions::Motions;
-use crate::chain::ChainReader;
+use crate::chain::{ChainReader, GroupCache};
 use crate::event_store::EventStore;
 
 pub(crate) struct Proofs {
+    adopted: GroupCache<HashSet<String>>,
     chain: Arc<ChainReader>,
     store: Arc<EventStore>,
     motions: Arc<Motions>,
@@ -25,6 +26,7 @@ pub(crate) struct Proofs {
 impl Proofs {
     pub fn new(chain: &Arc<ChainReader>, store: &Arc<EventStore>, motions: &Arc<Motions>) -> Self {
         Self {
+            adopted: GroupCache::default(),
             chain: Arc::clone(chain),
             store: Arc::clone(store),
             motions: Arc::clone(motions),
@@ -63,7 +65,7 @@ impl Proofs {
 
     /// Returns the hashes that each of the network's groups has adopted, according to the journal. This hint saves node
     /// queries.
-    pub fn adopted_hashes(&self) -> HashMap<String, HashSet<String>> {
+    pub fn adopted_hashes(&self) -> HashMap<String, Arc<HashSet<String>>> {
         let hashes = |group: &Group| {
             let executed = group
                 .proposals()
@@ -81,7 +83,7 @@ impl Proofs {
             .values()
             .filter(|group| self.chain.is_in_network(group.address()));
         groups
-            .map(|group| (group.address().to_owned(), hashes(group)))
+            .map(|group| (group.address().to_owned(), self.adopted.get(group, hashes)))
             .collect()
     }
 

@@ -31,6 +31,9 @@ impl Hub {
                 self.every("concluding", Duration::from_secs(1), || self.conclude()),
                 self.every("federating", Duration::from_secs(3), federate),
                 self.every("projecting", Duration::from_millis(200), project),
+                self.every("indexing", Duration::from_secs(1), || self
+                    .store
+                    .flush_index()),
                 self.every("auditing", Duration::from_secs(1), || self.audit.flush()),
                 self.every("syncing sessions", Duration::from_secs(1), sync_sessions),
                 self.every("reconciling", Duration::from_secs(60), || self.maintain()),
@@ -68,6 +71,7 @@ impl Hub {
         self.federation_client.sync().await?;
         self.reconciler.conclude().await?;
         self.maintain().await?;
+        self.store.flush_index().await?;
         self.audit.flush().await?;
         self.projector.project().await
     }

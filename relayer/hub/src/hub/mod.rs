@@ -111,7 +111,7 @@ impl Hub {
         let http = http_client(&settings.authorities)?;
         let journal = settings.journal.open().await?;
         let chain = Arc::new(ChainReader::new(&settings.network, client, model));
-        let store = Arc::new(EventStore::open(database, &chain).await?);
+        let store = Arc::new(EventStore::open(database, &settings.database, &chain).await?);
         let hub = Arc::new(Self::assemble(
             settings, &http, journal, chain, store, &relayer, clock,
         ));

@@ -7,13 +7,14 @@ use uuid::Uuid;
 
 use super::Hub;
 use crate::downloads::Download;
-use crate::event_store::Entry;
+use crate::event_store::{Entry, Filter, Start};
 
 impl Hub {
     /// Calls `look` with the current state of all aggregates.
     ///
     /// Check a [`Caller`]'s permissions before showing them any of it. Writes are blocked
-    /// until `look` returns, and `look` must not call the hub.
+    /// until `look` returns, and `look` must not call the hub. On a large log, prefer [`Hub::aggregates`] and
+    /// [`Hub::newest`] to [`State::all`] and [`State::of`].
     pub fn read<T>(&self, look: impl FnOnce(&State) -> T) -> T {
         self.store.read(look)
     }
@@ -41,6 +42,24 @@ impl Hub {
         query: &AggregateQuery,
     ) -> Result<Aggregates, Refusal> {
         self.queries.aggregates(caller, query)
+    }
+
+    /// Returns the newest aggregates that match a filter and that the caller may read, newest first.
+    ///
+    /// # Errors
+    /// The database is unreachable.
+    pub fn newest(
+        &self,
+        caller: &Caller,
+        filter: Filter,
+        limit: usize,
+    ) -> Result<Vec<Aggregate>, Refusal> {
+        self.store.list(caller, filter, Start::Newest, limit)
+    }
+
+    /// Sets how many recent aggregates and event ids stay in memory. Open aggregates always do. The default is 16,384.
+    pub fn set_cache_size(&self, size: usize) {
+        self.store.set_cache_size(size);
     }
 
     /// Searches the resources of the network's current cooperatives. Writes continue during the search.

@@ -1,5 +1,6 @@
 //! Members and their profiles. The log holds profiles only in encrypted form, so destroying a key erases one.
 
+use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
 use folkmoot_commons::wire::Personal;
@@ -14,7 +15,7 @@ use tokio::sync::Mutex;
 use uuid::Uuid;
 
 use super::member_keys::MemberKeys;
-use crate::chain::{ChainReader, GroupAccounts};
+use crate::chain::{ChainReader, GroupAccounts, GroupCache};
 use crate::database::{DatabaseError, Service};
 use crate::event_store::{EventStore, check_idempotency_key};
 use crate::hash::digest;
@@ -27,6 +28,9 @@ pub(crate) struct Members {
     keys: MemberKeys,
     /// Held while a member's key is used or destroyed.
     key_lock: Mutex<()>,
+    successions: GroupCache<BTreeMap<SeatId, Succession>>,
+    /// The events of the resets that are known to be in the log, so that checking again costs no query.
+    resets: Mutex<HashSet<Uuid>>,
     chain: Arc<ChainReader>,
     accounts: Arc<GroupAccounts>,
     store: Arc<EventStore>,
@@ -42,6 +46,8 @@ impl Members {
         Self {
             keys: MemberKeys::new(settings, accounts, store),
             key_lock: Mutex::default(),
+            successions: GroupCache::default(),
+            resets: Mutex::default(),
             chain: Arc::clone(chain),
             accounts: Arc::clone(accounts),
             store: Arc::clone(store),
@@ -179,12 +185,12 @@ impl Members {
             Some(id),
             Fact::RolesAssigned(Roles { roles }),
         );
-        let is_done = || self.store.log().contains(reset.event_id);
-        if !is_done() {
+        let is_done = || self.is_reset_recorded(reset.event_id);
+        if !is_done().await? {
             // Another process may have reset the seat, and the stored key would then be the new holder's.
             self.store.catch_up().await?;
         }
-        if is_done() {
+        if is_done().await? {
             return Ok(());
         }
         if let Some(before) = self
@@ -197,6 +203,14 @@ impl Members {
             .append(vec![registration(home, seat), reset])
             .await
             .map(drop)
+    }
+
+    async fn is_reset_recorded(&self, event: Uuid) -> Result<bool, Refusal> {
+        let mut resets = self.resets.lock().await;
+        if !resets.contains(&event) && !self.store.log().find(&[event]).await?.is_empty() {
+            resets.insert(event);
+        }
+        Ok(resets.contains(&event))
     }
 
     /// Deletes a member's key and bound accounts, and records the erasure. The caller must hold `key_lock`.
@@ -234,7 +248,8 @@ impl Members {
             let Some(home) = self.store.cooperative_of(group.address()) else {
                 continue;
             };
-            for (SeatId(seat), since) in group.successions() {
+            let successions = self.successions.get(group, Group::successions);
+            for (&SeatId(seat), &since) in successions.iter() {
                 if self.store.read(|state| {
                     state.get(Member::id(home, seat)).is_some() && self.accounts.serves(state, home)
                 }) {

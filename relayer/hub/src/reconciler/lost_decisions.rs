@@ -48,24 +48,19 @@ impl Reconciler {
                     && one.view.content_hash.to_hex() == proof.content_hash
             })
         };
-        self.store.read(|state| {
-            let own = state
-                .all()
-                .iter()
-                .rev()
-                .map(|one| &one.head)
-                .filter(|head| {
-                    !head.proofs.is_empty()
-                        && head
-                            .participants
-                            .iter()
-                            .any(|id| self.accounts.serves(state, *id))
-                });
+        self.store.read_citations(|state, citations| {
+            let own = citations.iter().filter_map(|(proof, firsts)| {
+                let own = firsts
+                    .iter()
+                    .filter(|(cooperative, _)| self.accounts.serves(state, **cooperative));
+                let (_, id) = own.map(|(_, first)| first).min()?;
+                Some((proof, Some(*id)))
+            });
             let mandates = state
                 .of(Kind::Cooperative)
                 .filter_map(|one| one.head.proofs.last());
             let mut all: BTreeMap<&Proof, _> = mandates.map(|proof| (proof, None)).collect();
-            all.extend(own.flat_map(|head| head.proofs.iter().map(|proof| (proof, Some(head.id)))));
+            all.extend(own);
             all.into_iter()
                 .filter(|(proof, _)| !is_confirmed(proof))
                 .map(|(proof, about)| (proof.clone(), about))

@@ -1,12 +1,13 @@
 //! Detects payments that cite an agreement but weren't owed under it.
 
 use folkmoot_api::action::Action;
-use folkmoot_commons::{Head, Refusal};
+use folkmoot_commons::{Head, Proof, Refusal};
 use folkmoot_journal::Proposal;
 use folkmoot_rules::Status;
 use uuid::Uuid;
 
 use super::Reconciler;
+use crate::event_store::Citations;
 use crate::governance::{adopted_motion, cited};
 
 impl Reconciler {
@@ -46,7 +47,15 @@ impl Reconciler {
                 .iter()
                 .any(|one| adopted_motion(one).is_some());
         let (id, _) = is_paid.then(|| cited(content))??;
-        self.store.read(|state| {
+        self.store.read_citations(|state, citations| {
+            // Most payments were recorded as this agreement's, which is known without fetching it.
+            if is_cited(
+                citations,
+                (payer, state.group_of(payer)?, view.proposal.0),
+                id,
+            ) {
+                return None;
+            }
             let head = &state.get(id).filter(|one| one.kind().is_dealing())?.head;
             let payees = head
                 .participants
@@ -67,4 +76,23 @@ impl Reconciler {
             .then(|| head.clone())
         })
     }
+}
+
+/// Whether a cooperative's proposal in its own group is among the proofs of the aggregate `about`.
+fn is_cited(
+    citations: &Citations,
+    (cooperative, group, proposal): (Uuid, &str, u64),
+    about: Uuid,
+) -> bool {
+    let least = Proof {
+        cooperative,
+        group: group.to_owned(),
+        proposal,
+        ..Proof::default()
+    };
+    (citations.range(least..))
+        .take_while(|(proof, _)| {
+            (proof.cooperative, &*proof.group, proof.proposal) == (cooperative, group, proposal)
+        })
+        .any(|(_, firsts)| firsts.values().any(|(_, id)| *id == about))
 }

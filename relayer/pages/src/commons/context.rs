@@ -3,11 +3,15 @@
 use folkmoot_api::msg::ProposalSpec;
 use folkmoot_commons::wire::{Personal, Request, Reservation};
 use folkmoot_commons::{Aggregate, Caller, Kind, Uuid};
-use folkmoot_hub::Hub;
+use folkmoot_hub::{Filter, Hub};
+use folkmoot_words::say;
 
 use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::ui::{Form, Page};
+
+/// The most aggregates that a page reads for one list.
+pub(super) const MAX_LISTED: usize = 1_000;
 
 const SECTIONS: [&str; 10] = [
     "find",
@@ -112,16 +116,29 @@ impl<'v> PageContext<'v> {
         form
     }
 
-    /// Returns the aggregates of a kind that the caller may read, newest first.
-    pub fn all(&self, kind: Kind) -> Vec<Aggregate> {
-        self.hub.read(|state| {
-            state
-                .of(kind)
-                .rev()
-                .filter(|one| self.caller.sees(one))
-                .cloned()
-                .collect()
-        })
+    /// Returns the matching aggregates that the caller may read, newest first. A page gets at most [`MAX_LISTED`] and says
+    /// so, and an export gets them all.
+    pub fn newest(&mut self, filter: Filter) -> Vec<Aggregate> {
+        let is_export = !self.req.query_param("table").is_empty();
+        let is_people = matches!(filter, Filter::Kind(Kind::Cooperative | Kind::Member, _));
+        let limit = if is_export || is_people {
+            usize::MAX - 1
+        } else {
+            MAX_LISTED
+        };
+        let mut found = self
+            .hub
+            .newest(&self.caller, filter, limit + 1)
+            .unwrap_or_else(|refusal| {
+                self.page.refusal(&refusal.into());
+                Vec::new()
+            });
+        if found.len() > limit {
+            found.truncate(limit);
+            self.page
+                .text(say!(self.req.words, "commons-only-newest", count = limit));
+        }
+        found
     }
 }
 

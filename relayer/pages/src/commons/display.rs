@@ -36,6 +36,11 @@ impl RequestContext {
         title.map_or_else(|| Text::code(id), |title| Text::link(title, path(id)))
     }
 
+    /// Like [`Self::aggregate_link`], without looking the aggregate up again. Not for members, whose names are on the chain.
+    pub(super) fn link_to(&self, head: &Head) -> Text {
+        Text::link(self.words.foreign(&head.title), path(head.id))
+    }
+
     pub(super) fn cooperatives(&self, ids: &[Uuid]) -> Text {
         ids.iter()
             .map(|id| self.aggregate_link(*id).text)
@@ -61,9 +66,11 @@ impl RequestContext {
         let Some(amount) = amount.into() else {
             return Text::default();
         };
-        let (plain, mark) = (amount.to_string(), self.words.decimal_mark());
-        Text::from(plain.replace('.', &mark.to_string()))
-            .valued(plain)
+        let number = self
+            .words
+            .minor_units(amount.cents, amount.currency.decimals());
+        Text::from(format!("{number} {}", amount.currency))
+            .valued(amount.to_string())
             .exported("value", super::fields::plain_amount(Some(amount)))
             .exported("currency", amount.currency)
             .exported("minor_units", amount.cents)

@@ -130,8 +130,9 @@ pub(super) fn amount(
 
 /// Formats an amount without its currency, with a decimal point.
 pub(super) fn plain_amount(amount: Option<Money>) -> String {
-    let text = amount.map(|amount| amount.to_string()).unwrap_or_default();
-    text.split(' ').next().unwrap_or_default().to_owned()
+    let format =
+        |amount: Money| Words::default().minor_units(amount.cents, amount.currency.decimals());
+    amount.map(format).unwrap_or_default()
 }
 
 pub(super) fn line() -> Control {

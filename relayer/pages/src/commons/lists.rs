@@ -1,13 +1,13 @@
 //! The pages that list aggregates, with the forms for adding to them.
 
 use folkmoot_commons::{
-    Aggregate, AidRequest, Body, Caller, Fact, InvestmentProposal, Kind, Labour, MAX_LIST,
+    Aggregate, AidRequest, Body, Caller, Fact, Head, InvestmentProposal, Kind, Labour, MAX_LIST,
     MAX_NAME, Payment, Permission, Share, Status, Uuid,
 };
-use folkmoot_hub::Hub;
+use folkmoot_hub::{Filter, Hub};
 use folkmoot_words::say;
 
-use super::context::{FormCommand, PageContext, path};
+use super::context::{FormCommand, MAX_LISTED, PageContext, path};
 use super::fields::amount;
 use crate::notifications::{CalendarEvent, EventStatus, calendar_of};
 use crate::request::RequestContext;
@@ -36,9 +36,19 @@ pub(super) fn overview(ctx: &mut PageContext<'_>) {
                 .is_some_and(|motion| motion.deciders.contains(&own))
             || one.head.status == Status::Open && ctx.caller.sees(one)
     };
-    let waiting = ctx
-        .hub
-        .read(|state| state.all().iter().filter(waits).cloned().collect());
+    let mut waiting: Vec<Aggregate> = ctx.hub.read(|state| {
+        // Open requests for aid may have left memory, so they are listed separately.
+        let is_open_aid =
+            |one: &Aggregate| one.kind() == Kind::MutualAid && one.head.status == Status::Open;
+        let others = state.in_memory().filter(|one| !is_open_aid(one));
+        others.filter(waits).cloned().collect()
+    });
+    waiting.extend(
+        ctx.newest(Filter::Kind(Kind::MutualAid, Some(Status::Open)))
+            .into_iter()
+            .rev(),
+    );
+    waiting.sort_by_key(|one| one.head.created_at);
     table(ctx, "awaited", waiting);
 }
 
@@ -66,7 +76,7 @@ pub(super) fn table(ctx: &mut PageContext<'_>, id: &'static str, all: Vec<Aggreg
                 _ => (req.time(one.head.created_at), req.money(one.head.amount)),
             };
             [
-                req.aggregate_link(one.head.id)
+                req.link_to(&one.head)
                     .noted(req.words.term("aggregate", one.kind().as_str())),
                 req.cooperatives(&one.head.participants),
                 when,
@@ -80,7 +90,8 @@ pub(super) fn table(ctx: &mut PageContext<'_>, id: &'static str, all: Vec<Aggreg
 pub(super) fn of_kind(ctx: &mut PageContext<'_>, name: &str, kind: Kind) {
     ctx.section(name);
     ctx.page.say(&format!("commons-{name}"));
-    table(ctx, "dealings", ctx.all(kind));
+    let all = ctx.newest(Filter::Kind(kind, None));
+    table(ctx, "dealings", all);
     match (
         kind,
         ctx.caller
@@ -171,17 +182,16 @@ fn investment(form: &mut Form<'_>, recipient: Uuid) -> Option<FormCommand> {
 pub(super) fn costs(ctx: &mut PageContext<'_>) {
     ctx.section("costs");
     ctx.page.say("commons-costs");
-    let (mut owed, mut paid) = (Vec::new(), Vec::new());
-    ctx.hub.read(|state| {
-        for Aggregate { head, .. } in state
-            .all()
-            .iter()
-            .rev()
-            .filter(|one| ctx.caller.is_among(false, &one.head.participants))
-        {
-            owed.extend(head.owed().iter().map(|payment| (head.id, *payment)));
-            paid.extend(head.paid.iter().map(|payment| (head.id, *payment)));
-        }
+    let with_payments = ctx.newest(Filter::WithPayments);
+    let is_own = |one: &&Aggregate| ctx.caller.is_among(false, &one.head.participants);
+    let of = |head: &Head, payments: &[Payment]| {
+        Vec::from_iter(payments.iter().map(|one| (ctx.req.link_to(head), *one)))
+    };
+    let paid = (with_payments.iter().filter(is_own)).flat_map(|one| of(&one.head, &one.head.paid));
+    let paid: Vec<_> = paid.collect();
+    let owed = ctx.hub.read(|state| {
+        let own = state.in_memory().rev().filter(is_own);
+        own.flat_map(|one| of(&one.head, one.head.owed())).collect()
     });
     let req = ctx.req;
     for (id, all) in [("owed", owed), ("paid", paid)] {
@@ -189,9 +199,9 @@ pub(super) fn costs(ctx: &mut PageContext<'_>) {
             id,
             ["what", "payer", "payee", "amount"],
             all,
-            |(id, Payment { from, to, amount })| {
+            |(link, Payment { from, to, amount })| {
                 [
-                    req.aggregate_link(id),
+                    link,
                     req.aggregate_link(from),
                     req.aggregate_link(to),
                     req.money(amount),
@@ -245,8 +255,19 @@ fn bookings(req: &RequestContext, hub: &Hub, caller: &Caller) -> Vec<CalendarEve
             url: format!("{}{}", req.site.settings.origin, path(id)),
         })
     };
-    hub.read(|state| {
-        let own = state.of(Kind::Booking).filter(|one| caller.sees(one));
-        own.filter_map(date).collect()
-    })
+    let mut dates: Vec<_> = hub.read(|state| {
+        let current = state
+            .in_memory()
+            .filter(|one| one.slot().is_some() && caller.sees(one));
+        current.filter_map(date).collect()
+    });
+    for status in [Status::Cancelled, Status::Lapsed, Status::Annulled] {
+        let ended = hub.newest(
+            caller,
+            Filter::Kind(Kind::Booking, Some(status)),
+            MAX_LISTED,
+        );
+        dates.extend(ended.unwrap_or_default().iter().rev().filter_map(date));
+    }
+    dates
 }

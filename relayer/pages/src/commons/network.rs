@@ -6,6 +6,7 @@ use folkmoot_commons::{
     Arrangements, Currency, Fact, GovernanceModel, Kind, MAX_NAME, Permission, Registration, Role,
     Tender,
 };
+use folkmoot_hub::Filter;
 
 use super::context::{FormCommand, PageContext};
 use super::fields::line;
@@ -15,7 +16,11 @@ use crate::ui::{Control, Form, Text};
 
 pub(super) async fn show(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
     ctx.section("network");
-    let (req, cooperatives, members) = (ctx.req, ctx.all(Kind::Cooperative), ctx.all(Kind::Member));
+    let (req, cooperatives, members) = (
+        ctx.req,
+        ctx.newest(Filter::Kind(Kind::Cooperative, None)),
+        ctx.newest(Filter::Kind(Kind::Member, None)),
+    );
     let registered = cooperatives
         .iter()
         .rev()

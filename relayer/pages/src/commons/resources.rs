@@ -4,8 +4,8 @@ use chrono::{NaiveDate, NaiveTime, TimeDelta};
 use folkmoot_commons::wire::{Request, Reservation, Series};
 use folkmoot_commons::{
     Access, Aggregate, Cancellation, CostModel, Currency, Days, ExchangeProposal, ExchangeTerms,
-    Fact, Found, Kind, Location, MAX_LIST, MAX_NAME, Period, Permission, Recurrence, Resource,
-    Search, Share, Unit, Uuid, ensure,
+    Fact, Found, Location, MAX_LIST, MAX_NAME, Period, Permission, Recurrence, Resource, Search,
+    Share, Unit, Uuid, ensure,
 };
 use folkmoot_words::say;
 
@@ -304,7 +304,14 @@ pub(super) fn book(
                 (it.proposal.resource_id, it.proposal.requesting_cooperative) == (id, own)
             })
     };
-    let exchanges: Vec<_> = ctx.all(Kind::Exchange).into_iter().filter(allows).collect();
+    let exchanges: Vec<_> = ctx.hub.read(|state| {
+        state
+            .pending()
+            .filter(|one| ctx.caller.sees(one))
+            .cloned()
+            .filter(allows)
+            .collect()
+    });
     if resource.access_model != Access::ByExchange || own == one.head.home || !exchanges.is_empty()
     {
         ctx.page.heading("submit-booking_requested");

@@ -23,6 +23,7 @@ commons-aid = All cooperatives of the network read what is asked and offered her
 commons-labour = Record your work. Somebody else, of the cooperative that it was for, confirms it.
 commons-investments = Propose something that your cooperative would build or buy, and that several pay for.
 commons-disputes = A dispute holds its dealing until all sides have decided. A server raises one when two records differ.
+commons-only-newest = Only the newest { $count } entries are listed here. The download has all of them.
 commons-costs = Each treasury pays by its own decision. A cost counts as paid once all its shares are.
 commons-profile = Only you, your stewards and whoever runs this server read this. You can erase it at any time.
 commons-calendar = Download for your calendar

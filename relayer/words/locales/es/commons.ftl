@@ -23,6 +23,7 @@ commons-aid = Todas las cooperativas de la red leen lo que se pide y se ofrece a
 commons-labour = Anota tu trabajo. Lo confirma otra persona de la cooperativa para la que fue.
 commons-investments = Propón algo que tu cooperativa construiría o compraría y que pagan varias.
 commons-disputes = Una disputa detiene su trato hasta que todas las partes deciden. Un servidor abre una cuando dos registros difieren.
+commons-only-newest = Aquí solo aparecen las { $count } entradas más recientes. La descarga las incluye todas.
 commons-costs = Cada tesorería paga por decisión propia. Un coste consta como pagado cuando lo están todas sus partes.
 commons-profile = Solo lo leen tú, tus responsables y quien lleva este servidor. Puedes borrarlo cuando quieras.
 commons-calendar = Descargar para tu calendario

@@ -4,6 +4,7 @@ use std::time::Instant;
 
 use folkmoot_commons::wire::Reservation;
 use folkmoot_commons::{Kind, MAX_LIST, Period, Rule, Search};
+use folkmoot_hub::Filter;
 use futures::future::join_all;
 use serde_json::json;
 
@@ -45,8 +46,10 @@ fn by_everything(nth: usize) -> Search {
 impl Bench {
     /// Books an open time of every tenth resource, so that searches have bookings to check.
     pub(super) async fn book_some(&self) -> Result<(), Failure> {
-        let bookings: Vec<_> = self.hub.read(|state| {
-            let some = state.of(Kind::Resource).step_by(10).enumerate();
+        let resources =
+            (self.hub).newest(&self.caller, Filter::Kind(Kind::Resource, None), usize::MAX)?;
+        let bookings: Vec<_> = {
+            let some = resources.iter().rev().step_by(10).enumerate();
             some.filter_map(|(nth, one)| {
                 let resource = one.resource()?;
                 let period = *resource.free(upcoming(nth, 7 * 24), []).first()?;
@@ -55,7 +58,8 @@ impl Bench {
                     .then(|| event("booking_requested", &data))
             })
             .collect()
-        });
+        };
+        drop(resources);
         for batch in bookings.chunks(MAX_LIST) {
             self.append(batch.to_vec()).await?;
         }

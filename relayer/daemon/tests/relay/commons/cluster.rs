@@ -286,6 +286,8 @@ impl Cluster {
     pub async fn start(&mut self, nth: usize) {
         let config = &self.servers[nth].config;
         let relay = self.world.relay_from(config, &self.served_by(nth)).await;
+        // Every test then also checks that aggregates work after they have left memory.
+        relay.commons().unwrap().hub.set_cache_size(0);
         relay.settle().await.unwrap();
         relay.refresh_pages().await.unwrap();
         self.servers[nth].relay = Some(relay);

@@ -1,7 +1,6 @@
 //! Integration tests of the relayer on the embedded chain, over real sockets and with real signatures.
 //!
-//! The main harness is `relay/world.rs`. `builders.rs` builds seats and charters, `venture.rs` sets up a joint group,
-//! `browser.rs` drives the web app, and `commons/cluster.rs` sets up commons servers.
+//! The harness is in `tests/harness`, and `relay/venture.rs` sets up a joint group.
 #![expect(
     clippy::unwrap_used,
     clippy::expect_used,
@@ -15,9 +14,6 @@ mod relay {
     mod api;
     mod backup;
     mod ballots;
-    mod browser;
-    mod builders;
-    mod commons;
     mod decisions;
     mod disk;
     mod docs;
@@ -32,7 +28,6 @@ mod relay {
     mod operator_requests;
     mod orders;
     mod oversight;
-    mod pages;
     mod peers;
     mod query_load;
     mod rate_limits;
@@ -42,5 +37,4 @@ mod relay {
     mod rollbacks;
     mod venture;
     mod wallets;
-    mod world;
 }

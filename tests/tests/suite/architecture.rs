@@ -351,6 +351,7 @@ fn arrows_between_the_crates_go_one_way() {
             "chaos",
             "compat",
             "conformance",
+            "harness",
             "durability",
             "stories",
             "xtask",
@@ -359,10 +360,14 @@ fn arrows_between_the_crates_go_one_way() {
     assert_eq!(own, named);
 }
 
-/// Cargo lets a crate's tests use what is built on that crate; then neither can be taken without the other.
+/// Cargo lets a crate's tests depend on crates that depend on it, which makes them as slow to build as those. Only the
+/// hub's and the web app's tests may, because they run against a whole server.
 #[test]
 fn the_tests_of_a_crate_do_not_turn_an_arrow_round() {
-    let mut left = dependencies_of(|_| true);
+    let (mut left, mut normal) = (dependencies_of(|_| true), dependencies());
+    for name in ["folkmoot-hub", "folkmoot-pages"] {
+        left.extend(normal.remove_entry(name));
+    }
     while !left.is_empty() {
         let at_the_ground: Vec<String> = left
             .iter()

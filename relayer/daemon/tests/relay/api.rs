@@ -3,10 +3,9 @@
 use std::time::Duration;
 
 use folkmoot_chain::Node;
+use harness::builders::{charter, ethereum, member, signer};
+use harness::world::World;
 use serde_json::{Value, json};
-
-use super::builders::{charter, ethereum, member, signer};
-use super::world::World;
 
 async fn group() -> (World, String) {
     let world = World::with(&["founder", "carrier", "Ann", "north's relayer"]).await;

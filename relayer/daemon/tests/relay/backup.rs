@@ -1,32 +1,15 @@
 //! Backing up a running relayer, and restoring it on another machine.
 
-use std::path::Path;
-use std::process::Command;
 use std::sync::Arc;
 use std::time::Duration;
 
 use folkmoot_daemon::duty::NoFaults;
 use folkmoot_rules::{Choice, Status};
+use harness::backup::backup;
+use harness::builders::spend;
 
-use super::builders::spend;
 use super::restarts::events;
 use super::venture::Venture;
-
-pub fn backup(what: &str, file: &Path, home: &Path) -> Result<(), String> {
-    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../scripts/relay-backup");
-    let mut command = Command::new(script);
-    let output = command
-        .arg(what)
-        .arg(file)
-        .arg("--home")
-        .arg(home)
-        .output()
-        .unwrap();
-    match output.status.success() {
-        true => Ok(()),
-        false => Err(String::from_utf8_lossy(&output.stderr).into_owned()),
-    }
-}
 
 #[tokio::test]
 #[ignore = "needs sqlite3: scripts/operators-guide runs it"]

@@ -13,12 +13,12 @@ use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::{BallotFields, Choice, ProofError, ProposalId, ethereum_address, is_low_s};
 use folkmoot_store::BallotState;
 use folkmoot_wallets::{SignatureError, check_signature};
+use harness::builders::{charter, ethereum, member, signer};
+use harness::world::{DAY, World};
 use serde_json::{Value, json};
 use tokio::sync::Semaphore;
 
-use super::builders::{charter, ethereum, member, signer};
 use super::receipts::Gate;
-use super::world::{DAY, World};
 
 /// Creates the group `north` with an open proposal. Ann has a Cosmos account, and Eve, Eli and Eno have Ethereum
 /// wallets.

@@ -5,11 +5,11 @@ use std::sync::Arc;
 use folkmoot_group::charter::Stage;
 use folkmoot_group::msg::Verdict;
 use folkmoot_rules::{Choice, Outcome, Seconds, Signal, Status, UpstreamBallot};
+use harness::builders::{account, charter, member, spend};
+use harness::world::{DAY, World};
 use serde_json::json;
 
-use super::builders::{account, charter, member, spend};
 use super::venture::Venture;
-use super::world::{DAY, World};
 
 #[tokio::test]
 async fn a_joint_decision_goes_from_fan_out_to_payment() {

@@ -9,11 +9,11 @@ use folkmoot_chain::clock::Clock;
 use folkmoot_daemon::duty::NoFaults;
 use folkmoot_daemon::relay::{Signers, start};
 use folkmoot_rules::Choice;
+use harness::builders::{account, charter, member, signer};
+use harness::world::{DAY, World};
 use serde_json::Value;
 
-use super::builders::{account, charter, member, signer};
 use super::venture::Venture;
-use super::world::{DAY, World};
 
 /// Longer than the scheduler's delay between retries.
 const RETRY_DELAY: Duration = Duration::from_secs(60);

@@ -3,11 +3,11 @@
 use folkmoot_chain::keystore::EthereumSigner;
 use folkmoot_group::msg::SeatSpec;
 use folkmoot_group::wallet::{Holder, Wallet};
+use harness::builders::{charter, member, signer};
+use harness::world::World;
 use serde_json::{Value, json};
 
-use super::builders::{charter, member, signer};
 use super::openapi::ApiSpec;
-use super::world::World;
 
 const TEXT: &str = include_str!("../../../../docs/api.md");
 /// The key of the wallet in the examples.

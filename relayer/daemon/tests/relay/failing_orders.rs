@@ -7,11 +7,11 @@ use folkmoot_daemon::config::Config;
 use folkmoot_daemon::metrics::DutyLabels;
 use folkmoot_daemon::relay::Relay;
 use folkmoot_group::msg::Text;
+use harness::builders::{charter, signer};
+use harness::world::World;
 use serde_json::json;
 
-use super::builders::{charter, signer};
 use super::orders::proposes;
-use super::world::World;
 
 /// Two groups that Eve belongs to, on a chain behind a proxy.
 struct TwoGroups {

@@ -6,10 +6,10 @@ use folkmoot_chain::{Node, Signer};
 use folkmoot_daemon::relay::Relay;
 use folkmoot_rules::{Choice, ProposalId, Status};
 use folkmoot_store::{DutyFilter, DutyState, PageRequest};
+use harness::builders::{account, charter, member, spend};
+use harness::world::{DAY, GENESIS, World};
 
-use super::builders::{account, charter, member, spend};
 use super::venture::Venture;
-use super::world::{DAY, GENESIS, World};
 
 const HOUR: u64 = 3_600;
 

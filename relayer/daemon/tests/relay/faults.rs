@@ -9,10 +9,10 @@ use folkmoot_daemon::duty::NoFaults;
 use folkmoot_daemon::relay::{Signers, start};
 use folkmoot_rules::{Choice, Status};
 use folkmoot_store::{SqliteStore, Store};
+use harness::builders::{account, charter, member, spend};
+use harness::world::World;
 
-use super::builders::{account, charter, member, spend};
 use super::venture::Venture;
-use super::world::World;
 
 #[tokio::test]
 async fn two_relayers_of_the_same_groups_do_everything_once() {

@@ -7,10 +7,9 @@ use faults::{Fault, Gate, Proxy, Rule};
 use folkmoot_chain::{Client, Node};
 use folkmoot_daemon::relay::{Relay, Signers, start};
 use folkmoot_rules::{Choice, ProposalId, Status};
+use harness::builders::{account, charter, member, signer, spend};
+use harness::world::World;
 use serde_json::{Value, json};
-
-use super::builders::{account, charter, member, signer, spend};
-use super::world::World;
 
 /// Longer than the first few retry delays after a failed read.
 const RETRY_DELAY: Duration = Duration::from_secs(60);

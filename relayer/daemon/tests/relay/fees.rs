@@ -9,10 +9,10 @@ use folkmoot_daemon::relay::Relay;
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_rules::{Choice, ProposalId, Status};
 use folkmoot_store::{DutyFilter, PageRequest};
+use harness::builders::{charter, member, spend};
+use harness::world::{DAY, World};
 
-use super::builders::{charter, member, spend};
 use super::venture::Venture;
-use super::world::{DAY, World};
 
 /// Ann's funded group. Its relayer pays a fee for each transaction.
 struct Fixture {

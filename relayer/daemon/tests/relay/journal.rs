@@ -11,9 +11,8 @@ use folkmoot_group::action::Action;
 use folkmoot_group::msg::{Cast, ExecuteMsg};
 use folkmoot_journal::{Event, Follower, Group, Record, RecordError, SqliteStore, Store};
 use folkmoot_rules::{Choice, Outcome, ProposalId, SeatId, Status};
-
-use super::builders::{charter, member, signer, spend};
-use super::world::{DAY, World};
+use harness::builders::{charter, member, signer, spend};
+use harness::world::{DAY, World};
 
 struct Club {
     world: World,

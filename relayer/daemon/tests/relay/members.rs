@@ -8,10 +8,10 @@ use folkmoot_group::action::Action;
 use folkmoot_group::charter::{Basis, CharterSpec, Round, Stage};
 use folkmoot_group::msg::{ExecuteMsg, ProposalSpec, ProposalView, Text};
 use folkmoot_rules::{Choice, Fallback, ProposalId, Resolving, Rule, Seconds, Status};
+use harness::builders::{charter, member, signer};
+use harness::world::{DAY, World};
 
-use super::builders::{charter, member, signer};
 use super::venture::Venture;
-use super::world::{DAY, World};
 
 #[tokio::test]
 async fn a_seat_that_left_is_not_waited_for() {

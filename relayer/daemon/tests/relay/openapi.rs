@@ -3,10 +3,9 @@
 
 use folkmoot_daemon::relay::Relay;
 use folkmoot_rules::Choice;
+use harness::builders::{charter, member, signer};
+use harness::world::World;
 use serde_json::{Value, json};
-
-use super::builders::{charter, member, signer};
-use super::world::World;
 
 /// The OpenAPI document that a relayer serves.
 pub struct ApiSpec(Value);

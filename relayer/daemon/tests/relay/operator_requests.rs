@@ -4,9 +4,8 @@ use std::time::Duration;
 
 use folkmoot_rules::{Choice, Status};
 use folkmoot_store::{DutyState, SqliteStore, Store};
-
-use super::builders::{charter, member, spend};
-use super::world::World;
+use harness::builders::{charter, member, spend};
+use harness::world::World;
 
 /// The maximum number of times to poll the relayer.
 const MAX_POLLS: usize = 1_000;

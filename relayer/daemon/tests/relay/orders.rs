@@ -4,10 +4,10 @@ use folkmoot_daemon::relay::Relay;
 use folkmoot_group::msg::SeatSpec;
 use folkmoot_group::wallet::Holder;
 use folkmoot_rules::ProposalId;
+use harness::builders::{charter, ethereum, member, signer};
+use harness::world::World;
 use serde_json::{Value, json};
 
-use super::builders::{charter, ethereum, member, signer};
-use super::world::World;
 use crate::doubles::{Double, KINDS};
 
 pub async fn form(world: &World, relay: &Relay, group: &str, wanted: &Value) -> (u16, Value) {

@@ -4,9 +4,8 @@ use folkmoot_group::action::{Action, Ground};
 use folkmoot_group::charter::{Refer, Round, Stage};
 use folkmoot_group::msg::{ExecuteMsg, NoticeView, QueryMsg};
 use folkmoot_rules::{Choice, Fallback, ProposalId, Resolving, ReviewMode, Rule, Seconds, Status};
-
-use super::builders::{charter, member, spend};
-use super::world::{DAY, World};
+use harness::builders::{charter, member, spend};
+use harness::world::{DAY, World};
 
 const WEEK: Seconds = Seconds::days(7);
 

@@ -16,11 +16,11 @@ use folkmoot_localnet::BlockMode;
 use folkmoot_rules::{Choice, ProposalId, Status};
 use folkmoot_store::ReceiptId;
 use futures::future::BoxFuture;
+use harness::builders::{account, charter, member, signer};
+use harness::world::{DAY, DENOM, World};
 use serde_json::json;
 
-use super::builders::{account, charter, member, signer};
 use super::orders;
-use super::world::{DAY, DENOM, World};
 
 /// The block interval, in seconds.
 const BLOCK: u64 = 6;
@@ -101,7 +101,7 @@ impl Pair {
 
     /// Passes a payment by direct transactions, without executing it.
     async fn decided(&self) -> ProposalId {
-        let pay = super::builders::spend(&self.world.address("caterer"), 5);
+        let pay = harness::builders::spend(&self.world.address("caterer"), 5);
         let id = self
             .world
             .propose("Ann", &self.north, "Lunch", vec![pay])

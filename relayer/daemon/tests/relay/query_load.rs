@@ -6,11 +6,11 @@ use faults::{Fault, Gate, Proxy, Rule};
 use folkmoot_daemon::relay::{Signers, start};
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_rules::{Choice, Status};
+use harness::builders::{account, charter, member, signer};
+use harness::world::World;
 
-use super::builders::{account, charter, member, signer};
 use super::faulty_nodes::ProxiedChain;
 use super::venture::Venture;
-use super::world::World;
 
 #[tokio::test]
 async fn a_start_reads_only_what_has_changed_since_the_last() {

@@ -6,13 +6,13 @@ use std::time::Duration;
 use folkmoot_daemon::config::Config;
 use folkmoot_daemon::relay::Relay;
 use folkmoot_rules::{Choice, ProposalId};
+use harness::world::World;
 use reqwest::StatusCode;
 use serde_json::{Value, json};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
 use super::ballots::group;
-use super::world::World;
 
 /// A path that touches neither the node nor the database.
 const NOWHERE: &str = "/api/v1/nowhere";

@@ -11,13 +11,13 @@ use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::{Choice, ProposalId};
 use futures::future::BoxFuture;
+use harness::builders::{account, ethereum};
+use harness::world::{DAY, World};
 use serde_json::json;
 use tokio::sync::Semaphore;
 
 use super::ballots::{group, kept};
-use super::builders::{account, ethereum};
 use super::orders;
-use super::world::{DAY, World};
 
 /// Stores a ballot, then restarts the relayer with an account that has no coins. Returns the relayer and the receipt.
 async fn with_stored_ballot(world: &World, north: &str, id: ProposalId) -> (Relay, String) {

@@ -10,11 +10,11 @@ use folkmoot_daemon::duty::{Faults, NoFaults, Point};
 use folkmoot_daemon::relay::Relay;
 use folkmoot_rules::{Choice, Status};
 use futures::future::BoxFuture;
+use harness::builders::spend;
+use harness::world::World;
 use tokio::sync::Notify;
 
-use super::builders::spend;
 use super::venture::Venture;
-use super::world::World;
 
 /// Longer than the relayer's first retry delay.
 const RETRY_DELAY: Duration = Duration::from_secs(120);

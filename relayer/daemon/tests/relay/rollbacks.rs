@@ -4,11 +4,11 @@ use std::time::Duration;
 
 use folkmoot_daemon::relay::Relay;
 use folkmoot_rules::Choice;
+use harness::world::{DAY, World};
 use serde_json::json;
 
 use super::ballots::group;
 use super::orders::proposes;
-use super::world::{DAY, World};
 
 /// Gives the relayer time to detect the rollback.
 async fn wait_for_detection(world: &World, relay: &Relay) {

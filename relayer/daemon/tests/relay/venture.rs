@@ -9,9 +9,8 @@ use folkmoot_group::charter::CharterSpec;
 use folkmoot_group::msg::{ExecuteMsg, ProposalSpec, ProposalView, SeatSpec, Standing, Text};
 use folkmoot_group::wallet::Holder;
 use folkmoot_rules::{Choice, ProposalId, Seconds};
-
-use super::builders::{charter, member, signer};
-use super::world::{DAY, World};
+use harness::builders::{charter, member, signer};
+use harness::world::{DAY, World};
 
 /// The groups `north` and `south`, which hold the two seats of `joint`.
 ///

@@ -4,10 +4,10 @@ use folkmoot_group::msg::{SeatSpec, SignedBallot, Standing};
 use folkmoot_group::wallet::Holder;
 use folkmoot_rules::{BallotFields, Choice, ProposalId};
 use folkmoot_wallets::normalize_signature;
+use harness::builders::{charter, member};
+use harness::world::World;
 use serde_json::{Value, json};
 
-use super::builders::{charter, member};
-use super::world::World;
 use crate::doubles::{Double, KINDS};
 
 fn seat(double: &Double) -> SeatSpec {

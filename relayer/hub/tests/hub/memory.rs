@@ -1,0 +1,117 @@
+//! Aggregates and event ids that have left memory. The harness evicts everything that it can.
+
+use folkmoot_commons::wire::AggregateQuery;
+use folkmoot_commons::{Kind, Rule, Status, Uuid};
+use folkmoot_hub::Filter;
+use serde_json::json;
+
+use super::cluster::{Cluster, count, request, run};
+
+/// Has the bakery ask for aid and withdraw the request.
+async fn withdrawn(cluster: &Cluster, need: &str) -> Uuid {
+    let asked = cluster.record(0, "mutual_aid_requested", None, json!({ "need": need }));
+    let id = asked.await.unwrap();
+    cluster
+        .record(0, "withdrawn", Some(id), json!({}))
+        .await
+        .unwrap();
+    id
+}
+
+fn is_in_memory(cluster: &Cluster, id: Uuid) -> bool {
+    (cluster.hub(0)).read(|state| state.in_memory().any(|one| one.head.id == id))
+}
+
+#[tokio::test]
+async fn closed_aggregates_leave_memory_and_are_still_found() {
+    let mut cluster = Cluster::shared().await;
+    let closed = [
+        withdrawn(&cluster, "Flour").await,
+        withdrawn(&cluster, "Salt").await,
+    ];
+    let open = cluster.exchange(0, 1).await;
+    cluster.settle().await;
+    let everything = cluster.hub(0).read(|state| state.all().to_vec());
+    for _ in 0..2 {
+        let (hub, baker) = (cluster.hub(0), cluster.caller(0, "bakery"));
+        assert!(is_in_memory(&cluster, open) && !is_in_memory(&cluster, closed[0]));
+        assert_eq!(
+            hub.aggregate(&baker, closed[0]).unwrap().head.status,
+            Status::Withdrawn
+        );
+        assert_eq!(hub.trails(&baker, &closed).await.unwrap().len(), 4);
+        assert_eq!(hub.read(|state| state.all().to_vec()), everything);
+        assert_eq!(hub.read(|state| state.of(Kind::MutualAid).count()), 2);
+
+        let mut query: AggregateQuery =
+            serde_json::from_value(json!({ "kind": "mutual_aid", "limit": 1 })).unwrap();
+        for (id, next) in [(closed[0], Some(closed[0])), (closed[1], None)] {
+            let page = hub.aggregates(&baker, &query).unwrap();
+            assert_eq!((page.items[0].head.id, page.next), (id, next));
+            query.after = page.next;
+        }
+        let filter = Filter::Kind(Kind::MutualAid, Some(Status::Withdrawn));
+        assert_eq!(hub.newest(&baker, filter, 1).unwrap()[0].head.id, closed[1]);
+        let farmer = cluster.caller(2, "farm");
+        assert_eq!(
+            hub.newest(&farmer, Filter::Kind(Kind::Exchange, None), 9)
+                .unwrap(),
+            []
+        );
+
+        cluster.stop(0).await;
+        cluster.start(0).await;
+        cluster.settle().await;
+    }
+}
+
+#[tokio::test]
+async fn a_key_is_recognised_after_its_event_id_has_left_memory() {
+    let cluster = Cluster::shared().await;
+    let (hub, baker) = (cluster.hub(0), cluster.caller(0, "bakery"));
+    let ask = |need: &str| {
+        hub.submit(
+            &baker,
+            "key",
+            request("mutual_aid_requested", None, json!({ "need": need })),
+        )
+    };
+    let first = ask("Flour").await.unwrap();
+    cluster.settle().await;
+    let (events, mut db) = (hub.position(), cluster.database(0).await);
+    assert_eq!(
+        count(&mut db, "event_ids WHERE id <> ''").await as u64,
+        events
+    );
+    assert_eq!(ask("Flour").await.unwrap().aggregate_id, first.aggregate_id);
+    assert_eq!(ask("Salt").await.unwrap_err().rule, Rule::KeyReused);
+    assert_eq!(hub.position(), events);
+}
+
+#[tokio::test]
+async fn an_unreadable_aggregate_is_not_mistaken_for_a_missing_one() {
+    let cluster = Cluster::shared().await;
+    let id = withdrawn(&cluster, "Flour").await;
+    cluster.settle().await;
+    let (hub, baker) = (cluster.hub(0), cluster.caller(0, "bakery"));
+    let mut db = cluster.database(0).await;
+    run(
+        &mut db,
+        "ALTER TABLE snapshots RENAME COLUMN body TO hidden",
+    )
+    .await
+    .unwrap();
+    assert_eq!(
+        hub.aggregate(&baker, id).unwrap_err().rule,
+        Rule::Unavailable
+    );
+    let again = cluster.record(0, "withdrawn", Some(id), json!({})).await;
+    assert_eq!(again.unwrap_err().rule, Rule::Unavailable);
+    run(
+        &mut db,
+        "ALTER TABLE snapshots RENAME COLUMN hidden TO body",
+    )
+    .await
+    .unwrap();
+    assert_eq!(hub.aggregate(&baker, id).unwrap().head.title, "Flour");
+}

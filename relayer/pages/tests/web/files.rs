@@ -1,0 +1,111 @@
+//! Files in a proposal's thread.
+
+use sha2::{Digest, Sha256};
+
+use super::{Browser, Club};
+
+const OFFER: &str = "<script>alert('An offer for a tent')</script>";
+
+#[tokio::test]
+async fn a_file_is_only_a_download_for_members_and_leaves_the_disk_when_its_author_says_so() {
+    let club = Club::open().await;
+    let (thread, mut eve) = (
+        club.at("proposals/1/talk"),
+        Browser::of(&club.relay, "Eve").await,
+    );
+    eve.sign_in(&thread).await.shows(200, "multipart/form-data");
+    eve.attach_with("guessed", "offer.html", OFFER)
+        .await
+        .shows(403, "did not come from this site");
+    eve.attach("offer\u{202e}fdp.exe", OFFER)
+        .await
+        .shows(422, "Character 6");
+    eve.attach("../<b>año;.html", OFFER)
+        .await
+        .shows(200, "<a href=\"/files/1\">&#60;b&#62;año;.html</a>")
+        .shows(200, &hex::encode(Sha256::digest(OFFER)));
+
+    let mut fay = Browser::of(&club.relay, "Fay").await;
+    fay.open("/files/1").await.shows(200, "Sign in");
+    assert_eq!(fay.sign_in("/files/1").await.html, OFFER);
+    for (name, value) in [
+        ("content-type", "application/octet-stream"),
+        (
+            "content-disposition",
+            "attachment; filename*=UTF-8''%3Cb%3Ea%C3%B1o%3B.html",
+        ),
+        ("x-content-type-options", "nosniff"),
+        ("cache-control", "no-store"),
+    ] {
+        assert_eq!(fay.headers[name], value);
+    }
+    fay.open(&thread)
+        .await
+        .send("delete1", &[])
+        .await
+        .shows(403, "Only its author");
+    let mut stranger = Browser::of(&club.relay, "Mallory").await;
+    stranger.sign_in("/files/1").await.shows(403, "no seat");
+    stranger
+        .open(&thread)
+        .await
+        .attach("a", "b")
+        .await
+        .shows(403, "no seat");
+
+    // Former members can read their own files, but nobody else's.
+    fay.attach("mine.txt", "Fay's own")
+        .await
+        .shows(200, "/files/2");
+    fay.open(&club.at("do/leave"))
+        .await
+        .send("review", &[])
+        .await;
+    club.while_polling(fay.sign()).await;
+    fay.open("/files/1").await.shows(403, "no seat");
+    fay.open("/my-words?format=json")
+        .await
+        .shows(200, "/files/2");
+    fay.open("/files/2").await.shows(200, "Fay's own");
+
+    assert!(club.stores(OFFER).await);
+    eve.send("delete1", &[])
+        .await
+        .shows(200, "Deleted by its author");
+    assert!(!club.stores(OFFER).await && !club.stores("año").await);
+    eve.open("/files/1")
+        .await
+        .shows(404, "nothing at this address");
+}
+
+#[tokio::test]
+async fn files_are_bounded_and_a_stranger_gets_no_room_for_one() {
+    let club = Club::open().await;
+    let (thread, mut eve) = (
+        club.at("proposals/1/talk"),
+        Browser::of(&club.relay, "Eve").await,
+    );
+    eve.open(&thread)
+        .await
+        .attach("a", &"x".repeat(70_000))
+        .await
+        .shows(413, "65536");
+    eve.sign_in(&thread).await;
+    eve.attach("a", "").await.shows(422, "has 0 bytes");
+    eve.attach("a", &"x".repeat(2_000_001))
+        .await
+        .shows(422, "has 2000001 bytes, and may have 1 to 2000000");
+    eve.attach("a", &"x".repeat(2_064_000))
+        .await
+        .shows(413, "2064000");
+    for bytes in [2_000_000, 1, 1, 1, 1] {
+        eve.attach("a", &"x".repeat(bytes)).await.shows(200, "");
+    }
+    eve.attach("sixth", "x").await.shows(409, "6 &#62; 5");
+    assert!(!eve.open(&thread).await.html.contains("sixth"));
+    eve.send("delete2", &[])
+        .await
+        .attach("sixth", "x")
+        .await
+        .shows(200, "sixth");
+}

@@ -1,0 +1,580 @@
+//! The web app without JavaScript, including its defences against attacks. `tests/browser` tests it in a real browser.
+//!
+//! Most tests start with `Club::open`, which sets up a group, a relayer and a mail server, and then use a `Browser`.
+#![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
+
+mod calendars;
+mod charters;
+mod escaping;
+mod files;
+mod founding;
+mod input;
+mod mail;
+mod names;
+mod new_wallets;
+mod outages;
+mod payments;
+mod polls;
+mod postgres;
+mod recovery;
+mod restores;
+mod rollbacks;
+mod sessions;
+
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+
+use folkmoot_daemon::config::{Config, Secret, Site};
+use folkmoot_daemon::relay::Relay;
+use folkmoot_group::action::Action;
+use folkmoot_group::charter::{Allowance, CharterSpec, Filling, Role};
+use folkmoot_group::msg::{ContentView, QueryMsg, SeatSpec};
+use folkmoot_group::wallet::{Holder, Wallet};
+use folkmoot_pages::Mail;
+use folkmoot_rules::{Choice, ProposalId, Seconds};
+use harness::browser::{Browser, Mailbox, between};
+use harness::builders::{charter, ethereum, member, signer, spend};
+use harness::world::{DAY, World};
+
+struct Club {
+    world: World,
+    relay: Relay,
+    group: String,
+    config: Config,
+    mailbox: Mailbox,
+}
+
+impl Club {
+    /// Creates a club with a proposed payment. Ann has a Cosmos account, Eve and Fay have Ethereum wallets, and a board
+    /// seat needs the signatures of both Bea and Ben.
+    async fn open() -> Self {
+        Self::with_charter(charter(3)).await
+    }
+
+    /// Like `open`, for a test that works on the SQLite files.
+    async fn on_files() -> Self {
+        Self::with(charter(3), None).await
+    }
+
+    /// Uses PostgreSQL when run by `scripts/commons-tests`.
+    async fn with_charter(charter: CharterSpec) -> Self {
+        Self::with(charter, faults::new_postgres_database().await).await
+    }
+
+    async fn with(charter: CharterSpec, postgres: Option<String>) -> Self {
+        let (world, mailbox) = (
+            World::with(&[
+                "founder",
+                "carrier",
+                "club's relayer",
+                "cell's relayer",
+                "house's relayer",
+                "Ann",
+            ])
+            .await,
+            Mailbox::open(),
+        );
+        let wallets = ["Bea", "Ben"]
+            .map(|name| Wallet::Ethereum(ethereum(name).address()))
+            .into();
+        let board = SeatSpec {
+            holder: Holder::Keys {
+                wallets,
+                signatures: 2,
+            },
+            ..signer("=1+1")
+        };
+        let group = world
+            .create_group(
+                "club",
+                charter,
+                vec![member("Ann"), signer("Eve"), signer("Fay"), board],
+            )
+            .await;
+        world.contribute(&group, 10_000).await;
+        world
+            .propose(
+                "Ann",
+                &group,
+                "<b>Tent</b>; \"big\", & dry",
+                vec![spend(&world.address("Ann"), 1_250)],
+            )
+            .await;
+        let site = Site {
+            denominations: vec!["ustake:2:EUR".parse().unwrap()],
+            code_id: Some(1),
+            founders: vec![ethereum("Eve").address()],
+            mail: Some(Mail::new(&mailbox.url, "club@example.org").unwrap()),
+            ..Site::default()
+        };
+        let config = Config {
+            pages: Some(site),
+            postgres: postgres.map(Secret),
+            ..world.config("relay.db")
+        };
+        let relay = world.relay_from(&config, &[("club", &group)]).await;
+        let club = Self {
+            world,
+            relay,
+            group,
+            config,
+            mailbox,
+        };
+        club.settles().await;
+        club
+    }
+
+    /// Like `open`, but with a vacant treasurer's role that may spend 20 EUR a month.
+    async fn with_a_treasurer() -> Self {
+        let mut charter = charter(3);
+        charter.roles.push(Role {
+            name: "treasurer".to_owned(),
+            duties: String::new(),
+            commitment: String::new(),
+            term: None,
+            places: 1,
+            filling: Filling::Decision,
+            apprentice: false,
+            allowance: Some(Allowance {
+                amount: cosmwasm_std::coin(2_000, "ustake"),
+                period: Seconds::days(30),
+            }),
+        });
+        Self::with_charter(charter).await
+    }
+
+    async fn actions_of(&self, proposal: u64) -> Vec<Action> {
+        let query = QueryMsg::Content {
+            proposal: ProposalId(proposal),
+        };
+        let content: ContentView = self.world.client.smart(&self.group, &query).await.unwrap();
+        content.actions
+    }
+
+    async fn settles(&self) {
+        self.relay.settle().await.unwrap();
+        self.relay.refresh_pages().await.unwrap();
+    }
+
+    /// Keeps the relayer working while `work` runs. Its clock is stopped, so it wouldn't poll by itself.
+    async fn while_polling<T>(&self, work: impl Future<Output = T>) -> T {
+        let (done, mut is_done) = tokio::sync::oneshot::channel();
+        let working = async {
+            while is_done.try_recv().is_err() {
+                self.settles().await;
+            }
+            self.settles().await;
+        };
+        tokio::join!(async { (work.await, done.send(())) }, working)
+            .0
+            .0
+    }
+
+    /// Returns whether the web app still has `text`: anywhere in SQLite's files, or in a row of PostgreSQL.
+    async fn stores(&self, text: &str) -> bool {
+        let Some(Secret(url)) = &self.config.postgres else {
+            return self.world.has_on_disk(text);
+        };
+        let query = sqlx::query_scalar(
+            "SELECT count(*) > 0 FROM (SELECT t::text FROM posts t UNION ALL SELECT t::text FROM subscriptions t \
+             UNION ALL SELECT encode(content, 'escape') FROM files) AS stored (line) WHERE strpos(line, $1) > 0",
+        );
+        let db = sqlx::PgPool::connect(url).await.unwrap();
+        query.bind(text).fetch_one(&db).await.unwrap()
+    }
+
+    fn at(&self, page: &str) -> String {
+        format!("/groups/{}/{page}", self.group)
+    }
+
+    async fn mail(&self) -> Vec<String> {
+        self.settles().await;
+        self.relay.pages().unwrap().send_mail().await;
+        self.mailbox.new_mail()
+    }
+}
+
+#[tokio::test]
+async fn a_vote_needs_no_javascript_and_a_seat_of_two_signs_one_after_the_other() {
+    let club = Club::open().await;
+    let mut bea = Browser::of(&club.relay, "Bea").await;
+    bea.shows(200, "#1 &#60;b&#62;Tent")
+        .open(&club.at("proposals/1"))
+        .await;
+    bea.shows(200, "pay 12.50 EUR to “Ann”")
+        .shows(200, "87.50 EUR would be left")
+        .shows(200, "the yes of 2 more seats")
+        .shows(200, "0; it takes 2");
+    bea.send("vote1", &[("choice", "yes"), ("reason", "dry\u{202e}")])
+        .await
+        .shows(422, "Character 4");
+    bea.send(
+        "vote1",
+        &[("choice", "yes"), ("reason", "It rains\r\na lot")],
+    )
+    .await;
+    let (paper, own, foreign) = (
+        bea.path.clone(),
+        bea.signature_of("Bea"),
+        bea.signature_of("Eve"),
+    );
+    bea.send("sign", &[("signature", &foreign)])
+        .await
+        .shows(403, "sign again");
+    bea.sign().await.shows(200, "1 so far, 1 to go");
+    bea.send("sign", &[("signature", &own)])
+        .await
+        .shows(403, "1 so far");
+    let mut ben = Browser::of(&club.relay, "Ben").await;
+    ben.open(&paper)
+        .await
+        .shows(200, "prepared in another browser");
+    club.while_polling(ben.sign()).await;
+    bea.open(&paper)
+        .await
+        .shows(200, "Your vote was counted in block")
+        .shows(200, "Tent")
+        .shows(200, "<dt>Vote</dt>");
+    bea.open("/").await.shows(200, "Nothing waits for you");
+    bea.open(&club.at("proposals/1?table=ballots&format=csv"))
+        .await
+        .shows(200, "\"'=1+1 (4)\",\"yes\",1,\"It rains\na lot\"");
+    bea.open(&club.at("proposals/1?table=silent&format=json"))
+        .await
+        .shows(
+            200,
+            r#"[{"member":"Ann (1)"},{"member":"Eve (2)"},{"member":"Fay (3)"}]"#,
+        );
+
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    eve.open(&club.at("proposals/1"))
+        .await
+        .send("vote1", &[("choice", "no"), ("reason", "Too dear")])
+        .await;
+    let mut fay = Browser::of(&club.relay, "Fay").await;
+    fay.open(&club.at("proposals/1")).await;
+    club.world.advance(3 * DAY).await;
+    club.settles().await;
+    fay.send("vote1", &[("choice", "no"), ("reason", "Too big")])
+        .await
+        .shows(409, "closed in the meantime")
+        .shows(409, "Too big");
+    eve.sign()
+        .await
+        .shows(409, "closed in the meantime")
+        .shows(409, "Too dear");
+}
+
+#[tokio::test]
+async fn forged_requests_and_sessions_and_replayed_sign_ins_are_refused() {
+    let club = Club::open().await;
+    let (talk, mut eve, mut thief) = (
+        club.at("talk"),
+        Browser::of(&club.relay, "Eve").await,
+        Browser::of(&club.relay, "Eve").await,
+    );
+    eve.open(&talk)
+        .await
+        .send("sign-in", &[])
+        .await
+        .shows(200, "wants you to sign in with your Ethereum account");
+    let (paper, signature) = (eve.path.clone(), eve.signature_of("Eve"));
+    let signed = [("signature", signature.as_str())];
+    thief
+        .open(&paper)
+        .await
+        .send("sign", &signed)
+        .await
+        .shows(404, "expired");
+    eve.send("sign", &signed).await.shows(200, "Sharing rounds");
+    eve.open(&paper)
+        .await
+        .send("sign", &signed)
+        .await
+        .shows(404, "expired");
+    thief
+        .open(&talk)
+        .await
+        .send("sign-in", &[])
+        .await
+        .send("sign", &signed)
+        .await
+        .shows(403, "sign again");
+
+    // A stranger's session doesn't work under a member's name.
+    let mut stranger = Browser::of(&club.relay, "Mallory").await;
+    stranger
+        .sign_in(&talk)
+        .await
+        .shows(403, "no seat in this group");
+    for session in [stranger.cookies["folkmoot-session"].clone(), "0".repeat(32)] {
+        thief.cookies.insert("folkmoot-session".to_owned(), session);
+        thief
+            .open(&talk)
+            .await
+            .send("round", &[("question", "Who?")])
+            .await
+            .shows(403, "not signed in");
+    }
+    eve.open(&talk)
+        .await
+        .send("round", &[("question", "Who?"), ("csrf", "guessed")])
+        .await
+        .shows(403, "did not come from this site");
+    eve.send("round", &[("question", &"x".repeat(100_000))])
+        .await
+        .shows(413, "shorten it");
+    eve.open("/preferences?back=//example.org")
+        .await
+        .send("preferences", &[("language", "es"), ("zone", "UTC")])
+        .await
+        .shows(200, "Inicio");
+    club.world.clock.advance(Duration::from_secs(3_600));
+    eve.open(&talk).await.shows(200, "Inicia sesión");
+}
+
+#[tokio::test]
+async fn each_speaks_once_and_only_authors_delete_their_words_which_leave_the_disk() {
+    const WORDS: &str = "I was afraid all winter";
+    let club = Club::open().await;
+    let (mut eve, mut fay) = (
+        Browser::of(&club.relay, "Eve").await,
+        Browser::of(&club.relay, "Fay").await,
+    );
+    eve.sign_in(&club.at("talk"))
+        .await
+        .send("round", &[("question", "How are you?")])
+        .await;
+    eve.send("post", &[("words", WORDS)])
+        .await
+        .shows(200, WORDS)
+        .send("post", &[("words", "Also")])
+        .await
+        .shows(409, "spoken");
+    eve.open(&club.at("propose/statement"))
+        .await
+        .send("review", &[("title", "An idea"), ("button", "draft")])
+        .await
+        .shows(200, "Edit and open it");
+    assert!(!fay.open(&club.at("talk/1")).await.html.contains("afraid"));
+    fay.sign_in(&club.at("talk/1"))
+        .await
+        .shows(200, WORDS)
+        .send("delete2", &[])
+        .await
+        .shows(403, "Only its author");
+    assert!(
+        !fay.open(&eve.path)
+            .await
+            .shows(200, "An idea")
+            .html
+            .contains("Edit and open it")
+    );
+    fay.send("delete3", &[]).await.shows(403, "Only its author");
+
+    eve.open("/my-words?format=json").await.shows(200, WORDS);
+    assert!(club.stores(WORDS).await);
+    eve.open(&club.at("talk/1"))
+        .await
+        .send("delete2", &[])
+        .await
+        .shows(200, "Deleted by its author");
+    assert!(!club.stores(WORDS).await);
+    eve.send("post", &[("words", "Again")])
+        .await
+        .shows(409, "spoken");
+}
+
+#[tokio::test]
+async fn mail_goes_once_to_who_has_confirmed_and_reminds_only_who_has_not_voted() {
+    let club = Club::open().await;
+    let mut tokens = Vec::new();
+    for (name, often) in [
+        ("Eve", "each"),
+        ("Fay", "each"),
+        ("Bea", "digest"),
+        ("Ben", "each"),
+    ] {
+        let mut browser = Browser::of(&club.relay, name).await;
+        browser
+            .sign_in("/notifications")
+            .await
+            .send(
+                "subscribe",
+                &[("mail", "root@db.internal"), ("often", often)],
+            )
+            .await
+            .shows(422, "public internet");
+        browser
+            .send(
+                "subscribe",
+                &[("mail", &format!("{name}@example.org")), ("often", often)],
+            )
+            .await
+            .shows(200, "gets nothing until");
+        let token = between(&club.mailbox.new_mail()[0], "/mail/", ">").to_owned();
+        assert!(!browser.html.contains(&token));
+        browser.open(&format!("/mail/{token}/confirm")).await;
+        if name != "Ben" {
+            browser
+                .send("confirm-mail", &[])
+                .await
+                .shows(200, "Confirmed");
+        }
+        tokens.push(token);
+    }
+    let told = |mails: &[String], what: &str| {
+        mails
+            .iter()
+            .filter(|mail| mail.contains(what))
+            .map(|mail| between(mail, "To: ", "@"))
+            .collect::<Vec<_>>()
+            .join(" ")
+    };
+    assert_eq!(told(&club.mail().await, ""), "Bea");
+    club.world
+        .cast(&club.relay, "Eve", &club.group, ProposalId(1), Choice::Yes)
+        .await;
+    club.world.advance(2 * DAY + 60).await;
+    club.mailbox.is_down.store(true, Ordering::SeqCst);
+    assert_eq!(told(&club.mail().await, ""), "");
+    club.mailbox.is_down.store(false, Ordering::SeqCst);
+    assert_eq!(told(&club.mail_after(5).await, "you have not voted"), "Fay");
+    assert_eq!(told(&club.mail().await, ""), "", "once");
+
+    let stop = club
+        .world
+        .http
+        .post(format!("{}/mail/{}", club.relay.api_url(), tokens[1]));
+    assert!(
+        stop.body("List-Unsubscribe=One-Click")
+            .send()
+            .await
+            .unwrap()
+            .status()
+            .is_success()
+    );
+    club.world.advance(DAY).await;
+    club.world
+        .propose("Ann", &club.group, "Another", vec![])
+        .await;
+    let mails = club.mail().await;
+    assert_eq!(
+        [
+            told(&mails, "is decided: no quorum"),
+            told(&mails, "is open until")
+        ],
+        ["Eve", "Eve"]
+    );
+
+    // Email addresses are deleted if the member has left, or never confirmed the address.
+    let are_kept = async || {
+        futures::future::join_all(["Eve@", "Ben@", "Bea@"].map(|name| club.stores(name))).await
+    };
+    assert_eq!(are_kept().await, [true; 3]);
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    eve.open(&club.at("do/leave"))
+        .await
+        .send("review", &[])
+        .await;
+    club.while_polling(eve.sign()).await;
+    club.world.advance(28 * DAY).await;
+    club.mail().await;
+    assert_eq!(are_kept().await, [false, false, true]);
+}
+
+#[tokio::test]
+async fn feeds_calendars_and_streams_tell_and_a_calendar_can_be_revoked() {
+    let club = Club::open().await;
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    for feed in [
+        club.at("feed.atom"),
+        format!("/members/{}/feed.atom", ethereum("Eve").address()),
+    ] {
+        eve.open(&feed)
+            .await
+            .shows(200, "<title>club: “&#60;b&#62;Tent");
+    }
+    let meeting = [
+        ("title", "Assembly"),
+        ("when", "2026-02-01T19:30"),
+        ("link", "https://meet.example.org/x"),
+    ];
+    eve.sign_in(&club.at("talk"))
+        .await
+        .send("meeting", &meeting)
+        .await
+        .shows(200, "2026-02-01 19:30:00 UTC");
+    eve.open(&club.at("calendar.ics"))
+        .await
+        .shows(200, "</b>\\; \"big\"\\, & dry")
+        .shows(200, "DTSTART:20260104T");
+    assert!(!eve.html.contains("Assembly") && eve.html.split("\r\n").all(|line| line.len() <= 75));
+    eve.open("/notifications").await.send("calendar", &[]).await;
+    let own = format!(
+        "/members/{}",
+        between(
+            eve.html.split_once("<h2>Calendar").unwrap().1,
+            "/members/",
+            "?"
+        )
+    );
+    eve.open(&own)
+        .await
+        .shows(200, "DTSTART:20260201T193000Z")
+        .shows(200, "URL:https://meet.example.org/x");
+    eve.open("/notifications")
+        .await
+        .send("calendar", &[])
+        .await
+        .open(&own)
+        .await
+        .shows(404, "nothing at this address");
+
+    let mut stream = club
+        .world
+        .http
+        .get(format!("{}{}", club.relay.api_url(), club.at("events")))
+        .send()
+        .await
+        .unwrap();
+    let first = stream.chunk().await.unwrap().unwrap();
+    club.world
+        .vote("Ann", &club.group, ProposalId(1), Choice::Yes)
+        .await;
+    club.settles().await;
+    let second = stream.chunk().await.unwrap().unwrap();
+    assert!(
+        second.starts_with(b"data: ") && second != first,
+        "{second:?}"
+    );
+}
+
+#[tokio::test]
+async fn one_address_leaves_streams_for_others() {
+    let club = Club::open().await;
+    let url = format!("{}{}", club.relay.api_url(), club.at("events"));
+    let mut open = Vec::new();
+    for (last, status) in [(1, 200); 16].into_iter().chain([(1, 204), (2, 200)]) {
+        let request = club
+            .world
+            .http
+            .get(&url)
+            .header("x-forwarded-for", format!("203.0.113.{last}"));
+        let stream = request.send().await.unwrap();
+        assert_eq!(stream.status().as_u16(), status);
+        open.push(stream);
+    }
+}
+
+#[tokio::test]
+async fn each_link_of_a_group_leads_to_a_page_and_no_empty_form_breaks_one() {
+    let club = Club::open().await;
+    let (mut eve, group) = (
+        Browser::of(&club.relay, "Eve").await,
+        format!("/groups/{}", club.group),
+    );
+    eve.sign_in(&format!("{group}/talk")).await;
+    let pages = club.while_polling(eve.crawl(&group)).await;
+    assert!(pages > 50, "{pages}");
+}

@@ -1,0 +1,84 @@
+//! How the web app behaves when something that it depends on fails.
+
+use std::sync::atomic::Ordering;
+
+use faults::{Fault, Proxy};
+
+use super::{Browser, Club, between};
+
+#[tokio::test]
+async fn a_proposal_that_can_not_be_read_is_shown_as_such() {
+    let mut club = Club::on_files().await;
+    let proxy = Proxy::before(&club.world.chain.rpc_url()).await.unwrap();
+    proxy.set(Fault::Unheard { proposal: 1 });
+    club.config.nodes = vec![proxy.url()];
+    club.config.database.set_file_name("older.db");
+    club.relay = club
+        .world
+        .relay_from(&club.config, &[("club", &club.group)])
+        .await;
+    club.settles().await;
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    for page in [
+        "/".to_owned(),
+        club.at("proposals"),
+        format!("/groups/{}", club.group),
+    ] {
+        eve.open(&page).await.shows(200, "shows nowhere: #1");
+    }
+    eve.open(&club.at("proposals/1"))
+        .await
+        .shows(501, "This proposal exists");
+}
+
+#[tokio::test]
+async fn a_mail_that_a_stop_cuts_short_is_sent_again_under_the_same_id() {
+    let mut club = Club::open().await;
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    let asked = [("mail", "eve@example.org"), ("often", "each")];
+    eve.sign_in("/notifications")
+        .await
+        .send("subscribe", &asked)
+        .await;
+    let token = between(&club.mailbox.new_mail()[0], "/mail/", ">").to_owned();
+    eve.open(&format!("/mail/{token}/confirm"))
+        .await
+        .send("confirm-mail", &[])
+        .await;
+    club.world.advance(60).await;
+    club.world
+        .propose("Ann", &club.group, "A boat", vec![])
+        .await;
+    club.mailbox.hangs.store(true, Ordering::SeqCst);
+    let has_come = async {
+        loop {
+            if let Some(mail) = club.mailbox.new_mail().pop() {
+                break mail;
+            }
+            tokio::time::sleep(std::time::Duration::from_millis(5)).await;
+        }
+    };
+    let cut = tokio::select! {
+        mails = club.mail() => panic!("the server has not answered for {mails:?}"),
+        mail = has_come => mail,
+    };
+    club.relay.stop().await.unwrap();
+    club.mailbox.hangs.store(false, Ordering::SeqCst);
+
+    club.world
+        .propose("Ann", &club.group, "An oar", vec![])
+        .await;
+    club.relay = club
+        .world
+        .relay_from(&club.config, &[("club", &club.group)])
+        .await;
+    let mails = club.mail().await;
+    let [again, next] = &mails[..] else {
+        panic!("{mails:?}");
+    };
+    let [first, second, third] =
+        [&cut, again, next].map(|mail| between(mail, "Message-ID: <", ">"));
+    assert!(first == second && second != third);
+    assert!(again.contains("A boat") && !again.contains("An oar") && next.contains("An oar"));
+    assert!(club.mail().await.is_empty());
+}

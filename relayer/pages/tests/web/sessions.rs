@@ -1,0 +1,130 @@
+//! Sign-ins to the web app are stored in its database.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use harness::world::GENESIS;
+use sqlx::SqlitePool;
+use sqlx::sqlite::SqliteConnectOptions;
+
+use super::{Browser, Club};
+
+type Cookies = BTreeMap<String, String>;
+
+async fn sign_in(club: &Club) -> Browser {
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    eve.sign_in(&club.at("talk")).await;
+    eve
+}
+
+async fn is_signed_in(club: &Club, cookies: &Cookies) -> bool {
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    eve.cookies.clone_from(cookies);
+    eve.open(&club.at("talk")).await.shows(200, "");
+    !eve.html.contains("value=\"sign-in\"")
+}
+
+/// Stops the relayer, runs `meanwhile`, and starts the relayer again.
+async fn restart(mut club: Club, meanwhile: impl Future<Output = ()>) -> Club {
+    club.relay.stop().await.unwrap();
+    meanwhile.await;
+    club.relay = club
+        .world
+        .relay_from(&club.config, &[("club", &club.group)])
+        .await;
+    club.settles().await;
+    club
+}
+
+/// Returns the ids of the stored sessions.
+async fn stored(club: &Club) -> Vec<String> {
+    let file = club.config.database.with_extension("pages.sqlite");
+    let options = SqliteConnectOptions::new().filename(file);
+    let db = SqlitePool::connect_with(options).await.unwrap();
+    let ids = sqlx::query_scalar("SELECT id FROM tokens WHERE kind = 'session'")
+        .fetch_all(&db)
+        .await;
+    db.close().await;
+    ids.unwrap()
+}
+
+#[tokio::test]
+async fn a_sign_in_survives_a_restart_and_still_ends_after_an_hour() {
+    let club = Club::on_files().await;
+    let cookies = sign_in(&club).await.cookies;
+    let club = restart(club, async {}).await;
+    club.world.clock.advance(Duration::from_secs(3_599));
+    assert!(is_signed_in(&club, &cookies).await);
+    club.world.clock.advance(Duration::from_secs(1));
+    assert!(!is_signed_in(&club, &cookies).await);
+    sign_in(&club).await;
+    club.relay.pages().unwrap().prune_sessions().await;
+    assert_eq!(stored(&club).await.len(), 1, "the expired row is deleted");
+}
+
+#[tokio::test]
+async fn signing_out_ends_that_session_permanently() {
+    let club = Club::open().await;
+    let (mut laptop, phone) = (sign_in(&club).await, sign_in(&club).await);
+    let stolen = laptop.cookies.clone();
+    laptop.open("/wallet").await.send("forget", &[]).await;
+    assert!(!is_signed_in(&club, &stolen).await);
+    let club = restart(club, async {}).await;
+    assert!(!is_signed_in(&club, &stolen).await);
+    assert!(is_signed_in(&club, &phone.cookies).await);
+}
+
+#[tokio::test]
+async fn a_restore_ends_all_sign_ins() {
+    let club = Club::on_files().await;
+    let cookies = sign_in(&club).await.cookies;
+    let file = club.config.database.with_extension("pages.sqlite");
+    let restore = async {
+        let recorded = folkmoot_pages::record_restore(&file, GENESIS - 1..GENESIS, true);
+        recorded.await.unwrap();
+    };
+    let club = restart(club, restore).await;
+    assert!(!is_signed_in(&club, &cookies).await);
+}
+
+#[tokio::test]
+async fn the_database_has_no_usable_cookie() {
+    let club = Club::on_files().await;
+    let mut cookies = sign_in(&club).await.cookies;
+    let id = stored(&club).await.pop().unwrap();
+    assert!(club.world.has_on_disk(&id));
+    assert!(!club.world.has_on_disk(&cookies["folkmoot-session"]));
+    cookies.insert("folkmoot-session".to_owned(), id);
+    assert!(!is_signed_in(&club, &cookies).await);
+}
+
+#[tokio::test]
+async fn a_half_signed_vote_survives_a_restart() {
+    let club = Club::open().await;
+    let mut bea = Browser::of(&club.relay, "Bea").await;
+    bea.open(&club.at("proposals/1")).await;
+    bea.send("vote1", &[("choice", "yes")]).await.sign().await;
+    let request = bea.path.clone();
+    for secret in [
+        request.trim_start_matches("/sign/"),
+        &bea.cookies["folkmoot-csrf"],
+    ] {
+        assert!(!club.world.has_on_disk(secret));
+    }
+    let club = restart(club, async {}).await;
+    let mut ben = Browser::of(&club.relay, "Ben").await;
+    ben.open(&request).await.sign().await;
+    let receipt = ben.path.clone();
+    club.settles().await;
+    ben.open(&receipt).await.shows(200, "class=\"success\"");
+}
+
+#[tokio::test]
+async fn a_sign_in_does_not_store_the_url_that_it_returns_to() {
+    let club = Club::on_files().await;
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    let page = club.at("talk?secret=swordfish");
+    eve.open(&page).await.send("sign-in", &[]).await;
+    assert!(!club.world.has_on_disk("swordfish"));
+    assert_eq!(eve.sign().await.path, page);
+}

@@ -249,7 +249,7 @@ fn bookings(req: &RequestContext, hub: &Hub, caller: &Caller) -> Vec<CalendarEve
             key: id.to_string(),
             at,
             until: Some(until),
-            status,
+            status: Some(status),
             revision: one.head.version.saturating_sub(1),
             summary: one.head.title.clone(),
             url: format!("{}{}", req.site.settings.origin, path(id)),

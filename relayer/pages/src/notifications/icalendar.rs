@@ -1,22 +1,16 @@
 //! Writes iCalendar files (RFC 5545).
 
+use chrono::DateTime;
+pub(crate) use icalendar::EventStatus;
+use icalendar::{Component, Event, EventLike, Property};
+
 use crate::request::{Answer, RequestContext};
-use crate::ui::rfc3339;
 
-/// The longest line in bytes, excluding the space that begins a continuation line.
-const MAX_LINE: usize = 74;
-
+const HEADER: &str = "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nPRODID:-//Folkmoot//Pages//EN\r\n";
 /// A calendar must have at least one component, even if it has no events. A time zone is one that programs don't display.
-const UTC: [&str; 8] = [
-    "BEGIN:VTIMEZONE",
-    "TZID:UTC",
-    "BEGIN:STANDARD",
-    "DTSTART:19700101T000000",
-    "TZOFFSETFROM:+0000",
-    "TZOFFSETTO:+0000",
-    "END:STANDARD",
-    "END:VTIMEZONE",
-];
+/// The library can't write one.
+const UTC: &str = "BEGIN:VTIMEZONE\r\nTZID:UTC\r\nBEGIN:STANDARD\r\nDTSTART:19700101T000000\r\n\
+                   TZOFFSETFROM:+0000\r\nTZOFFSETTO:+0000\r\nEND:STANDARD\r\nEND:VTIMEZONE\r\n";
 
 #[derive(Default)]
 pub(crate) struct CalendarEvent {
@@ -26,72 +20,41 @@ pub(crate) struct CalendarEvent {
     pub url: String,
     /// The end time, if the event has a duration.
     pub until: Option<u64>,
-    pub status: EventStatus,
+    /// `None` means confirmed.
+    pub status: Option<EventStatus>,
     /// Must never decrease: a program that imports the file again keeps the highest revision.
     pub revision: u32,
 }
 
-#[derive(Default, Clone, Copy)]
-pub(crate) enum EventStatus {
-    Tentative,
-    #[default]
-    Confirmed,
-    Cancelled,
-}
-
 pub(crate) fn calendar(req: &RequestContext, name: &str, dates: &[CalendarEvent]) -> Answer {
-    let head = [
-        "BEGIN:VCALENDAR".to_owned(),
-        "VERSION:2.0".to_owned(),
-        "PRODID:-//Folkmoot//Pages//EN".to_owned(),
-        // RFC 7986 defines `NAME`, but most programs read only `X-WR-CALNAME`.
-        format!("NAME:{}", escaped(name)),
-        format!("X-WR-CALNAME:{}", escaped(name)),
-    ];
-    let lines = (head.into_iter().chain(UTC.map(str::to_owned)))
-        .chain(dates.iter().flat_map(|date| event(date, req.now())))
-        .chain(["END:VCALENDAR".to_owned()]);
-    let lines = lines.map(|line| folded(&line.replace(char::is_control, " ")));
-    Answer::Document("text/calendar; charset=utf-8", lines.collect())
+    let legacy_name: String = Property::new("X-WR-CALNAME", one_line(name))
+        .try_into()
+        .unwrap_or_default();
+    // RFC 7986 defines `NAME`, but most programs read only the other. The library doesn't know to escape `NAME`.
+    let name = legacy_name.replacen("X-WR-CALNAME", "NAME", 1);
+    let events: String = dates.iter().map(|date| event(date, req.now())).collect();
+    let text = format!("{HEADER}{name}{legacy_name}{UTC}{events}END:VCALENDAR\r\n");
+    Answer::Document("text/calendar; charset=utf-8", text)
 }
 
-fn event(date: &CalendarEvent, now: u64) -> Vec<String> {
-    let time = |at| rfc3339(at).replace(['-', ':'], "");
-    let status = match date.status {
-        EventStatus::Tentative => "TENTATIVE",
-        EventStatus::Confirmed => "CONFIRMED",
-        EventStatus::Cancelled => "CANCELLED",
-    };
-    let mut lines = vec![
-        "BEGIN:VEVENT".to_owned(),
-        format!("UID:{}", escaped(&date.key)),
-        format!("DTSTAMP:{}", time(now)),
-        format!("SEQUENCE:{}", date.revision),
-        format!("DTSTART:{}", time(date.at)),
-    ];
-    lines.extend(date.until.map(|until| format!("DTEND:{}", time(until))));
-    lines.extend([
-        format!("STATUS:{status}"),
-        format!("SUMMARY:{}", escaped(&date.summary)),
-        format!("DESCRIPTION:{}", escaped(&date.url)),
-        format!("URL:{}", date.url),
-        "END:VEVENT".to_owned(),
-    ]);
-    lines
-}
-
-fn escaped(text: &str) -> String {
-    text.replace('\\', "\\\\")
-        .replace(';', "\\;")
-        .replace(',', "\\,")
-}
-
-fn folded(mut line: &str) -> String {
-    let mut parts = Vec::new();
-    while !line.is_empty() {
-        let (part, rest) = line.split_at(line.floor_char_boundary(MAX_LINE));
-        parts.push(part);
-        line = rest;
+fn event(date: &CalendarEvent, now: u64) -> String {
+    let time = |at: u64| DateTime::from_timestamp(at.cast_signed(), 0).unwrap_or_default();
+    let mut event = Event::new();
+    event
+        .uid(&one_line(&date.key))
+        .timestamp(time(now))
+        .sequence(date.revision)
+        .starts(time(date.at))
+        .status(date.status.unwrap_or(EventStatus::Confirmed))
+        .summary(&one_line(&date.summary))
+        .description(&date.url)
+        .url(&date.url);
+    if let Some(until) = date.until {
+        event.ends(time(until));
     }
-    parts.join("\r\n ") + "\r\n"
+    event.try_into_string().unwrap_or_default()
+}
+
+fn one_line(text: &str) -> String {
+    text.replace(char::is_control, " ")
 }

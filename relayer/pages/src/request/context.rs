@@ -47,20 +47,7 @@ pub(crate) struct RequestContext {
 
 impl RequestContext {
     pub(crate) fn new(Pages(site): &Pages, head: &Parts) -> Self {
-        let lines = head
-            .headers
-            .get_all(header::COOKIE)
-            .iter()
-            .map(|line| String::from_utf8_lossy(line.as_bytes()));
-        let lines = lines.collect::<Vec<_>>().join(";");
-        let cookies = lines.split(';').filter_map(|pair| {
-            pair.trim()
-                .strip_prefix(site.cookie_prefix())?
-                .split_once('=')
-        });
-        let cookies: Values = cookies
-            .map(|(name, value)| (name.to_owned(), value.to_owned()))
-            .collect();
+        let cookies = site.cookies_of(&head.headers);
         let accepted = head
             .headers
             .get(header::ACCEPT_LANGUAGE)

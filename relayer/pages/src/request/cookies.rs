@@ -1,7 +1,11 @@
-//! The names, lifetimes and attributes of cookies.
+//! Reads and writes cookies.
 
+use axum::http::{HeaderMap, header};
+use cookie::time::Duration;
+use cookie::{Cookie, SameSite};
 use folkmoot_rules::Seconds;
 
+use super::values::Values;
 use crate::sessions::SESSION_LIFETIME;
 use crate::site::Site;
 
@@ -29,11 +33,24 @@ impl Site {
             "session" => SESSION_LIFETIME,
             _ => PREFERENCE_LIFETIME,
         };
-        let secure = if self.is_secure() { "; Secure" } else { "" };
-        format!(
-            "{}{name}={value}; Path=/; Max-Age={}; HttpOnly; SameSite=Lax{secure}",
-            self.cookie_prefix(),
-            age.0
-        )
+        Cookie::build((format!("{}{name}", self.cookie_prefix()), value))
+            .path("/")
+            .max_age(Duration::seconds(age.0.cast_signed()))
+            .http_only(true)
+            .same_site(SameSite::Lax)
+            .secure(self.is_secure())
+            .to_string()
+    }
+
+    /// Returns a request's cookies that belong to this site, without their prefix. Malformed ones are ignored.
+    pub(super) fn cookies_of(&self, headers: &HeaderMap) -> Values {
+        let lines = headers.get_all(header::COOKIE).iter();
+        let all =
+            lines.flat_map(|line| Cookie::split_parse(String::from_utf8_lossy(line.as_bytes())));
+        let own = |cookie: Cookie<'_>| {
+            let name = cookie.name().strip_prefix(self.cookie_prefix())?;
+            Some((name.to_owned(), cookie.value().to_owned()))
+        };
+        all.flatten().filter_map(own).collect()
     }
 }

@@ -4,23 +4,26 @@ use axum::Json;
 use axum::body::Bytes;
 use axum::extract::rejection::{PathRejection, QueryRejection};
 use axum::extract::{Extension, Path, Query, State};
-use axum::http::{HeaderMap, StatusCode, header};
+use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
-use folkmoot_engine::intake::{Ballots, parse_ballots, parse_json};
-use folkmoot_protocol::intake::{Accepted, BallotForm, BallotRequest, Problem, Service};
+use folkmoot_engine::intake::{parse_ballots, parse_json};
+use folkmoot_protocol::intake::{BallotForm, BallotRequest, Problem, Service};
 use folkmoot_rules::{Choice, ProposalId};
-use schemars::JsonSchema;
 use serde::Deserialize;
+use utoipa::openapi::Ref;
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
 
-use super::endpoint::Endpoint;
 use super::middleware::Client;
 use super::{ApiError, AppState, receipts};
 
 type ProposalPath = Result<Path<(String, ProposalId)>, PathRejection>;
 
 /// [`BallotRequest`] as a query string, in which unknown parameters are ignored.
-#[derive(Deserialize, JsonSchema)]
-struct WantedByQuery {
+#[derive(Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct FormQuery {
+    #[param(schema_with = choice_schema, required = true)]
     choice: Choice,
     wallet: String,
     #[serde(default)]
@@ -28,36 +31,29 @@ struct WantedByQuery {
     expires: Option<u64>,
 }
 
-pub(super) fn endpoints() -> [Endpoint; 3] {
-    [
-        Endpoint::get(
-            "/api/v1/groups/{group}/proposals/{proposal}/ballot-form",
-            form_by_query,
-        )
-        .named(
-            "ballotFormByQuery",
-            "Get the message to sign for a vote. Prefer POST, because proxies log the choice in the URL",
-        )
-        .takes_query::<WantedByQuery>()
-        .answers::<BallotForm>(StatusCode::OK),
-        Endpoint::post(
-            "/api/v1/groups/{group}/proposals/{proposal}/ballot-form",
-            form,
-        )
-        .named("ballotForm", "Get the message to sign for a vote")
-        .takes::<BallotRequest>()
-        .answers::<BallotForm>(StatusCode::OK),
-        Endpoint::post(
-            "/api/v1/groups/{group}/proposals/{proposal}/ballots",
-            submit,
-        )
-        .named("handInBallots", "Send signed votes for submission")
-        .takes::<Ballots>()
-        .answers::<Accepted>(StatusCode::ACCEPTED),
-    ]
+fn choice_schema() -> Ref {
+    Ref::from_schema_name("Choice")
+}
+
+pub(super) fn routes() -> OpenApiRouter<AppState> {
+    OpenApiRouter::new()
+        .routes(routes!(form, form_by_query))
+        .routes(routes!(submit))
 }
 
 /// Returns the message to sign. The choice is in the body, because proxies log URLs.
+#[utoipa::path(
+    post,
+    path = "/api/v1/groups/{group}/proposals/{proposal}/ballot-form",
+    operation_id = "ballotForm",
+    summary = "Get the message to sign for a vote",
+    params(
+        ("group" = String, Path, description = "The address of the group's contract."),
+        ("proposal" = i64, Path, description = "The proposal's number in its group."),
+    ),
+    request_body = ref("#/components/schemas/BallotWanted"),
+    responses((status = 200, description = "OK", body = ref("#/components/schemas/BallotForm"))),
+)]
 async fn form(
     State(state): State<AppState>,
     path: ProposalPath,
@@ -70,10 +66,22 @@ async fn form(
 }
 
 /// The same for clients of earlier releases. The form depends on the seat's earlier ballots, so caches must not keep it.
+#[utoipa::path(
+    get,
+    path = "/api/v1/groups/{group}/proposals/{proposal}/ballot-form",
+    operation_id = "ballotFormByQuery",
+    summary = "Get the message to sign for a vote. Prefer POST, because proxies log the choice in the URL",
+    params(
+        ("group" = String, Path, description = "The address of the group's contract."),
+        ("proposal" = i64, Path, description = "The proposal's number in its group."),
+        FormQuery,
+    ),
+    responses((status = 200, description = "OK", body = ref("#/components/schemas/BallotForm"))),
+)]
 async fn form_by_query(
     State(state): State<AppState>,
     path: ProposalPath,
-    query: Result<Query<WantedByQuery>, QueryRejection>,
+    query: Result<Query<FormQuery>, QueryRejection>,
 ) -> Result<impl IntoResponse, ApiError> {
     let Path((group, proposal)) = path?;
     let Query(query) = query.map_err(|error| Problem::malformed(error.body_text()))?;
@@ -87,6 +95,18 @@ async fn form_by_query(
     Ok(([(header::CACHE_CONTROL, "no-store")], Json(form)))
 }
 
+#[utoipa::path(
+    post,
+    path = "/api/v1/groups/{group}/proposals/{proposal}/ballots",
+    operation_id = "handInBallots",
+    summary = "Send signed votes for submission",
+    params(
+        ("group" = String, Path, description = "The address of the group's contract."),
+        ("proposal" = i64, Path, description = "The proposal's number in its group."),
+    ),
+    request_body = ref("#/components/schemas/Ballots"),
+    responses((status = 202, description = "Accepted", body = ref("#/components/schemas/Accepted"))),
+)]
 async fn submit(
     State(state): State<AppState>,
     path: ProposalPath,

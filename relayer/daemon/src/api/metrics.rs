@@ -7,6 +7,13 @@ use folkmoot_engine::metrics::Metrics;
 
 use super::AppState;
 
+#[utoipa::path(
+    get,
+    path = "/metrics",
+    operation_id = "metrics",
+    summary = "Get Prometheus metrics",
+    responses((status = 200, description = "OK", body = String, content_type = "application/openmetrics-text")),
+)]
 pub(super) async fn show(State(state): State<AppState>) -> Response {
     state.context.metrics.requested(&state.context.client);
     let commons = state
@@ -16,7 +23,7 @@ pub(super) async fn show(State(state): State<AppState>) -> Response {
     match commons.and_then(|commons| Ok(commons + &state.context.metrics.text()?)) {
         Ok(text) => ([(header::CONTENT_TYPE, Metrics::MEDIA_TYPE)], text).into_response(),
         Err(error) => {
-            tracing::warn!(%error, "the figures can't be written");
+            tracing::warn!(%error, "the metrics can't be encoded");
             StatusCode::INTERNAL_SERVER_ERROR.into_response()
         }
     }

@@ -4,10 +4,10 @@
 //! [`folkmoot_engine::intake`]. On a second address, the operator reads probes and metrics.
 
 mod ballots;
-mod endpoint;
 mod local_client;
 mod metrics;
 mod middleware;
+mod openapi;
 mod orders;
 mod probes;
 mod problem;

@@ -4,28 +4,33 @@ use axum::Json;
 use axum::body::Bytes;
 use axum::extract::rejection::PathRejection;
 use axum::extract::{Extension, Path, State};
-use axum::http::{HeaderMap, StatusCode};
+use axum::http::HeaderMap;
 use axum::response::Response;
-use folkmoot_engine::intake::{Orders, parse_json, parse_orders};
-use folkmoot_protocol::intake::{Accepted, OrderForm, OrderRequest, Problem, Service};
+use folkmoot_engine::intake::{parse_json, parse_orders};
+use folkmoot_protocol::intake::{OrderForm, Problem, Service};
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
 
-use super::endpoint::Endpoint;
 use super::middleware::Client;
 use super::{ApiError, AppState, receipts};
 
-pub(super) fn endpoints() -> [Endpoint; 2] {
-    [
-        Endpoint::post("/api/v1/groups/{group}/order-form", form)
-            .named("orderForm", "Get the message to sign for an action")
-            .takes::<OrderRequest>()
-            .answers::<OrderForm>(StatusCode::OK),
-        Endpoint::post("/api/v1/groups/{group}/orders", submit)
-            .named("handInOrders", "Send signed actions for submission")
-            .takes::<Orders>()
-            .answers::<Accepted>(StatusCode::ACCEPTED),
-    ]
+pub(super) fn routes() -> OpenApiRouter<AppState> {
+    OpenApiRouter::new()
+        .routes(routes!(form))
+        .routes(routes!(submit))
 }
 
+#[utoipa::path(
+    post,
+    path = "/api/v1/groups/{group}/order-form",
+    operation_id = "orderForm",
+    summary = "Get the message to sign for an action",
+    params(
+        ("group" = String, Path, description = "The address of the group's contract."),
+    ),
+    request_body = ref("#/components/schemas/OrderWanted"),
+    responses((status = 200, description = "OK", body = ref("#/components/schemas/OrderForm"))),
+)]
 async fn form(
     State(state): State<AppState>,
     path: Result<Path<String>, PathRejection>,
@@ -36,6 +41,17 @@ async fn form(
     Ok(Json(state.intake.order_form(&group, &request).await?))
 }
 
+#[utoipa::path(
+    post,
+    path = "/api/v1/groups/{group}/orders",
+    operation_id = "handInOrders",
+    summary = "Send signed actions for submission",
+    params(
+        ("group" = String, Path, description = "The address of the group's contract."),
+    ),
+    request_body = ref("#/components/schemas/Orders"),
+    responses((status = 202, description = "Accepted", body = ref("#/components/schemas/Accepted"))),
+)]
 async fn submit(
     State(state): State<AppState>,
     path: Result<Path<String>, PathRejection>,

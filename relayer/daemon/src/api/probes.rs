@@ -20,11 +20,28 @@ pub(super) struct Alive {
     alive: bool,
 }
 
+#[utoipa::path(
+    get,
+    path = "/healthz",
+    operation_id = "alive",
+    summary = "Check liveness. Also on the public address",
+    responses((status = 200, description = "OK", body = ref("#/components/schemas/Alive"))),
+)]
 pub(super) async fn alive() -> Json<Alive> {
     Json(Alive { alive: true })
 }
 
 /// Reports readiness in full detail, for the operator.
+#[utoipa::path(
+    get,
+    path = "/readyz",
+    operation_id = "ready",
+    summary = "Check readiness. The public address omits the details",
+    responses(
+        (status = 200, description = "OK", body = ref("#/components/schemas/Health")),
+        (status = 503, description = "Service Unavailable", body = ref("#/components/schemas/Health")),
+    ),
+)]
 pub(super) async fn ready(State(state): State<AppState>) -> (StatusCode, Json<Health>) {
     answer(health_of(&state).await)
 }

@@ -18,6 +18,16 @@ pub(super) fn respond(accepted: Accepted) -> Response {
     (StatusCode::ACCEPTED, location, Json(accepted)).into_response()
 }
 
+#[utoipa::path(
+    get,
+    path = "/api/v1/receipts/{receipt}",
+    operation_id = "receipt",
+    summary = "Get the status of a signed vote or action",
+    params(
+        ("receipt" = String, Path, description = "The id that the submission returned."),
+    ),
+    responses((status = 200, description = "OK", body = ref("#/components/schemas/Receipt"))),
+)]
 pub(super) async fn show(
     State(state): State<AppState>,
     Path(id): Path<String>,

@@ -8,9 +8,7 @@ use axum::extract::DefaultBodyLimit;
 use axum::http::{Method, StatusCode, header};
 use axum::middleware::from_fn_with_state;
 use axum::routing::any;
-use folkmoot_engine::health::Health;
 use folkmoot_pages::Pages;
-use folkmoot_protocol::intake::Receipt;
 use serde_json::Value;
 use tokio::net::TcpListener;
 use tokio_rustls::TlsAcceptor;
@@ -19,11 +17,11 @@ use tower_http::classify::ServerErrorsFailureClass;
 use tower_http::cors::{Any, CorsLayer};
 use tower_http::trace::TraceLayer;
 use tracing::{Span, debug, error};
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
 
-use super::endpoint::Endpoint;
-use super::{
-    AppState, MAX_BODY, ballots, endpoint, metrics, middleware, orders, probes, problem, receipts,
-};
+use super::openapi::document;
+use super::{AppState, MAX_BODY, ballots, metrics, middleware, orders, probes, problem, receipts};
 
 /// The largest request to a site's chain, in bytes: the longest proposal, written in hexadecimal.
 const MAX_CHAIN_BODY: usize = 256 * 1024;
@@ -95,7 +93,7 @@ fn member_router(state: AppState, pages: Option<Pages>) -> Router {
         let limit = from_fn_with_state(limiter.clone(), middleware::limit_chain_requests);
         limited(hosting.routes.layer(limit), MAX_CHAIN_BODY)
     });
-    let api = endpoint::router(member_endpoints())
+    let api = Router::from(member_api())
         .merge(probes::public())
         .route("/api/{*rest}", any(problem::no_such_path))
         .method_not_allowed_fallback(problem::no_such_method);
@@ -121,42 +119,31 @@ fn log_failure(failure: ServerErrorsFailureClass, latency: Duration, _: &Span) {
     }
 }
 
-fn member_endpoints() -> Vec<Endpoint> {
-    let own = [
-        Endpoint::get("/api/v1/receipts/{receipt}", receipts::show)
-            .named("receipt", "Get the status of a signed vote or action")
-            .answers::<Receipt>(StatusCode::OK),
-        Endpoint::get("/api/v1/relayer/openapi.json", description)
-            .named("openapi", "Get the OpenAPI document")
-            .answers::<serde_json::Map<String, Value>>(StatusCode::OK),
-    ];
-    let below = ballots::endpoints().into_iter().chain(orders::endpoints());
-    below.chain(own).collect()
+fn member_api() -> OpenApiRouter<AppState> {
+    (ballots::routes().merge(orders::routes()))
+        .routes(routes!(receipts::show))
+        .routes(routes!(description))
 }
 
-fn operator_endpoints() -> Vec<Endpoint> {
-    vec![
-        Endpoint::get("/healthz", probes::alive)
-            .named("alive", "Check liveness. Also on the public address")
-            .answers::<probes::Alive>(StatusCode::OK),
-        Endpoint::get("/readyz", probes::ready)
-            .named(
-                "ready",
-                "Check readiness. The public address omits the details",
-            )
-            .answers::<Health>(StatusCode::OK)
-            .answers::<Health>(StatusCode::SERVICE_UNAVAILABLE),
-        Endpoint::get("/metrics", metrics::show)
-            .named("metrics", "Get Prometheus metrics")
-            .answers_text("application/openmetrics-text"),
-    ]
+fn operator_api() -> OpenApiRouter<AppState> {
+    OpenApiRouter::new()
+        .routes(routes!(probes::alive))
+        .routes(routes!(probes::ready))
+        .routes(routes!(metrics::show))
 }
 
 /// Returns the OpenAPI document of the relayer's own endpoints. The commons have their own.
 pub fn openapi() -> Value {
-    endpoint::document(&member_endpoints(), &operator_endpoints())
+    document(member_api().into_openapi(), operator_api().into_openapi())
 }
 
+#[utoipa::path(
+    get,
+    path = "/api/v1/relayer/openapi.json",
+    operation_id = "openapi",
+    summary = "Get the OpenAPI document",
+    responses((status = 200, description = "OK", body = Object)),
+)]
 async fn description() -> impl axum::response::IntoResponse {
     static TEXT: LazyLock<String> = LazyLock::new(|| openapi().to_string());
     ([(header::CONTENT_TYPE, "application/json")], TEXT.as_str())
@@ -164,7 +151,7 @@ async fn description() -> impl axum::response::IntoResponse {
 
 /// The private routes, which reveal balances, nodes and errors.
 fn operator_router(state: AppState) -> Router {
-    endpoint::router(operator_endpoints())
+    Router::from(operator_api())
         .fallback(problem::no_such_path)
         .method_not_allowed_fallback(problem::no_such_method)
         .with_state(state)

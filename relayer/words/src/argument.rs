@@ -1,7 +1,7 @@
 //! The values that can be interpolated into a message.
 
 use fluent_bundle::FluentValue;
-use folkmoot_rules::ProposalId;
+use folkmoot_rules::{ProposalId, Seconds};
 
 /// A value that can be interpolated into a message. Numbers also select the plural form.
 pub trait Argument: Sync {
@@ -30,6 +30,13 @@ impl Argument for String {
 impl Argument for ProposalId {
     fn value(&self) -> FluentValue<'_> {
         self.0.value()
+    }
+}
+
+/// Uses unit symbols, such as `1 d 12 h`. [`Words::time`](crate::Words::time) spells the units out.
+impl Argument for Seconds {
+    fn value(&self) -> FluentValue<'_> {
+        self.to_string().into()
     }
 }
 

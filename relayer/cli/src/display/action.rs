@@ -2,11 +2,11 @@
 
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::DocumentView;
-use folkmoot_words::Words;
+use folkmoot_words::{Words, say};
 
 use super::charter::charter;
 use super::locale::locale;
-use super::{numbers, sanitize};
+use super::sanitize;
 use crate::output::indent;
 
 /// Describes an action without any names.
@@ -21,31 +21,22 @@ pub fn action_in(words: &Words, action: &Action) -> String {
     match action {
         Action::AmendCharter { charter: next, .. } => lines.push(indent(&charter(words, next))),
         Action::ProposeUpstream { group, proposal } => {
-            let actions: Vec<String> = proposal
-                .actions
-                .iter()
-                .map(|one| action_in(&words.within(group), one))
-                .collect();
-            lines.push(numbers::list(&actions, "a statement, without actions"));
+            let (above, actions) = (words.within(group), &proposal.actions);
+            lines.push(match actions.is_empty() {
+                true => say!(words, "cli-statement"),
+                false => words.list(actions.iter().map(|one| action_in(&above, one))),
+            });
             return lines.join(" ");
         }
-        Action::AdoptDocument(document) => lines.extend(
-            document
-                .answers
-                .iter()
-                .map(|one| indent(&words.answer(one))),
-        ),
+        Action::AdoptDocument(document) => {
+            let answers = document.answers.iter();
+            lines.extend(answers.map(|one| indent(&words.answer(one))));
+        }
         Action::FoundSubgroup(subgroup) => {
-            lines.extend(
-                subgroup
-                    .seats
-                    .iter()
-                    .map(|seat| indent(&words.new_seat(seat))),
-            );
-            lines.extend([
-                "and the charter".to_owned(),
-                indent(&charter(words, &subgroup.charter)),
-            ]);
+            let seats = subgroup.seats.iter();
+            lines.extend(seats.map(|seat| indent(&words.new_seat(seat))));
+            lines.push(say!(words, "cli-and-charter"));
+            lines.push(indent(&charter(words, &subgroup.charter)));
         }
         _ => {}
     }
@@ -54,29 +45,26 @@ pub fn action_in(words: &Words, action: &Action) -> String {
 
 /// Describes a version of a document, and the decision that adopted it.
 pub fn adopted_document(view: &DocumentView) -> String {
-    let view = &sanitize::sanitized(view);
-    let between = match view.parties.as_slice() {
-        [] => String::new(),
-        seats => {
-            let seats: Vec<String> = seats.iter().map(ToString::to_string).collect();
-            format!(" between seats {}", numbers::list(&seats, ""))
-        }
+    let (words, view) = (locale(), &sanitize::sanitized(view));
+    let (kind, version, title) = (words.document(&view.kind), view.version, &view.title);
+    let (id, at) = (view.proposal, words.instant(view.at));
+    let seats = words.list(view.parties.iter().map(ToString::to_string));
+    let adopted = match view.parties.is_empty() {
+        true => "cli-adopted",
+        false => "cli-adopted-between",
     };
     let mut lines = vec![
-        format!(
-            "{}, version {}: {}",
-            locale().document(&view.kind),
-            view.version,
-            view.title
+        say!(
+            words,
+            "cli-document",
+            kind = kind,
+            version = version,
+            title = title
         ),
         format!("  {}", view.uri),
         format!("  sha-256 {}", view.sha256),
-        format!(
-            "  adopted by proposal {}{between} on {}",
-            view.proposal,
-            numbers::instant(view.at)
-        ),
+        indent(&say!(words, adopted, id = id, seats = seats, at = at)),
     ];
-    lines.extend(view.answers.iter().map(|one| indent(&locale().answer(one))));
+    lines.extend(view.answers.iter().map(|one| indent(&words.answer(one))));
     lines.join("\n")
 }

@@ -4,137 +4,106 @@ use folkmoot_api::charter::{
     Basis, CharterSpec, Covers, ElectorateKind, Procedure, Round, Stage, Weighting,
 };
 use folkmoot_rules::{QuorumMissed, ThresholdMissed, Translation};
-use folkmoot_words::Words;
+use folkmoot_words::{Words, say};
 
-use super::numbers::{coins, list};
 use super::{oversight, sanitize};
 use crate::output::indent;
 
 /// Describes a whole charter, over several lines.
 pub fn charter(named: &Words, charter: &CharterSpec) -> String {
     let charter = &sanitize::sanitized(charter);
-    let mut lines = vec![weighting(charter.weighting)];
-    lines.push("Decisions (the first matching procedure applies):".to_owned());
-    lines.extend(
-        charter
-            .procedures
-            .iter()
-            .map(|p| indent(&procedure(named, p))),
-    );
-    lines.push("Votes on joint decisions:".to_owned());
-    let upstream = &charter.upstream;
-    lines.push(indent(&round(&upstream.round)));
-    lines.push(indent(&translation(&upstream.translation)));
-    lines.push(format!(
-        "Relay buffer {}. A passed proposal may be executed for {}.",
-        charter.relay_buffer, charter.execution_window
-    ));
-    lines.push(format!(
-        "The waiting period is {} to remove a wallet, and {} to increase a member group's weight.",
-        charter.key_notice, charter.weight_notice
-    ));
+    let mut lines = vec![weighting(named, charter.weighting)];
+    lines.push(say!(named, "cli-procedures"));
+    let procedures = charter.procedures.iter();
+    lines.extend(procedures.map(|one| indent(&procedure(named, one))));
+    let (buffer, window) = (charter.relay_buffer, charter.execution_window);
+    let (wallet, weight) = (charter.key_notice, charter.weight_notice);
+    lines.extend([
+        say!(named, "cli-upstream"),
+        indent(&round(named, &charter.upstream.round)),
+        indent(&translation(named, &charter.upstream.translation)),
+        say!(named, "cli-windows", buffer = buffer, window = window),
+        say!(named, "cli-notices", wallet = wallet, weight = weight),
+    ]);
     if !charter.group_accounts.is_empty() {
-        let accounts = list(&charter.group_accounts, "");
-        lines.push(format!(
-            "Group accounts, which sign the group's results: {accounts}."
-        ));
+        let all = named.list(charter.group_accounts.iter().cloned());
+        lines.push(say!(named, "cli-accounts", all = all));
     }
     if !charter.trusted_code.is_empty() {
-        let code: Vec<String> = charter
-            .trusted_code
-            .iter()
-            .map(|sum| sum.to_hex())
-            .collect();
-        lines.push(format!(
-            "Linked groups may also run code {}.",
-            list(&code, "")
-        ));
+        let all = named.list(charter.trusted_code.iter().map(|sum| sum.to_hex()));
+        lines.push(say!(named, "cli-trusted-code", all = all));
     }
     lines.join("\n")
 }
 
-fn weighting(weighting: Weighting) -> String {
+fn weighting(words: &Words, weighting: Weighting) -> String {
     let basis = match weighting.basis {
-        Basis::Equal => "Every core seat has 1 vote",
-        Basis::ByMembers => {
-            "A member group has 1 vote for each of its core seats, and any other seat has 1"
-        }
-        Basis::Fixed => "A seat has the number of votes set when it was admitted",
-        Basis::ByContribution => {
-            "A seat has as many votes as it committed to the last funding cycle"
-        }
+        Basis::Equal => say!(words, "cli-basis-equal"),
+        Basis::ByMembers => say!(words, "cli-basis-by-members"),
+        Basis::Fixed => say!(words, "cli-basis-fixed"),
+        Basis::ByContribution => say!(words, "cli-basis-by-contribution"),
     };
     match weighting.cap {
-        Some(cap) => format!("{basis}. No seat has more than {cap}."),
-        None => format!("{basis}."),
+        Some(cap) => say!(words, "cli-basis-capped", basis = basis, cap = cap),
+        None => basis,
     }
 }
 
 /// Describes what a procedure covers, and its stages.
 pub fn procedure(named: &Words, procedure: &Procedure) -> String {
     let procedure = &sanitize::sanitized(procedure);
-    let who = match &procedure.electorate {
-        ElectorateKind::CoreSeats => String::new(),
-        ElectorateKind::GroupSeats => " Only group seats decide.".to_owned(),
-        ElectorateKind::Representatives => " Only representatives decide.".to_owned(),
-        ElectorateKind::Role(name) => format!(" Only holders of the role {name} decide."),
-    };
+    let covered = covers(named, &procedure.covers);
+    let mut head = vec![format!("{} ({covered}).", procedure.name)];
+    head.extend(match &procedure.electorate {
+        ElectorateKind::CoreSeats => None,
+        ElectorateKind::GroupSeats => Some(say!(named, "cli-only-groups")),
+        ElectorateKind::Representatives => Some(say!(named, "cli-only-representatives")),
+        ElectorateKind::Role(role) => Some(say!(named, "cli-only-role", role = role)),
+    });
     let stages = procedure.stages.iter().map(|stage| match stage {
-        Stage::Decide(decide) => round(decide),
-        Stage::Delay { duration } => format!("Then it waits for {duration}."),
+        Stage::Decide(decide) => round(named, decide),
+        Stage::Delay { duration } => say!(named, "cli-delay", time = duration),
         Stage::Refer(refer) => oversight::refer(named, refer),
     });
     let stages: Vec<String> = stages.collect();
-    let head = format!("{} ({}).{who}", procedure.name, covers(&procedure.covers));
-    format!("{head}\n{}", indent(&stages.join(" ")))
+    format!("{}\n{}", head.join(" "), indent(&stages.join(" ")))
 }
 
-fn covers(covers: &Covers) -> String {
+/// Kinds of action appear under the names that a charter file uses, in every language.
+fn covers(words: &Words, covers: &Covers) -> String {
     match covers {
-        Covers::Everything {} => "everything else".to_owned(),
-        Covers::Kinds(kinds) => {
-            let kinds: Vec<String> = kinds
-                .iter()
-                .map(|kind| kind.as_str().replace('_', " "))
-                .collect();
-            list(&kinds, "nothing")
-        }
-        Covers::SpendsAbove(bar) => format!("payments above {}", coins(bar)),
+        Covers::Everything {} => say!(words, "covers-the-rest"),
+        Covers::Kinds(kinds) => words.list(kinds.iter().map(|one| one.as_str().replace('_', " "))),
+        Covers::SpendsAbove(bar) => say!(words, "covers-above", coins = words.coins(bar)),
     }
 }
 
-fn round(round: &Round) -> String {
-    let end = match (round.early_finish, round.revoting) {
-        (true, _) => "or until the remaining votes can't change the outcome",
-        (false, true) => "and members can change their vote until then",
-        (false, false) => "and never closes early",
+fn round(words: &Words, round: &Round) -> String {
+    let key = match (round.early_finish, round.revoting) {
+        (true, _) => "cli-round-early",
+        (false, true) => "cli-round-revoting",
+        (false, false) => "cli-round-whole",
     };
-    format!(
-        "{} Voting is open for {}, {end}.",
-        round.rule.describe(),
-        round.period
-    )
+    let period = say!(words, key, time = round.period);
+    format!("{} {period}", words.rule(&round.rule))
 }
 
-fn translation(translation: &Translation) -> String {
+fn translation(words: &Words, translation: &Translation) -> String {
     match translation {
-        Translation::Split {} => "The group's vote is split the way its members voted.".to_owned(),
+        Translation::Split {} => say!(words, "cli-split"),
         Translation::Signal {
             threshold_missed,
             no_quorum,
         } => {
             let missed = match threshold_missed {
-                ThresholdMissed::Abstain => "abstain",
-                ThresholdMissed::No => "no",
+                ThresholdMissed::Abstain => say!(words, "choice-abstain"),
+                ThresholdMissed::No => say!(words, "choice-no"),
             };
             let silent = match no_quorum {
-                QuorumMissed::NotCast => "not cast",
-                QuorumMissed::Abstain => "abstain",
+                QuorumMissed::NotCast => say!(words, "choice-not_cast"),
+                QuorumMissed::Abstain => say!(words, "choice-abstain"),
             };
-            format!(
-                "The group's vote is yes if the proposal passes, no on a tie or more no than yes, {missed} with too \
-                 few yes votes, and {silent} without a quorum."
-            )
+            say!(words, "cli-signal", missed = missed, silent = silent)
         }
     }
 }

@@ -1,22 +1,17 @@
 //! Formats amounts, counts and times, without rounding any amount.
 
+use std::cmp::Ordering;
+
 use cosmwasm_std::Coin;
 use folkmoot_api::msg::{TreasurySum, TreasuryView};
 use folkmoot_rules::Seconds;
+use folkmoot_words::say;
 
 use super::locale::locale;
 
 /// Formats coins as `500 ustake and 3 uatom`.
 pub fn coins(coins: &[Coin]) -> String {
     locale().coins(coins)
-}
-
-pub(super) fn list(words: &[String], none: &str) -> String {
-    match words {
-        [] => none.to_owned(),
-        [one] => one.clone(),
-        [first @ .., last] => format!("{} and {last}", first.join(", ")),
-    }
 }
 
 /// Formats a count with its noun: `1 seat`, `2 seats`.
@@ -33,56 +28,47 @@ pub fn instant(seconds: u64) -> String {
 
 /// Formats a Unix time with its distance from `now`: `2026-11-28 04:00:00 UTC, in 6 d 23 h`.
 pub fn until(then: u64, now: u64) -> String {
-    let distance = |from: u64, to: u64| short(Seconds(to.saturating_sub(from)));
-    let far = match then {
-        then if then > now => format!("in {}", distance(now, then)),
-        then if then < now => format!("{} ago", distance(then, now)),
-        _ => "now".to_owned(),
+    let key = match then.cmp(&now) {
+        Ordering::Greater => "in-time",
+        Ordering::Less => "time-ago",
+        Ordering::Equal => "now",
     };
-    format!("{}, {far}", instant(then))
-}
-
-/// Formats only the two largest units of a duration.
-fn short(length: Seconds) -> String {
-    let words = length.to_string();
-    let parts: Vec<&str> = words.split(' ').take(4).collect();
-    parts.join(" ")
+    let distance = Seconds(then.abs_diff(now)).to_string();
+    let largest_two_units: Vec<&str> = distance.split(' ').take(4).collect();
+    let distance = say!(locale(), key, time = largest_two_units.join(" "));
+    format!("{}, {distance}", instant(then))
 }
 
 /// Describes a treasury, with an entry for each denomination.
 pub fn treasury(treasury: &TreasuryView) -> String {
     if treasury.sums.is_empty() {
-        return "empty".to_owned();
+        return say!(locale(), "cli-treasury-empty");
     }
     let mut lines = sums(&treasury.sums);
-    if treasury.more {
-        lines
-            .push("for more, run `folkmoot treasury sums` or `folkmoot treasury gifts`".to_owned());
-    }
+    lines.extend(treasury.more.then(|| say!(locale(), "cli-treasury-more")));
     lines.join("\n")
 }
 
 /// Describes the totals in each denomination.
 pub fn sums(sums: &[TreasurySum]) -> Vec<String> {
-    sums.iter()
-        .map(|sum| {
-            let denom = locale().denomination(&sum.balance.denom);
-            let amount = |part: &Coin| locale().amount(part.amount, &part.denom);
-            let [common, given, paid] = [&sum.common_fund, &sum.given, &sum.paid].map(amount);
-            let mut line = format!(
-                "{common} {denom} in the common fund; {given} donated or issued, and {paid} paid so far"
-            );
-            for (part, what) in [
-                (&sum.free_stakes, "free stakes"),
-                (&sum.pools, "funding cycle pools"),
-                (&sum.claims, "claims that are due"),
-                (&sum.deposits, "deposits"),
-            ] {
-                if !part.amount.is_zero() {
-                    line.push_str(&format!("\n  {} in {what}", amount(part)));
-                }
-            }
-            line
-        })
-        .collect()
+    sums.iter().map(totals).collect()
+}
+
+fn totals(sum: &TreasurySum) -> String {
+    let (words, fund) = (locale(), locale().coin(&sum.common_fund));
+    let amount = |part: &Coin| words.amount(part.amount, &part.denom);
+    let [given, paid] = [&sum.given, &sum.paid].map(amount);
+    let head = say!(words, "cli-fund", fund = fund, given = given, paid = paid);
+    let mut lines = vec![head];
+    for (part, key) in [
+        (&sum.free_stakes, "cli-in-stakes"),
+        (&sum.pools, "cli-in-pools"),
+        (&sum.claims, "cli-in-claims"),
+        (&sum.deposits, "cli-in-deposits"),
+    ] {
+        if !part.amount.is_zero() {
+            lines.push(say!(words, key, amount = amount(part)));
+        }
+    }
+    lines.join("\n  ")
 }

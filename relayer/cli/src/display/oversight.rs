@@ -2,46 +2,22 @@
 
 use folkmoot_api::charter::Refer;
 use folkmoot_api::msg::{HouseView, LinkState};
-use folkmoot_rules::ReviewMode;
-use folkmoot_words::Words;
+use folkmoot_words::{Words, say};
 
 /// Describes a stage in which an oversight group reviews a decision.
 pub fn refer(named: &Words, refer: &Refer) -> String {
-    let Refer {
-        house,
-        mode,
-        window,
-        min_height_delta,
-    } = refer;
-    let house = named.address(house);
-    let blocks = match min_height_delta {
-        0 => String::new(),
-        blocks => format!(" and at least {blocks} blocks"),
-    };
-    match mode {
-        ReviewMode::Ratify => {
-            format!("Then group {house} must approve it within {window}{blocks}.")
-        }
-        ReviewMode::Escalate => {
-            format!(
-                "If it stays blocked, it continues only if group {house} approves it within {window}{blocks}."
-            )
-        }
-        ReviewMode::Optimistic => {
-            format!("Then group {house} may stop it within {window}{blocks}.")
-        }
-    }
+    let (time, blocks) = (refer.window, refer.min_height_delta);
+    let time = say!(named, "cli-review-time", time = time, blocks = blocks);
+    let key = format!("cli-refer-{}", refer.mode.as_str());
+    say!(named, key, house = named.address(&refer.house), time = time)
 }
 
 /// Describes a link to an oversight group, or to a group under review.
 pub fn house(named: &Words, link: &HouseView) -> String {
-    let state = match link.state {
-        LinkState::Offered => "offered, not accepted yet",
-        LinkState::Linked => "linked",
+    let key = match link.state {
+        LinkState::Offered => "cli-house-offered",
+        LinkState::Linked => "cli-house-linked",
     };
-    format!(
-        "{}: {state}; answers within {}",
-        named.address(&link.group),
-        link.response_time
-    )
+    let group = named.address(&link.group);
+    say!(named, key, group = group, time = link.response_time)
 }

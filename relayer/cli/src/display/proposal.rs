@@ -2,12 +2,12 @@
 
 use folkmoot_api::msg::{Origin, ProposalView};
 use folkmoot_rules::{
-    BallotOptions, Count, Electorate, Measure, Outcome, Phase, Rule, Status, Tally,
+    BallotOptions, Choice, Count, Electorate, Measure, Outcome, Phase, Rule, Status, Tally,
 };
-use folkmoot_words::Words;
+use folkmoot_words::{Words, say};
 
 use super::locale::locale;
-use super::numbers::{count, instant, until};
+use super::numbers::until;
 use super::sanitize;
 
 /// Formats a proposal's number and title, and where it came from.
@@ -17,85 +17,56 @@ pub fn proposal_title(view: &ProposalView) -> String {
 
 /// Like [`proposal_title`], with the group names that `named` knows.
 pub fn proposal_title_in(named: &Words, view: &ProposalView) -> String {
-    let title = sanitize::line(&view.title);
-    match &view.origin {
-        Origin::Own { .. } => format!("#{} {title}", view.proposal),
-        Origin::Outside { proposer } => {
-            format!("#{} {title} (opened by {proposer})", view.proposal)
-        }
+    let title = format!("#{} {}", view.proposal, sanitize::line(&view.title));
+    let origin = match &view.origin {
+        Origin::Own { .. } => return title,
+        Origin::Outside { proposer } => say!(named, "cli-origin-outside", proposer = proposer),
         Origin::Mirror {
             group, proposal, ..
         } => {
-            format!(
-                "#{} {title} (mirror of #{proposal} of group {})",
-                view.proposal,
-                named.address(group)
-            )
+            let group = named.address(group);
+            say!(named, "cli-origin-mirror", id = proposal, group = group)
         }
         Origin::Review {
             group, proposal, ..
         } => {
-            format!(
-                "#{} {title} (whether to ratify #{proposal} of group {})",
-                view.proposal,
-                named.address(group)
-            )
+            let group = named.address(group);
+            say!(named, "cli-origin-review", id = proposal, group = group)
         }
-    }
+    };
+    format!("{title} ({origin})")
 }
 
 /// Describes a proposal's status in a phrase.
 pub fn status(view: &ProposalView, now: u64) -> String {
-    let open = match view.consent.map(|course| course.phase) {
-        Some(Phase::Fallback) => "could not be resolved; everyone votes again",
-        _ => "open",
-    };
+    let (words, id, decided) = (locale(), view.proposal, outcome(view.outcome));
+    let timed = |key: &str, end: u64| say!(words, key, until = until(end, now), outcome = decided);
+    let is_fallback = view.consent.map(|course| course.phase) == Some(Phase::Fallback);
     match view.status {
-        Status::Open => match view.outcome {
-            Outcome::Undecided => format!("{open} until {}", until(view.deadline, now)),
-            decided => format!(
-                "decided: {}; voting stays open until {}",
-                outcome(decided),
-                until(view.deadline, now)
-            ),
+        Status::Open if view.outcome != Outcome::Undecided => {
+            timed("cli-status-decided", view.deadline)
+        }
+        Status::Open if is_fallback => timed("cli-status-fallback", view.deadline),
+        Status::Open => timed("cli-status-open", view.deadline),
+        Status::Resolving { until: end } => timed("cli-status-resolving", end),
+        Status::Delayed { until: end } => timed("cli-status-delayed", end),
+        Status::Referred { until: end } => match view.outcome {
+            Outcome::Blocked => timed("cli-status-escalated", end),
+            _ if end <= now => say!(words, "cli-status-awaiting-blocks"),
+            _ => timed("cli-status-referred", end),
         },
-        Status::Resolving { until: end } => {
-            format!("blocked; it can be resolved until {}", until(end, now))
-        }
-        Status::Delayed { until: end } => format!("passed; delayed until {}", until(end, now)),
-        Status::Referred { until: end } if view.outcome == Outcome::Blocked => format!(
-            "blocked and escalated; the oversight group can decide until {}",
-            until(end, now)
-        ),
-        Status::Referred { until: end } if end <= now => {
-            "passed; the review period is over, but the number of blocks \
-            that the charter requires has not been reached"
-                .to_owned()
-        }
-        Status::Referred { until: end } => {
-            format!(
-                "passed; under review by an oversight group until {}",
-                until(end, now)
-            )
-        }
-        Status::Vetoed => "passed, but vetoed by an oversight group".to_owned(),
-        Status::Lapsed => {
-            "passed, but lapsed: an oversight group did not ratify it in time".to_owned()
-        }
-        Status::Passed if view.origin.is_mirror() => "passed".to_owned(),
-        Status::Passed => "passed, and may be executed".to_owned(),
         Status::ExecutionFailed => {
-            let reason = view.failure.as_deref().unwrap_or("no reason was recorded");
-            format!(
-                "passed, but its execution failed and no money was moved: {}. Anyone can retry it until it expires. \
-                 To prevent that, propose --rescind {}",
-                sanitize::line(&locale().reason(reason)),
-                view.proposal
-            )
+            let reason = match view.failure.as_deref() {
+                Some(reason) => sanitize::line(&words.reason(reason)),
+                None => say!(words, "cli-no-reason"),
+            };
+            say!(words, "cli-status-failed", reason = reason, id = id)
         }
-        Status::Expired => "passed, but not executed in time".to_owned(),
-        Status::NoQuorum => outcome(Outcome::NoQuorum).to_owned(),
-        other => other.as_str().replace('_', " "),
+        Status::Passed if view.origin.is_mirror() => outcome(Outcome::Passed),
+        Status::Passed | Status::Executed | Status::Expired | Status::Vetoed | Status::Lapsed => {
+            words.term("cli-status", view.status.as_str())
+        }
+        other => words.term("status", other.as_str()),
     }
 }
 
@@ -108,107 +79,78 @@ pub fn choices(ballot_options: BallotOptions) -> String {
 }
 
 /// Names an outcome.
-pub fn outcome(outcome: Outcome) -> &'static str {
-    match outcome {
-        Outcome::Undecided => "undecided",
-        Outcome::Passed => "passed",
-        Outcome::Rejected => "rejected",
-        Outcome::NoQuorum => "no quorum",
-        Outcome::Blocked => "blocked",
-    }
+pub fn outcome(outcome: Outcome) -> String {
+    locale().term("status", outcome.as_str())
 }
 
 /// Describes a tally in the measures that the rule counts, including the missing votes.
 pub fn tally(rule: &Rule, electorate: &Electorate, tally: &Tally) -> String {
-    let all_seats = u128::from(electorate.seats);
-    let seat_words = count(all_seats, "seat");
-    let threshold = match rule {
-        Rule::Threshold(threshold) => threshold,
-        Rule::Consent(_) => return answers(rule.ballot_options(), electorate, tally),
+    let (words, all_seats) = (locale(), u128::from(electorate.seats));
+    let of_seats = say!(words, "cli-seats", count = all_seats);
+    let Rule::Threshold(threshold) = rule else {
+        return answers(rule.ballot_options(), electorate, tally, &of_seats);
     };
-    let weight = |units| locale().weight(units);
-    let weights = || {
-        let of = format!("a weight of {}", electorate.weight);
-        measure(&tally.weight, electorate.units(), weight, &of)
-    };
-    let seats = || {
-        measure(
-            &tally.seats,
-            all_seats,
-            |seats| seats.to_string(),
-            &seat_words,
-        )
-    };
+    let of_weight = say!(words, "cli-weight", weight = electorate.weight);
+    let weight = |units: u128| words.weight(units);
+    let weights = |of: &str| votes(&tally.weight, electorate.units(), weight, of);
+    let seats = votes(&tally.seats, all_seats, |one| one.to_string(), &of_seats);
     // If every seat has a weight of 1, both measures are the same.
     let alike = electorate.weight == u64::from(electorate.seats);
     match threshold.count {
-        Count::Seats => seats(),
-        Count::Weight if alike => measure(&tally.weight, electorate.units(), weight, &seat_words),
-        Count::Weight => weights(),
-        Count::Both => format!("{}\n{}", weights(), seats()),
+        Count::Seats => seats,
+        Count::Weight if alike => weights(&of_seats),
+        Count::Weight => weights(&of_weight),
+        Count::Both => format!("{}\n{seats}", weights(&of_weight)),
     }
 }
 
 /// Describes a consent round's tally in seats, with the share of the total weight that took part.
-fn answers(ballot_options: BallotOptions, electorate: &Electorate, tally: &Tally) -> String {
-    let (seats, all) = (&tally.seats, u128::from(electorate.seats));
-    let of = count(all, "seat");
-    if seats.answered() == 0 {
-        return format!("no answers yet, out of {of}");
+fn answers(options: BallotOptions, electorate: &Electorate, tally: &Tally, of: &str) -> String {
+    let (words, all) = (locale(), u128::from(electorate.seats));
+    if tally.seats.answered() == 0 {
+        return say!(words, "cli-no-answers", of = of);
     }
-    let (consent, object) = match ballot_options {
-        BallotOptions::Circle => ("consent", "object"),
-        BallotOptions::Vote | BallotOptions::Consensus => ("yes", "block"),
-    };
-    let parts = [
-        (seats.abstain, "abstain"),
-        (seats.stand_aside, "stand aside"),
-        (seats.not_cast, "not cast"),
-        (all.saturating_sub(seats.answered()), "without a ballot"),
-    ];
-    let parts = parts.into_iter().filter(|(count, _)| *count > 0);
-    let parts: Vec<String> = [(seats.yes, consent), (seats.block, object)]
-        .into_iter()
-        .chain(parts)
-        .map(|(count, word)| format!("{count} {word}"))
-        .collect();
-    format!(
-        "{}, of {of}: {} of all weight took part",
-        parts.join(", "),
-        locale().percent(tally.weight.present(), electorate.units())
-    )
+    let counts = counts(options, &tally.seats, all, |seats| seats.to_string());
+    let part = words.percent(tally.weight.present(), electorate.units());
+    say!(words, "cli-answers", counts = counts, of = of, part = part)
 }
 
-fn measure(measure: &Measure, all: u128, figure: impl Fn(u128) -> String, of: &str) -> String {
-    if measure.answered() == 0 {
-        return format!("no votes yet, out of {of}");
-    }
-    let mut parts = vec![
-        format!("{} yes", figure(measure.yes)),
-        format!("{} no", figure(measure.no)),
-    ];
-    if measure.abstain > 0 {
-        parts.push(format!("{} abstain", figure(measure.abstain)));
-    }
-    if measure.not_cast > 0 {
-        parts.push(format!("{} not cast", figure(measure.not_cast)));
-    }
-    let waiting = all.saturating_sub(measure.answered());
-    if waiting > 0 {
-        parts.push(format!("{} without a ballot", figure(waiting)));
-    }
-    let share = match measure.cast() {
-        0 => "no yes or no yet".to_owned(),
-        cast => format!(
-            "{} of yes and no are yes",
-            locale().percent(measure.yes, cast)
-        ),
+fn votes(measure: &Measure, all: u128, figure: impl Fn(u128) -> String, of: &str) -> String {
+    let key = match (measure.answered(), measure.cast()) {
+        (0, _) => "cli-no-votes",
+        (_, 0) => "cli-votes-neutral",
+        _ => "cli-votes",
     };
-    format!(
-        "{}, of {of}: {share}, {} of all took part",
-        parts.join(", "),
-        locale().percent(measure.present(), all)
-    )
+    let (words, counts) = (locale(), counts(BallotOptions::Vote, measure, all, figure));
+    let yes = words.percent(measure.yes, measure.cast());
+    let part = words.percent(measure.present(), all);
+    say!(words, key, counts = counts, of = of, yes = yes, part = part)
+}
+
+/// Lists the counts for and against, followed by every other count that isn't zero.
+fn counts(
+    options: BallotOptions,
+    measure: &Measure,
+    all: u128,
+    figure: impl Fn(u128) -> String,
+) -> String {
+    let (words, waiting) = (locale(), all.saturating_sub(measure.answered()));
+    let against = match options {
+        BallotOptions::Vote => (measure.no, words.choice(Choice::No, options)),
+        _ => (measure.block, words.choice(Choice::Block, options)),
+    };
+    let others = [
+        (measure.abstain, say!(words, "choice-abstain")),
+        (measure.stand_aside, say!(words, "choice-stand_aside")),
+        (measure.not_cast, say!(words, "choice-not_cast")),
+        (waiting, say!(words, "cli-without-ballot")),
+    ];
+    let parts: Vec<String> = [(measure.yes, words.choice(Choice::Yes, options)), against]
+        .into_iter()
+        .chain(others.into_iter().filter(|(count, _)| *count > 0))
+        .map(|(count, label)| format!("{} {label}", figure(count)))
+        .collect();
+    parts.join(", ")
 }
 
 /// Describes a mirror's roll-up to its joint group. Returns `None` for other proposals.
@@ -228,22 +170,23 @@ pub fn describe_roll_up(named: &Words, view: &ProposalView, now: u64) -> Option<
     else {
         return None;
     };
-    Some(match &view.roll_up {
-        Some(roll_up) => format!(
-            "submitted as {} on {}: {}{}",
-            locale().upstream_ballot(&roll_up.ballot),
-            instant(roll_up.at),
-            roll_up.verdict.as_str(),
-            if roll_up.by_group_account {
-                ", signed by a group account"
-            } else {
-                ""
-            }
-        ),
-        None => format!(
-            "its result must be submitted to #{proposal} of group {} before {}",
-            named.address(group),
-            until(*deadline, now)
-        ),
-    })
+    let Some(roll_up) = &view.roll_up else {
+        let (group, end) = (named.address(group), until(*deadline, now));
+        let key = "cli-roll-up-due";
+        return Some(say!(named, key, id = proposal, group = group, until = end));
+    };
+    let key = match roll_up.by_group_account {
+        true => "cli-roll-up-signed",
+        false => "cli-roll-up",
+    };
+    let ballot = named.upstream_ballot(&roll_up.ballot);
+    let at = named.instant(roll_up.at);
+    let verdict = named.term("cli-verdict", roll_up.verdict.as_str());
+    Some(say!(
+        named,
+        key,
+        ballot = ballot,
+        at = at,
+        verdict = verdict
+    ))
 }

@@ -1,64 +1,56 @@
 //! Describes seats, claimants and links to joint groups.
 
 use folkmoot_api::msg::{Claimant, LinkState, SeatView, Standing, UplinkView};
-use folkmoot_words::Words;
+use folkmoot_words::{Words, say};
 
 use super::locale::locale;
-use super::numbers::instant;
 use super::sanitize;
 
 /// Describes a seat in one line.
 pub fn seat(seat: &SeatView) -> String {
-    let seat = &sanitize::sanitized(seat);
-    let mut text = format!(
-        "{} {}: {}",
-        seat.seat,
-        seat.name,
-        locale().holder(&seat.holder)
-    );
-    match (seat.standing, seat.left_at) {
-        (_, Some(at)) => text.push_str(&format!("; left on {}", instant(at))),
-        (Standing::Core, None) if seat.weight == 1 => {}
-        (Standing::Core, None) => text.push_str(&format!("; weight {}", seat.weight)),
-        (standing, None) => text.push_str(&format!("; {}, without a vote", standing.as_str())),
-    }
+    let (words, seat) = (locale(), &sanitize::sanitized(seat));
+    let holder = words.holder(&seat.holder);
+    let mut parts = vec![format!("{} {}: {holder}", seat.seat, seat.name)];
+    parts.extend(match (seat.standing, seat.left_at) {
+        (_, Some(at)) => Some(say!(words, "cli-seat-left", at = words.instant(at))),
+        (Standing::Core, None) if seat.weight == 1 => None,
+        (Standing::Core, None) => Some(say!(words, "cli-seat-weight", weight = seat.weight)),
+        (standing, None) => {
+            let standing = words.term("standing", standing.as_str());
+            Some(say!(words, "cli-seat-no-vote", standing = standing))
+        }
+    });
     if seat.link == Some(LinkState::Offered) {
-        text.push_str("; waiting for that group to join");
+        parts.push(say!(words, "cli-seat-offered"));
     }
     if let Some(rise) = seat.announced_weight {
-        let from = instant(rise.from);
-        text.push_str(&format!("; weight can rise to {} from {from}", rise.weight));
+        let at = words.instant(rise.from);
+        parts.push(say!(words, "cli-seat-rise", weight = rise.weight, at = at));
     }
     for offered in &seat.offered {
-        text.push_str(&format!("; has invited wallet {offered}"));
+        parts.push(say!(words, "cli-seat-invited", wallet = offered.key()));
     }
     for dropping in &seat.dropping {
-        let from = instant(dropping.from);
-        text.push_str(&format!(
-            "; wallet {} will be removed on {from}",
-            dropping.wallet
-        ));
+        let (wallet, at) = (dropping.wallet.key(), words.instant(dropping.from));
+        parts.push(say!(words, "cli-seat-dropping", wallet = wallet, at = at));
     }
-    text
+    parts.join("; ")
 }
 
 /// Describes a link to a joint group.
 pub fn uplink(named: &Words, link: &UplinkView) -> String {
-    let state = match link.state {
-        LinkState::Offered => "applied, not admitted yet",
-        LinkState::Linked => "linked",
+    let key = match link.state {
+        LinkState::Offered => "cli-uplink-offered",
+        LinkState::Linked => "cli-uplink-linked",
     };
-    format!(
-        "{}: {state}; decides within {}",
-        named.address(&link.group),
-        link.lead_time
-    )
+    let group = named.address(&link.group);
+    say!(named, key, group = group, time = link.lead_time)
 }
 
 /// Names the seat or address to which money is owed.
 pub fn claimant(named: &Words, claimant: &Claimant) -> String {
     match claimant {
-        Claimant::Seat(seat) => format!("seat {}", named.seat(*seat)),
+        Claimant::Seat(seat) => say!(named, "cli-seat", seat = named.seat(*seat)),
         Claimant::Address(address) => named.address(address),
     }
 }

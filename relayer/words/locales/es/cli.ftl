@@ -1,0 +1,104 @@
+## The command line's summary of a charter
+
+cli-basis-equal = Cada puesto de pleno derecho tiene 1 voto.
+cli-basis-by-members = Un grupo miembro tiene 1 voto por cada uno de sus puestos de pleno derecho, y los demás puestos tienen 1.
+cli-basis-fixed = Cada puesto tiene los votos que se fijaron al admitirlo.
+cli-basis-by-contribution = Cada puesto tiene tantos votos como fondos comprometió en el último ciclo de financiación.
+cli-basis-capped = { $basis } Ningún puesto tiene más de { $cap }.
+cli-procedures = Decisiones (se aplica el primer procedimiento que corresponda):
+cli-only-groups = Solo deciden los grupos miembros.
+cli-only-representatives = Solo deciden los representantes.
+cli-only-role = Solo deciden los titulares del cargo { $role }.
+cli-round-early = La votación dura { $time }, o hasta que los votos pendientes ya no puedan cambiar el resultado.
+cli-round-revoting = La votación dura { $time }, y los miembros pueden cambiar su voto hasta el cierre.
+cli-round-whole = La votación dura { $time } y nunca se cierra antes.
+cli-delay = Después hay una espera de { $time }.
+cli-review-time = { $blocks ->
+        [0] { $time }
+       *[other] { $time } y al menos { $blocks } bloques
+    }
+cli-refer-ratify = Después el grupo { $house } debe aprobarla en un plazo de { $time }.
+cli-refer-escalate = Si sigue bloqueada, solo continúa si el grupo { $house } la aprueba en un plazo de { $time }.
+cli-refer-optimistic = Después el grupo { $house } puede vetarla en un plazo de { $time }.
+cli-upstream = Votaciones sobre decisiones conjuntas:
+cli-split = El voto del grupo se reparte según lo que votaron sus miembros.
+cli-signal = El voto del grupo es «sí» si la propuesta se aprueba, «no» si hay empate o más noes que síes, «{ $missed }» si faltan síes y «{ $silent }» si no hay cuórum.
+cli-windows = Margen de transmisión: { $buffer }. Una propuesta aprobada se puede ejecutar durante { $window }.
+cli-notices = El plazo de espera es de { $wallet } para quitar una cartera y de { $weight } para aumentar el peso de un grupo miembro.
+cli-accounts = Cuentas del grupo, que firman sus resultados: { $all }.
+cli-trusted-code = Los grupos vinculados también pueden usar el código { $all }.
+
+## Actions and documents
+
+cli-statement = una declaración, sin acciones
+cli-and-charter = y los estatutos
+cli-document = { $kind }, versión { $version }: { $title }
+cli-adopted = adoptado mediante la propuesta { $id } el { $at }
+cli-adopted-between = adoptado mediante la propuesta { $id } entre los puestos { $seats } el { $at }
+
+## A proposal's origin and status
+
+cli-origin-outside = presentada por { $proposer }
+cli-origin-mirror = votación interna sobre la n.º { $id } del grupo { $group }
+cli-origin-review = ratificación de la n.º { $id } del grupo { $group }
+cli-status-open = abierta hasta el { $until }
+cli-status-fallback = no se pudo resolver; todos votan de nuevo hasta el { $until }
+cli-status-decided = decidida: { $outcome }; la votación sigue abierta hasta el { $until }
+cli-status-resolving = bloqueada; se puede resolver hasta el { $until }
+cli-status-delayed = aprobada; en espera hasta el { $until }
+cli-status-escalated = bloqueada y elevada al grupo supervisor, que puede decidir hasta el { $until }
+cli-status-awaiting-blocks = aprobada; el plazo de revisión ha terminado, pero aún no han pasado los bloques que exigen los estatutos
+cli-status-referred = aprobada; un grupo supervisor la revisa hasta el { $until }
+cli-status-vetoed = aprobada, pero vetada por un grupo supervisor
+cli-status-lapsed = aprobada, pero caducada: un grupo supervisor no la ratificó a tiempo
+cli-status-passed = aprobada, y se puede ejecutar
+cli-status-executed = ejecutada
+cli-status-expired = aprobada, pero no se ejecutó a tiempo
+cli-status-failed = aprobada, pero su ejecución falló y no se movió dinero: { $reason }. Cualquiera puede reintentarla hasta que venza. Para impedirlo, usa propose --rescind { $id }
+cli-no-reason = no consta el motivo
+cli-roll-up-due = su resultado debe enviarse a la n.º { $id } del grupo { $group } antes del { $until }
+cli-roll-up = enviado como { $ballot } el { $at }: { $verdict }
+cli-roll-up-signed = enviado como { $ballot } el { $at }: { $verdict }, con la firma de una cuenta del grupo
+cli-verdict-counted = contado
+cli-verdict-late = fuera de plazo
+cli-verdict-superseded = sustituido
+cli-verdict-moot = sin efecto
+
+## Tallies
+
+cli-seats = { $count ->
+        [one] 1 puesto
+       *[other] { $count } puestos
+    }
+cli-weight = un peso de { $weight }
+cli-without-ballot = sin votar
+cli-no-answers = aún no hay respuestas, de { $of }
+cli-answers = { $counts }, de { $of }: participó el { $part } del peso total
+cli-no-votes = aún no hay votos, de { $of }
+cli-votes = { $counts }, de { $of }: el { $yes } de los síes y noes son síes, y participó el { $part } del total
+cli-votes-neutral = { $counts }, de { $of }: aún no hay síes ni noes, y participó el { $part } del total
+
+## Seats and links between groups
+
+cli-seat = puesto { $seat }
+cli-seat-left = dejó el grupo el { $at }
+cli-seat-weight = peso { $weight }
+cli-seat-no-vote = { $standing }, sin voto
+cli-seat-offered = a la espera de que ese grupo se una
+cli-seat-rise = su peso puede subir a { $weight } a partir del { $at }
+cli-seat-invited = ha invitado a la cartera { $wallet }
+cli-seat-dropping = la cartera { $wallet } se quitará el { $at }
+cli-uplink-offered = { $group }: ingreso solicitado, pendiente de admisión; decide en { $time }
+cli-uplink-linked = { $group }: vinculado; decide en { $time }
+cli-house-offered = { $group }: ofrecido, aún sin aceptar; responde en { $time }
+cli-house-linked = { $group }: vinculado; responde en { $time }
+
+## The treasury
+
+cli-treasury-empty = vacía
+cli-treasury-more = para ver más, ejecuta `folkmoot treasury sums` o `folkmoot treasury gifts`
+cli-fund = { $fund } en el fondo común; hasta ahora, { $given } en donaciones o emisiones y { $paid } en pagos
+cli-in-stakes = { $amount } en aportaciones libres
+cli-in-pools = { $amount } en bolsas de ciclos de financiación
+cli-in-claims = { $amount } en cobros pendientes
+cli-in-deposits = { $amount } en fianzas

@@ -76,7 +76,7 @@ pub struct Money {
     pub currency: Currency,
 }
 
-/// Reads an `i64`, with an error that tells somebody who wrote `12.50` what to write.
+/// Reads an `i64`, and explains in its error that `12.50` must be written as `1250`.
 fn whole_cents<'de, D: Deserializer<'de>>(from: D) -> Result<i64, D::Error> {
     struct Cents;
 

@@ -9,6 +9,20 @@ use crate::display;
 
 /// The fields that hold a time. Other text may look like one, and stays as it was written.
 const TIME_FIELDS: [&str; 2] = ["start", "end"];
+/// The fields that members write freely. An id in them is not replaced by a name.
+const TEXT_FIELDS: [&str; 7] = [
+    "name",
+    "title",
+    "description",
+    "purpose",
+    "need",
+    "reason",
+    "work",
+];
+
+pub(super) fn when(at: DateTime<Utc>) -> String {
+    display::instant(at.timestamp().cast_unsigned())
+}
 
 /// Returns a line for each field that has a value. `name` gives a cooperative's name, or else the ID.
 pub(super) fn outline(details: &Value, name: &dyn Fn(&Uuid) -> String) -> Vec<String> {
@@ -44,13 +58,19 @@ fn inline(key: &str, value: &Value, name: &dyn Fn(&Uuid) -> String) -> Option<St
     Some(match value {
         Value::Null => String::new(),
         Value::Bool(is_set) => if *is_set { "yes" } else { "no" }.to_owned(),
-        Value::String(text) => match (text.parse::<DateTime<Utc>>(), text.parse()) {
-            (Ok(at), _) if TIME_FIELDS.contains(&key) => {
-                display::instant(at.timestamp().cast_unsigned())
-            }
-            (_, Ok(id)) => name(&id),
-            _ => display::line(text),
-        },
+        Value::String(text)
+            if TIME_FIELDS.contains(&key)
+                && let Ok(at) = text.parse() =>
+        {
+            when(at)
+        }
+        Value::String(text)
+            if !TEXT_FIELDS.contains(&key)
+                && let Ok(id) = text.parse() =>
+        {
+            name(&id)
+        }
+        Value::String(text) => display::line(text),
         Value::Number(_) | Value::Array(_) => display::line(&value.to_string()),
         Value::Object(_) => Money::deserialize(value).ok()?.to_string(),
     })

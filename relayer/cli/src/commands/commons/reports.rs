@@ -5,7 +5,7 @@ use folkmoot_commons::{Aggregate, Body, Complaint, Event, Fact, Status, Unit, Uu
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use super::details::outline;
+use super::details::{outline, when};
 use crate::display;
 use crate::output::{Report, bold, good, indent};
 
@@ -18,10 +18,6 @@ impl Report for Message {
     fn words(&self) -> String {
         self.1.clone()
     }
-}
-
-fn when(at: chrono::DateTime<chrono::Utc>) -> String {
-    display::instant(at.timestamp().cast_unsigned())
 }
 
 /// Lists the dates of a series with their prices, and the total. Returns nothing for other commands.

@@ -14,6 +14,9 @@ use super::transaction::Transaction;
 /// `secure_delete` keeps erased keys out of free pages. The cache is small because a commit may walk all of it.
 const PRAGMAS: &str = "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; PRAGMA cache_size = -8000; PRAGMA wal_autocheckpoint = 10000";
 
+/// Every commit empties a reader's cache, so a large one would only take memory.
+const READER_CACHE: &str = "PRAGMA cache_size = -500";
+
 /// The part of the server that uses a connection. In PostgreSQL, each has a role with the least privileges that it
 /// needs.
 #[derive(Clone, Copy)]
@@ -71,7 +74,10 @@ impl Database {
             [events?, projections?, identity?, feeds?, reader?]
         } else {
             // Writers queue for one connection instead of polling for the file lock.
-            let (writing, reading) = (source.pool(1, PRAGMAS)?, source.pool(4, PRAGMAS)?);
+            let (writing, reading) = (
+                source.pool(1, PRAGMAS)?,
+                source.pool(4, &format!("{PRAGMAS}; {READER_CACHE}"))?,
+            );
             [
                 writing.clone(),
                 writing.clone(),

@@ -6,10 +6,12 @@
 use std::collections::HashMap;
 use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
 
+use futures::TryStreamExt;
 use serde_json::json;
 use sqlx::AssertSqlSafe;
 use uuid::Uuid;
 
+use super::id_filter::IdFilter;
 use crate::database::{ColumnType, Database, DatabaseError, Service};
 
 /// Only the writer adds to the index. It can lag the log just after a commit, or when another process has appended.
@@ -22,6 +24,8 @@ struct Recent {
     positions: HashMap<Uuid, u64>,
     start: u64,
     end: u64,
+    /// Every id up to `end`, including those in the table.
+    all: IdFilter,
 }
 
 impl Index {
@@ -38,6 +42,7 @@ impl Index {
         let mut recent = self.write();
         for (id, position) in events {
             recent.positions.insert(id, position);
+            recent.all.insert(id);
             recent.end = position;
         }
     }
@@ -47,18 +52,26 @@ impl Index {
         let pool = database.pool(Service::Feeds);
         let stored = sqlx::query_scalar("SELECT position FROM event_ids WHERE id = ''");
         let stored: Option<i64> = stored.fetch_optional(pool).await?;
-        let after = self.forget_until(stored.unwrap_or(0).cast_unsigned().min(until));
-        let rows = sqlx::query_as(
+        let stored = stored.unwrap_or(0).cast_unsigned().min(until);
+        let after = self.read().end;
+        let query = sqlx::query_as::<_, (String, i64)>(
             "SELECT id, position FROM log WHERE position > $1 AND position <= $2 ORDER BY position",
         );
-        let rows: Vec<(String, i64)> = rows
+        let mut rows = query
             .bind(after.cast_signed())
             .bind(until.cast_signed())
-            .fetch_all(pool)
-            .await?;
-        let parse = |(id, position): (String, i64)| Ok((id.parse()?, position.cast_unsigned()));
-        let ids: Result<Vec<_>, uuid::Error> = rows.into_iter().map(parse).collect();
-        self.extend(ids.map_err(|error| sqlx::Error::Decode(error.into()))?);
+            .fetch(pool);
+        while let Some((id, position)) = rows.try_next().await? {
+            let id = Uuid::try_parse(&id).map_err(|error| sqlx::Error::Decode(error.into()))?;
+            match position.cast_unsigned() {
+                position if position <= stored => self.write().all.insert(id),
+                position => {
+                    self.forget_until(stored);
+                    self.extend([(id, position)]);
+                }
+            }
+        }
+        self.forget_until(stored);
         Ok(())
     }
 
@@ -86,14 +99,13 @@ impl Index {
         Ok(())
     }
 
-    /// Drops the ids that the table has. Returns the position up to which the index is then complete.
-    fn forget_until(&self, stored: u64) -> u64 {
+    /// Drops the ids that the table has.
+    fn forget_until(&self, stored: u64) {
         let mut recent = self.write();
         if stored > recent.start {
             recent.positions.retain(|_, position| *position > stored);
             (recent.start, recent.end) = (stored, recent.end.max(stored));
         }
-        recent.end
     }
 
     /// Returns the positions of the known ids, and the position up to which the index is complete.
@@ -108,7 +120,8 @@ impl Index {
             for id in ids {
                 match recent.positions.get(id) {
                     Some(position) => found.push(*position),
-                    None => missing.push(id),
+                    None if recent.all.may_contain(*id) => missing.push(id),
+                    None => {}
                 }
             }
             (recent.start, recent.end)

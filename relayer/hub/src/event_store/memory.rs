@@ -6,8 +6,8 @@ use std::sync::Arc;
 use folkmoot_commons::{Aggregate, Archive, Proof, State};
 use uuid::Uuid;
 
-/// How many recent aggregates and event ids stay in memory by default, besides the open aggregates.
-const DEFAULT_CACHE_SIZE: usize = 16_384;
+/// How many recent aggregates stay in memory by default, besides the open aggregates.
+const DEFAULT_CACHE_SIZE: usize = 4_096;
 
 /// For each decision and each cooperative, the place and id of the first aggregate that involves both.
 pub(crate) type Citations = BTreeMap<Proof, BTreeMap<Uuid, (usize, Uuid)>>;

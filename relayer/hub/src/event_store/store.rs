@@ -140,7 +140,8 @@ impl EventStore {
 
     /// Moves older event ids from memory to the database.
     pub async fn flush_index(&self) -> Result<(), Refusal> {
-        let keep = self.writer.memory().cache_size;
+        // Ids are small, and larger batches rewrite fewer pages for each.
+        let keep = self.writer.memory().cache_size.saturating_mul(8);
         Ok(self.log.index().flush(self.database(), keep).await?)
     }
 

@@ -57,7 +57,8 @@ impl Hub {
         self.store.list(caller, filter, Start::Newest, limit)
     }
 
-    /// Sets how many recent aggregates and event ids stay in memory. Open aggregates always do. The default is 16,384.
+    /// Sets how many recent aggregates stay in memory, with eight times as many event ids. Open aggregates always do. The
+    /// default is 4,096.
     pub fn set_cache_size(&self, size: usize) {
         self.store.set_cache_size(size);
     }

@@ -59,10 +59,13 @@ impl Bench {
         }
         rate("events", self.hub.position() as usize, begun);
         self.projected().await?;
+        if old.is_empty() {
+            return Err(format!("the set-up alone takes more than {events} events").into());
+        }
         let (mut lookups, mut lists) = (Vec::new(), Vec::new());
         let query: AggregateQuery =
             serde_json::from_value(json!({ "kind": "resource", "status": "withdrawn" }))?;
-        for id in old.iter().step_by(old.len().div_ceil(200)) {
+        for id in old.iter().step_by(old.len() / 200 + 1) {
             lookups.push(timed(|| self.hub.aggregate(&self.caller, *id))?);
             lists.push(timed(|| self.hub.aggregates(&self.caller, &query))?);
         }

@@ -223,6 +223,7 @@ fn left_out(layout: &Layout, manifest: &Manifest) -> Result<Vec<LeftOut>, Backup
             let database = SIDECARS.iter().find_map(|suffix| name.strip_suffix(suffix));
             let is_temporary = name.starts_with(WORK_PREFIX)
                 || name.contains(JOURNAL_CACHE)
+                || path == layout.relayer_lock()
                 || THROWAWAY.contains(&name.as_str());
             if is_temporary || saved.contains(&folder.join(database.unwrap_or(&name))) {
                 continue;

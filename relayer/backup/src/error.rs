@@ -84,6 +84,10 @@ pub enum BackupError {
         "set `postgres` in relay.toml, or FOLKMOOT_POSTGRES, to the URL of the database to move to"
     )]
     NoDestination,
+    #[error(
+        "PostgreSQL's table {0} already has rows: if this site has been using that database, take the SQLite files out of its home; otherwise move to an empty database"
+    )]
+    DestinationInUse(String),
     #[error("database {path}: {source}")]
     SqliteMigration { path: PathBuf, source: sqlx::Error },
     #[error("the work was interrupted: {0}")]

@@ -60,7 +60,11 @@ pub async fn move_to_postgres(layout: &Layout) -> Result<Vec<MovedFile>, BackupE
         });
         tables.extend(exported);
     }
-    let loaded = Loaded::begin(&url, versions, &tables, work.path()).await?;
+    let loaded = Loaded::begin(&url, versions, &tables, work.path()).await;
+    let loaded = loaded.map_err(|error| match error {
+        BackupError::TableNotEmpty(table) => BackupError::DestinationInUse(table),
+        other => other,
+    })?;
     loaded.commit().await?;
     for MovedFile {
         file, renamed_to, ..

@@ -179,9 +179,21 @@ impl Config {
     }
 
     fn file_or_postgres(&self, file: PathBuf) -> Result<Source, ConfigError> {
+        // A file that can't be inspected must not be mistaken for a missing one.
+        let (exists, moved) = (
+            file.try_exists().unwrap_or(true),
+            file.with_added_extension("moved"),
+        );
         match &self.postgres {
-            // A file that can't be inspected must not be mistaken for a missing one.
-            Some(url) if !file.try_exists().unwrap_or(true) => url.reveal().map(Source::Postgres),
+            Some(url) if !exists => url.reveal().map(Source::Postgres),
+            // A new, empty file would hide the moved data even after the setting is back.
+            None if !exists && moved.exists() => {
+                let expected = format!(
+                    "the URL of the database that {} was moved to",
+                    moved.display()
+                );
+                Err(error::invalid("postgres", "missing", &expected))
+            }
             _ => Ok(Source::File(file)),
         }
     }

@@ -22,6 +22,16 @@ pub(crate) struct Leadership {
     is_shared: bool,
 }
 
+fn log_role(is_leader: bool) {
+    match is_leader {
+        true => info!(is_leader, "leading: this process sends the transactions"),
+        false => info!(
+            is_leader,
+            "standing by: another process sends the transactions"
+        ),
+    }
+}
+
 impl Leadership {
     /// Makes a first attempt at the lock. Without a lock, this is the only process and always leads.
     pub(crate) async fn begin(lock: Option<&mut AdvisoryLock>) -> Self {
@@ -30,8 +40,8 @@ impl Leadership {
             Some(lock) => lock.try_hold().await.unwrap_or(false),
             None => true,
         };
-        if !is_leader {
-            info!("standing by: another process sends the transactions");
+        if is_shared {
+            log_role(is_leader);
         }
         Self {
             is_leader: watch::Sender::new(is_leader),
@@ -68,7 +78,7 @@ impl Leadership {
             loop {
                 match lock.try_hold().await {
                     Ok(is_leader) if is_leader != self.is_leader() => {
-                        info!(is_leader, "this process has changed its role");
+                        log_role(is_leader);
                         self.is_leader.send_replace(is_leader);
                     }
                     Ok(_) => {}

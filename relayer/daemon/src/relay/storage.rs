@@ -33,7 +33,10 @@ pub(super) async fn wait_for(config: &Config, clock: &dyn Clock) -> Result<Confi
                 warn!(%error, "waiting for PostgreSQL");
                 clock.sleep(backoff.step()).await;
             }
-            Ok(effective) if effective.postgres != config.postgres => {
+            Ok(effective)
+                if config.postgres.is_some()
+                    && (effective.postgres.is_none() || config.database.exists()) =>
+            {
                 warn!(
                     "still using the SQLite files: stop this process and run `folkmoot relay move-to-postgres`"
                 );

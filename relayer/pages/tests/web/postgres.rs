@@ -174,6 +174,12 @@ async fn a_site_keeps_its_files_until_it_is_moved() {
         club.relay.stop().await.unwrap();
         if is_moved {
             assert_eq!(move_to_postgres(&layout).await.unwrap().len(), 3);
+            let forgetful = Config {
+                postgres: None,
+                ..club.config.clone()
+            };
+            let error = forgetful.relayer_database().unwrap_err().to_string();
+            assert!(error.contains("relay.db.moved was moved to"), "{error}");
         }
         club.relay = (club.world)
             .relay_from(&club.config, &[("club", &club.group)])

@@ -5,7 +5,6 @@
 #![expect(
     missing_docs,
     clippy::unwrap_used,
-    clippy::expect_used,
     reason = "only tests use this crate, and a test ends at the first surprise"
 )]
 

@@ -308,8 +308,8 @@ pub(super) fn book(
         state
             .pending()
             .filter(|one| ctx.caller.sees(one))
+            .filter(|one| allows(one))
             .cloned()
-            .filter(allows)
             .collect()
     });
     if resource.access_model != Access::ByExchange || own == one.head.home || !exchanges.is_empty()

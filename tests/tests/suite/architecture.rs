@@ -368,6 +368,8 @@ fn the_tests_of_a_crate_do_not_turn_an_arrow_round() {
     for name in ["folkmoot-hub", "folkmoot-pages"] {
         left.extend(normal.remove_entry(name));
     }
+    // The harness is part of the daemon's own tests.
+    left.get_mut("folkmoot-daemon").unwrap().remove("harness");
     while !left.is_empty() {
         let at_the_ground: Vec<String> = left
             .iter()

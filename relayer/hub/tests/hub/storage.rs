@@ -360,7 +360,11 @@ async fn a_database_that_was_gone_is_used_again() {
         Rule::Unavailable
     );
     line.send_replace(real.parse().ok());
-    cluster.book(0, van, 0).await.unwrap();
+    // After a timeout, lookups of evicted aggregates pause for a few seconds.
+    while let Err(refusal) = cluster.book(0, van, 0).await {
+        assert_eq!(refusal.rule, Rule::Unavailable);
+        tokio::time::sleep(std::time::Duration::from_millis(100)).await;
+    }
     cluster.settle().await;
 }
 

@@ -339,7 +339,8 @@ async fn no_role_reads_the_rows_of_another_cooperative() {
     );
 }
 
-#[tokio::test]
+// The proxy needs a thread of its own, because looking up an evicted aggregate blocks.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL: scripts/commons-tests"]
 async fn a_database_that_was_gone_is_used_again() {
     let (port, line) = super::cluster::line().await;

@@ -370,7 +370,9 @@ async fn each_speaks_once_and_only_authors_delete_their_words_which_leave_the_di
             .html
             .contains("Edit and open it")
     );
-    fay.send("delete3", &[]).await.shows(403, "Only its author");
+    // PostgreSQL skips the id of a post that it has refused.
+    let delete = format!("delete{}", eve.path.rsplit('/').next().unwrap());
+    fay.send(&delete, &[]).await.shows(403, "Only its author");
 
     eve.open("/my-words?format=json").await.shows(200, WORDS);
     assert!(club.stores(WORDS).await);

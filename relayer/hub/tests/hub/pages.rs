@@ -160,6 +160,27 @@ async fn a_search_is_exported_whole_and_bookings_are_in_a_members_calendar() {
 }
 
 #[tokio::test]
+async fn a_long_list_shows_its_newest_records_and_is_exported_whole() {
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let caller = cluster.caller(0, "couriers");
+    for batch in [0..1, 1..1_001] {
+        let requests = batch.map(|nth: u32| {
+            let need = json!({ "need": format!("Pump {nth:04}") });
+            (nth.to_string(), request("mutual_aid_requested", None, need))
+        });
+        let hub = cluster.hub(0);
+        hub.submit_all(&caller, requests.collect()).await.unwrap();
+    }
+    let mut hand = Browser::of(cluster.relay(0), "bakery's hand").await;
+    hand.sign_in("/commons/aid")
+        .await
+        .shows(200, "Only the newest 1,000 entries are listed here.")
+        .shows(200, "Pump 1000");
+    hand.open("/commons/aid?table=dealings&format=csv").await;
+    assert_eq!(hand.html.matches("Pump ").count(), 1_001);
+}
+
+#[tokio::test]
 async fn exported_bookings_have_amounts_and_times_for_a_spreadsheet() {
     let cluster = Cluster::of(2, 1, |_| {}).await;
     let cost = json!({ "rate": { "cents": 2_500, "currency": "EUR" }, "per": "hour" });

@@ -5,6 +5,10 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use futures::future::BoxFuture;
 use tokio::sync::watch;
+use tracing::warn;
+
+/// The first and longest delays while waiting for a node or a database.
+const OUTAGE_BACKOFF: (Duration, Duration) = (Duration::from_millis(200), Duration::from_secs(30));
 
 /// A source of time that can also sleep.
 pub trait Clock: fmt::Debug + Send + Sync {
@@ -122,6 +126,29 @@ impl Backoff {
     /// Starts again from the first delay. Call it after a success.
     pub fn reset(&mut self) {
         self.next = self.first;
+    }
+}
+
+/// Repeats `attempt` with backoff for as long as it fails with a transient error, and logs that it waits for `service`.
+///
+/// # Errors
+/// The first error that isn't transient.
+pub async fn wait_for<T, E: fmt::Display, F: Future<Output = Result<T, E>>>(
+    service: &str,
+    clock: &dyn Clock,
+    is_transient: impl Fn(&E) -> bool,
+    attempt: impl Fn() -> F,
+) -> Result<T, E> {
+    let mut backoff = Backoff::new(OUTAGE_BACKOFF.0, OUTAGE_BACKOFF.1);
+    loop {
+        let wait = backoff.step();
+        match attempt().await {
+            Err(error) if is_transient(&error) => {
+                warn!(%error, wait_ms = wait.as_millis(), "waiting for {service}");
+            }
+            result => return result,
+        }
+        clock.sleep(wait).await;
     }
 }
 

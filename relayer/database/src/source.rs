@@ -4,6 +4,7 @@ use std::fs::OpenOptions;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_encode};
 use secrecy::{ExposeSecret, SecretString};
 use sqlx::any::{AnyConnectOptions, AnyPoolOptions};
 use sqlx::{AnyConnection, AnyPool, AssertSqlSafe, ConnectOptions, Executor};
@@ -115,6 +116,8 @@ impl Source {
 
 /// Creates the file if it is missing, and returns its URL.
 fn file_url(path: &Path) -> std::io::Result<String> {
+    const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'/');
+
     // Open only a new file. Closing an existing one would release this process's locks on it.
     if !path.exists() {
         let mut file = OpenOptions::new();
@@ -122,14 +125,9 @@ fn file_url(path: &Path) -> std::io::Result<String> {
         std::os::unix::fs::OpenOptionsExt::mode(&mut file, 0o600);
         file.create(true).append(true).open(path)?;
     }
-    let mut url = "sqlite://".to_owned();
-    for byte in std::path::absolute(path)?.as_os_str().as_encoded_bytes() {
-        match byte.is_ascii_alphanumeric() || *byte == b'/' {
-            true => url.push(char::from(*byte)),
-            false => url.push_str(&format!("%{byte:02X}")),
-        }
-    }
-    Ok(url)
+    let path = std::path::absolute(path)?;
+    let path = percent_encode(path.as_os_str().as_encoded_bytes(), ESCAPED);
+    Ok(format!("sqlite://{path}"))
 }
 
 /// Runs one or more statements that have no parameters. They must not contain input.

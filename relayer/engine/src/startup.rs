@@ -3,12 +3,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use folkmoot_chain::clock::{Backoff, Clock};
+use folkmoot_chain::clock::{Clock, wait_for};
 use folkmoot_chain::{
-    BlockReader, BlockSubscription, Client, Node, PollConfig, Status, WriterConfig,
+    BlockReader, BlockSubscription, ChainError, Client, Node, PollConfig, Status, WriterConfig,
 };
-use folkmoot_store::{SqlStore, Store};
-use tracing::warn;
+use folkmoot_store::{SqlStore, Store, StoreError};
 
 use crate::accounts::Accounts;
 use crate::context::Context;
@@ -19,8 +18,6 @@ use crate::metrics::Metrics;
 use crate::peers::Peers;
 use crate::settings::{Settings, SigningKeys};
 
-/// The first and longest delays while waiting for a node or the database.
-const BACKOFF: (Duration, Duration) = (Duration::from_millis(200), Duration::from_secs(30));
 /// The most gas for one account's jobs in a shared transaction. A roll-up takes about a fiftieth of it.
 const JOINED_GAS: u64 = 8_000_000;
 /// A writer checks for its transaction at least this often.
@@ -58,19 +55,14 @@ pub(crate) async fn connect(
     settings: &Settings,
     clock: &Arc<dyn Clock>,
 ) -> Result<Client, EngineError> {
-    let mut backoff = Backoff::new(BACKOFF.0, BACKOFF.1);
-    let client = loop {
-        let limit = settings.requests_per_second;
-        match Client::connect_within(&settings.nodes, limit, Arc::clone(clock)).await {
-            Ok(client) => break client,
-            Err(error) if error.is_retry() => {
-                let wait = backoff.step();
-                warn!(%error, wait_ms = wait.as_millis(), "waiting for the node");
-                clock.sleep(wait).await;
-            }
-            Err(error) => return Err(error.into()),
-        }
-    };
+    let client = wait_for("the node", clock.as_ref(), ChainError::is_retry, || {
+        Client::connect_within(
+            &settings.nodes,
+            settings.requests_per_second,
+            Arc::clone(clock),
+        )
+    })
+    .await?;
     check_chain(settings, &client)?;
     Ok(client)
 }
@@ -92,38 +84,17 @@ pub(crate) async fn open_store(
     client: &Client,
     clock: &dyn Clock,
 ) -> Result<SqlStore, EngineError> {
-    let mut backoff = Backoff::new(BACKOFF.0, BACKOFF.1);
-    loop {
-        let opened = match SqlStore::connect(settings.database.clone()).await {
-            Ok(store) => store.bind(client.chain_id()).await.map(|()| store),
-            Err(error) => Err(error),
-        };
-        match opened {
-            Ok(store) => return Ok(store),
-            Err(error) if error.is_locked() => {
-                let wait = backoff.step();
-                warn!(%error, wait_ms = wait.as_millis(), "waiting for the database");
-                clock.sleep(wait).await;
-            }
-            Err(error) => return Err(error.into()),
-        }
-    }
+    let open = || async {
+        let store = SqlStore::connect(settings.database.clone()).await?;
+        store.bind(client.chain_id()).await?;
+        Ok(store)
+    };
+    Ok(wait_for("the database", clock, StoreError::is_locked, open).await?)
 }
 
 /// Returns the latest block height and time, waiting for the node if necessary.
 pub(crate) async fn head(client: &Client, clock: &dyn Clock) -> Result<Status, EngineError> {
-    let mut backoff = Backoff::new(BACKOFF.0, BACKOFF.1);
-    loop {
-        match client.status().await {
-            Ok(status) => return Ok(status),
-            Err(error) if error.is_retry() => {
-                let wait = backoff.step();
-                warn!(%error, wait_ms = wait.as_millis(), "waiting for the node");
-                clock.sleep(wait).await;
-            }
-            Err(error) => return Err(error.into()),
-        }
-    }
+    Ok(wait_for("the node", clock, ChainError::is_retry, || client.status()).await?)
 }
 
 /// Returns the height to continue from. Without a cursor that is the next block, because the groups' state covers the past.

@@ -50,7 +50,8 @@ pub(crate) struct Tokens {
     client_hasher: RandomState,
 }
 
-fn id_of(token: &str) -> String {
+/// Returns the hash that is stored in place of a token.
+pub(crate) fn id_of(token: &str) -> String {
     hex::encode(Sha256::digest(token))
 }
 

@@ -131,8 +131,7 @@ settings! {
     /// with their group's account. Any that use a former key are re-encrypted within a minute.
     former_keys: Vec<String>, Default [];
     /// A PostgreSQL URL, to store all data there. `folkmoot relay move-to-postgres` moves existing files over. Write
-    /// `file:NAME` to read the
-    /// URL from a file.
+    /// `file:NAME` to read the URL from a file.
     postgres: Option<String>, Nothing "postgres://USER:PASSWORD@localhost/folkmoot";
     /// A certificate chain (PEM). If set, `listen` and `grpc_listen` use TLS.
     tls_certificate: Option<PathBuf>, Nothing "fullchain.pem";

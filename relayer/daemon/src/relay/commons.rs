@@ -3,24 +3,19 @@
 use std::convert::Infallible;
 use std::net::SocketAddr;
 use std::sync::Arc;
-use std::time::Duration;
 
-use folkmoot_chain::clock::Backoff;
+use folkmoot_chain::clock::wait_for;
 use folkmoot_engine::{Context, TaskGroup};
 use folkmoot_gateway::topics::Publisher;
-use folkmoot_hub::{Hub, Location, Settings};
+use folkmoot_hub::{Hub, Location, OpenError, Settings};
 use tokio_util::sync::CancellationToken;
-use tracing::{info, warn};
+use tracing::info;
 
 use super::error::RelayError;
 use super::indexer::Indexer;
 use super::listener::listen;
 use crate::api::LocalClient;
 use crate::config::Config;
-
-/// The first and longest delays while waiting for PostgreSQL.
-pub(super) const BACKOFF: (Duration, Duration) =
-    (Duration::from_millis(200), Duration::from_secs(30));
 
 /// A relayer's running commons services.
 pub struct Serving {
@@ -56,26 +51,19 @@ pub(super) async fn open(
         authorities: config.tls.read_authorities()?,
         former_accounts: context.accounts.former().to_vec(),
     };
-    let (client, mut backoff) = (Arc::new(client), Backoff::new(BACKOFF.0, BACKOFF.1));
-    loop {
-        match Hub::open(
+    let client = Arc::new(client);
+    let is_postgres = matches!(settings.database, Location::Postgres(_));
+    let is_transient = |error: &OpenError| is_postgres && error.is_retry();
+    let hub = wait_for("PostgreSQL", context.clock.as_ref(), is_transient, || {
+        Hub::open(
             settings.clone(),
             context.client.clone(),
             indexer.model(),
             client.clone(),
             Arc::clone(&context.clock),
         )
-        .await
-        {
-            Err(error)
-                if error.is_retry() && matches!(settings.database, Location::Postgres(_)) =>
-            {
-                warn!(%error, "waiting for PostgreSQL");
-                context.clock.sleep(backoff.step()).await;
-            }
-            opened => return Ok(Some(opened.map_err(Box::new)?)),
-        }
-    }
+    });
+    Ok(Some(hub.await.map_err(Box::new)?))
 }
 
 /// Starts the commons' background tasks.

@@ -5,13 +5,11 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use folkmoot_chain::clock::Backoff;
+use folkmoot_chain::clock::wait_for;
 use folkmoot_engine::{Handle, TaskGroup};
-use folkmoot_pages::{Pages, Settings};
+use folkmoot_pages::{DatabaseError, Pages, Settings};
 use tokio_util::sync::CancellationToken;
-use tracing::warn;
 
-use super::commons::BACKOFF;
 use super::indexer::Indexer;
 use super::{RelayError, commons, hosted_groups};
 use crate::api::{AppState, LocalClient};
@@ -48,28 +46,25 @@ pub(super) async fn open(
     };
     let client = LocalClient::new(state.clone(), None);
     state.hub = commons::open(config, context, &settings.origin, &indexer, client).await?;
-    let (database, mut backoff) = (config.pages_database()?, Backoff::new(BACKOFF.0, BACKOFF.1));
-    let pages = loop {
-        let (hub, client) = (
-            state.hub.clone(),
-            LocalClient::new(state.clone(), site.code_id),
-        );
-        match Pages::open_at(
+    let database = config.pages_database()?;
+    let open = || {
+        let client = LocalClient::new(state.clone(), site.code_id);
+        Pages::open_at(
             database.clone(),
             settings.clone(),
             indexer.model(),
-            hub,
+            state.hub.clone(),
             client,
         )
-        .await
-        {
-            Err(error) if error.is_transient() => {
-                warn!(%error, "waiting for the web app's database");
-                context.clock.sleep(backoff.step()).await;
-            }
-            opened => break opened?,
-        }
     };
+    let clock = context.clock.as_ref();
+    let pages = wait_for(
+        "the web app's database",
+        clock,
+        DatabaseError::is_transient,
+        open,
+    )
+    .await?;
     if let Some(hosting) = &state.hosting {
         pages.set_host(Arc::clone(&hosting.host));
     }

@@ -12,7 +12,7 @@ use tracing::{info, warn};
 
 use crate::context::Context;
 use crate::contract::Contract;
-use crate::groups::is_group_error;
+use crate::groups::{is_group_error, pending_ballots};
 use crate::jobs::{JobError, Reason, ReceiptResult, recorded_if_sent, settle};
 use crate::leadership::Leadership;
 use crate::status::ChainStatus;
@@ -21,8 +21,8 @@ use crate::status::ChainStatus;
 const INTERVAL: Duration = Duration::from_secs(60);
 /// Seconds after expiry by which the planner has closed any ballot that it can see.
 const OVERDUE: u64 = 3_600;
-/// The page size for proposals, and for each proposal's ballots.
-const PAGE: u32 = 500;
+/// The most ballots of one proposal that a sweep looks at.
+const MAX_BALLOTS: u32 = 500;
 
 /// Sweeps periodically until `stop` is cancelled.
 pub(crate) async fn watch(
@@ -45,22 +45,13 @@ pub(crate) async fn watch(
 }
 
 async fn sweep(context: &Context, now: &ChainStatus) -> Result<(), JobError> {
-    let mut mark = 0;
-    loop {
-        let mut store = context.store.read().await?;
-        let waiting = store.ballots().waiting(mark, PAGE).await?;
-        store.cancel().await?;
-        let Some(last) = waiting.last() else {
-            return Ok(());
-        };
-        mark = last.mark;
-        for one in &waiting {
-            let is_old = one.since.saturating_add(OVERDUE) <= now.chain_time;
-            if is_old || !now.followed.contains(&one.group) {
-                close_ballots(context, now, &one.group, one.proposal).await?;
-            }
+    for one in pending_ballots(context).await? {
+        let is_old = one.since.saturating_add(OVERDUE) <= now.chain_time;
+        if is_old || !now.followed.contains(&one.group) {
+            close_ballots(context, now, &one.group, one.proposal).await?;
         }
     }
+    Ok(())
 }
 
 /// Closes those of a proposal's ballots that will never be submitted.
@@ -71,7 +62,10 @@ async fn close_ballots(
     proposal: u64,
 ) -> Result<(), JobError> {
     let mut store = context.store.read().await?;
-    let ballots = store.ballots().waiting_for(group, proposal, PAGE).await?;
+    let ballots = store
+        .ballots()
+        .waiting_for(group, proposal, MAX_BALLOTS)
+        .await?;
     store.cancel().await?;
     let contract = Contract::new(&context.client, group);
     let mut results = Vec::new();

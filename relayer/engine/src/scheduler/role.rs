@@ -28,7 +28,7 @@ impl Scheduler {
             }
         };
         if is_continuous && let Err(error) = self.cache.restore(&self.context).await {
-            warn!(%error, "what was known of the groups is read anew");
+            warn!(%error, "can't restore the group cache; reloading the groups from the chain");
         }
         for group in self.context.accounts.operated() {
             self.cache.follow(&group);

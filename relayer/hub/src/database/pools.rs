@@ -113,14 +113,12 @@ impl Database {
 
     /// Returns the SQL to put after a column to test that its value is in a JSON array parameter.
     pub fn in_array(&self, parameter: usize, kind: ColumnType) -> String {
-        let kind = kind.name();
-        match self.is_postgres {
-            true => {
-                format!(
-                    "= ANY (ARRAY(SELECT json_array_elements_text(${parameter}::json)::{kind}))"
-                )
-            }
-            false => format!("IN (SELECT value FROM json_each(${parameter}))"),
+        if self.is_postgres {
+            let (values, kind) = (Dialect::Postgres.json_strings(parameter), kind.name());
+            format!("= ANY (ARRAY(SELECT {values}::{kind}))")
+        } else {
+            let values = Dialect::Sqlite.json_strings(parameter);
+            format!("IN (SELECT value FROM {values})")
         }
     }
 

@@ -2,7 +2,7 @@
 
 use chrono::{DateTime, Utc};
 use folkmoot_commons::{Currency, ExchangeProposal, Head, Money, Period, Status, Uuid};
-use folkmoot_words::spreadsheet_time;
+use folkmoot_words::{Words, spreadsheet_time};
 
 use super::context::path;
 use crate::request::RequestContext;
@@ -66,12 +66,10 @@ impl RequestContext {
         let Some(amount) = amount.into() else {
             return Text::default();
         };
-        let number = self
-            .words
-            .minor_units(amount.cents, amount.currency.decimals());
-        Text::from(format!("{number} {}", amount.currency))
+        let number = |words: &Words| words.minor_units(amount.cents, amount.currency.decimals());
+        Text::from(format!("{} {}", number(&self.words), amount.currency))
             .valued(amount.to_string())
-            .exported("value", super::fields::plain_amount(Some(amount)))
+            .exported("value", number(&Words::default()))
             .exported("currency", amount.currency)
             .exported("minor_units", amount.cents)
             .styled("figure")

@@ -39,8 +39,9 @@ impl Form<'_> {
 
     /// Fills in an amount with the visitor's decimal mark, so that `1.500` in dinars isn't ambiguous when it comes back.
     pub(super) fn preset_money(&mut self, name: &str, amount: Option<Money>) {
-        let mark = self.req.words.decimal_mark().to_string();
-        self.preset(name, plain_amount(amount).replace('.', &mark));
+        let words = &self.req.words;
+        let text = amount.map(|amount| words.minor_units(amount.cents, amount.currency.decimals()));
+        self.preset(name, text.unwrap_or_default());
     }
 
     /// A date and time in the visitor's time zone.
@@ -126,13 +127,6 @@ pub(super) fn amount(
     let currency = currency.ok_or_else(|| say!(words, "fault-no-currency"))?;
     let cents = words.parse_money(text, currency.into(), currency.decimals())?;
     Ok(currency.cents(cents))
-}
-
-/// Formats an amount without its currency, with a decimal point.
-pub(super) fn plain_amount(amount: Option<Money>) -> String {
-    let format =
-        |amount: Money| Words::default().minor_units(amount.cents, amount.currency.decimals());
-    amount.map(format).unwrap_or_default()
 }
 
 pub(super) fn line() -> Control {

@@ -8,11 +8,10 @@ use folkmoot_protocol::intake::{self, Message};
 use folkmoot_rules::{ProposalId, Seconds};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use sha2::{Digest, Sha256};
 
 use crate::error::Refusal;
 use crate::request::{RequestContext, Submission};
-use crate::token::Expiring;
+use crate::token::{self, Expiring};
 
 #[derive(Serialize, Deserialize)]
 pub(crate) struct SigningRequest {
@@ -59,7 +58,7 @@ impl Expiring for SigningRequest {
 
 /// Identifies a browser by a hash of its CSRF token, which must not be stored.
 pub(super) fn browser_id(req: &RequestContext) -> String {
-    hex::encode(Sha256::digest(&req.csrf))
+    token::id_of(&req.csrf)
 }
 
 impl SigningKind {

@@ -8,6 +8,7 @@ mod catalog;
 mod denomination;
 mod diff;
 mod error_text;
+mod everyday;
 mod explain;
 mod heir;
 mod member_list;

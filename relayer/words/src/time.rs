@@ -20,7 +20,7 @@ impl Words {
         self.units(length.0, UNITS.len())
     }
 
-    fn units(&self, mut seconds: u64, most: usize) -> String {
+    pub(crate) fn units(&self, mut seconds: u64, most: usize) -> String {
         let counts = UNITS.map(|(key, unit)| {
             let count = seconds / unit;
             seconds %= unit;

@@ -1,0 +1,2 @@
+## Signing in, signing, receipts and the account page
+

@@ -1,0 +1,2 @@
+## Shared resources, money, roles and oversight
+

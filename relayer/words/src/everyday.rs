@@ -1,0 +1,180 @@
+//! Short formats for screens. The exact ones, for records and the command line, are in `time` and `money`.
+
+use cosmwasm_std::Coin;
+use jiff::Timestamp;
+use jiff::civil::DateTime;
+use jiff::tz::TimeZone;
+
+use crate::catalog::Language;
+use crate::say;
+use crate::words::Words;
+
+const SYMBOLS: [(&str, &str); 4] = [("EUR", "€"), ("GBP", "£"), ("JPY", "¥"), ("USD", "$")];
+
+impl Words {
+    /// Formats the day of a Unix time, such as `today`, `Fri 12 June` or, in another year, `12 June 2025`.
+    pub fn day(&self, at: u64, now: u64) -> String {
+        let Some((then, now)) = self.civil(at).zip(self.civil(now)) else {
+            return say!(self, "end-of-time");
+        };
+        let number = |value: i8| u32::from(value.unsigned_abs());
+        let (day, month) = (number(then.day()), number(then.month()));
+        let month = say!(self, "format-month", number = month);
+        match (then.date() - now.date()).get_days() {
+            -1 => say!(self, "format-yesterday"),
+            0 => say!(self, "format-today"),
+            1 => say!(self, "format-tomorrow"),
+            _ if then.year() == now.year() => {
+                let weekday = number(then.weekday().to_monday_one_offset());
+                let weekday = say!(self, "format-weekday", number = weekday);
+                say!(
+                    self,
+                    "format-day",
+                    weekday = weekday,
+                    day = day,
+                    month = month
+                )
+            }
+            _ => {
+                let year = then.year().to_string();
+                say!(
+                    self,
+                    "format-day-with-year",
+                    day = day,
+                    month = month,
+                    year = year
+                )
+            }
+        }
+    }
+
+    /// Formats the time of day, such as `8 pm`. UTC is named, because it stands in for an unknown zone.
+    pub fn time_of_day(&self, at: u64) -> String {
+        let time = self.civil(at).unwrap_or_default();
+        let time = time.strftime(match self.language {
+            Language::English if time.minute() == 0 => "%-I %P",
+            Language::English => "%-I:%M %P",
+            Language::Spanish => "%-H:%M",
+        });
+        let zone = if self.zone == TimeZone::UTC {
+            " UTC"
+        } else {
+            ""
+        };
+        format!("{time}{zone}")
+    }
+
+    /// Formats a Unix time to the minute, such as `today, 8 pm` or `Fri 12 June, 10:30 am`.
+    pub fn moment(&self, at: u64, now: u64) -> String {
+        match self.civil(at) {
+            Some(_) => say!(
+                self,
+                "format-moment",
+                day = self.day(at, now),
+                time = self.time_of_day(at)
+            ),
+            None => say!(self, "end-of-time"),
+        }
+    }
+
+    /// Formats the time until a deadline in its largest unit, rounded down, such as `2 days left`.
+    pub fn time_left(&self, until: u64, now: u64) -> String {
+        say!(
+            self,
+            "format-time-left",
+            time = self.units(until.saturating_sub(now), 1)
+        )
+    }
+
+    /// Formats a coin as `€2,600` or `€12.50`. A currency without a well-known symbol gives `2,600 CHF`.
+    pub fn money(&self, Coin { amount, denom }: &Coin) -> String {
+        let (exact, mark) = (self.amount(*amount, denom), self.decimal_mark());
+        let (whole, fraction) = exact.split_once(mark).unwrap_or((&exact, ""));
+        let mut amount = String::new();
+        for (place, digit) in whole.char_indices() {
+            if place > 0 && (whole.len() - place).is_multiple_of(3) {
+                amount.push(if mark == '.' { ',' } else { '.' });
+            }
+            amount.push(digit);
+        }
+        if fraction.bytes().any(|digit| digit != b'0') {
+            amount = format!("{amount}{mark}{fraction}");
+        }
+        let name = self.denomination(denom);
+        // Anybody can name a token "EUR", so only a configured denomination gets a symbol.
+        let is_configured = self.denom_called(&name) == Some(denom);
+        match SYMBOLS
+            .iter()
+            .find(|(code, _)| is_configured && *code == name)
+        {
+            Some((_, symbol)) => say!(self, "format-money", symbol = symbol, amount = amount),
+            None => format!("{amount} {name}"),
+        }
+    }
+
+    fn civil(&self, seconds: u64) -> Option<DateTime> {
+        let instant = Timestamp::from_second(seconds.try_into().ok()?).ok()?;
+        Some(self.zone.to_datetime(instant))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Friday 15 January 2027, 08:00 UTC.
+    const NOW: u64 = 1_800_000_000;
+    const HOUR: u64 = 3_600;
+
+    fn readers() -> [Words; 2] {
+        Language::ALL.map(|language| Words {
+            language,
+            zone: TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").unwrap(),
+            denominations: ["ueur:6:EUR".parse().unwrap()].into(),
+            ..Words::default()
+        })
+    }
+
+    #[test]
+    fn a_moment_follows_the_readers_calendar() {
+        for (at, expected) in [
+            (NOW + 11 * HOUR, ["today, 8 pm", "hoy, 20:00"]),
+            (
+                NOW + 15 * HOUR + 300,
+                ["tomorrow, 12:05 am", "mañana, 0:05"],
+            ),
+            (
+                NOW + 72 * HOUR,
+                ["Mon 18 January, 9 am", "lun 18 de enero, 9:00"],
+            ),
+            (
+                NOW - 720 * HOUR,
+                ["16 December 2026, 9 am", "16 de diciembre de 2026, 9:00"],
+            ),
+        ] {
+            assert_eq!(readers().map(|words| words.moment(at, NOW)), expected);
+        }
+        assert_eq!(Words::default().moment(NOW, NOW), "today, 8 am UTC");
+        assert_eq!(
+            Words::default().moment(u64::MAX, NOW),
+            Words::default().instant(u64::MAX)
+        );
+        assert_eq!(
+            Words::default().time_left(NOW + 71 * HOUR, NOW),
+            "2 days left"
+        );
+    }
+
+    #[test]
+    fn money_is_short_but_never_rounded() {
+        for (units, denom, expected) in [
+            (2_600_000_000_u128, "ueur", ["€2,600", "2.600\u{a0}€"]),
+            (12_500_000, "ueur", ["€12.50", "12,50\u{a0}€"]),
+            (1, "ueur", ["€0.000001", "0,000001\u{a0}€"]),
+            (1_234_567, "EUR", ["1,234,567 EUR", "1.234.567 EUR"]),
+        ] {
+            let coin = Coin::new(units, denom);
+            assert_eq!(readers().map(|words| words.money(&coin)), expected);
+        }
+    }
+}

@@ -1,5 +1,5 @@
-//! The style sheet and scripts, embedded in the binary. Their URLs contain a hash, so browsers can cache them
-//! permanently.
+//! The stylesheet, font and scripts, embedded in the binary. Their URLs contain a hash, so browsers can cache them
+//! permanently. A debug build serves edits from the source tree, without a rebuild.
 
 use std::sync::LazyLock;
 
@@ -11,80 +11,118 @@ use sha2::{Digest, Sha256};
 use crate::request::{accepts_gzip, gzip};
 
 const SCRIPT: &str = "text/javascript; charset=utf-8";
+const STYLE: &str = "text/css; charset=utf-8";
 
-/// The name, media type and content of each asset.
-const ASSETS: [(&str, &str, &str); 11] = [
-    (
+/// One or more files under `assets/`, served together under one name.
+struct Asset {
+    name: &'static str,
+    media_type: &'static str,
+    /// The path and embedded content of each file.
+    files: &'static [(&'static str, &'static [u8])],
+}
+
+macro_rules! asset {
+    ($name:literal, $media_type:expr) => {
+        asset!($name, $media_type, [$name])
+    };
+    ($name:literal, $media_type:expr, [$($file:literal),* $(,)?]) => {
+        Asset {
+            name: $name,
+            media_type: $media_type,
+            files: &[$(($file, include_bytes!(concat!("../assets/", $file)))),*],
+        }
+    };
+}
+
+const ASSETS: &[Asset] = &[
+    asset!(
         "style.css",
-        "text/css; charset=utf-8",
-        include_str!("../assets/style.css"),
+        STYLE,
+        [
+            "css/base.css",
+            "css/frame.css",
+            "css/components.css",
+            "css/forms.css",
+            "css/blocks.css",
+            "css/decisions.css",
+            "css/account.css",
+            "css/welcome.css",
+            "css/share.css",
+        ]
     ),
-    (
-        "icon.svg",
-        "image/svg+xml",
-        include_str!("../assets/icon.svg"),
-    ),
-    (
-        "htmx.js",
-        SCRIPT,
-        include_str!("../assets/htmx-2.0.11.min.js"),
-    ),
-    ("live.js", SCRIPT, include_str!("../assets/live.js")),
-    ("zone.js", SCRIPT, include_str!("../assets/zone.js")),
-    ("wallets.js", SCRIPT, include_str!("../assets/wallets.js")),
-    ("ethereum.js", SCRIPT, include_str!("../assets/ethereum.js")),
-    ("cosmos.js", SCRIPT, include_str!("../assets/cosmos.js")),
-    ("passkey.js", SCRIPT, include_str!("../assets/passkey.js")),
-    (
-        "new-passkey.js",
-        SCRIPT,
-        include_str!("../assets/new-passkey.js"),
-    ),
-    ("webauthn.js", SCRIPT, include_str!("../assets/webauthn.js")),
+    asset!("inter.woff2", "font/woff2", ["fonts/inter-latin.woff2"]),
+    asset!("icon.svg", "image/svg+xml"),
+    asset!("htmx.js", SCRIPT, ["htmx-2.0.11.min.js"]),
+    asset!("live.js", SCRIPT),
+    asset!("zone.js", SCRIPT),
+    asset!("wallets.js", SCRIPT),
+    asset!("ethereum.js", SCRIPT),
+    asset!("cosmos.js", SCRIPT),
+    asset!("passkey.js", SCRIPT),
+    asset!("new-passkey.js", SCRIPT),
+    asset!("webauthn.js", SCRIPT),
 ];
+
+/// The plain and the compressed content of each asset.
+static CONTENTS: LazyLock<Vec<(Vec<u8>, Vec<u8>)>> = LazyLock::new(|| {
+    let plain = ASSETS.iter().map(Asset::embedded);
+    plain.map(|plain| (plain.clone(), gzip(&plain))).collect()
+});
 
 /// The URL prefix of the assets. It changes whenever any of them does.
 pub(crate) static FOLDER: LazyLock<String> = LazyLock::new(|| {
-    let hash = ASSETS.iter().fold(Sha256::new(), |hash, (.., content)| {
-        hash.chain_update(content)
-    });
+    let files = ASSETS.iter().flat_map(|asset| asset.files);
+    let hash = files.fold(Sha256::new(), |hash, (_, bytes)| hash.chain_update(bytes));
     format!("/assets/{}", hex::encode(&hash.finalize()[..8]))
 });
 
-static GZIPPED: LazyLock<[Vec<u8>; ASSETS.len()]> =
-    LazyLock::new(|| ASSETS.map(|(.., content)| gzip(content.as_bytes())));
+impl Asset {
+    fn embedded(&self) -> Vec<u8> {
+        let contents = self.files.iter().flat_map(|(_, content)| *content);
+        contents.copied().collect()
+    }
+
+    /// Returns the content in the source tree, if this is a debug build and the tree still exists.
+    fn in_source_tree(&self) -> Option<Vec<u8>> {
+        let root = cfg!(debug_assertions).then_some(env!("CARGO_MANIFEST_DIR"))?;
+        let read = |(path, _): &(&str, _)| std::fs::read(format!("{root}/assets/{path}")).ok();
+        let contents: Option<Vec<_>> = self.files.iter().map(read).collect();
+        Some(contents?.concat())
+    }
+}
 
 pub(crate) async fn serve(Path(name): Path<String>, headers: HeaderMap) -> Response {
-    let Some(((_, kind, plain), gzipped)) = ASSETS
-        .iter()
-        .zip(&*GZIPPED)
-        .find(|((own, ..), _)| *own == name)
-    else {
+    let mut all = ASSETS.iter().zip(&*CONTENTS);
+    let Some((asset, (plain, gzipped))) = all.find(|(asset, _)| asset.name == name) else {
         return StatusCode::NOT_FOUND.into_response();
     };
-    let head = [
-        (header::CONTENT_TYPE, *kind),
-        (header::CACHE_CONTROL, "public, max-age=31536000, immutable"),
-        (header::VARY, "accept-encoding"),
-        (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
-    ];
-    match accepts_gzip(&headers) {
-        true => (
-            head,
-            [(header::CONTENT_ENCODING, "gzip")],
-            gzipped.as_slice(),
-        )
-            .into_response(),
-        false => (head, *plain).into_response(),
+    let head = |cache| {
+        [
+            (header::CONTENT_TYPE, asset.media_type),
+            (header::CACHE_CONTROL, cache),
+            (header::VARY, "accept-encoding"),
+            (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
+        ]
+    };
+    if let Some(edited) = asset.in_source_tree().filter(|current| current != plain) {
+        return (head("no-store"), edited).into_response();
     }
+    let head = head("public, max-age=31536000, immutable");
+    if accepts_gzip(&headers) && gzipped.len() < plain.len() {
+        let encoding = [(header::CONTENT_ENCODING, "gzip")];
+        return (head, encoding, gzipped.as_slice()).into_response();
+    }
+    (head, plain.as_slice()).into_response()
 }
 
 #[cfg(test)]
 mod tests {
+    use super::*;
+
+    /// A first visit may take 150 kB, of which the page itself may take 30.
     #[test]
-    fn none_of_our_own_has_more_than_ten_kilobytes() {
-        for (name, _, content) in super::ASSETS {
-            assert!(name == "htmx.js" || content.len() <= 10_000, "{name}");
-        }
+    fn all_assets_together_fit_a_first_visit() {
+        let total: usize = CONTENTS.iter().map(|(_, gzipped)| gzipped.len()).sum();
+        assert!(total <= 120_000, "{total} bytes");
     }
 }

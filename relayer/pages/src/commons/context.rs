@@ -77,7 +77,7 @@ impl<'v> PageContext<'v> {
         }
         if !req.query_param("recorded").is_empty() && req.posted.is_empty() {
             self.page
-                .text(req.say("commons-recorded").styled("badge good"));
+                .text(req.say("commons-recorded").styled("pill good"));
         }
     }
 

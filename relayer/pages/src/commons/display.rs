@@ -111,11 +111,9 @@ impl RequestContext {
                 | Status::Confirmed
                 | Status::Settled
                 | Status::Fulfilled
-                | Status::Resolved => "badge good",
-                Status::Cancelled | Status::Withdrawn | Status::Lapsed | Status::Annulled => {
-                    "badge"
-                }
-                _ => "badge open",
+                | Status::Resolved => "pill good",
+                Status::Cancelled | Status::Withdrawn | Status::Lapsed | Status::Annulled => "pill",
+                _ => "pill warn",
             })
     }
 }

@@ -71,7 +71,7 @@ pub(super) fn show_posts(page: &mut Page<'_>, posts: &[Post], head: impl Fn(&Pos
             page.form(Form::about(req, "delete", post.id));
         }
     });
-    page.buttons(others);
+    page.buttons(others.0);
 }
 
 pub(super) async fn handle_delete(page: &mut Page<'_>) -> Result<(), Refusal> {

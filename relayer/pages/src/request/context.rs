@@ -174,6 +174,15 @@ impl RequestContext {
         group.state.seats.of(self.wallet.as_ref()?.key())
     }
 
+    /// Returns the seats that the visitor's wallet holds now, by the names of their groups.
+    pub(crate) fn seats(&self) -> Vec<(&Group, &SeatView)> {
+        let wallet = self.wallet.iter();
+        let seats = wallet.flat_map(|wallet| self.model.seats_of(wallet.key()));
+        let mut seats: Vec<_> = seats.filter(|(_, seat)| seat.left_at.is_none()).collect();
+        seats.sort_by_key(|(group, _)| group.name());
+        seats
+    }
+
     /// Returns the visitor's wallet if it has a valid session.
     pub(crate) fn signed_in(&self) -> Option<&str> {
         let Some(Session::Wallet(proven)) = &self.session else {

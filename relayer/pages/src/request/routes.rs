@@ -17,8 +17,8 @@ use crate::discussion::files::Upload;
 use crate::error::Refusal;
 use crate::site::Pages;
 use crate::views::{
-    charter, delegations, dues, group, health, home, house, playground, preferences, proposal,
-    proposals, record, roles, seats, treasury,
+    charter, delegations, dues, gallery, group, groups, health, home, house, playground,
+    preferences, proposal, proposals, record, roles, seats, treasury,
 };
 use crate::{assets, discussion, forms, notifications, setup, signing, wizards};
 
@@ -41,6 +41,8 @@ impl Pages {
         let pages = Router::new()
             .route("/", page!(home::show))
             .route("/wallet", page!(signing::choose_wallet, await))
+            .route("/groups", page!(groups::show))
+            .route("/components", page!(gallery::show))
             .route("/preferences", page!(preferences::show))
             .route("/playground", page!(playground::show, await))
             .route("/setup/{token}", page!(setup::address))

@@ -2,17 +2,22 @@
 
 use askama::Template;
 use axum::http::StatusCode;
+use folkmoot_api::charter::Delegating;
+use folkmoot_api::document::DocumentKind;
 use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
 use folkmoot_words::say;
 
-use super::{Page, Text};
+use super::components::{Avatar, Icon, Link};
+use super::page::Page;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::{assets, paths};
 
 /// How long the notice appears after a restore.
 const RESTORE_NOTICE_PERIOD: Seconds = Seconds::days(28);
+/// The most tabs in a row. Further links go under "More".
+const MAX_TABS: usize = 6;
 
 #[derive(Template)]
 #[template(path = "frame.html")]
@@ -20,55 +25,52 @@ struct Layout<'a> {
     page: &'a Page<'a>,
     req: &'a RequestContext,
     assets: &'a str,
-    site: Vec<Text>,
-    /// The name and navigation links of the current group or section.
-    group: Option<(String, Vec<Text>)>,
+    /// The visitor's name in the current group, or else in their first.
+    member: Option<(Avatar, String)>,
+    groups: Vec<(Avatar, Link)>,
+    /// The number of items in the visitor's inbox.
+    waiting: usize,
+    section: Option<Section>,
     notices: Vec<String>,
     as_of: String,
+}
+
+/// The header of a group, or of another part of the site that has tabs.
+struct Section {
+    name: String,
+    avatar: Option<Avatar>,
+    purpose: Option<String>,
+    action: Option<Link>,
+    tabs: Vec<Link>,
+    more: Vec<Link>,
 }
 
 impl<'a> Layout<'a> {
     fn around(page: &'a Page<'a>) -> Self {
         let (req, words) = (page.req, &page.req.words);
-        let back = |path| {
-            paths::with(
-                path,
-                &[(
-                    "back",
-                    req.query
-                        .get("back")
-                        .map_or(req.local_url(), String::as_str),
-                )],
-            )
-        };
-        let site = [
-            req.site
-                .hub
-                .as_ref()
-                .map(|_| req.link("page-commons", "/commons")),
-            req.site
-                .playground
-                .get()
-                .map(|_| req.link("page-playground", "/playground")),
-            req.site
-                .founders()
-                .first()
-                .map(|_| req.link("page-found", "/found")),
-            req.wallet
-                .as_ref()
-                .map(|_| req.link("page-notifications", "/notifications")),
-            Some(req.link("page-wallet", back("/wallet"))),
-            Some(req.link("page-preferences", back("/preferences"))),
-        ];
+        let seats = req.seats();
+        let seat = page.group.and_then(|group| req.seat_in(group));
+        let seat = seat.or(seats.first().map(|(_, seat)| *seat));
+        let groups = seats.iter().map(|(group, _)| {
+            let (label, href) = (words.foreign(group.name()), paths::group(group.address()));
+            (Avatar::group(group.name()), Link { label, href })
+        });
+        let section = page.group.map(|group| Section::of_group(req, group));
         Self {
             page,
             req,
             assets: &assets::FOLDER,
-            site: site.into_iter().flatten().collect(),
-            group: page
-                .group
-                .map(|group| (words.foreign(group.name()), pages_of(req, group)))
-                .or_else(|| page.sections.clone()),
+            member: seat.map(|seat| (Avatar::person(&seat.name), words.foreign(&seat.name))),
+            groups: groups.collect(),
+            waiting: (req.wallet.as_ref()).map_or(0, |wallet| req.model.inbox(wallet.key()).len()),
+            section: section.or_else(|| {
+                let (name, links) = page.sections.clone()?;
+                let links = links.into_iter().map(|link| Link {
+                    label: link.text,
+                    href: link.href,
+                });
+                Some(Section::new(name, links.collect()))
+            }),
             notices: restore_notices(req),
             as_of: say!(
                 words,
@@ -79,38 +81,64 @@ impl<'a> Layout<'a> {
             ),
         }
     }
+
+    /// Adds the current page to a path, as the place to return to.
+    fn and_back(&self, path: &str) -> String {
+        let back = self.req.query.get("back");
+        let back = back.map_or(self.req.local_url(), String::as_str);
+        paths::with(path, &[("back", back)])
+    }
+
+    fn is_within(&self, link: &Link) -> bool {
+        self.req.uri.path().starts_with(&link.href)
+    }
 }
 
-fn pages_of(req: &RequestContext, group: &Group) -> Vec<Text> {
-    let about = &group.state.about;
-    let pages = [
-        ("proposals", true),
-        ("seats", true),
-        ("roles", !about.roles.is_empty()),
-        ("treasury", true),
-        (
-            "house",
-            !about.houses.is_empty() || !about.reviewed.is_empty(),
-        ),
-        (
-            "delegations",
-            about.charter.charter.delegation != folkmoot_api::charter::Delegating::Nowhere,
-        ),
-        ("talk", true),
-        ("charter", true),
-        ("health", true),
-    ];
-    let pages = pages.into_iter().filter(|(_, has_it)| *has_it);
-    let pages = pages.map(|(name, _)| {
-        Text::link(
-            req.words.term("page", name),
-            paths::below(group.address(), name),
-        )
-    });
-    [req.link("page-overview", paths::group(group.address()))]
-        .into_iter()
-        .chain(pages)
-        .collect()
+impl Section {
+    fn new(name: String, mut tabs: Vec<Link>) -> Self {
+        Self {
+            name,
+            avatar: None,
+            purpose: None,
+            action: None,
+            more: tabs.split_off(tabs.len().min(MAX_TABS)),
+            tabs,
+        }
+    }
+
+    fn of_group(req: &RequestContext, group: &Group) -> Self {
+        let (words, about) = (&req.words, &group.state.about);
+        let link = |name| Link {
+            label: words.term("page", name),
+            href: paths::below(group.address(), name),
+        };
+        let has_oversight = !about.houses.is_empty() || !about.reviewed.is_empty();
+        let has_delegation = about.charter.charter.delegation != Delegating::Nowhere;
+        let pages = [
+            ("proposals", true),
+            ("seats", true),
+            ("treasury", true),
+            ("talk", true),
+            ("charter", true),
+            ("roles", !about.roles.is_empty()),
+            ("polls", true),
+            ("house", has_oversight),
+            ("delegations", has_delegation),
+            ("health", true),
+        ];
+        let mut tabs = vec![req.nav_link("page-overview", paths::group(group.address()))];
+        let pages = pages.into_iter().filter(|(_, has_it)| *has_it);
+        tabs.extend(pages.map(|(name, _)| link(name)));
+        let mut documents = about.documents.iter();
+        let purpose = documents.find(|one| one.kind == DocumentKind::Purpose);
+        let action = link("propose");
+        Self {
+            avatar: Some(Avatar::group(group.name()).large()),
+            purpose: purpose.map(|purpose| words.foreign(&purpose.title)),
+            action: (!req.uri.path().starts_with(&action.href)).then_some(action),
+            ..Self::new(words.foreign(group.name()), tabs)
+        }
+    }
 }
 
 impl Page<'_> {

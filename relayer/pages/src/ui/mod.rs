@@ -1,6 +1,8 @@
 //! The building blocks of pages. Their markup is in `templates/`.
 
 mod chart;
+mod components;
+mod export;
 mod fields;
 mod form;
 mod layout;
@@ -11,6 +13,10 @@ mod table;
 mod text;
 
 pub(crate) use chart::Figure;
+pub(crate) use components::{
+    Avatar, Bar, Chip, EmptyState, Icon, Link, Progress, ProposalCard, Timeline, Tone,
+};
 pub(crate) use form::{Control, Form, IDEMPOTENCY_KEY};
-pub(crate) use page::{Block, Island, Page};
+pub(crate) use page::{Block, Blocks, Island, Live, Page};
+pub(crate) use table::Pager;
 pub(crate) use text::{Text, rfc3339};

@@ -1,4 +1,4 @@
-//! Builds a page as a sequence of blocks.
+//! A page under construction: a screen, a sequence of generic blocks, or both.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 
@@ -37,8 +37,25 @@ pub(crate) enum Block<'v> {
     Fold(String, Blocks<'v>),
     /// A list of nested groups of blocks.
     Cards(Vec<Blocks<'v>>),
-    /// A live region, with the URL to poll and the interval in seconds if it refreshes itself.
-    Live(Option<(String, u32)>, Blocks<'v>),
+    Live(Live),
+}
+
+/// A region that screen readers announce when it changes. A page can have only one.
+#[derive(Template)]
+#[template(path = "components/live.html")]
+pub(crate) struct Live {
+    /// The URL to poll and the interval in seconds, if the region refreshes itself.
+    polling: Option<(String, u32)>,
+    html: String,
+}
+
+impl askama::filters::HtmlSafe for Live {}
+
+/// The addresses from which one table can be downloaded.
+pub(super) struct Export {
+    pub(super) title: String,
+    pub(super) csv: String,
+    pub(super) json: String,
 }
 
 /// The element in which `assets/wallets.js` renders the wallet buttons.
@@ -66,6 +83,12 @@ impl Block<'_> {
 
 impl askama::filters::HtmlSafe for Blocks<'_> {}
 
+impl Blocks<'_> {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+}
+
 /// A page under construction.
 pub(crate) struct Page<'v> {
     pub(crate) req: &'v RequestContext,
@@ -74,7 +97,12 @@ pub(crate) struct Page<'v> {
     pub(super) group: Option<&'v Group>,
     /// The name and navigation links of a section of the site, for pages outside a group.
     pub(crate) sections: Option<(String, Vec<Text>)>,
+    /// Whether the header and tabs of the group or section are shown.
+    pub(crate) shows_section: bool,
     pub(super) blocks: Blocks<'v>,
+    /// The HTML of the page's screen.
+    pub(super) screen: Option<String>,
+    pub(super) exports: Vec<Export>,
     pub(super) is_live: bool,
     /// Whether tables show all their rows instead of being paginated.
     pub(crate) shows_all_rows: bool,
@@ -91,7 +119,10 @@ impl<'v> Page<'v> {
             title,
             group,
             sections: None,
+            shows_section: true,
             blocks: Blocks::default(),
+            screen: None,
+            exports: Vec::new(),
             is_live: false,
             shows_all_rows: false,
             status: StatusCode::OK,
@@ -106,6 +137,16 @@ impl<'v> Page<'v> {
     /// Creates a page whose title is the message `page-{name}`.
     pub(crate) fn named(req: &'v RequestContext, name: &str) -> Self {
         Self::new(req, req.words.term("page", name))
+    }
+
+    /// Makes a screen the page's body. The screen has its own `h1`. Blocks, such as alerts, appear above it.
+    pub(crate) fn screen(&mut self, screen: &impl Template) {
+        match screen.render() {
+            Ok(html) => self.screen = Some(html),
+            Err(error) => self.refusal(
+                &Refusal::new(StatusCode::INTERNAL_SERVER_ERROR, "try-later").because(error),
+            ),
+        }
     }
 
     pub(crate) fn add(&mut self, block: Block<'v>) {
@@ -170,11 +211,16 @@ impl<'v> Page<'v> {
     }
 
     pub(crate) fn form(&mut self, form: Form<'v>) {
+        self.check(&form);
+        self.add(Block::Form(form));
+    }
+
+    /// Reports a form's errors at the top of the page. Call this for each form that a screen shows.
+    pub(crate) fn check(&mut self, form: &Form<'_>) {
         if form.has_errors() {
             self.refusal(&Refusal::new(StatusCode::UNPROCESSABLE_ENTITY, "form"));
         }
         self.is_live |= form.is_checked_live;
-        self.add(Block::Form(form));
     }
 
     /// Adds a filter. Returns false if the filter can't be read, in which case the page must show no results.
@@ -203,7 +249,8 @@ impl<'v> Page<'v> {
         }
     }
 
-    fn capture(&mut self, write: impl FnOnce(&mut Self)) -> Blocks<'v> {
+    /// Returns the blocks that `write` adds, for a screen to embed in an element of the class `blocks`.
+    pub(crate) fn capture(&mut self, write: impl FnOnce(&mut Self)) -> Blocks<'v> {
         let outer = std::mem::take(&mut self.blocks);
         write(self);
         std::mem::replace(&mut self.blocks, outer)
@@ -226,24 +273,31 @@ impl<'v> Page<'v> {
         self.add_non_empty(cards, Block::Cards);
     }
 
-    /// Adds a live region that is polled `every` so many seconds, if given. The browser replaces it only when it has
-    /// changed, because a screen reader announces each replacement.
+    /// Adds blocks as a [live region](Self::live_region).
     pub(crate) fn live(&mut self, every: Option<u32>, write: impl FnOnce(&mut Self)) {
-        let (inner, mut hasher) = (self.capture(write), DefaultHasher::new());
-        inner.to_string().hash(&mut hasher);
+        let inner = self.capture(write);
+        let live = self.live_region(every, &inner);
+        self.add(Block::Live(live));
+    }
+
+    /// Wraps content in a live region that is polled `every` so many seconds, if given. The browser replaces it only when
+    /// it has changed, because a screen reader announces each replacement.
+    pub(crate) fn live_region(&mut self, every: Option<u32>, content: &impl Template) -> Live {
+        let (html, mut hasher) = (content.to_string(), DefaultHasher::new());
+        html.hash(&mut hasher);
         let shown = format!("{:x}", hasher.finish());
         if self.req.query_param("shown") == shown {
             self.replacement = Some(Answer::Unchanged);
         }
         self.is_live |= every.is_some();
-        self.add(Block::Live(
-            every.map(|every| (self.url_with(&[("shown", &shown)]), every)),
-            inner,
-        ));
+        Live {
+            polling: every.map(|every| (self.url_with(&[("shown", &shown)]), every)),
+            html,
+        }
     }
 
     /// Returns this page's URL with some query parameters added or replaced.
-    pub(super) fn url_with(&self, more: &[(&str, &str)]) -> String {
+    pub(crate) fn url_with(&self, more: &[(&str, &str)]) -> String {
         let query = self
             .req
             .query

@@ -2,9 +2,8 @@
 
 use folkmoot_words::say;
 
-use super::table::{Table, csv, exported, json};
+use super::table::{Pager, Table};
 use super::{Block, Page, Text};
-use crate::request::Answer;
 
 /// The number of rows on one page.
 const PAGE_SIZE: usize = 50;
@@ -21,15 +20,7 @@ impl Page<'_> {
     ) {
         let (req, words) = (self.req, &self.req.words);
         if req.query_param("table") == id {
-            let rows = items.into_iter().map(row);
-            self.replacement = Some(match req.query_param("format") {
-                "csv" => Answer::File(format!("{id}.csv"), csv(columns, rows.collect()).into()),
-                _ => Answer::File(
-                    format!("{id}.json"),
-                    json(columns, rows.map(|row| row.map(exported))),
-                ),
-            });
-            return;
+            return self.export(id, columns, items, row);
         }
         let items: Vec<T> = items.into_iter().collect();
         if items.is_empty() {
@@ -39,27 +30,22 @@ impl Page<'_> {
             }
             return;
         }
-        let (shown, mut links) = self.paginate(id, items);
-        for format in ["csv", "json"] {
-            links.push(Text::link(
-                format.to_uppercase(),
-                self.url_with(&[("table", id), ("format", format)]),
-            ));
-        }
+        self.offer_export(id);
+        let (shown, pager) = self.paginate(id, items);
         self.add(Block::Table(Table {
             id,
             title: words.term("table", id),
             columns: columns.map(|name| words.term("col", name)).into(),
             rows: shown.into_iter().map(|item| row(item).into()).collect(),
-            links,
+            pager,
         }));
     }
 
     /// Returns the items on the requested page, and links to the neighbouring pages.
-    pub(crate) fn paginate<T>(&self, id: &str, items: Vec<T>) -> (Vec<T>, Vec<Text>) {
+    pub(crate) fn paginate<T>(&self, id: &str, items: Vec<T>) -> (Vec<T>, Pager) {
         let (req, all) = (self.req, items.len());
         if self.shows_all_rows || all <= PAGE_SIZE {
-            return (items, Vec::new());
+            return (items, Pager::default());
         }
         let from = req.query_param(id).parse().unwrap_or(0).min(all - 1);
         let to = all.min(from + PAGE_SIZE);
@@ -76,7 +62,7 @@ impl Page<'_> {
         ];
         (
             items.into_iter().take(to).skip(from).collect(),
-            links.into_iter().flatten().collect(),
+            Pager(links.into_iter().flatten().collect()),
         )
     }
 }

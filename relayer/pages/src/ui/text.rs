@@ -6,6 +6,7 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{SeatId, Status, visible};
 use folkmoot_words::{Language, Words, say, spreadsheet_time};
 
+use super::components::{Chip, Link, Tone};
 use crate::paths;
 use crate::request::RequestContext;
 
@@ -94,6 +95,18 @@ impl Text {
 }
 
 impl RequestContext {
+    /// Returns a message that takes no arguments. Templates call this.
+    pub(crate) fn t(&self, key: &str) -> String {
+        say!(self.words, key)
+    }
+
+    pub(crate) fn nav_link(&self, key: &str, href: impl Into<String>) -> Link {
+        Link {
+            label: self.t(key),
+            href: href.into(),
+        }
+    }
+
     pub(crate) fn say(&self, key: &str) -> Text {
         say!(self.words, key).into()
     }
@@ -108,7 +121,7 @@ impl RequestContext {
     }
 
     pub(crate) fn instant(&self, at: u64) -> Text {
-        Text::from(self.words.instant(at))
+        Text::from(self.words.moment(at, self.now()))
             .valued(rfc3339(at))
             .exported("utc", spreadsheet_time(at))
     }
@@ -194,12 +207,20 @@ impl RequestContext {
     pub(crate) fn status(&self, status: Status) -> Text {
         Text::from(self.words.term("status", status.as_str()))
             .valued(status.to_string())
-            .styled(match status {
-                Status::Passed | Status::Executed => "badge good",
-                Status::ExecutionFailed => "badge bad",
-                _ if status.is_final() => "badge",
-                _ => "badge open",
-            })
+            .styled(tone(status).class())
+    }
+
+    pub(crate) fn status_chip(&self, status: Status) -> Chip {
+        Chip::new(self.words.term("status", status.as_str()), tone(status))
+    }
+}
+
+fn tone(status: Status) -> Tone {
+    match status {
+        Status::Passed | Status::Executed => Tone::Good,
+        Status::ExecutionFailed | Status::Rejected | Status::Blocked | Status::Vetoed => Tone::Bad,
+        _ if status.is_final() => Tone::Neutral,
+        _ => Tone::Warn,
     }
 }
 

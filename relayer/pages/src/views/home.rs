@@ -10,6 +10,9 @@ use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Form, Page, Text};
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
+    if req.wallet.is_none() {
+        return super::landing::show(req);
+    }
     let mut page = Page::named(req, "home");
     crate::signing::warn_if_unsynced(&mut page);
     let key = req

@@ -55,7 +55,7 @@ pub(crate) fn invitations(req: &RequestContext) -> Reply {
         });
     page.table("invited", ["group", "status"], invited, |(seat, below, lead_time)| {
         let state = match below {
-            _ if seat.link == Some(LinkState::Linked) => req.say("has-accepted").styled("badge good"),
+            _ if seat.link == Some(LinkState::Linked) => req.say("has-accepted").styled("pill good"),
             None => req.say("link-offered"),
             Some(below) => {
                 let (title, days) = (say!(req.words, "join-title", group = group.name()), (lead_time.0 / Seconds::days(1).0).to_string());

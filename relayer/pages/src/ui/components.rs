@@ -1,0 +1,246 @@
+//! The components that screens are made of. Each has a template in `templates/components/`, and a debug build shows them
+//! all at `/components`.
+
+use std::fmt;
+
+use askama::Template;
+use askama::filters::HtmlSafe;
+
+/// The number of avatar colours in the stylesheet.
+const COLOURS: usize = 6;
+
+/// A decorative icon, which screen readers skip.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum Icon {
+    Alert,
+    Bell,
+    Calendar,
+    Check,
+    Clock,
+    Comment,
+    Device,
+    Document,
+    Eye,
+    Help,
+    Home,
+    Inbox,
+    Joint,
+    Key,
+    Language,
+    Members,
+    Money,
+    Package,
+    Person,
+    Play,
+    Plus,
+    Rules,
+    Search,
+    Vote,
+}
+
+#[derive(Template)]
+#[template(path = "components/icon.html")]
+struct Drawing(Icon);
+
+impl fmt::Display for Icon {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        Drawing(*self).fmt(f)
+    }
+}
+
+/// A link's label and target.
+#[derive(Debug, Clone)]
+pub(crate) struct Link {
+    pub(crate) label: String,
+    pub(crate) href: String,
+}
+
+/// Initials on a colour that follows from the name. Screen readers skip it, so show the name next to it.
+#[derive(Debug, Clone, Template)]
+#[template(path = "components/avatar.html")]
+pub(crate) struct Avatar {
+    initials: String,
+    colour: usize,
+    is_group: bool,
+    is_large: bool,
+}
+
+impl Avatar {
+    pub(crate) fn person(name: &str) -> Self {
+        let words = name.split_whitespace();
+        let initials = words.filter_map(|word| word.chars().find(|one| one.is_alphanumeric()));
+        Self {
+            initials: initials.take(2).flat_map(char::to_uppercase).collect(),
+            colour: name.bytes().map(usize::from).sum::<usize>() % COLOURS,
+            is_group: false,
+            is_large: false,
+        }
+    }
+
+    pub(crate) fn group(name: &str) -> Self {
+        Self {
+            is_group: true,
+            ..Self::person(name)
+        }
+    }
+
+    pub(crate) fn large(self) -> Self {
+        Self {
+            is_large: true,
+            ..self
+        }
+    }
+}
+
+/// The colour of a [`Chip`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Tone {
+    Neutral,
+    Good,
+    Warn,
+    Bad,
+    Info,
+}
+
+impl Tone {
+    pub(super) fn class(self) -> &'static str {
+        match self {
+            Self::Neutral => "pill",
+            Self::Good => "pill good",
+            Self::Warn => "pill warn",
+            Self::Bad => "pill bad",
+            Self::Info => "pill info",
+        }
+    }
+}
+
+/// A short status label. Its first letter is shown as a capital.
+#[derive(Debug, Clone, Template)]
+#[template(path = "components/chip.html")]
+pub(crate) struct Chip {
+    text: String,
+    tone: Tone,
+    icon: Option<Icon>,
+}
+
+impl Chip {
+    pub(crate) fn new(text: String, tone: Tone) -> Self {
+        Self {
+            text,
+            tone,
+            icon: None,
+        }
+    }
+
+    pub(crate) fn with_icon(self, icon: Icon) -> Self {
+        Self {
+            icon: Some(icon),
+            ..self
+        }
+    }
+}
+
+/// A bar of coloured parts with an optional pass mark. Screen readers skip it, so give the figures in words too.
+#[derive(Debug, Clone, Template)]
+#[template(path = "components/bar.html")]
+pub(crate) struct Bar {
+    /// The CSS class, start and width of each part, in percent.
+    parts: Vec<(&'static str, f64, f64)>,
+    mark: Option<f64>,
+}
+
+impl Bar {
+    /// Takes each part's CSS class (`yes`, `no` or `abstain`) and its size out of `whole`.
+    pub(crate) fn new(parts: &[(&'static str, u128)], whole: u128) -> Self {
+        let mut end = 0.0;
+        let parts = parts.iter().filter(|(_, size)| *size > 0);
+        let parts = parts.map(|(class, size)| {
+            let (start, width) = (end, percent(*size, whole).min(100.0 - end));
+            end += width;
+            (*class, start, width)
+        });
+        Self {
+            parts: parts.collect(),
+            mark: None,
+        }
+    }
+
+    pub(crate) fn with_mark(self, part: u128, whole: u128) -> Self {
+        Self {
+            mark: Some(percent(part, whole)),
+            ..self
+        }
+    }
+}
+
+fn percent(part: u128, whole: u128) -> f64 {
+    (100.0 * part as f64 / whole.max(1) as f64).min(100.0)
+}
+
+/// One row in a list of proposals or other things to do.
+#[derive(Debug, Clone, Template)]
+#[template(path = "components/proposal_card.html")]
+pub(crate) struct ProposalCard {
+    pub(crate) avatar: Option<Avatar>,
+    pub(crate) title: Link,
+    /// Short facts, shown on one line under the title.
+    pub(crate) details: Vec<String>,
+    pub(crate) bar: Option<Bar>,
+    pub(crate) chip: Option<Chip>,
+    /// The label of a button that leads where the title does.
+    pub(crate) action: Option<String>,
+}
+
+/// How far a [`Timeline`] has come at one of its steps.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Progress {
+    Done,
+    Now,
+    Later,
+}
+
+/// A vertical list of steps, each with its progress, label and detail.
+#[derive(Debug, Clone, Default, Template)]
+#[template(path = "components/timeline.html")]
+pub(crate) struct Timeline(pub(crate) Vec<(Progress, String, String)>);
+
+/// Stands in for an empty list, and offers a next step.
+#[derive(Debug, Clone, Template)]
+#[template(path = "components/empty_state.html")]
+pub(crate) struct EmptyState {
+    pub(crate) icon: Icon,
+    pub(crate) text: String,
+    pub(crate) action: Option<Link>,
+}
+
+impl HtmlSafe for Icon {}
+impl HtmlSafe for Avatar {}
+impl HtmlSafe for Chip {}
+impl HtmlSafe for Bar {}
+impl HtmlSafe for ProposalCard {}
+impl HtmlSafe for Timeline {}
+impl HtmlSafe for EmptyState {}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn initials_skip_punctuation_and_markup() {
+        for (name, initials) in [
+            ("Maya Okafor", "MO"),
+            ("élodie", "É"),
+            ("<b> & “Sons” Ltd", "BS"),
+            ("", ""),
+        ] {
+            assert_eq!(Avatar::person(name).initials, initials);
+        }
+    }
+
+    #[test]
+    fn a_bar_leaves_out_empty_parts_and_never_overflows() {
+        let bar = Bar::new(&[("yes", 3), ("abstain", 0), ("no", 2)], 4);
+        assert_eq!(bar.parts, [("yes", 0.0, 75.0), ("no", 75.0, 25.0)]);
+        assert_eq!(Bar::new(&[], 0).with_mark(0, 0).mark, Some(0.0));
+    }
+}

@@ -1,0 +1,87 @@
+//! The list of a site's groups.
+
+use askama::Template;
+use folkmoot_chain::folded;
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+
+use crate::paths;
+use crate::request::{Reply, RequestContext};
+use crate::ui::{Avatar, Chip, EmptyState, Icon, Link, Page, Pager, ProposalCard, Text, Tone};
+
+#[derive(Template)]
+#[template(path = "screens/groups.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    groups: Vec<ProposalCard>,
+    pager: Pager,
+    empty: EmptyState,
+}
+
+/// Lists the visitor's own groups first.
+pub(crate) fn show(req: &RequestContext) -> Reply {
+    let mut page = Page::named(req, "groups");
+    let sought = folded(req.query_param("search"));
+    let mut groups = by_name(req);
+    groups.retain(|group| folded(group.name()).contains(&sought));
+    groups.sort_by_key(|group| req.seat_in(group).is_none());
+    let (groups, pager) = page.paginate("groups", groups);
+    export(&mut page);
+    page.screen(&Screen {
+        req,
+        groups: groups.into_iter().map(|group| card(req, group)).collect(),
+        pager,
+        empty: EmptyState {
+            icon: Icon::Members,
+            text: req.t("no-groups"),
+            action: None,
+        },
+    });
+    page.finish()
+}
+
+pub(super) fn by_name(req: &RequestContext) -> Vec<&Group> {
+    let mut groups: Vec<_> = req
+        .model
+        .groups
+        .keys()
+        .filter_map(|address| req.model.group(address))
+        .collect();
+    groups.sort_by_key(|group| group.name());
+    groups
+}
+
+pub(super) fn card(req: &RequestContext, group: &Group) -> ProposalCard {
+    let (words, members) = (&req.words, group.state.seats.held().count());
+    ProposalCard {
+        avatar: Some(Avatar::group(group.name())),
+        title: Link {
+            label: words.foreign(group.name()),
+            href: paths::group(group.address()),
+        },
+        details: vec![
+            say!(words, "count-members", count = members),
+            say!(words, "count-open", count = open_proposals(group)),
+        ],
+        bar: None,
+        chip: (req.seat_in(group)).map(|_| Chip::new(req.t("your-group"), Tone::Good)),
+        action: None,
+    }
+}
+
+pub(super) fn export(page: &mut Page<'_>) {
+    let req = page.req;
+    let columns = ["group", "members", "open"];
+    page.export("groups", columns, by_name(req), |group| {
+        [
+            req.group_link(group.address()),
+            Text::of(group.state.about.group.core_seats),
+            Text::of(open_proposals(group)),
+        ]
+    });
+}
+
+fn open_proposals(group: &Group) -> usize {
+    let proposals = group.proposals();
+    proposals.filter(|one| one.until().is_some()).count()
+}

@@ -34,7 +34,7 @@ async function does(person, path, button, values = {}) {
 async function decides(person, path) {
   await does(person, path, 'Put it to our vote');
   await person.signs();
-  await person.press('To the proposal');
+  await person.press('View proposal');
   await othersVote(site, person.path, person.others);
   await person.votes('yes');
 }

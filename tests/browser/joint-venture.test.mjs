@@ -16,14 +16,14 @@ test('a Cosmos, an Ethereum and a passkey member decide with a club of fifty, an
   const fifty = [bob.wallet, ...Array.from({ length: 49 }, (_, nth) => ethereum(`enthusiast ${nth}`))];
   folkmoot('keys', 'fund', joe.wallet.address, '1000000ustake');
 
-  await joe.press('Found a group', 'A joint venture');
+  await joe.press('Create a group', 'A joint venture');
   await joe.signsIn();
   for (const [name, members] of [['Enthusiasts', fifty], ['Swim Buddies', [joe.wallet, bob.wallet, sam.wallet, tony]]]) {
-    await joe.press('Found a new group for it');
+    await joe.press('Create a new group');
     await joe.plans(name, 'association', members);
   }
   await joe.fill({ name: 'Barbecue Committee' });
-  await joe.press('Show the plan', 'Found it');
+  await joe.press('Review summary', 'Create group');
   const committee = joe.group;
   await joe.press('Invitation for Swim Buddies');
   await othersVote(site, await joe.proposes(), [joe.wallet, bob.wallet, tony]);
@@ -31,7 +31,7 @@ test('a Cosmos, an Ethereum and a passkey member decide with a club of fifty, an
   await bob.press('Invitation for Enthusiasts');
   const joining = await bob.proposes();
   await othersVote(site, joining, fifty.slice(0, 26));
-  await bob.finds(joining, 'Carried out');
+  await bob.finds(joining, 'Done');
 
   await joe.open(`${committee}/do/contribute`);
   await joe.sends({ amount: '500' });
@@ -41,14 +41,14 @@ test('a Cosmos, an Ethereum and a passkey member decide with a club of fifty, an
   const [small, large] = [`${joe.group}/proposals/3`, `${bob.group}/proposals/2`];
 
   await sam.finds(small, 'Meat and bread');
-  await sam.sees(`pay 420.50 EUR to ${caterer.address}`, '79.50 EUR would be left', 'checked against the fingerprint', /CES?T/);
+  await sam.sees(`pay 420.50 EUR to ${caterer.address}`, '79.50 EUR would be left', 'match the original proposal', /CES?T/);
   await bob.open(small);
   await bob.votes('no', { reason: 'I would rather swim' });
   await sam.sees('no: 1', 'needs the yes of 3 more seats');
   await sam.votes('yes');
   await joe.open(small);
   await joe.fill({ choice: 'yes' });
-  await joe.press('Vote by transaction');
+  await joe.press('Vote from my wallet');
   await auditSent(joe, 'transaction');
   await joe.signs();
   await othersVote(site, small, [tony]);
@@ -58,8 +58,8 @@ test('a Cosmos, an Ethereum and a passkey member decide with a club of fifty, an
   await othersVote(site, large, fifty.slice(0, 38));
   await bob.finds(`${committee}/treasury`, 'Combined barbecue</a></td><td data-label="In"');
   await bob.sees('79.50');
-  await bob.press('Combined barbecue', 'Record of the decision');
-  await bob.sees('passed', 'Carried out');
+  await bob.press('Combined barbecue', 'Decision record');
+  await bob.sees('passed', 'Done');
   const record = await (await fetch(`${site}${bob.path}.json`)).text();
   writeFileSync(`${home}/record.json`, record);
   assert.match(folkmoot('verify', 'record.json'), /: valid\n.*Combined barbecue/);

@@ -14,7 +14,7 @@ async function guest(wallet) {
   const person = await Person.with(wallet, site);
   await person.press('Try a vote');
   await person.fill({ name: wallet.name });
-  await person.press('Give me a seat', 'A rain barrel');
+  await person.press('Join this group', 'A rain barrel');
   return person;
 }
 
@@ -24,9 +24,9 @@ test('a visitor without a wallet votes, and is found again by their passkey', as
   await vera.votes('yes');
   t.diagnostic(`a vote takes ${vera.steps - steps} steps, the first one ${vera.steps} from nothing`);
   const receipt = vera.path;
-  await vera.finds(path, 'Carried out');
-  await vera.press('Wallet', 'Sign out', 'Wallet', 'Use my passkey', 'Folkmoot');
-  await vera.sees('Decided since you last looked', 'Seat 3 (Vera)');
+  await vera.finds(path, 'Done');
+  await vera.press('Account', 'Sign out', 'Account', 'Use my passkey', 'Folkmoot');
+  await vera.sees('Decided since your last visit', 'Member 3 (Vera)');
   await vera.press('Mark as read');
   assert.doesNotMatch(await vera.text(), /Decided since/);
   await vera.open(`${group}/do/delegate`);
@@ -38,12 +38,12 @@ test('each trouble with a wallet has its sentence, and nothing is lost', async (
   const eve = await guest(ethereum('Eve'));
   const { path, group } = eve;
   await eve.fill({ choice: 'no', reason: 'We have a pond' });
-  await eve.press('Go on to sign');
+  await eve.press('Review vote');
   await audit(eve, { sign: eve.path });
   const troubles = [
-    [{ error: { code: 4001 } }, 'declined or closed'],
+    [{ error: { code: 4001 } }, 'request was cancelled'],
     [{ error: { code: 4100 } }, 'is locked'],
-    [new Promise(() => {}), 'open the wallet'],
+    [new Promise(() => {}), 'open your wallet'],
     [{ result: [ethereum('Other').address] }, `Switch to ${eve.wallet.address}`],
   ];
   for (const [trouble, sentence] of troubles) {
@@ -62,9 +62,9 @@ test('each trouble with a wallet has its sentence, and nothing is lost', async (
   await passkey().install(eve.context, eve.page);
   await eve.open(`${group}/do/add-wallet`);
   await eve.push('Create a passkey');
-  await eve.sees('is made');
+  await eve.sees('passkey was created');
   await eve.sends();
-  await eve.press('Eve (3)', 'Confirm with the new wallet', 'Check and sign');
+  await eve.press('Eve (3)', 'Confirm with the new passkey', 'Review and sign');
   await eve.signs('Sign with my passkey');
 
   // a phone without the wallet hands over to the device that has it
@@ -74,13 +74,13 @@ test('each trouble with a wallet has its sentence, and nothing is lost', async (
   await phone.fill({ wallet: leo.wallet.address });
   await phone.press('Use this address');
   await phone.fill({ choice: 'yes' });
-  await phone.press('Go on to sign');
-  await phone.sees('no such wallet');
+  await phone.press('Review vote');
+  await phone.sees('find that wallet');
   await phone.push('another device');
   await leo.open(await phone.page.locator('.qr + p a').innerText());
   leo.wallet.trouble = { error: { message: 'There is no chain info for folkmoot-local-1' } };
   await leo.push('Sign with Keplr');
-  await leo.sees('does not know the chain');
+  await leo.sees('have the network');
   await leo.signs();
 });
 
@@ -89,7 +89,7 @@ test('what members write is shown as text, and forges nothing', async () => {
   const mal = await guest(ethereum(markup.replace('"', "'")));
   await mal.open(`${mal.group}/propose/statement`);
   await mal.fill({ title: 'Pay\u202e01', text: 'kept' });
-  await mal.press('Check and sign');
+  await mal.press('Review and sign');
   await mal.sees('Character 4', 'kept');
   await auditSent(mal, 'faults');
   const path = await mal.proposes({ title: `</title>${markup}${'W'.repeat(120)}`, text: `</textarea><script>alert(1)</script>\n\nIf it passes\n${'x'.repeat(1_000)}` });
@@ -107,27 +107,27 @@ test('what members write is shown as text, and forges nothing', async () => {
 test('a joint venture of three new groups is founded and decides within ten minutes of its founder', async (t) => {
   const people = await Promise.all([passkey('Pia'), ethereum('Quin'), await cosmos('Rui')].map((one) => Person.with(one, site)));
   const [pia, groups, second] = [people[0], ['Bakery', 'Mill', 'Farm'], ethereum('Sol')];
-  await pia.press('Found a group', 'A joint venture');
+  await pia.press('Create a group', 'A joint venture');
   await pia.signsIn();
   for (const [nth, name] of groups.entries()) {
-    await pia.press('Found a new group for it');
+    await pia.press('Create a new group');
     await pia.plans(name, 'worker-cooperative', [people[nth].wallet, second]);
   }
   const wizard = pia.path;
   await pia.fill({ name: 'Bread Chain', period: '5' });
-  await pia.sees('Give a vote at least 7 days');
+  await pia.sees('Allow at least 7 days');
   await pia.fill({ period: '8' });
-  await pia.sees('The times fit');
-  await pia.press('Show the plan');
+  await pia.sees('There is enough time');
+  await pia.press('Review summary');
   await auditSent(pia, 'plan');
-  await pia.press('Found it');
+  await pia.press('Create group');
   const { path: invitations, group: joint } = pia;
   await audit(pia, { found: '/found', 'found-group': '/found/group', 'found-joint': wizard, invitations, notifications: '/notifications' });
   const decides = async (person, values) => {
     const path = await person.proposes(values);
     await othersVote(site, path, [second]);
     await person.votes('yes');
-    await person.finds(path, 'Carried out');
+    await person.finds(path, 'Done');
   };
   for (const [nth, person] of people.entries()) {
     await person.open(invitations);
@@ -135,8 +135,8 @@ test('a joint venture of three new groups is founded and decides within ten minu
     await decides(person);
   }
   await people[1].open(invitations);
-  assert.equal((await people[1].text()).match(/has accepted/g).length, 3);
-  await people[1].press('Make a proposal', 'Propose a statement');
+  assert.equal((await people[1].text()).match(/\baccepted/g).length, 3);
+  await people[1].press('New proposal', 'Ask for a decision');
   await decides(people[1], { title: 'Rye from next spring' });
   for (const person of [pia, people[2]]) await othersVote(site, await person.answers('Rye from next spring', 'yes'), [second]);
   await pia.finds(`${joint}/proposals/1/record`, 'Outcome');
@@ -151,19 +151,19 @@ test('an office goes round, and a round is shared', async () => {
   await ann.signsIn();
   await ann.founds('Bridge Group', 'association', [ann.wallet, ethereum('Ben')]);
   const { group } = ann;
-  await ann.press('Roles', 'Pass it to the next', 'Do it');
+  await ann.press('Roles', 'Pass the role to the next', 'Confirm');
   await ann.sees(/chair\s*Ann \(1\)/);
   await ann.forward(92);
   await ann.open(`${group}/roles`);
-  await ann.press('Pass it to the next', 'Do it');
+  await ann.press('Pass the role to the next', 'Confirm');
   await ann.sees(/chair\s*Ben \(2\)/);
-  await ann.press('Talk');
+  await ann.press('Discussion');
   await ann.fill({ question: 'How was your month?' });
-  await ann.press('Open a sharing round');
+  await ann.press('Start a sharing round');
   await ann.fill({ words: 'Hard, and I am glad to be here.' });
-  await ann.press('Say it');
+  await ann.press('Post');
   await ann.sees(/Ann \(1\)\s*Has spoken\s*Ben \(2\)\s*Next in turn/);
-  assert.equal(await ann.control('Say it').count(), 0);
+  assert.equal(await ann.control('Post').count(), 0);
   await audit(ann, { roles: `${group}/roles`, talk: `${group}/talk`, round: ann.path, 'my-words': '/my-words' });
 
   await ann.open(`${group}/propose`);
@@ -185,7 +185,7 @@ test('a subgroup that is founded by a decision has pages, and decides', async ()
   await audit(kim, { thread: `${path}/talk` });
   await kim.finds('/', 'Composters');
   await kim.press('Composters');
-  await kim.sees(/Allotments\s*It founded us/);
+  await kim.sees(/Allotments\s*Created our group/);
   await kim.open(`${kim.group}/propose/statement`);
   await kim.proposes({ title: 'Turn the heap' });
   await kim.votes('yes');

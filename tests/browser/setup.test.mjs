@@ -37,12 +37,12 @@ test('the first person fixes the address, makes a passkey, creates a group and v
   await ann.fill({ 'public-url': site, 'mail-from': 'vote@example.coop' });
   await ann.press('Save', 'Continue to step 2');
   await audit(ann, { 'setup-founder': ann.path });
-  await ann.press('Choose', 'Create a passkey', 'Sign in', 'Sign with my passkey', 'Finish setup');
+  await ann.press('Sign in', 'Create a passkey', 'Sign in', 'Sign with my passkey', 'Finish setup');
 
   await ann.fill({ name: 'Corner Food Co-op', preset: 'Worker cooperative' });
-  await ann.press('Show the plan');
+  await ann.press('Review summary');
   await ann.sees('nobody gets that money');
-  await ann.press('Found it');
+  await ann.press('Create group');
   const { group } = ann;
   folkmoot('site', 'issue', group.split('/').at(-1), '5000ustake');
   await ann.finds(`${group}/treasury`, 's operator');

@@ -19,7 +19,7 @@ test("a house's year in twenty steps", async (t) => {
     await work();
   };
   /** From a page by a link to a form; all agree. */
-  const decides = async (person, [page, link], values, end = 'Carried out') => {
+  const decides = async (person, [page, link], values, end = 'Done') => {
     await person.open(page);
     if (link) await person.press(link);
     const path = await person.proposes(values);
@@ -27,32 +27,32 @@ test("a house's year in twenty steps", async (t) => {
     if (end) await person.finds(path, end);
     return path;
   };
-  const pays = (title, amount) => decides(ada, [`${cell}/propose/spend`], { title, to: builder.address, amount, cycle: '1' }, 'Put before a house');
+  const pays = (title, amount) => decides(ada, [`${cell}/propose/spend`], { title, to: builder.address, amount, cycle: '1' }, 'Sent to the oversight group');
 
   await step('they meet', async () => {
     await hana.open('/found/partnership');
-    await hana.press('Found a new group');
+    await hana.press('Create a new group');
     await hana.signsIn();
     await hana.plans('Neighbours', 'stakeholder-group', voters.get(hana));
-    await hana.press('Found a new group');
+    await hana.press('Create a new group');
     await hana.plans('Garden Team', 'cell', voters.get(ada));
     await hana.sees('pays the fees', ivo.address, ben.address);
     await audit(hana, { 'plan-of-houses': hana.path });
-    await hana.press('Found it');
+    await hana.press('Create group');
     checklist = hana.path;
     [house, cell] = checklist.match(/wasm1\w+/g).map((address) => `/groups/${address}`);
   });
-  await step('the team asks for a house', () => decides(ada, [checklist, 'to be our house']));
-  await step('the stakeholders agree', () => decides(hana, [checklist, 'Be the house']));
+  await step('the team asks for a house', () => decides(ada, [checklist, 'to oversee us']));
+  await step('the stakeholders agree', () => decides(hana, [checklist, 'Oversee another group']));
   await step('the team puts its decisions before them', async () => {
-    const path = await decides(ada, [checklist, 'Put our decisions'], {}, '');
+    const path = await decides(ada, [checklist, 'Let our stakeholders review'], {}, '');
     await ada.sees('After: Then the group “Neighbours”');
     await ada.forward(15);
-    await ada.finds(path, 'Carried out');
+    await ada.finds(path, 'Done');
   });
   await step('the purpose', () => decides(hana, [checklist, 'Our purpose'], { text: 'A street that feeds itself' }));
   await step('the requirements', () => decides(hana, [checklist, 'Our requirements'], { text: 'Open accounts' }));
-  await step('the cell state', () => decides(ada, [checklist, 'Our cell state'], { answers: 'Open accounts = Monthly report', text: 'How we work' }, 'Put before a house'));
+  await step('the cell state', () => decides(ada, [checklist, 'Our cell state'], { answers: 'Open accounts = Monthly report', text: 'How we work' }, 'Sent to the oversight group'));
   await step('it is ratified', async () => {
     await othersVote(site, await hana.answers('Our cell state', 'yes'), [ivo]);
     await hana.finds(checklist, 'Approve the cell state: done');
@@ -63,7 +63,7 @@ test("a house's year in twenty steps", async (t) => {
     await hana.press('Playground', 'play money');
     await hana.open(`${cell}/do/stake`);
     await hana.sends({ amount: '10000' });
-    await hana.press('Treasury', 'Pledge');
+    await hana.press('Money', 'Pledge');
     await hana.sends({ amount: '6000' });
   });
   await step('a cycle opens', () => decides(ada, [`${cell}/propose/cycle`], { title: 'This year', until: '2027-06-01' }));
@@ -75,14 +75,14 @@ test("a house's year in twenty steps", async (t) => {
     await ada.finds(budget, 'Write a new version');
     await ada.press('Write a new version', 'Propose a payment');
     await ada.proposes({ to: builder.address, amount: '2000', cycle: '1' });
-    await ada.sees('Before: pay 3000', 'After: pay 2000', 'lapsed with its version');
+    await ada.sees('Before: pay 3000', 'After: pay 2000', 'about an earlier version');
     await othersVote(site, budget, voters.get(ada), 'yes', 2);
   });
   await step('a concern makes its review longer', async () => {
     await hana.finds('/', 'Review a decision');
     await hana.press('Greenhouse', 'Raise a concern');
     await hana.sends({ concern: 'Who is the builder?' });
-    await hana.finds(`${house}/house`, 'made the review longer');
+    await hana.finds(`${house}/house`, 'review was extended');
   });
   await step('the team answers', async () => {
     await decides(ada, [budget, 'Answer a concern'], { title: 'The builder', answer: 'She built our first one' });
@@ -91,9 +91,9 @@ test("a house's year in twenty steps", async (t) => {
   });
   await step('nobody stops it, and it is paid', async () => {
     await ada.forward(22);
-    await ada.finds(budget, 'waits for the number of blocks');
-    await ada.press('Playground', 'Make the blocks');
-    await ada.finds(budget, 'Carried out');
+    await ada.finds(budget, 'minimum number of blocks');
+    await ada.press('Playground', 'Add blocks');
+    await ada.finds(budget, 'Done');
   });
   await step('another budget', async () => void (budget = await pays('Company car', '3500')));
   await step('is vetoed', async () => {
@@ -104,14 +104,14 @@ test("a house's year in twenty steps", async (t) => {
   await step('she leaves, with her free stake', async () => {
     await hana.open(`${cell}/do/leave`);
     await hana.sends();
-    await hana.finds(`${cell}/treasury`, 'which has left');
+    await hana.finds(`${cell}/treasury`, 'for former member');
     await audit(hana, { dues: `${cell}/dues?amount=10&first-day=2020-01-01`, treasury: hana.path });
-    await hana.press('Have a claim paid', 'Do it');
+    await hana.press('Pay out money owed', 'Confirm');
   });
   await step('the cycle ends', () => hana.forward(340));
   await step('and she gets the rest', async () => {
     await hana.open(`${cell}/treasury`);
-    await hana.press('Settle a share', 'Do it', 'Have a claim paid', 'Do it');
+    await hana.press('Settle a share', 'Confirm', 'Pay out money owed', 'Confirm');
     const movements = await (await fetch(`${site}${cell}/treasury?table=movements&format=json`)).json();
     assert.deepEqual(movements.map((one) => [one.in, one.out, one.balance].join()), [',4000,0', ',4000,4000', ',2000,8000', '10000,,10000']);
   });

@@ -61,7 +61,7 @@ function addressOf({ privateKey }) {
  */
 async function isTold(person, button, expected, screenshot) {
   await person.push(button);
-  await person.sees(/^(?![^]*is asking you)/);
+  await person.sees(/^(?![^]*Waiting for you to confirm)/);
   assert.match(await person.text(), expected);
   await person.page.screenshot({ path: `${SCREENSHOTS}/${screenshot}.png`, fullPage: true });
 }
@@ -132,7 +132,7 @@ test('a passkey without a backup leads to adding a second one', async () => {
   await pat.signsIn();
   await pat.founds('Allotments', 'worker-cooperative', [pat.wallet]);
   const invitations = pat.path;
-  await pat.press('Wallet', 'Sign out', 'Wallet', 'Use my passkey');
+  await pat.press('Account', 'Sign out', 'Account', 'Use my passkey');
   await audit(pat, { 'unsynced-member': '/wallet', 'unsynced-invitations': invitations });
   await pat.open('/');
   await pat.press('Add a second passkey for');
@@ -145,7 +145,7 @@ test('a smart account is not connected', async () => {
   await sam.press('Use Fox');
   assert.match(await sam.text(), /Smart accounts such as Safe aren't supported/);
   await sam.page.screenshot({ path: `${SCREENSHOTS}/smart-account.png`, fullPage: true });
-  await sam.press('Wallet', 'Use Fox');
+  await sam.press('Account', 'Use Fox');
   await sam.sees(sam.wallet.address);
 });
 
@@ -174,6 +174,6 @@ test("a phone's browser links to the wallet apps", async (t) => {
     await phone.press('Use this address', 'Sign in');
     assert.deepEqual(await links(), [link]);
   }
-  await isTold(phone, 'Using a phone app', /no such wallet[^]*Open in Keplr/, 'sign-in-app');
+  await isTold(phone, 'Using a phone app', /find that wallet[^]*Open in Keplr/, 'sign-in-app');
   await audit(phone, { 'wallet-apps': '/wallet' });
 });

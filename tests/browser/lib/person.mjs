@@ -143,20 +143,20 @@ export class Person {
   /** Fills in the form that is open, and signs it. */
   async sends(values = {}) {
     await this.fill(values);
-    await this.press('Check and sign');
+    await this.press('Review and sign');
     await this.signs();
   }
 
   async proposes(values) {
     await this.sends(values);
-    await this.press('To the proposal');
+    await this.press('View proposal');
     return this.path;
   }
 
   /** On the proposal that is open. */
   async votes(choice, more = {}) {
     await this.fill({ choice, ...more });
-    await this.press('Go on to sign');
+    await this.press('Review vote');
     await this.signs();
   }
 
@@ -172,7 +172,7 @@ export class Person {
   async forward(days) {
     await this.open('/playground');
     await this.fill({ days: String(days) });
-    await this.press('Move the clock');
+    await this.press('Skip ahead');
   }
 
   /** On the form for a group of people. */
@@ -183,14 +183,14 @@ export class Person {
   /** A new group, to be founded together with a joint venture. */
   async plans(...group) {
     await this.describes(...group);
-    await this.press('Add it to the plan');
+    await this.press('Add group');
   }
 
   async founds(name, preset, members) {
     await this.describes(name, preset, members);
-    await this.press('Show the plan');
+    await this.press('Review summary');
     await this.sees('pays the fees', members.at(-1).address);
-    await this.press('Found it');
+    await this.press('Create group');
   }
 }
 

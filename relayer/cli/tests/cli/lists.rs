@@ -104,7 +104,7 @@ fn a_treasurer_sees_who_is_short_of_the_dues() {
         &[
             "seat 1 (Joe): paid 10 ustake\n",
             "seat 2 (Ann): paid 4 ustake, 6 ustake short",
-            "1 of 3 have paid 10 ustake; 16 ustake are missing",
+            "1 of 3 have paid 10 ustake; 16 ustake is outstanding",
             &format!("7 ustake from {}", net.address(3)),
         ],
     );

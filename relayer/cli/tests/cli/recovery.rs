@@ -37,13 +37,13 @@ fn a_contested_recovery_is_settled_and_the_stake_stays() {
     pass(&net, group, "1");
     assert_has(
         &inbox(&net, 1),
-        &["Somebody is recovering your seat", new, "recovery show"],
+        &["Someone is recovering your account", new, "recovery show"],
     );
     assert_has(
         &net.text(1, &["recovery", "contest", group]),
         &["is contested"],
     );
-    assert_has(&inbox(&net, 1), &["waits for a decision"]);
+    assert_has(&inbox(&net, 1), &["is waiting for a decision"]);
     assert_has(
         &net.error(1, &["treasury", "take", group, "500ustake"]),
         &["frozen"],
@@ -79,8 +79,8 @@ fn guardians_recover_a_seat_and_everything_pending_is_in_the_inbox() {
         ],
     );
     let pending = [
-        "A new wallet can join your seat",
-        "Your payout address is changing",
+        "A new passkey or wallet can be added to your account",
+        "Your payment details are changing",
         "Your guardians or recovery code are changing",
     ];
     assert_has(&inbox(&net, 1), &pending);
@@ -92,7 +92,7 @@ fn guardians_recover_a_seat_and_everything_pending_is_in_the_inbox() {
     );
     assert_has(
         &inbox(&net, 1),
-        &["approved a new wallet for your seat", new],
+        &["approved a new passkey or wallet for your account", new],
     );
     net.json(3, &["recovery", "approve", group, "Ann", new]);
     assert_has(
@@ -335,7 +335,7 @@ fn a_member_whose_wallet_is_being_removed_is_told_how_to_keep_it() {
     net.json(4, &["seat", "confirm-wallet", group, "1"]);
     net.json(4, &["seat", "drop-wallet", group, ann]);
     let remedy = format!("folkmoot seat keep-wallet {group} {ann}");
-    assert_has(&inbox(&net, 1), &["is being dropped: Ann", &remedy]);
+    assert_has(&inbox(&net, 1), &["is being removed: Ann", &remedy]);
     assert_has(
         &net.error(1, &["seat", "drop-wallet", group, thief]),
         &[&remedy],

@@ -220,7 +220,7 @@ async fn a_ballot_is_not_put_down_to_who_got_the_seat_later() {
     let mut hand = Browser::of(cluster.relay(0), "bakery's hand").await;
     hand.open(&ballots)
         .await
-        .shows(200, "who held seat 1 until");
+        .shows(200, "former member 1, until");
     assert!(!hand.html.contains("Nina"));
 }
 
@@ -238,7 +238,7 @@ async fn who_gets_a_seat_is_not_shown_its_last_holders_answer_to_a_poll() {
     let poll = hand.send("poll", &asked).await.path.clone();
     hand.send("answer", &[("poll-answer", "0")])
         .await
-        .shows(200, "has answered “Lake”");
+        .shows(200, "You answered “Lake”");
     let change = Action::ChangeSeat {
         seat: SeatId(2),
         revision: 1,
@@ -252,7 +252,7 @@ async fn who_gets_a_seat_is_not_shown_its_last_holders_answer_to_a_poll() {
     let mut nina = Browser::of(cluster.relay(0), "nina").await;
     nina.sign_in(&poll).await;
     nina.open(&poll).await.shows(200, "poll-answer");
-    assert!(!nina.html.contains("has answered “Lake”"));
+    assert!(!nina.html.contains("You answered “Lake”"));
 }
 
 #[tokio::test]

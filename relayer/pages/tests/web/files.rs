@@ -16,7 +16,7 @@ async fn a_file_is_only_a_download_for_members_and_leaves_the_disk_when_its_auth
     eve.sign_in(&thread).await.shows(200, "multipart/form-data");
     eve.attach_with("guessed", "offer.html", OFFER)
         .await
-        .shows(403, "did not come from this site");
+        .shows(403, "didn&#39;t come from this site");
     eve.attach("offer\u{202e}fdp.exe", OFFER)
         .await
         .shows(422, "Character 6");
@@ -43,15 +43,18 @@ async fn a_file_is_only_a_download_for_members_and_leaves_the_disk_when_its_auth
         .await
         .send("delete1", &[])
         .await
-        .shows(403, "Only its author");
+        .shows(403, "Only the author");
     let mut stranger = Browser::of(&club.relay, "Mallory").await;
-    stranger.sign_in("/files/1").await.shows(403, "no seat");
+    stranger
+        .sign_in("/files/1")
+        .await
+        .shows(403, "You aren&#39;t a member");
     stranger
         .open(&thread)
         .await
         .attach("a", "b")
         .await
-        .shows(403, "no seat");
+        .shows(403, "You aren&#39;t a member");
 
     // Former members can read their own files, but nobody else's.
     fay.attach("mine.txt", "Fay's own")
@@ -62,7 +65,9 @@ async fn a_file_is_only_a_download_for_members_and_leaves_the_disk_when_its_auth
         .send("review", &[])
         .await;
     club.while_polling(fay.sign()).await;
-    fay.open("/files/1").await.shows(403, "no seat");
+    fay.open("/files/1")
+        .await
+        .shows(403, "You aren&#39;t a member");
     fay.open("/my-words?format=json")
         .await
         .shows(200, "/files/2");
@@ -73,9 +78,7 @@ async fn a_file_is_only_a_download_for_members_and_leaves_the_disk_when_its_auth
         .await
         .shows(200, "Deleted by its author");
     assert!(!club.stores(OFFER).await && !club.stores("año").await);
-    eve.open("/files/1")
-        .await
-        .shows(404, "nothing at this address");
+    eve.open("/files/1").await.shows(404, "Page not found");
 }
 
 #[tokio::test]
@@ -91,10 +94,10 @@ async fn files_are_bounded_and_a_stranger_gets_no_room_for_one() {
         .await
         .shows(413, "65536");
     eve.sign_in(&thread).await;
-    eve.attach("a", "").await.shows(422, "has 0 bytes");
+    eve.attach("a", "").await.shows(422, "is 0 bytes");
     eve.attach("a", &"x".repeat(2_000_001))
         .await
-        .shows(422, "has 2000001 bytes, and may have 1 to 2000000");
+        .shows(422, "is 2000001 bytes. It must be between 1 and 2000000");
     eve.attach("a", &"x".repeat(2_064_000))
         .await
         .shows(413, "2064000");

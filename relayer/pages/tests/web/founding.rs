@@ -9,7 +9,7 @@ async fn a_group_is_founded_once_by_who_may_and_served_after_a_lost_disk() {
         .await
         .sign_in("/found/group")
         .await
-        .shows(403, "not open to you");
+        .shows(403, "permission to create groups");
     let (mut eve, wallet) = (
         Browser::of(&club.relay, "Eve").await,
         ethereum("Eve").address(),
@@ -29,8 +29,8 @@ async fn a_group_is_founded_once_by_who_may_and_served_after_a_lost_disk() {
         .send("plan", &answers(&pasted))
         .await;
     eve.shows(422, "Row 2, “Jo")
-        .shows(422, "checksum")
-        .shows(422, "The same wallet is in row 1");
+        .shows(422, "Check for typos")
+        .shows(422, "The same address is in row 1");
     let answers = answers(pasted.lines().next().unwrap());
     eve.send("plan", &answers)
         .await
@@ -41,7 +41,7 @@ async fn a_group_is_founded_once_by_who_may_and_served_after_a_lost_disk() {
     for _ in 0..2 {
         club.while_polling(eve.open("/found/group").await.send("plan", &confirmed))
             .await
-            .shows(200, "is founded.");
+            .shows(200, "has been created.");
     }
     assert_eq!(club.world.transactions("carrier").await, 1);
 
@@ -75,7 +75,7 @@ async fn a_venture_and_its_new_groups_have_one_plan_and_no_heir_unasked() {
                 ],
             )
             .await
-            .shows(200, "founded together");
+            .shows(200, "created with the others");
         back = format!("{}.", eve.path);
     }
     let answers = |button| {
@@ -91,13 +91,14 @@ async fn a_venture_and_its_new_groups_have_one_plan_and_no_heir_unasked() {
         .await
         .send("plan", &answers("found-for-site"))
         .await
-        .shows(200, "no longer here");
+        .shows(200, "no longer available");
     eve.open(&back)
         .await
         .send("plan", &answers("found"))
         .await
-        .shows(200, "with this site as heir");
-    assert_eq!(eve.html.matches("is founded at").count(), 3);
+        .shows(200, "named a beneficiary")
+        .shows(200, "value=\"found-for-site\"");
+    assert_eq!(eve.html.matches("will be created at").count(), 3);
     assert_eq!(club.world.transactions("carrier").await, 0);
     club.while_polling(eve.send("plan", &answers("found-for-site")))
         .await
@@ -105,7 +106,7 @@ async fn a_venture_and_its_new_groups_have_one_plan_and_no_heir_unasked() {
     assert_eq!(club.world.transactions("carrier").await, 3);
     eve.open(&format!("/wallet?back={}", club.at("invitations")))
         .await
-        .shows(200, "invited to “club”");
+        .shows(200, "invited to join “club”");
 }
 
 #[tokio::test]
@@ -190,25 +191,25 @@ async fn two_houses_have_one_plan_and_nothing_is_founded_before_it_is_confirmed(
             .await
             .send("add-partner", &answers)
             .await
-            .shows(200, "founded together");
+            .shows(200, "created with the others");
     }
-    assert_eq!(eve.html.matches("is founded at").count(), 2);
+    assert_eq!(eve.html.matches("will be created at").count(), 2);
     let confirmed = [("button", "found-for-site")];
     let mut fay = Browser::of(&club.relay, "Fay").await;
     fay.sign_in(&eve.path)
         .await
         .send("", &confirmed)
         .await
-        .shows(403, "not open to you");
+        .shows(403, "permission to create groups");
     assert_eq!(club.world.transactions("carrier").await, 0);
     club.while_polling(eve.send("", &confirmed))
         .await
         .shows(200, "done ✓")
-        .shows(200, "to be our house");
+        .shows(200, "to oversee us");
     assert_eq!(club.world.transactions("carrier").await, 2);
     eve.open("/found/partnership?house=expired")
         .await
-        .shows(200, "no longer here");
+        .shows(200, "no longer available");
 }
 
 #[tokio::test]

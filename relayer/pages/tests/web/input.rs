@@ -21,7 +21,7 @@ async fn a_pasted_list_keeps_email_addresses_out_of_the_plan() {
         .await
         .send("plan", &form(&pasted))
         .await;
-    eve.shows(200, "Seat 2: José, 0x")
+    eve.shows(200, "Member 2: José, 0x")
         .shows(200, "These columns were ignored: column 1.")
         .shows(200, "The email addresses were ignored");
     assert!(!between(&eve.html, "<main", "<form").contains("eve@example.org"));
@@ -102,10 +102,10 @@ async fn a_filter_that_cannot_be_read_is_reported_and_shows_no_results() {
     let club = Club::open().await;
     let mut eve = Browser::of(&club.relay, "Eve").await;
     for (page, fault) in [
-        ("proposals?show=opne", "Choose one of these"),
+        ("proposals?show=opne", "Choose one of the options"),
         (
             "proposals?show=opne&table=proposals&format=csv",
-            "Choose one of these",
+            "Choose one of the options",
         ),
         (
             "dues?amount=1,000&first-day=2020-01-01",

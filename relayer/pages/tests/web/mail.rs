@@ -75,7 +75,7 @@ async fn a_confirmation_that_was_not_sent_leaves_the_subscription_as_it_was() {
         let fields = [("mail", address), ("often", "each")];
         eve.send("subscribe", &fields).await.shows(status, problem);
         let page = eve.open("/notifications").await;
-        page.shows(200, "Mail goes to");
+        page.shows(200, "We send emails to");
     }
 }
 
@@ -145,5 +145,5 @@ async fn a_page_that_waits_for_the_mail_server_keeps_no_api_request_waiting() {
     };
     let fields = [("mail", "eve@example.org"), ("often", "each")];
     let (page, ()) = tokio::join!(eve.send("subscribe", &fields), probe);
-    page.shows(200, "gets nothing until");
+    page.shows(200, "We sent a confirmation link");
 }

@@ -235,7 +235,7 @@ async fn a_vote_needs_no_javascript_and_a_seat_of_two_signs_one_after_the_other(
         .shows(200, "Your vote was counted in block")
         .shows(200, "Tent")
         .shows(200, "<dt>Vote</dt>");
-    bea.open("/").await.shows(200, "Nothing waits for you");
+    bea.open("/").await.shows(200, "all caught up");
     bea.open(&club.at("proposals/1?table=ballots&format=csv"))
         .await
         .shows(200, "\"'=1+1 (4)\",\"yes\",1,\"It rains\na lot\"");
@@ -257,11 +257,11 @@ async fn a_vote_needs_no_javascript_and_a_seat_of_two_signs_one_after_the_other(
     club.settles().await;
     fay.send("vote1", &[("choice", "no"), ("reason", "Too big")])
         .await
-        .shows(409, "closed in the meantime")
+        .shows(409, "Voting has closed")
         .shows(409, "Too big");
     eve.sign()
         .await
-        .shows(409, "closed in the meantime")
+        .shows(409, "Voting has closed")
         .shows(409, "Too dear");
 }
 
@@ -306,7 +306,7 @@ async fn forged_requests_and_sessions_and_replayed_sign_ins_are_refused() {
     stranger
         .sign_in(&talk)
         .await
-        .shows(403, "no seat in this group");
+        .shows(403, "You aren&#39;t a member");
     for session in [stranger.cookies["folkmoot-session"].clone(), "0".repeat(32)] {
         thief.cookies.insert("folkmoot-session".to_owned(), session);
         thief
@@ -314,13 +314,13 @@ async fn forged_requests_and_sessions_and_replayed_sign_ins_are_refused() {
             .await
             .send("round", &[("question", "Who?")])
             .await
-            .shows(403, "not signed in");
+            .shows(403, "been signed out");
     }
     eve.open(&talk)
         .await
         .send("round", &[("question", "Who?"), ("csrf", "guessed")])
         .await
-        .shows(403, "did not come from this site");
+        .shows(403, "didn&#39;t come from this site");
     eve.send("round", &[("question", &"x".repeat(100_000))])
         .await
         .shows(413, "shorten it");
@@ -355,24 +355,24 @@ async fn each_speaks_once_and_only_authors_delete_their_words_which_leave_the_di
         .await
         .send("review", &[("title", "An idea"), ("button", "draft")])
         .await
-        .shows(200, "Edit and open it");
+        .shows(200, "Edit and submit");
     assert!(!fay.open(&club.at("talk/1")).await.html.contains("afraid"));
     fay.sign_in(&club.at("talk/1"))
         .await
         .shows(200, WORDS)
         .send("delete2", &[])
         .await
-        .shows(403, "Only its author");
+        .shows(403, "Only the author");
     assert!(
         !fay.open(&eve.path)
             .await
             .shows(200, "An idea")
             .html
-            .contains("Edit and open it")
+            .contains("Edit and submit")
     );
     // PostgreSQL skips the id of a post that it has refused.
     let delete = format!("delete{}", eve.path.rsplit('/').next().unwrap());
-    fay.send(&delete, &[]).await.shows(403, "Only its author");
+    fay.send(&delete, &[]).await.shows(403, "Only the author");
 
     eve.open("/my-words?format=json").await.shows(200, WORDS);
     assert!(club.stores(WORDS).await);
@@ -406,14 +406,14 @@ async fn mail_goes_once_to_who_has_confirmed_and_reminds_only_who_has_not_voted(
                 &[("mail", "root@db.internal"), ("often", often)],
             )
             .await
-            .shows(422, "public internet");
+            .shows(422, "Enter an email address");
         browser
             .send(
                 "subscribe",
                 &[("mail", &format!("{name}@example.org")), ("often", often)],
             )
             .await
-            .shows(200, "gets nothing until");
+            .shows(200, "We sent a confirmation link");
         let token = between(&club.mailbox.new_mail()[0], "/mail/", ">").to_owned();
         assert!(!browser.html.contains(&token));
         browser.open(&format!("/mail/{token}/confirm")).await;
@@ -463,7 +463,7 @@ async fn mail_goes_once_to_who_has_confirmed_and_reminds_only_who_has_not_voted(
     let mails = club.mail().await;
     assert_eq!(
         [
-            told(&mails, "is decided: no quorum"),
+            told(&mails, ": too few voted"),
             told(&mails, "is open until")
         ],
         ["Eve", "Eve"]
@@ -531,7 +531,7 @@ async fn feeds_calendars_and_streams_tell_and_a_calendar_can_be_revoked() {
         .await
         .open(&own)
         .await
-        .shows(404, "nothing at this address");
+        .shows(404, "Page not found");
 
     let mut stream = club
         .world

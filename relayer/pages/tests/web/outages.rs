@@ -24,7 +24,7 @@ async fn a_proposal_that_can_not_be_read_is_shown_as_such() {
         club.at("proposals"),
         format!("/groups/{}", club.group),
     ] {
-        eve.open(&page).await.shows(200, "shows nowhere: #1");
+        eve.open(&page).await.shows(200, "read or show: #1");
     }
     eve.open(&club.at("proposals/1"))
         .await

@@ -36,13 +36,18 @@ async fn one_proposal_pays_several_payees_and_warns_of_their_sum() {
         .await
         .send("review", &filled(&wrong))
         .await;
-    for fault in ["a space, and an amount", "checksum", "more than 0", "Row 4"] {
+    for fault in [
+        "a space, and an amount",
+        "Check for typos",
+        "greater than 0",
+        "Row 4",
+    ] {
         eve.shows(422, fault);
     }
     let rows = format!("{ann}\t60.50\r\n{other}; 40");
     eve.send("review", &filled(&rows))
         .await
-        .shows(200, "has only 100.00 EUR today, and this takes 100.50 EUR");
+        .shows(200, "has only 100.00 EUR today, and this needs 100.50 EUR");
     club.while_polling(eve.sign()).await;
     assert_eq!(
         club.actions_of(2).await,
@@ -69,7 +74,7 @@ async fn a_payment_is_warned_of_what_is_decided_and_not_yet_paid() {
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open(&club.at("proposals/1"))
         .await
-        .shows(200, "but 90.00 EUR are decided and not yet paid");
+        .shows(200, "but 90.00 EUR is approved and not yet paid");
     eve.open(&club.at("proposals/2"))
         .await
         .shows(200, "10.00 EUR would be left");
@@ -110,7 +115,7 @@ async fn an_allowance_is_given_by_a_form_shows_what_is_left_and_is_not_overspent
         .await
         .send("review", &paid)
         .await
-        .shows(422, "8.00 EUR are left, and this takes 12.00 EUR");
+        .shows(422, "8.00 EUR left, and this payment needs 12.00 EUR");
 
     let role = |days| {
         [
@@ -128,7 +133,7 @@ async fn an_allowance_is_given_by_a_form_shows_what_is_left_and_is_not_overspent
         .await
         .send("review", &role(""))
         .await
-        .shows(422, "This is needed");
+        .shows(422, "This field is required");
     eve.send("review", &role("7"))
         .await
         .shows(200, "may spend 50.00 EUR within 7 days");

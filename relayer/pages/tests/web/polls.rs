@@ -44,27 +44,27 @@ async fn a_poll_takes_one_answer_a_seat_until_it_closes_and_says_a_tie() {
         .shows(422, "Row 3");
     eve.send("poll", &asked("Lake\r\n<i>Hills\r\n\r\nשלום"))
         .await
-        .shows(200, "binds nobody")
+        .shows(200, "aren&#39;t binding")
         .shows(200, "&#60;i&#62;Hills");
     let (poll, form) = (eve.path.clone(), club.at("propose/statement?poll=1"));
     answers(&mut eve, &poll, "3").await.shows(422, "Choose one");
     answers(&mut eve, &poll, "1").await;
     answers(&mut eve, &poll, "0")
         .await
-        .shows(200, "has answered “Lake”");
+        .shows(200, "You answered “Lake”");
     // Both wallets belong to the board's seat, so they count as one answer.
     answers(&mut bea, &poll, "0").await;
     answers(&mut ben, &poll, "2").await.shows(200, "2 of 4");
     answers(&mut stranger, &poll, "0")
         .await
-        .shows(403, "no seat");
+        .shows(403, "You aren&#39;t a member");
     eve.open(&form).await.shows(409, "still open");
 
     club.world.advance(2 * DAY).await;
     club.settles().await;
     answers(&mut ben, &poll, "0")
         .await
-        .shows(409, "was not counted")
+        .shows(409, "wasn&#39;t counted")
         .shows(409, "a tie between “Lake” and")
         .shows(409, &form);
     eve.open(&format!("{poll}?table=result&format=json"))
@@ -75,9 +75,12 @@ async fn a_poll_takes_one_answer_a_seat_until_it_closes_and_says_a_tie() {
         .shows(200, "value=\"Where to?\"")
         .shows(
             200,
-            "Lake: 1\nשלום: 1\n&#60;i&#62;Hills: 0\nIt is a tie between “Lake” and “שלום”.",
+            "Lake: 1\nשלום: 1\n&#60;i&#62;Hills: 0\nIt&#39;s a tie between “Lake” and “שלום”.",
         );
-    stranger.open(&form).await.shows(403, "no seat");
+    stranger
+        .open(&form)
+        .await
+        .shows(403, "You aren&#39;t a member");
     assert!(
         !Browser::of(&club.relay, "Fay")
             .await
@@ -94,12 +97,12 @@ async fn a_poll_takes_one_answer_a_seat_until_it_closes_and_says_a_tie() {
         .await
         .send("delete-poll", &[])
         .await
-        .shows(403, "Only its author");
+        .shows(403, "Only the author");
     eve.open(&poll)
         .await
         .send("delete-poll", &[])
         .await
-        .shows(200, "no poll");
+        .shows(200, "No polls");
     assert!(!club.world.has_on_disk("Hills"));
     ben.open("/my-words?format=json").await.shows(200, "[]");
 }
@@ -117,7 +120,7 @@ async fn an_election_leads_by_one_link_to_the_proposal_that_appoints_its_winner(
     };
     eve.send("election", &asked("Zoe\nAnn\n1"))
         .await
-        .shows(422, "No person in this group")
+        .shows(422, "No member of this group")
         .shows(422, "earlier row");
     eve.send("election", &asked("1\nfay"))
         .await
@@ -129,7 +132,7 @@ async fn an_election_leads_by_one_link_to_the_proposal_that_appoints_its_winner(
     let link = club.at("propose/appoint?poll=1");
     eve.open(&poll)
         .await
-        .shows(200, "most answers went to “Fay (3)”")
+        .shows(200, "“Fay (3)” got the most answers")
         .shows(200, &link);
     eve.open(&link)
         .await

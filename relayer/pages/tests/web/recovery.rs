@@ -78,13 +78,13 @@ async fn a_frozen_seat_says_what_settles_it_and_offers_nothing_that_is_refused()
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open(&club.at("seats/2"))
         .await
-        .shows(200, "This seat is frozen")
+        .shows(200, "This account is frozen")
         .shows(200, &format!("recovery complete {} 2", club.group));
     eve_contests(&club).await;
     eve.open(&club.at("seats/2"))
         .await
-        .shows(200, "This seat is frozen")
-        .shows(200, "A decision of the group settles")
+        .shows(200, "This account is frozen")
+        .shows(200, "The group votes to settle")
         .shows(200, &format!("recovery settle {} 2 --end", club.group));
     assert_eq!(eve.html.matches("frozen").count(), 1);
     let mut fay = Browser::of(&club.relay, "Fay").await;
@@ -126,7 +126,7 @@ async fn a_member_sees_a_recovery_on_the_home_page_and_contests_it() {
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open("/")
         .await
-        .shows(200, "Somebody is recovering your seat");
+        .shows(200, "Someone is recovering your account");
     eve.open(&club.at("seats/2"))
         .await
         .shows(200, "Contest the recovery");
@@ -247,8 +247,8 @@ async fn a_recovery_proposal_that_is_carried_out_says_that_the_wallet_still_wait
     let mut fay = Browser::of(&club.relay, "Fay").await;
     fay.open(&club.at("proposals/2"))
         .await
-        .shows(200, "carried out")
-        .shows(200, "It takes effect only after the notice");
+        .shows(200, ">done<")
+        .shows(200, "must complete the recovery after the waiting period");
 }
 
 #[tokio::test]
@@ -281,10 +281,10 @@ async fn a_contest_stops_freezing_a_seat_when_the_last_voter_leaves() {
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open(&club.at("seats/2"))
         .await
-        .shows(200, "This seat is frozen");
+        .shows(200, "This account is frozen");
     ann_sends(&club, &ExecuteMsg::Leave {}).await;
     eve.open(&club.at("seats/2")).await.shows(200, "/do/leave");
-    assert!(!eve.html.contains("This seat is frozen"));
+    assert!(!eve.html.contains("This account is frozen"));
 }
 
 #[tokio::test]
@@ -301,7 +301,10 @@ async fn the_roles_and_delegation_pages_hide_what_a_frozen_seat_cannot_do() {
         ("roles", "/do/resign"),
         ("delegations", "/do/delegate"),
     ];
-    let (mut eve, why) = (Browser::of(&club.relay, "Eve").await, "Your seat is frozen");
+    let (mut eve, why) = (
+        Browser::of(&club.relay, "Eve").await,
+        "Your account is frozen",
+    );
     for (page, link) in offers {
         eve.open(&club.at(page)).await.shows(200, link);
         assert!(!eve.html.contains(why), "{page}");
@@ -338,7 +341,7 @@ async fn the_treasury_page_hides_what_a_frozen_seat_cannot_do() {
     decide(&club, vec![recover]).await;
     ann.open(&club.at("treasury"))
         .await
-        .shows(200, "Your seat is frozen")
+        .shows(200, "Your account is frozen")
         .shows(200, "/do/contribute");
     for link in links {
         assert!(!ann.html.contains(link), "{link}");

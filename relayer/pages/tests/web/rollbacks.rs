@@ -237,7 +237,9 @@ async fn posts_answers_and_candidacies_do_not_move_to_a_member_who_gets_the_same
     club.world.advance(DAY).await;
     club.settles().await;
     assert_absent(
-        hal.open(&poll).await.shows(200, "went to “Gus (5)”"),
+        hal.open(&poll)
+            .await
+            .shows(200, "“Gus (5)” got the most answers"),
         &["propose/appoint"],
     );
 }

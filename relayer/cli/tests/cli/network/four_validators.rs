@@ -141,8 +141,8 @@ impl Venture {
     /// The finished joint proposal's steps, with their blocks and transactions.
     fn picnic_timeline(&self, pia: &mut Member) -> String {
         let page = format!("/groups/{}/proposals/1", self.committee);
-        let page = pia.waits_for(&page, "What happened when").main();
-        let (_, timeline) = page.split_once("What happened when").unwrap();
+        let page = pia.waits_for(&page, "History").main();
+        let (_, timeline) = page.split_once("History").unwrap();
         let (timeline, _) = timeline.split_once("</table>").unwrap();
         assert_has(timeline, &["block "]);
         timeline.to_owned()

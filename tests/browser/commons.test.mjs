@@ -16,7 +16,7 @@ const pages = { 'commons-home': '/commons' };
 async function steward(cooperative, seats) {
   const wallets = await Promise.all(Array.from({ length: seats }, (_, nth) => (nth < 3 ? cosmos : ethereum)(`${cooperative} ${nth + 1}`)));
   const person = Object.assign(await Person.with(wallets[0], site), { others: wallets.slice(1) });
-  await person.press('Commons');
+  await person.press('Shared resources');
   await person.signsIn();
   return person;
 }
@@ -32,7 +32,7 @@ async function does(person, path, button, values = {}) {
 }
 
 async function decides(person, path) {
-  await does(person, path, 'Put it to our vote');
+  await does(person, path, 'Put to a vote');
   await person.signs();
   await person.press('View proposal');
   await othersVote(site, person.path, person.others);
@@ -45,14 +45,14 @@ test('an exchange is proposed, voted on by both, executed and paid', async () =>
   const path = await does(baker, baker.path, 'Propose an exchange', { 'what-for': HOSTILE, 'first-day': '2026-09-01', 'last-day': '2026-09-03', money: '45.50' });
   await decides(baker, path);
   await joiner.open(path);
-  await joiner.sees('to be decided', HOSTILE, '45.50 EUR');
+  await joiner.sees('awaiting vote', HOSTILE, '45.50 EUR');
   if (!postgres) await audit(joiner, { 'commons-deciding': path });
   await decides(joiner, path);
   await both((person) => does(person, path, 'Confirm the next step'));
   await decides(baker, path);
   await joiner.finds(path, 'Settled');
-  await joiner.press('Check them against the chain');
-  assert.equal((await joiner.text()).match(/The chain bears it out/g).length, 3);
+  await joiner.press('Verify these decisions');
+  assert.equal((await joiner.text()).match(/Matches the public record/g).length, 3);
   pages['commons-exchange'] = path;
   const status = async (name) => ok(connect(site, (await signIn(site, ethereum(name))).access_token).GET('/api/v1/aggregates/{id}', { params: { path: { id: path.split('/')[2] } } }));
   assert.equal((await status('Bakery 4')).status, 'settled');
@@ -60,7 +60,7 @@ test('an exchange is proposed, voted on by both, executed and paid', async () =>
 });
 
 test('a resource is offered, found, booked once, handed over and returned', async () => {
-  const lathe = await does(joiner, '/commons/offer', 'Offer it', { name: 'Lathe', 'resource-type': 'machine', description: HOSTILE, access: 'on_request', rate: '4', 'open-on': 'weekdays' });
+  const lathe = await does(joiner, '/commons/offer', 'Save resource', { name: 'Lathe', 'resource-type': 'machine', description: HOSTILE, access: 'on_request', rate: '4', 'open-on': 'weekdays' });
   await baker.open('/commons/find?sought=lath');
   await baker.press('Lathe');
   await baker.press('09:00–17:00');
@@ -71,7 +71,7 @@ test('a resource is offered, found, booked once, handed over and returned', asyn
   await does(joiner, lathe, 'Book', time);
   await joiner.sees('That time is taken', '11:00–17:00');
   assert.match(await auditSent(joiner, 'commons-taken'), /Lathe.*09:00:00 CEST.*lista de espera/);
-  await does(joiner, booking, 'Confirm the booking');
+  await does(joiner, booking, 'Confirm booking');
   assert.match(await (await baker.context.request.get('/commons/bookings.ics')).text(), /DTSTART:\d+T070000Z\r\nDTEND:\d+T090000Z\r\nSTATUS:CONFIRMED\r\nSUMMARY:Lathe/);
   await baker.forward(3);
   for (const button of ['Confirm the hand-over', 'Confirm the return']) await both((person) => does(person, booking, button));
@@ -85,7 +85,7 @@ test('help is asked for, offered, decided and received', async () => {
   await does(baker, path, 'Offer help', { help: HOSTILE });
   await does(joiner, path, 'Accept the offer');
   await both((person) => decides(person, path));
-  await does(joiner, path, 'The help has arrived');
+  await does(joiner, path, 'Mark help as received');
   await joiner.sees('fulfilled', HOSTILE);
   pages['commons-help'] = path;
 });
@@ -98,16 +98,16 @@ test('labour is recorded, disputed and confirmed, an investment proposed, and a 
     await person.press(button);
   };
   await joiner.open(work);
-  await aside(joiner, 'We disagree', 'Raise a dispute', { wrong: HOSTILE });
+  await aside(joiner, 'Report a problem', 'Raise a dispute', { wrong: HOSTILE });
   pages['commons-dispute'] = here(joiner);
-  await aside(joiner, 'It is no longer wanted', 'Withdraw it');
+  await aside(joiner, 'Withdraw', 'Confirm withdrawal');
   await does(joiner, work, 'Confirm this work');
   await joiner.sees(/Status\s*confirmed/);
   await does(baker, '/commons/investments', 'Propose the investment', { name: 'A mill', tranches: '100\n50.50' });
-  await baker.sees('150.50 EUR', 'to be decided');
+  await baker.sees('150.50 EUR', 'awaiting vote');
   await does(baker, '/commons/profile', 'Save', { skills: 'Sourdough' });
   await baker.finds('/commons/profile', 'Sourdough');
-  await aside(baker, 'Erase email address', 'Erase for good');
+  await aside(baker, 'Delete email address', 'Delete permanently');
   assert.doesNotMatch(await baker.page.content(), /Sourdough/);
 });
 
@@ -127,7 +127,7 @@ test('an account at Keycloak signs in to the commons once a wallet has linked it
   other.setDefaultTimeout(90_000);
   // a link that was made for another browser links nothing
   await logIn(linker, await offer(other, '/commons'));
-  assert.match(await logIn(other, await offer(other, '/commons')), /linked to no seat/);
+  assert.match(await logIn(other, await offer(other, '/commons')), /isn't linked to a member/);
   await logIn(linker, await offer(linker, '/commons/profile'));
   await logIn(other, await offer(other, '/commons'));
   await other.goto('/commons/costs');

@@ -108,7 +108,7 @@ async fn a_proposal_shows_its_terms_to_members_and_warns_when_they_are_off() {
         .unwrap();
     hand.open(&path)
         .await
-        .shows(200, "do not wait for this decision");
+        .shows(200, "This decision isn&#39;t needed");
 }
 
 #[tokio::test]
@@ -332,7 +332,7 @@ async fn an_incomplete_unreadable_or_unknown_filter_is_reported() {
     let mut hand = Browser::of(cluster.relay(0), "bakery's hand").await;
     hand.sign_in("/commons").await;
     for (query, fault) in [
-        ("km=5", "or clear “Within kilometres”"),
+        ("km=5", "or clear “Distance (km)”"),
         ("near=43,-2", "or clear “Near (latitude, longitude)”"),
         ("near=NaN,0&km=5", "“NaN,0” is not a pair of coordinates"),
         ("near=43,-2&km=far", "a whole number from 0 to"),

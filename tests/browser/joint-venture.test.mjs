@@ -44,7 +44,7 @@ test('a Cosmos, an Ethereum and a passkey member decide with a club of fifty, an
   await sam.sees(`pay 420.50 EUR to ${caterer.address}`, '79.50 EUR would be left', 'match the original proposal', /CES?T/);
   await bob.open(small);
   await bob.votes('no', { reason: 'I would rather swim' });
-  await sam.sees('no: 1', 'needs the yes of 3 more seats');
+  await sam.sees('no: 1', 'needs Yes from 3 more members');
   await sam.votes('yes');
   await joe.open(small);
   await joe.fill({ choice: 'yes' });

@@ -46,7 +46,7 @@ test("a house's year in twenty steps", async (t) => {
   await step('the stakeholders agree', () => decides(hana, [checklist, 'Oversee another group']));
   await step('the team puts its decisions before them', async () => {
     const path = await decides(ada, [checklist, 'Let our stakeholders review'], {}, '');
-    await ada.sees('After: Then the group “Neighbours”');
+    await ada.sees('After: The oversight group “Neighbours”');
     await ada.forward(15);
     await ada.finds(path, 'Done');
   });
@@ -99,7 +99,7 @@ test("a house's year in twenty steps", async (t) => {
   await step('is vetoed', async () => {
     await decides(hana, [`${house}/house`, 'Propose a veto'], { ground: 'misaligned_with_purpose' });
     await ada.finds(budget, 'vetoed');
-    await ada.sees('not what the purpose asks for');
+    await ada.sees('fit the purpose');
   });
   await step('she leaves, with her free stake', async () => {
     await hana.open(`${cell}/do/leave`);

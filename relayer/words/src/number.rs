@@ -8,13 +8,14 @@ use crate::words::Words;
 impl Words {
     /// Formats a share as a percentage. If it isn't exact, it is truncated to two decimals and followed by an ellipsis.
     pub fn percent(&self, part: u128, whole: u128) -> String {
+        let percentage = |number: String| say!(self, "percentage", number = number);
         let Some(scaled) = part.checked_mul(10_000).filter(|_| whole > 0) else {
-            return "– %".to_owned();
+            return percentage("–".to_owned());
         };
         let hundredths = (scaled / whole).to_string();
         match scaled % whole {
-            0 => format!("{} %", self.decimal(&hundredths, 2, 0)),
-            _ => format!("{}… %", self.decimal(&hundredths, 2, 2)),
+            0 => percentage(self.decimal(&hundredths, 2, 0)),
+            _ => percentage(format!("{}…", self.decimal(&hundredths, 2, 2))),
         }
     }
 

@@ -6,7 +6,7 @@ use crate::say;
 use crate::words::Words;
 
 impl Words {
-    /// Describes what it takes to pass under a rule. The English text matches [`Rule::describe`].
+    /// Describes what it takes to pass under a rule.
     pub fn rule(&self, rule: &Rule) -> String {
         match rule {
             Rule::Threshold(rule) => self.threshold(rule),
@@ -34,7 +34,11 @@ impl Words {
                 self.list([quorum("of-all-weight"), quorum("of-all-seats")]),
             ),
         };
-        say!(self, "rule-threshold", yes = yes, quorum = present)
+        let compares_votes = matches!((rule.count, rule.base), (Count::Weight, Base::Cast));
+        match compares_votes && rule.strict && rule.threshold == Ratio::HALF {
+            true => say!(self, "rule-simple-majority", quorum = present),
+            false => say!(self, "rule-threshold", yes = yes, quorum = present),
+        }
     }
 
     fn consent(&self, rule: &Consent) -> String {
@@ -88,7 +92,7 @@ impl Words {
         }
     }
 
-    /// Describes a threshold, such as `more than half` or `at least 60 %`.
+    /// Describes a threshold, such as `more than half` or `at least 60%`.
     pub(crate) fn bar(&self, ratio: Ratio, strict: bool) -> String {
         let key = format!("ratio-{}-{}", ratio.numerator(), ratio.denominator());
         let share = match ratio.denominator() {
@@ -111,13 +115,63 @@ mod tests {
     use crate::Words;
 
     #[test]
-    fn english_is_what_the_rules_say_of_themselves() {
-        for rule in Preset::ALL
-            .map(Preset::rule)
-            .into_iter()
-            .chain([Rule::unanimity()])
-        {
-            assert_eq!(Words::default().rule(&rule), rule.describe());
+    fn each_preset_is_described_exactly() {
+        let table = [
+            (
+                Rule::majority(),
+                "Passes with more Yes than No votes. Minimum turnout: at least half of all eligible votes, \
+                 including abstentions.",
+            ),
+            (
+                Rule::majority_of_all(),
+                "Passes if more than half of all eligible votes say Yes. Minimum turnout: at least half of all \
+                 eligible votes, including abstentions.",
+            ),
+            (
+                Rule::supermajority(),
+                "Passes if at least 66% of the votes for or against say Yes. Minimum turnout: at least half of all \
+                 eligible votes, including abstentions.",
+            ),
+            (
+                Rule::two_thirds(),
+                "Passes if at least two thirds of the votes for or against say Yes. Minimum turnout: at least half \
+                 of all eligible votes, including abstentions.",
+            ),
+            (
+                Rule::three_quarters(),
+                "Passes if at least three quarters of the votes for or against say Yes. Minimum turnout: at least \
+                 half of all eligible votes, including abstentions.",
+            ),
+            (
+                Rule::double_majority(),
+                "Passes if more than half of the votes for or against and more than half of all eligible members \
+                 say Yes. Minimum turnout: at least half of all eligible votes and at least half of all eligible \
+                 members, including abstentions.",
+            ),
+            (
+                Rule::unanimity(),
+                "Passes if all eligible members say Yes. Minimum turnout: all eligible members, including \
+                 abstentions.",
+            ),
+            (
+                Preset::Consensus.rule(),
+                "Passes if nobody blocks and someone says Yes. Minimum turnout: at least half of all eligible \
+                 votes.",
+            ),
+            (
+                Preset::ConsensusMinusOne.rule(),
+                "Passes if at most one member blocks and more than half of all eligible votes say Yes. With fewer \
+                 than 4 eligible members, every block counts. A block always counts if the proposal would remove \
+                 that member or change their membership. Minimum turnout: at least half of all eligible votes.",
+            ),
+            (
+                Preset::SociocraticCircles.rule(),
+                "Passes if nobody objects and someone says Yes. Silence counts as consent if a member other than \
+                 the proposer says Yes. Minimum turnout: at least half of all eligible votes.",
+            ),
+        ];
+        for (rule, words) in table {
+            assert_eq!(Words::default().rule(&rule), words);
         }
     }
 }

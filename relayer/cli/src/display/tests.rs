@@ -18,17 +18,17 @@ use super::*;
 #[test]
 fn shares_are_exact_or_marked_as_cut_off() {
     let table = [
-        (24, 40, "60 %"),
-        (1, 2, "50 %"),
-        (3, 4, "75 %"),
-        (2, 3, "66.66… %"),
-        (1, 8, "12.5 %"),
-        (1, 16, "6.25 %"),
-        (33, 50, "66 %"),
-        (1, 30_000, "0.00… %"),
-        (0, 5, "0 %"),
-        (0, 0, "– %"),
-        (u128::MAX, u128::MAX, "– %"),
+        (24, 40, "60%"),
+        (1, 2, "50%"),
+        (3, 4, "75%"),
+        (2, 3, "66.66…%"),
+        (1, 8, "12.5%"),
+        (1, 16, "6.25%"),
+        (33, 50, "66%"),
+        (1, 30_000, "0.00…%"),
+        (0, 5, "0%"),
+        (0, 0, "–%"),
+        (u128::MAX, u128::MAX, "–%"),
     ];
     for (part, whole, words) in table {
         assert_eq!(locale().percent(part, whole), words, "{part}/{whole}");
@@ -81,16 +81,16 @@ fn what_is_missing_is_what_the_rules_say() {
         Option<&'static str>,
     );
     let table: [Row; 10] = [
-        (Rule::consensus(), FOUR, &[(Yes, 1)], Some("1 more seat")),
+        (Rule::consensus(), FOUR, &[(Yes, 1)], Some("1 more member")),
         (Rule::consensus(), FOUR, &[(Choice::Block, 1)], None),
-        (Rule::majority(), FOUR, &[], Some("2 more seats")),
-        (Rule::majority(), FOUR, &[(No, 1)], Some("2 more seats")),
-        (Rule::majority(), FOUR, &[(Yes, 1)], Some("1 more seat")),
+        (Rule::majority(), FOUR, &[], Some("2 more members")),
+        (Rule::majority(), FOUR, &[(No, 1)], Some("2 more members")),
+        (Rule::majority(), FOUR, &[(Yes, 1)], Some("1 more member")),
         (
             Rule::majority(),
             FOUR,
             &[(Yes, 1), (Yes, 1)],
-            Some("it passes if nobody else votes"),
+            Some("passes if nobody else votes"),
         ),
         (
             Rule::majority(),
@@ -99,12 +99,17 @@ fn what_is_missing_is_what_the_rules_say() {
             None,
         ),
         (Rule::majority_of_all(), FOUR, &[(No, 1), (No, 1)], None),
-        (Rule::majority(), SPLIT, &[(No, 4)], Some("23 more weight")),
+        (
+            Rule::majority(),
+            SPLIT,
+            &[(No, 4)],
+            Some("23 more Yes votes"),
+        ),
         (
             Rule::double_majority(),
             SPLIT,
             &[],
-            Some("27 more weight and 2 more seats"),
+            Some("27 more Yes votes and Yes from 2 more members"),
         ),
     ];
     for (rule, electorate, ballots, missing) in table {
@@ -132,12 +137,12 @@ fn tallies() {
         (
             Rule::consensus(),
             cast(&[(Yes, 1), (Choice::StandAside, 1), (Choice::Block, 1)]),
-            "1 yes, 1 block, 1 stand aside, 1 without a ballot, of 4 seats: 75 % of all weight took part",
+            "1 yes, 1 block, 1 stand aside, 1 without a ballot, of 4 seats: 75% of all weight took part",
         ),
         (
             Rule::sociocratic_circles(),
             cast(&[(Yes, 1), (Yes, 1), (Yes, 1), (Yes, 1)]),
-            "4 consent, 0 object, of 4 seats: 100 % of all weight took part",
+            "4 consent, 0 object, of 4 seats: 100% of all weight took part",
         ),
         (
             Rule::consensus(),

@@ -136,7 +136,7 @@ fn a_groups_charter_is_explained_in_figures_for_its_seats() {
     );
     for part in [
         "1. budget: payments above 1000 ustake",
-        "With the 4 seats of today, 3 must say yes if everybody else says no, 2 if nobody else votes.",
+        "With today's 4 eligible members, 3 must say Yes if everyone else says No, or 2 if nobody else votes.",
     ] {
         assert!(words.contains(part), "{part}: {words}");
     }

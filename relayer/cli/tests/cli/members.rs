@@ -58,7 +58,7 @@ fn from_opening_to_payment(net: Net) {
     for part in [
         "#1 BBQ\n  open until ",
         "no votes yet, out of 3 seats",
-        "to pass it needs the yes of 2 more seats, if nobody else votes",
+        "needs Yes from 2 more members to pass, if nobody else votes",
         &format!("You, Sam in seat 2, have not voted: folkmoot vote {address} 1 yes|no|abstain"),
     ] {
         assert!(words.contains(part), "{part}:\n{words}");
@@ -402,7 +402,7 @@ fn delegating(net: Net) {
     net.json(0, &["propose", &address, "--title", "Sing louder"]);
     net.json(0, &["vote", &address, "1", "yes"]);
     let shown = net.text(1, &["group", "show", &address, "--proposal", "1"]);
-    assert!(shown.contains("yes, carried by seat 1"), "{shown}");
+    assert!(shown.contains("yes, cast by delegate 1"), "{shown}");
     let own = net.text(2, &["vote", &address, "1", "no"]);
     assert!(own.contains("1 yes, 1 no"), "{own}");
     net.json(2, &["delegate", "end", &address]);
@@ -410,7 +410,7 @@ fn delegating(net: Net) {
     assert!(none.contains("has delegated their vote"), "{none}");
     let explained = net.text(0, &["charter", "explain", "--group", &address]);
     assert!(
-        explained.contains("A seat may let another one carry its weight"),
+        explained.contains("A member can delegate their vote"),
         "{explained}"
     );
 }

@@ -71,7 +71,7 @@ fn seats_and_payees_go_by_their_names_and_an_address_is_told_once() {
     for address in [&net.address(1), &plumber] {
         assert_eq!(words.matches(address).count(), 1, "{words}");
     }
-    assert_has(&propose(&["--remove", "Gül"]).text(), &["seat 2 (Gül)"]);
+    assert_has(&propose(&["--remove", "Gül"]).text(), &["member 2 (Gül)"]);
     let error = propose(&["--remove", "Ann"]).error();
     assert_has(&error, &["2 seats are called", "3 Ann", "4 Ann"]);
     let error = propose(&["--spend", "Bob:1ustake"]).error();

@@ -63,7 +63,7 @@ fn above(net: Net) {
     let words = net.text(0, &[&stake[..], &["--dry-run"]].concat());
     for part in [
         "Stake 40ustake in Committee would be open",
-        &format!("put 40 ustake as a stake into group “Committee” ({committee})"),
+        &format!("put a stake of 40 ustake into group “Committee” ({committee})"),
     ] {
         assert!(words.contains(part), "{part}: {words}");
     }

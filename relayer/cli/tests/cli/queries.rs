@@ -74,7 +74,10 @@ fn club(net: Net) {
     let changed = local(&["charter", "change", &group, "--quorum", "60%", "--dry-run"]);
     assert_has(
         &changed,
-        &["- It passes with", "Quorum: at least 60 % of all weight"],
+        &[
+            "- Passes ",
+            "Minimum turnout: at least 60% of all eligible votes",
+        ],
     );
     assert_eq!(changed.matches("  + ").count(), 1, "{changed}");
 }

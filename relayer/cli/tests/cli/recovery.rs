@@ -33,7 +33,7 @@ fn a_contested_recovery_is_settled_and_the_stake_stays() {
     let net = Net::start();
     let (group, new) = (&trio(&net), &net.address(4));
     let opened = net.text(2, &["recovery", "propose", group, "Ann", new]);
-    assert_has(&opened, &["for the same person", new]);
+    assert_has(&opened, &["they keep their stake", new]);
     pass(&net, group, "1");
     assert_has(
         &inbox(&net, 1),
@@ -299,10 +299,10 @@ fn a_proposal_about_a_seat_is_in_its_inbox_until_it_is_executed() {
         &inbox(&net, 1),
         &[
             "Vote: #1",
-            "A proposal would give your seat to another person: #1",
+            "A proposal would transfer your membership to another person: #1",
         ],
     );
-    assert!(!inbox(&net, 3).contains("your seat"));
+    assert!(!inbox(&net, 3).contains("your membership"));
     for account in [2, 3] {
         net.json(account, &["vote", group, "1", "yes"]);
     }
@@ -310,7 +310,7 @@ fn a_proposal_about_a_seat_is_in_its_inbox_until_it_is_executed() {
     assert_has(
         &inbox(&net, 1),
         &[
-            "A proposal has passed to give your seat to another person: #1",
+            "A proposal has passed to transfer your membership to another person: #1",
             "--proposal 1",
         ],
     );
@@ -321,8 +321,8 @@ fn a_proposal_about_a_seat_is_in_its_inbox_until_it_is_executed() {
     assert_has(
         &inbox(&net, 3),
         &[
-            "would change your seat: #2",
-            "would give your seat a new wallet: #3",
+            "would change your membership: #2",
+            "would give your account a new passkey or wallet: #3",
         ],
     );
 }

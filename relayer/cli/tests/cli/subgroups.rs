@@ -59,7 +59,7 @@ fn documents(net: Net) {
     for part in [
         "the cell state, version 2: State of 2028",
         "adopted by proposal 2 on ",
-        "requirement 3 is answered by working hours",
+        "requirement 3 is met by working hours",
     ] {
         assert!(latest.contains(part), "{part}: {latest}");
     }
@@ -108,7 +108,7 @@ fn subgroups(net: Net) {
     });
     let words = group.decides("1", "--found-subgroup", &orchard);
     assert!(
-        words.contains("found the group \"Orchard\", which nobody but itself can change, and give it 150 ustake"),
+        words.contains("create the group \"Orchard\", which only the group itself can change, and give it 150 ustake"),
         "{words}"
     );
     let shown = net.json(0, &["group", "show", address]);

@@ -367,6 +367,6 @@ async fn the_network_page_shows_the_charters_rule_and_not_the_registered_model()
         .await
         .shows(200, "couriers.example");
     let row = between(&hand.html, "couriers.example", "</tr>");
-    assert!(row.contains("It passes with the yes of"), "{row}");
+    assert!(row.contains("including abstentions"), "{row}");
     assert!(!row.contains("Consensus"), "{row}");
 }

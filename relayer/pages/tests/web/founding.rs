@@ -34,7 +34,7 @@ async fn a_group_is_founded_once_by_who_may_and_served_after_a_lost_disk() {
     let answers = answers(pasted.lines().next().unwrap());
     eve.send("plan", &answers)
         .await
-        .shows(200, "at least 60 % of all weight")
+        .shows(200, "at least 60% of all eligible votes")
         .shows(200, "pays the fees");
     assert_eq!(club.world.transactions("carrier").await, 0);
     let confirmed = [&answers[..], &[("button", "found-for-site")]].concat();

@@ -203,8 +203,8 @@ async fn a_vote_needs_no_javascript_and_a_seat_of_two_signs_one_after_the_other(
         .await;
     bea.shows(200, "pay 12.50 EUR to “Ann”")
         .shows(200, "87.50 EUR would be left")
-        .shows(200, "the yes of 2 more seats")
-        .shows(200, "0; it takes 2");
+        .shows(200, "Yes from 2 more members")
+        .shows(200, "0 (2 needed)");
     bea.send("vote1", &[("choice", "yes"), ("reason", "dry\u{202e}")])
         .await
         .shows(422, "Character 4");

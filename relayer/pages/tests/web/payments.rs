@@ -136,5 +136,5 @@ async fn an_allowance_is_given_by_a_form_shows_what_is_left_and_is_not_overspent
         .shows(422, "This field is required");
     eve.send("review", &role("7"))
         .await
-        .shows(200, "may spend 50.00 EUR within 7 days");
+        .shows(200, "can spend up to 50.00 EUR every 7 days");
 }

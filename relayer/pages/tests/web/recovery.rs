@@ -111,7 +111,10 @@ async fn the_page_of_a_seat_shows_who_approved_which_wallet() {
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open(&club.at("seats/2"))
         .await
-        .shows(200, &format!("Seat 1 (Ann) has approved wallet {wallet}"))
+        .shows(
+            200,
+            &format!("Member 1 (Ann) has approved passkey or wallet {wallet}"),
+        )
         .shows(200, "/do/add-wallet");
     assert!(!eve.html.contains("frozen"));
     let command = format!("recovery approve {} 2", club.group);
@@ -262,7 +265,7 @@ async fn the_warning_of_a_departure_formats_the_amount_and_says_whose_address_is
     fay.open(&club.at("proposals/2"))
         .await
         .shows(200, &format!("owns 12.50 EUR, which will be paid to {ann}"))
-        .shows(200, "belongs to the member who gives up the seat");
+        .shows(200, "belongs to the member who is leaving");
 }
 
 #[tokio::test]

@@ -7,6 +7,7 @@ nobody = nobody
 and = { $first } and { $last }
 or = { $first } or { $last }
 decimal = { $whole }.{ $fraction }
+percentage = { $number }%
 days = { $count ->
         [one] 1 day
        *[other] { $count } days
@@ -36,66 +37,70 @@ ratio-1-3 = a third
 ratio-2-3 = two thirds
 ratio-1-4 = a quarter
 ratio-3-4 = three quarters
-ratio-percent = { $percent } %
+ratio-percent = { $percent }%
 more-than = more than { $share }
 at-least = at least { $share }
-of-weight-cast = of the weight cast as yes or no
-of-seats-cast = of the seats that vote yes or no
-of-all-weight = of all weight
-of-all-seats = of all seats
-all-of-weight-cast = all of the weight cast as yes or no
-all-of-seats-cast = all of the seats that vote yes or no
-all-of-all-weight = all weight
-all-of-all-seats = all seats
-rule-and-of = { $first } and of { $last }
-rule-threshold = It passes with the yes of { $yes }. Quorum: { $quorum }, abstentions included.
-rule-no-block = It passes if nobody blocks
-rule-no-objection = It passes if nobody objects
-rule-at-most-block = It passes with at most { $count ->
-        [one] one block
-       *[other] { $count } blocks
+of-weight-cast = of the votes for or against
+of-seats-cast = of the members voting for or against
+of-all-weight = of all eligible votes
+of-all-seats = of all eligible members
+all-of-weight-cast = all the votes for or against
+all-of-seats-cast = all the members voting for or against
+all-of-all-weight = all eligible votes
+all-of-all-seats = all eligible members
+rule-and-of = { $first } and { $last }
+rule-threshold = Passes if { $yes } say Yes. Minimum turnout: { $quorum }, including abstentions.
+rule-simple-majority = Passes with more Yes than No votes. Minimum turnout: { $quorum }, including abstentions.
+rule-no-block = Passes if nobody blocks
+rule-no-objection = Passes if nobody objects
+rule-at-most-block = Passes if at most { $count ->
+        [one] one member blocks
+       *[other] { $count } members block
     }
-rule-at-most-objection = It passes with at most { $count ->
-        [one] one objection
-       *[other] { $count } objections
+rule-at-most-objection = Passes if at most { $count ->
+        [one] one member objects
+       *[other] { $count } members object
     }
 rule-stand-asides = , at most { $count } stand aside
-rule-min-yes = { $head } and with the yes of { $yes }.
-rule-any-yes = { $head } and somebody says yes.
-rule-min-seats-block = With fewer than { $count } seats each block counts.
-rule-min-seats-objection = With fewer than { $count } seats each objection counts.
-rule-concerned-block = The block of a seat that is to be removed or changed always counts.
-rule-concerned-objection = The objection of a seat that is to be removed or changed always counts.
-rule-all-answer = Every seat must answer.
-rule-lazy = Silence consents if a seat other than the proposer's says yes.
-rule-min-ballots = At least { $count } seats must answer.
-rule-quorum = Quorum: { $quorum }.
+rule-min-yes = { $head } and { $yes } say Yes.
+rule-any-yes = { $head } and someone says Yes.
+rule-min-seats-block = With fewer than { $count } eligible members, every block counts.
+rule-min-seats-objection = With fewer than { $count } eligible members, every objection counts.
+rule-concerned-block = A block always counts if the proposal would remove that member or change their membership.
+rule-concerned-objection = An objection always counts if the proposal would remove that member or change their membership.
+rule-all-answer = Every eligible member must respond.
+rule-lazy = Silence counts as consent if a member other than the proposer says Yes.
+rule-min-ballots = At least { $count } members must respond.
+rule-quorum = Minimum turnout: { $quorum }.
 
 ## What a proposal needs
 
-test-quorum-votes = Quorum
-test-quorum-weight = Quorum by weight
-test-quorum-seats = Quorum by seats
-test-share-votes = Share of yes
-test-share-weight = Share of yes by weight
-test-share-seats = Share of yes by seats
-test-answers = Answers
-test-other-yes = Consent besides the proposer's
+test-quorum-votes = Turnout
+test-quorum-weight = Turnout by votes
+test-quorum-seats = Turnout by members
+test-share-votes = Yes share
+test-share-weight = Yes share by votes
+test-share-seats = Yes share by members
+test-answers = Responses
+test-other-yes = Consent from someone other than the proposer
 test-objections = Objections
-test-concerned = Objections of those it is about
+test-concerned = Objections from the members affected
 test-stand-asides = Standing aside
 test-yes = Yes
-test-of-needed = { $has }; it takes { $needed }
-test-of-allowed = { $has }; { $allowed } allowed
-test-share-of-cast = { $has } of yes and no; it takes { $needed }
-test-share-of-all = { $has } of all; it takes { $needed }
-needs-nothing = it passes if nobody else votes
-needs-more = to pass it needs the yes of { $more }, if nobody else votes
+test-of-needed = { $has } ({ $needed } needed)
+test-of-allowed = { $has } ({ $allowed } allowed)
+test-share-of-cast = { $has } of those for or against ({ $needed } needed)
+test-share-of-all = { $has } of all eligible ({ $needed } needed)
+needs-nothing = passes if nobody else votes
+needs-more = needs { $more } to pass, if nobody else votes
 more-seats = { $count ->
-        [one] 1 more seat
-       *[other] { $count } more seats
+        [one] Yes from 1 more member
+       *[other] Yes from { $count } more members
     }
-more-weight = { $count } more weight
+more-weight = { $count ->
+        [one] 1 more Yes vote
+       *[other] { $count } more Yes votes
+    }
 
 ## Seats and ballots
 
@@ -110,7 +115,10 @@ holder-group = group { $group }, which decides within { $time }
 holder-contract = contract { $contract }
 new-seat = { $name }, { $who }
 new-seat-without-vote = { $name }, { $who }, without a vote
-weighing = , weighing { $weight }
+weighing = , with { $weight ->
+        [one] 1 vote
+       *[other] { $weight } votes
+    }
 choice-yes = yes
 choice-no = no
 choice-abstain = abstain
@@ -121,37 +129,37 @@ choice-object = object
 choice-not_cast = not cast
 cast-upstream = { $ballot }, by its own decision #{ $mirror }
 cast-upstream-signed = { $ballot }, by its own decision #{ $mirror }, signed by its group account
-cast-absent = not cast: it left
-cast-carried = { $choice }, carried by seat { $seat }
+cast-absent = not cast: left the group
+cast-carried = { $choice }, cast by delegate { $seat }
 split = split: yes { $yes }, no { $no }, abstain { $abstain }, not cast { $silent }
-split-as = { $split }; it decided: { $word }
+split-as = { $split }; the group decided { $word }
 
 ## Actions
 
-from-pool = { $coins } from the pool of cycle { $cycle }
+from-pool = { $coins } from funding round { $cycle }
 do-spend = pay { $coins } to { $to }
 do-contribute = give { $coins } to group { $group }
-do-stake = put { $coins } as a stake into group { $group }
-do-pledge = pledge { $coins } of the stake in group { $group } for its next cycle
-do-take-stake = take { $coins } of the stake in group { $group } back
-do-open-cycle = open a cycle with all { $denom } that is pledged, until { $until }
-do-admit-core = admit { $name }, { $who } to a core seat
-do-admit-contributor = admit { $name }, { $who } as a contributor, without a vote
-do-admit-observer = admit { $name }, { $who } as an observer, without a vote
-admit-group = the group { $group }, once it has joined and promised to decide within { $time },
-do-remove = remove seat { $seat }
-do-change = change seat { $seat } as of its revision { $revision }: { $changes }
-change-name = name it { $name }
-change-standing = give it { $standing } standing
-change-holder = give it to { $holder }
-do-recover = give seat { $seat } the new wallet { $wallet } for the same person, who keeps stake, votes and roles; it applies after a notice in which the member can contest it
-do-uphold-recovery = settle the contested recovery of seat { $seat }: wallet { $wallet } gets the seat and all its money
-do-end-recovery = end the recovery of seat { $seat }: its present wallets keep the seat and all its money
-stake-leaves = Seat { $seat } owns { $coins }, which will be paid to { $to }. That address belongs to the member who gives up the seat, not to a new holder. If the member has only lost a key, recover the seat instead.
-stake-locked = Seat { $seat } owns { $coins } and has no payout address, so that money will be locked. If the member has only lost a key, recover the seat instead.
-pending-offer = Wallet { $wallet } can join this seat until { $at }.
-pending-pay-out = From { $at }, this seat is paid to { $to }.
-pending-plan = From { $at }, this seat has a new recovery plan. { $plan }
+do-stake = put a stake of { $coins } into group { $group }
+do-pledge = pledge { $coins } of the stake in group { $group } to its next funding round
+do-take-stake = withdraw { $coins } of the stake in group { $group }
+do-open-cycle = start a funding round with all pledged { $denom }, until { $until }
+do-admit-core = add { $name }, { $who } as a voting member
+do-admit-contributor = add { $name }, { $who } as a contributor, without a vote
+do-admit-observer = add { $name }, { $who } as an observer, without a vote
+admit-group = the group { $group }, once it has joined and agreed to decide within { $time },
+do-remove = remove member { $seat }
+do-change = change the details of member { $seat }, version { $revision }: { $changes }
+change-name = rename to { $name }
+change-standing = set the membership type to { $standing }
+change-holder = transfer the membership to { $holder }
+do-recover = restore access for member { $seat } with the new passkey or wallet { $wallet }; they keep their stake, votes and roles, and can contest this during a waiting period before it applies
+do-uphold-recovery = settle the contested recovery for member { $seat }: passkey or wallet { $wallet } gets the account and all its money
+do-end-recovery = cancel the recovery for member { $seat }: the current passkeys and wallets keep the account and all its money
+stake-leaves = Member { $seat } owns { $coins }, which will be paid to { $to }. That address belongs to the member who is leaving, not to anyone who replaces them. If the member has only lost a passkey or wallet, recover their account instead.
+stake-locked = Member { $seat } owns { $coins } and has no payment details, so that money will be locked. If the member has only lost a passkey or wallet, recover their account instead.
+pending-offer = Passkey or wallet { $wallet } can be added to this account until { $at }.
+pending-pay-out = From { $at }, payments to this member go to { $to }.
+pending-plan = From { $at }, this account has a new recovery plan. { $plan }
 plan-is = Guardians: { $guardians }. Recovery code: { $code }.
 plan-none = none
 recovery-by-decision = a decision of the group
@@ -159,51 +167,51 @@ recovery-by-charter_guardians = the group's guardians
 recovery-by-own_guardians = the member's guardians
 recovery-by-code = the recovery code
 recovery-by-all_others = all other members
-recovery-approved = Seat { $seat } has approved wallet { $wallet } for this seat. Enough approvals start a recovery.
-recovery-announced = A recovery was started by { $by }. From { $at }, wallet { $wallet } can replace all wallets of this seat, unless one of them contests it.
-recovery-contested = A recovery to wallet { $wallet } was started by { $by } and is contested.
-recovery-upheld = The group has settled the recovery. From { $at }, wallet { $wallet } can replace all wallets of this seat.
-change-weight = let it weigh { $weight }
-do-join = join group { $group }, and decide within { $time } whatever it asks
+recovery-approved = Member { $seat } has approved passkey or wallet { $wallet } for this account. A recovery starts when there are enough approvals.
+recovery-announced = A recovery was started by { $by }. From { $at }, passkey or wallet { $wallet } can replace all of this account's passkeys and wallets, unless the member contests it.
+recovery-contested = A recovery to passkey or wallet { $wallet } was started by { $by } and is contested.
+recovery-upheld = The group has settled the recovery. From { $at }, passkey or wallet { $wallet } can replace all of this account's passkeys and wallets.
+change-weight = set the number of votes to { $weight }
+do-join = join group { $group }, and vote on its proposals within { $time }
 do-leave = leave group { $group }
-do-amend-charter = replace version { $version } of the charter by:
-do-appoint-representative = make the holder of seat { $seat } a representative, who may propose upstream
-do-apprentice = let the holder of seat { $seat } learn the role { $role }
-do-appoint = give the role { $role } to the holder of seat { $seat }
-do-release-representative = end the appointment of seat { $seat } as a representative
-do-release = take the role { $role } from the holder of seat { $seat }
+do-amend-charter = replace version { $version } of the rules with:
+do-appoint-representative = appoint member { $seat } as a representative, who can make proposals in joint groups
+do-apprentice = make member { $seat } an apprentice for the role { $role }
+do-appoint = appoint member { $seat } as { $role }
+do-release-representative = remove member { $seat } as a representative
+do-release = remove member { $seat } from the role { $role }
 do-propose-upstream = propose "{ $title }" in group { $group }:
-do-withdraw-upstream = take back the group's proposal { $proposal } in group { $group }
-do-rescind = take back the passed proposal { $proposal }
+do-withdraw-upstream = withdraw the group's proposal { $proposal } in group { $group }
+do-rescind = cancel the passed proposal { $proposal }
 do-upgrade = upgrade the group to code { $code }
 do-call = call contract { $contract }: { $message }
 do-call-with = call contract { $contract } with { $coins }: { $message }
-do-appoint-house = ask group { $group } to be its house, with { $time } for each decision
-do-dismiss-house = dismiss group { $group } as its house, if nobody in that group has a vote any more
-do-become-house = be the house of group { $group }, and decide within { $time }
-do-end-review = no longer be the house of group { $group }
-do-answer = answer the concern of seat { $seat } of house { $house } about proposal { $proposal }: { $text }
+do-appoint-house = ask group { $group } to be the oversight group, with { $time } to review each decision
+do-dismiss-house = remove group { $group } as an oversight group, if it has no voting members left
+do-become-house = oversee group { $group }, and review its decisions within { $time }
+do-end-review = stop overseeing group { $group }
+do-answer = answer the concern that member { $seat } of oversight group { $house } raised about proposal { $proposal }: { $text }
 do-veto = stop proposal { $proposal } of group { $group }: { $ground }
 do-adopt = adopt "{ $title }" as { $kind }: { $uri }, sha-256 { $hash }
-do-found = found the group "{ $name }", which nobody but itself can change, with the seats
-do-found-with = found the group "{ $name }", which nobody but itself can change, and give it { $coins } with the seats
-ground-misaligned_with_purpose = it is not what the purpose asks for
+do-found = create the group "{ $name }", which only the group itself can change, with these members
+do-found-with = create the group "{ $name }", which only the group itself can change, and give it { $coins }, with these members
+ground-misaligned_with_purpose = it doesn't fit the purpose
 ground-breach_of_agreement = it breaks an agreement
-ground-capture_or_malice = the group was captured, or means harm
+ground-capture_or_malice = the group has been taken over or is acting in bad faith
 document-purpose = the purpose
 document-requirements = the requirements
 document-cell_state = the cell state
 document-other = the document "{ $name }"
-answered-by = requirement { $requirement } is answered by { $agreement }
+answered-by = requirement { $requirement } is met by { $agreement }
 
 ## Inbox: proposals about a seat
 
-need-seat-change = A proposal would change your seat
-need-seat-change-passed = A proposal has passed to change your seat
-need-seat-recovery = A proposal would give your seat a new wallet
-need-seat-recovery-passed = A proposal has passed to give your seat a new wallet
-need-seat-handover = A proposal would give your seat to another person
-need-seat-handover-passed = A proposal has passed to give your seat to another person
+need-seat-change = A proposal would change your membership
+need-seat-change-passed = A proposal has passed to change your membership
+need-seat-recovery = A proposal would give your account a new passkey or wallet
+need-seat-recovery-passed = A proposal has passed to give your account a new passkey or wallet
+need-seat-handover = A proposal would transfer your membership to another person
+need-seat-handover-passed = A proposal has passed to transfer your membership to another person
 need-seat-removal = A proposal would remove you from the group
 need-seat-removal-passed = A proposal has passed to remove you from the group
 

@@ -1,90 +1,90 @@
 ## Who belongs
 
-belonging = Who belongs, and what a seat weighs
-belonging-seat = A seat is a place in the group. A person holds it with their wallets, or another group holds it, or another contract.
-belonging-core = Core seats vote. Contributors and observers belong too, and weigh nothing.
-belonging-leave = Whoever holds a seat may leave at any time, at once; nobody has to agree.
-weighs-equal = Every core seat weighs 1, a group's as much as a person's.
-weighs-by-members = A group's seat weighs as much as that group has core seats, any other seat 1: of two groups with 50 and 4, one weighs 50 and the other 4.
-weighs-fixed = A seat weighs what was decided when it was admitted or changed.
-weighs-by-contribution = A seat weighs what it had pledged when the last cycle of the treasury opened. Before the first cycle, and where no core seat pledged anything, all weigh the same. Open proposals keep the weights they began with.
-weight-changes = When such a group grows, its weight rises { $rise }; when it shrinks, its weight falls as soon as anybody calls for it. Open proposals keep the weights they began with.
-rise-at-once = at once
-rise-later = { $time } after anybody calls for it
-weight-cap = No seat weighs more than { $cap }.
-weight-denom = What counts is { $denom }: a cycle of another coin changes no weight.
-weight-pledge = A pledge counts as it stood before the opening of its cycle was proposed: whoever pledges more after that has it back as free stake, and whoever pledges less weighs less. A cycle that a role or the representatives open alone changes no weight.
-wallets-at-once = A person may add a wallet to their seat or drop one at once; so may a thief with one of their wallets.
-wallets-later = A person may add a wallet to their seat at once. Dropping another wallet takes { $time }, and any wallet of the seat can stop it: one stolen wallet doesn't take the seat.
+belonging = Members and their votes
+belonging-seat = A member can be a person, another group or a smart contract. People use their passkeys or wallets to take part.
+belonging-core = Core members vote. Contributors and observers are members too, but don't vote.
+belonging-leave = Members can leave at any time, with immediate effect. They don't need approval.
+weighs-equal = Every core member has 1 vote, whether it's a person or a group.
+weighs-by-members = A member group has 1 vote for each of its own core members. For example, a group of 50 has 50 votes, and a group of 4 has 4. Any other core member has 1 vote.
+weighs-fixed = Each member's number of votes is set by the decision that adds them, or by a later change.
+weighs-by-contribution = A member's votes depend on how much they had pledged when the latest funding round started. Before the first round, or if no core member pledged anything, all core members have equal votes. Open proposals keep the numbers of votes they started with.
+weight-changes = When a member group grows, it gains votes { $rise }. When it shrinks, it loses votes as soon as anyone requests an update. Open proposals keep the numbers of votes they started with.
+rise-at-once = without a waiting period
+rise-later = { $time } after anyone requests an update
+weight-cap = The most votes that a member can have is { $cap }.
+weight-denom = Only pledges in { $denom } count. A funding round in another currency doesn't change anyone's votes.
+weight-pledge = A pledge counts at the amount it had before the funding round was proposed. Anything that a member pledges after that goes back to their unpledged stake. A member who lowers their pledge gets fewer votes. A round that a role or the representatives start on their own doesn't change anyone's votes.
+wallets-at-once = A member can add or remove a passkey or wallet immediately. So can a thief who has one of them.
+wallets-later = A member can add a passkey or wallet immediately. Removing another one takes { $time }, and any of the member's passkeys or wallets can cancel the removal. This stops a thief from taking over the account with one of them.
 
 ## Roles
 
 roles = Roles and the core team
-core-limit = There are at most { $limit } core seats.
+core-limit = The group can have at most { $limit } core members.
 role = Role { $name }: { $places ->
         [one] one holder
        *[other] { $places } holders
     }, { $term }; { $filling }.
-term-without-end = without end
+term-without-end = with no fixed term
 term-for = for { $time }
-filling-decision = a decision appoints them
-filling-acclamation = a core seat nominates somebody, and nobody objects for { $time }
-filling-rotation = the core seats take turns
-role-duties = What { $name } does: { $text }
-role-commitment = How much of one's time { $name } takes: { $text }
-role-apprentices = { $name } may have apprentices, who learn it.
-role-allowance = { $name } may spend { $coins } within { $time } from the common fund without a vote, each time with a reason.
-role-ends = A role ends with its term, with the seat, or when a decision takes it away; whoever holds it may give it up. A vacancy blocks nothing.
+filling-decision = the group appoints them by a decision
+filling-acclamation = a core member nominates someone, who is appointed if nobody objects within { $time }
+filling-rotation = core members take turns
+role-duties = Duties of { $name }: { $text }
+role-commitment = Time commitment for { $name }: { $text }
+role-apprentices = { $name } can have apprentices, who learn the role.
+role-allowance = { $name } can spend up to { $coins } every { $time } from the common fund without a vote. Each payment needs a reason.
+role-ends = A member loses a role when its term ends, when their membership ends, or when a decision removes them from it. They can also resign. A vacant role doesn't hold anything up.
 
 ## Procedures
 
 deciding = How the group decides
 deciding-procedures = { $count ->
-        [one] There is one procedure, and it decides everything.
-       *[other] There are { $count } procedures. Each thing is decided by the first of them that names it.
+        [one] One procedure is used for every decision.
+       *[other] There are { $count } procedures. Each decision uses the first one that covers it.
     }
-deciding-one-by-one = A proposal with things of two procedures is refused: put them one by one.
-deciding-keeps-rules = An open proposal keeps the rules under which it began.
-delegating = A seat may let another one carry its weight until a date, for all procedures or some, for mirrors only if it says so. All can see who lets whom.
-delegating-own-first = A delegate carries what was given when the proposal opened, and does not hand it on. One's own ballot always comes first, before the delegate's or after it; until the end it may still come, so nothing is decided early by what is carried.
-delegating-in-votes = Where consent is asked for, each seat speaks for itself; in the vote that may follow a block, delegates speak.
-delegating-everywhere = Delegates also speak where consent is asked for, and whoever blocks blocks for each seat they speak for.
+deciding-one-by-one = A proposal can't combine items that need different procedures. Propose them separately.
+deciding-keeps-rules = An open proposal keeps the rules it started with.
+delegating = A member can delegate their vote to another member until a set date, for all procedures or only some. This covers joint votes only if the member allows it. Delegations are public.
+delegating-own-first = A delegate casts the votes delegated to them when the proposal opened, and can't pass them on. A member's own vote always overrides their delegate's, whichever is cast first. Members can do this until voting closes, so delegated votes never end a vote early.
+delegating-in-votes = In a decision by consent, members must respond themselves. Delegates can take part in the vote that may follow a block.
+delegating-everywhere = Delegates also take part in decisions by consent. A delegate's block counts for each member they represent.
 covers-everything = everything
 covers-the-rest = everything else
 covers-above = payments above { $coins }
-covers-together = The payments of a proposal count together: ten small ones weigh as one large one. Coins of any other kind count from the first.
+covers-together = All payments in a proposal are added up, so ten small payments count as one large one. A payment in any other currency always counts as large.
 kind-spend = payments
-kind-seats = who belongs
-kind-links = to which groups it belongs, and its houses
-kind-amend_charter = changes of this charter
-kind-propose_upstream = proposals to a group above
-kind-upgrade = the contract's code
+kind-seats = membership
+kind-links = links to joint groups and oversight groups
+kind-amend_charter = rule changes
+kind-propose_upstream = proposals to a joint group
+kind-upgrade = software upgrades
 kind-call = calls to other contracts
-kind-concerns = answers to concerns of a house
-kind-veto = stopping a decision, as a house
+kind-concerns = answers to an oversight group's concerns
+kind-veto = vetoes as an oversight group
 kind-documents = documents
-kind-subgroups = new groups below
-kind-cycles = new cycles of the treasury
-kind-statement = statements
-electorate = { $who }, as they are when the proposal opens.
-electorate-core = All core seats decide
-electorate-groups = Only the groups among the core seats decide
-electorate-representatives = Only the representatives decide, with one vote each
-electorate-role = Only the holders of { $role } decide, with one vote each
-proposers-core = Any core seat may propose.
-proposers-standing = Any seat whose standing is { $standing } or closer may propose
-proposers-representatives = Only representatives may propose
-proposers-role = Only the holders of { $role } may propose
-proposers-anybody = Any core seat may propose, and anybody else who leaves { $coins }, which comes back when the proposal has ended
-proposers-but-core = { $who }; any core seat may propose changes of this charter and of who belongs.
-stage-delay = A decision then rests for { $time }: until that has passed, another decision can take it back.
-round-period = Ballots are taken for { $time }. { $end }
-round-ends-decided = It ends sooner when no missing ballot could change the outcome.
-round-ends-answered = It ends sooner when all have answered.
-round-revoting = It never ends sooner, and a seat may change its ballot until then.
-round-whole = It never ends sooner.
-round-consensus = A ballot says yes, abstains, stands aside (not for me, but I am not in the way) or blocks; whoever blocks says why.
-round-circle = A ballot consents or objects; whoever objects says why.
+kind-subgroups = new subgroups
+kind-cycles = new funding rounds
+kind-statement = general decisions
+electorate = { $who }. Eligibility is fixed when the proposal opens.
+electorate-core = All core members can vote
+electorate-groups = Only core members that are groups can vote
+electorate-representatives = Only representatives can vote, with one vote each
+electorate-role = Only members with the role { $role } can vote, with one vote each
+proposers-core = Any core member can make a proposal.
+proposers-standing = Any member whose membership type is { $standing } or higher can make a proposal
+proposers-representatives = Only representatives can make a proposal
+proposers-role = Only members with the role { $role } can make a proposal
+proposers-anybody = Any core member can make a proposal. So can anyone else who pays a deposit of { $coins }, which is returned when the proposal ends
+proposers-but-core = { $who }. Any core member can propose changes to the rules or the membership.
+stage-delay = A passed proposal is then on hold for { $time }. During that time, another decision can cancel it.
+round-period = Voting is open for { $time }. { $end }
+round-ends-decided = It closes early if the remaining votes can't change the outcome.
+round-ends-answered = It closes early if everyone has responded.
+round-revoting = It never closes early, and members can change their vote until it closes.
+round-whole = It never closes early.
+round-consensus = Members can say Yes, abstain, stand aside (disagree without stopping the proposal) or block. A block needs a reason.
+round-circle = Members can consent or object. An objection needs a reason.
 stopped-block = blocked
 stopped-objection = objected to
 stopper-block = blocked it
@@ -99,85 +99,85 @@ count-objection = { $count ->
         [one] 1 objection
        *[other] { $count } objections
     }
-resolving-none = If it is { $stopped }, that is its end.
-resolving = If it is { $stopped }, there are { $time } to resolve it. Whoever proposed it may change it; then all are asked about the new version, of which there are { $versions } at most. Whoever { $stopper } may take that back, or say that it is integrated; nobody can do that for them.
-resolving-lazy = Until a seat other than the proposer's says yes, nothing is decided: { $one } alone is not resolved, and the proposal ends without a quorum.
-resolving-one-left = If { $one } is left after that
-resolving-more-left = If more than { $most } are left after that, or one is and too few say yes
-fallback-drop = { $left }, the proposal is dropped.
+resolving-none = If the proposal is { $stopped }, it fails.
+resolving = If the proposal is { $stopped }, the group has { $time } to resolve that. The proposer can revise it, up to { $versions } versions in all, and everyone then responds to the new version. A member who { $stopper } can withdraw their objection or mark it as resolved. Nobody else can do that for them.
+resolving-lazy = Nothing is decided until a member other than the proposer says Yes. Without that, { $one } doesn't start the resolving period, and the proposal ends because too few voted.
+resolving-one-left = If even { $one } remains after that
+resolving-more-left = If the count is still above { $most } after that, or if any remain and too few say Yes
+fallback-drop = { $left }, the proposal fails.
 fallback-escalate = { $left }, another group decides.
-fallback-rule = { $left }, all are asked once more, for { $time }, and a count decides. { $rule }
-latest-decided = At the latest it is decided { $time } after it opened.
-latest-escalated = At the latest it comes to that { $time } after it opened.
-figures = With the { $seats ->
-        [one] 1 seat
-       *[other] { $seats } seats
-    } of today, { $needed }.
+fallback-rule = { $left }, everyone votes again for { $time }, and the count decides. { $rule }
+latest-decided = A proposal is decided at most { $time } after it opens.
+latest-escalated = This happens at most { $time } after the proposal opens.
+figures = With today's { $seats ->
+        [one] 1 eligible member
+       *[other] { $seats } eligible members
+    }, { $needed }.
 figures-never = nothing can pass
-figures-consent = { $yes } yes are enough if nobody is in the way and nobody else answers
-figures-yes = { $yes } must say yes
-figures-between = { $yes } must say yes if everybody else says no, { $alone } if nobody else votes
+figures-consent = a Yes from { $yes } is enough if nobody objects and nobody else responds
+figures-yes = { $yes } must say Yes
+figures-between = { $yes } must say Yes if everyone else says No, or { $alone } if nobody else votes
 
 ## Other groups
 
-upstream = When a group above asks
-upstream-own-vote = When this group sits in another one, it votes there as its own members have voted here, and in no other way: nobody can vote there in its name.
-upstream-no-blocks = Where the group above asks for consent, a no is a block there, with this decision as its reason.
-split-as-voted = Its vote above is split as its members voted: who says yes, no or abstains here counts so there, and who stays silent counts as not cast.
-split-too-few = Too few here: all of it counts as not cast.
-split-not-in-consent = Where the group above asks for consent, or for the yes of each party, nothing is split. It passes here: yes. It is blocked, or as many say no as yes, or more: no. Otherwise rejected: abstain.
-signal-threshold = It passes here: yes above. As many no as yes, or more: no. All abstain: abstain.
-signal-consent = It passes here: yes above. It is blocked: no. All abstain or stand aside: abstain.
-signal-missed-abstain = More yes than no, and still too few: abstain.
-signal-missed-no = More yes than no, and still too few: no.
-signal-quorum-not-cast = Too few vote at all: above, this group has not voted.
-signal-quorum-abstain = Too few vote at all: abstain.
-below = When groups sit in this one
-below-asked = Each is asked and decides by its own charter. A proposal here is open for at least the longest that one of them may take, and { $time } more.
-below-buffer = Groups are asked in the first half of those { $time }; a group that isn't asked by then doesn't vote. Anybody may ask them and carry their votes up.
-refer-ratify = A decision then needs the yes of the group { $house }, its house, within { $time }: without that it lapses.
-refer-escalate = What stays blocked is escalated to the group { $house }, which decides within { $time } by its own rules: with its yes the proposal goes on, without it the proposal is dropped. The group is not asked about what has passed.
-refer-optimistic = Then the group { $house }, its house, has { $time } to stop it by a decision of its own: because it is misaligned with the purpose, breaks an agreement, or is capture or malice. If it stays silent, the decision goes on.
-refer-blocks = That time ends only when { $blocks } blocks have passed as well: a chain that stands still takes nothing from it.
-houses = Houses
-houses-guard = Changes of this charter and of the contract's code pass every house that it names; what would remove or shorten a review, or go round it, needs their yes.
-houses-only-stop = A house can stop a decision. It can decide nothing here, and pay nothing.
-houses-concerns = Where this group is a house, the concerns of { $count } of its seats make a window longer, once.
-admission = What it asks of a group that wants to belong
-admission-document = It has adopted { $kind } with the sha-256 { $hash }.
-admission-lead-time = It decides what a group above asks within { $time }.
-admission-decides-nothing = Anybody can check whether a group fulfils this. It is admitted, and its standing changed, only by a decision.
+upstream = Voting on joint decisions
+upstream-own-vote = When this group is a member of a joint group, its vote there always comes from its own members' votes. Nobody can vote on its behalf.
+upstream-no-blocks = If the joint group decides by consent, this group's No counts as a block, with this group's decision as the reason.
+split-as-voted = The group's vote is split the way its members voted: Yes, No and Abstain each count in the joint group. The share of members who didn't vote counts as not cast.
+split-too-few = If too few members vote, the group's whole vote counts as not cast.
+split-not-in-consent = The vote isn't split if the joint group decides by consent or needs a Yes from every party. The group then votes Yes if the proposal passes here. It votes No if the proposal is blocked, or gets at least as many No as Yes votes. It abstains if the proposal is rejected in any other way.
+signal-threshold = The group votes Yes if the proposal passes here. It votes No if there are at least as many No as Yes votes. It abstains if everyone abstains.
+signal-consent = The group votes Yes if the proposal passes here, and No if it's blocked. It abstains if everyone abstains or stands aside.
+signal-missed-abstain = If there are more Yes than No votes, but not enough to pass, the group abstains.
+signal-missed-no = If there are more Yes than No votes, but not enough to pass, the group votes No.
+signal-quorum-not-cast = If too few members vote, the group casts no vote.
+signal-quorum-abstain = If too few members vote, the group abstains.
+below = When other groups are members
+below-asked = Each member group is asked to vote, and decides by its own rules. A proposal here is open for at least the time that the slowest group is allowed, plus { $time }.
+below-buffer = Groups are asked in the first half of those { $time }. A group that isn't asked by then doesn't vote. Anyone can send the request to a group, and send its result back.
+refer-ratify = The oversight group { $house } must then approve the decision within { $time }. Otherwise the decision lapses.
+refer-escalate = A proposal that stays blocked goes to the group { $house }, which decides within { $time } by its own rules. The proposal goes ahead if that group approves it, and fails otherwise. That group isn't asked about proposals that pass.
+refer-optimistic = The oversight group { $house } then has { $time } to veto the decision. It can do so if the decision doesn't fit the purpose, breaks an agreement, or comes from a takeover or bad faith. Without a veto, the decision goes ahead.
+refer-blocks = The review also lasts at least { $blocks } blocks on the blockchain, so a network outage can't shorten it.
+houses = Oversight
+houses-guard = Rule changes and software upgrades are reviewed by every oversight group named in these rules. Anything that would remove, shorten or bypass a review needs their approval.
+houses-only-stop = An oversight group can stop a decision. It can't make decisions for this group or spend its money.
+houses-concerns = When this group oversees another, a review is extended once if { $count } of this group's members raise concerns.
+admission = Requirements for groups that want to join
+admission-document = The group must have adopted { $kind } with the SHA-256 checksum { $hash }.
+admission-lead-time = The group must vote on joint decisions within { $time }.
+admission-decides-nothing = Anyone can check whether a group meets these requirements. Adding it, or changing its membership type, still takes a decision.
 
 ## Carrying out, trust, and the end
 
-execution = When a proposal has passed
-execution-window = Anybody may have it carried out, once, within { $time }: all of it or nothing. If it fails, nothing has moved, and it can be tried again until then.
-execution-rescind = Until it is carried out, the same procedure can take it back.
-trust = Whom it trusts
-trust-accounts = Its relayer signs with { $all }. That signature says that a result is the group's own. It holds no seat and decides nothing.
-trust-code = Groups with other code than its own may be linked to it if that code is { $all }.
-ending = How it ends
-ending-sunset = The group ends on { $at }. From then on it opens and takes nothing, and what is open has expired.
-ending-heir = When nobody is left who votes, anybody may have what is in the common fund paid to { $heir }.
-ending-no-heir = The group has named no heir. If it ends with money in its common fund, nobody gets that money.
-ending-heir-at-sunset = Then, or when nobody is left who votes, anybody may have what is in the common fund paid to { $heir }.
+execution = After a proposal passes
+execution-window = A passed proposal can be carried out once, within { $time }, and anyone can trigger that. Either all of it happens or none of it. If it fails, no money moves, and it can be retried within that time.
+execution-rescind = Until it's carried out, the group can cancel it using the same procedure.
+trust = Trusted servers and software
+trust-accounts = The group's server signs with { $all }. The signature shows that a result comes from this group. The server isn't a member and makes no decisions.
+trust-code = Groups that run different software can link to this group if the software's checksum is { $all }.
+ending = Closing the group
+ending-sunset = The group closes on { $at }. After that it accepts no new proposals or money, and open proposals expire.
+ending-heir = If no voting members are left, anyone can have the common fund paid to { $heir }.
+ending-no-heir = The group hasn't named a beneficiary. If it closes with money in its common fund, nobody gets that money.
+ending-heir-at-sunset = After that date, or if no voting members are left, anyone can have the common fund paid to { $heir }.
 
 ## What follows
 
-follows = What follows from it
-follows-charter = This charter is changed by { $by }.
-follows-seats = Who belongs is decided by { $by }.
+follows = What this means in practice
+follows-charter = Rule changes are decided by { $by }.
+follows-seats = Membership is decided by { $by }.
 follows-payments = Payments are decided by { $by }.
-follows-payments-by-size = Payments are decided by { $larger }, smaller ones by { $smaller }.
-follows-what-pays = A payment is whatever moves coins out: also a gift to another group, and coins sent along with a call.
-follows-both = Of two seats both must say yes.
-follows-one-stops = Where consent is asked, one seat can stop a proposal, and no seat can keep one open for ever: every proposal ends.
-follows-lazy = Whoever stays silent in a circle consents; but nobody passes a proposal with their own yes alone.
-follows-tie = As many yes as no is no decision: a tie does not pass.
-follows-abstaining = Where yes and no are compared, whoever abstains helps the quorum and leaves the decision to the others: if all others abstain, a single yes decides. If all abstain, nothing passes.
-follows-like-no = Where all seats or all weight count, abstaining and staying silent work like a no.
-follows-too-few = If too few take part, nothing is decided, and it may be proposed again.
-follows-never-alone = However much a seat weighs, it decides nothing alone: most of the seats must say yes as well.
-follows-large-alone = A seat that weighs enough decides { $names } alone, whatever the others say.
-follows-silence = Nothing moves coins on silence alone: a payment takes at least one yes.
-follows-anybody = Nothing waits for one person: whatever has to be called, anybody may call.
+follows-payments-by-size = Large payments are decided by { $larger }, and smaller ones by { $smaller }.
+follows-what-pays = Anything that takes money out counts as a payment, including gifts to other groups and money sent with a contract call.
+follows-both = If there are two voting members, both must say Yes.
+follows-one-stops = In a decision by consent, one member can stop a proposal. Nobody can keep a proposal open indefinitely.
+follows-lazy = In a circle, silence counts as consent. But the proposer's own Yes isn't enough to pass a proposal.
+follows-tie = A tie between Yes and No doesn't pass.
+follows-abstaining = Where a rule compares Yes and No votes, abstentions count towards turnout but not towards the result. If everyone else abstains, a single Yes is enough. If everyone abstains, the proposal doesn't pass.
+follows-like-no = Where a rule counts all eligible members or votes, abstaining or not voting has the same effect as voting No.
+follows-too-few = If too few members vote, nothing is decided, and the proposal can be made again.
+follows-never-alone = No member can decide alone, however many votes they have. Most members must also say Yes.
+follows-large-alone = A member with enough votes can decide { $names } alone, however the others vote.
+follows-silence = Silence alone never moves money. A payment always needs at least one Yes.
+follows-anybody = The group never has to wait for one person. Anyone can trigger the routine steps.

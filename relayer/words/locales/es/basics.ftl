@@ -7,6 +7,7 @@ nobody = nadie
 and = { $first } y { $last }
 or = { $first } o { $last }
 decimal = { $whole },{ $fraction }
+percentage = { $number } %
 days = { $count ->
         [one] 1 día
        *[other] { $count } días
@@ -39,16 +40,17 @@ ratio-3-4 = tres cuartos
 ratio-percent = un { $percent } %
 more-than = más de { $share }
 at-least = al menos { $share }
-of-weight-cast = del peso emitido como sí o no
-of-seats-cast = de los puestos que votan sí o no
-of-all-weight = de todo el peso
-of-all-seats = de todos los puestos
-all-of-weight-cast = todo el peso emitido como sí o no
-all-of-seats-cast = todos los puestos que votan sí o no
-all-of-all-weight = todo el peso
-all-of-all-seats = todos los puestos
+of-weight-cast = de los votos a favor o en contra
+of-seats-cast = de los miembros que votan a favor o en contra
+of-all-weight = de todos los votos posibles
+of-all-seats = de todos los miembros con voto
+all-of-weight-cast = todos los votos a favor o en contra
+all-of-seats-cast = todos los miembros que votan a favor o en contra
+all-of-all-weight = todos los votos posibles
+all-of-all-seats = todos los miembros con voto
 rule-and-of = { $first } y de { $last }
-rule-threshold = Se aprueba con el sí de { $yes }. Cuórum: { $quorum }, abstenciones incluidas.
+rule-threshold = Se aprueba con el sí de { $yes }. Participación mínima: { $quorum }, incluidas las abstenciones.
+rule-simple-majority = Se aprueba con más síes que noes. Participación mínima: { $quorum }, incluidas las abstenciones.
 rule-no-block = Se aprueba si nadie bloquea
 rule-no-objection = Se aprueba si nadie objeta
 rule-at-most-block = Se aprueba si hay como máximo { $count ->
@@ -62,40 +64,43 @@ rule-at-most-objection = Se aprueba si hay como máximo { $count ->
 rule-stand-asides = , se apartan como máximo { $count }
 rule-min-yes = { $head } y con el sí de { $yes }.
 rule-any-yes = { $head } y alguien dice que sí.
-rule-min-seats-block = Con menos de { $count } puestos cuenta cada bloqueo.
-rule-min-seats-objection = Con menos de { $count } puestos cuenta cada objeción.
-rule-concerned-block = El bloqueo de un puesto que se quiere suprimir o cambiar cuenta siempre.
-rule-concerned-objection = La objeción de un puesto que se quiere suprimir o cambiar cuenta siempre.
-rule-all-answer = Todos los puestos deben responder.
-rule-lazy = Quien calla consiente, si dice que sí un puesto distinto del que propone.
-rule-min-ballots = Deben responder al menos { $count } puestos.
-rule-quorum = Cuórum: { $quorum }.
+rule-min-seats-block = Con menos de { $count } miembros con voto, cuenta cada bloqueo.
+rule-min-seats-objection = Con menos de { $count } miembros con voto, cuenta cada objeción.
+rule-concerned-block = Un bloqueo cuenta siempre si la propuesta daría de baja a ese miembro o cambiaría sus datos.
+rule-concerned-objection = Una objeción cuenta siempre si la propuesta daría de baja a ese miembro o cambiaría sus datos.
+rule-all-answer = Deben responder todos los miembros con voto.
+rule-lazy = El silencio cuenta como consentimiento si dice que sí un miembro distinto de quien propone.
+rule-min-ballots = Deben responder al menos { $count } miembros.
+rule-quorum = Participación mínima: { $quorum }.
 
 ## What a proposal needs
 
-test-quorum-votes = Cuórum
-test-quorum-weight = Cuórum por peso
-test-quorum-seats = Cuórum por puestos
+test-quorum-votes = Participación
+test-quorum-weight = Participación por votos
+test-quorum-seats = Participación por miembros
 test-share-votes = Proporción de síes
-test-share-weight = Proporción de síes por peso
-test-share-seats = Proporción de síes por puestos
+test-share-weight = Proporción de síes por votos
+test-share-seats = Proporción de síes por miembros
 test-answers = Respuestas
-test-other-yes = Consentimiento aparte del de quien propone
+test-other-yes = Consentimiento de alguien distinto de quien propone
 test-objections = Objeciones
 test-concerned = Objeciones de las personas afectadas
 test-stand-asides = Se apartan
 test-yes = Síes
-test-of-needed = { $has }; el mínimo es { $needed }
-test-of-allowed = { $has }; el máximo es { $allowed }
-test-share-of-cast = { $has } de los síes y noes; se requiere { $needed }
-test-share-of-all = { $has } del total; se requiere { $needed }
+test-of-needed = { $has } (mínimo: { $needed })
+test-of-allowed = { $has } (máximo: { $allowed })
+test-share-of-cast = { $has } de los síes y noes (se requiere { $needed })
+test-share-of-all = { $has } del total (se requiere { $needed })
 needs-nothing = se aprueba si nadie más vota
-needs-more = para aprobarse necesita el sí de { $more }, si nadie más vota
+needs-more = necesita { $more } para aprobarse, si nadie más vota
 more-seats = { $count ->
-        [one] 1 puesto más
-       *[other] { $count } puestos más
+        [one] el sí de 1 miembro más
+       *[other] el sí de { $count } miembros más
     }
-more-weight = { $count } más de peso
+more-weight = { $count ->
+        [one] 1 voto más a favor
+       *[other] { $count } votos más a favor
+    }
 
 ## Seats and ballots
 
@@ -110,7 +115,10 @@ holder-group = el grupo { $group }, que decide en { $time }
 holder-contract = el contrato { $contract }
 new-seat = { $name }, { $who }
 new-seat-without-vote = { $name }, { $who }, sin voto
-weighing = , con un peso de { $weight }
+weighing = , con { $weight ->
+        [one] 1 voto
+       *[other] { $weight } votos
+    }
 choice-yes = sí
 choice-no = no
 choice-abstain = abstención
@@ -122,36 +130,36 @@ choice-not_cast = no emitido
 cast-upstream = { $ballot }, por su propia decisión n.º { $mirror }
 cast-upstream-signed = { $ballot }, por su propia decisión n.º { $mirror }, con la firma de la cuenta del grupo
 cast-absent = no emitido: dejó el grupo
-cast-carried = { $choice }, por delegación en el puesto { $seat }
+cast-carried = { $choice }, por delegación en el miembro { $seat }
 split = repartido: sí { $yes }, no { $no }, abstención { $abstain }, no emitido { $silent }
-split-as = { $split }; decidió: { $word }
+split-as = { $split }; el grupo decidió: { $word }
 
 ## Actions
 
-from-pool = { $coins } de la bolsa del ciclo { $cycle }
+from-pool = { $coins } de la ronda de financiación { $cycle }
 do-spend = pagar { $coins } a { $to }
 do-contribute = donar { $coins } al grupo { $group }
 do-stake = hacer una aportación de { $coins } al grupo { $group }
-do-pledge = comprometer { $coins } de la aportación al grupo { $group } para su próximo ciclo
+do-pledge = comprometer { $coins } de la aportación al grupo { $group } para su próxima ronda de financiación
 do-take-stake = retirar { $coins } de la aportación al grupo { $group }
-do-open-cycle = abrir un ciclo con todo lo comprometido en { $denom }, hasta el { $until }
-do-admit-core = admitir a { $name }, { $who } como miembro de pleno derecho
-do-admit-contributor = admitir a { $name }, { $who } como colaborador, sin voto
-do-admit-observer = admitir a { $name }, { $who } como observador, sin voto
-admit-group = el grupo { $group }, cuando se haya unido y haya prometido decidir en { $time },
-do-remove = suprimir el puesto { $seat }
-do-change = cambiar el puesto { $seat } en su revisión { $revision }: { $changes }
-change-name = llamarlo { $name }
-change-standing = darle la condición de { $standing }
-change-holder = poner como titular { $holder }
-do-recover = dar al puesto { $seat } la nueva cartera { $wallet } para la misma persona, que conserva su aportación, sus votos y sus cargos; se aplica tras un plazo en el que puede impugnarlo
-do-uphold-recovery = resolver la recuperación impugnada del puesto { $seat }: la cartera { $wallet } recibe el puesto y todo su dinero
-do-end-recovery = terminar la recuperación del puesto { $seat }: sus carteras actuales conservan el puesto y todo su dinero
-stake-leaves = El puesto { $seat } tiene { $coins }, que se pagarán a { $to }. Esa dirección es de quien deja el puesto, no de un nuevo titular. Si la persona solo ha perdido una clave, es mejor recuperar el puesto.
-stake-locked = El puesto { $seat } tiene { $coins } y no tiene dirección de cobro, así que ese dinero quedará bloqueado. Si la persona solo ha perdido una clave, es mejor recuperar el puesto.
-pending-offer = La cartera { $wallet } puede unirse a este puesto hasta el { $at }.
-pending-pay-out = A partir del { $at }, este puesto cobra en { $to }.
-pending-plan = A partir del { $at }, este puesto tiene un nuevo plan de recuperación. { $plan }
+do-open-cycle = iniciar una ronda de financiación con todo lo comprometido en { $denom }, hasta el { $until }
+do-admit-core = añadir a { $name }, { $who } como miembro con voto
+do-admit-contributor = añadir a { $name }, { $who } como colaborador, sin voto
+do-admit-observer = añadir a { $name }, { $who } como observador, sin voto
+admit-group = el grupo { $group }, cuando se haya unido y haya aceptado decidir en { $time },
+do-remove = dar de baja al miembro { $seat }
+do-change = cambiar los datos del miembro { $seat }, versión { $revision }: { $changes }
+change-name = cambiar el nombre a { $name }
+change-standing = cambiar el tipo de miembro a { $standing }
+change-holder = transferir la condición de miembro a { $holder }
+do-recover = restablecer el acceso del miembro { $seat } con la nueva llave de acceso o cartera { $wallet }; conserva su aportación, sus votos y sus cargos, y puede impugnarlo durante un plazo de espera antes de que se aplique
+do-uphold-recovery = resolver la recuperación impugnada del miembro { $seat }: la llave de acceso o cartera { $wallet } recibe la cuenta y todo su dinero
+do-end-recovery = cancelar la recuperación del miembro { $seat }: sus llaves de acceso y carteras actuales conservan la cuenta y todo su dinero
+stake-leaves = El miembro { $seat } tiene { $coins }, que se pagarán a { $to }. Esa dirección es del miembro que se va, no de quien lo sustituya. Si solo ha perdido una llave de acceso o cartera, es mejor recuperar su cuenta.
+stake-locked = El miembro { $seat } tiene { $coins } y no tiene datos de cobro, así que ese dinero quedará bloqueado. Si solo ha perdido una llave de acceso o cartera, es mejor recuperar su cuenta.
+pending-offer = La llave de acceso o cartera { $wallet } puede añadirse a esta cuenta hasta el { $at }.
+pending-pay-out = A partir del { $at }, este miembro cobra en { $to }.
+pending-plan = A partir del { $at }, esta cuenta tiene un nuevo plan de recuperación. { $plan }
 plan-is = Personas de confianza: { $guardians }. Código de recuperación: { $code }.
 plan-none = no hay
 recovery-by-decision = una decisión del grupo
@@ -159,51 +167,51 @@ recovery-by-charter_guardians = las personas de confianza del grupo
 recovery-by-own_guardians = las personas de confianza de su titular
 recovery-by-code = el código de recuperación
 recovery-by-all_others = todos los demás miembros
-recovery-approved = El puesto { $seat } ha aprobado la cartera { $wallet } para este puesto. Con suficientes aprobaciones se inicia una recuperación.
-recovery-announced = Se ha iniciado una recuperación mediante { $by }. A partir del { $at }, la cartera { $wallet } puede sustituir a todas las carteras de este puesto, salvo que una de ellas lo impugne.
-recovery-contested = La recuperación hacia la cartera { $wallet }, iniciada mediante { $by }, está impugnada.
-recovery-upheld = El grupo ha resuelto la recuperación. A partir del { $at }, la cartera { $wallet } puede sustituir a todas las carteras de este puesto.
-change-weight = darle un peso de { $weight }
-do-join = unirse al grupo { $group } y decidir en { $time } lo que este consulte
+recovery-approved = El miembro { $seat } ha aprobado la llave de acceso o cartera { $wallet } para esta cuenta. La recuperación empieza cuando hay suficientes aprobaciones.
+recovery-announced = Se ha iniciado una recuperación mediante { $by }. A partir del { $at }, la llave de acceso o cartera { $wallet } puede sustituir a todas las de esta cuenta, salvo que el miembro lo impugne.
+recovery-contested = La recuperación hacia la llave de acceso o cartera { $wallet }, iniciada mediante { $by }, está impugnada.
+recovery-upheld = El grupo ha resuelto la recuperación. A partir del { $at }, la llave de acceso o cartera { $wallet } puede sustituir a todas las de esta cuenta.
+change-weight = fijar el número de votos en { $weight }
+do-join = unirse al grupo { $group } y votar sus propuestas en { $time }
 do-leave = salir del grupo { $group }
-do-amend-charter = sustituir la versión { $version } de los estatutos por:
-do-appoint-representative = nombrar representante a quien ocupa el puesto { $seat }, para que pueda proponer en los grupos superiores
-do-apprentice = dejar que quien ocupa el puesto { $seat } aprenda el cargo { $role }
-do-appoint = dar el cargo { $role } a quien ocupa el puesto { $seat }
-do-release-representative = cesar al puesto { $seat } como representante
-do-release = retirar el cargo { $role } a quien ocupa el puesto { $seat }
+do-amend-charter = sustituir la versión { $version } de las reglas por:
+do-appoint-representative = nombrar representante al miembro { $seat }, que podrá hacer propuestas en los grupos conjuntos
+do-apprentice = nombrar al miembro { $seat } aprendiz del cargo { $role }
+do-appoint = nombrar al miembro { $seat } para el cargo { $role }
+do-release-representative = cesar al miembro { $seat } como representante
+do-release = cesar al miembro { $seat } en el cargo { $role }
 do-propose-upstream = proponer «{ $title }» en el grupo { $group }:
 do-withdraw-upstream = retirar la propuesta { $proposal } presentada en el grupo { $group }
-do-rescind = revocar la propuesta aprobada { $proposal }
+do-rescind = cancelar la propuesta aprobada { $proposal }
 do-upgrade = actualizar el grupo al código { $code }
 do-call = llamar al contrato { $contract }: { $message }
 do-call-with = llamar al contrato { $contract } con { $coins }: { $message }
-do-appoint-house = pedir al grupo { $group } que sea su cámara, con { $time } para cada decisión
-do-dismiss-house = prescindir del grupo { $group } como cámara, si en él ya nadie tiene voto
-do-become-house = ser la cámara del grupo { $group } y decidir en { $time }
-do-end-review = dejar de ser la cámara del grupo { $group }
-do-answer = responder a la inquietud del puesto { $seat } de la cámara { $house } sobre la propuesta { $proposal }: { $text }
+do-appoint-house = pedir al grupo { $group } que sea el grupo supervisor, con { $time } para revisar cada decisión
+do-dismiss-house = quitar al grupo { $group } como grupo supervisor, si ya no le quedan miembros con voto
+do-become-house = supervisar al grupo { $group } y revisar sus decisiones en { $time }
+do-end-review = dejar de supervisar al grupo { $group }
+do-answer = responder a la inquietud del miembro { $seat } del grupo supervisor { $house } sobre la propuesta { $proposal }: { $text }
 do-veto = vetar la propuesta { $proposal } del grupo { $group }: { $ground }
 do-adopt = adoptar «{ $title }» como { $kind }: { $uri }, sha-256 { $hash }
-do-found = fundar el grupo «{ $name }», que nadie más podrá cambiar, con los puestos
-do-found-with = fundar el grupo «{ $name }», que nadie más podrá cambiar, y donarle { $coins }, con los puestos
+do-found = crear el grupo «{ $name }», que solo el propio grupo podrá cambiar, con estos miembros
+do-found-with = crear el grupo «{ $name }», que solo el propio grupo podrá cambiar, y donarle { $coins }, con estos miembros
 ground-misaligned_with_purpose = no responde al propósito
 ground-breach_of_agreement = incumple un acuerdo
-ground-capture_or_malice = el grupo ha sido capturado o actúa de mala fe
+ground-capture_or_malice = alguien se ha apoderado del grupo o este actúa de mala fe
 document-purpose = el propósito
 document-requirements = los requisitos
 document-cell_state = el estado de la célula
 document-other = el documento «{ $name }»
-answered-by = al requisito { $requirement } responde { $agreement }
+answered-by = el requisito { $requirement } se cumple con { $agreement }
 
 ## Inbox: proposals about a seat
 
-need-seat-change = Hay una propuesta para cambiar tu puesto
-need-seat-change-passed = Se ha aprobado una propuesta para cambiar tu puesto
-need-seat-recovery = Hay una propuesta para dar una nueva cartera a tu puesto
-need-seat-recovery-passed = Se ha aprobado una propuesta para dar una nueva cartera a tu puesto
-need-seat-handover = Hay una propuesta para dar tu puesto a otra persona
-need-seat-handover-passed = Se ha aprobado una propuesta para dar tu puesto a otra persona
+need-seat-change = Hay una propuesta para cambiar tus datos de miembro
+need-seat-change-passed = Se ha aprobado una propuesta para cambiar tus datos de miembro
+need-seat-recovery = Hay una propuesta para dar una nueva llave de acceso o cartera a tu cuenta
+need-seat-recovery-passed = Se ha aprobado una propuesta para dar una nueva llave de acceso o cartera a tu cuenta
+need-seat-handover = Hay una propuesta para transferir tu condición de miembro a otra persona
+need-seat-handover-passed = Se ha aprobado una propuesta para transferir tu condición de miembro a otra persona
 need-seat-removal = Hay una propuesta para sacarte del grupo
 need-seat-removal-passed = Se ha aprobado una propuesta para sacarte del grupo
 

@@ -1,26 +1,26 @@
 ## Who belongs
 
-belonging = Quién pertenece y cuánto pesa un puesto
-belonging-seat = Un puesto es un lugar en el grupo. Lo ocupa una persona con sus carteras, otro grupo u otro contrato.
-belonging-core = Votan los puestos de pleno derecho. Colaboradores y observadores también pertenecen al grupo, pero no tienen peso.
-belonging-leave = Quien ocupa un puesto puede irse en cualquier momento y de inmediato; nadie tiene que aprobarlo.
-weighs-equal = Cada puesto de pleno derecho pesa 1, sea de un grupo o de una persona.
-weighs-by-members = El puesto de un grupo pesa tanto como puestos de pleno derecho tenga ese grupo; los demás pesan 1: de dos grupos de 50 y 4, uno pesa 50 y el otro 4.
-weighs-fixed = Un puesto pesa lo que se decidió al admitirlo o cambiarlo.
-weighs-by-contribution = Un puesto pesa lo que tenía comprometido al abrirse el último ciclo de la tesorería. Antes del primer ciclo, o si ningún puesto de pleno derecho comprometió nada, todos pesan igual. Las propuestas abiertas conservan los pesos con que empezaron.
-weight-changes = Cuando ese grupo crece, su peso sube { $rise }; cuando mengua, baja en cuanto alguien lo pide. Las propuestas abiertas conservan los pesos con que empezaron.
-rise-at-once = de inmediato
-rise-later = { $time } después de que alguien lo pida
-weight-cap = Ningún puesto pesa más de { $cap }.
-weight-denom = Lo que cuenta es { $denom }: un ciclo en otra moneda no cambia ningún peso.
-weight-pledge = Un compromiso cuenta tal como estaba antes de proponerse la apertura de su ciclo: quien después compromete más lo recupera como aportación libre, y quien compromete menos pesa menos. Un ciclo que abren por sí solos un cargo o los representantes no cambia ningún peso.
-wallets-at-once = Una persona puede añadir o quitar una cartera de su puesto de inmediato; también quien le robe una.
-wallets-later = Una persona puede añadir una cartera a su puesto de inmediato. Quitar otra tarda { $time }, y cualquier cartera del puesto puede impedirlo: una cartera robada no se queda con el puesto.
+belonging = Los miembros y sus votos
+belonging-seat = Un miembro puede ser una persona, otro grupo o un contrato inteligente. Las personas participan con sus llaves de acceso o carteras.
+belonging-core = Votan los miembros de pleno derecho. Los colaboradores y los observadores también son miembros, pero no votan.
+belonging-leave = Los miembros pueden irse en cualquier momento, con efecto inmediato. No necesitan aprobación.
+weighs-equal = Cada miembro de pleno derecho tiene 1 voto, sea una persona o un grupo.
+weighs-by-members = Un grupo miembro tiene 1 voto por cada uno de sus miembros de pleno derecho. Por ejemplo, un grupo de 50 tiene 50 votos y uno de 4 tiene 4. Los demás miembros de pleno derecho tienen 1 voto.
+weighs-fixed = El número de votos de cada miembro se fija en la decisión que lo añade o en un cambio posterior.
+weighs-by-contribution = Los votos de un miembro dependen de cuánto tenía comprometido al empezar la última ronda de financiación. Antes de la primera ronda, o si ningún miembro de pleno derecho comprometió nada, todos ellos tienen los mismos votos. Las propuestas abiertas conservan los números de votos con que empezaron.
+weight-changes = Cuando un grupo miembro crece, gana votos { $rise }. Cuando se reduce, los pierde en cuanto alguien pide la actualización. Las propuestas abiertas conservan los números de votos con que empezaron.
+rise-at-once = sin plazo de espera
+rise-later = { $time } después de que alguien pida la actualización
+weight-cap = El máximo de votos que puede tener un miembro es { $cap }.
+weight-denom = Solo cuenta lo comprometido en { $denom }. Una ronda de financiación en otra moneda no cambia los votos de nadie.
+weight-pledge = Un compromiso cuenta por el importe que tenía antes de proponerse la ronda de financiación. Lo que un miembro comprometa después vuelve a su aportación sin comprometer. Quien reduzca su compromiso tendrá menos votos. Una ronda que inician por sí solos un cargo o los representantes no cambia los votos de nadie.
+wallets-at-once = Un miembro puede añadir o quitar una llave de acceso o cartera de inmediato. También puede hacerlo quien le robe una.
+wallets-later = Un miembro puede añadir una llave de acceso o cartera de inmediato. Quitar otra tarda { $time }, y cualquiera de sus llaves o carteras puede cancelarlo. Así, quien robe una no puede quedarse con la cuenta.
 
 ## Roles
 
 roles = Cargos y equipo central
-core-limit = Hay como máximo { $limit } puestos de pleno derecho.
+core-limit = El grupo puede tener como máximo { $limit } miembros de pleno derecho.
 role = Cargo { $name }: { $places ->
         [one] un titular
        *[other] { $places } titulares
@@ -28,63 +28,63 @@ role = Cargo { $name }: { $places ->
 term-without-end = sin plazo
 term-for = por { $time }
 filling-decision = se nombra por decisión
-filling-acclamation = un puesto de pleno derecho propone a alguien y nadie objeta en { $time }
-filling-rotation = los puestos de pleno derecho se turnan
-role-duties = Qué hace { $name }: { $text }
-role-commitment = Cuánta dedicación pide { $name }: { $text }
+filling-acclamation = un miembro de pleno derecho propone a alguien, que queda nombrado si nadie objeta en { $time }
+filling-rotation = los miembros de pleno derecho se turnan
+role-duties = Funciones de { $name }: { $text }
+role-commitment = Dedicación de { $name }: { $text }
 role-apprentices = { $name } puede tener aprendices.
-role-allowance = { $name } puede gastar { $coins } del fondo común en { $time } sin votación, dando cada vez un motivo.
-role-ends = Un cargo termina con su mandato, con el puesto o cuando una decisión lo retira; su titular puede renunciar. Una vacante no paraliza nada.
+role-allowance = { $name } puede gastar hasta { $coins } del fondo común cada { $time } sin votación. Cada pago necesita un motivo.
+role-ends = Un miembro pierde un cargo cuando termina el mandato, cuando deja de ser miembro o cuando una decisión lo cesa. También puede renunciar. Un cargo vacante no paraliza nada.
 
 ## Procedures
 
 deciding = Cómo decide el grupo
 deciding-procedures = { $count ->
-        [one] Hay un solo procedimiento, que lo decide todo.
-       *[other] Hay { $count } procedimientos. Cada asunto se decide por el primero que lo nombra.
+        [one] Se usa un solo procedimiento para todas las decisiones.
+       *[other] Hay { $count } procedimientos. Cada decisión usa el primero que la abarca.
     }
-deciding-one-by-one = No se admite una propuesta con asuntos de dos procedimientos: preséntalos por separado.
+deciding-one-by-one = Una propuesta no puede combinar asuntos que necesitan procedimientos distintos. Proponlos por separado.
 deciding-keeps-rules = Una propuesta abierta conserva las reglas con que empezó.
-delegating = Un puesto puede delegar su peso en otro hasta una fecha, para todos los procedimientos o algunos, y para las consultas de grupos superiores solo si lo indica. Todos ven quién delega en quién.
-delegating-own-first = El delegado lleva lo que tenía delegado al abrirse la propuesta y no lo transmite. El voto propio prevalece siempre, llegue antes o después; como puede llegar hasta el final, nada se decide antes de tiempo con votos delegados.
-delegating-in-votes = Donde se pide consentimiento, cada puesto habla por sí mismo; en la votación que puede seguir a un bloqueo sí hablan los delegados.
-delegating-everywhere = Los delegados hablan también donde se pide consentimiento, y quien bloquea lo hace por cada puesto que representa.
+delegating = Un miembro puede delegar su voto en otro hasta una fecha, para todos los procedimientos o solo algunos. Incluye las votaciones conjuntas solo si el miembro lo permite. Las delegaciones son públicas.
+delegating-own-first = El delegado emite los votos que tenía delegados al abrirse la propuesta y no puede cederlos. El voto propio prevalece siempre sobre el del delegado, llegue antes o después. Como puede llegar hasta el cierre, los votos delegados nunca adelantan el final de una votación.
+delegating-in-votes = En una decisión por consentimiento, cada miembro debe responder por sí mismo. Los delegados pueden participar en la votación que puede seguir a un bloqueo.
+delegating-everywhere = Los delegados también participan en las decisiones por consentimiento. El bloqueo de un delegado cuenta por cada miembro al que representa.
 covers-everything = todo
 covers-the-rest = todo lo demás
 covers-above = pagos de más de { $coins }
-covers-together = Los pagos de una propuesta se suman: diez pequeños cuentan como uno grande. Cualquier otra moneda cuenta desde la primera unidad.
+covers-together = Todos los pagos de una propuesta se suman, así que diez pequeños cuentan como uno grande. Un pago en cualquier otra moneda cuenta siempre como grande.
 kind-spend = pagos
-kind-seats = quién pertenece
-kind-links = a qué grupos pertenece, y sus cámaras
-kind-amend_charter = cambios de estos estatutos
-kind-propose_upstream = propuestas a un grupo superior
-kind-upgrade = el código del contrato
+kind-seats = miembros
+kind-links = vínculos con grupos conjuntos y supervisores
+kind-amend_charter = cambios de reglas
+kind-propose_upstream = propuestas a un grupo conjunto
+kind-upgrade = actualizaciones del software
 kind-call = llamadas a otros contratos
-kind-concerns = respuestas a inquietudes de una cámara
-kind-veto = vetar una decisión, como cámara
+kind-concerns = respuestas a inquietudes de un grupo supervisor
+kind-veto = vetos como grupo supervisor
 kind-documents = documentos
 kind-subgroups = nuevos subgrupos
-kind-cycles = nuevos ciclos de la tesorería
-kind-statement = declaraciones
-electorate = { $who }, tal como estén al abrirse la propuesta.
-electorate-core = Deciden todos los puestos de pleno derecho
-electorate-groups = Solo deciden los grupos con puesto de pleno derecho
-electorate-representatives = Solo deciden los representantes, con un voto cada uno
-electorate-role = Solo deciden los titulares de { $role }, con un voto cada uno
-proposers-core = Puede proponer cualquier puesto de pleno derecho.
-proposers-standing = Puede proponer cualquier puesto con la condición de { $standing } o superior
+kind-cycles = nuevas rondas de financiación
+kind-statement = decisiones generales
+electorate = { $who }. El derecho a voto se fija al abrirse la propuesta.
+electorate-core = Pueden votar todos los miembros de pleno derecho
+electorate-groups = Solo pueden votar los miembros de pleno derecho que son grupos
+electorate-representatives = Solo pueden votar los representantes, con un voto cada uno
+electorate-role = Solo pueden votar los titulares de { $role }, con un voto cada uno
+proposers-core = Cualquier miembro de pleno derecho puede hacer una propuesta.
+proposers-standing = Puede hacer una propuesta cualquier miembro de tipo { $standing } o superior
 proposers-representatives = Solo pueden proponer los representantes
 proposers-role = Solo pueden proponer los titulares de { $role }
-proposers-anybody = Puede proponer cualquier puesto de pleno derecho, y cualquier otra persona con una fianza de { $coins }, que se devuelve al terminar la propuesta
-proposers-but-core = { $who }; cualquier puesto de pleno derecho puede proponer cambios de estos estatutos y de quién pertenece.
-stage-delay = Después la decisión reposa { $time }: mientras tanto, otra decisión puede revocarla.
-round-period = Se puede votar durante { $time }. { $end }
-round-ends-decided = Termina antes si ningún voto pendiente puede cambiar el resultado.
-round-ends-answered = Termina antes si todos han respondido.
-round-revoting = Nunca termina antes, y hasta entonces cada puesto puede cambiar su voto.
-round-whole = Nunca termina antes.
-round-consensus = Se puede decir que sí, abstenerse, apartarse (no es para mí, pero no lo impido) o bloquear; quien bloquea dice por qué.
-round-circle = Se puede consentir u objetar; quien objeta dice por qué.
+proposers-anybody = Cualquier miembro de pleno derecho puede hacer una propuesta. También cualquier otra persona que pague una fianza de { $coins }, que se devuelve al terminar la propuesta
+proposers-but-core = { $who }. Cualquier miembro de pleno derecho puede proponer cambios de reglas o de miembros.
+stage-delay = Después, la propuesta aprobada queda en espera { $time }. Durante ese plazo, otra decisión puede cancelarla.
+round-period = La votación está abierta durante { $time }. { $end }
+round-ends-decided = Se cierra antes si los votos pendientes no pueden cambiar el resultado.
+round-ends-answered = Se cierra antes si todos han respondido.
+round-revoting = Nunca se cierra antes, y los miembros pueden cambiar su voto hasta el cierre.
+round-whole = Nunca se cierra antes.
+round-consensus = Los miembros pueden decir que sí, abstenerse, apartarse (discrepar sin impedir la propuesta) o bloquear. Un bloqueo necesita un motivo.
+round-circle = Los miembros pueden consentir u objetar. Una objeción necesita un motivo.
 stopped-block = bloquea
 stopped-objection = objeta
 stopper-block = la bloqueó
@@ -99,20 +99,20 @@ count-objection = { $count ->
         [one] 1 objeción
        *[other] { $count } objeciones
     }
-resolving-none = Si alguien { $stopped }, ahí termina.
-resolving = Si alguien { $stopped }, hay { $time } para resolverlo. Quien la propuso puede cambiarla; entonces se consulta a todos sobre la nueva versión, y hay { $versions } como máximo. Quien { $stopper } puede retirar su objeción o darla por integrada; nadie puede hacerlo en su lugar.
-resolving-lazy = Hasta que diga que sí un puesto distinto del que propone, nada se decide: { $one } sin más no se resuelve, y la propuesta termina sin cuórum.
+resolving-none = Si alguien { $stopped }, la propuesta no sale adelante.
+resolving = Si alguien { $stopped }, el grupo tiene { $time } para resolverlo. Quien hizo la propuesta puede revisarla, hasta un total de { $versions } versiones, y entonces todos responden a la nueva versión. Quien { $stopper } puede retirar su objeción o darla por resuelta. Nadie puede hacerlo en su lugar.
+resolving-lazy = Nada se decide hasta que diga que sí un miembro distinto de quien propone. Sin eso, { $one } no abre el plazo de resolución, y la propuesta termina por falta de participación.
 resolving-one-left = Si después queda { $one }
 resolving-more-left = Si después hay más de { $most }, o alguien sigue oponiéndose y faltan síes
-fallback-drop = { $left }, la propuesta decae.
+fallback-drop = { $left }, la propuesta no sale adelante.
 fallback-escalate = { $left }, decide otro grupo.
-fallback-rule = { $left }, se consulta de nuevo a todos durante { $time } y decide el recuento. { $rule }
-latest-decided = Como muy tarde se decide { $time } después de abrirse.
-latest-escalated = Como muy tarde se llega a eso { $time } después de abrirse.
+fallback-rule = { $left }, todos votan de nuevo durante { $time } y decide el recuento. { $rule }
+latest-decided = Una propuesta se decide como máximo { $time } después de abrirse.
+latest-escalated = Esto ocurre como máximo { $time } después de abrirse la propuesta.
 figures = Con { $seats ->
-        [one] el único puesto
-       *[other] los { $seats } puestos
-    } de hoy, { $needed }.
+        [one] el único miembro
+       *[other] los { $seats } miembros
+    } con voto de hoy, { $needed }.
 figures-never = nada puede aprobarse
 figures-consent = basta el sí de { $yes } si nadie se opone y nadie más responde
 figures-yes = hace falta el sí de { $yes }
@@ -120,64 +120,64 @@ figures-between = hace falta el sí de { $yes } si el resto dice que no, y de { 
 
 ## Other groups
 
-upstream = Cuando consulta un grupo superior
-upstream-own-vote = Cuando este grupo forma parte de otro, vota allí como han votado aquí sus miembros, y de ninguna otra forma: nadie puede votar allí en su nombre.
-upstream-no-blocks = Si el grupo superior pide consentimiento, un no es allí un bloqueo, con esta decisión como motivo.
-split-as-voted = Su voto arriba se reparte como votaron sus miembros: quien aquí dice sí, no o se abstiene cuenta igual allí, y quien calla cuenta como voto no emitido.
-split-too-few = Si aquí participan muy pocos, todo cuenta como no emitido.
-split-not-in-consent = Si el grupo superior pide consentimiento, o el sí de cada parte, nada se reparte. Se aprueba aquí: sí. Se bloquea, o hay tantos noes como síes o más: no. Se rechaza de otro modo: abstención.
-signal-threshold = Se aprueba aquí: sí arriba. Tantos noes como síes, o más: no. Todos se abstienen: abstención.
-signal-consent = Se aprueba aquí: sí arriba. Se bloquea: no. Todos se abstienen o se apartan: abstención.
-signal-missed-abstain = Más síes que noes, pero insuficientes: abstención.
-signal-missed-no = Más síes que noes, pero insuficientes: no.
-signal-quorum-not-cast = Votan muy pocos: arriba, este grupo no ha votado.
-signal-quorum-abstain = Votan muy pocos: abstención.
-below = Cuando otros grupos forman parte de este
-below-asked = Se consulta a cada uno, y decide según sus propios estatutos. Aquí una propuesta está abierta al menos lo que pueda tardar el más lento, y { $time } más.
-below-buffer = Se consulta a los grupos en la primera mitad de ese margen de { $time }; el que no haya sido consultado para entonces no vota. Cualquiera puede consultarlos y elevar sus votos.
-refer-ratify = Después la decisión necesita el sí del grupo { $house }, su cámara, en { $time }: sin él, caduca.
-refer-escalate = Lo que sigue bloqueado se eleva al grupo { $house }, que decide en { $time } con sus propias reglas: con su sí la propuesta sigue adelante; sin él, decae. No se le consulta sobre lo aprobado.
-refer-optimistic = Después el grupo { $house }, su cámara, tiene { $time } para vetarla por decisión propia: por apartarse del propósito, incumplir un acuerdo, o por captura o mala fe. Si calla, la decisión sigue adelante.
-refer-blocks = Ese plazo solo termina cuando además han pasado { $blocks } bloques: una cadena detenida no le resta nada.
-houses = Cámaras
-houses-guard = Los cambios de estos estatutos y del código del contrato pasan por todas las cámaras que nombran; lo que suprima, acorte o eluda una revisión necesita su sí.
-houses-only-stop = Una cámara puede vetar una decisión. Aquí no puede decidir ni pagar nada.
-houses-concerns = Cuando este grupo es cámara, las inquietudes de { $count } de sus puestos alargan el plazo, una sola vez.
-admission = Qué pide a un grupo que quiere entrar
-admission-document = Ha adoptado { $kind } con el sha-256 { $hash }.
-admission-lead-time = Decide en { $time } lo que consulta un grupo superior.
-admission-decides-nothing = Cualquiera puede comprobar si un grupo lo cumple. Solo una decisión lo admite o cambia su condición.
+upstream = Votación de las decisiones conjuntas
+upstream-own-vote = Cuando este grupo es miembro de un grupo conjunto, su voto allí sale siempre de los votos de sus propios miembros. Nadie puede votar en su nombre.
+upstream-no-blocks = Si el grupo conjunto decide por consentimiento, el no de este grupo cuenta como un bloqueo, con su decisión como motivo.
+split-as-voted = El voto del grupo se reparte como votaron sus miembros: los síes, los noes y las abstenciones cuentan como tales en el grupo conjunto. La parte de quienes no votaron cuenta como no emitida.
+split-too-few = Si votan muy pocos miembros, todo el voto del grupo cuenta como no emitido.
+split-not-in-consent = El voto no se reparte si el grupo conjunto decide por consentimiento o necesita el sí de cada parte. En ese caso, el grupo vota sí si la propuesta se aprueba aquí. Vota no si se bloquea o recibe al menos tantos noes como síes. Se abstiene si se rechaza de otro modo.
+signal-threshold = El grupo vota sí si la propuesta se aprueba aquí. Vota no si hay al menos tantos noes como síes. Se abstiene si todos se abstienen.
+signal-consent = El grupo vota sí si la propuesta se aprueba aquí, y no si se bloquea. Se abstiene si todos se abstienen o se apartan.
+signal-missed-abstain = Si hay más síes que noes, pero no bastan para aprobar, el grupo se abstiene.
+signal-missed-no = Si hay más síes que noes, pero no bastan para aprobar, el grupo vota no.
+signal-quorum-not-cast = Si votan muy pocos miembros, el grupo no emite voto.
+signal-quorum-abstain = Si votan muy pocos miembros, el grupo se abstiene.
+below = Cuando otros grupos son miembros
+below-asked = Se consulta a cada grupo miembro, que decide con sus propias reglas. Aquí una propuesta está abierta al menos el plazo que tiene el grupo más lento, más { $time }.
+below-buffer = Se consulta a los grupos en la primera mitad de ese margen de { $time }. El que no haya sido consultado para entonces no vota. Cualquiera puede enviar la consulta a un grupo y devolver su resultado.
+refer-ratify = Después, el grupo supervisor { $house } debe aprobar la decisión en { $time }. Si no, la decisión caduca.
+refer-escalate = Una propuesta que sigue bloqueada pasa al grupo { $house }, que decide en { $time } con sus propias reglas. La propuesta sigue adelante solo si ese grupo la aprueba. No se le consulta sobre las propuestas aprobadas.
+refer-optimistic = Después, el grupo supervisor { $house } tiene { $time } para vetar la decisión. Puede hacerlo si no responde al propósito, incumple un acuerdo o se debe a una toma de control o a la mala fe. Si no hay veto, la decisión sigue adelante.
+refer-blocks = Además, la revisión dura al menos { $blocks } bloques de la cadena, así que una caída de la red no puede acortarla.
+houses = Supervisión
+houses-guard = Los cambios de reglas y las actualizaciones del software pasan por todos los grupos supervisores que nombran estas reglas. Todo lo que suprima, acorte o eluda una revisión necesita su aprobación.
+houses-only-stop = Un grupo supervisor puede vetar una decisión. No puede decidir por este grupo ni gastar su dinero.
+houses-concerns = Cuando este grupo supervisa a otro, una revisión se amplía una sola vez si { $count } de sus miembros plantean inquietudes.
+admission = Requisitos para los grupos que quieran unirse
+admission-document = El grupo debe haber adoptado { $kind } con la suma de verificación SHA-256 { $hash }.
+admission-lead-time = El grupo debe votar las decisiones conjuntas en { $time }.
+admission-decides-nothing = Cualquiera puede comprobar si un grupo cumple estos requisitos. Aun así, hace falta una decisión para añadirlo o cambiar su tipo de miembro.
 
 ## Carrying out, trust, and the end
 
 execution = Cuando se aprueba una propuesta
-execution-window = Cualquiera puede hacer que se ejecute, una vez, en { $time }: todo o nada. Si falla, nada se ha movido y puede reintentarse hasta entonces.
-execution-rescind = Hasta que se ejecute, el mismo procedimiento puede revocarla.
-trust = En quién confía
-trust-accounts = Su retransmisor firma con { $all }. Esa firma indica que un resultado es del propio grupo. No ocupa ningún puesto ni decide nada.
-trust-code = Pueden vincularse grupos con un código distinto del suyo si ese código es { $all }.
-ending = Cómo termina
-ending-sunset = El grupo termina el { $at }. Desde entonces no abre ni recibe nada, y lo abierto caduca.
-ending-heir = Cuando no quede nadie con voto, cualquiera puede hacer que el fondo común se pague a { $heir }.
-ending-no-heir = El grupo no ha nombrado heredero. Si termina con dinero en el fondo común, nadie recibe ese dinero.
-ending-heir-at-sunset = Entonces, o cuando no quede nadie con voto, cualquiera puede hacer que el fondo común se pague a { $heir }.
+execution-window = Una propuesta aprobada puede realizarse una vez, en un plazo de { $time }, y cualquiera puede ponerla en marcha. Se hace todo o nada. Si falla, no se mueve dinero y puede reintentarse dentro de ese plazo.
+execution-rescind = Hasta que se realice, el grupo puede cancelarla con el mismo procedimiento.
+trust = Servidores y software de confianza
+trust-accounts = El servidor del grupo firma con { $all }. La firma indica que un resultado procede de este grupo. El servidor no es miembro ni toma decisiones.
+trust-code = Los grupos que usan otro software pueden vincularse a este si la suma de verificación de ese software es { $all }.
+ending = Disolución del grupo
+ending-sunset = El grupo se disuelve el { $at }. Desde entonces no acepta propuestas nuevas ni dinero, y las propuestas abiertas caducan.
+ending-heir = Si no quedan miembros con voto, cualquiera puede hacer que el fondo común se pague a { $heir }.
+ending-no-heir = El grupo no ha indicado un beneficiario. Si se disuelve con dinero en el fondo común, nadie recibe ese dinero.
+ending-heir-at-sunset = Tras esa fecha, o si no quedan miembros con voto, cualquiera puede hacer que el fondo común se pague a { $heir }.
 
 ## What follows
 
-follows = Qué se sigue de todo ello
-follows-charter = Los cambios de estos estatutos los decide { $by }.
-follows-seats = Quién pertenece lo decide { $by }.
+follows = Qué significa en la práctica
+follows-charter = Los cambios de reglas los decide { $by }.
+follows-seats = Las altas, bajas y cambios de miembros los decide { $by }.
 follows-payments = Los pagos los decide { $by }.
-follows-payments-by-size = Los pagos los decide { $larger }; los menores, { $smaller }.
-follows-what-pays = Es un pago todo lo que saca dinero: también una donación a otro grupo y el dinero que acompaña a una llamada.
-follows-both = Si hay dos puestos, ambos deben decir que sí.
-follows-one-stops = Donde se pide consentimiento, un puesto puede detener una propuesta, pero ninguno puede mantenerla abierta para siempre: toda propuesta termina.
-follows-lazy = En un círculo, quien calla consiente; pero nadie aprueba una propuesta solo con su propio sí.
-follows-tie = Tantos síes como noes no es una decisión: un empate no aprueba.
-follows-abstaining = Donde se comparan síes y noes, quien se abstiene ayuda al cuórum y deja la decisión al resto: si todos los demás se abstienen, decide un solo sí. Si se abstienen todos, nada se aprueba.
-follows-like-no = Donde cuentan todos los puestos o todo el peso, abstenerse y callar equivalen a un no.
-follows-too-few = Si participan muy pocos, nada se decide y puede volver a proponerse.
-follows-never-alone = Por mucho que pese un puesto, no decide nada solo: también debe decir que sí la mayoría de los puestos.
-follows-large-alone = Un puesto con peso suficiente decide { $names } por sí solo, digan lo que digan los demás.
+follows-payments-by-size = Los pagos grandes los decide { $larger }; los menores, { $smaller }.
+follows-what-pays = Todo lo que saca dinero cuenta como pago, incluidas las donaciones a otros grupos y el dinero enviado con una llamada a un contrato.
+follows-both = Si hay dos miembros con voto, ambos deben decir que sí.
+follows-one-stops = En una decisión por consentimiento, un solo miembro puede detener una propuesta. Nadie puede mantenerla abierta indefinidamente.
+follows-lazy = En un círculo, el silencio cuenta como consentimiento. Pero el sí de quien propone no basta para aprobar una propuesta.
+follows-tie = Con un empate entre síes y noes, la propuesta no se aprueba.
+follows-abstaining = Cuando una regla compara síes y noes, las abstenciones cuentan para la participación, pero no para el resultado. Si todos los demás se abstienen, basta un solo sí. Si se abstienen todos, la propuesta no se aprueba.
+follows-like-no = Cuando una regla cuenta todos los miembros con voto o todos los votos posibles, abstenerse o no votar equivale a votar no.
+follows-too-few = Si votan muy pocos miembros, no se decide nada y la propuesta puede volver a presentarse.
+follows-never-alone = Ningún miembro puede decidir solo, por muchos votos que tenga. También debe decir que sí la mayoría de los miembros.
+follows-large-alone = Un miembro con votos suficientes puede decidir { $names } por sí solo, voten lo que voten los demás.
 follows-silence = El silencio por sí solo no mueve dinero: un pago necesita al menos un sí.
-follows-anybody = Nada depende de una sola persona: cualquiera puede dar los pasos necesarios.
+follows-anybody = El grupo nunca tiene que esperar a una sola persona. Cualquiera puede poner en marcha los pasos rutinarios.

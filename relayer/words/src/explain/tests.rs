@@ -59,7 +59,7 @@ fn every_preset_in_plain_words() {
         if let Preset::Made(_) = preset {
             insta::assert_snapshot!(preset.name(), format!("{}\n\n{words}", preset.for_whom()));
         }
-        assert!(words.contains("What follows from it"), "{preset}");
+        assert!(words.contains("What this means in practice"), "{preset}");
     }
 }
 
@@ -131,13 +131,16 @@ fn what_stays_blocked_is_another_groups_to_decide() {
     charter.procedures[0].stages = vec![Stage::Decide(round), Stage::Refer(escalates)];
     let words = text(&explain(&charter, None));
     for part in [
-        "If one block is left after that, another group decides.",
-        "At the latest it comes to that 27 days after it opened.",
-        "What stays blocked is escalated to the group wasm1above, which decides within 9 days",
+        "If even one block remains after that, another group decides.",
+        "This happens at most 27 days after the proposal opens.",
+        "A proposal that stays blocked goes to the group wasm1above, which decides within 9 days",
     ] {
         assert!(words.contains(part), "{part}: {words}");
     }
-    assert!(!words.contains("pass every house"), "{words}");
+    assert!(
+        !words.contains("reviewed by every oversight group"),
+        "{words}"
+    );
 }
 
 #[test]
@@ -146,26 +149,27 @@ fn a_rule_in_figures_is_what_counting_gives() {
         (
             Rule::majority(),
             4,
-            "3 must say yes if everybody else says no, 2 if nobody else votes",
+            "3 must say Yes if everyone else says No, or 2 if nobody else votes",
         ),
-        (Rule::majority_of_all(), 2, "2 must say yes"),
+        (Rule::majority_of_all(), 2, "2 must say Yes"),
         (
             Rule::supermajority(),
             50,
-            "33 must say yes if everybody else says no, 25 if nobody else votes",
+            "33 must say Yes if everyone else says No, or 25 if nobody else votes",
         ),
         (
             Rule::two_thirds(),
             50,
-            "34 must say yes if everybody else says no, 25 if nobody else votes",
+            "34 must say Yes if everyone else says No, or 25 if nobody else votes",
         ),
-        (Rule::majority(), 1, "1 must say yes"),
+        (Rule::majority(), 1, "1 must say Yes"),
     ];
     for (rule, seats, words) in table {
         let electorate = seated(seats.into(), seats).all;
+        let noun = if seats == 1 { "member" } else { "members" };
         let explanation = Words::default().figures(&rule, &electorate).unwrap();
         assert!(
-            explanation.ends_with(&format!("of today, {words}.")),
+            explanation.ends_with(&format!(" {noun}, {words}.")),
             "{seats}: {explanation}"
         );
     }
@@ -195,7 +199,7 @@ fn times_are_said_as_people_say_them() {
 #[test]
 fn when_a_pledge_counts_is_explained() {
     let mut charter = CharterSpec::simple(Rule::majority(), Seconds::days(7));
-    let said = "A pledge counts as it stood before the opening of its cycle was proposed";
+    let said = "A pledge counts at the amount it had before the funding round was proposed";
     assert!(!text(&explain(&charter, None)).contains(said));
     charter.weighting.basis = Basis::ByContribution;
     charter.contribution_denom = Some("ustake".to_owned());
@@ -210,7 +214,9 @@ fn delegates_are_explained_where_there_are_any() {
         charter.delegation = delegation;
         text(&explain(&charter, None))
     };
-    assert!(!explanation(Delegating::Nowhere).contains("carry its weight"));
-    assert!(explanation(Delegating::InVotes).contains("each seat speaks for itself; in the vote"));
-    assert!(explanation(Delegating::Everywhere).contains("blocks for each seat they speak for"));
+    assert!(!explanation(Delegating::Nowhere).contains("delegate their vote"));
+    assert!(explanation(Delegating::InVotes).contains("members must respond themselves"));
+    assert!(
+        explanation(Delegating::Everywhere).contains("block counts for each member they represent")
+    );
 }

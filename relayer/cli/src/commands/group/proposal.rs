@@ -200,7 +200,8 @@ pub fn summary(named: &Words, view: &ProposalView, now: u64) -> String {
         let missing = display::locale().missing_yes(&view.rule, &view.electorate, &view.tally);
         lines.extend(missing.map(|missing| format!("  {missing}")));
         let procedure = display::line(&view.procedure);
-        lines.push(format!("  {} ({procedure})", view.rule.describe()));
+        let rule = display::locale().rule(&view.rule);
+        lines.push(format!("  {rule} ({procedure})"));
     }
     lines.extend(display::describe_roll_up(named, view, now).map(|up| format!("  {up}")));
     lines.join("\n")

@@ -8,6 +8,7 @@ mod association;
 mod blueprint;
 mod cell;
 mod consensus_community;
+mod consumer_cooperative;
 mod equal_partnership;
 mod federation;
 mod housing_cooperative;
@@ -29,11 +30,12 @@ pub use blueprint::Blueprint;
 pub use setting::{Adjustment, BUDGET, House, Setting, decide_by, deciding, round};
 
 /// All templates, in the order in which they are offered.
-static BLUEPRINTS: [&Blueprint; 11] = [
+static BLUEPRINTS: [&Blueprint; 12] = [
     &equal_partnership::BLUEPRINT,
     &proportional_joint_venture::BLUEPRINT,
     &joint_venture_double_majority::BLUEPRINT,
     &worker_cooperative::BLUEPRINT,
+    &consumer_cooperative::BLUEPRINT,
     &housing_cooperative::BLUEPRINT,
     &association::BLUEPRINT,
     &consensus_community::BLUEPRINT,

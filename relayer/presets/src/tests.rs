@@ -217,3 +217,17 @@ fn presets_decide_by_the_figures_that_they_name() {
     };
     assert_eq!(rule, rules::Rule::three_quarters());
 }
+
+#[test]
+fn a_quarter_of_a_consumer_cooperative_can_decide() {
+    let preset: Preset = "consumer-cooperative".parse().unwrap();
+    let charter = preset.charter(&Setting::default());
+    for procedure in &charter.procedures {
+        let (rule, name) = (procedure.round().unwrap().rule, &procedure.name);
+        assert_eq!(of_five(&rule, 1, 0), rules::Outcome::NoQuorum, "{name}");
+        assert_eq!(of_five(&rule, 2, 0), rules::Outcome::Passed, "{name}");
+        let needs_two_thirds = [BUDGET, "foundations"].contains(&name.as_str());
+        let is_rejected = of_five(&rule, 3, 2) == rules::Outcome::Rejected;
+        assert_eq!(is_rejected, needs_two_thirds, "{name}");
+    }
+}

@@ -27,6 +27,8 @@ pub struct Terms {
     pub buddies: CharterSpec,
     /// The charter of the Summer Event Committee.
     pub committee: CharterSpec,
+    /// Whether the caterer is an observer in the committee, so that the web app shows a name instead of an address.
+    pub names_caterer: bool,
 }
 
 impl Terms {
@@ -39,6 +41,7 @@ impl Terms {
             ),
             buddies: upstream(simple(Rule::majority(), INTERNAL), Rule::three_quarters()),
             committee: joint(Rule::majority_of_all(), JOINT),
+            names_caterer: false,
         }
     }
 }

@@ -46,7 +46,11 @@ fn chapter(step: &str) -> &'static str {
 /// Plays the story, and reports each step. Fails at the first unexpected value.
 pub async fn play(host: &dyn Host, reporter: &dyn Reporter) -> StoryResult<()> {
     let narrator = Narrator::begin(host, reporter).await?;
-    let venture = Venture::create(host, Terms::standard(&host.setting().denom)).await?;
+    let terms = Terms {
+        names_caterer: true,
+        ..Terms::standard(&host.setting().denom)
+    };
+    let venture = Venture::create(host, terms).await?;
     report_clubs(&narrator, &venture).await?;
     report_committee(&narrator, &venture).await?;
     join_committee(&narrator, &venture).await?;

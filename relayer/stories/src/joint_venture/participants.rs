@@ -1,6 +1,7 @@
 //! The people and groups of the joint venture, and the decisions that set it up.
 
 use folkmoot_api::action::Action;
+use folkmoot_api::msg::Standing;
 
 use crate::charters::{INTERNAL, Terms};
 use crate::client::group::Group;
@@ -23,6 +24,7 @@ pub const PRICE: u128 = 500;
 pub const COMMITTEE: &str = "Summer Event Committee";
 /// The joint proposal's title.
 pub const BBQ: &str = "Allocate 500 EUR for the Combined BBQ";
+const CATERER: &str = "Lakeside Catering";
 
 /// OEM members who vote from their own chain accounts.
 const WITH_ACCOUNTS: usize = 10;
@@ -62,10 +64,13 @@ impl<'h> Venture<'h> {
         for (group, amount) in [(&oem, OEM_TREASURY), (&buddies, BUDDIES_TREASURY)] {
             group.fund(host.purse(), amount).await?;
         }
-        let offers = vec![oem.seat(INTERNAL), buddies.seat(INTERNAL)];
-        let committee = Group::create(host, COMMITTEE, terms.committee, offers).await?;
-        let caterer =
-            Account::named("the caterer", setting).context("creating the caterer's account")?;
+        let caterer = Person::cosmos(CATERER, setting).context("creating the caterer")?;
+        let mut seats = vec![oem.seat(INTERNAL), buddies.seat(INTERNAL)];
+        if terms.names_caterer {
+            seats.push(caterer.seat_as(Standing::Observer));
+        }
+        let committee = Group::create(host, COMMITTEE, terms.committee, seats).await?;
+        let caterer = caterer.own_account()?.clone();
         Ok(Self {
             host,
             members,
@@ -136,10 +141,24 @@ impl<'h> Venture<'h> {
     }
 }
 
+/// Returns a different name for each number below 110, because the two lists' lengths have no common factor.
+fn member_name(number: usize) -> String {
+    #[rustfmt::skip]
+    const GIVEN: [&str; 11] = [
+        "Abby", "Caleb", "Denise", "Emeka", "Hannah", "Isaac", "June", "Marco", "Nadia", "Peter", "Wen",
+    ];
+    #[rustfmt::skip]
+    const FAMILY: [&str; 10] = [
+        "Thibodeau", "Nguyen", "Libby", "Warsame", "Pelletier", "Morales", "Coombs", "Levesque", "Patel", "Young",
+    ];
+    let (given, family) = (GIVEN[number % GIVEN.len()], FAMILY[number % FAMILY.len()]);
+    format!("{given} {family}")
+}
+
 fn people(setting: &Setting) -> Result<(Vec<Person>, [Person; 4]), HostError> {
     let mut members = vec![];
     for number in 1..=WITH_ACCOUNTS + WITH_ETHEREUM + SILENT {
-        let name = format!("enthusiast {number}");
+        let name = member_name(number);
         let ethereum = (WITH_ACCOUNTS..WITH_ACCOUNTS + WITH_ETHEREUM).contains(&(number - 1));
         members.push(if ethereum {
             Person::ethereum(&name, setting)?

@@ -8,6 +8,7 @@ mod assets;
 mod commons;
 mod compat;
 mod database;
+mod demo;
 mod discussion;
 mod error;
 mod forms;
@@ -37,5 +38,7 @@ pub use intake::Intake;
 pub use notifications::{Mail, MailError};
 pub use request::{ClientAddr, ClientQueues, ClientTurn, QueueFull};
 pub use restores::{record_restore, restore_sql};
-pub use site::{ChainEndpoints, Pages, PlaygroundCommand, PlaygroundCommands, Settings};
+pub use site::{
+    ChainEndpoints, DemoVisits, Pages, PlaygroundCommand, PlaygroundCommands, Settings,
+};
 pub use wizards::ANYBODY;

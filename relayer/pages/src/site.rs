@@ -81,6 +81,12 @@ type PlaygroundRequest = (PlaygroundCommand, oneshot::Sender<Result<(), String>>
 /// Receives playground commands, each with a channel for reporting success or an error.
 pub type PlaygroundCommands = mpsc::Receiver<PlaygroundRequest>;
 
+type DemoVisit = oneshot::Sender<Result<String, String>>;
+
+/// Receives a channel for each visitor who enters the demo. Reply with an error, or with the Ethereum private key, in
+/// hexadecimal, of the member whom the visitor becomes.
+pub type DemoVisits = mpsc::Receiver<DemoVisit>;
+
 /// The web app. Clones share the same state.
 #[derive(Clone)]
 pub struct Pages(pub(crate) Arc<Site>);
@@ -101,6 +107,7 @@ pub(crate) struct Site {
     /// Locked for a whole round of mail, so that rounds never overlap.
     pub(crate) mail_retries: Mutex<Retries>,
     pub(crate) playground: OnceLock<mpsc::Sender<PlaygroundRequest>>,
+    pub(crate) demo_visits: OnceLock<mpsc::Sender<DemoVisit>>,
     /// Set if wallets are asked to add the chain.
     pub(crate) endpoints: watch::Sender<Option<ChainEndpoints>>,
     pub(crate) host: OnceLock<Arc<dyn Host>>,
@@ -148,6 +155,7 @@ impl Pages {
             intake: Box::new(intake),
             host: OnceLock::new(),
             playground: OnceLock::new(),
+            demo_visits: OnceLock::new(),
             endpoints: watch::Sender::new(None),
         })))
     }
@@ -175,6 +183,15 @@ impl Pages {
             self.suggest_chain(ChainEndpoints::new(node, node));
         }
         commands
+    }
+
+    /// Lets the caller choose the member whom each visitor of the demo becomes. Otherwise a visitor gets a new key, and
+    /// a seat through [`PlaygroundCommand::Seat`]. Only the first caller receives visits, and only while the playground
+    /// is open.
+    pub fn receive_demo_visits(&self) -> DemoVisits {
+        let (sender, visits) = mpsc::channel(1);
+        self.0.demo_visits.get_or_init(|| sender);
+        visits
     }
 
     /// Makes the pages ask Keplr to add the chain, which Keplr needs before it signs for a chain that it doesn't know.

@@ -16,6 +16,7 @@ pub mod commons;
 mod compat;
 mod error;
 pub mod fellowship;
+pub mod food_coop;
 mod host;
 pub mod joint_venture;
 mod narration;

@@ -5,9 +5,12 @@ mod external_chain;
 use std::cell::RefCell;
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
+use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_stories::food_coop::FoodCoop;
 use folkmoot_stories::variations::{Variation, all};
 use folkmoot_stories::{
-    ChainConfig, HostError, Reporter, Rpc, Step, Story, StoryError, StoryResult,
+    ChainConfig, HostError, Reporter, Rpc, Step, Story, StoryError, StoryResult, joint_venture,
+    playground,
 };
 use serde::Serialize;
 
@@ -104,6 +107,13 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
     let requests = chain_config
         .is_none()
         .then(|| pages.open_playground(host.node_url()));
+    // The other stories leave their clock and their open proposals for visitors to explore.
+    let food_coop = match requests.is_some() && args.story.name == joint_venture::STORY.name {
+        true => Some(FoodCoop::create(&host, pages.clone(), SystemClock.now()).await),
+        false => None,
+    };
+    let food_coop = food_coop.transpose();
+    let food_coop = food_coop.map_err(|error| CliError::other("the demo can't start", error))?;
     match output.is_json() {
         true => output.object(&serde_json::json!({ "step": "pages", "url": pages.url() }))?,
         false => output.line(&format!(
@@ -113,8 +123,12 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
             open.words()
         ))?,
     }
-    if let Some(requests) = requests {
-        folkmoot_stories::playground::serve(&host, requests).await;
+    match (requests, food_coop) {
+        (Some(requests), Some(food_coop)) => {
+            tokio::join!(playground::serve(&host, requests), food_coop.serve());
+        }
+        (Some(requests), None) => playground::serve(&host, requests).await,
+        (None, _) => {}
     }
     std::future::pending().await
 }

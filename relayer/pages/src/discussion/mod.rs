@@ -3,6 +3,7 @@
 
 mod anchors;
 mod comments;
+mod demo_comments;
 pub(crate) mod files;
 mod meetings;
 mod my_posts;

@@ -45,6 +45,7 @@ impl Pages {
             .route("/components", page!(gallery::show))
             .route("/preferences", page!(preferences::show))
             .route("/playground", page!(playground::show, await))
+            .route("/demo", page!(crate::demo::enter, await))
             .route("/setup/{token}", page!(setup::address))
             .route("/setup/{token}/founder", page!(setup::founder, await))
             .route("/found", page!(wizards::menu))

@@ -123,6 +123,11 @@ async fn store_and_redirect(
         _ => vec![wallet.clone()],
     };
     let group = group.map(Group::address).unwrap_or_default().to_owned();
+    if let (Some(key), Some(unsigned), 1) =
+        (crate::demo::key_of(req, wallet), kind.unsigned(), needed)
+    {
+        return crate::demo::sign_and_submit(req, &key, &group, unsigned, &message).await;
+    }
     // The page that asks for a sign-in may have a secret in its URL, which must not be stored.
     let is_sign_in = matches!(kind, SigningKind::SignIn { .. });
     let request = SigningRequest {

@@ -1,14 +1,12 @@
 //! The playground of a demo site, where anybody can get a seat and advance the chain's clock.
 
-use axum::http::StatusCode;
 use folkmoot_api::wallet::Wallet;
-use tokio::sync::oneshot;
 
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::signing;
 use crate::site::PlaygroundCommand;
 use crate::ui::{Form, Page};
+use crate::{demo, signing};
 
 /// The longest member name, in bytes. A group's name is derived from it.
 const MAX_NAME: usize = 60;
@@ -53,15 +51,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     command = command.or(form.submitted(blocks).map(PlaygroundCommand::Mine));
     page.form(form);
     if let Some(command) = command {
-        let (reply_to, outcome) = oneshot::channel();
-        // If the receiver is gone, the reply channel is dropped too, and the next line reports that.
-        drop(sender.send((command, reply_to)).await);
-        let outcome = outcome.await.unwrap_or_else(|gone| Err(gone.to_string()));
-        page.attempt(
-            outcome
-                .map(|()| Answer::redirect("/"))
-                .map_err(|reason| Refusal::new(StatusCode::CONFLICT, "refused").because(reason)),
-        );
+        let outcome = demo::ask(sender, |reply_to| (command, reply_to)).await;
+        page.attempt(outcome.map(|()| Answer::redirect("/")));
     }
     page.finish()
 }

@@ -1,2 +1,36 @@
 ## The landing page, and creating a group
 
+page-landing = Decide together
+landing-promise = Make decisions with your co-op, and with other co-ops
+landing-intro = Propose, discuss, vote and pay in one place. Each group keeps its own rules, and anyone can check the result.
+landing-try = Try the demo
+landing-try-detail = No sign-up. You join a made-up co-op, where a decision is waiting for your vote.
+landing-start = Start a group
+landing-how = How it works
+landing-propose = Someone proposes
+landing-propose-detail = A payment, a new member or a change to the rules. Members discuss it before they vote.
+landing-vote = Members vote
+landing-vote-detail = Voting is free, and works on a phone. In a joint decision, each group votes by its own rules.
+landing-result = The result takes effect
+landing-result-detail = If the proposal passes, the payment or change is made automatically.
+landing-visibility = What is public
+landing-public = Anyone can see decisions
+landing-public-detail = Members' names, proposals, votes and payments are public permanently. You can use a nickname.
+landing-members-only = Discussions are private
+landing-members-only-detail = Only the group's members and the site's administrator can read comments and files. You can delete your own.
+landing-yours = Your passkey stays with you
+landing-yours-detail = You confirm each vote with your fingerprint, face or PIN. There is no password.
+landing-groups = Groups on this site
+landing-all-groups = See all groups
+picture-description = A food co-op votes yes by a majority, and a farm co-op votes yes by three quarters. Their two votes pass a joint decision to buy a shared van.
+picture-shop = Food co-op
+picture-shop-rule = Needs a majority
+picture-shop-count = 8 of 12 agree
+picture-farm = Farm co-op
+picture-farm-rule = Needs three quarters
+picture-farm-count = 7 of 8 agree
+picture-votes-yes = Votes yes
+picture-joint = Joint decision
+picture-proposal = Buy a shared van
+picture-result = Passed: both co-ops agree
+preset-consumer-cooperative = Consumer cooperative

@@ -1,2 +1,36 @@
 ## The landing page, and creating a group
 
+page-landing = Decidir en común
+landing-promise = Toma decisiones con tu cooperativa y con otras cooperativas
+landing-intro = Propón, debate, vota y paga en un solo lugar. Cada grupo conserva sus reglas y cualquiera puede comprobar el resultado.
+landing-try = Probar la demo
+landing-try-detail = Sin registro. Entras en una cooperativa ficticia, donde una decisión espera tu voto.
+landing-start = Crear un grupo
+landing-how = Cómo funciona
+landing-propose = Alguien propone
+landing-propose-detail = Un pago, un nuevo miembro o un cambio de reglas. Los miembros lo debaten antes de votar.
+landing-vote = Los miembros votan
+landing-vote-detail = Votar es gratis y funciona en el móvil. En una decisión conjunta, cada grupo vota según sus reglas.
+landing-result = El resultado se aplica
+landing-result-detail = Si la propuesta se aprueba, el pago o el cambio se hace automáticamente.
+landing-visibility = Qué es público
+landing-public = Cualquiera puede ver las decisiones
+landing-public-detail = Los nombres de los miembros, las propuestas, los votos y los pagos son públicos de forma permanente. Puedes usar un apodo.
+landing-members-only = Los debates son privados
+landing-members-only-detail = Solo los miembros del grupo y quien administra el sitio pueden leer los comentarios y los archivos. Puedes borrar los tuyos.
+landing-yours = Tu llave de acceso se queda contigo
+landing-yours-detail = Confirmas cada voto con tu huella, tu cara o tu PIN. No hay contraseña.
+landing-groups = Grupos de este sitio
+landing-all-groups = Ver todos los grupos
+picture-description = Una cooperativa de consumo vota sí por mayoría y una cooperativa agraria vota sí por tres cuartos. Sus dos votos aprueban la decisión conjunta de comprar una furgoneta.
+picture-shop = Coop. de consumo
+picture-shop-rule = Necesita mayoría
+picture-shop-count = 8 de 12 a favor
+picture-farm = Coop. agraria
+picture-farm-rule = Necesita tres cuartos
+picture-farm-count = 7 de 8 a favor
+picture-votes-yes = Vota sí
+picture-joint = Decisión conjunta
+picture-proposal = Comprar una furgoneta
+picture-result = Aprobada: las dos están a favor
+preset-consumer-cooperative = Cooperativa de consumo

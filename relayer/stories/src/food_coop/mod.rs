@@ -1,0 +1,210 @@
+//! Riverside Food Co-op, which visitors of the demo's web app join with one click.
+//!
+//! Each visitor takes over one of the co-op's members, and gets a joint decision of their own: the farm has voted yes,
+//! the bakery has voted no, and Riverside is one vote short.
+
+mod coop;
+mod founding;
+mod script;
+
+use folkmoot_api::msg::ProposalSpec;
+use folkmoot_pages::{DemoVisits, Pages};
+use folkmoot_rules::{Seconds, Status};
+use futures::future::try_join3;
+use secrecy::ExposeSecret;
+
+use self::coop::described;
+use self::founding::Valley;
+use self::script::{
+    BAKERY_VOTES, COOLER, Discussion, FARM_VOTES, GUESTS, HISTORY, JOINT, MEMBERS, Motion,
+    OwnMotion, Payee, RIVERSIDE_VOTES,
+};
+use crate::client::proposal::Proposal;
+use crate::error::{Context, StoryResult, broken};
+use crate::host::{Account, Host, advance_to};
+
+/// The time between two of Riverside's proposals. Voting takes a week.
+const INTERVAL: Seconds = Seconds::days(8);
+/// How long the payment and the first joint decision have been open when the first visitor arrives.
+const PAYMENT_AGE: Seconds = Seconds::days(3);
+const JOINT_AGE: Seconds = Seconds::days(1);
+const BETWEEN_COMMENTS: Seconds = Seconds::minutes(37);
+/// The network's money, apart from the cost of its open proposals.
+const NETWORK_RESERVE: u128 = 2_500;
+
+/// The co-op, its neighbours and its visitors so far.
+pub struct FoodCoop<'h> {
+    host: &'h dyn Host,
+    pages: Pages,
+    visits: DemoVisits,
+    valley: Valley<'h>,
+    visitors: usize,
+    /// Riverside's latest proposal to replace the cooler, and its vote on the latest joint decision.
+    payment: Option<Proposal<'h>>,
+    mirror: Option<Proposal<'h>>,
+}
+
+impl<'h> FoodCoop<'h> {
+    /// Creates the co-op and about seven weeks of its history, moving the chain's clock. The history ends at the Unix
+    /// time `today`, or later if the chain's clock is already too far ahead. The playground must be open.
+    ///
+    /// # Errors
+    /// Fails if the host fails, or a vote has an unexpected outcome.
+    pub async fn create(host: &'h dyn Host, pages: Pages, today: u64) -> StoryResult<Self> {
+        let span = INTERVAL.0 * (HISTORY.len() as u64 + 1) + PAYMENT_AGE.0;
+        advance_to(host, today.saturating_sub(span)).await?;
+        let start = host.now().await.context("reading the time")?;
+        let mut coop = Self {
+            valley: Valley::create(host, pages.url()).await?,
+            host,
+            visits: pages.receive_demo_visits(),
+            pages,
+            visitors: 0,
+            payment: None,
+            mirror: None,
+        };
+        let (network, riverside) = (&coop.valley.network, &coop.valley.riverside.group);
+        network.fund(host.purse(), NETWORK_RESERVE).await?;
+        advance_to(host, INTERVAL.after(start)).await?;
+        let mut opened = Vec::new();
+        for (own, income) in &HISTORY {
+            riverside.fund(host.purse(), *income).await?;
+            opened.push((coop.propose(own).await?, own));
+            coop.settle().await?;
+            host.advance(INTERVAL).await.context("waiting a week")?;
+        }
+        coop.settle().await?;
+        let payment = coop.propose(&COOLER).await?;
+        advance_to(host, start + span - JOINT_AGE.0).await?;
+        let mirror = coop.propose_jointly().await?;
+        advance_to(host, start + span).await?;
+        coop.settle().await?;
+        for (proposal, own) in opened {
+            proposal.expect_outcome(own.outcome).await?;
+            coop.discuss(&proposal, own.motion.discussion).await?;
+        }
+        coop.discuss(&payment, COOLER.motion.discussion).await?;
+        coop.discuss(&mirror, coop.next_joint().discussion).await?;
+        (coop.payment, coop.mirror) = (Some(payment), Some(mirror));
+        Ok(coop)
+    }
+
+    /// Welcomes visitors one at a time until the web app shuts down.
+    pub async fn serve(mut self) {
+        while let Some(visit) = self.visits.recv().await {
+            let key = self.welcome().await.map_err(|error| error.to_string());
+            // The visitor may have stopped waiting for the response.
+            drop(visit.send(key));
+        }
+    }
+
+    /// Makes sure that a payment and a joint decision are waiting for the next guest, and returns that guest's key.
+    async fn welcome(&mut self) -> StoryResult<String> {
+        if !is_open(self.payment.as_ref()).await? {
+            let income = COOLER.motion.payment.map_or(0, |(_, amount)| amount);
+            let riverside = &self.valley.riverside.group;
+            riverside.fund(self.host.purse(), income).await?;
+            let payment = self.propose(&COOLER).await?;
+            self.settle().await?;
+            self.discuss(&payment, COOLER.motion.discussion).await?;
+            self.payment = Some(payment);
+        }
+        if !is_open(self.mirror.take().as_ref()).await? {
+            let mirror = self.propose_jointly().await?;
+            self.discuss(&mirror, self.next_joint().discussion).await?;
+        }
+        let place = MEMBERS.len() - GUESTS + self.visitors % GUESTS;
+        let guest = self.valley.riverside.member(place)?;
+        let key = Account::secret(&guest.name, &self.host.setting().edition);
+        self.visitors += 1;
+        Ok(key.context("creating a key")?.expose_secret().to_owned())
+    }
+
+    fn next_joint(&self) -> &'static Motion {
+        &JOINT[self.visitors % GUESTS]
+    }
+
+    async fn propose(&self, own: &OwnMotion) -> StoryResult<Proposal<'h>> {
+        let (riverside, proposal) = (&self.valley.riverside, self.spec(&own.motion)?);
+        riverside.propose(own.proposer, proposal, own.votes).await
+    }
+
+    /// Opens the next joint decision, and casts every vote except those of the next visitor and earlier ones. Returns
+    /// Riverside's mirror.
+    async fn propose_jointly(&self) -> StoryResult<Proposal<'h>> {
+        let Valley {
+            riverside,
+            farm,
+            bakery,
+            network,
+            ..
+        } = &self.valley;
+        let motion = self.next_joint();
+        let cost = motion.payment.map_or(0, |(_, amount)| amount);
+        network.fund(self.host.purse(), cost).await?;
+        let (proposer, proposal) = (farm.member(0)?.own_account()?, self.spec(motion)?);
+        let opened = farm.group.propose_upstream(proposer, network, proposal);
+        opened.await.context(motion.title)?;
+        self.settle().await?;
+        let joint = network.latest_proposal().await?;
+        let mirror = riverside.group.mirror_of(&joint).await?;
+        let guests = (0..GUESTS).map(|guest| if guest <= self.visitors { '-' } else { 'n' });
+        let votes: String = RIVERSIDE_VOTES.chars().chain(guests).collect();
+        try_join3(
+            farm.vote(&farm.group.mirror_of(&joint).await?, FARM_VOTES),
+            bakery.vote(&bakery.group.mirror_of(&joint).await?, BAKERY_VOTES),
+            riverside.vote(&mirror, &votes),
+        )
+        .await?;
+        self.settle().await?;
+        joint.expect_weights([1, 1, 0, 0]).await?;
+        mirror.expect_status(Status::Open).await?;
+        Ok(mirror)
+    }
+
+    fn spec(&self, motion: &Motion) -> StoryResult<ProposalSpec> {
+        let Valley {
+            riverside,
+            farm,
+            fitters,
+            ..
+        } = &self.valley;
+        let mut actions = Vec::new();
+        if let Some((payee, amount)) = motion.payment {
+            let to = match payee {
+                Payee::Member(place) => &riverside.member(place)?.own_account()?.address,
+                Payee::Farm => &farm.group.address,
+                Payee::Fitters => &fitters.group.address,
+            };
+            actions.push(riverside.group.spend_action(to, amount, None));
+        }
+        Ok(described(motion.title, motion.text, actions))
+    }
+
+    /// Posts comments at intervals after the proposal's opening, but none in the future.
+    async fn discuss(&self, proposal: &Proposal<'h>, discussion: Discussion) -> StoryResult<()> {
+        let now = self.host.now().await.context("reading the time")?;
+        let mut at = proposal.view().await?.opened_at;
+        for (author, text) in discussion {
+            at = BETWEEN_COMMENTS.after(at).min(now);
+            let (group, author) = (&proposal.group, self.valley.riverside.member(*author)?);
+            self.pages
+                .add_demo_comment(&group.address, proposal.id, &author.wallet(), at, text)
+                .await
+                .map_err(|refusal| broken(format!("{refusal:?}")))
+                .context("posting a comment")?;
+        }
+        Ok(())
+    }
+
+    async fn settle(&self) -> StoryResult<()> {
+        self.host.settle().await.context("waiting for the server")
+    }
+}
+
+async fn is_open(proposal: Option<&Proposal<'_>>) -> StoryResult<bool> {
+    match proposal {
+        Some(proposal) => Ok(proposal.view().await?.status == Status::Open),
+        None => Ok(false),
+    }
+}

@@ -54,6 +54,7 @@ const ASSETS: &[Asset] = &[
     asset!("icon.svg", "image/svg+xml"),
     asset!("htmx.js", SCRIPT, ["htmx-2.0.11.min.js"]),
     asset!("live.js", SCRIPT),
+    asset!("vote.js", SCRIPT),
     asset!("zone.js", SCRIPT),
     asset!("wallets.js", SCRIPT),
     asset!("ethereum.js", SCRIPT),

@@ -1,6 +1,7 @@
 //! Short formats for screens. The exact ones, for records and the command line, are in `time` and `money`.
 
 use cosmwasm_std::Coin;
+use folkmoot_rules::Threshold;
 use jiff::Timestamp;
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
@@ -110,6 +111,11 @@ impl Words {
             Some((_, symbol)) => say!(self, "format-money", symbol = symbol, amount = amount),
             None => format!("{amount} {name}"),
         }
+    }
+
+    /// Formats the share of yes votes that a rule requires, such as `more than half`.
+    pub fn required_share(&self, rule: &Threshold) -> String {
+        self.bar(rule.threshold, rule.strict)
     }
 
     fn civil(&self, seconds: u64) -> Option<DateTime> {

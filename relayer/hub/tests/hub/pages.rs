@@ -174,7 +174,7 @@ async fn a_long_list_shows_its_newest_records_and_is_exported_whole() {
     let mut hand = Browser::of(cluster.relay(0), "bakery's hand").await;
     hand.sign_in("/commons/aid")
         .await
-        .shows(200, "Only the newest 1,000 entries are listed here.")
+        .shows(200, "Only the newest 1000 entries are listed here.")
         .shows(200, "Pump 1000");
     hand.open("/commons/aid?table=dealings&format=csv").await;
     assert_eq!(hand.html.matches("Pump ").count(), 1_001);

@@ -22,6 +22,10 @@ pub(super) fn thread_of(proposal: ProposalId) -> String {
     format!("{PROPOSAL_THREAD}{proposal}")
 }
 
+pub(super) fn proposal_of(thread: &str) -> Option<ProposalId> {
+    thread.strip_prefix(PROPOSAL_THREAD)?.parse().ok()
+}
+
 pub(super) fn seat_since(group: &Group, seat: SeatId) -> i64 {
     let seat = group.state.seats.get(seat);
     seat.map_or(NO_SEAT, |seat| seat.since.cast_signed())
@@ -34,9 +38,7 @@ pub(super) fn is_same_seat(group: &Group, seat: SeatId, since: i64) -> bool {
 
 /// Identifies the proposal of a thread, across amendments. Empty for any other thread, and for an unreadable proposal.
 pub(super) fn opening(group: &Group, thread: &str) -> String {
-    let id = thread
-        .strip_prefix(PROPOSAL_THREAD)
-        .and_then(|id| id.parse().ok());
+    let id = proposal_of(thread);
     let Some(id) = id.filter(|id| !group.state.unreadable.contains(id)) else {
         return String::new();
     };

@@ -1,31 +1,17 @@
-//! Comment threads, and the page for a proposal's discussion.
+//! The plain comment threads of sharing rounds, drafts and polls.
 
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 
-use super::posts::{add_post, is_own, require_seat};
+use super::files;
+use super::posts::{add_post, is_own};
 use super::store::{Kind, Post};
-use super::{anchors, files};
 use crate::error::Refusal;
-use crate::request::{Answer, Reply, RequestContext};
+use crate::request::Answer;
 use crate::ui::{Form, Page, Text};
 
 /// The longest comment, in bytes.
-const MAX_COMMENT: usize = 4_000;
-
-/// Shows the discussion of a proposal.
-pub(crate) async fn thread(req: &RequestContext) -> Reply {
-    let (group, proposal) = req.proposal()?;
-    let mut page = Page::named(req, "talk");
-    page.facts([("proposal", req.proposal_link(group, proposal))]);
-    page.say("talk-is-private");
-    if let Some(seat) = require_seat(&mut page, group).await? {
-        let thread = anchors::thread_of(proposal.view.proposal);
-        conversation(&mut page, group, seat, &thread, Kind::Remark).await?;
-        files::attach(&mut page, group, &thread).await;
-    }
-    page.finish()
-}
+pub(super) const MAX_COMMENT: usize = 4_000;
 
 pub(super) async fn conversation(
     page: &mut Page<'_>,

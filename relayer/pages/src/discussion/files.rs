@@ -15,7 +15,7 @@ use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
 use crate::site::Pages;
-use crate::ui::{Form, Page, Text};
+use crate::ui::{Block, Blocks, Form, Link, Page, Text};
 
 const MEGABYTE: u64 = 1_000_000;
 /// The largest file in bytes. The whole request is held in memory.
@@ -61,16 +61,13 @@ pub(super) fn path_of(file: &Post) -> String {
     format!("/files/{}", file.id)
 }
 
-/// Adds and handles the upload form.
-pub(super) async fn attach(page: &mut Page<'_>, group: &Group, thread: &str) {
+/// Handles an upload, and returns its form.
+pub(super) async fn upload_form<'v>(
+    page: &mut Page<'v>,
+    group: &Group,
+    thread: &str,
+) -> Blocks<'v> {
     let (req, words) = (page.req, &page.req.words);
-    page.heading("attach-a-file");
-    page.text(say!(
-        words,
-        "about-files",
-        megabytes = MAX_FILE / MEGABYTE,
-        count = MAX_IN_THREAD
-    ));
     let mut form = Form::new(req, "attach");
     let (name, bytes) = (form.file(MAX_TITLE), req.file.len() as u64);
     if !(1..=MAX_FILE).contains(&bytes) {
@@ -82,7 +79,17 @@ pub(super) async fn attach(page: &mut Page<'_>, group: &Group, thread: &str) {
     if let Some(name) = form.submitted(name) {
         page.attempt(keep(req, group, thread, name).await);
     }
-    page.form(form);
+    page.check(&form);
+    page.capture(|page| {
+        page.heading("attach-a-file");
+        page.text(say!(
+            words,
+            "about-files",
+            megabytes = MAX_FILE / MEGABYTE,
+            count = MAX_IN_THREAD
+        ));
+        page.add(Block::Form(form));
+    })
 }
 
 async fn keep(req: &RequestContext, group: &Group, thread: &str, name: String) -> Reply {
@@ -110,15 +117,33 @@ fn check_quota(usage: FileUsage) -> Result<(), Refusal> {
     }
 }
 
+/// A file as a discussion shows it.
+pub(super) struct Attachment {
+    pub(super) link: Link,
+    pub(super) size: String,
+    pub(super) sha256: String,
+}
+
+impl Attachment {
+    /// Returns `None` if the post isn't a file.
+    pub(super) fn of(req: &RequestContext, post: &Post) -> Option<Self> {
+        let Details { bytes, sha256 } = serde_json::from_str(&post.details).ok()?;
+        Some(Self {
+            link: Link {
+                label: req.words.foreign(&post.text),
+                href: path_of(post),
+            },
+            size: say!(req.words, "bytes", count = bytes),
+            sha256,
+        })
+    }
+}
+
 /// Shows a file's name as a link, with its size and hash.
 pub(super) fn show(page: &mut Page<'_>, file: &Post) {
-    let words = &page.req.words;
-    if let Ok(Details { bytes, sha256 }) = serde_json::from_str(&file.details) {
-        let link = Text::link(words.foreign(&file.text), path_of(file));
-        page.facts([
-            ("file", link.noted(say!(words, "bytes", count = bytes))),
-            ("hash", Text::code(sha256)),
-        ]);
+    if let Some(Attachment { link, size, sha256 }) = Attachment::of(page.req, file) {
+        let link = Text::link(link.label, link.href).noted(size);
+        page.facts([("file", link), ("hash", Text::code(sha256))]);
     }
 }
 

@@ -6,14 +6,16 @@ mod comments;
 mod demo_comments;
 pub(crate) mod files;
 mod meetings;
+pub(crate) mod mentions;
 mod my_posts;
 pub(crate) mod polls;
 mod posts;
 mod store;
+mod thread;
 mod topics;
 
 pub(crate) use anchors::anchor_older_posts;
-pub(crate) use comments::thread;
 pub(crate) use meetings::meetings;
 pub(crate) use my_posts::own;
+pub(crate) use thread::{Discussion, of_proposal, show as thread};
 pub(crate) use topics::{index, share_draft, topic};

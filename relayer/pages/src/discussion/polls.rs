@@ -132,6 +132,30 @@ fn path_of(group: &Group, poll: i64) -> String {
     paths::below(group.address(), &format!("polls/{poll}"))
 }
 
+/// Returns the title, path and deadline of each open poll that a seat hasn't answered. The caller must check that the
+/// member is signed in.
+pub(crate) async fn unanswered(
+    req: &RequestContext,
+    group: &Group,
+    seat: SeatId,
+) -> Result<Vec<(String, String, u64)>, Refusal> {
+    let mut found = Vec::new();
+    for post in req.site.db.thread(group, POLLS).await? {
+        let Some(details) = Details::of(&post).filter(|one| req.now() < one.closes_at) else {
+            continue;
+        };
+        let answers = req.site.db.answers(group, post.id).await?;
+        if answers.iter().all(|(other, ..)| *other != seat.0) {
+            found.push((
+                details.title(&req.words, &post),
+                path_of(group, post.id),
+                details.closes_at,
+            ));
+        }
+    }
+    Ok(found)
+}
+
 /// Lists a group's polls and elections, with the forms for opening them.
 pub(crate) async fn index(req: &RequestContext) -> Reply {
     let (group, words) = (req.group()?, &req.words);

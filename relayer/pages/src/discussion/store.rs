@@ -13,6 +13,8 @@ use crate::error::Refusal;
 
 /// The most posts that one seat can make in 24 hours.
 const MAX_POSTS_PER_DAY: i64 = 100;
+/// An identical post within this time counts as the same form, sent again.
+const REPEAT_SECONDS: i64 = 600;
 
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
@@ -88,9 +90,28 @@ pub(super) struct FileUsage {
 }
 
 impl Database {
-    /// Stores a post, and returns its ID.
+    /// Stores a post, and returns its ID. A form that is sent twice gets the ID of the first post.
     pub(super) async fn add(&self, post: &Post) -> Result<i64, Refusal> {
-        Self::insert(self.writer(), post).await
+        let mut db = self.begin_write().await?;
+        let twin = sqlx::query_scalar(
+            "SELECT id FROM posts WHERE grp = $1 AND seat = $2 AND at > $3 AND thread = $4 AND text = $5 AND details = $6 \
+             AND opening = $7 AND seat_since = $8",
+        );
+        let twin = twin
+            .bind(&post.group)
+            .bind(i64::from(post.seat))
+            .bind(post.at.cast_signed() - REPEAT_SECONDS)
+            .bind(&post.thread)
+            .bind(&post.text)
+            .bind(&post.details)
+            .bind(&post.opening)
+            .bind(post.seat_since);
+        let id = match twin.fetch_optional(db.connection()).await? {
+            Some(id) => id,
+            None => Self::insert(db.connection(), post).await?,
+        };
+        db.commit().await?;
+        Ok(id)
     }
 
     async fn insert(db: impl AnyExecutor<'_>, post: &Post) -> Result<i64, Refusal> {
@@ -246,6 +267,36 @@ impl Database {
             .await?;
         posts.retain(|post| post.belongs_to(group));
         Ok(posts)
+    }
+
+    /// Returns at most `limit` of a group's comments on proposals since a Unix time, newest first.
+    pub(super) async fn comments(
+        &self,
+        group: &Group,
+        since: u64,
+        limit: i64,
+    ) -> Result<Vec<Post>, Refusal> {
+        let posts = sqlx::query_as(
+            "SELECT * FROM posts WHERE grp = $1 AND thread LIKE 'proposal-%' AND kind = 'remark' AND text != '' AND at >= $2 \
+             ORDER BY id DESC LIMIT $3",
+        );
+        let posts = posts
+            .bind(group.address())
+            .bind(since.cast_signed())
+            .bind(limit);
+        let mut posts: Vec<Post> = posts.fetch_all(self.readers()).await?;
+        posts.retain(|post| post.belongs_to(group));
+        Ok(posts)
+    }
+
+    pub(super) async fn comment_ids(
+        &self,
+        group: &Group,
+        seat: SeatId,
+    ) -> Result<Vec<i64>, Refusal> {
+        let ids = sqlx::query_scalar("SELECT id FROM posts WHERE grp = $1 AND seat = $2");
+        let ids = ids.bind(group.address()).bind(i64::from(seat.0));
+        Ok(ids.fetch_all(self.readers()).await?)
     }
 
     /// Returns a wallet's posts, newest first.

@@ -3,6 +3,7 @@
 mod actions;
 mod charter;
 mod direct;
+mod menu;
 mod payments;
 
 use folkmoot_api::action::{Action, Bill};
@@ -19,16 +20,10 @@ use crate::ui::{Form, Page, Text};
 use crate::{discussion, paths, signing};
 
 pub(crate) use charter::{JOINT_PRESETS, preset};
+pub(crate) use menu::show as menu;
 
 /// The longest proposal text, in bytes. It must still fit in a request after URL encoding.
 const MAX_TEXT: usize = 16_000;
-/// Templates for common proposals, each with the form that it uses.
-const TEMPLATES: [(&str, &str); 4] = [
-    ("invoice", "spend"),
-    ("expenses", "spend"),
-    ("newcomer", "admit"),
-    ("minutes", "document"),
-];
 /// The forms whose messages the contract refuses from a frozen seat.
 const REFUSED_WHEN_FROZEN: [&str; 9] = [
     "add-wallet",
@@ -79,46 +74,6 @@ impl RequestContext {
     fn amended<'g>(&self, group: &'g Group) -> Option<&'g Proposal> {
         group.proposal(self.query_param("amends").parse().ok()?)
     }
-}
-
-/// Lists the kinds of proposal.
-pub(crate) fn menu(req: &RequestContext) -> Reply {
-    let group = req.group()?;
-    let amends = req
-        .amended(group)
-        .map(|_| ("amends", req.query_param("amends")));
-    let mut page = Page::new(
-        req,
-        say!(
-            req.words,
-            if amends.is_some() {
-                "propose-amend"
-            } else {
-                "page-propose"
-            }
-        ),
-    );
-    page.buttons(amends.map(|amends| req.propose_link(group, "reword", &[amends])));
-    if amends.is_none() {
-        page.heading("topic-templates");
-        page.buttons(TEMPLATES.map(|(name, kind)| {
-            let [title, text] = ["template", "outline"].map(|part| req.words.term(part, name));
-            let form = req.propose_link(group, kind, &[("title", &title), ("text", &text)]);
-            Text {
-                text: title,
-                ..form
-            }
-        }));
-    }
-    for (topic, kinds) in actions::KINDS {
-        page.heading(topic);
-        page.buttons(
-            kinds
-                .iter()
-                .map(|(kind, _)| req.propose_link(group, kind, amends.as_slice())),
-        );
-    }
-    page.finish()
 }
 
 /// Shows and handles the form for one kind of proposal.

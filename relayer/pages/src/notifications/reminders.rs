@@ -14,7 +14,7 @@ use super::mail::{DAY, Subscription};
 use crate::error::Refusal;
 use crate::site::{Pages, Site};
 use crate::token::random_token;
-use crate::views::home::subject;
+use crate::views::inbox::subject;
 
 /// Older news is not mailed.
 const MAX_NEWS_AGE: Seconds = Seconds::days(14);

@@ -17,8 +17,8 @@ use crate::discussion::files::Upload;
 use crate::error::Refusal;
 use crate::site::Pages;
 use crate::views::{
-    charter, delegations, dues, gallery, group, groups, health, home, house, playground,
-    preferences, proposal, proposals, record, roles, seats, treasury,
+    charter, delegations, dues, gallery, group, groups, health, home, house, members, playground,
+    preferences, proposal, proposals, roles, search, seats, treasury,
 };
 use crate::{assets, discussion, forms, notifications, setup, signing, wizards};
 
@@ -39,9 +39,10 @@ impl Pages {
     /// too.
     pub fn routes(&self, guarded: impl FnOnce(Router) -> Router) -> Router {
         let pages = Router::new()
-            .route("/", page!(home::show))
+            .route("/", page!(home::show, await))
             .route("/wallet", page!(signing::choose_wallet, await))
             .route("/groups", page!(groups::show))
+            .route("/search", page!(search::show, await))
             .route("/components", page!(gallery::show))
             .route("/preferences", page!(preferences::show))
             .route("/playground", page!(playground::show, await))
@@ -93,15 +94,15 @@ fn group_routes() -> Router<Pages> {
     Router::new()
         .route("/", page!(group::show))
         .route("/charter", page!(charter::show))
-        .route("/seats", page!(seats::list))
+        .route("/seats", page!(members::show))
         .route("/seats/{id}", page!(seats::show))
         .route("/roles", page!(roles::show))
         .route("/proposals", page!(proposals::show))
         .route("/proposals/{id}", page!(proposal::show, await))
-        .route("/proposals/{id}/record", page!(record::show))
+        .route("/proposals/{id}/record", page!(proposal::record::show))
         .route(
             "/proposals/{id}/record.json",
-            page!(record::download, await),
+            page!(proposal::record::download, await),
         )
         .route("/proposals/{id}/talk", page!(discussion::thread, await))
         .route("/house", page!(house::show))

@@ -174,6 +174,12 @@ impl<'v> Form<'v> {
             && self.fields.iter().any(|field| !field.error.is_empty())
     }
 
+    /// Returns the fields' errors, for a screen that draws the form itself.
+    pub(crate) fn errors(&self) -> Vec<String> {
+        let errors = self.fields.iter().map(|field| field.error.clone());
+        errors.filter(|error| !error.is_empty()).collect()
+    }
+
     /// Returns `read` if this form was submitted without errors and should be processed.
     pub(crate) fn submitted<T>(&self, read: Option<T>) -> Option<T> {
         read.filter(|_| {

@@ -8,6 +8,7 @@ use folkmoot_journal::Group;
 use folkmoot_words::{Language, Words, say};
 
 use super::form::Form;
+use super::prose::Prose;
 use super::table::Table;
 use super::{Figure, Text};
 use crate::error::Refusal;
@@ -29,6 +30,7 @@ pub(crate) enum Block<'v> {
     Days(Vec<(String, Vec<Text>)>),
     /// Preformatted text that must be copied exactly.
     Verbatim(String),
+    Prose(Prose),
     Table(Table),
     Form(Form<'v>),
     Figure(Figure),
@@ -251,8 +253,17 @@ impl<'v> Page<'v> {
 
     /// Returns the blocks that `write` adds, for a screen to embed in an element of the class `blocks`.
     pub(crate) fn capture(&mut self, write: impl FnOnce(&mut Self)) -> Blocks<'v> {
-        let outer = std::mem::take(&mut self.blocks);
+        let outer = self.begin_capture();
         write(self);
+        self.end_capture(outer)
+    }
+
+    /// The first half of [`Self::capture`], for asynchronous code. Pass the result to [`Self::end_capture`].
+    pub(crate) fn begin_capture(&mut self) -> Blocks<'v> {
+        std::mem::take(&mut self.blocks)
+    }
+
+    pub(crate) fn end_capture(&mut self, outer: Blocks<'v>) -> Blocks<'v> {
         std::mem::replace(&mut self.blocks, outer)
     }
 

@@ -2,6 +2,7 @@
 
 use askama::Template;
 use cosmwasm_std::Coin;
+use folkmoot_api::msg::SeatView;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{SeatId, Status, visible};
 use folkmoot_words::{Language, Words, say, spreadsheet_time};
@@ -157,6 +158,18 @@ impl RequestContext {
         match self.model.group(address) {
             Some(group) => Text::link(self.words.foreign(group.name()), paths::group(address)),
             None => Text::code(address),
+        }
+    }
+
+    /// Returns a member's name, with their number only if another member's name could be mistaken for it.
+    pub(crate) fn member_name(&self, group: &Group, seat: SeatId) -> String {
+        let seats = &group.state.seats;
+        let name = seats.get(seat).map_or("", |seat| &seat.name);
+        let is_namesake =
+            |other: &SeatView| other.seat != seat && other.name.eq_ignore_ascii_case(name);
+        match name.is_empty() || seats.held().any(is_namesake) {
+            true => format!("{} ({seat})", self.words.foreign(name)),
+            false => self.words.foreign(name),
         }
     }
 

@@ -10,17 +10,18 @@ use folkmoot_rules::{Outcome, Status};
 use folkmoot_words::say;
 
 use super::charter::{charter_diff, explain, seated};
-use crate::ui::{Page, Text};
+use crate::request::RequestContext;
+use crate::ui::{Block, Page, Prose, Text};
 
-/// Shows the text and the effects. For a mirror, they come from the original proposal.
-pub(super) fn whole(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
+/// Shows the description. For a mirror, it comes from the original proposal.
+pub(super) fn text(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
     let (req, words) = (page.req, &page.req.words);
     match req
         .model
         .content(group, proposal)
         .map(|(_, content)| &content.text)
     {
-        Some(TextView::Stored { text }) => page.text(Text::quote(text)),
+        Some(TextView::Stored { text }) => page.add(Block::Prose(Prose::plain(text))),
         Some(TextView::Carried { sha256 }) => {
             page.text(say!(words, "text-is-carried", hash = sha256.to_hex()))
         }
@@ -29,7 +30,6 @@ pub(super) fn whole(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
         }
         Some(TextView::None {}) | None => {}
     }
-    effects(page, group, proposal);
 }
 
 pub(crate) fn effects(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
@@ -49,13 +49,6 @@ pub(crate) fn effects(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
     } else {
         "what-was-proposed"
     });
-    if proposal.mirrors().is_some() {
-        page.text(say!(
-            words,
-            "original-checked",
-            group = words.quoted(home.name())
-        ));
-    }
     actions(page, home.address(), &content.actions);
     if !original.view.status.is_final() {
         let (words, actions) = (words.within(home.address()), content.actions.iter());
@@ -63,6 +56,13 @@ pub(crate) fn effects(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
             page.warning(words.departure(one.seat, &one.coins, one.address.as_deref()));
         }
         what_is_left(page, home, &content.actions);
+    }
+    if proposal.mirrors().is_some() {
+        page.text(say!(
+            words,
+            "done-in-joint-group",
+            group = words.foreign(home.name())
+        ));
     }
     if original.view.status == Status::Executed {
         pending_recoveries(page, home, &content.actions);
@@ -133,7 +133,12 @@ fn actions(page: &mut Page<'_>, group: &str, all: &[Action]) {
         page.say("is-a-statement");
     }
     page.cards(all, |page, action| {
-        page.text(Text::from(words.action(action)).styled("lead"));
+        let payment = payment(page.req, group, action);
+        page.text(
+            payment
+                .unwrap_or_else(|| words.action(action).into())
+                .styled("lead"),
+        );
         match action {
             Action::AmendCharter { version, charter } => {
                 if let Some(before) = model
@@ -167,6 +172,42 @@ fn actions(page: &mut Page<'_>, group: &str, all: &[Action]) {
             _ => {}
         }
     });
+}
+
+/// Describes a payment from the common fund. Anybody can give a group any name, so only a payee that has a seat in the
+/// paying group is shown without its address.
+fn payment(req: &RequestContext, group: &str, action: &Action) -> Option<Text> {
+    let Action::Spend {
+        to,
+        amount,
+        cycle: None,
+    } = action
+    else {
+        return None;
+    };
+    let (words, group) = (&req.words, req.model.group(group)?);
+    let coins = words.list(amount.iter().map(|coin| words.money(coin)));
+    Some(match group.state.seats.of(to) {
+        Some(seat) => say!(
+            words,
+            "pay-member",
+            coins = coins,
+            name = req.member_name(group, seat.seat)
+        )
+        .into(),
+        None => {
+            let said = match req.model.group(to) {
+                Some(payee) => say!(
+                    words,
+                    "pay-group",
+                    coins = coins,
+                    name = words.quoted(payee.name())
+                ),
+                None => say!(words, "pay-outside", coins = coins),
+            };
+            Text::from(said).noted(words.foreign(to))
+        }
+    })
 }
 
 /// Sums what the actions would spend, by denomination and cycle. `None` as the cycle means the common fund.
@@ -210,7 +251,7 @@ fn what_is_left(page: &mut Page<'_>, group: &Group, actions: &[Action]) {
                 )
             }
         };
-        let coins = |amount| words.coin(&Coin::new(amount, denom));
+        let coins = |amount| words.money(&Coin::new(amount, denom));
         let promised = promised.get(&(denom, cycle)).copied().unwrap_or_default();
         match has.checked_sub(amount) {
             Ok(left) if left < promised => page.warning(say!(

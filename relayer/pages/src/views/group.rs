@@ -1,118 +1,165 @@
 //! A group's overview page.
 
-use folkmoot_api::document::DocumentKind;
-use folkmoot_api::msg::LinkState;
+use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
-use super::{health, proposals};
+use super::federation::{self, MapNode};
+use super::{cards, proposals};
 use crate::paths;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Page, Text};
+use crate::ui::{Avatar, EmptyState, Icon, Link, Page, Pager, ProposalCard, Text};
+
+/// The number of decided proposals that are listed.
+const MAX_DECIDED: usize = 5;
+/// The number of latest decisions over which turnout is averaged.
+const TURNOUT_SAMPLE: usize = 20;
+
+#[derive(Template)]
+#[template(path = "screens/group.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    path: String,
+    address: &'a str,
+    tiles: Vec<Tile>,
+    open: Vec<ProposalCard>,
+    pager: Pager,
+    nothing_open: EmptyState,
+    decided: Vec<ProposalCard>,
+    map: Option<MapNode>,
+    usual_rule: Option<String>,
+    ends: Option<String>,
+    officers: Vec<ProposalCard>,
+    related: Vec<ProposalCard>,
+    documents: Vec<Text>,
+    feeds: [Link; 2],
+}
+
+/// A headline figure, which links to its page.
+struct Tile {
+    title: Link,
+    figure: String,
+    note: String,
+}
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
-    let group = req.group()?;
-    let mut page = Page::named(req, "overview");
+    let (group, words) = (req.group()?, &req.words);
+    let (about, mut page) = (&group.state.about, Page::named(req, "overview"));
     proposals::unreadable(&mut page, group);
-    summary(&mut page, group);
-    page.buttons([
-        req.link("page-propose", paths::below(group.address(), "propose")),
-        req.link(
-            "page-invitations",
-            paths::below(group.address(), "invitations"),
-        ),
-    ]);
-    proposals::table(
-        &mut page,
-        "open",
-        group,
-        group.proposals().rev().filter(|one| one.until().is_some()),
-    );
-    links(&mut page, group);
-    documents(&mut page, group);
-    let for_programs =
-        |key, file| req.link(key, req.feed_url(&paths::below(group.address(), file)));
-    page.heading("page-notifications");
-    page.buttons([
-        for_programs("col-feed", "feed.atom"),
-        for_programs("col-calendar", "calendar.ics"),
-    ]);
+    let latest = group.proposals().rev();
+    let open: Vec<_> = latest.clone().filter(|one| one.until().is_some()).collect();
+    let decided = latest.filter(|one| one.until().is_none()).take(MAX_DECIDED);
+    proposals::export(&mut page, "open", group, open.iter().copied());
+    let (open, pager) = page.paginate("open", open);
+    let related = federation::related(&mut page, group);
+    export_documents(&mut page, group);
+    let charter = &about.charter.charter;
+    let usual = charter.procedures.last().and_then(|last| last.round());
+    let feed = |key, file| req.nav_link(key, req.feed_url(&paths::below(group.address(), file)));
+    let documents = about.documents.iter().map(|one| Text {
+        text: words.foreign(&one.title),
+        ..Text::uri(&one.uri)
+    });
+    page.screen(&Screen {
+        req,
+        path: paths::group(group.address()),
+        address: group.address(),
+        tiles: tiles(req, group),
+        open: open
+            .into_iter()
+            .map(|one| cards::proposal(req, group, one))
+            .collect(),
+        pager,
+        nothing_open: EmptyState {
+            icon: Icon::Vote,
+            text: req.t("no-open-proposals"),
+            action: None,
+        },
+        decided: decided
+            .map(|one| cards::proposal(req, group, one))
+            .collect(),
+        map: MapNode::of(req, group),
+        usual_rule: usual.map(|round| words.rule(&round.rule)),
+        ends: (charter.sunset)
+            .map(|at| say!(words, "group-ends", at = words.moment(at, req.now()))),
+        officers: officers(req, group),
+        related,
+        documents: documents.collect(),
+        feeds: [
+            feed("col-feed", "feed.atom"),
+            feed("col-calendar", "calendar.ics"),
+        ],
+    });
     page.finish()
 }
 
-/// Summarises each of the group's other pages in one line.
-fn summary(page: &mut Page<'_>, group: &Group) {
-    let (req, words, about) = (page.req, &page.req.words, &group.state.about);
-    let to = |page, text| Text::link(text, paths::below(group.address(), page));
-    let purpose = about
-        .documents
+fn tiles(req: &RequestContext, group: &Group) -> Vec<Tile> {
+    let words = &req.words;
+    let tile = |key, page, figure, note| Tile {
+        title: req.nav_link(key, paths::below(group.address(), page)),
+        figure,
+        note,
+    };
+    let voting = group.state.about.group.electorate.seats;
+    let (members, voting) = (
+        group.state.seats.held().count(),
+        say!(words, "count-voting", count = voting),
+    );
+    let funds = super::treasury::sums(group).into_iter();
+    let funds = words.list(funds.map(|sum| words.money(&sum.common_fund)));
+    let decided = group.proposals().rev().filter(|one| one.receipt.is_some());
+    let decided: Vec<_> = decided.take(TURNOUT_SAMPLE).map(|one| &one.view).collect();
+    let voted: u128 = decided.iter().map(|view| view.tally.seats.present()).sum();
+    let asked: u128 = decided
         .iter()
-        .find(|one| one.kind == DocumentKind::Purpose);
-    let fund: Vec<_> = super::treasury::sums(group)
-        .into_iter()
-        .map(|sum| sum.common_fund)
-        .collect();
-    let vacancies: u32 = about.roles.iter().map(|role| role.vacancies).sum();
-    let rule = about
-        .charter
-        .charter
-        .procedures
-        .last()
-        .and_then(|last| last.round());
-    page.facts([
-        (
-            "purpose",
-            purpose
-                .map(|one| Text {
-                    text: words.foreign(&one.title),
-                    ..Text::uri(&one.uri)
-                })
-                .unwrap_or_default(),
-        ),
-        (
-            "members",
-            to(
-                "seats",
-                say!(
-                    words,
-                    "seats-in-short",
-                    voting = about.group.electorate.seats,
-                    all = group.state.seats.held().count()
-                ),
-            ),
-        ),
-        (
-            "usual-rule",
-            rule.map(|round| to("charter", words.rule(&round.rule)))
-                .unwrap_or_default(),
-        ),
-        ("common-fund", to("treasury", words.coins(&fund))),
-        (
-            "vacancies",
-            if vacancies > 0 {
-                to("roles", vacancies.to_string())
-            } else {
-                Text::default()
-            },
-        ),
-        ("health", to("health", health::summary(req, group))),
-        (
-            "ends",
-            about
-                .charter
-                .charter
-                .sunset
-                .map(|at| req.when(at))
-                .unwrap_or_default(),
-        ),
-        ("address", Text::code(group.address())),
-    ]);
+        .map(|view| u128::from(view.electorate.seats))
+        .sum();
+    let turnout = (100 * voted).checked_div(asked).map(|percent| {
+        let note = say!(words, "turnout-sample", count = decided.len());
+        tile(
+            "turnout",
+            "health",
+            say!(words, "ratio-percent", percent = percent),
+            note,
+        )
+    });
+    let first = [
+        tile("page-seats", "seats", members.to_string(), voting),
+        tile("available", "treasury", funds, req.t("in-common-fund")),
+    ];
+    first.into_iter().chain(turnout).collect()
 }
 
-/// Lists the adopted documents, and the agreement that meets each requirement.
-fn documents(page: &mut Page<'_>, group: &Group) {
+fn officers(req: &RequestContext, group: &Group) -> Vec<ProposalCard> {
+    let (words, roles) = (&req.words, group.state.about.roles.iter());
+    let holders = roles.flat_map(|role| role.holders.iter().map(move |holder| (role, holder)));
+    let cards = holders.map(|(role, holder)| {
+        let label = req.member_name(group, holder.seat);
+        let until = holder
+            .until
+            .map(|at| say!(words, "until", at = words.day(at, req.now())));
+        ProposalCard {
+            avatar: Some(Avatar::person(&label)),
+            title: Link {
+                label,
+                href: paths::seat(group.address(), holder.seat),
+            },
+            details: [words.foreign(&role.role.name)]
+                .into_iter()
+                .chain(until)
+                .collect(),
+            bar: None,
+            chip: None,
+            action: None,
+        }
+    });
+    cards.collect()
+}
+
+/// Exports the adopted documents, and the agreement that meets each requirement.
+fn export_documents(page: &mut Page<'_>, group: &Group) {
     let (req, words, about) = (page.req, &page.req.words, &group.state.about);
-    page.table(
+    page.export(
         "documents",
         ["document", "version", "proposal", "hash"],
         &about.documents,
@@ -140,64 +187,10 @@ fn documents(page: &mut Page<'_>, group: &Group) {
         .documents
         .iter()
         .flat_map(|document| &document.answers);
-    page.table("answers", ["requirement", "agreement"], answers, |one| {
+    page.export("answers", ["requirement", "agreement"], answers, |one| {
         [
             words.foreign(&one.requirement).into(),
             Text::uri(&one.agreement),
         ]
     });
-}
-
-fn links(page: &mut Page<'_>, group: &Group) {
-    let (req, about) = (page.req, &group.state.about);
-    let below = group
-        .state
-        .seats
-        .held()
-        .filter_map(|seat| Some(("below", *seat.holder.keys().first()?, seat.link?)));
-    let links = (about
-        .uplinks
-        .iter()
-        .map(|link| ("above", link.group.as_str(), link.state)))
-    .chain(below)
-    .chain(
-        about
-            .houses
-            .iter()
-            .map(|link| ("house", link.group.as_str(), link.state)),
-    )
-    .chain(
-        about
-            .reviewed
-            .iter()
-            .map(|link| ("reviewed", link.group.as_str(), link.state)),
-    )
-    .chain(
-        about
-            .subgroups
-            .iter()
-            .map(|one| ("founded", one.group.as_str(), LinkState::Linked)),
-    )
-    .chain(
-        req.model
-            .group(&about.group.founder)
-            .map(|parent| ("founder", parent.address(), LinkState::Linked)),
-    );
-    page.table(
-        "links",
-        ["group", "relation", "status"],
-        links,
-        |(relation, other, state)| {
-            let state = if state == LinkState::Linked {
-                "link-linked"
-            } else {
-                "link-offered"
-            };
-            [
-                req.group_link(other),
-                req.words.term("relation", relation).into(),
-                req.say(state),
-            ]
-        },
-    );
 }

@@ -110,25 +110,6 @@ fn delays(page: &mut Page<'_>, group: &Group) {
     );
 }
 
-pub(super) fn summary(req: &RequestContext, group: &Group) -> String {
-    let receipts = group.proposals().filter_map(|one| one.receipt.as_ref());
-    let quorate = receipts
-        .clone()
-        .filter(|receipt| receipt.outcome != Outcome::NoQuorum)
-        .count();
-    let stuck = group
-        .proposals()
-        .filter(|one| is_near_deadlock(one, req.now()))
-        .count();
-    say!(
-        req.words,
-        "health-in-short",
-        quorate = quorate,
-        all = receipts.count(),
-        stuck = stuck
-    )
-}
-
 /// Whether a proposal is blocked, or is tied or short of its quorum in the last quarter of its voting period.
 fn is_near_deadlock(Proposal { view, .. }: &Proposal, now: u64) -> bool {
     let is_late =

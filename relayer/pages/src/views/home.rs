@@ -1,227 +1,191 @@
-//! The home page: what needs the member's attention across all their groups.
+//! A member's home page: what needs them, what is coming up, and what was decided.
 
-use cosmwasm_std::Coin;
-use folkmoot_api::msg::{Claimant, SeatView};
-use folkmoot_journal::{Group, InboxItem, Matter, Topic};
-use folkmoot_words::{Words, say};
+use std::cmp::Reverse;
 
+use askama::Template;
+use folkmoot_journal::{Group, InboxItem, Proposal};
+use folkmoot_words::say;
+
+use super::holdings::holdings;
+use super::{cards, groups, inbox, landing, proposals};
+use crate::discussion::{self, mentions};
+use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::ui::{Form, Page, Text};
+use crate::ui::{EmptyState, Form, Icon, Link, Page, Pager, Progress, ProposalCard, Timeline};
 
-pub(crate) fn show(req: &RequestContext) -> Reply {
-    if req.wallet.is_none() {
-        return super::landing::show(req);
-    }
+/// The most entries in each of the lists other than the inbox.
+const MAX_LISTED: usize = 6;
+
+#[derive(Template)]
+#[template(path = "screens/home.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    greeting: String,
+    summary: String,
+    inbox: Vec<ProposalCard>,
+    pager: Pager,
+    nothing: EmptyState,
+    /// Offered to a member who isn't signed in, because their inbox lacks polls and comments.
+    sign_in: Option<Link>,
+    /// The key that a visitor without a group must send to one.
+    key: Option<&'a str>,
+    comments: Vec<ProposalCard>,
+    decided: Vec<ProposalCard>,
+    mark_seen: Option<Form<'a>>,
+    coming_up: Timeline,
+    groups: Vec<ProposalCard>,
+}
+
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let Some(wallet) = &req.wallet else {
+        return landing::show(req);
+    };
+    let (words, seats, items) = (&req.words, req.seats(), req.model.inbox(wallet.key()));
     let mut page = Page::named(req, "home");
     crate::signing::warn_if_unsynced(&mut page);
-    let key = req
-        .wallet
-        .as_ref()
-        .map(ToString::to_string)
-        .unwrap_or_default();
-    let mine: Vec<_> = req.model.seats_of(&key).collect();
-    let needs = req.model.inbox(&key);
-    if mine.is_empty() {
-        // The new wallet of a recovery has no seat yet.
-        if !needs.is_empty() {
-            inbox(&mut page, needs);
+    let mut comments = Vec::new();
+    for (group, seat) in &seats {
+        proposals::unreadable(&mut page, group);
+        if req.signed_in().is_some() {
+            comments.extend(mentions::addressed_to(req, group, seat).await?);
         }
-        welcome(&mut page);
-    } else {
-        for (group, _) in &mine {
-            super::proposals::unreadable(&mut page, group);
-        }
-        inbox(&mut page, needs);
-        decided(&mut page, &mine);
-        let held = mine.iter().flat_map(|(group, seat)| {
-            holdings(req, group, seat)
-                .into_iter()
-                .map(move |one| (group, one))
-        });
-        page.table(
-            "mine",
-            ["group", "what", "until"],
-            held,
-            |(group, (what, until))| {
-                [
-                    req.group_link(group.address()),
-                    what,
-                    until.map(|at| req.when(at)).unwrap_or_default(),
-                ]
-            },
-        );
     }
-    let mut groups: Vec<_> = req.model.groups.values().collect();
-    groups.sort_by_key(|group| group.name());
-    page.table("groups", ["group", "members", "open"], groups, |group| {
-        let open = group
-            .proposals()
-            .filter(|one| one.until().is_some())
-            .count();
-        [
-            req.group_link(group.address()),
-            Text::of(group.state.about.group.core_seats),
-            Text::of(open),
-        ]
+    let inbox = inbox::all(req, &items).await?;
+    let summary = match inbox.len() {
+        0 => String::new(),
+        count => say!(words, "home-summary", count = count),
+    };
+    let (inbox, pager) = page.paginate("needs", inbox);
+    let (decided, mark_seen) = decided(&mut page);
+    export(&mut page, wallet.key(), &items);
+    page.screen(&Screen {
+        req,
+        greeting: match seats.first() {
+            Some((_, seat)) => say!(words, "home-greeting", name = words.foreign(&seat.name)),
+            None => req.t("page-home"),
+        },
+        summary,
+        inbox,
+        pager,
+        nothing: EmptyState {
+            icon: Icon::Inbox,
+            text: req.t("none-needs"),
+            action: None,
+        },
+        sign_in: (req.signed_in().is_none() && !seats.is_empty())
+            .then(|| req.nav_link("home-sign-in", paths::wallet("/"))),
+        key: seats.is_empty().then(|| wallet.key()),
+        comments,
+        decided,
+        mark_seen,
+        coming_up: coming_up(req).await?,
+        groups: seats
+            .iter()
+            .map(|(group, _)| ProposalCard {
+                chip: None,
+                ..groups::card(req, group)
+            })
+            .collect(),
     });
     page.finish()
 }
 
-fn inbox(page: &mut Page<'_>, needs: Vec<InboxItem<'_>>) {
-    let req = page.req;
-    page.table(
-        "needs",
-        ["what", "about", "group", "until"],
-        needs,
-        |need| {
-            [
-                req.words.term("need", need.topic.as_str()).into(),
-                subject(&req.words, &need),
-                req.group_link(need.group.address()),
-                (need.deadline(req.model.now.at).map(|at| req.when(at))).unwrap_or_default(),
-            ]
-        },
-    );
-}
-
-fn welcome(page: &mut Page<'_>) {
-    let req = page.req;
-    page.say("welcome");
-    if let Some(wallet) = &req.wallet {
-        page.say("no-seat-anywhere");
-        page.text(Text::code(wallet));
-    }
-    let playground = req
-        .site
-        .playground
-        .get()
-        .map(|_| req.link("try-a-vote", "/playground"));
-    page.buttons(
-        playground
-            .into_iter()
-            .chain([req.link("choose-wallet", "/wallet")]),
-    );
-}
-
-/// Returns an inbox item's subject, linked to the page where the member can deal with it.
-pub(crate) fn subject(words: &Words, need: &InboxItem<'_>) -> Text {
-    let group = need.group.address();
-    let path = match (need.proposal(), need.topic) {
-        (Some(one), _) => paths::proposal(group, one.view.proposal),
-        (_, Topic::Matter(Matter::Notice(_))) => paths::below(group, "house"),
-        (_, Topic::Matter(Matter::Nomination(_))) => paths::below(group, "roles"),
-        _ => paths::seat(group, need.seat),
-    };
-    Text::link(words.foreign(&need.subject()), path)
-}
-
-fn decided(page: &mut Page<'_>, mine: &[(&Group, &SeatView)]) {
+/// Returns the latest decisions that the member hasn't marked as seen, and the form for doing so.
+fn decided<'a>(page: &mut Page<'a>) -> (Vec<ProposalCard>, Option<Form<'a>>) {
     let req = page.req;
     let seen: u64 = req.cookie("seen").parse().unwrap_or_default();
-    let groups = mine.iter().filter(|(_, seat)| seat.left_at.is_none());
-    let all = groups.flat_map(|(group, _)| {
-        group
-            .proposals()
-            .filter_map(move |one| Some((one.receipt.as_ref()?.decided_at, *group, one)))
+    let all = req.seats().into_iter().flat_map(|(group, _)| {
+        let decided = move |one: &'a Proposal| Some((one.receipt.as_ref()?.decided_at, group, one));
+        group.proposals().filter_map(decided)
     });
-    let mut new: Vec<_> = all.filter(|(at, ..)| *at > seen).collect();
-    new.sort_by_key(|(at, ..)| std::cmp::Reverse(*at));
-    // The form's ID includes the latest decision's time, so decisions made after the page was shown aren't marked as
-    // seen.
-    let form = new
-        .first()
-        .map(|(at, ..)| (Form::about(req, "seen", at), *at));
-    page.table(
+    let mut new: Vec<(u64, &Group, &Proposal)> = all.filter(|(at, ..)| *at > seen).collect();
+    new.sort_by_key(|(at, ..)| Reverse(*at));
+    page.export(
         "decided",
         ["proposal", "group", "status", "when"],
-        new,
-        |(at, group, proposal)| {
+        &new,
+        |(at, group, one)| {
             [
-                req.proposal_link(group, proposal),
+                req.proposal_link(group, one),
                 req.group_link(group.address()),
-                req.status(proposal.view.status),
-                req.when(at),
+                req.status(one.view.status),
+                req.when(*at),
             ]
         },
     );
-    match form {
-        Some((form, at)) if form.is_sent() => page.attempt(Ok(Answer::Redirect(
-            "/".to_owned(),
-            vec![("seen", at.to_string())],
-        ))),
-        Some((form, _)) => page.form(form),
-        None => {}
-    }
+    // The form's ID includes the latest decision's time, so decisions made after the page was shown aren't marked as
+    // seen.
+    let form = new.first().map(|(at, ..)| {
+        let form = Form::about(req, "seen", at);
+        if form.is_sent() {
+            page.attempt(Ok(Answer::Redirect(
+                "/".to_owned(),
+                vec![("seen", at.to_string())],
+            )));
+        }
+        form
+    });
+    let latest = new.iter().take(MAX_LISTED);
+    (
+        latest
+            .map(|(_, group, one)| cards::proposal_with_group(req, group, one))
+            .collect(),
+        form,
+    )
 }
 
-/// Lists a seat and its roles, delegations, stakes and claims, each with its end time.
-pub(super) fn holdings(
-    req: &RequestContext,
-    group: &Group,
-    seat: &SeatView,
-) -> Vec<(Text, Option<u64>)> {
-    let (words, id) = (req.words.within(group.address()), seat.seat);
-    let (about, treasury) = (&group.state.about, &group.state.treasury);
-    let mut all = Vec::new();
-    let mut add = |text, page: &str, until| {
-        all.push((Text::link(text, paths::below(group.address(), page)), until))
-    };
-    add(
-        say!(words, "has-seat", seat = words.seat(id)),
-        &format!("seats/{id}"),
-        seat.left_at,
-    );
-    if about.representatives.contains(&id) {
-        add(say!(words, "has-representation"), "seats", None);
-    }
-    for role in &about.roles {
-        for holder in role.holders.iter().filter(|holder| holder.seat == id) {
-            add(
-                say!(words, "has-role", role = words.quoted(&role.role.name)),
-                "roles",
-                holder.until,
-            );
+/// Lists the member's next meetings, and the ends of their terms, delegations and funding cycles.
+async fn coming_up(req: &RequestContext) -> Result<Timeline, Refusal> {
+    let (words, mut all) = (&req.words, Vec::new());
+    for (group, seat) in req.seats() {
+        let ends = holdings(req, group, seat).into_iter();
+        all.extend(ends.filter_map(|(what, until)| {
+            Some((until?, say!(words, "home-ends", what = what.text), group))
+        }));
+        if req.signed_in().is_some() {
+            let meetings = discussion::meetings(req, group).await?.into_iter();
+            all.extend(meetings.map(|one| (one.at, words.foreign(&one.title), group)));
         }
     }
-    for given in about
-        .delegations
-        .iter()
-        .filter(|given| given.until > req.now() && [given.seat, given.to].contains(&id))
-    {
-        let (key, other) = if given.seat == id {
-            ("has-delegated", given.to)
-        } else {
-            ("has-delegator", given.seat)
-        };
-        add(
-            say!(words, key, seat = words.seat(other)),
-            "delegations",
-            Some(given.until),
+    all.retain(|(at, ..)| *at > req.now());
+    all.sort_by_key(|(at, ..)| *at);
+    let steps = all.into_iter().take(MAX_LISTED).map(|(at, what, group)| {
+        let detail = format!(
+            "{} · {}",
+            words.moment(at, req.now()),
+            words.foreign(group.name())
         );
-    }
-    for stake in treasury.stakes.get(&id).into_iter().flatten() {
-        let coins = |amount| words.coin(&Coin::new(amount, &stake.denom));
-        if !stake.free.is_zero() {
-            add(
-                say!(words, "has-stake", coins = coins(stake.free)),
-                "treasury",
-                None,
-            );
-        }
-        if let Some(part) = &stake.committed {
-            let share = coins(part.share);
-            let said = say!(words, "has-share", coins = share, cycle = part.cycle);
-            add(said, "treasury", Some(part.ends_at));
-        }
-    }
-    for claim in treasury
-        .claims
-        .iter()
-        .filter(|claim| claim.claimant == Claimant::Seat(id))
-    {
-        let said = say!(words, "has-claim", coins = words.coin(&claim.amount));
-        add(said, "treasury", None);
-    }
-    all
+        (Progress::Later, what, detail)
+    });
+    Ok(Timeline(steps.collect()))
+}
+
+fn export(page: &mut Page<'_>, wallet: &str, items: &[InboxItem<'_>]) {
+    let req = page.req;
+    let when = |at: Option<u64>| at.map(|at| req.when(at)).unwrap_or_default();
+    page.export(
+        "needs",
+        ["what", "about", "group", "until"],
+        items,
+        |item| {
+            [
+                req.words.term("need", item.topic.as_str()).into(),
+                inbox::subject(&req.words, item),
+                req.group_link(item.group.address()),
+                when(item.deadline(req.now())),
+            ]
+        },
+    );
+    let held = req.model.seats_of(wallet).flat_map(|(group, seat)| {
+        let held = holdings(req, group, seat).into_iter();
+        held.map(move |one| (group, one))
+    });
+    page.export(
+        "mine",
+        ["group", "what", "until"],
+        held,
+        |(group, (what, until))| [req.group_link(group.address()), what, when(until)],
+    );
+    groups::export(page);
 }

@@ -1,18 +1,33 @@
 //! The list of a group's proposals, with its filter.
 
+use askama::Template;
+use folkmoot_api::msg::TextView;
 use folkmoot_chain::folded;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 
+use super::cards;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Form, Page};
+use crate::ui::{EmptyState, Form, Icon, Page, Pager, ProposalCard, Text};
+
+const COLUMNS: [&str; 4] = ["proposal", "status", "turnout", "until"];
+
+#[derive(Template)]
+#[template(path = "screens/proposals.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    propose: String,
+    filter: Form<'a>,
+    proposals: Vec<ProposalCard>,
+    pager: Pager,
+    empty: EmptyState,
+}
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
     let group = req.group()?;
     let mut page = Page::named(req, "proposals");
     unreadable(&mut page, group);
-    page.buttons([req.link("page-propose", paths::below(group.address(), "propose"))]);
     let mut form = Form::filter(req);
     let wanted = form.term(
         "show",
@@ -20,9 +35,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         |word| word,
     );
     let sought = folded(&form.line("search", usize::MAX).unwrap_or_default());
-    if !page.filter(form) {
-        return page.finish();
-    }
+    page.check(&form);
     let own = req.seat_in(group).map(|seat| seat.seat);
     let is_wanted = |one: &&Proposal| match wanted {
         Some("open") => one.until().is_some(),
@@ -32,16 +45,64 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
             Status::Passed | Status::Executed | Status::ExecutionFailed
         ),
         Some("failed") => one.view.status.is_final() && one.view.status != Status::Executed,
-        Some(_) => one.mirrors().is_some() || !one.asks.is_empty(),
+        Some(_) => cards::is_joint(one),
         None => true,
     };
-    let found = group
-        .proposals()
-        .rev()
-        .filter(is_wanted)
-        .filter(|one| folded(&one.view.title).contains(&sought));
-    table(&mut page, "proposals", group, found);
+    let found = group.proposals().rev().filter(is_wanted);
+    let found: Vec<_> = match form.has_errors() {
+        true => Vec::new(),
+        false => found
+            .filter(|one| matches(req, group, one, &sought))
+            .collect(),
+    };
+    if !form.has_errors() {
+        export(&mut page, "proposals", group, found.iter().copied());
+    }
+    let (shown, pager) = page.paginate("proposals", found);
+    page.screen(&Screen {
+        req,
+        propose: paths::below(group.address(), "propose"),
+        filter: form,
+        proposals: shown
+            .into_iter()
+            .map(|one| cards::proposal(req, group, one))
+            .collect(),
+        pager,
+        empty: EmptyState {
+            icon: Icon::Vote,
+            text: req.t("none-proposals"),
+            action: None,
+        },
+    });
     page.finish()
+}
+
+/// Whether the title or description contains `sought`, which is [`folded`].
+pub(super) fn matches(
+    req: &RequestContext,
+    group: &Group,
+    proposal: &Proposal,
+    sought: &str,
+) -> bool {
+    let is_in_text = || {
+        // Verifying a mirror's text would hash it, which is too slow for every proposal in a search.
+        let (_, original) = req
+            .model
+            .original(group, proposal)
+            .unwrap_or((group, proposal));
+        matches!(&original.content.text, TextView::Stored { text } if folded(text).contains(sought))
+    };
+    sought.is_empty() || folded(&proposal.view.title).contains(sought) || is_in_text()
+}
+
+pub(super) fn export<'a>(
+    page: &mut Page<'_>,
+    id: &'static str,
+    group: &Group,
+    proposals: impl Iterator<Item = &'a Proposal>,
+) {
+    let req = page.req;
+    page.export(id, COLUMNS, proposals, |one| row(req, group, one));
 }
 
 pub(super) fn table<'a>(
@@ -51,32 +112,23 @@ pub(super) fn table<'a>(
     proposals: impl Iterator<Item = &'a Proposal>,
 ) {
     let req = page.req;
-    page.table(
-        id,
-        ["proposal", "status", "turnout", "until"],
-        proposals,
-        |one| {
-            let (view, decided) = (
-                &one.view,
-                one.receipt.as_ref().map(|receipt| receipt.decided_at),
-            );
-            let turnout = folkmoot_words::say!(
-                req.words,
-                "of",
-                part = view.tally.seats.present(),
-                all = view.electorate.seats
-            );
-            [
-                req.proposal_link(group, one),
-                req.status(view.status),
-                turnout.into(),
-                one.until()
-                    .or(decided)
-                    .map(|at| req.when(at))
-                    .unwrap_or_default(),
-            ]
-        },
-    );
+    page.table(id, COLUMNS, proposals, |one| row(req, group, one));
+}
+
+fn row(req: &RequestContext, group: &Group, proposal: &Proposal) -> [Text; 4] {
+    let view = &proposal.view;
+    let decided = proposal.receipt.as_ref().map(|receipt| receipt.decided_at);
+    let (part, all) = (view.tally.seats.present(), view.electorate.seats);
+    [
+        req.proposal_link(group, proposal),
+        req.status(view.status),
+        folkmoot_words::say!(req.words, "of", part = part, all = all).into(),
+        proposal
+            .until()
+            .or(decided)
+            .map(|at| req.when(at))
+            .unwrap_or_default(),
+    ]
 }
 
 /// Warns about proposals that the journal can't decode, which are missing from every table.

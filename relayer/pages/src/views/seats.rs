@@ -1,4 +1,4 @@
-//! The list of members, and each member's page.
+//! A member's page.
 
 use folkmoot_api::msg::{KeysView, PendingChange, Recovery, RecoveryState, SeatView};
 use folkmoot_api::wallet::Holder;
@@ -6,43 +6,12 @@ use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
-use super::home::holdings;
+use super::holdings::holdings;
 use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Page, Text};
 
-pub(crate) fn list(req: &RequestContext) -> Reply {
-    let group = req.group()?;
-    let mut page = Page::named(req, "seats");
-    page.buttons(["admit", "admit-group"].map(|kind| req.propose_link(group, kind, &[])));
-    page.table(
-        "seats",
-        ["member", "standing", "weight", "since", "wallet"],
-        group.state.seats.held(),
-        |seat| {
-            let keys = Text::code(seat.holder.keys().join(" "));
-            [
-                req.seat_link(group, seat.seat),
-                standing(req, group, seat),
-                Text::of(seat.weight),
-                req.instant(seat.since),
-                keys,
-            ]
-        },
-    );
-    let former = group
-        .state
-        .seats
-        .all()
-        .iter()
-        .filter_map(|seat| Some((seat.seat, seat.left_at?)));
-    page.table("former", ["member", "until"], former, |(seat, at)| {
-        [req.seat_link(group, seat), req.instant(at)]
-    });
-    page.finish()
-}
-
-fn standing(req: &RequestContext, group: &Group, seat: &SeatView) -> Text {
+pub(super) fn standing(req: &RequestContext, group: &Group, seat: &SeatView) -> Text {
     let represents = group
         .state
         .about

@@ -24,3 +24,166 @@ count-open = { $count ->
         [one] 1 propuesta abierta
        *[other] { $count } propuestas abiertas
     }
+count-voted = han votado { $part } de { $all }
+
+## A proposal
+
+closes = cierra: { $at }
+proposed-by = Propuesta de { $name }, { $day }
+asked-by = Consulta de { $name }, { $day }
+a-non-member = alguien ajeno al grupo
+pay-member = Pagar { $coins } a { $name }
+pay-group = Pagar { $coins } al grupo { $name }
+pay-outside = Pagar { $coins } a esta cuenta externa:
+timeline = Calendario
+next-open = Se cierra la votación
+next-resolving = Se resuelven las objeciones
+next-delayed = Termina el periodo de espera
+next-referred = Termina la revisión
+later-delay = Periodo de espera
+later-review = Revisión de las partes interesadas
+later-roll-up = Se cuenta el voto del grupo
+later-by = Como muy tarde: { $at }
+later-execution = Se ejecuta la decisión
+later-automatic = Automáticamente, si se aprueba
+see-who-voted = Ver quién ha votado
+has-not-voted = sin votar
+verify-decision = Verificar esta decisión: regla exacta, hashes y bloques
+
+## Voting
+
+cast-vote = Votar
+add-a-reason = Añadir un motivo
+change-vote = Cambiar mi voto
+sign-in-to-vote = Inicia sesión para votar
+vote-public-final = Tu voto es público y no podrás cambiarlo.
+vote-public-changeable = Tu voto es público. Puedes cambiarlo hasta el cierre.
+vote-sending = Enviando tu voto…
+vote-not-sent = No hemos podido confirmar tu voto. Comprueba la conexión y recarga la página.
+you-voted-in = Has votado { $vote } en { $group }.
+see-receipt = Ver mi recibo
+own-vote-closed = La votación ya ha terminado en tu grupo.
+
+## Results
+
+votes-so-far = Votos hasta ahora
+outlook-passing = va camino de aprobarse
+outlook-failing = por ahora no se aprueba
+outlook-too-few = faltan votos
+outcome-passed = Aprobada
+outcome-rejected = Rechazada
+outcome-no_quorum = Participación insuficiente
+outcome-blocked = Bloqueada
+outcome-undecided = Sin decidir
+outcome-in = { $outcome } en { $group }
+meter-no-votes = Sin votos a favor ni en contra
+meter-support-members = { $percent } % a favor
+meter-support-votes = { $percent } % de los votos a favor
+meter-support-all-members = { $percent } % de todos los miembros a favor
+meter-support-all-votes = { $percent } % de todos los votos posibles a favor
+meter-turnout-members = Han votado { $part } de { $all }
+meter-turnout-votes = { $part } de { $all } votos emitidos
+meter-needs = necesita { $needed }
+meter-consent = se decide por consentimiento
+
+## Joint decisions
+
+stage-permission = Paso 1 de 2: permiso para proponer
+stage-joint = Decisión conjunta
+permission-explained = Esta votación solo decide si tu grupo lo propone a { $group }. Si es así, todos los grupos, también el tuyo, votarán después la decisión conjunta.
+go-to-joint-decision = Ir al paso 2, la decisión conjunta.
+done-in-joint-group = Es una decisión de { $group }.
+on-behalf = Votas como miembro de { $group }, que después vota en nombre de todos.
+groups-voting = Cómo votan los grupos
+including-you = { $members }, tú entre ellos
+group-voted = voto: { $vote }
+no-vote-yet = sin voto
+groups-hidden = { $count ->
+        [one] No se muestra 1 grupo más
+       *[other] No se muestran { $count } grupos más
+    }
+delivery-due = Su voto debe llegar antes de: { $at }
+delivery-counted = Contado: { $at }
+delivery-late = Llegó tarde: { $at }
+delivery-superseded = Llegó cuando la decisión ya había terminado: { $at }
+delivery-moot = Llegó cuando el grupo no tenía voto: { $at }
+
+## Discussion and search
+
+proposer = proponente
+reply = Responder
+post-reply = Publicar respuesta
+add-a-comment = Escribe un comentario
+comment-help = Solo los miembros y quien aloja este sitio pueden leer los comentarios. Puedes usar **negrita**, *cursiva*, listas y @Nombre Completo.
+discussion-members-only = Solo los miembros de este grupo pueden leer su debate.
+sign-in-to-read = Inicia sesión para leerlo.
+comments = Comentarios
+search-everything = Buscar decisiones y comentarios
+search-prompt = Busca en los títulos, descripciones y comentarios de todos tus grupos.
+search-nothing = No hay resultados.
+search-needs-group = La búsqueda abarca tus propios grupos. Para buscar en otro grupo, abre sus decisiones.
+
+## Home
+
+home-greeting = Hola, { $name }
+home-summary = { $count ->
+        [one] Tienes una cosa pendiente.
+       *[other] Tienes { $count } cosas pendientes.
+    }
+home-sign-in = Inicia sesión para ver también encuestas, reuniones y comentarios.
+home-browse = Ver los grupos de este sitio
+home-comments = Comentarios para ti
+home-decided = Decidido recientemente
+home-coming-up = Próximamente
+home-ends = Termina: { $what }
+inbox-answer = Responder
+inbox-review = Revisar
+inbox-invitation = Invitación para unirse a { $group }
+
+## A group
+
+no-open-proposals = No hay propuestas abiertas.
+count-voting = { $count ->
+        [one] 1 puede votar
+       *[other] { $count } pueden votar
+    }
+count-votes = { $count ->
+        [one] 1 voto
+       *[other] { $count } votos
+    }
+available = Disponible
+in-common-fund = en el fondo general
+turnout = Participación
+turnout-sample = { $count ->
+        [one] en la última decisión
+       *[other] en las últimas { $count } decisiones
+    }
+how-we-decide = Cómo decidimos
+most-proposals = Para la mayoría de las propuestas
+read-the-rules = Leer las reglas
+group-ends = Este grupo termina: { $at }.
+officers = Cargos
+member-groups = Grupos miembros
+on-another-site = Alojado en otro sitio
+invited = invitado
+verify-group = Verificar la dirección de este grupo
+
+## Members
+
+search-members = Buscar miembros
+member-joined = Alta: { $day }
+member-left = Baja: { $day }
+add-members = Añadir miembros
+add-members-how = Envía el enlace de invitación a quien quiera entrar. Después el grupo vota su admisión.
+get-invitation-link = Obtener el enlace de invitación
+
+## New proposal
+
+menu-statement = Acordar algo, sin mover dinero.
+menu-spend = Pagar una factura o reembolsar a un miembro.
+menu-admit = Dejar que alguien entre en el grupo.
+menu-poll = Ofrecer varias opciones o candidaturas. El resultado no es vinculante.
+menu-rule = Cambiar cuántos deben votar o estar de acuerdo, o el plazo.
+menu-document = Aprobar un acta, unos estatutos o un acuerdo.
+menu-start-poll = Crear una encuesta o elección
+menu-more = Más tipos de propuesta

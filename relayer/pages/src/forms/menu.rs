@@ -1,0 +1,110 @@
+//! The "New proposal" screen: the six usual kinds, and the others that apply to the group under "More".
+
+use askama::Template;
+use folkmoot_api::msg::LinkState;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::Outcome;
+
+use super::actions::KINDS;
+use crate::paths;
+use crate::request::{Reply, RequestContext};
+use crate::ui::{Icon, Page, Text};
+
+/// The kinds that are shown first. A poll is not a proposal, but members look for it here.
+const USUAL: [(&str, Icon); 6] = [
+    ("statement", Icon::Vote),
+    ("spend", Icon::Money),
+    ("admit", Icon::Members),
+    ("poll", Icon::Comment),
+    ("rule", Icon::Rules),
+    ("document", Icon::Document),
+];
+/// Templates for common proposals, each with the form that it uses.
+const TEMPLATES: [(&str, &str); 4] = [
+    ("invoice", "spend"),
+    ("expenses", "spend"),
+    ("newcomer", "admit"),
+    ("minutes", "document"),
+];
+
+#[derive(Template)]
+#[template(path = "screens/new_proposal.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    title: String,
+    /// The link for changing only the words, when a proposal is being amended.
+    reword: Option<Text>,
+    /// Each link has its description as its note.
+    usual: Vec<(Icon, Text)>,
+    /// Further kinds, by topic.
+    more: Vec<(String, Vec<Text>)>,
+}
+
+pub(crate) fn show(req: &RequestContext) -> Reply {
+    let (group, words) = (req.group()?, &req.words);
+    let amends = req
+        .amended(group)
+        .map(|_| ("amends", req.query_param("amends")));
+    let link = |kind| req.propose_link(group, kind, amends.as_slice());
+    let usual = USUAL.into_iter().filter_map(|(kind, icon)| {
+        let link = match kind {
+            "poll" if amends.is_some() => return None,
+            "poll" => req.link("menu-start-poll", paths::below(group.address(), "polls")),
+            kind => link(kind),
+        };
+        Some((icon, link.noted(words.term("menu", kind))))
+    });
+    let templates = TEMPLATES
+        .iter()
+        .filter(|_| amends.is_none())
+        .map(|(name, kind)| {
+            let [title, text] = ["template", "outline"].map(|part| words.term(part, name));
+            let form = req.propose_link(group, kind, &[("title", &title), ("text", &text)]);
+            Text {
+                text: title,
+                ..form
+            }
+        });
+    let mut more = vec![(req.t("topic-templates"), templates.collect::<Vec<_>>())];
+    for (topic, kinds) in KINDS {
+        let kinds = kinds.iter().map(|(kind, _)| *kind);
+        let kinds = kinds
+            .filter(|kind| USUAL.iter().all(|(usual, _)| usual != kind) && applies(kind, group));
+        more.push((req.t(topic), kinds.map(link).collect()));
+    }
+    more.retain(|(_, links)| !links.is_empty());
+    let title = req.t(amends.map_or("page-propose", |_| "propose-amend"));
+    let mut page = Page::new(req, title.clone());
+    page.screen(&Screen {
+        req,
+        title,
+        reword: amends.map(|_| link("reword")),
+        usual: usual.collect(),
+        more,
+    });
+    page.finish()
+}
+
+/// Whether a kind of proposal has anything to act on. The forms of the others still open at their addresses.
+fn applies(kind: &str, group: &Group) -> bool {
+    let about = &group.state.about;
+    let is_pending =
+        |one: &Proposal| one.view.outcome == Outcome::Passed && !one.view.status.is_final();
+    match kind {
+        "rescind" => group.proposals().any(is_pending),
+        "appoint" => !about.roles.is_empty(),
+        "apprentice" => about.roles.iter().any(|role| role.role.apprentice),
+        "release" => {
+            !about.representatives.is_empty()
+                || about.roles.iter().any(|role| !role.holders.is_empty())
+        }
+        "representative" | "leave-group" => !about.uplinks.is_empty(),
+        "stake" | "pledge" | "take-stake" | "withdraw-upstream" => about
+            .uplinks
+            .iter()
+            .any(|link| link.state == LinkState::Linked),
+        "veto" | "end-review" => !about.reviewed.is_empty(),
+        "answer" | "guard" | "dismiss-house" => !about.houses.is_empty(),
+        _ => true,
+    }
+}

@@ -1,0 +1,190 @@
+//! Members' longer texts, with links, simple formatting and mentions. The only markup in the output is ours.
+
+use askama::Template;
+use folkmoot_rules::visible;
+use linkify::LinkFinder;
+use pulldown_cmark::{Event, Parser, Tag, TagEnd};
+
+/// The most words in a name that can be mentioned.
+const MAX_NAME_WORDS: usize = 4;
+
+#[derive(Default, Template)]
+#[template(path = "components/prose.html")]
+pub(crate) struct Prose(Vec<Piece>);
+
+impl askama::filters::HtmlSafe for Prose {}
+
+enum Piece {
+    Markup(&'static str),
+    Text(String),
+    /// An HTTP or HTTPS URL. It is its own label, so a link can't hide where it leads.
+    Link(String),
+    Mention(String),
+}
+
+impl Prose {
+    /// Shows every character of a text, and turns URLs into links. Use this for text that members vote on.
+    pub(crate) fn plain(text: &str) -> Self {
+        let mut prose = Self(vec![Piece::Markup("<p>")]);
+        prose.push_text(&visible(text, true), &|_| false);
+        prose.0.push(Piece::Markup("</p>"));
+        prose
+    }
+
+    /// Formats Markdown's emphasis, code, lists and quotations, and `@` before a name that `is_member` accepts.
+    pub(crate) fn formatted(text: &str, is_member: &dyn Fn(&str) -> bool) -> Self {
+        let (text, mut prose, mut pending) = (visible(text, true), Self::default(), String::new());
+        let mut events = Parser::new(&text).into_offset_iter();
+        while let Some((event, range)) = events.next() {
+            let markup = match event {
+                Event::Start(tag) => match tags(tag.to_end()) {
+                    Some((open, _)) => open,
+                    // Anything else, such as a link, an image or HTML, is shown as it was typed.
+                    None => {
+                        let is_inline = matches!(tag, Tag::Link { .. } | Tag::Image { .. });
+                        events.find(|(event, end)| {
+                            *event == Event::End(tag.to_end()) && *end == range
+                        });
+                        pending.push_str(&text[range]);
+                        if is_inline { continue } else { "<p></p>" }
+                    }
+                },
+                Event::End(tag) => tags(tag).map_or("", |(_, close)| close),
+                Event::Code(code) => {
+                    prose.push_text(&std::mem::take(&mut pending), is_member);
+                    prose
+                        .0
+                        .extend([Piece::Markup("<code>"), Piece::Text(code.into_string())]);
+                    "</code>"
+                }
+                Event::SoftBreak | Event::HardBreak => "<br>",
+                Event::Rule => "<hr>",
+                // The parser splits text at punctuation, which must not split a URL.
+                _ => {
+                    pending.push_str(&text[range]);
+                    continue;
+                }
+            };
+            prose.push_text(&std::mem::take(&mut pending), is_member);
+            prose.0.push(Piece::Markup(markup));
+        }
+        // Markdown hides link definitions. A text that is nothing else must not vanish.
+        if prose.0.is_empty() {
+            Self::plain(&text)
+        } else {
+            prose
+        }
+    }
+
+    /// Whether a comment mentions a name.
+    pub(crate) fn mentions(text: &str, name: &str) -> bool {
+        let is_mention = |piece: &Piece| matches!(piece, Piece::Mention(_));
+        text.contains(name)
+            && Self::formatted(text, &|found| found == name)
+                .0
+                .iter()
+                .any(is_mention)
+    }
+
+    fn push_text(&mut self, text: &str, is_member: &dyn Fn(&str) -> bool) {
+        for span in LinkFinder::new().spans(text) {
+            let mut rest = span.as_str();
+            if span.kind().is_some()
+                && (rest.starts_with("https://") || rest.starts_with("http://"))
+            {
+                self.0.push(Piece::Link(rest.to_owned()));
+                continue;
+            }
+            while let Some((before, after)) = rest.split_once('@').filter(|_| span.kind().is_none())
+            {
+                self.0.push(Piece::Text(before.to_owned()));
+                let name = mentioned(after, is_member);
+                self.0
+                    .push(name.map_or(Piece::Text("@".to_owned()), |name| {
+                        Piece::Mention(name.to_owned())
+                    }));
+                rest = &after[name.map_or(0, str::len)..];
+            }
+            self.0.push(Piece::Text(rest.to_owned()));
+        }
+    }
+}
+
+/// Returns the longest name that `text` starts with.
+fn mentioned<'a>(text: &'a str, is_member: &dyn Fn(&str) -> bool) -> Option<&'a str> {
+    let ends = text
+        .match_indices(|one: char| !one.is_alphanumeric())
+        .map(|(at, _)| at);
+    let names = ends
+        .chain([text.len()])
+        .take(2 * MAX_NAME_WORDS)
+        .map(|end| &text[..end]);
+    names.filter(|name| is_member(name)).last()
+}
+
+/// Returns the opening and closing markup for the formatting that we support.
+fn tags(tag: TagEnd) -> Option<(&'static str, &'static str)> {
+    Some(match tag {
+        TagEnd::Paragraph => ("<p>", "</p>"),
+        TagEnd::Emphasis => ("<em>", "</em>"),
+        TagEnd::Strong => ("<strong>", "</strong>"),
+        TagEnd::BlockQuote(_) => ("<blockquote>", "</blockquote>"),
+        TagEnd::List(false) => ("<ul>", "</ul>"),
+        TagEnd::Item => ("<li>", "</li>"),
+        _ => return None,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn inner(prose: &Prose) -> String {
+        let html = prose.to_string();
+        let (_, inner) = html.split_once('>').unwrap();
+        inner.trim_end().strip_suffix("</div>").unwrap().to_owned()
+    }
+
+    #[test]
+    fn a_comment_has_formatting_links_and_mentions_but_no_markup_of_its_own() {
+        let link =
+            r#"<a href="https://a.coop/x_y_z" rel="nofollow noreferrer">https://a.coop/x_y_z</a>"#;
+        for (text, expected) in [
+            (
+                "**Yes**, *but*\n`2<3`",
+                "<p><strong>Yes</strong>, <em>but</em><br><code>2&#60;3</code></p>",
+            ),
+            ("- eggs\n- milk", "<ul><li>eggs</li><li>milk</li></ul>"),
+            ("See https://a.coop/x_y_z.", &format!("<p>See {link}.</p>")),
+            (
+                "[bank](https://a.coop/x_y_z)",
+                &format!("<p>[bank]({link})</p>"),
+            ),
+            (
+                "[x](javascript:alert(1))",
+                "<p>[x](javascript:alert(1))</p>",
+            ),
+            (
+                "<script>x</script>",
+                "&#60;script&#62;x&#60;/script&#62;<p></p>",
+            ),
+            ("2024. A good year", "2024. A good year<p></p>"),
+            ("[a]: b", "<p>[a]: b</p>"),
+            (
+                "@Ann Lee, @Annie, bob@Ann.org",
+                r#"<p><b class="mention">@Ann Lee</b>, @Annie, bob@Ann.org</p>"#,
+            ),
+        ] {
+            let prose = Prose::formatted(text, &|name| ["Ann", "Ann Lee"].contains(&name));
+            assert_eq!(inner(&prose), expected);
+        }
+    }
+
+    #[test]
+    fn a_proposal_shows_every_character() {
+        assert_eq!(
+            inner(&Prose::plain("2*3*4\n[a]: <b>")),
+            "<p>2*3*4\n[a]: &#60;b&#62;</p>"
+        );
+    }
+}

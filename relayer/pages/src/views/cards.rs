@@ -1,0 +1,71 @@
+//! Proposals as rows of a list.
+
+use folkmoot_api::action::Action;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::Status;
+use folkmoot_words::say;
+
+use crate::paths;
+use crate::request::RequestContext;
+use crate::ui::{Avatar, Link, Meter, ProposalCard};
+
+pub(super) fn group_link(req: &RequestContext, group: &Group) -> Link {
+    Link {
+        label: req.words.foreign(group.name()),
+        href: paths::group(group.address()),
+    }
+}
+
+pub(super) fn is_joint(proposal: &Proposal) -> bool {
+    proposal.mirrors().is_some() || !proposal.asks.is_empty()
+}
+
+/// Names the part that a proposal plays in a joint decision. Both stages have the same title, so this tells them apart.
+pub(super) fn stage(req: &RequestContext, proposal: &Proposal) -> Option<String> {
+    let mut actions = proposal.content.actions.iter();
+    if actions.any(|action| matches!(action, Action::ProposeUpstream { .. })) {
+        return Some(req.t("stage-permission"));
+    }
+    is_joint(proposal).then(|| req.t("stage-joint"))
+}
+
+/// Builds the row for a list on the proposal's own group's pages.
+pub(super) fn proposal(req: &RequestContext, group: &Group, proposal: &Proposal) -> ProposalCard {
+    let (words, view, now) = (&req.words, &proposal.view, req.now());
+    let is_waiting = req
+        .seat_in(group)
+        .is_some_and(|own| proposal.waits_for(own.seat));
+    let when = match &proposal.receipt {
+        _ if view.status == Status::Open => words.time_left(view.deadline, now),
+        Some(receipt) => words.day(receipt.decided_at, now),
+        None => words.day(view.opened_at, now),
+    };
+    let (voted, all) = (view.tally.seats.present(), view.electorate.seats);
+    let turnout = say!(words, "count-voted", part = voted, all = all);
+    ProposalCard {
+        avatar: None,
+        title: Link {
+            label: words.foreign(&view.title),
+            href: paths::proposal(group.address(), view.proposal),
+        },
+        details: stage(req, proposal)
+            .into_iter()
+            .chain([turnout, when])
+            .collect(),
+        bar: Meter::main_bar(words, view),
+        chip: (!is_waiting).then(|| req.status_chip(view.status)),
+        action: is_waiting.then(|| req.t("cast-vote")),
+    }
+}
+
+/// Builds the row for a list that has proposals of several groups.
+pub(super) fn proposal_with_group(
+    req: &RequestContext,
+    group: &Group,
+    one: &Proposal,
+) -> ProposalCard {
+    let mut card = proposal(req, group, one);
+    card.avatar = Some(Avatar::group(group.name()));
+    card.details.insert(0, req.words.foreign(group.name()));
+    card
+}

@@ -1,0 +1,163 @@
+//! A group's links to other groups, and the map of the groups that are its members.
+
+use askama::Template;
+use folkmoot_api::limits::MAX_DEPTH;
+use folkmoot_api::msg::LinkState;
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+
+use crate::paths;
+use crate::request::RequestContext;
+use crate::ui::{Avatar, Chip, Link, Page, ProposalCard, Tone};
+
+/// The most groups on one map. Each group's own page shows its branch.
+const MAX_SHOWN: usize = 200;
+
+/// A group on the map, with its own member groups.
+#[derive(Template)]
+#[template(path = "screens/map_node.html")]
+pub(super) struct MapNode {
+    avatar: Avatar,
+    name: Link,
+    detail: String,
+    chip: Option<Chip>,
+    children: Vec<MapNode>,
+}
+
+impl askama::filters::HtmlSafe for MapNode {}
+
+impl MapNode {
+    /// Returns `None` for a group that has only people as members.
+    pub(super) fn of(req: &RequestContext, group: &Group) -> Option<Self> {
+        Some(Self::below(req, group, MAX_DEPTH, &mut { MAX_SHOWN }))
+            .filter(|map| !map.children.is_empty())
+    }
+
+    fn below(req: &RequestContext, group: &Group, levels: u8, room: &mut usize) -> Self {
+        let (words, seats) = (&req.words, group.state.seats.held());
+        let members = seats
+            .clone()
+            .filter(|seat| levels > 0 && seat.holder.is_group());
+        let members: Vec<_> = members.take(*room).collect();
+        *room -= members.len();
+        let children = members.into_iter().map(|seat| {
+            let followed = seat
+                .holder
+                .keys()
+                .first()
+                .and_then(|address| req.model.group(address));
+            let mut node = match followed {
+                Some(member) => Self::below(req, member, levels - 1, room),
+                None => Self {
+                    avatar: Avatar::group(&seat.name),
+                    name: Link {
+                        label: words.foreign(&seat.name),
+                        href: paths::seat(group.address(), seat.seat),
+                    },
+                    detail: req.t("on-another-site"),
+                    chip: None,
+                    children: Vec::new(),
+                },
+            };
+            node.detail = format!(
+                "{} · {}",
+                node.detail,
+                say!(words, "count-votes", count = seat.weight)
+            );
+            if seat.link != Some(LinkState::Linked) {
+                node.chip = Some(Chip::new(req.t("invited"), Tone::Warn));
+            }
+            node
+        });
+        Self {
+            avatar: Avatar::group(group.name()),
+            name: Link {
+                label: words.foreign(group.name()),
+                href: paths::group(group.address()),
+            },
+            detail: say!(words, "count-members", count = seats.count()),
+            chip: (req.seat_in(group)).map(|_| Chip::new(req.t("your-group"), Tone::Good)),
+            children: children.collect(),
+        }
+    }
+}
+
+/// Returns the linked groups that the map doesn't show, and exports all links.
+pub(super) fn related(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
+    let (req, about) = (page.req, &group.state.about);
+    let below = group
+        .state
+        .seats
+        .held()
+        .filter_map(|seat| Some(("below", *seat.holder.keys().first()?, seat.link?)));
+    let links = (about
+        .uplinks
+        .iter()
+        .map(|link| ("above", link.group.as_str(), link.state)))
+    .chain(below)
+    .chain(
+        about
+            .houses
+            .iter()
+            .map(|link| ("house", link.group.as_str(), link.state)),
+    )
+    .chain(
+        about
+            .reviewed
+            .iter()
+            .map(|link| ("reviewed", link.group.as_str(), link.state)),
+    )
+    .chain(
+        about
+            .subgroups
+            .iter()
+            .map(|one| ("founded", one.group.as_str(), LinkState::Linked)),
+    )
+    .chain(
+        req.model
+            .group(&about.group.founder)
+            .map(|parent| ("founder", parent.address(), LinkState::Linked)),
+    );
+    let links: Vec<_> = links.collect();
+    let status = |state| {
+        req.say(if state == LinkState::Linked {
+            "link-linked"
+        } else {
+            "link-offered"
+        })
+    };
+    page.export(
+        "links",
+        ["group", "relation", "status"],
+        &links,
+        |(relation, other, state)| {
+            [
+                req.group_link(other),
+                req.words.term("relation", relation).into(),
+                status(*state),
+            ]
+        },
+    );
+    let others = links
+        .into_iter()
+        .filter(|(relation, ..)| *relation != "below");
+    let card = |(relation, other, state)| {
+        let name = req.group_link(other).text;
+        let pending = (state != LinkState::Linked).then(|| status(state).text);
+        ProposalCard {
+            avatar: Some(Avatar::group(&name)),
+            title: Link {
+                label: name,
+                href: paths::group(other),
+            },
+            details: [req.words.term("relation", relation)]
+                .into_iter()
+                .chain(pending)
+                .collect(),
+            bar: None,
+            chip: None,
+            action: None,
+        }
+    };
+    others.map(card).collect()
+}

@@ -1,0 +1,213 @@
+//! The tree of a joint decision: each group's vote feeds the group above it.
+
+use askama::Template;
+use folkmoot_api::limits::MAX_DEPTH;
+use folkmoot_api::msg::{AskState, AskView, Origin, Verdict};
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::{SeatId, Signal, Status, UpstreamBallot};
+use folkmoot_words::say;
+
+use crate::paths;
+use crate::request::RequestContext;
+use crate::ui::{Avatar, Chip, Icon, Link, Meter, Tone};
+
+/// The most groups of a tree on one page. Each group's own page shows its branch.
+const MAX_SHOWN: usize = 200;
+
+/// One group in the tree, with the groups that it has asked.
+#[derive(Template)]
+#[template(path = "screens/joint_node.html")]
+pub(super) struct Node {
+    avatar: Avatar,
+    name: Link,
+    members: String,
+    is_own: bool,
+    chip: Chip,
+    meter: Option<Meter>,
+    notes: Vec<String>,
+    /// A summary, and the sentences that explain how the result becomes the group's vote.
+    translation: Option<(String, [String; 3])>,
+    children: Vec<Node>,
+}
+
+impl askama::filters::HtmlSafe for Node {}
+
+/// Builds a tree within [`MAX_SHOWN`], and notes whether it includes the page's own proposal.
+struct Builder<'a> {
+    req: &'a RequestContext,
+    current: &'a Proposal,
+    has_current: bool,
+    room: usize,
+}
+
+impl Node {
+    /// Returns the whole joint decision that a proposal is part of, or only its branch if the whole doesn't include it.
+    pub(super) fn around(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<Self> {
+        if proposal.asks.is_empty() && proposal.mirrors().is_none() {
+            return None;
+        }
+        let mut roots = req
+            .model
+            .original(group, proposal)
+            .into_iter()
+            .chain([(group, proposal)]);
+        roots.find_map(|(group, root)| {
+            let mut builder = Builder {
+                req,
+                current: proposal,
+                has_current: false,
+                room: MAX_SHOWN,
+            };
+            Some(builder.node(group, root)).filter(|_| builder.has_current)
+        })
+    }
+}
+
+impl Builder<'_> {
+    fn node(&mut self, group: &Group, proposal: &Proposal) -> Node {
+        let (req, words, view) = (self.req, &self.req.words, &proposal.view);
+        self.has_current |= std::ptr::eq(proposal, self.current);
+        let asks = proposal
+            .asks
+            .get(..proposal.asks.len().min(self.room))
+            .unwrap_or_default();
+        self.room -= asks.len();
+        let is_own = req.seat_in(group).is_some();
+        let members = say!(words, "count-members", count = view.electorate.seats);
+        let mut meters = Meter::all(words, view).into_iter();
+        let meter = meters.next();
+        let others = meters.map(|meter| format!("{} ({})", meter.label, meter.needs));
+        let hidden = proposal.asks.len() - asks.len();
+        let hidden = (hidden > 0).then(|| say!(words, "groups-hidden", count = hidden));
+        Node {
+            avatar: Avatar::group(group.name()),
+            name: Link {
+                label: words.foreign(group.name()),
+                href: paths::proposal(group.address(), view.proposal),
+            },
+            members: if is_own {
+                say!(words, "including-you", members = members)
+            } else {
+                members
+            },
+            is_own,
+            chip: chip(req, proposal),
+            meter,
+            notes: others
+                .chain(delivery(req, proposal))
+                .chain(hidden)
+                .collect(),
+            translation: (view.translation.as_ref())
+                .map(|how| (req.t("translation"), words.translation(&view.rule, how))),
+            children: asks
+                .iter()
+                .map(|ask| self.child(group, proposal, ask))
+                .collect(),
+        }
+    }
+
+    fn child(&mut self, group: &Group, joint: &Proposal, ask: &AskView) -> Node {
+        let req = self.req;
+        let (key, reason) = match &ask.state {
+            AskState::Asked { .. } => {
+                if let Some(below) = req.model.group(&ask.group)
+                    && let Some(mirror) = below.mirror_of(group.address(), joint.view.proposal)
+                {
+                    return self.node(below, mirror);
+                }
+                ("ask-elsewhere", None)
+            }
+            AskState::Waiting {} => ("ask-waiting", None),
+            AskState::Failed { reason } => ("ask-failed", Some(reason)),
+            AskState::NotAsked { reason } => ("ask-never", reason.as_ref()),
+        };
+        let name = req.member_name(group, ask.seat);
+        let ballot = group.ballot(joint, ask.seat);
+        let vote = ballot.map(|ballot| req.words.cast(&ballot.cast, joint.view.ballot_options));
+        Node {
+            avatar: Avatar::group(&name),
+            name: Link {
+                label: name,
+                href: paths::seat(group.address(), ask.seat),
+            },
+            members: req.t(key),
+            is_own: false,
+            chip: Chip::new(vote.unwrap_or_else(|| req.t("no-vote-yet")), Tone::Neutral),
+            meter: None,
+            notes: Vec::from_iter(reason.map(|reason| req.words.foreign(reason))),
+            translation: None,
+            children: Vec::new(),
+        }
+    }
+}
+
+/// Shows the vote that a group has cast, or else how long it still votes.
+fn chip(req: &RequestContext, Proposal { view, .. }: &Proposal) -> Chip {
+    let words = &req.words;
+    let Some(up) = &view.roll_up else {
+        return match view.status {
+            Status::Open => Chip::new(words.time_left(view.deadline, req.now()), Tone::Warn)
+                .with_icon(Icon::Clock),
+            status => req.status_chip(status),
+        };
+    };
+    let tone = match up.ballot {
+        _ if up.verdict != Verdict::Counted => Tone::Neutral,
+        UpstreamBallot::Signal(Signal::Yes) => Tone::Good,
+        UpstreamBallot::Signal(Signal::No) => Tone::Bad,
+        _ => Tone::Neutral,
+    };
+    Chip::new(
+        say!(
+            words,
+            "group-voted",
+            vote = words.upstream_ballot(&up.ballot)
+        ),
+        tone,
+    )
+}
+
+/// Says whether a group's vote was counted, or when it is due.
+fn delivery(req: &RequestContext, Proposal { view, .. }: &Proposal) -> Option<String> {
+    let words = &req.words;
+    match (&view.roll_up, &view.origin) {
+        (Some(up), _) => {
+            let key = format!("delivery-{}", up.verdict.as_str());
+            Some(say!(words, key, at = words.moment(up.at, req.now())))
+        }
+        (None, Origin::Mirror { deadline, .. } | Origin::Review { deadline, .. }) => Some(say!(
+            words,
+            "delivery-due",
+            at = words.moment(*deadline, req.now())
+        )),
+        (None, _) => None,
+    }
+}
+
+/// Returns every vote in which the visitor has a say on a proposal: the proposal itself, and its mirrors at any depth.
+pub(super) fn own_votes<'a>(
+    req: &'a RequestContext,
+    group: &'a Group,
+    proposal: &'a Proposal,
+) -> Vec<(&'a Group, &'a Proposal, SeatId)> {
+    let parent = |mirror: &&'a Proposal| {
+        let (above, id) = mirror.mirrors()?;
+        req.model.group(above)?.proposal(id)
+    };
+    let leads_here = |mirror: &&'a Proposal| {
+        let mut chain =
+            std::iter::successors(Some(*mirror), parent).take(usize::from(MAX_DEPTH) + 2);
+        chain.any(|one| std::ptr::eq(one, proposal))
+    };
+    let votes = req.seats().into_iter().filter_map(|(own, seat)| {
+        let vote = match own.address() == group.address() {
+            true => proposal,
+            false if proposal.asks.is_empty() && proposal.view.stages.is_empty() => return None,
+            false => own.proposals().rfind(leads_here)?,
+        };
+        vote.electorate
+            .contains(seat.seat)
+            .then_some((own, vote, seat.seat))
+    });
+    votes.collect()
+}

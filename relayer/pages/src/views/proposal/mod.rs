@@ -1,0 +1,207 @@
+//! The proposal screen: what is proposed, the member's vote, the results and the discussion.
+
+mod ballot;
+mod joint;
+pub(crate) mod record;
+mod results;
+mod tables;
+mod timeline;
+
+use askama::Template;
+use folkmoot_api::action::Action;
+use folkmoot_api::limits::MAX_VERSIONS;
+use folkmoot_api::msg::Origin;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::Status;
+use folkmoot_words::say;
+
+use self::ballot::VotePanel;
+use self::results::Results;
+use super::{cards, content, diff};
+use crate::discussion::{self, Discussion};
+use crate::paths;
+use crate::request::{Reply, RequestContext};
+use crate::ui::{Blocks, Chip, Icon, Link, Live, Page, Text, Timeline, Tone};
+
+/// The polling interval for the results. A change in the group itself also triggers a request.
+const POLL_SECONDS: u32 = 60;
+/// The interval for a joint decision, whose other groups trigger none.
+const JOINT_POLL_SECONDS: u32 = 20;
+
+#[derive(Template)]
+#[template(path = "screens/proposal.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    group: Link,
+    title: String,
+    number: String,
+    chips: Vec<Chip>,
+    byline: String,
+    /// Explains a vote that only asks for permission to propose in a joint group.
+    permission: Option<Permission>,
+    is_closed: bool,
+    effects: Blocks<'a>,
+    text: Blocks<'a>,
+    vote: Option<VotePanel<'a>>,
+    results: Live,
+    voters: tables::Voters,
+    /// Reviews, objections and earlier versions.
+    aftermath: Blocks<'a>,
+    discussion: Discussion<'a>,
+    timeline: Timeline,
+    actions: Vec<Text>,
+    verification: Blocks<'a>,
+}
+
+struct Permission {
+    explanation: String,
+    joint_decision: Option<Link>,
+}
+
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let (group, proposal) = req.proposal()?;
+    let (words, view) = (&req.words, &proposal.view);
+    let mut page = Page::new(req, words.foreign(&view.title));
+    page.shows_section = false;
+    let results = Results::of(req, group, proposal);
+    let results = page.live_region(polling(req, group, proposal), &results);
+    if !req.query_param("shown").is_empty() {
+        page.screen(&results);
+        return page.finish();
+    }
+    let vote = VotePanel::handle(&mut page, group, proposal).await;
+    let effects = page.capture(|page| content::effects(page, group, proposal));
+    let outer = page.begin_capture();
+    content::text(&mut page, group, proposal);
+    crate::commons::motion::show(&mut page, group, proposal).await;
+    let text = page.end_capture(outer);
+    let screen = Screen {
+        req,
+        group: cards::group_link(req, group),
+        title: words.foreign(&view.title),
+        number: view.proposal.to_string(),
+        chips: chips(req, proposal, vote.as_ref()),
+        byline: byline(req, group, proposal),
+        permission: permission(req, group, proposal),
+        is_closed: proposal.receipt.is_some() || view.status.is_final(),
+        effects,
+        text,
+        vote,
+        results,
+        voters: tables::voters(&mut page, group, proposal),
+        aftermath: page.capture(|page| {
+            tables::stages(page, group, proposal);
+            tables::objections(page, group, proposal);
+            diff::versions(page, group, proposal);
+        }),
+        discussion: discussion::of_proposal(&mut page, group, proposal).await?,
+        timeline: timeline::of(req, group, proposal),
+        actions: action_buttons(req, group, proposal),
+        verification: page.capture(|page| {
+            tables::requirements(page, proposal);
+            page.facts([("hash", Text::code(&view.content_hash))]);
+            tables::steps(page, group, proposal);
+        }),
+    };
+    page.screen(&screen);
+    page.finish()
+}
+
+/// Polls for as long as the proposal, or the joint decision that it is part of, can change.
+fn polling(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<u32> {
+    let original = req.model.original(group, proposal);
+    let until = original.and_then(|(_, original)| original.until());
+    until.or(proposal.until())?;
+    Some(if cards::is_joint(proposal) {
+        JOINT_POLL_SECONDS
+    } else {
+        POLL_SECONDS
+    })
+}
+
+/// The deadline shown is the member's own, which in a joint decision is earlier than the joint group's.
+fn chips(req: &RequestContext, proposal: &Proposal, vote: Option<&VotePanel<'_>>) -> Vec<Chip> {
+    let (words, view) = (&req.words, &proposal.view);
+    let deadline = vote.and_then(VotePanel::deadline);
+    let deadline = deadline.or((view.status == Status::Open).then_some(view.deadline));
+    let status = match deadline {
+        Some(at) => {
+            let closes = say!(words, "closes", at = words.moment(at, req.now()));
+            Chip::new(closes, Tone::Warn).with_icon(Icon::Clock)
+        }
+        None => req.status_chip(view.status),
+    };
+    let stage = cards::stage(req, proposal);
+    let stage = stage.map(|stage| Chip::new(stage, Tone::Info).with_icon(Icon::Joint));
+    [status].into_iter().chain(stage).collect()
+}
+
+fn byline(req: &RequestContext, group: &Group, Proposal { view, .. }: &Proposal) -> String {
+    let (key, name) = match &view.origin {
+        Origin::Own { seat } => ("proposed-by", req.member_name(group, *seat)),
+        Origin::Outside { .. } => ("proposed-by", req.t("a-non-member")),
+        Origin::Mirror { group, .. } | Origin::Review { group, .. } => {
+            ("asked-by", req.group_link(group).text)
+        }
+    };
+    let day = req.words.day(view.opened_at, req.now());
+    say!(req.words, key, name = name, day = day)
+}
+
+fn permission(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<Permission> {
+    let (above, spec) = proposal
+        .content
+        .actions
+        .iter()
+        .find_map(|action| match action {
+            Action::ProposeUpstream { group, proposal } => Some((group, proposal)),
+            _ => None,
+        })?;
+    let joint_decision = || {
+        let above = req.model.group(above)?;
+        let seat = above.state.seats.last_of(group.address())?.seat;
+        let mut later = above
+            .proposals()
+            .filter(|one| one.view.opened_at >= proposal.view.opened_at);
+        let joint = later
+            .find(|one| one.view.origin == Origin::Own { seat } && one.view.title == spec.title)?;
+        let href = paths::proposal(above.address(), joint.view.proposal);
+        Some(req.nav_link("go-to-joint-decision", href))
+    };
+    Some(Permission {
+        explanation: say!(
+            req.words,
+            "permission-explained",
+            group = req.group_link(above).text
+        ),
+        joint_decision: joint_decision().filter(|_| proposal.view.status == Status::Executed),
+    })
+}
+
+/// Returns the buttons for the proposer and for members who have objected.
+fn action_buttons(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<Text> {
+    let (Some(seat), view) = (req.seat_in(group).map(|seat| seat.seat), &proposal.view) else {
+        return Vec::new();
+    };
+    let (id, is_resolving) = (
+        view.proposal.to_string(),
+        matches!(view.status, Status::Resolving { .. }),
+    );
+    let (is_own, is_undecided) = (
+        view.origin == Origin::Own { seat },
+        is_resolving || view.status == Status::Open,
+    );
+    let acts = [
+        (is_own && is_resolving && view.version < MAX_VERSIONS).then(|| {
+            req.link(
+                "propose-amend",
+                paths::below(group.address(), &format!("propose?amends={id}")),
+            )
+        }),
+        (is_own && is_undecided).then(|| req.action_link(group, "withdraw", &[("proposal", &id)])),
+        (is_undecided && proposal.has_objection_of(seat))
+            .then(|| req.action_link(group, "resolve", &[("proposal", &id)])),
+    ];
+    let acts = acts.into_iter().flatten();
+    acts.filter(|link| !link.text.is_empty()).collect()
+}

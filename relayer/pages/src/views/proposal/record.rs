@@ -1,0 +1,126 @@
+//! The printable record of a decision, and its download.
+
+use askama::Template;
+use folkmoot_api::msg::Origin;
+use folkmoot_hub::Download;
+use folkmoot_journal::{Group, Proposal, Record};
+
+use super::results::Results;
+use super::tables;
+use crate::error::Refusal;
+use crate::paths;
+use crate::request::{Answer, Reply, RequestContext};
+use crate::ui::{Blocks, Page, Text};
+use crate::views::{content, diff};
+
+#[derive(Template)]
+#[template(path = "screens/record.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    proposal: Blocks<'a>,
+    results: Results<'a>,
+    evidence: Blocks<'a>,
+}
+
+pub(crate) fn show(req: &RequestContext) -> Reply {
+    let (group, decided) = req.proposal()?;
+    let receipt = decided
+        .receipt
+        .as_ref()
+        .ok_or_else(|| Refusal::missing("undecided"))?;
+    let mut page = Page::named(req, "record");
+    page.shows_all_rows = true;
+    let head = [
+        ("proposal", req.proposal_link(group, decided)),
+        (
+            "group",
+            req.group_link(group.address()).noted(format!(
+                "{} · {}",
+                receipt.chain_id,
+                group.address()
+            )),
+        ),
+        (
+            "outcome",
+            Text::from(req.words.term("status", receipt.outcome.as_str())).styled("lead"),
+        ),
+        // The status can differ from the outcome, after a veto or a failed payment.
+        ("status", req.status(decided.view.status)),
+        ("decided", req.words.instant(receipt.decided_at).into()),
+        ("version", Text::of(receipt.version)),
+        ("hash", Text::code(&receipt.content_hash)),
+    ];
+    let proposal = page.capture(|page| {
+        page.facts(head.into_iter().chain(origin(req, group, decided)));
+        content::text(page, group, decided);
+        content::effects(page, group, decided);
+    });
+    let evidence = page.capture(|page| {
+        page.heading("the-count");
+        tables::requirements(page, decided);
+        tables::stages(page, group, decided);
+        tables::objections(page, group, decided);
+        tables::ballots(page, group, decided);
+        diff::versions(page, group, decided);
+        tables::steps(page, group, decided);
+        page.heading("col-receipt");
+        page.say("how-to-verify");
+        let download = format!("{}.json?signed=true", req.uri.path());
+        page.buttons([req.link("download-record", download)]);
+    });
+    page.screen(&Screen {
+        req,
+        proposal,
+        results: Results::of(req, group, decided),
+        evidence,
+    });
+    page.finish()
+}
+
+/// Returns who opened the proposal, and when.
+fn origin(req: &RequestContext, group: &Group, proposal: &Proposal) -> [(&'static str, Text); 2] {
+    let view = &proposal.view;
+    let by = match &view.origin {
+        Origin::Own { seat } => ("proposer", req.seat_link(group, *seat)),
+        Origin::Outside { proposer } => ("proposer", Text::code(proposer)),
+        Origin::Mirror {
+            group, proposal, ..
+        }
+        | Origin::Review {
+            group, proposal, ..
+        } => {
+            let href = req
+                .model
+                .group(group)
+                .map(|_| paths::proposal(group, *proposal));
+            (
+                "asked-by",
+                Text {
+                    href: href.unwrap_or_default(),
+                    ..req.group_link(group)
+                },
+            )
+        }
+    };
+    [by, ("opened", req.words.instant(view.opened_at).into())]
+}
+
+/// The signature is added only on request, because released readers of a record refuse unknown fields.
+pub(crate) async fn download(req: &RequestContext) -> Reply {
+    let (group, proposal) = req.proposal()?;
+    let record = Record::of(&req.model, group, proposal);
+    let record = record.ok_or_else(|| Refusal::missing("undecided"))?;
+    let mut file = serde_json::json!(record);
+    let signer = req.site.intake.group_signer(group.address());
+    if let Some(signer) = signer.filter(|_| req.query_param("signed") == "true") {
+        let chain_id = &req.site.settings.chain_id;
+        if let Err(error) = Download::Record
+            .sign(&mut file, chain_id, group, &*signer)
+            .await
+        {
+            tracing::warn!(%error, "a decision's record is sent unsigned");
+        }
+    }
+    let name = format!("decision-{}.json", proposal.view.proposal);
+    Ok(Answer::File(name, format!("{file:#}").into()))
+}

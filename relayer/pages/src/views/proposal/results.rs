@@ -1,0 +1,127 @@
+//! A proposal's results as bars, or a joint decision's as a tree of groups.
+
+use askama::Template;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::{Choice, Outcome, Phase, Status};
+use folkmoot_words::say;
+
+use super::joint::Node;
+use crate::paths;
+use crate::request::RequestContext;
+use crate::ui::{Chip, Link, Meter, Tone};
+
+#[derive(Template)]
+#[template(path = "screens/results.html")]
+pub(super) struct Results<'a> {
+    req: &'a RequestContext,
+    /// The outcome, once there is one.
+    outcome: Option<String>,
+    chip: Chip,
+    notes: Vec<String>,
+    /// Why the last execution failed.
+    failure: Option<String>,
+    meters: Vec<Meter>,
+    /// The CSS class and the count of each choice.
+    key: Vec<(&'static str, String)>,
+    record: Option<Link>,
+    tree: Option<Node>,
+}
+
+impl askama::filters::HtmlSafe for Results<'_> {}
+
+impl<'a> Results<'a> {
+    pub(super) fn of(req: &'a RequestContext, group: &Group, proposal: &Proposal) -> Self {
+        let (words, view) = (&req.words, &proposal.view);
+        let outcome = proposal.receipt.as_ref().map(|receipt| {
+            let outcome = words.term("outcome", receipt.outcome.as_str());
+            match proposal.mirrors() {
+                Some(_) => say!(
+                    words,
+                    "outcome-in",
+                    outcome = outcome,
+                    group = words.foreign(group.name())
+                ),
+                None => outcome,
+            }
+        });
+        let failure = view
+            .failure
+            .as_ref()
+            .filter(|_| view.status != Status::Executed);
+        let failure = failure.map(|reason| {
+            words
+                .translated_reason(reason)
+                .unwrap_or_else(|| words.reason(reason))
+        });
+        let record = format!("{}/record", paths::proposal(group.address(), view.proposal));
+        Self {
+            req,
+            record: outcome
+                .as_ref()
+                .map(|_| req.nav_link("page-record", record)),
+            outcome,
+            chip: chip(req, proposal),
+            notes: notes(req, proposal),
+            failure: failure.map(|reason| words.foreign(&reason)),
+            meters: Meter::all(words, view),
+            key: key(req, proposal),
+            tree: Node::around(req, group, proposal),
+        }
+    }
+}
+
+fn chip(req: &RequestContext, Proposal { view, .. }: &Proposal) -> Chip {
+    let so_far = folkmoot_rules::outcome(&view.rule, &view.electorate, &view.tally);
+    let (key, tone) = match so_far {
+        _ if view.status != Status::Open => return req.status_chip(view.status),
+        Outcome::Passed => ("outlook-passing", Tone::Good),
+        Outcome::Rejected | Outcome::Blocked => ("outlook-failing", Tone::Bad),
+        Outcome::NoQuorum | Outcome::Undecided => ("outlook-too-few", Tone::Neutral),
+    };
+    Chip::new(req.t(key), tone)
+}
+
+/// Says how many more votes the proposal needs or that its outcome is certain, and what it is waiting for.
+fn notes(req: &RequestContext, proposal: &Proposal) -> Vec<String> {
+    let (words, view) = (&req.words, &proposal.view);
+    let outlook = match (view.status, view.outcome) {
+        (Status::Open, Outcome::Undecided) => {
+            words.missing_yes(&view.rule, &view.electorate, &view.tally)
+        }
+        (Status::Open, outcome) => {
+            let outcome = words.term("status", outcome.as_str());
+            Some(say!(words, "is-certain", outcome = outcome))
+        }
+        _ => None,
+    };
+    let is_fallback = view
+        .consent
+        .is_some_and(|consent| consent.phase == Phase::Fallback);
+    let notes = [
+        outlook.map(|outlook| format!("{outlook}.")),
+        is_fallback.then(|| req.t("is-in-fallback")),
+        proposal
+            .until()
+            .filter(|at| *at <= req.now())
+            .map(|_| req.t("waits-for-blocks")),
+    ];
+    notes.into_iter().flatten().collect()
+}
+
+fn key(req: &RequestContext, Proposal { view, .. }: &Proposal) -> Vec<(&'static str, String)> {
+    let (words, seats) = (&req.words, &view.tally.seats);
+    let entry = |choice: &Choice| {
+        let (class, count) = match choice {
+            Choice::Yes => ("yes", seats.yes),
+            Choice::No => ("no", seats.no),
+            Choice::Abstain => ("abstain", seats.abstain),
+            Choice::StandAside => ("abstain", seats.stand_aside),
+            Choice::Block => ("no", seats.block),
+        };
+        (
+            class,
+            format!("{}: {count}", words.choice(*choice, view.ballot_options)),
+        )
+    };
+    view.ballot_options.choices().iter().map(entry).collect()
+}

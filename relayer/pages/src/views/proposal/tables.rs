@@ -1,0 +1,232 @@
+//! The detailed lists of a proposal: requirements, ballots, objections, stages and steps.
+
+use folkmoot_api::charter::LaterStage;
+use folkmoot_api::msg::{BallotView, Cast, ObjectionState, Origin};
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::{Choice, SeatId};
+use folkmoot_words::say;
+
+use crate::paths;
+use crate::request::RequestContext;
+use crate::ui::{Avatar, Block, Chip, Link, Page, Pager, Text, Tone};
+use crate::views::house;
+
+const BALLOT_COLUMNS: [&str; 6] = ["member", "vote", "weight", "reason", "when", "transaction"];
+
+/// One page of the members who have voted, followed by those who haven't.
+pub(super) struct Voters {
+    pub(super) rows: Vec<Voter>,
+    pub(super) pager: Pager,
+}
+
+pub(super) struct Voter {
+    pub(super) avatar: Avatar,
+    pub(super) name: Link,
+    pub(super) vote: Chip,
+    pub(super) reason: Text,
+}
+
+/// Lists the voters for the proposal screen, and offers the exports.
+pub(super) fn voters(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> Voters {
+    let (req, words) = (page.req, &page.req.words);
+    let (ballots, former) = (group.ballots(proposal), former_voters(req, group, proposal));
+    let counting: Vec<_> = ballots.iter().filter(|ballot| !ballot.lapsed).collect();
+    let silent = silent(proposal, &counting);
+    page.export("ballots", BALLOT_COLUMNS, &counting, |ballot| {
+        ballot_row(req, group, proposal, &former, ballot)
+    });
+    page.export("silent", ["member"], &silent, |seat| {
+        [req.seat_link(group, *seat)]
+    });
+    let voted = counting.iter().map(|ballot| (ballot.seat, Some(*ballot)));
+    let all = voted.chain(silent.iter().map(|seat| (*seat, None)));
+    let (shown, pager) = page.paginate("ballots", all.collect());
+    let voter = |(seat, ballot): (SeatId, Option<&BallotView>)| {
+        let name = former(seat).filter(|_| ballot.is_some());
+        let name = name.unwrap_or_else(|| {
+            Text::link(
+                req.member_name(group, seat),
+                paths::seat(group.address(), seat),
+            )
+        });
+        let tone = match ballot.map(|ballot| &ballot.cast) {
+            Some(Cast::Choice(Choice::Yes)) => Tone::Good,
+            Some(Cast::Choice(Choice::No | Choice::Block)) => Tone::Bad,
+            _ => Tone::Neutral,
+        };
+        let vote = ballot.map(|ballot| words.cast(&ballot.cast, proposal.view.ballot_options));
+        Voter {
+            avatar: Avatar::person(&name.text),
+            name: Link {
+                label: name.text,
+                href: name.href,
+            },
+            vote: Chip::new(vote.unwrap_or_else(|| req.t("has-not-voted")), tone),
+            reason: Text::quote(ballot.map_or("", |ballot| &ballot.reason)),
+        }
+    };
+    Voters {
+        rows: shown.into_iter().map(voter).collect(),
+        pager,
+    }
+}
+
+/// Adds the ballots as tables, with their transactions.
+pub(super) fn ballots(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
+    let req = page.req;
+    let (ballots, former) = (group.ballots(proposal), former_voters(req, group, proposal));
+    let counting: Vec<_> = ballots.iter().filter(|ballot| !ballot.lapsed).collect();
+    page.table("ballots", BALLOT_COLUMNS, &counting, |ballot| {
+        ballot_row(req, group, proposal, &former, ballot)
+    });
+    page.table("silent", ["member"], silent(proposal, &counting), |seat| {
+        [req.seat_link(group, seat)]
+    });
+}
+
+/// `ballots` are in order of their seats.
+fn silent(proposal: &Proposal, ballots: &[&BallotView]) -> Vec<SeatId> {
+    let has_none = |seat: &SeatId| {
+        ballots
+            .binary_search_by_key(seat, |ballot| ballot.seat)
+            .is_err()
+    };
+    proposal.electorate.iter().filter(has_none).collect()
+}
+
+/// Returns a function that names the voter of a seat that has since gone to somebody else.
+fn former_voters<'a>(
+    req: &'a RequestContext,
+    group: &'a Group,
+    proposal: &Proposal,
+) -> impl Fn(SeatId) -> Option<Text> + use<'a> {
+    let (words, former) = (&req.words, group.former_voters(proposal));
+    move |seat| {
+        let since = former.get(&seat)?;
+        let name = say!(
+            words,
+            "former-holder",
+            seat = seat.0,
+            date = words.instant(since.at)
+        );
+        Some(Text::link(
+            name,
+            paths::proposal(group.address(), since.proposal),
+        ))
+    }
+}
+
+fn ballot_row(
+    req: &RequestContext,
+    group: &Group,
+    Proposal { view, .. }: &Proposal,
+    former: impl Fn(SeatId) -> Option<Text>,
+    ballot: &BallotView,
+) -> [Text; 6] {
+    let place = group.ballot_transaction(view.proposal, ballot.seat);
+    [
+        former(ballot.seat).unwrap_or_else(|| req.seat_link(group, ballot.seat)),
+        req.words.cast(&ballot.cast, view.ballot_options).into(),
+        Text::of(ballot.weight),
+        Text::quote(&ballot.reason),
+        req.instant(ballot.at),
+        place
+            .map(|(height, tx)| req.transaction(height, tx))
+            .unwrap_or_default(),
+    ]
+}
+
+/// Shows the exact rule, and which of its requirements are met.
+pub(super) fn requirements(page: &mut Page<'_>, Proposal { view, .. }: &Proposal) {
+    let words = &page.req.words;
+    page.text(words.rule(&view.rule));
+    let tests = words.tests(&view.rule, &view.electorate, &view.tally);
+    let tests = tests.into_iter().map(|test| {
+        let key = if test.is_met {
+            "test-met"
+        } else {
+            "test-unmet"
+        };
+        (test.name, say!(words, key, detail = test.detail).into())
+    });
+    page.add(Block::Facts(tests.collect()));
+    if let Origin::Outside { proposer } = &view.origin {
+        page.facts([("proposer", Text::code(proposer))]);
+    }
+}
+
+pub(super) fn objections(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
+    let req = page.req;
+    page.table(
+        "objections",
+        ["member", "version", "reason", "status"],
+        &proposal.objections,
+        |one| {
+            let state = match one.state {
+                ObjectionState::Raised => "objection-raised",
+                ObjectionState::Withdrawn => "objection-withdrawn",
+                ObjectionState::Integrated => "objection-integrated",
+                ObjectionState::NotUpheld => "objection-not-upheld",
+                ObjectionState::Lapsed => "objection-lapsed",
+            };
+            [
+                req.seat_link(group, one.seat),
+                Text::of(one.version),
+                Text::quote(&one.reason),
+                req.say(state),
+            ]
+        },
+    );
+}
+
+/// Shows the delays and reviews that follow the vote.
+pub(super) fn stages(page: &mut Page<'_>, group: &Group, Proposal { view, .. }: &Proposal) {
+    let (req, words) = (page.req, &page.req.words);
+    if !view.stages.is_empty() {
+        page.heading("after-the-vote");
+    }
+    page.cards(&view.stages, |page, stage| match &stage.stage {
+        LaterStage::Delay { duration } => {
+            page.text(say!(words, "stage-delay", time = words.time(*duration)))
+        }
+        LaterStage::Refer(refer) => {
+            page.text(words.refer(refer).join(" "));
+            if let Some(house) = req.model.group(&refer.house)
+                && let Some(notice) = house.notice(group.address(), view.proposal)
+            {
+                house::notice(page, house, notice);
+            }
+        }
+    });
+}
+
+/// Shows each step with its sender and transaction.
+pub(super) fn steps(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
+    let (req, steps) = (
+        page.req,
+        group
+            .timeline(proposal.view.proposal)
+            .into_iter()
+            .flat_map(|one| &one.steps),
+    );
+    page.table(
+        "steps",
+        ["when", "what", "sender", "transaction"],
+        steps,
+        |step| {
+            let place = step.place.as_ref().map(|place| {
+                (
+                    req.address_link(group, &place.sender),
+                    req.transaction(step.height, place.tx),
+                )
+            });
+            let (sender, tx) = place.unwrap_or_default();
+            [
+                req.instant(step.at),
+                req.words.term("step", step.kind).into(),
+                sender,
+                tx,
+            ]
+        },
+    );
+}

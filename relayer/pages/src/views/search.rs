@@ -1,0 +1,68 @@
+//! Searches the decisions and discussions of the visitor's groups.
+
+use askama::Template;
+use folkmoot_chain::folded;
+
+use super::{cards, proposals};
+use crate::discussion::mentions;
+use crate::request::{Reply, RequestContext};
+use crate::ui::{EmptyState, Icon, Page, Pager, ProposalCard};
+
+#[derive(Template)]
+#[template(path = "screens/search.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    /// The ID, heading, one page of results and pager of each kind of result.
+    sections: Vec<(&'static str, String, Vec<ProposalCard>, Pager)>,
+    empty: EmptyState,
+}
+
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let mut page = Page::named(req, "search");
+    let sought = folded(req.query_param("search").trim());
+    let (mut decisions, mut comments) = (Vec::new(), Vec::new());
+    let seats = req.seats();
+    for (group, _) in seats.iter().filter(|_| !sought.is_empty()) {
+        let found = group
+            .proposals()
+            .filter(|one| proposals::matches(req, group, one, &sought));
+        decisions.extend(found.map(|one| (*group, one)));
+        if req.signed_in().is_some() {
+            comments.extend(mentions::matching(req, group, &sought).await?);
+        }
+    }
+    decisions.sort_by_key(|(_, one)| std::cmp::Reverse(one.view.opened_at));
+    let (decisions, decision_pages) = page.paginate("decisions", decisions);
+    let decisions = decisions
+        .into_iter()
+        .map(|(group, one)| cards::proposal_with_group(req, group, one));
+    let (comments, comment_pages) = page.paginate("comments", comments);
+    let mut sections = vec![
+        (
+            "decisions",
+            req.t("page-proposals"),
+            decisions.collect::<Vec<_>>(),
+            decision_pages,
+        ),
+        ("comments", req.t("comments"), comments, comment_pages),
+    ];
+    sections.retain(|(_, _, found, _)| !found.is_empty());
+    let (text, action) = match sought.is_empty() {
+        _ if seats.is_empty() => (
+            "search-needs-group",
+            Some(req.nav_link("page-groups", "/groups")),
+        ),
+        true => ("search-prompt", None),
+        false => ("search-nothing", None),
+    };
+    page.screen(&Screen {
+        req,
+        sections,
+        empty: EmptyState {
+            icon: Icon::Search,
+            text: req.t(text),
+            action,
+        },
+    });
+    page.finish()
+}

@@ -17,7 +17,6 @@ async function steward(cooperative, seats) {
   const wallets = await Promise.all(Array.from({ length: seats }, (_, nth) => (nth < 3 ? cosmos : ethereum)(`${cooperative} ${nth + 1}`)));
   const person = Object.assign(await Person.with(wallets[0], site), { others: wallets.slice(1) });
   await person.press('Shared resources');
-  await person.signsIn();
   return person;
 }
 const [baker, joiner] = await Promise.all([steward('Bakery', 4), steward('Workshop', 3)]);

@@ -17,7 +17,6 @@ test('a Cosmos, an Ethereum and a passkey member decide with a club of fifty, an
   folkmoot('keys', 'fund', joe.wallet.address, '1000000ustake');
 
   await joe.press('Create a group', 'A joint venture');
-  await joe.signsIn();
   for (const [name, members] of [['Enthusiasts', fifty], ['Swim Buddies', [joe.wallet, bob.wallet, sam.wallet, tony]]]) {
     await joe.press('Create a new group');
     await joe.plans(name, 'association', members);

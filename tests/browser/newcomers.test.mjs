@@ -12,7 +12,7 @@ const STEP = 10;
 
 async function guest(wallet) {
   const person = await Person.with(wallet, site);
-  await person.press('Try a vote');
+  await person.open('/playground');
   await person.fill({ name: wallet.name });
   await person.press('Join this group', 'A rain barrel');
   return person;
@@ -25,13 +25,15 @@ test('a visitor without a wallet votes, and is found again by their passkey', as
   t.diagnostic(`a vote takes ${vera.steps - steps} steps, the first one ${vera.steps} from nothing`);
   const receipt = vera.path;
   await vera.finds(path, 'Done');
-  await vera.press('Account', 'Sign out', 'Account', 'Use my passkey', 'Folkmoot');
+  await vera.signsOut();
+  await vera.open('/wallet');
+  await vera.press('Sign in with a passkey');
   await vera.sees('Decided since your last visit', 'Member 3 (Vera)');
   await vera.press('Mark as read');
   assert.doesNotMatch(await vera.text(), /Decided since/);
   await vera.open(`${group}/do/delegate`);
   await vera.sends({ seat: 'Ana', until: '2027-01-01' });
-  await audit(vera, { receipt, delegations: `${group}/delegations`, wallet: '/wallet', playground: '/playground', preferences: '/preferences', missing: '/nothing' });
+  await audit(vera, { receipt, delegations: `${group}/delegations`, wallet: '/wallet', account: '/account', playground: '/playground', preferences: '/preferences', missing: '/nothing' });
 });
 
 test('each trouble with a wallet has its sentence, and nothing is lost', async () => {
@@ -55,7 +57,7 @@ test('each trouble with a wallet has its sentence, and nothing is lost', async (
   await eve.push('hardware wallets');
   await eve.sees('You are offline');
   await eve.context.setOffline(false);
-  await eve.sees('counted in block');
+  await eve.sees('Your vote is counted');
   await eve.finds(path, 'We have a pond');
 
   // a passkey as a second wallet of her seat
@@ -71,12 +73,13 @@ test('each trouble with a wallet has its sentence, and nothing is lost', async (
   const leo = await guest(await cosmos('Leo'));
   const phone = await Person.with(passkey('a phone'), site);
   await phone.open(`/wallet?back=${leo.path}`);
+  await phone.push('I have a crypto wallet');
   await phone.fill({ wallet: leo.wallet.address });
   await phone.press('Use this address');
   await phone.fill({ choice: 'yes' });
   await phone.press('Review vote');
   await phone.sees('find that wallet');
-  await phone.push('another device');
+  await phone.push('Sign another way');
   await leo.open(await phone.page.locator('.qr + p a').innerText());
   leo.wallet.trouble = { error: { message: 'There is no chain info for folkmoot-local-1' } };
   await leo.push('Sign with Keplr');
@@ -108,7 +111,6 @@ test('a joint venture of three new groups is founded and decides within ten minu
   const people = await Promise.all([passkey('Pia'), ethereum('Quin'), await cosmos('Rui')].map((one) => Person.with(one, site)));
   const [pia, groups, second] = [people[0], ['Bakery', 'Mill', 'Farm'], ethereum('Sol')];
   await pia.press('Create a group', 'A joint venture');
-  await pia.signsIn();
   for (const [nth, name] of groups.entries()) {
     await pia.press('Create a new group');
     await pia.plans(name, 'worker-cooperative', [people[nth].wallet, second]);
@@ -148,7 +150,6 @@ test('a joint venture of three new groups is founded and decides within ten minu
 test('an office goes round, and a round is shared', async () => {
   const ann = await Person.with(await cosmos('Ann'), site);
   await ann.open('/found/group');
-  await ann.signsIn();
   await ann.founds('Bridge Group', 'association', [ann.wallet, ethereum('Ben')]);
   const { group } = ann;
   await ann.press('Roles', 'Pass the role to the next', 'Confirm');
@@ -177,7 +178,6 @@ test('an office goes round, and a round is shared', async () => {
 test('a subgroup that is founded by a decision has pages, and decides', async () => {
   const kim = await Person.with(ethereum('Kim'), site);
   await kim.open('/found/group');
-  await kim.signsIn();
   await kim.founds('Allotments', 'worker-cooperative', [kim.wallet]);
   await kim.open(`${kim.group}/propose/subgroup`);
   const path = await kim.proposes({ title: 'A team', name: 'Composters', preset: 'worker-cooperative', members: `Kim\t${kim.wallet.address}` });

@@ -37,7 +37,7 @@ test('the first person fixes the address, makes a passkey, creates a group and v
   await ann.fill({ 'public-url': site, 'mail-from': 'vote@example.coop' });
   await ann.press('Save', 'Continue to step 2');
   await audit(ann, { 'setup-founder': ann.path });
-  await ann.press('Sign in', 'Create a passkey', 'Sign in', 'Sign with my passkey', 'Finish setup');
+  await ann.press('Sign in', 'Create a passkey', 'Finish setup');
 
   await ann.fill({ name: 'Corner Food Co-op', preset: 'Worker cooperative' });
   await ann.press('Review summary');

@@ -21,7 +21,6 @@ test("the story's amounts have the name of their currency", async () => {
 test('a file is attached, a poll and an election lead to proposals, and a budget is shown', async () => {
   const [ann, ben] = [await Person.with(await cosmos('Ann'), site), ethereum('Ben')];
   await ann.open('/found/group');
-  await ann.signsIn();
   await ann.founds('Choir', 'worker-cooperative', [ann.wallet, ben]);
   const { group } = ann;
   await ann.open(`${group}/propose/role`);

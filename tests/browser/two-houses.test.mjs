@@ -32,7 +32,6 @@ test("a house's year in twenty steps", async (t) => {
   await step('they meet', async () => {
     await hana.open('/found/partnership');
     await hana.press('Create a new group');
-    await hana.signsIn();
     await hana.plans('Neighbours', 'stakeholder-group', voters.get(hana));
     await hana.press('Create a new group');
     await hana.plans('Garden Team', 'cell', voters.get(ada));
@@ -137,6 +136,5 @@ test("a house's year in twenty steps", async (t) => {
   assert.ok(acts.split(' ').every((act) => kinds.includes(act)));
   const others = ['propose/reword?amends=1', ...[...kinds, 'contribute', 'stake'].map((kind) => `do/${kind}`)];
   await ada.open(`${cell}/talk`);
-  await ada.signsIn();
   await t.test('every form passes axe', () => auditForms(ada, [...forms, ...others.map((path) => `${site}${cell}/${path}`)]));
 });

@@ -40,6 +40,8 @@ function authenticator({ isSynced = true, quirk = () => {} } = {}) {
     await devtools.send('WebAuthn.enable');
     const id = await devtools.send('WebAuthn.addVirtualAuthenticator', { options: { ...options, defaultBackupEligibility: isSynced, defaultBackupState: isSynced } });
     wallet.addresses = async () => (await devtools.send('WebAuthn.getCredentials', id)).credentials.map(addressOf);
+    wallet.prompts = 0;
+    devtools.on('WebAuthn.credentialAsserted', () => (wallet.prompts += 1));
     await context.addInitScript(quirk);
   };
   return wallet;
@@ -66,6 +68,52 @@ async function isTold(person, button, expected, screenshot) {
   await person.page.screenshot({ path: `${SCREENSHOTS}/${screenshot}.png`, fullPage: true });
 }
 
+test('a member signs in with one prompt, and gets back what they typed after being signed out', async () => {
+  const pat = await visitor(authenticator());
+  await audit(pat, { 'sign-in': '/wallet' });
+  await pat.press('Create a passkey');
+  assert.equal(pat.wallet.prompts, 1, 'the test signature signs in');
+  [pat.wallet.address] = await pat.wallet.addresses();
+  await pat.open('/found/group');
+  await pat.founds('Bike Kitchen', 'worker-cooperative', [pat.wallet]);
+  await pat.open(`${pat.group}/talk`);
+  await pat.fill({ question: 'Who has the spare key?' });
+  await pat.context.clearCookies({ name: /session|wallet/ });
+  await pat.press('Start a sharing round');
+  await pat.sees('We have kept what you typed');
+  await Promise.all([pat.page.waitForURL(/\/wallet/), pat.page.locator('main').getByRole('link', { name: 'Sign in' }).click()]);
+  await pat.press('Sign in with a passkey');
+  assert.equal(pat.wallet.prompts, 2);
+  assert.equal(await pat.page.inputValue('[name=question]'), 'Who has the spare key?');
+  await pat.press('Start a sharing round');
+  await pat.sees('Who has the spare key?');
+  await pat.open('/account');
+  await pat.sees('Chrome on Linux', 'This device');
+  await audit(pat, { account: '/account' });
+});
+
+test('a passkey that has no seat yet signs in again with a second prompt', async () => {
+  const noor = await visitor(authenticator());
+  await noor.press('Create a passkey');
+  await noor.signsOut();
+  await noor.open('/wallet?back=/account');
+  await noor.press('Sign in with a passkey');
+  await noor.sees('once more');
+  await noor.press('Sign in with a passkey');
+  await noor.sees('This device');
+  assert.deepEqual([await noor.key()], await noor.wallet.addresses());
+});
+
+test('a Cosmos wallet signs in as it connects, and is only remembered if it cannot sign messages', async () => {
+  const leo = await visitor(await cosmos('Leo'));
+  for (const expected of ['This device', 'Sign in to confirm']) {
+    await leo.open('/wallet?back=/account');
+    if (expected !== 'This device') await leo.page.evaluate(() => void (window.keplr.signArbitrary = () => Promise.reject(new Error('Not supported'))));
+    await leo.press('Use Keplr');
+    await leo.sees(expected);
+  }
+});
+
 test('a passkey is created whatever getPublicKey does', async () => {
   const quirks = [
     () => (AuthenticatorAttestationResponse.prototype.getPublicKey = () => null),
@@ -75,7 +123,7 @@ test('a passkey is created whatever getPublicKey does', async () => {
   for (const quirk of quirks) {
     const pat = await visitor(authenticator({ quirk }));
     await pat.press('Create a passkey');
-    assert.deepEqual(await pat.page.locator('main .code').allInnerTexts(), await pat.wallet.addresses());
+    assert.deepEqual([await pat.key()], await pat.wallet.addresses());
     assert.doesNotMatch(await pat.text(), /backed up/);
   }
 });
@@ -119,7 +167,7 @@ test('an interrupted test resumes with the same passkey', async () => {
   const pat = await visitor(authenticator({ quirk: refusesOnce }));
   await isTold(pat, 'Create a passkey', /still needs a test/, 'passkey-untested');
   await pat.press('Create a passkey');
-  assert.deepEqual(await pat.page.locator('main .code').allInnerTexts(), await pat.wallet.addresses());
+  assert.deepEqual([await pat.key()], await pat.wallet.addresses());
 });
 
 test('a passkey without a backup leads to adding a second one', async () => {
@@ -129,11 +177,12 @@ test('a passkey without a backup leads to adding a second one', async () => {
   await audit(pat, { 'unsynced-newcomer': '/' });
   [pat.wallet.address] = await pat.wallet.addresses();
   await pat.open('/found/group');
-  await pat.signsIn();
   await pat.founds('Allotments', 'worker-cooperative', [pat.wallet]);
   const invitations = pat.path;
-  await pat.press('Account', 'Sign out', 'Account', 'Use my passkey');
-  await audit(pat, { 'unsynced-member': '/wallet', 'unsynced-invitations': invitations });
+  await pat.signsOut();
+  await pat.open('/wallet');
+  await pat.press('Sign in with a passkey');
+  await audit(pat, { 'unsynced-member': '/account', 'unsynced-invitations': invitations });
   await pat.open('/');
   await pat.press('Add a second passkey for');
   assert.match(pat.path, /\/do\/add-wallet$/);
@@ -145,8 +194,8 @@ test('a smart account is not connected', async () => {
   await sam.press('Use Fox');
   assert.match(await sam.text(), /Smart accounts such as Safe aren't supported/);
   await sam.page.screenshot({ path: `${SCREENSHOTS}/smart-account.png`, fullPage: true });
-  await sam.press('Account', 'Use Fox');
-  await sam.sees(sam.wallet.address);
+  await sam.press('Use Fox');
+  assert.equal(await sam.key(), sam.wallet.address);
 });
 
 test('a wallet that announces itself after the page has loaded gets a button', async () => {
@@ -170,10 +219,11 @@ test("a phone's browser links to the wallet apps", async (t) => {
   for (const [wallet, link] of [[ethereum('Eve'), metamask], [await cosmos('Leo'), keplr]]) {
     await phone.open('/wallet?back=/notifications');
     assert.deepEqual(await links(), [metamask, keplr]);
+    await phone.push('I have a crypto wallet');
     await phone.fill({ wallet: wallet.address });
-    await phone.press('Use this address', 'Sign in');
+    await phone.press('Use this address', /^Sign in$/);
     assert.deepEqual(await links(), [link]);
   }
-  await isTold(phone, 'Using a phone app', /find that wallet[^]*Open in Keplr/, 'sign-in-app');
+  await isTold(phone, 'Sign another way', /find that wallet[^]*Open in Keplr/, 'sign-in-app');
   await audit(phone, { 'wallet-apps': '/wallet' });
 });

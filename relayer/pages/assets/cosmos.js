@@ -1,4 +1,5 @@
 // Keplr, by ADR-036 or by a transaction: each is an amino document, which a Ledger behind it signs as well.
+import { requestChallenge } from './challenge.js';
 
 // their errors have no codes
 const TROUBLES = [[/reject|declin/i, 'refused'], [/chain/i, 'chain'], [/locked/i, 'locked']];
@@ -17,11 +18,22 @@ export default function ({ task, wallets, text, transaction, chain, suggest }, o
     throw known ? new Error(known, { cause: chain }) : new Error(message);
   };
 
+  async function signIn(provider, wallet) {
+    const { challenge, text } = await requestChallenge(wallet);
+    try {
+      return { form: 'connect', challenge, signature: JSON.stringify(await provider.signArbitrary(chain, wallet, text)) };
+    } catch (error) {
+      if (TROUBLES.some(([pattern]) => pattern.test(error.message))) trouble(error);
+      // a wallet that can't sign plain messages can still send transactions, which need no session
+      return { form: 'wallet', wallet };
+    }
+  }
+
   async function act(provider) {
     if (suggest) await provider.experimentalSuggestChain(described(chain, suggest)).catch(trouble);
     await provider.enable(chain).catch(trouble);
     const { bech32Address: wallet } = await provider.getKey(chain).catch(trouble);
-    if (task === 'connect') return { wallet };
+    if (task === 'connect') return signIn(provider, wallet);
     if (!wallets.includes(wallet)) throw new Error('account', { cause: wallets.join(', ') });
     if (transaction) return { signed: JSON.stringify(await provider.signAmino(chain, wallet, transaction).catch(trouble)) };
     return { signature: JSON.stringify(await provider.signArbitrary(chain, wallet, text).catch(trouble)) };

@@ -1,10 +1,11 @@
 // Ethereum wallets: EIP-1193, found by EIP-6963. What is signed names no Ethereum network, so the wallet may be on any.
+import { requestChallenge } from './challenge.js';
 
 const TROUBLES = { 4001: 'refused', 4100: 'locked', 4200: 'unsupported', 4900: 'locked', '-32002': 'waiting', '-32601': 'unsupported' };
 
 const hex = (text) => `0x${Array.from(new TextEncoder().encode(text), (byte) => byte.toString(16).padStart(2, '0')).join('')}`;
 
-export default function ({ task, wallets, text, typed_data: typed, testText }, offer) {
+export default function ({ task, wallets, text, typed_data: typed }, offer) {
   const seen = new Set();
   addEventListener('eip6963:announceProvider', ({ detail: { info, provider } }) => {
     if (seen.has(info.uuid)) return;
@@ -28,7 +29,8 @@ export default function ({ task, wallets, text, typed_data: typed, testText }, o
 
     async function connect() {
       const wallet = await account();
-      return { wallet, 'test-signature': await ask('personal_sign', [hex(testText), wallet]) };
+      const { challenge, text } = await requestChallenge(wallet);
+      return { form: 'connect', challenge, signature: await ask('personal_sign', [hex(text), wallet]) };
     }
 
     if (task === 'connect') return offer('connect', info.name, connect);

@@ -1,6 +1,7 @@
 // Creates a passkey and has it sign once, so that no group admits a key that can't vote. As in wallets.js, an error's message is
 // the key of a sentence.
-import { ES256, contractAccepts, isBackedUp, readAttestation } from './webauthn.js';
+import { hashOf, requestChallenge } from './challenge.js';
+import { ES256, contractAccepts, fieldsOf, hex, readAttestation } from './webauthn.js';
 
 const random = () => crypto.getRandomValues(new Uint8Array(32));
 
@@ -31,13 +32,16 @@ async function create() {
 
 /**
  * Returns the form's fields for a new passkey. Its wallet is its compressed public key.
- * @returns {Promise<{ wallet: string, unsynced: string }>}
+ * @param {boolean} signsIn Whether the test signature also signs this browser in.
+ * @returns {Promise<Record<string, string>>}
  */
-export async function createPasskey() {
+export async function createPasskey(signsIn) {
   untested ??= await create();
   if (!untested) throw new Error('unusable');
   const { id, point } = untested;
-  const challenge = random();
+  const wallet = hex([2 + (point[64] & 1), ...point.slice(1, 33)]);
+  const issued = signsIn ? await requestChallenge(wallet) : undefined;
+  const challenge = issued ? await hashOf(issued.text) : random();
   /** @type {PublicKeyCredentialRequestOptions} */
   const publicKey = { challenge, allowCredentials: [{ type: 'public-key', id }], userVerification: 'required' };
   const credential = await navigator.credentials.get({ publicKey }).catch(() => null);
@@ -46,7 +50,6 @@ export async function createPasskey() {
 
   const assertion = /** @type {AuthenticatorAssertionResponse} */ (/** @type {PublicKeyCredential} */ (credential).response);
   if (!(await contractAccepts(assertion, challenge, point).catch(() => false))) throw new Error('unusable');
-  const compressed = [2 + (point[64] & 1), ...point.slice(1, 33)];
-  const wallet = compressed.map((byte) => byte.toString(16).padStart(2, '0')).join('');
-  return { wallet, unsynced: isBackedUp(assertion) ? '' : 'yes' };
+  const { signature, unsynced } = fieldsOf(assertion);
+  return issued ? { form: 'connect', challenge: issued.challenge, signature, unsynced } : { wallet, unsynced };
 }

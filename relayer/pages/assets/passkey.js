@@ -1,26 +1,29 @@
 // Passkeys: WebAuthn with ES256. A passkey's wallet is its compressed public key.
+import { hashOf, requestChallenge } from './challenge.js';
 import { createPasskey } from './new-passkey.js';
-import { isBackedUp } from './webauthn.js';
+import { fieldsOf } from './webauthn.js';
 
 const TROUBLES = { NotAllowedError: 'refused', AbortError: 'refused', SecurityError: 'address' };
 
-const hex = (bytes) => Array.from(new Uint8Array(bytes), (byte) => byte.toString(16).padStart(2, '0')).join('');
-const random = () => crypto.getRandomValues(new Uint8Array(32));
 const trouble = (error) => {
   throw new Error(TROUBLES[error.name] ?? error.message);
 };
 
-async function assertion(field, challenge) {
+async function sign(challenge) {
   const { response } = await navigator.credentials.get({ publicKey: { challenge, userVerification: 'required' } }).catch(trouble);
-  const parts = ['authenticatorData', 'clientDataJSON', 'signature'];
-  const answer = JSON.stringify(Object.fromEntries(parts.map((part) => [part, hex(response[part])])));
-  return { [field]: answer, unsynced: isBackedUp(response) ? '' : 'yes' };
+  return fieldsOf(response);
 }
 
-export default function ({ task, challenge, noPasskeys }, offer) {
+// a passkey reveals its key only when it is created; later the server finds it from a signature
+async function signIn() {
+  const { challenge, text } = await requestChallenge();
+  return { form: 'connect', challenge, ...(await sign(await hashOf(text))) };
+}
+
+export default function ({ task, challenge, noPasskeys, isNewcomer }, offer) {
   if (!window.PublicKeyCredential || noPasskeys) return;
-  if (task === 'sign') return offer('passkey-sign', '', () => assertion('signature', new Uint8Array(challenge)));
-  offer('passkey-create', '', createPasskey);
-  // a passkey tells its key only when it is made; later the server finds it from a signature
-  if (task === 'connect') offer('passkey-use', '', () => assertion('assertion', random()));
+  if (task === 'sign') return offer('passkey-sign', '', () => sign(new Uint8Array(challenge)));
+  if (task === 'create') return offer('passkey-create', '', () => createPasskey(false));
+  const buttons = [['passkey-use', signIn], ['passkey-create', () => createPasskey(true)]];
+  for (const [key, act] of isNewcomer ? buttons.reverse() : buttons) offer(key, '', act);
 }

@@ -44,7 +44,10 @@ function offer(key, name, act) {
     if (setup.task === 'create') tell('created');
     else send();
   });
-  buttons.append(button);
+  // the sign-in screen keeps crypto wallets in a fold, which opens if the browser has one
+  const list = (key === 'connect' && document.getElementById('crypto-wallets')) || buttons;
+  list.append(button);
+  list.closest('details')?.setAttribute('open', '');
   tell();
 }
 

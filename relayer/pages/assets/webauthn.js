@@ -69,7 +69,20 @@ const toLength32 = (number) => [...new Uint8Array(32), ...number].slice(-32);
 const flagsOf = (assertion) => new Uint8Array(assertion.authenticatorData)[FLAGS_OFFSET];
 
 /** @param {AuthenticatorAssertionResponse} assertion */
-export const isBackedUp = (assertion) => (flagsOf(assertion) & BACKED_UP) !== 0;
+const isBackedUp = (assertion) => (flagsOf(assertion) & BACKED_UP) !== 0;
+
+/** @param {ArrayBuffer | number[]} bytes */
+export const hex = (bytes) => [...new Uint8Array(/** @type {ArrayBuffer} */ (bytes))].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+
+/**
+ * Returns the form's fields for an assertion.
+ * @param {AuthenticatorAssertionResponse} assertion
+ */
+export function fieldsOf(assertion) {
+  const { authenticatorData, clientDataJSON, signature } = assertion;
+  const parts = { authenticatorData: hex(authenticatorData), clientDataJSON: hex(clientDataJSON), signature: hex(signature) };
+  return { signature: JSON.stringify(parts), unsynced: isBackedUp(assertion) ? '' : 'yes' };
+}
 
 /**
  * Checks an assertion as the contract does, which requires the client data's fields in the standard order.

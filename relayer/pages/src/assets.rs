@@ -57,6 +57,7 @@ const ASSETS: &[Asset] = &[
     asset!("vote.js", SCRIPT),
     asset!("zone.js", SCRIPT),
     asset!("wallets.js", SCRIPT),
+    asset!("challenge.js", SCRIPT),
     asset!("ethereum.js", SCRIPT),
     asset!("cosmos.js", SCRIPT),
     asset!("passkey.js", SCRIPT),

@@ -12,7 +12,7 @@ use tokio::sync::{mpsc, oneshot};
 
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::sessions::Session;
+use crate::signing::start_session;
 use crate::site::PlaygroundCommand;
 use crate::token::random_token;
 
@@ -41,15 +41,9 @@ pub(crate) async fn enter(req: &RequestContext) -> Reply {
             secret
         }
     };
-    let wallet = parse(&secret)?.address();
-    let session = Session::Wallet(wallet.clone());
-    let session = req.site.tokens.put(&session, req.from, req.clock()).await?;
-    let cookies = vec![
-        (KEY_COOKIE, secret),
-        ("wallet", wallet),
-        ("session", session),
-        ("seen", String::new()),
-    ];
+    let wallet = Wallet::Ethereum(parse(&secret)?.address());
+    let mut cookies = start_session(req, &wallet).await?;
+    cookies.push((KEY_COOKIE, secret));
     Ok(Answer::Redirect("/".to_owned(), cookies))
 }
 

@@ -24,6 +24,7 @@ mod signing;
 mod site;
 mod token;
 mod ui;
+mod user_agent;
 mod views;
 mod wizards;
 

@@ -165,9 +165,13 @@ impl Pages {
         &self.0.settings.origin
     }
 
-    /// Deletes expired sessions and signing requests from the database. Errors are logged.
+    /// Deletes expired sessions and signing requests from the database, and the sessions of dropped wallets. Errors are
+    /// logged.
     pub async fn prune_sessions(&self) {
-        drop(self.0.tokens.prune(self.0.intake.now()).await);
+        let (tokens, now) = (&self.0.tokens, self.0.intake.now());
+        let model = Arc::clone(&self.0.model.borrow());
+        drop(tokens.prune(now).await);
+        drop(tokens.review_sessions(&model, now).await);
     }
 
     /// Connects the web app to a site that runs its own chain. Only the first call has an effect.

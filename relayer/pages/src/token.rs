@@ -26,6 +26,13 @@ const EVICT: &str = "DELETE FROM tokens WHERE (SELECT sum(bytes) FROM tokens WHE
         (SELECT client FROM tokens WHERE quota = $1 GROUP BY client ORDER BY sum(bytes) DESC, min(started_at) LIMIT 1) \
     ORDER BY started_at LIMIT 1)";
 
+/// Finds the value of kind `$2` with the ID `$3`, if it is valid at the time `$1`. A value from far in the future counts
+/// as expired, in case the clock was set back.
+const FIND: &str = "SELECT body FROM tokens WHERE abs($1 - started_at) < expires_at - started_at AND kind = $2 AND id = $3";
+/// Like [`FIND`], for all values of a kind.
+const FIND_ALL: &str = "SELECT id, body FROM tokens WHERE abs($1 - started_at) < expires_at - started_at AND kind = $2 \
+    ORDER BY started_at DESC, id";
+
 /// Returns 128 random bits in hexadecimal.
 pub(crate) fn random_token() -> String {
     hex::encode(rand::random::<[u8; 16]>())
@@ -36,6 +43,11 @@ pub(crate) trait Expiring: Serialize + DeserializeOwned + Send + Sync {
     /// The name of the type in the database.
     const KIND: &'static str;
     const LIFETIME: Seconds;
+
+    /// Overrides [`Self::LIFETIME`] for one value.
+    fn lifetime(&self) -> Seconds {
+        Self::LIFETIME
+    }
 
     /// Names the quota that the value counts towards.
     fn quota(&self) -> &'static str {
@@ -59,22 +71,17 @@ fn to_json(value: &impl Expiring) -> Result<String, sqlx::Error> {
     serde_json::to_string(value).map_err(|error| sqlx::Error::Encode(error.into()))
 }
 
-/// A value that another release wrote in another format counts as expired. So does one from far in the future, in case
-/// the clock was set back.
+/// A value that another release wrote in another format counts as expired.
 async fn find<T: Expiring>(
     db: &mut AnyConnection,
     token: &str,
     now: u64,
 ) -> Result<Option<T>, sqlx::Error> {
-    let found = sqlx::query_as("SELECT started_at, body FROM tokens WHERE id = $1 AND kind = $2");
-    let found: Option<(i64, String)> = found
-        .bind(id_of(token))
-        .bind(T::KIND)
-        .fetch_optional(db)
-        .await?;
-    Ok(found
-        .filter(|(started_at, _)| now.abs_diff(started_at.cast_unsigned()) < T::LIFETIME.0)
-        .and_then(|(_, body)| serde_json::from_str(&body).ok()))
+    let found = sqlx::query_scalar(FIND)
+        .bind(now.cast_signed())
+        .bind(T::KIND);
+    let found: Option<String> = found.bind(id_of(token)).fetch_optional(db).await?;
+    Ok(found.and_then(|body| serde_json::from_str(&body).ok()))
 }
 
 impl Tokens {
@@ -105,7 +112,7 @@ impl Tokens {
         .bind(body)
         .bind(self.client_hasher.hash_one(from).cast_signed())
         .bind(now.cast_signed())
-        .bind(T::LIFETIME.after(now).cast_signed())
+        .bind(value.lifetime().after(now).cast_signed())
         .execute(transaction.connection())
         .await?;
         let evict = || sqlx::query(EVICT).bind(value.quota()).bind(CAPACITY);
@@ -161,9 +168,31 @@ impl Tokens {
         let Some(value) = self.get(token, now).await? else {
             return Ok(None);
         };
-        let delete = sqlx::query("DELETE FROM tokens WHERE id = $1").bind(id_of(token));
-        let deleted = delete.execute(self.db.writer()).await?;
-        Ok((deleted.rows_affected() > 0).then_some(value))
+        Ok(self.remove(&id_of(token)).await?.then_some(value))
+    }
+
+    /// Returns every value of a type with its [ID](id_of), newest first.
+    pub(crate) async fn all<T: Expiring>(&self, now: u64) -> Result<Vec<(String, T)>, Refusal> {
+        let rows = sqlx::query_as(FIND_ALL)
+            .bind(now.cast_signed())
+            .bind(T::KIND);
+        let rows: Vec<(String, String)> = rows.fetch_all(self.db.readers()).await?;
+        let read = |(id, body): (String, String)| Some((id, serde_json::from_str(&body).ok()?));
+        Ok(rows.into_iter().filter_map(read).collect())
+    }
+
+    /// Overwrites the value with this [ID](id_of), if it still exists. Its expiry stays the same.
+    pub(crate) async fn replace(&self, id: &str, value: &impl Expiring) -> Result<(), Refusal> {
+        let update = sqlx::query("UPDATE tokens SET body = $1 WHERE id = $2");
+        let update = update.bind(to_json(value)?).bind(id);
+        update.execute(self.db.writer()).await?;
+        Ok(())
+    }
+
+    /// Deletes the value with this [ID](id_of). Returns whether it existed.
+    pub(crate) async fn remove(&self, id: &str) -> Result<bool, Refusal> {
+        let delete = sqlx::query("DELETE FROM tokens WHERE id = $1").bind(id);
+        Ok(delete.execute(self.db.writer()).await?.rows_affected() > 0)
     }
 
     /// Deletes the values that have expired.
@@ -221,7 +250,8 @@ mod tests {
         let session = Session::Wallet("wallet".into());
         let token = tokens.put(&session, ClientAddr(None), 1_000).await.unwrap();
         assert_eq!(tokens.get::<Note>(&token, 1_000).await.unwrap(), None);
-        for (now, is_found) in [(4_600, false), (4_599, true), (4_599, false)] {
+        let end = Session::LIFETIME.after(1_000);
+        for (now, is_found) in [(end, false), (end - 1, true), (end - 1, false)] {
             let found = tokens.take::<Session>(&token, now).await.unwrap();
             assert_eq!(found.is_some(), is_found, "at {now}");
         }

@@ -335,7 +335,7 @@ async fn vote(http: reqwest::Client, url: String, member: usize) -> Result<(), F
     .await?
     .text()
     .await?;
-    while receipt.contains("Received.") {
+    while receipt.contains("data-state=\"received\"") {
         tokio::time::sleep(Duration::from_secs(2)).await;
         receipt = sent(http.get(url.clone())).await?.text().await?;
     }

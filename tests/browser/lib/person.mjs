@@ -34,12 +34,17 @@ export class Person {
     await wallet.install(context, person.page);
     await person.open('/wallet');
     await person.press(wallet.address ? `Use ${wallet.label}` : 'Create a passkey');
-    wallet.address ??= await person.page.locator('main .code').innerText();
+    wallet.address ??= await person.key();
     return person;
   }
 
   get path() {
     return this.page.url().slice(this.site.length);
+  }
+
+  /** The key or address that the site has signed in. */
+  async key() {
+    return (await this.context.cookies()).find(({ name }) => name.endsWith('folkmoot-wallet'))?.value;
   }
 
   /** The path of the group whose page is open. */
@@ -132,12 +137,14 @@ export class Person {
 
   async signs(button = `Sign with ${this.wallet.label}`) {
     await this.press(button);
-    await this.sees(/in block \d|refused/);
-    assert.match(await this.text(), /in block \d/);
+    const receipt = this.page.locator('#live[data-state]:not([data-state=received])');
+    const state = await receipt.getAttribute('data-state').catch(() => 'missing');
+    assert.equal(state, 'counted', await this.text());
   }
 
-  signsIn() {
-    return this.press('Sign in', `Sign with ${this.wallet.label}`);
+  async signsOut() {
+    await this.open('/account');
+    await this.press('Sign out');
   }
 
   /** Fills in the form that is open, and signs it. */
@@ -204,8 +211,8 @@ export function othersVote(site, path, wallets, choice = 'yes', version = 1) {
     const [, shown] = html.match(/<pre[^>]*>([^<]*)/) ?? assert.fail(html.split('<main')[1]);
     let receipt = await post(paper.url, { form: 'sign', signature: await wallet.sign(shown.replace(/&#(\d+);/g, (_, code) => String.fromCharCode(code))) });
     let said;
-    while ((said = await receipt.text()).includes('Received.')) receipt = await pause(300).then(() => fetch(receipt.url));
-    assert.match(said, /counted in block/);
+    while ((said = await receipt.text()).includes('data-state="received"')) receipt = await pause(300).then(() => fetch(receipt.url));
+    assert.match(said, /data-state="counted"/);
   };
   return Promise.all(wallets.map(vote));
 }

@@ -19,6 +19,7 @@ pub struct Browser {
     http: reqwest::Client,
     origin: String,
     name: &'static str,
+    pub user_agent: &'static str,
     pub cookies: BTreeMap<String, String>,
     pub path: String,
     pub status: u16,
@@ -39,6 +40,7 @@ impl Browser {
             http,
             origin: relay.api_url(),
             name,
+            user_agent: "",
             cookies: BTreeMap::new(),
             path: String::new(),
             status: 0,
@@ -135,6 +137,7 @@ impl Browser {
                 .iter()
                 .map(|(name, value)| format!("{prefix}{name}={value}; "))
                 .collect();
+            request = request.header("user-agent", self.user_agent);
             let answer = request.header("cookie", cookies).send().await.unwrap();
             for cookie in answer.headers().get_all("set-cookie") {
                 let (name, value) = between(cookie.to_str().unwrap(), "", ";")

@@ -94,6 +94,14 @@ impl Hub {
             .await
     }
 
+    /// Registers the caller as a member of their cooperative, without a profile. An existing member stays unchanged.
+    ///
+    /// # Errors
+    /// The caller has no seat in a registered cooperative.
+    pub async fn register(&self, caller: &Caller) -> Result<(), Refusal> {
+        self.members.register(caller).await
+    }
+
     /// Registers the caller as a member of their cooperative if necessary, and stores their profile.
     ///
     /// # Errors

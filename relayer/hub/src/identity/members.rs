@@ -54,6 +54,26 @@ impl Members {
         }
     }
 
+    /// Registers the caller as a member of their cooperative, unless they are one already.
+    pub async fn register(&self, caller: &Caller) -> Result<(), Refusal> {
+        caller.needs(Permission::Apply)?;
+        let (home, seat) = self.seat_of(caller)?;
+        let _guard = self.key_lock.lock().await;
+        self.reset_if_transferred(home, seat).await?;
+        let appended = self.store.append(vec![registration(home, seat)]).await;
+        appended.map(drop)
+    }
+
+    /// Returns the cooperative that the caller acts for, and their seat in its group.
+    fn seat_of(&self, caller: &Caller) -> Result<(Uuid, u32), Refusal> {
+        let home = caller.acting()?.cooperative;
+        let seat = self
+            .accounts
+            .seat_of(&self.store.group_of(home)?, &caller.wallet)
+            .ok_or_else(|| Rule::Forbidden.because("the seat has ended"))?;
+        Ok((home, seat))
+    }
+
     /// Registers the caller as a member of their cooperative if necessary, and stores their profile.
     pub async fn enrol(
         &self,
@@ -64,11 +84,7 @@ impl Members {
         caller.needs(Permission::Apply)?;
         check_idempotency_key(key)?;
         personal.check()?;
-        let home = caller.acting()?.cooperative;
-        let seat = self
-            .accounts
-            .seat_of(&self.store.group_of(home)?, &caller.wallet)
-            .ok_or_else(|| Rule::Forbidden.because("the seat has ended"))?;
+        let (home, seat) = self.seat_of(caller)?;
         let (id, _guard) = (Member::id(home, seat), self.key_lock.lock().await);
         self.reset_if_transferred(home, seat).await?;
         // Addresses are unique only within a cooperative, so that a refusal doesn't reveal another's members.

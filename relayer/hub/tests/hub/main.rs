@@ -16,6 +16,7 @@ mod operations;
 mod pages;
 mod postgres;
 mod proofs;
+mod registration;
 mod requests;
 mod sessions;
 mod storage;

@@ -2,7 +2,7 @@
 
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
-use folkmoot_commons::{Caller, Registration, Rule, Uuid};
+use folkmoot_commons::{Caller, Permission, Registration, Rule, Uuid};
 use folkmoot_hub::Hub;
 use folkmoot_words::say;
 use sha2::{Digest, Sha256};
@@ -34,6 +34,21 @@ pub(super) async fn caller(req: &RequestContext, hub: &Hub) -> Result<Option<Cal
         Err(refusal) if refusal.rule == Rule::Forbidden => Ok(None),
         caller => Ok(Some(caller?)),
     }
+}
+
+/// Like [`caller`], but registers a guest who has a seat in a cooperative. A member who is registered already stays as
+/// they are, so this never returns a role that a steward has taken away.
+pub(super) async fn member(req: &RequestContext, hub: &Hub) -> Result<Option<Caller>, Refusal> {
+    let Some(found) = caller(req, hub).await? else {
+        return Ok(None);
+    };
+    let member = found.actor.and_then(|actor| actor.member);
+    let is_new = member.is_some_and(|id| hub.read(|state| state.get(id).is_none()));
+    // A guest can still read, so a failure is left for the next page to retry.
+    if is_new && !found.may(Permission::TakePart) && hub.register(&found).await.is_ok() {
+        return caller(req, hub).await;
+    }
+    Ok(Some(found))
 }
 
 /// Adds sign-in links if there is a provider: for the cooperative `only`, or else for each that this server hosts.

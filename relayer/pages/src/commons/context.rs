@@ -98,7 +98,7 @@ impl<'v> PageContext<'v> {
         fields: impl FnOnce(&mut Form<'v>) -> Option<FormCommand>,
     ) {
         match self.form(name, fields) {
-            form if form.is_sent() => self.page.form(form),
+            form if form.is_sent() || form.is_restored() => self.page.form(form),
             form => self
                 .page
                 .fold(&format!("aside-{name}"), |page| page.form(form)),

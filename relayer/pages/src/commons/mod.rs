@@ -29,7 +29,7 @@ pub(crate) use self::lists::bookings_of;
 /// Handles every page under `/commons`.
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (hub, mut page) = (require_hub(req)?, Page::named(req, "commons"));
-    let Some(caller) = account::caller(req, hub).await? else {
+    let Some(caller) = account::member(req, hub).await? else {
         require_sign_in(&mut page).await;
         account::offer(&mut page, hub, "commons-accounts", None).await;
         return page.finish();

@@ -16,7 +16,7 @@ use super::values::{Values, value};
 use crate::error::Refusal;
 use crate::sessions::Session;
 use crate::site::{Pages, Site};
-use crate::token::random_token;
+use crate::token::{id_of, random_token};
 
 /// The name of the cookie and of the form field that must match in every POST.
 pub(crate) const CSRF: &str = "csrf";
@@ -39,6 +39,8 @@ pub(crate) struct RequestContext {
     pub(crate) csrf: String,
     pub(crate) query: Values,
     pub(crate) posted: Values,
+    /// A form that this browser posted before it signed in, to be filled in again.
+    pub(crate) unsent: Values,
     /// The content of the uploaded file. Its name is in `posted`.
     pub(crate) file: Bytes,
     pub(super) segments: Values,
@@ -88,6 +90,7 @@ impl RequestContext {
             from: head.extensions.get().copied().unwrap_or_default(),
             headers: head.headers.clone(),
             posted: Values::new(),
+            unsent: Values::new(),
             file: Bytes::new(),
             segments: Values::new(),
             site: Arc::clone(site),
@@ -100,8 +103,14 @@ impl RequestContext {
 
     /// Looks up the session cookie. If the database fails, the visitor counts as signed out, so public pages still work.
     pub(crate) async fn load_session(&mut self) {
-        let found = self.site.tokens.get(self.cookie("session"), self.clock());
+        let tokens = &self.site.tokens;
+        let found = tokens.session(self.cookie("session"), &self.model, self.clock());
         self.session = found.await.unwrap_or_default();
+    }
+
+    /// Identifies this browser by a hash of its CSRF token, which must not be stored.
+    pub(crate) fn browser_id(&self) -> String {
+        id_of(&self.csrf)
     }
 
     /// Returns the path and query of this request.
@@ -185,12 +194,10 @@ impl RequestContext {
 
     /// Returns the visitor's wallet if it has a valid session.
     pub(crate) fn signed_in(&self) -> Option<&str> {
-        let Some(Session::Wallet(proven)) = &self.session else {
-            return None;
-        };
+        let proven = self.session.as_ref()?.wallet()?;
         self.wallet
             .as_ref()
             .map(Wallet::key)
-            .filter(|key| *key == proven.as_str())
+            .filter(|key| *key == proven)
     }
 }

@@ -34,6 +34,7 @@ impl FromRequest<Pages> for RequestContext {
             }
         }
         req.load_session().await;
+        req.load_unsent().await;
         Ok(req)
     }
 }

@@ -10,6 +10,7 @@ mod extract;
 mod renderer;
 mod respond;
 mod routes;
+mod unsent;
 mod values;
 
 pub(crate) use answer::{Answer, Reply};

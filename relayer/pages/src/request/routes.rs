@@ -44,6 +44,7 @@ impl Pages {
             .route("/groups", page!(groups::show))
             .route("/search", page!(search::show, await))
             .route("/components", page!(gallery::show))
+            .route("/account", page!(crate::views::account::show, await))
             .route("/preferences", page!(preferences::show))
             .route("/playground", page!(playground::show, await))
             .route("/demo", page!(crate::demo::enter, await))

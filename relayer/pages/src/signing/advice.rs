@@ -34,10 +34,8 @@ pub(super) fn wallet_apps(page: &mut Page<'_>, wallets: &[Wallet], path: &str) {
         links.push(link("Keplr", href));
     }
     if !links.is_empty() {
-        page.fold("in-an-app", |page| {
-            page.say("in-an-app-how");
-            page.buttons(links);
-        });
+        page.say("in-an-app-how");
+        page.buttons(links);
     }
 }
 

@@ -1,16 +1,25 @@
 //! Signing with a wallet: a request is prepared, explained to the member, signed and submitted to the relayer.
 
 mod advice;
+mod challenge;
+mod island;
 mod prepare;
 mod receipt;
 mod request;
+mod require;
+mod screens;
+mod session;
 mod sign;
+mod summary;
 mod transaction;
 mod wallet;
 
 pub(crate) use advice::warn_if_unsynced;
+pub(crate) use island::island;
 pub(crate) use prepare::{ballot, order};
 pub(crate) use receipt::receipt;
+pub(crate) use require::{ask_for_wallet, require_sign_in};
+pub(crate) use session::{sign_out, start_session};
 pub(crate) use sign::sign;
 pub(crate) use transaction::transaction;
-pub(crate) use wallet::{ask_for_wallet, choose_wallet, island, require_sign_in};
+pub(crate) use wallet::choose_wallet;

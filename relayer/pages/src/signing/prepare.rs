@@ -6,14 +6,14 @@ use folkmoot_journal::Group;
 use folkmoot_protocol::intake::{BallotRequest, Message, OrderRequest};
 use folkmoot_rules::{Choice, ProposalId, Seconds};
 
-use super::request::{SigningKind, SigningRequest, browser_id};
+use super::request::{SigningKind, SigningRequest};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext, Submission};
 use crate::token::random_token;
 
 /// How long a sign-in message is valid.
-const SIGN_IN_LIFETIME: Seconds = Seconds::minutes(10);
+pub(super) const SIGN_IN_LIFETIME: Seconds = Seconds::minutes(10);
 
 /// Prepares a ballot, and redirects to the page for signing it.
 pub(crate) async fn ballot(
@@ -82,20 +82,26 @@ pub(crate) async fn order(
     store_and_redirect(req, kind, Some(group), wallet, message, form.signatures).await
 }
 
-/// Prepares a sign-in message (EIP-4361, which CAIP-122 extends to other wallets), and redirects to the page for
-/// signing it.
-pub(super) async fn sign_in(req: &RequestContext, wallet: &Wallet) -> Reply {
+/// Returns a new sign-in message (EIP-4361, which CAIP-122 extends to other wallets).
+pub(super) fn sign_in_text(req: &RequestContext, wallet: &Wallet) -> String {
     let (settings, now) = (&req.site.settings, req.clock());
-    let (origin, expires) = (&settings.origin, SIGN_IN_LIFETIME.after(now));
-    let text = folkmoot_wallets::SignIn {
+    folkmoot_wallets::SignIn {
         wallet,
-        origin,
+        origin: &settings.origin,
         chain_id: &settings.chain_id,
         nonce: &random_token(),
         issued: now,
-        expires,
+        expires: SIGN_IN_LIFETIME.after(now),
     }
-    .to_string();
+    .to_string()
+}
+
+/// Prepares a sign-in, and redirects to the page for signing it.
+pub(super) async fn sign_in(req: &RequestContext, wallet: &Wallet) -> Reply {
+    let (expires, text) = (
+        SIGN_IN_LIFETIME.after(req.clock()),
+        sign_in_text(req, wallet),
+    );
     let kind = SigningKind::SignIn { expires };
     // There is no typed data, so its digest must be unpredictable. Anyone who knows a wallet's public key can forge
     // signatures for some digests, such as zero.
@@ -142,7 +148,7 @@ async fn store_and_redirect(
         } else {
             Submission::shared(req)
         },
-        author: browser_id(req),
+        author: req.browser_id(),
         receipt: None,
     };
     let token = req.site.tokens.put(&request, req.from, req.clock()).await?;

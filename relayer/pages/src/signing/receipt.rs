@@ -5,110 +5,139 @@ use folkmoot_protocol::intake::{Receipt, ReceiptState};
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
-use super::request::SigningRequest;
+use super::request::{SigningKind, SigningRequest};
+use super::screens::{ReceiptScreen, State};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Block, Page, Text};
-
-/// The polling interval while the message is pending.
-const POLL_SECONDS: u32 = 2;
+use crate::ui::{Block, Link, Page, Text};
 
 pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     let (words, id) = (&req.words, req.segment("id"));
     hex::decode(id).map_err(|_| Refusal::missing("receipt-unknown"))?;
     let receipt = req.site.intake.service().receipt(id).await?;
-    let height = receipt.height;
-    let model = req.site.model_at(height.unwrap_or_default()).await;
-    let request = req.site.tokens.get(req.query_param("paper"), req.clock());
-    let request: Option<SigningRequest> = request.await.unwrap_or_default();
+    let model = req.site.model_at(receipt.height.unwrap_or_default()).await;
+    let token = req.query_param("paper");
+    let request = req.site.tokens.get(token, req.clock()).await;
+    let request: Option<SigningRequest> = request.unwrap_or_default();
+    let state = match receipt.state {
+        ReceiptState::Received => State::Received,
+        ReceiptState::Carried => State::Counted,
+        ReceiptState::Refused | ReceiptState::Other(_) => State::Refused,
+    };
     let mut page = Page::named(req, "receipt");
-    page.live(
-        (receipt.state == ReceiptState::Received).then_some(POLL_SECONDS),
-        |page| {
-            match (&receipt.state, height) {
-                (ReceiptState::Received, _) => {
-                    page.say("receipt-received");
-                    return page.buttons([req.link(
-                        "look-again",
-                        paths::with(req.uri.path(), &[("paper", req.query_param("paper"))]),
-                    )]);
-                }
-                (ReceiptState::Carried, Some(height)) => {
-                    let key = if receipt.proposal.is_none() {
-                        "receipt-done-in"
-                    } else {
-                        "receipt-counted-in"
-                    };
-                    page.text(Text::from(say!(words, key, height = height)).styled("success"));
-                    let tx = receipt.tx.as_deref().unwrap_or_default();
-                    page.facts([("transaction", Text::code(tx))]);
-                    if receipt.proof.is_some() {
-                        page.text(req.link("receipt-download", format!("/api/v1/receipts/{id}")));
-                    }
-                }
-                (ReceiptState::Carried, None) => {
-                    page.text(req.say("receipt-carried").styled("success"))
-                }
-                _ => {
-                    page.add(Block::alert(
-                        words,
-                        say!(words, "receipt-refused"),
-                        receipt.reason.as_deref().unwrap_or_default(),
-                    ));
-                    if let Some(request) = &request {
-                        page.form(request.submission.edit_button(req, "change"));
-                    }
+    let screen = ReceiptScreen {
+        req,
+        state,
+        is_vote: receipt.proposal.is_some(),
+        summary: match request.as_ref().map(|request| &request.kind) {
+            Some(SigningKind::Order { name, .. }) => Some(req.t(name)),
+            _ => vote(req, &model, &receipt),
+        },
+        problem: page.capture(|page| {
+            if state == State::Refused {
+                let reason = receipt.reason.as_deref().unwrap_or_default();
+                page.add(Block::alert(words, req.t("receipt-refused"), reason));
+                if let Some(request) = &request {
+                    page.form(request.submission.edit_button(req, "change"));
                 }
             }
-            page.facts(vote(req, &model, &receipt).into_iter().flatten());
-            let proposal = proposal(&model, &receipt).map(|path| req.link("to-the-proposal", path));
-            page.buttons(
-                proposal
-                    .into_iter()
-                    .chain([req.link("to-what-needs-me", "/")]),
-            );
+        }),
+        links: match state {
+            State::Received => {
+                vec![req.nav_link(
+                    "look-again",
+                    paths::with(req.uri.path(), &[("paper", token)]),
+                )]
+            }
+            State::Counted | State::Refused => links(req, &model, &receipt),
         },
-    );
-    let seat = seat_of(&receipt).zip(req.model.group(&receipt.group));
-    let seat = seat
-        .map(|(seat, group)| req.seat_link(group, seat))
-        .unwrap_or_default();
+        download: (receipt.proof.as_ref()).map(|_| format!("/api/v1/receipts/{id}")),
+        verify: page.capture(|page| verify(page, &receipt)),
+    };
+    screen.show_on(&mut page);
+    page.finish()
+}
+
+fn verify(page: &mut Page<'_>, receipt: &Receipt) {
+    let req = page.req;
+    if receipt.state == ReceiptState::Carried {
+        match (receipt.height, receipt.proposal) {
+            (None, _) => page.say("receipt-carried"),
+            (Some(height), None) => page.text(say!(req.words, "receipt-done-in", height = height)),
+            (Some(height), Some(_)) => {
+                page.text(say!(req.words, "receipt-counted-in", height = height));
+            }
+        }
+    }
+    let seat = seat_of(receipt).zip(req.model.group(&receipt.group));
+    let seat = seat.map(|(seat, group)| req.seat_link(group, seat));
+    let tx = (receipt.tx.as_deref()).filter(|_| receipt.state == ReceiptState::Carried);
     page.facts([
         ("group", req.group_link(&receipt.group)),
-        ("member", seat),
-        ("receipt", Text::code(id)),
+        ("member", seat.unwrap_or_default()),
+        ("transaction", Text::code(tx.unwrap_or_default())),
+        ("receipt", Text::code(&receipt.receipt)),
     ]);
-    page.finish()
+}
+
+/// Leads to the next thing that needs the member, and to the proposal. A member who has just proposed something goes
+/// there first, because proposing isn't voting.
+fn links(req: &RequestContext, model: &Model, receipt: &Receipt) -> Vec<Link> {
+    let path = proposal(model, receipt);
+    let inbox = req.wallet.iter().flat_map(|one| model.inbox(one.key()));
+    let mut subjects = inbox.map(|item| {
+        let mut subject = crate::views::home::subject(&req.words, &item);
+        if let Some(proposal) = item.proposal() {
+            subject.text = req.words.foreign(&proposal.view.title);
+        }
+        subject
+    });
+    let next = subjects.find(|subject| Some(&subject.href) != path.as_ref());
+    let next = next.map(|subject| Link {
+        label: say!(req.words, "receipt-next", subject = subject.text),
+        href: subject.href,
+    });
+    let proposal = path.map(|path| req.nav_link("to-the-proposal", path));
+    let home = next
+        .is_none()
+        .then(|| req.nav_link("to-what-needs-me", "/"));
+    let links = match receipt.proposal {
+        Some(_) => [next, proposal, home],
+        None => [proposal, next, home],
+    };
+    links.into_iter().flatten().collect()
 }
 
 fn seat_of(receipt: &Receipt) -> Option<SeatId> {
     u32::try_from(receipt.seat?).ok().map(SeatId)
 }
 
-/// Returns the proposal that was voted on, and the vote if this is still the seat's latest ballot.
-fn vote(
-    req: &RequestContext,
-    model: &Model,
-    receipt: &Receipt,
-) -> Option<Vec<(&'static str, Text)>> {
-    let group = model.group(&receipt.group)?;
-    let id = receipt.proposal?;
+/// Names the proposal that was voted on, and the vote if this is still the seat's latest ballot.
+fn vote(req: &RequestContext, model: &Model, receipt: &Receipt) -> Option<String> {
+    let (words, group, id) = (&req.words, model.group(&receipt.group)?, receipt.proposal?);
     let proposal = group.proposal(id)?;
-    let cast = || {
+    let title = words.quoted(&proposal.view.title);
+    let counted = || {
         let seat = seat_of(receipt)?;
-        let ballot = group.ballot(proposal, seat)?;
         let (_, last) = group.ballot_transaction(id, seat)?;
-        let said = req.words.cast(&ballot.cast, proposal.view.ballot_options);
-        (receipt.state == ReceiptState::Carried && last == receipt.tx.as_ref()?.parse().ok()?)
-            .then(|| ("vote", said.into()))
+        if receipt.state != ReceiptState::Carried || last != receipt.tx.as_ref()?.parse().ok()? {
+            return None;
+        }
+        let ballot = group.ballot(proposal, seat)?;
+        let choice = words.cast(&ballot.cast, proposal.view.ballot_options);
+        // The seat may have had another holder then. The receipt lists every wallet that signed.
+        let has_signed = |key: &&str| receipt.wallet.contains(*key);
+        let is_own = (req.seat_in(group))
+            .is_some_and(|own| own.seat == seat && own.holder.keys().iter().any(has_signed));
+        let key = if is_own {
+            "you-voted-on"
+        } else {
+            "member-voted-on"
+        };
+        Some(say!(words, key, choice = choice, title = title))
     };
-    Some(
-        [("proposal", req.proposal_link(group, proposal))]
-            .into_iter()
-            .chain(cast())
-            .collect(),
-    )
+    Some(counted().unwrap_or(title))
 }
 
 /// Returns the path of the proposal that was voted on, or of the only proposal that an order's transaction affected.

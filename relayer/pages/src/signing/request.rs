@@ -10,8 +10,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::error::Refusal;
-use crate::request::{RequestContext, Submission};
-use crate::token::{self, Expiring};
+use crate::request::Submission;
+use crate::token::Expiring;
 
 #[derive(Serialize, Deserialize)]
 pub(crate) struct SigningRequest {
@@ -25,7 +25,7 @@ pub(crate) struct SigningRequest {
     pub(super) signatures: Vec<WalletSignature>,
     /// The form that led to this request.
     pub(super) submission: Submission,
-    /// The [`browser_id`] of the request's creator. A sign-in is valid only in that browser.
+    /// The [browser ID](crate::request::RequestContext::browser_id) of the request's creator. A sign-in is valid only in that browser.
     pub(super) author: String,
     /// The ID of the receipt, once the message has been submitted.
     pub(super) receipt: Option<String>,
@@ -54,11 +54,6 @@ pub(super) enum SigningKind {
 impl Expiring for SigningRequest {
     const KIND: &'static str = "signing";
     const LIFETIME: Seconds = Seconds::days(1);
-}
-
-/// Identifies a browser by a hash of its CSRF token, which must not be stored.
-pub(super) fn browser_id(req: &RequestContext) -> String {
-    token::id_of(&req.csrf)
 }
 
 impl SigningKind {

@@ -1,19 +1,20 @@
 //! The page on which a member reviews and signs a request.
 
-use folkmoot_api::msg::{ExecuteMsg, WalletSignature};
+use folkmoot_api::msg::WalletSignature;
 use folkmoot_words::say;
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
 use super::advice::wallet_apps;
-use super::island;
-use super::request::{SigningKind, SigningRequest, browser_id};
+use super::island::island;
+use super::request::{SigningKind, SigningRequest};
+use super::screens::SignScreen;
+use super::session::{back, start_session};
+use super::summary::summarise;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::sessions::{SESSION_LIFETIME, Session};
 use crate::ui::{Block, Control, Figure, Form, Page, Text};
-use crate::views::content;
 
 fn expired() -> Refusal {
     Refusal::missing("paper-gone")
@@ -22,7 +23,7 @@ fn expired() -> Refusal {
 pub(crate) async fn sign(req: &RequestContext) -> Reply {
     let (tokens, token, now) = (&req.site.tokens, req.segment("token"), req.clock());
     let mut request: SigningRequest = tokens.get(token, now).await?.ok_or_else(expired)?;
-    let is_elsewhere = request.author != browser_id(req);
+    let is_elsewhere = request.author != req.browser_id();
     let is_sign_in = match &request.kind {
         SigningKind::SignIn { expires, .. } if is_elsewhere || *expires <= now => {
             return Err(expired());
@@ -67,19 +68,7 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
     if is_elsewhere {
         page.warning(say!(req.words, "prepared-elsewhere"));
     }
-    describe(&mut page, &request)?;
-    match request.missing() {
-        0 => {
-            page.say("signature-kept");
-            page.form(Form::new(req, "retry"));
-        }
-        _ => ways_to_sign(&mut page, &request, form),
-    }
-    if !is_sign_in {
-        other_device(&mut page);
-        page.form(request.submission.edit_button(req, "change"));
-    }
-    page.finish()
+    show(page, &request, form)
 }
 
 /// Starts a session. The signing request is removed, so a sign-in message works only once.
@@ -89,132 +78,72 @@ async fn begin_session(req: &RequestContext, signature: &WalletSignature) -> Rep
         .tokens
         .take::<SigningRequest>(req.segment("token"), req.clock());
     taken.await?.ok_or_else(expired)?;
-    let wallet = signature.wallet.to_string();
-    let session = req
-        .site
-        .tokens
-        .put(&Session::Wallet(wallet.clone()), req.from, req.clock())
-        .await?;
-    Ok(Answer::Redirect(
-        req.query_param("back").to_owned(),
-        vec![("session", session), ("wallet", wallet)],
-    ))
+    Ok(back(req, start_session(req, &signature.wallet).await?))
 }
 
-fn describe(page: &mut Page<'_>, request: &SigningRequest) -> Result<(), Refusal> {
-    let (req, words) = (page.req, &page.req.words);
-    let named = (
-        "group",
-        req.group_link(&request.group).noted(request.group.clone()),
-    );
-    match &request.kind {
-        SigningKind::SignIn { .. } => page.text(say!(
-            words,
-            "sign-in-means",
-            time = words.time(SESSION_LIFETIME)
-        )),
-        SigningKind::Ballot {
-            proposal: id,
-            ballot,
-            content_hash,
-        } => {
-            let group = req.group_at(&request.group)?;
-            let proposal = group
-                .proposal(*id)
-                .filter(|one| one.view.content_hash == *content_hash);
-            let proposal = proposal.ok_or_else(|| Refusal::missing("other-version"))?;
-            let choice = words.choice(ballot.choice, proposal.view.ballot_options);
-            page.facts([
-                named,
-                ("proposal", req.proposal_link(group, proposal)),
-                ("your-vote", Text::from(choice).styled("lead")),
-                ("reason", Text::quote(&ballot.reason)),
-            ]);
-            content::effects(page, group, proposal);
-            page.say(if proposal.view.revoting {
-                "vote-may-change"
-            } else {
-                "vote-is-final"
-            });
-        }
-        SigningKind::Order {
-            order,
-            name,
-            summary,
-        } => {
-            page.facts([named, ("what", req.say(name).styled("lead"))]);
-            crate::forms::about(page, name.trim_start_matches("act-"));
-            match order.act.as_ref() {
-                ExecuteMsg::Propose { proposal: spec } | ExecuteMsg::Amend { spec, .. } => {
-                    content::preview(page, req.group_at(&request.group)?, spec)
-                }
-                ExecuteMsg::ProposeUpstream { group, proposal }
-                | ExecuteMsg::AmendUpstream {
-                    group,
-                    spec: proposal,
-                    ..
-                } => {
-                    page.facts([("proposed-in", req.group_link(group))]);
-                    content::preview(page, req.group_at(group)?, proposal);
-                }
-                _ if summary.is_empty() => {}
-                _ => page.add(Block::Facts(
-                    summary
-                        .iter()
-                        .map(|(name, value)| (words.term("field", name), value.clone().into()))
-                        .collect(),
-                )),
-            }
-        }
+fn show<'v>(mut page: Page<'v>, request: &SigningRequest, form: Form<'v>) -> Reply {
+    let req = page.req;
+    let is_sign_in = matches!(request.kind, SigningKind::SignIn { .. });
+    page.check(&form);
+    let screen = SignScreen {
+        req,
+        summary: summarise(&mut page, request)?,
+        buttons: page.capture(|page| buttons(page, request)),
+        is_unfolded: form.has_errors(),
+        other_ways: page.capture(|page| match request.missing() {
+            0 => {}
+            _ => other_ways(page, request, form),
+        }),
+        change: (!is_sign_in).then(|| request.submission.edit_button(req, "change")),
+    };
+    page.screen(&screen);
+    page.finish()
+}
+
+fn buttons(page: &mut Page<'_>, request: &SigningRequest) {
+    let (req, text) = (page.req, request.message.text.as_str());
+    if request.missing() == 0 {
+        page.say("signature-kept");
+        return page.form(Form::new(req, "retry"));
     }
-    Ok(())
-}
-
-fn ways_to_sign<'v>(page: &mut Page<'v>, request: &SigningRequest, form: Form<'v>) {
-    let (words, text) = (&page.req.words, request.message.text.as_str());
-    page.heading("your-signature");
     if request.needed != 1 {
         page.warning(say!(
-            words,
+            req.words,
             "signatures-missing",
             has = request.signatures.len(),
             missing = request.missing()
         ));
     }
-    page.say("signing-is-free");
-    let challenge = Sha256::digest(text).to_vec();
-    island(
-        page,
-        "sign",
-        "sign",
-        json!({ "wallets": request.wallets, "text": text, "typed_data": request.message.typed_data, "challenge": challenge }),
-    );
-    let path = match &request.kind {
-        // A sign-in is valid only in the browser that began it, so the wallet app must start again.
-        SigningKind::SignIn { .. } => paths::wallet(page.req.query_param("back")),
-        _ => page.req.uri.path().to_owned(),
-    };
-    wallet_apps(page, &request.wallets, &path);
-    page.fold("sign-by-hand", |page| {
-        page.text(say!(
-            words,
-            "sign-by-hand-how",
-            wallets = words.either(request.wallets.iter().map(ToString::to_string))
-        ));
-        page.add(Block::Verbatim(text.to_owned()));
-        page.form(form);
+    let setup = json!({
+        "wallets": request.wallets,
+        "text": text,
+        "typed_data": request.message.typed_data,
+        "challenge": Sha256::digest(text).to_vec(),
     });
+    island(page, "sign", "sign", setup);
 }
 
-fn other_device(page: &mut Page<'_>) {
-    let req = page.req;
-    let address = format!("{}{}", req.site.settings.origin, req.uri.path());
-    page.fold("sign-elsewhere", |page| {
-        if let Some(code) = Figure::qr_code(say!(req.words, "sign-elsewhere-how"), &address) {
+fn other_ways<'v>(page: &mut Page<'v>, request: &SigningRequest, form: Form<'v>) {
+    let (req, words) = (page.req, &page.req.words);
+    if let SigningKind::SignIn { .. } = request.kind {
+        // A sign-in is valid only in the browser that began it, so the wallet app must start again.
+        let path = paths::wallet(req.query_param("back"));
+        page.text(req.link("sign-in-other", path.clone()));
+        wallet_apps(page, &request.wallets, &path);
+    } else {
+        let address = format!("{}{}", req.site.settings.origin, req.uri.path());
+        page.heading("sign-elsewhere");
+        if let Some(code) = Figure::qr_code(say!(words, "sign-elsewhere-how"), &address) {
             page.add(Block::Figure(code));
         }
         page.text(Text::uri(&address));
-    });
+        wallet_apps(page, &request.wallets, req.uri.path());
+    }
+    page.heading("sign-by-hand");
+    let wallets = words.either(request.wallets.iter().map(ToString::to_string));
+    page.text(say!(words, "sign-by-hand-how", wallets = wallets));
+    page.add(Block::Verbatim(request.message.text.clone()));
+    page.add(Block::Form(form));
 }
 
 impl SigningRequest {

@@ -8,12 +8,13 @@ use folkmoot_words::say;
 use serde_json::json;
 
 use super::advice::wallet_apps;
-use super::island;
+use super::island::island;
+use super::screens::{ReceiptScreen, SignScreen, State, Summary};
 use crate::Call;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Reply, RequestContext, Submission};
-use crate::ui::{Page, Text};
+use crate::ui::{Blocks, Page, Text};
 
 /// Shows the transaction and its fee, and broadcasts it when the form comes back signed.
 pub(crate) async fn transaction(
@@ -42,43 +43,70 @@ pub(crate) async fn transaction(
         // twice.
         let (height, tx) = intake.send(call, &answer).await?;
         req.site.model_at(height).await;
-        let (key, next) = match message {
-            ExecuteMsg::Vote { proposal, .. } => (
-                "receipt-counted-in",
-                req.link(
-                    "to-the-proposal",
-                    paths::proposal(group.address(), *proposal),
-                ),
-            ),
-            _ => (
-                "receipt-done-in",
-                req.link("page-treasury", paths::below(group.address(), "treasury")),
-            ),
-        };
-        let mut page = Page::named(req, "receipt");
-        page.text(Text::from(say!(words, key, height = height)).styled("success"));
-        page.facts([("transaction", Text::code(tx))]);
-        page.buttons([next]);
-        return page.finish();
+        return receipt(req, group, message, height, &tx);
     }
     let document = intake.draft(call).await?;
     let fee: Vec<Coin> =
         serde_json::from_value(document["fee"]["amount"].clone()).unwrap_or_default();
     let mut page = Page::named(req, "sign");
-    page.facts(
-        facts
-            .into_iter()
-            .chain([("own-fee", words.coins(&fee).into())]),
-    );
-    island(
-        &mut page,
-        "sign",
-        "transact",
-        json!({ "wallets": [wallet], "transaction": document }),
-    );
+    page.shows_section = false;
+    let facts = facts
+        .into_iter()
+        .chain([("own-fee", words.coins(&fee).into())]);
+    let setup = json!({ "wallets": [wallet], "transaction": document });
     let path = paths::wallet(req.local_url());
-    wallet_apps(&mut page, std::slice::from_ref(wallet), &path);
-    page.form(Submission::of(req).hidden_form(req, "transact"));
-    page.form(Submission::of(req).edit_button(req, "change"));
+    let screen = SignScreen {
+        req,
+        summary: Summary {
+            details: page.capture(|page| page.facts(facts)),
+            note: req.t("sign-own-fee"),
+            ..Summary::in_group(req, group.address(), "sign-action")
+        },
+        buttons: page.capture(|page| {
+            island(page, "sign", "transact", setup);
+            page.form(Submission::of(req).hidden_form(req, "transact"));
+        }),
+        other_ways: page.capture(|page| wallet_apps(page, std::slice::from_ref(wallet), &path)),
+        is_unfolded: false,
+        change: Some(Submission::of(req).edit_button(req, "change")),
+    };
+    page.screen(&screen);
+    page.finish()
+}
+
+fn receipt(
+    req: &RequestContext,
+    group: &Group,
+    message: &ExecuteMsg,
+    height: u64,
+    tx: &str,
+) -> Reply {
+    let address = group.address();
+    let (key, next) = match message {
+        ExecuteMsg::Vote { proposal, .. } => (
+            "receipt-counted-in",
+            req.nav_link("to-the-proposal", paths::proposal(address, *proposal)),
+        ),
+        _ => (
+            "receipt-done-in",
+            req.nav_link("page-treasury", paths::below(address, "treasury")),
+        ),
+    };
+    let mut page = Page::named(req, "receipt");
+    page.shows_section = false;
+    let screen = ReceiptScreen {
+        req,
+        state: State::Counted,
+        is_vote: matches!(message, ExecuteMsg::Vote { .. }),
+        summary: None,
+        problem: Blocks::default(),
+        links: vec![next],
+        download: None,
+        verify: page.capture(|page| {
+            page.text(say!(req.words, key, height = height));
+            page.facts([("transaction", Text::code(tx))]);
+        }),
+    };
+    screen.show_on(&mut page);
     page.finish()
 }

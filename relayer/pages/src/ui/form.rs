@@ -130,6 +130,9 @@ impl<'v> Form<'v> {
             is_optional: false,
             presets: Values::new(),
         };
+        if form.is_restored() {
+            form.presets.clone_from(&req.unsent);
+        }
         form.button(kind);
         form
     }
@@ -145,11 +148,21 @@ impl<'v> Form<'v> {
     }
 
     /// Takes the initial values from the query string, so that a link can fill in the form.
-    pub(crate) fn prefilled(self) -> Self {
-        Self {
-            presets: self.req.query.clone(),
-            ..self
+    pub(crate) fn prefilled(mut self) -> Self {
+        if !self.is_restored() {
+            self.presets.clone_from(&self.req.query);
         }
+        self
+    }
+
+    /// Whether the form starts with the values that the visitor posted before they signed in.
+    pub(crate) fn is_restored(&self) -> bool {
+        value(&self.req.unsent, FORM_ID) == self.id
+    }
+
+    /// Makes the form post to another URL than the current one.
+    pub(crate) fn post_to(&mut self, url: String) {
+        self.action = url;
     }
 
     /// Adds a submit button. The posted field `button` names the button that was pressed.

@@ -48,7 +48,16 @@ pub(crate) enum Block<'v> {
 pub(crate) struct Live {
     /// The URL to poll and the interval in seconds, if the region refreshes itself.
     polling: Option<(String, u32)>,
+    /// The value of `data-state`, for scripts.
+    state: Option<&'static str>,
     html: String,
+}
+
+impl Live {
+    pub(crate) fn with_state(self, state: &'static str) -> Self {
+        let state = Some(state);
+        Self { state, ..self }
+    }
 }
 
 impl askama::filters::HtmlSafe for Live {}
@@ -132,6 +141,9 @@ impl<'v> Page<'v> {
         };
         if group.is_some_and(|group| req.model.unread.contains_key(group.address())) {
             page.warning(say!(req.words, "may-be-old"));
+        }
+        if !req.unsent.is_empty() {
+            page.warning(say!(req.words, "unsent-restored"));
         }
         page
     }
@@ -303,6 +315,7 @@ impl<'v> Page<'v> {
         self.is_live |= every.is_some();
         Live {
             polling: every.map(|every| (self.url_with(&[("shown", &shown)]), every)),
+            state: None,
             html,
         }
     }

@@ -1,5 +1,6 @@
 //! The pages that display groups and proposals, one per file, and the sections that they share.
 
+pub(crate) mod account;
 mod budgets;
 mod cards;
 pub(crate) mod charter;

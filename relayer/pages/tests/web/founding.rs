@@ -106,7 +106,7 @@ async fn a_venture_and_its_new_groups_have_one_plan_and_no_heir_unasked() {
     assert_eq!(club.world.transactions("carrier").await, 3);
     eve.open(&format!("/wallet?back={}", club.at("invitations")))
         .await
-        .shows(200, "invited to join “club”");
+        .shows(200, "invited to “club”");
 }
 
 #[tokio::test]

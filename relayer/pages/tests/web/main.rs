@@ -3,6 +3,7 @@
 //! Most tests start with `Club::open`, which sets up a group, a relayer and a mail server, and then use a `Browser`.
 #![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
+mod account;
 mod calendars;
 mod charters;
 mod escaping;
@@ -20,6 +21,7 @@ mod recovery;
 mod restores;
 mod rollbacks;
 mod sessions;
+mod sign_in;
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -234,7 +236,7 @@ async fn a_vote_needs_no_javascript_and_a_seat_of_two_signs_one_after_the_other(
         .await
         .shows(200, "Your vote was counted in block")
         .shows(200, "Tent")
-        .shows(200, "<dt>Vote</dt>");
+        .shows(200, "You voted yes on");
     bea.open("/").await.shows(200, "all caught up");
     bea.open(&club.at("proposals/1?table=ballots&format=csv"))
         .await
@@ -314,7 +316,7 @@ async fn forged_requests_and_sessions_and_replayed_sign_ins_are_refused() {
             .await
             .send("round", &[("question", "Who?")])
             .await
-            .shows(403, "been signed out");
+            .shows(403, "not signed in");
     }
     eve.open(&talk)
         .await
@@ -329,7 +331,7 @@ async fn forged_requests_and_sessions_and_replayed_sign_ins_are_refused() {
         .send("preferences", &[("language", "es"), ("zone", "UTC")])
         .await
         .shows(200, "Inicio");
-    club.world.clock.advance(Duration::from_secs(3_600));
+    club.world.clock.advance(Duration::from_secs(30 * DAY));
     eve.open(&talk).await.shows(200, "Inicia sesión");
 }
 

@@ -23,6 +23,14 @@ impl Club {
         }))
         .await;
     }
+
+    /// Proposes the actions, and passes them.
+    pub(super) async fn decides(&self, actions: Vec<Action>) {
+        let proposed = self.world.propose("Ann", &self.group, "Change", actions);
+        let proposal = proposed.await;
+        self.settles().await;
+        self.passes(proposal).await;
+    }
 }
 
 #[tokio::test]

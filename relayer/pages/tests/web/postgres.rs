@@ -80,7 +80,7 @@ async fn each_request_can_go_to_either_process() {
         eve.via(process)
             .open(&receipt)
             .await
-            .shows(200, "class=\"success\"");
+            .shows(200, "data-state=\"counted\"");
     }
 
     let stolen = eve.cookies.clone();

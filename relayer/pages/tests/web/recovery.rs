@@ -39,15 +39,6 @@ async fn eve_contests(club: &Club) {
         .await;
 }
 
-async fn decide(club: &Club, actions: Vec<Action>) {
-    let decision = club
-        .world
-        .propose("Ann", &club.group, "Change", actions)
-        .await;
-    club.settles().await;
-    club.passes(decision).await;
-}
-
 async fn ann_sends(club: &Club, message: &ExecuteMsg) {
     club.world.call("Ann", &club.group, message).await.unwrap();
     club.settles().await;
@@ -280,7 +271,7 @@ async fn a_contest_stops_freezing_a_seat_when_the_last_voter_leaves() {
         holder: None,
         weight: None,
     });
-    decide(&club, actions.to_vec()).await;
+    club.decides(actions.to_vec()).await;
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open(&club.at("seats/2"))
         .await
@@ -298,7 +289,7 @@ async fn the_roles_and_delegation_pages_hide_what_a_frozen_seat_cannot_do() {
         role: Some("treasurer".to_owned()),
         apprentice: false,
     };
-    decide(&club, vec![appoint]).await;
+    club.decides(vec![appoint]).await;
     let offers = [
         ("roles", "/do/spend-allowance"),
         ("roles", "/do/resign"),
@@ -316,7 +307,7 @@ async fn the_roles_and_delegation_pages_hide_what_a_frozen_seat_cannot_do() {
         seat: SeatId(2),
         wallet: new_wallet(),
     };
-    decide(&club, vec![recover]).await;
+    club.decides(vec![recover]).await;
     for (page, link) in offers {
         eve.open(&club.at(page)).await.shows(200, why);
         assert!(!eve.html.contains(link), "{link}");
@@ -341,7 +332,7 @@ async fn the_treasury_page_hides_what_a_frozen_seat_cannot_do() {
         seat: SeatId(1),
         wallet: new_wallet(),
     };
-    decide(&club, vec![recover]).await;
+    club.decides(vec![recover]).await;
     ann.open(&club.at("treasury"))
         .await
         .shows(200, "Your account is frozen")
@@ -371,7 +362,8 @@ async fn the_new_holder_of_a_guardians_seat_is_asked_only_once_named_again() {
     };
     // The founder has an account, and so can send the first approval.
     let seat = member("founder");
-    decide(&club, vec![hand_over, Action::AdmitSeat { seat }]).await;
+    club.decides(vec![hand_over, Action::AdmitSeat { seat }])
+        .await;
     let approval = ExecuteMsg::ApproveRecovery {
         seat: SeatId(1),
         wallet: new_wallet(),

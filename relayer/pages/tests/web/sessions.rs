@@ -3,7 +3,12 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use harness::world::GENESIS;
+use folkmoot_group::action::Action;
+use folkmoot_group::msg::{ExecuteMsg, SeatSpec};
+use folkmoot_group::wallet::{Holder, Wallet};
+use folkmoot_rules::SeatId;
+use harness::builders::{ethereum, signer};
+use harness::world::{DAY, GENESIS};
 use sqlx::SqlitePool;
 use sqlx::sqlite::SqliteConnectOptions;
 
@@ -20,8 +25,8 @@ async fn sign_in(club: &Club) -> Browser {
 async fn is_signed_in(club: &Club, cookies: &Cookies) -> bool {
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.cookies.clone_from(cookies);
-    eve.open(&club.at("talk")).await.shows(200, "");
-    !eve.html.contains("value=\"sign-in\"")
+    eve.open("/account").await.shows(200, "");
+    eve.html.contains("This device")
 }
 
 /// Stops the relayer, runs `meanwhile`, and starts the relayer again.
@@ -49,11 +54,11 @@ async fn stored(club: &Club) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn a_sign_in_survives_a_restart_and_still_ends_after_an_hour() {
+async fn a_sign_in_survives_a_restart_and_still_ends_after_thirty_days() {
     let club = Club::on_files().await;
     let cookies = sign_in(&club).await.cookies;
     let club = restart(club, async {}).await;
-    club.world.clock.advance(Duration::from_secs(3_599));
+    club.world.clock.advance(Duration::from_secs(30 * DAY - 1));
     assert!(is_signed_in(&club, &cookies).await);
     club.world.clock.advance(Duration::from_secs(1));
     assert!(!is_signed_in(&club, &cookies).await);
@@ -116,7 +121,9 @@ async fn a_half_signed_vote_survives_a_restart() {
     ben.open(&request).await.sign().await;
     let receipt = ben.path.clone();
     club.settles().await;
-    ben.open(&receipt).await.shows(200, "class=\"success\"");
+    ben.open(&receipt)
+        .await
+        .shows(200, "data-state=\"counted\"");
 }
 
 #[tokio::test]
@@ -127,4 +134,79 @@ async fn a_sign_in_does_not_store_the_url_that_it_returns_to() {
     eve.open(&page).await.send("sign-in", &[]).await;
     assert!(!club.world.has_on_disk("swordfish"));
     assert_eq!(eve.sign().await.path, page);
+}
+
+#[tokio::test]
+async fn a_session_of_an_earlier_release_lasts_for_the_rest_of_its_hour() {
+    let club = Club::on_files().await;
+    let cookies = sign_in(&club).await.cookies;
+    let file = club.config.database.with_extension("pages.sqlite");
+    let db = SqlitePool::connect_with(SqliteConnectOptions::new().filename(file));
+    let db = db.await.unwrap();
+    let rewrite = sqlx::query("UPDATE tokens SET body = $1, expires_at = started_at + 3600");
+    let body = format!(r#"{{"wallet":"{}"}}"#, ethereum("Eve").address());
+    rewrite.bind(body).execute(&db).await.unwrap();
+    db.close().await;
+    club.world.clock.advance(Duration::from_secs(3_599));
+    assert!(is_signed_in(&club, &cookies).await);
+    club.world.clock.advance(Duration::from_secs(1));
+    assert!(!is_signed_in(&club, &cookies).await);
+}
+
+/// Returns the cookies of a new session, which needs no seat.
+async fn session_of(club: &Club, name: &'static str) -> Cookies {
+    let mut browser = Browser::of(&club.relay, name).await;
+    browser.sign_in("/account").await;
+    browser.cookies
+}
+
+#[tokio::test]
+async fn dropping_a_wallet_ends_its_sessions_but_leaving_does_not() {
+    let club = Club::open().await;
+    let newcomer = session_of(&club, "Noor").await;
+    let leaver = session_of(&club, "Fay").await;
+    // This device signs in before its wallet is admitted, and stays idle until it has been dropped.
+    let idle = session_of(&club, "Gil's phone").await;
+    let wallets = ["Gil", "Gil's phone"].map(|name| Wallet::Ethereum(ethereum(name).address()));
+    let seat = SeatSpec {
+        holder: Holder::person(wallets.to_vec()),
+        ..signer("Gil")
+    };
+    club.decides(vec![Action::AdmitSeat { seat }]).await;
+    club.relay.pages().unwrap().prune_sessions().await;
+    let (laptop, phone) = (session_of(&club, "Gil").await, wallets[1].key());
+
+    let orders: [(_, _, &[_]); 2] = [
+        ("Gil's phone", "do/drop-wallet", &[("wallet", phone)]),
+        ("Fay", "do/leave", &[]),
+    ];
+    for (name, form, fields) in orders {
+        let mut member = Browser::of(&club.relay, name).await;
+        member.open(&club.at(form)).await;
+        club.while_polling(member.send("review", fields).await.sign())
+            .await;
+        member.open(&member.path.clone()).await;
+        member.shows(200, "data-state=\"counted\"");
+    }
+    assert!(!is_signed_in(&club, &idle).await);
+    for cookies in [laptop, newcomer, leaver] {
+        assert!(is_signed_in(&club, &cookies).await);
+    }
+}
+
+#[tokio::test]
+async fn a_recovery_ends_the_old_wallets_sessions_when_it_completes() {
+    let club = Club::open().await;
+    let old = session_of(&club, "Eve").await;
+    // The founder has an account, and so can send the message that completes the recovery.
+    let (seat, wallet) = (SeatId(2), Wallet::Cosmos(club.world.address("founder")));
+    club.decides(vec![Action::RecoverSeat { seat, wallet }])
+        .await;
+    assert!(is_signed_in(&club, &old).await, "she can still contest it");
+    club.world.advance(8 * DAY).await;
+    let complete = ExecuteMsg::CompleteRecovery { seat };
+    let completed = club.world.call("founder", &club.group, &complete).await;
+    completed.unwrap();
+    club.settles().await;
+    assert!(!is_signed_in(&club, &old).await);
 }

@@ -1,2 +1,72 @@
-## Signing in, signing, receipts and the account page
+## Signing in
 
+sign-in-lead = Sign in to vote, comment and see what needs you.
+sign-in-invited = You're invited to { $group }
+sign-in-passkey-about = A passkey uses your fingerprint, face or screen lock. There is no password and nothing to install.
+sign-in-confirm = That passkey doesn't belong to a member yet. Sign in once more to confirm it, or choose another passkey.
+sign-in-no-script = Passkeys need JavaScript. Without it, enter your address under “I have a crypto wallet”.
+sign-in-crypto = I have a crypto wallet
+sign-in-lost = Lost your device?
+sign-in-lost-backup = If your passkey is synced, or you added a backup passkey, sign in with it on another device.
+sign-in-lost-recovery = Otherwise, create a new passkey. Send its key, from your account page, to another member, and ask them to restore your access.
+sign-in-trust = Who can use my passkey?
+sign-in-continue = Continue
+sign-in-other = Sign in with another passkey or wallet
+signed-in = You're signed in.
+signed-in-as = You're signed in as { $name }.
+submit-connect = Sign in
+sign-out = Sign out
+wallet-no-challenge = We couldn't start signing you in. Check your connection, and try again.
+problem-challenge-expired = That sign-in has expired or was already used. Try again.
+problem-other-origin = Your passkey was used at a different address from this site's. Sign in at this address:
+problem-unsent = You are not signed in, so nothing was sent. We have kept what you typed for an hour. Sign in to continue.
+unsent-restored = We have filled in what you typed before you signed in. It hasn't been sent yet.
+
+## The account page
+
+page-account = Your account
+account-no-groups = You aren't a member of any group yet. Ask a member for an invitation.
+account-member-since = { $name } · joined { $day }
+account-backup = Passkeys
+account-backup-about = A backup passkey on another device lets you vote if you lose this one. Removing a lost passkey from all your groups also signs its devices out.
+account-no-backup = No backup
+account-keys = { $count ->
+        [one] 1 key
+       *[other] { $count } keys
+    }
+account-add-backup = Add a backup passkey
+account-settings = Settings
+account-technical = Technical details
+account-key-about = This is your public key or wallet address. It isn't secret. A group needs it to add you, or to restore your access.
+devices = Signed-in devices
+devices-about = These devices signed in with the same key as this one. Each stays signed in for { $time }.
+device-name = { $browser } on { $system }
+device-unknown = Unknown device
+device-since = Signed in { $at }
+device-current = This device
+sign-out-others = Sign out all other devices
+
+## Signing
+
+sign-vote = Confirm your vote
+sign-action = Review and confirm
+sign-your-vote = Your vote
+sign-another-way = Sign another way
+sign-no-script = Without JavaScript, choose “Sign another way” below.
+sign-own-fee = Your wallet sends this transaction, and pays its fee.
+passkey-label = Passkey
+passkey-ending = Key ending in { $ending }
+
+## Receipts
+
+voted-received = Counting your vote
+voted-counted = Your vote is counted
+voted-refused = Your vote wasn't counted
+acted-received = Almost done
+acted-counted = Done
+acted-refused = That didn't go through
+you-voted-on = You voted { $choice } on { $title }.
+member-voted-on = The vote was { $choice } on { $title }.
+receipt-waiting = This usually takes a few seconds. You can close this page.
+receipt-next = Next: { $subject }
+receipt-verify = Verify

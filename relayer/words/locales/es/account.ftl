@@ -1,2 +1,72 @@
-## Signing in, signing, receipts and the account page
+## Signing in
 
+sign-in-lead = Inicia sesión para votar, comentar y ver qué tienes pendiente.
+sign-in-invited = Te han invitado a { $group }
+sign-in-passkey-about = Una llave de acceso usa tu huella, tu cara o el bloqueo de pantalla. No hay contraseña ni nada que instalar.
+sign-in-confirm = Esa llave de acceso aún no es de ningún miembro. Inicia sesión otra vez para confirmarla, o elige otra llave.
+sign-in-no-script = Las llaves de acceso necesitan JavaScript. Sin él, escribe tu dirección en «Tengo una cartera de criptomonedas».
+sign-in-crypto = Tengo una cartera de criptomonedas
+sign-in-lost = ¿Has perdido tu dispositivo?
+sign-in-lost-backup = Si tu llave de acceso está sincronizada, o añadiste una de respaldo, inicia sesión con ella en otro dispositivo.
+sign-in-lost-recovery = Si no, crea una llave de acceso nueva. Envía su clave, que está en la página de tu cuenta, a otro miembro y pídele que restablezca tu acceso.
+sign-in-trust = ¿Quién puede usar mi llave de acceso?
+sign-in-continue = Continuar
+sign-in-other = Iniciar sesión con otra llave de acceso o cartera
+signed-in = Has iniciado sesión.
+signed-in-as = Has iniciado sesión como { $name }.
+submit-connect = Iniciar sesión
+sign-out = Cerrar sesión
+wallet-no-challenge = No hemos podido empezar el inicio de sesión. Comprueba tu conexión y vuelve a intentarlo.
+problem-challenge-expired = Ese inicio de sesión ha caducado o ya se ha usado. Vuelve a intentarlo.
+problem-other-origin = Tu llave de acceso se ha usado en una dirección distinta de la de este sitio. Inicia sesión en esta dirección:
+problem-unsent = No has iniciado sesión, así que no se ha enviado nada. Guardamos lo que escribiste durante una hora. Inicia sesión para continuar.
+unsent-restored = Hemos recuperado lo que escribiste antes de iniciar sesión. Aún no se ha enviado.
+
+## The account page
+
+page-account = Tu cuenta
+account-no-groups = Aún no eres miembro de ningún grupo. Pide una invitación a un miembro.
+account-member-since = { $name } · alta: { $day }
+account-backup = Llaves de acceso
+account-backup-about = Con una llave de respaldo en otro dispositivo podrás votar si pierdes este. Al quitar una llave perdida de todos tus grupos, también se cierran sus sesiones.
+account-no-backup = Sin respaldo
+account-keys = { $count ->
+        [one] 1 clave
+       *[other] { $count } claves
+    }
+account-add-backup = Añadir llave de respaldo
+account-settings = Ajustes
+account-technical = Detalles técnicos
+account-key-about = Esta es tu clave pública o la dirección de tu cartera. No es secreta. Un grupo la necesita para añadirte o para restablecer tu acceso.
+devices = Dispositivos con sesión iniciada
+devices-about = Estos dispositivos iniciaron sesión con la misma clave que este. Cada sesión dura { $time }.
+device-name = { $browser } en { $system }
+device-unknown = Dispositivo desconocido
+device-since = Inicio de sesión: { $at }
+device-current = Este dispositivo
+sign-out-others = Cerrar las demás sesiones
+
+## Signing
+
+sign-vote = Confirma tu voto
+sign-action = Revisa y confirma
+sign-your-vote = Tu voto
+sign-another-way = Firmar de otra forma
+sign-no-script = Sin JavaScript, elige «Firmar de otra forma» más abajo.
+sign-own-fee = Tu cartera envía esta transacción y paga su comisión.
+passkey-label = Llave de acceso
+passkey-ending = Clave terminada en { $ending }
+
+## Receipts
+
+voted-received = Estamos contando tu voto
+voted-counted = Tu voto se ha contado
+voted-refused = Tu voto no se ha contado
+acted-received = Ya casi está
+acted-counted = Hecho
+acted-refused = No se ha podido completar
+you-voted-on = Has votado { $choice } en { $title }.
+member-voted-on = El voto fue { $choice } en { $title }.
+receipt-waiting = Suele tardar unos segundos. Puedes cerrar esta página.
+receipt-next = Siguiente: { $subject }
+receipt-verify = Verificar

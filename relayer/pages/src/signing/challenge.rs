@@ -1,0 +1,139 @@
+//! Signing in with one signature. The page's script asks for a challenge, has it signed, and posts the signature.
+
+use axum::http::StatusCode;
+use folkmoot_api::wallet::Wallet;
+use folkmoot_journal::Group;
+use folkmoot_rules::Seconds;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use url::Url;
+
+use super::prepare::{SIGN_IN_LIFETIME, sign_in_text};
+use crate::error::Refusal;
+use crate::request::{Answer, Reply, RequestContext};
+use crate::token::{Expiring, random_token};
+
+/// The form field with the keys that fitted the visitor's previous signature.
+pub(super) const CANDIDATES: &str = "candidates";
+
+#[derive(Serialize, Deserialize)]
+struct Challenge {
+    /// The [`RequestContext::browser_id`] of the only browser that may answer.
+    browser: String,
+    /// `None` for an existing passkey, which doesn't reveal its key before it signs.
+    wallet: Option<Wallet>,
+    text: String,
+}
+
+impl Expiring for Challenge {
+    const KIND: &'static str = "challenge";
+    const LIFETIME: Seconds = SIGN_IN_LIFETIME;
+}
+
+/// A passkey's response, in hexadecimal.
+#[derive(Serialize, Deserialize)]
+struct Assertion {
+    #[serde(rename = "authenticatorData")]
+    authenticator_data: String,
+    #[serde(rename = "clientDataJSON")]
+    client_data: String,
+    signature: String,
+}
+
+/// Who signed a challenge.
+pub(super) enum Signer {
+    Known(Wallet),
+    /// A passkey's signature fits two keys, and the site knows neither. A second signature shows which is real.
+    OneOf(Vec<Wallet>),
+}
+
+/// Issues a challenge for the posted wallet, or for any passkey, and responds with its token and its text as JSON.
+pub(super) async fn issue(req: &RequestContext) -> Reply {
+    let wallet = match req.form_value("wallet") {
+        "" => None,
+        text => Some(req.read_wallet(text).map_err(|fault| {
+            Refusal::new(StatusCode::UNPROCESSABLE_ENTITY, "refused").because(fault)
+        })?),
+    };
+    let text = match &wallet {
+        Some(wallet) => sign_in_text(req, wallet),
+        None => format!(
+            "Sign in to {}\nNonce: {}",
+            req.site.settings.origin,
+            random_token()
+        ),
+    };
+    let challenge = Challenge {
+        browser: req.browser_id(),
+        wallet,
+        text,
+    };
+    let tokens = &req.site.tokens;
+    let token = tokens.put(&challenge, req.from, req.clock()).await?;
+    let body = json!({ "challenge": token, "text": challenge.text });
+    Ok(Answer::Document("application/json", body.to_string()))
+}
+
+/// Uses up the posted challenge, and verifies the posted signature of it.
+pub(super) async fn verify(req: &RequestContext) -> Result<Signer, Refusal> {
+    let Challenge { wallet, text, .. } = take(req).await?;
+    let signature = req.form_value("signature");
+    let answer = match &wallet {
+        Some(Wallet::Passkey(_)) | None => assertion(req, signature)?,
+        Some(_) => (serde_json::from_str(signature).ok())
+            .filter(Value::is_object)
+            .unwrap_or_else(|| signature.into()),
+    };
+    let refusal = Refusal::forbidden(match wallet {
+        Some(Wallet::Ethereum(_)) => "cannot-sign",
+        _ => "signature-foreign",
+    });
+    let mut keys = wallet.map_or_else(|| folkmoot_wallets::passkeys_of(&answer), |one| vec![one]);
+    // No typed data was signed. Its digest must be unpredictable, because signatures of some digests can be forged.
+    keys.retain(|key| {
+        folkmoot_wallets::normalize_signature(key, &answer, &rand::random(), &text).is_ok()
+    });
+    match keys.as_slice() {
+        [] => Err(refusal),
+        [only] => Ok(Signer::Known(only.clone())),
+        several => Ok(match several.iter().find(|key| is_known(req, key)) {
+            Some(key) => Signer::Known(key.clone()),
+            None => Signer::OneOf(keys),
+        }),
+    }
+}
+
+async fn take(req: &RequestContext) -> Result<Challenge, Refusal> {
+    let (tokens, token, now) = (&req.site.tokens, req.form_value("challenge"), req.clock());
+    let expired = || Refusal::forbidden("challenge-expired");
+    let found: Option<Challenge> = tokens.get(token, now).await?;
+    if found.is_none_or(|challenge| challenge.browser != req.browser_id()) {
+        return Err(expired());
+    }
+    tokens.take(token, now).await?.ok_or_else(expired)
+}
+
+/// Reads a passkey's response, and checks that the browser made it on this site. A passkey doesn't show the text that it
+/// signs, so the origin in that text protects nobody.
+fn assertion(req: &RequestContext, posted: &str) -> Result<Value, Refusal> {
+    let assertion: Assertion =
+        serde_json::from_str(posted).map_err(|_| Refusal::forbidden("signature-foreign"))?;
+    let client_data = hex::decode(&assertion.client_data).unwrap_or_default();
+    let client_data: Value = serde_json::from_slice(&client_data).unwrap_or_default();
+    let own = &req.site.settings.origin;
+    let origin = Url::parse(own).map(|url| url.origin().ascii_serialization());
+    match origin.is_ok_and(|origin| client_data["origin"] == origin) {
+        true => Ok(json!(assertion)),
+        false => Err(Refusal::forbidden("other-origin").because(own)),
+    }
+}
+
+/// Whether this key has appeared before. Both keys fit the signature, so this only has to rule out the accidental one.
+fn is_known(req: &RequestContext, wallet: &Wallet) -> bool {
+    let key = wallet.key();
+    let has_seat = |group: &Group| group.state.seats.last_of(key).is_some();
+    req.wallet.as_ref() == Some(wallet)
+        || req.form_value(CANDIDATES).split(' ').any(|one| one == key)
+        || req.model.groups.values().any(|group| has_seat(group))
+        || req.site.founders().iter().any(|one| one == key)
+}

@@ -1,0 +1,61 @@
+//! Asks a visitor to sign in, on pages that need a wallet or a session.
+
+use super::prepare::sign_in;
+use crate::error::Refusal;
+use crate::paths;
+use crate::ui::{Form, Page, Text};
+
+/// Explains that a wallet, or a different one, is needed, and links to the sign-in screen.
+pub(crate) fn ask_for_wallet(page: &mut Page<'_>) {
+    link_to_sign_in(page, page.req.local_url());
+}
+
+fn link_to_sign_in(page: &mut Page<'_>, back: &str) {
+    let req = page.req;
+    page.say(if req.wallet.is_some() {
+        "problem-not-a-member"
+    } else {
+        "wallet-needed"
+    });
+    page.buttons([req.link("choose-wallet", paths::wallet(back))]);
+}
+
+/// Returns the signed-in wallet. Without a session, it asks the visitor to sign in, and keeps a posted form until then.
+pub(crate) async fn require_sign_in<'v>(page: &mut Page<'v>) -> Option<&'v str> {
+    let req = page.req;
+    if let Some(wallet) = req.signed_in() {
+        return Some(wallet);
+    }
+    let mut form = Form::new(req, "sign-in");
+    let back = match form.is_sent() || req.posted.is_empty() {
+        true => req.local_url().to_owned(),
+        false => keep_posted_form(page).await,
+    };
+    let Some(wallet) = &req.wallet else {
+        link_to_sign_in(page, &back);
+        return None;
+    };
+    if form.is_sent() {
+        page.attempt(sign_in(req, wallet).await);
+    }
+    form.post_to(back);
+    page.say("sign-in-needed");
+    page.form(form);
+    None
+}
+
+/// Returns the URL that restores the form. If the form can't be stored, its text is shown for the visitor to copy.
+async fn keep_posted_form(page: &mut Page<'_>) -> String {
+    let req = page.req;
+    if let Ok(url) = req.keep_unsent().await {
+        page.refusal(&Refusal::forbidden("unsent"));
+        return url;
+    }
+    page.refusal(&Refusal::forbidden("signed-out"));
+    for (name, typed) in &req.posted {
+        if req.words.knows(&format!("field-{name}")) {
+            page.text(Text::quote(typed));
+        }
+    }
+    req.local_url().to_owned()
+}

@@ -1,0 +1,65 @@
+//! Starts and ends sessions.
+
+use axum::http::header;
+use folkmoot_api::wallet::Wallet;
+
+use super::advice::UNSYNCED;
+use crate::error::Refusal;
+use crate::request::{Answer, Reply, RequestContext};
+use crate::sessions::{Device, Session};
+use crate::user_agent::UserAgent;
+
+/// The names and values of cookies, for [`Answer::Redirect`].
+type Cookies = Vec<(&'static str, String)>;
+
+/// Signs this browser in, in place of its current session. The caller must know that the visitor controls the wallet.
+pub(crate) async fn start_session(
+    req: &RequestContext,
+    wallet: &Wallet,
+) -> Result<Cookies, Refusal> {
+    let agent = req.headers.get(header::USER_AGENT);
+    let agent = agent.and_then(|agent| agent.to_str().ok());
+    let agent = UserAgent::parse(agent.unwrap_or_default());
+    let device = Device::new(wallet.key(), agent, &req.model, req.clock());
+    let (tokens, session) = (&req.site.tokens, Session::Device(device));
+    let token = tokens.put(&session, req.from, req.clock()).await?;
+    switch(req, Some(wallet), token).await
+}
+
+/// Ends this browser's session, and remembers a wallet that hasn't signed anything. That is enough for public pages.
+pub(super) async fn name_wallet(req: &RequestContext, wallet: &Wallet) -> Reply {
+    let cookies = switch(req, Some(wallet), String::new()).await?;
+    Ok(back(req, cookies))
+}
+
+/// Ends this browser's session, and forgets its wallet.
+pub(crate) async fn sign_out(req: &RequestContext) -> Reply {
+    Ok(back(req, switch(req, None, String::new()).await?))
+}
+
+/// Redirects to the page from which the visitor came to sign in.
+pub(super) fn back(req: &RequestContext, cookies: Cookies) -> Answer {
+    Answer::Redirect(req.query_param("back").to_owned(), cookies)
+}
+
+async fn switch(
+    req: &RequestContext,
+    wallet: Option<&Wallet>,
+    session: String,
+) -> Result<Cookies, Refusal> {
+    let tokens = &req.site.tokens;
+    let old = tokens.take::<Session>(req.cookie("session"), req.clock());
+    old.await?;
+    let key = wallet.map(ToString::to_string).unwrap_or_default();
+    let mut cookies = vec![("wallet", key), ("session", session)];
+    let is_other = wallet != req.wallet.as_ref();
+    if is_other {
+        cookies.push(("seen", String::new()));
+    }
+    match req.posted.get(UNSYNCED) {
+        Some(flag) if !flag.is_empty() => cookies.push((UNSYNCED, "yes".to_owned())),
+        None if !is_other => {}
+        _ => cookies.push((UNSYNCED, String::new())),
+    }
+    Ok(cookies)
+}

@@ -1,0 +1,169 @@
+//! Signing in with one signature, as the sign-in screen's script does it.
+
+use std::time::Duration;
+
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use folkmoot_group::action::Action;
+use folkmoot_group::msg::SeatSpec;
+use folkmoot_group::wallet::{Holder, Wallet};
+use folkmoot_rules::wallet_formats::eip191_digest;
+use harness::browser::{Browser, between};
+use harness::builders::{ethereum, signer};
+use p256::ecdsa::signature::hazmat::PrehashSigner;
+use p256::ecdsa::{Signature, SigningKey};
+use serde::Deserialize;
+use serde_json::json;
+use sha2::{Digest, Sha256};
+
+use super::Club;
+
+#[derive(Deserialize)]
+struct Challenge {
+    challenge: String,
+    text: String,
+}
+
+impl Challenge {
+    /// An empty `wallet` stands for any passkey.
+    async fn request(browser: &mut Browser, wallet: &str) -> Self {
+        browser.open("/wallet?back=/account").await;
+        browser.send("challenge", &[("wallet", wallet)]).await;
+        serde_json::from_str(&browser.html).unwrap()
+    }
+
+    fn signed_by(&self, name: &str) -> String {
+        let digest = eip191_digest(&self.text);
+        hex::encode(ethereum(name).sign_digest(&digest).unwrap())
+    }
+
+    async fn answer<'b>(&self, browser: &'b mut Browser, signature: &str) -> &'b mut Browser {
+        let fields = [("challenge", &*self.challenge), ("signature", signature)];
+        browser.open("/wallet?back=/account").await;
+        browser.send("connect", &fields).await
+    }
+}
+
+struct Passkey(SigningKey);
+
+impl Passkey {
+    fn of(name: &str) -> Self {
+        Self(SigningKey::from_slice(&Sha256::digest(name)).unwrap())
+    }
+
+    fn key(&self) -> String {
+        hex::encode(self.0.verifying_key().to_encoded_point(true))
+    }
+
+    fn sign(&self, text: &str, origin: &str) -> String {
+        let challenge = BASE64_URL_SAFE_NO_PAD.encode(Sha256::digest(text));
+        let client_data =
+            format!(r#"{{"type":"webauthn.get","challenge":"{challenge}","origin":"{origin}"}}"#);
+        let authenticator = [&Sha256::digest("localhost")[..], &[5, 0, 0, 0, 1]].concat();
+        let signed = [&authenticator[..], &Sha256::digest(&client_data)].concat();
+        let signature: Signature = self.0.sign_prehash(&Sha256::digest(signed)).unwrap();
+        let assertion = json!({
+            "authenticatorData": hex::encode(authenticator),
+            "clientDataJSON": hex::encode(client_data),
+            "signature": hex::encode(signature.to_der()),
+        });
+        assertion.to_string()
+    }
+}
+
+async fn visitor(club: &Club) -> Browser {
+    let mut visitor = Browser::of(&club.relay, "a visitor").await;
+    visitor.open("/wallet").await.send("forget", &[]).await;
+    visitor
+}
+
+#[track_caller]
+fn assert_signed_in(browser: &mut Browser, wallet: &str) {
+    browser.shows(200, "This device");
+    assert_eq!(browser.cookies["folkmoot-wallet"], wallet);
+}
+
+#[tokio::test]
+async fn a_challenge_works_once_in_its_own_browser_for_ten_minutes() {
+    let club = Club::open().await;
+    let (mut eve, mut other) = (visitor(&club).await, visitor(&club).await);
+    let address = ethereum("Eve").address();
+    let challenge = Challenge::request(&mut eve, &address).await;
+    let expected = "wants you to sign in with your Ethereum account";
+    assert!(challenge.text.contains(expected));
+    let signature = challenge.signed_by("Eve");
+    let refused = challenge.answer(&mut other, &signature).await;
+    refused.shows(403, "has expired");
+    assert_signed_in(challenge.answer(&mut eve, &signature).await, &address);
+    let replayed = challenge.answer(&mut eve, &signature).await;
+    replayed.shows(403, "already used");
+
+    let late = Challenge::request(&mut other, &address).await;
+    club.world.clock.advance(Duration::from_secs(600));
+    let refused = late.answer(&mut other, &late.signed_by("Eve")).await;
+    refused.shows(403, "has expired");
+    assert_eq!(other.cookies["folkmoot-session"], "");
+}
+
+#[tokio::test]
+async fn a_smart_account_that_signs_with_its_owners_key_is_not_signed_in() {
+    let club = Club::open().await;
+    let mut fay = visitor(&club).await;
+    let challenge = Challenge::request(&mut fay, &ethereum("Fay's safe").address()).await;
+    let signature = challenge.signed_by("Fay");
+    let refused = challenge.answer(&mut fay, &signature).await;
+    refused.shows(403, "Smart accounts");
+    assert_eq!(fay.cookies["folkmoot-wallet"], "");
+}
+
+#[tokio::test]
+async fn a_members_passkey_signs_in_with_one_signature_of_this_challenge_at_this_origin() {
+    let (club, passkey) = (Club::open().await, Passkey::of("Pat"));
+    let seat = SeatSpec {
+        holder: Holder::person(vec![Wallet::Passkey(passkey.key())]),
+        ..signer("Pat")
+    };
+    club.decides(vec![Action::AdmitSeat { seat }]).await;
+    let (mut pat, origin) = (visitor(&club).await, club.relay.pages().unwrap().url());
+
+    let first = Challenge::request(&mut pat, "").await;
+    let elsewhere = passkey.sign(&first.text, "https://other.example");
+    first.answer(&mut pat, &elsewhere).await.shows(403, origin);
+    let second = Challenge::request(&mut pat, "").await;
+    let stale = passkey.sign(&first.text, origin);
+    let refused = second.answer(&mut pat, &stale).await;
+    refused.shows(403, "sign again");
+    assert_eq!(pat.cookies["folkmoot-session"], "");
+
+    let third = Challenge::request(&mut pat, "").await;
+    let signature = passkey.sign(&third.text, origin);
+    assert_signed_in(third.answer(&mut pat, &signature).await, &passkey.key());
+    pat.shows(200, "<h1>Pat</h1>");
+}
+
+#[tokio::test]
+async fn a_newcomers_passkey_signs_in_when_it_is_created_and_later_with_two_signatures() {
+    let (club, passkey) = (Club::open().await, Passkey::of("Noor"));
+    let (mut laptop, origin) = (visitor(&club).await, club.relay.pages().unwrap().url());
+    let created = Challenge::request(&mut laptop, &passkey.key()).await;
+    let signature = passkey.sign(&created.text, origin);
+    assert_signed_in(
+        created.answer(&mut laptop, &signature).await,
+        &passkey.key(),
+    );
+
+    let mut phone = visitor(&club).await;
+    let first = Challenge::request(&mut phone, "").await;
+    let signature = passkey.sign(&first.text, origin);
+    let asked = first.answer(&mut phone, &signature).await;
+    asked.shows(200, "once more");
+    let candidates = between(&phone.html, "name=\"candidates\" value=\"", "\"").to_owned();
+    assert_eq!(phone.cookies["folkmoot-session"], "");
+    let second = Challenge::request(&mut phone, "").await;
+    let fields = [
+        ("challenge", &*second.challenge),
+        ("signature", &passkey.sign(&second.text, origin)),
+        ("candidates", &candidates),
+    ];
+    assert_signed_in(phone.send("connect", &fields).await, &passkey.key());
+}

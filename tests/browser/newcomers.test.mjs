@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { audit, auditSent } from './lib/audit.mjs';
 import { Person, othersVote } from './lib/person.mjs';
-import { demo } from './lib/site.mjs';
+import { demo, inDays } from './lib/site.mjs';
 import { cosmos, ethereum, passkey } from './lib/wallets.mjs';
 
 const site = await demo('joint-venture');
@@ -32,7 +32,7 @@ test('a visitor without a wallet votes, and is found again by their passkey', as
   await vera.press('Mark as read');
   assert.doesNotMatch(await vera.text(), /Decided since/);
   await vera.open(`${group}/do/delegate`);
-  await vera.sends({ seat: 'Ana', until: '2027-01-01' });
+  await vera.sends({ seat: 'Ana', until: inDays(90) });
   await audit(vera, { receipt, delegations: `${group}/delegations`, wallet: '/wallet', account: '/account', playground: '/playground', preferences: '/preferences', missing: '/nothing' });
 });
 

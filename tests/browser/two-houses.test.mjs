@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { audit, auditForms } from './lib/audit.mjs';
 import { Person, othersVote } from './lib/person.mjs';
-import { demo } from './lib/site.mjs';
+import { demo, inDays } from './lib/site.mjs';
 import { cosmos, ethereum } from './lib/wallets.mjs';
 
 const site = await demo('joint-venture');
@@ -65,7 +65,7 @@ test("a house's year in twenty steps", async (t) => {
     await hana.press('Money', 'Pledge');
     await hana.sends({ amount: '6000' });
   });
-  await step('a cycle opens', () => decides(ada, [`${cell}/propose/cycle`], { title: 'This year', until: '2027-06-01' }));
+  await step('a cycle opens', () => decides(ada, [`${cell}/propose/cycle`], { title: 'This year', until: inDays(360) }));
   await step('a budget is objected to, and amended', async () => {
     await ada.open(`${cell}/propose/spend`);
     budget = await ada.proposes({ title: 'Greenhouse', to: builder.address, amount: '3000', cycle: '1' });

@@ -10,6 +10,7 @@ mod cli {
     mod charters;
     mod commons;
     mod demo;
+    mod demo_site;
     mod deploy;
     mod ethereum_keys;
     mod example;
@@ -38,5 +39,6 @@ mod cli {
     mod subgroups;
     mod traces;
     mod treasury;
+    mod visitor;
     mod vote_prediction;
 }

@@ -182,9 +182,12 @@ export class Person {
     await this.press('Skip ahead');
   }
 
-  /** On the form for a group of people. */
+  /** From the first step of creating a group of people to its summary. */
   async describes(name, preset, members) {
-    await this.fill({ name, preset, members: members.map((one) => `${one.name}\t${one.address}`).join('\n') });
+    for (const step of [{ name }, { preset }, { members: members.map((one) => `${one.name}\t${one.address}`).join('\n') }]) {
+      await this.fill(step);
+      await this.press('Continue');
+    }
   }
 
   /** A new group, to be founded together with a joint venture. */
@@ -195,7 +198,6 @@ export class Person {
 
   async founds(name, preset, members) {
     await this.describes(name, preset, members);
-    await this.press('Review summary');
     await this.sees('pays the fees', members.at(-1).address);
     await this.press('Create group');
   }

@@ -28,6 +28,12 @@ async function start(key, ...args) {
 /** The address of a demo's pages. */
 export const demo = async (story, ...more) => (await start('url', 'demo', '--story', story, ...more)).url;
 
+/**
+ * A date after today, which is where the clock of the default demo starts.
+ * @param {number} days
+ */
+export const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10);
+
 /** A relayer on whose pages anybody may found, on wasmd if a network is named. */
 export async function relayer() {
   let rpc, account;

@@ -80,13 +80,21 @@ pub struct Daemon(Child);
 
 impl Daemon {
     /// Starts the process, and waits for the line of JSON that it prints once it is ready.
-    pub fn start(mut command: Command) -> (Self, Value) {
-        let mut child = command.stdout(Stdio::piped()).spawn().unwrap();
-        let mut line = String::new();
-        let stdout = child.stdout.take().unwrap();
-        BufReader::new(stdout).read_line(&mut line).unwrap();
-        let started = serde_json::from_str(&line).unwrap_or_else(|_| panic!("{line:?}"));
-        (Self(child), started)
+    pub fn start(command: Command) -> (Self, Value) {
+        Self::start_until(command, |_| true)
+    }
+
+    /// Like [`Self::start`], for a process that prints other lines of JSON first.
+    pub fn start_until(mut command: Command, is_ready: impl Fn(&Value) -> bool) -> (Self, Value) {
+        let mut daemon = Self(command.stdout(Stdio::piped()).spawn().unwrap());
+        let lines = BufReader::new(daemon.0.stdout.take().unwrap()).lines();
+        let parse =
+            |line: String| serde_json::from_str(&line).unwrap_or_else(|_| panic!("{line:?}"));
+        let started = lines.map(Result::unwrap).map(parse).find(is_ready);
+        (
+            daemon,
+            started.expect("the process ended before it was ready"),
+        )
     }
 
     /// Sends SIGTERM, as a service manager does, and waits for a clean exit.

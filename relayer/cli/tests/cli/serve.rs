@@ -6,6 +6,7 @@ mod site;
 use serde_json::{Value, json};
 
 use super::harness::{CommandOutput, Daemon, assert_has, program};
+use super::visitor::Visitor;
 use site::{Site, Voter, eventually};
 
 /// Founds a club from a spreadsheet. Its first member has a key in the site's keystore.
@@ -48,6 +49,28 @@ fn decide(site: &Site, group: &str, secretary: &str, others: &[Voter], propose: 
         let shown = site.text(&["group", "show", group, "--proposal", &number.to_string()]);
         shown.contains("executed").then_some(())
     });
+}
+
+#[test]
+fn a_site_has_no_demo_entrance_and_ignores_a_throwaway_key() {
+    let site = Site::start();
+    let members = [Voter::new(1)];
+    let group = club(&site, "North", &["ann"], &members);
+    site.json(&["propose", &group, "--title", "Seeds", "--key", "ann"]);
+    let mut visitor = Visitor::at(text(&site.started["rpc"]).trim_end_matches("/rpc"));
+    assert_eq!(visitor.open("/demo").status, 404);
+    assert_eq!(visitor.send("/demo", "demo", &[]).status, 404);
+
+    visitor.cookies.extend([
+        ("folkmoot-wallet".to_owned(), members[0].address()),
+        ("folkmoot-demo-key".to_owned(), format!("{:064x}", 1)),
+    ]);
+    let proposal = format!("/groups/{group}/proposals/1");
+    eventually("the proposal is shown", || {
+        (visitor.open(&proposal).status == 200).then_some(())
+    });
+    visitor.send(&proposal, "vote1", &[("choice", "yes")]);
+    assert!(visitor.path.starts_with("/sign/"), "{}", visitor.html);
 }
 
 #[test]

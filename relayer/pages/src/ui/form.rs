@@ -296,6 +296,12 @@ impl<'v> Form<'v> {
         }
     }
 
+    /// Returns a field's error, or an empty text if it has none.
+    pub(crate) fn error_of(&self, name: &str) -> &str {
+        let field = self.fields.iter().find(|field| field.name == name);
+        field.map_or("", |field| &field.error)
+    }
+
     /// Returns the name and display value of each field that was filled in.
     pub(crate) fn summary(&self) -> Vec<(&'static str, String)> {
         let shown = |field: &Field| match &field.control {

@@ -21,6 +21,7 @@ pub(crate) fn invitations(req: &RequestContext) -> Reply {
             group = req.words.quoted(group.name())
         );
         page.text(Text::from(said).styled("success"));
+        offer_purpose(&mut page, group);
     } else if let Some(seat) = req.seat_in(group) {
         page.text(say!(
             req.words,
@@ -78,6 +79,24 @@ pub(crate) fn invitations(req: &RequestContext) -> Reply {
         req.link("to-what-needs-me", "/"),
     ]);
     page.finish()
+}
+
+/// Offers to propose the purpose that the founder typed. Only a decision can adopt it.
+fn offer_purpose(page: &mut Page<'_>, group: &Group) {
+    let (req, purpose) = (page.req, page.req.query_param("purpose"));
+    if purpose.is_empty() || req.seat_in(group).is_none() {
+        return;
+    }
+    let title = req.t("purpose-title");
+    let fields = [
+        ("title", title.as_str()),
+        ("document-kind", "purpose"),
+        ("document", purpose),
+        ("text", purpose),
+    ];
+    page.say("purpose-next");
+    let form = req.propose_link(group, "document", &fields).href;
+    page.buttons([req.link("purpose-propose", form)]);
 }
 
 /// Returns a link to the group's latest pending proposal with a matching action.

@@ -2,6 +2,7 @@
 //! group and pays for it. A founder has no more power in the group than any other member.
 
 mod group;
+mod group_fields;
 mod invitations;
 mod joint;
 mod partner;
@@ -26,6 +27,9 @@ pub(crate) use partnership::partnership;
 
 /// An entry in the list of founders that lets every wallet create groups.
 pub const ANYBODY: &str = "anybody";
+
+/// Confirms a plan and makes the site the default heir. No page has this button, but programs may send it.
+const FOUND_FOR_SITE: &str = "found-for-site";
 
 /// Lists the wizards.
 pub(crate) fn menu(req: &RequestContext) -> Reply {
@@ -59,7 +63,10 @@ async fn founding(
 ) -> Result<Founding, Refusal> {
     let (founder, code) = req.site.intake.founder().await?;
     group.charter.group_accounts = vec![founder.clone()];
-    if req.site.host.get().is_some() && group.charter.heir.is_none() {
+    // The contract's default heir is the account that creates the group, which belongs to the site.
+    let leaves_to_site =
+        req.form_value("button") == FOUND_FOR_SITE && req.site.host.get().is_none();
+    if group.charter.heir.is_none() && !leaves_to_site {
         group.charter.heir = folkmoot_words::nobody(&req.site.settings.prefix);
     }
     Ok(Founding {
@@ -105,12 +112,7 @@ async fn review_plan<'v>(
     back: Option<Form<'v>>,
 ) -> Reply {
     let req = page.req;
-    // The contract's default heir is the account that creates the group, so the founder must accept that explicitly.
-    let button = match all.iter().all(|one| one.group.charter.heir.is_some()) {
-        true => "found",
-        false => "found-for-site",
-    };
-    if req.form_value("button") == button {
+    if is_confirmed(req) {
         match found(req, all).await {
             Ok(()) => return Ok(Answer::redirect(next)),
             Err(refusal) => page.refusal(&refusal),
@@ -119,12 +121,12 @@ async fn review_plan<'v>(
     page.member_notices();
     for one in all {
         page.list(one.in_words(&req.words));
-        if one.group.charter.heir.is_none() {
+        if named_heir(one).is_none() {
             page.warning(say!(req.words, "no-heir"));
         }
     }
     page.say("who-pays");
-    page.form(Submission::of(req).confirm_button(req, button));
+    page.form(Submission::of(req).confirm_button(req, "found"));
     if let Some(back) = back {
         page.form(back);
     }
@@ -133,6 +135,15 @@ async fn review_plan<'v>(
         page.cards([one], |page, one| explain(page, &one.group.charter, None));
     }
     page.finish()
+}
+
+fn is_confirmed(req: &RequestContext) -> bool {
+    ["found", FOUND_FOR_SITE].contains(&req.form_value("button"))
+}
+
+fn named_heir(founding: &Founding) -> Option<&str> {
+    let heir = founding.group.charter.heir.as_deref();
+    heir.filter(|heir| !folkmoot_words::is_nobody(heir))
 }
 
 /// Creates the groups in order, because a group must exist before it can hold a seat.

@@ -356,7 +356,6 @@ submit-mine = Add blocks
 submit-faucet = Get play money
 submit-meeting = Schedule meeting
 submit-add-partner = Add group
-submit-found-for-site = Create group
 submit-tell-too = Notify me about this group too
 submit-calendar = Create a new calendar link
 submit-subscribe = Send confirmation link

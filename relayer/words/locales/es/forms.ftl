@@ -356,7 +356,6 @@ submit-mine = Añadir bloques
 submit-faucet = Obtener dinero de prueba
 submit-meeting = Programar reunión
 submit-add-partner = Añadir grupo
-submit-found-for-site = Crear grupo
 submit-tell-too = Avisarme también de este grupo
 submit-calendar = Crear un enlace de calendario nuevo
 submit-subscribe = Enviar enlace de confirmación

@@ -1,0 +1,104 @@
+//! The web app that `folkmoot demo` opens, as visitors without a passkey use it.
+
+use std::time::{Duration, Instant};
+
+use tempfile::TempDir;
+
+use super::harness::{Daemon, program};
+use super::visitor::Visitor;
+
+const VAN: &str = "Buy a shared electric van";
+const COOLER: &str = "Replace the walk-in cooler";
+
+struct Demo {
+    _process: Daemon,
+    _folder: TempDir,
+    url: String,
+}
+
+impl Demo {
+    fn start(story: &str) -> Self {
+        let folder = TempDir::new().unwrap();
+        let mut command = program(folder.path());
+        command.env("TMPDIR", folder.path());
+        command.args(["demo", "--json", "--story", story]);
+        let (process, pages) = Daemon::start_until(command, |line| line["step"] == "pages");
+        Self {
+            _process: process,
+            _folder: folder,
+            url: pages["url"].as_str().unwrap().to_owned(),
+        }
+    }
+
+    fn enter(&self) -> Visitor {
+        let mut visitor = Visitor::at(&self.url);
+        assert!(visitor.html.contains("Try the demo"));
+        visitor.send("/demo", "demo", &[]);
+        assert_eq!((visitor.status, &*visitor.path), (200, "/"));
+        visitor
+    }
+}
+
+/// Votes on a proposal that the visitor's home page lists.
+#[track_caller]
+fn vote(visitor: &mut Visitor, title: &str, choice: &str) {
+    let proposal = visitor.open("/").link(title);
+    visitor.send(&proposal, "vote1", &[("choice", choice)]);
+    assert_eq!(visitor.status, 200, "{}", visitor.html);
+    assert!(!visitor.path.starts_with("/sign/"), "{}", visitor.path);
+}
+
+/// Waits until one of a group's proposals has a status, as the export of its proposals gives it.
+#[track_caller]
+fn await_status(visitor: &mut Visitor, group: &str, title: &str, status: &str) {
+    let group = visitor.open("/groups").link(group);
+    let export = format!("{group}/proposals?table=proposals&format=csv");
+    let started = Instant::now();
+    let is_it = |row: &str| row.contains(title) && row.contains(status);
+    while !visitor.open(&export).html.lines().any(is_it) {
+        assert!(started.elapsed().as_secs() < 120, "{}", visitor.html);
+        std::thread::sleep(Duration::from_millis(200));
+    }
+}
+
+#[test]
+fn each_visitor_has_the_deciding_vote_in_a_joint_decision() {
+    const NETWORK: &str = "Valley Co-op Network";
+    let demo = Demo::start("joint-venture");
+    let [mut maya, mut jonas, mut amara] = [(); 3].map(|()| demo.enter());
+    assert!(maya.send("/demo", "demo", &[]).html.contains("Maya Okafor"));
+    assert!(jonas.html.contains("Jonas Weber") && amara.html.contains("Amara Mensah"));
+    let discussion = format!("{}/talk", maya.link(COOLER));
+    assert!(maya.open(&discussion).html.contains("five-year warranty"));
+
+    for (visitor, title, choice, status) in [
+        (&mut jonas, "Build a shared cold store", "yes", "done"),
+        (&mut maya, VAN, "no", "rejected"),
+        (&mut amara, "Plant a field of heritage wheat", "yes", "done"),
+    ] {
+        await_status(visitor, NETWORK, title, "open");
+        vote(visitor, title, choice);
+        await_status(visitor, NETWORK, title, status);
+    }
+
+    // An order needs no signature either.
+    let riverside = maya.open("/groups").link("Riverside Food Co-op");
+    let form = format!("{riverside}/propose/statement");
+    maya.send(&form, "review", &[("title", "Sell oat milk")]);
+    await_status(&mut maya, "Riverside Food Co-op", "Sell oat milk", "open");
+
+    // A visitor still finds both proposals open after another has moved the clock.
+    maya.send("/playground", "forward", &[("days", "30")]);
+    let mut sofia = demo.enter();
+    vote(&mut sofia, COOLER, "yes");
+    vote(&mut sofia, "Start a weekly veg box", "yes");
+    await_status(&mut sofia, NETWORK, "Start a weekly veg box", "done");
+}
+
+#[test]
+fn a_visitor_of_another_story_gets_a_new_key_and_a_seat() {
+    let demo = Demo::start("fellowship");
+    let mut visitor = demo.enter();
+    vote(&mut visitor, "A rain barrel", "yes");
+    await_status(&mut visitor, "Garden 1", "A rain barrel", "done");
+}

@@ -1,0 +1,56 @@
+//! The landing page, and the throwaway key that only a demo site accepts.
+
+use folkmoot_chain::keystore::EthereumSigner;
+
+use super::{Browser, Club};
+
+#[tokio::test]
+async fn a_visitor_sees_what_the_site_is_for_and_its_groups() {
+    let club = Club::open().await;
+    let mut visitor = Browser::of(&club.relay, "Eve").await;
+    visitor.cookies.clear();
+    visitor
+        .open("/")
+        .await
+        .shows(200, "Make decisions with your co-op")
+        .shows(200, "Start a group")
+        .shows(200, &format!("href=\"/groups/{}\"", club.group));
+    assert!(!visitor.html.contains("Try the demo"));
+    (visitor.open("/?table=groups&format=csv").await).shows(200, "\"club\",4,1");
+}
+
+#[tokio::test]
+async fn a_throwaway_key_signs_only_on_a_demo_site_and_only_for_its_own_wallet() {
+    let club = Club::open().await;
+    let [secret, other] = [1, 2].map(|number| format!("{number:064x}"));
+    let key = EthereumSigner::from_hex(&secret.clone().into()).unwrap();
+    let mut seat = harness::builders::signer("Maya");
+    seat.holder = super::Holder::person(vec![super::Wallet::Ethereum(key.address())]);
+    let seats = vec![harness::builders::member("Ann"), seat];
+    let group = (club.world.create_group("cell", super::charter(3), seats)).await;
+    club.world.propose("Ann", &group, "Seeds", vec![]).await;
+    let config = super::Config {
+        pages: club.config.pages.clone(),
+        ..club.world.config("demo.db")
+    };
+    let relay = club.world.relay_from(&config, &[("cell", &group)]).await;
+    relay.settle().await.unwrap();
+    relay.refresh_pages().await.unwrap();
+
+    let mut maya = Browser::of(&relay, "Maya").await;
+    (maya.cookies).insert("folkmoot-wallet".to_owned(), key.address());
+    let mut vote_with = async |secret: &str| {
+        (maya.cookies).insert("folkmoot-demo-key".to_owned(), secret.to_owned());
+        maya.open(&format!("/groups/{group}/proposals/1")).await;
+        maya.send("vote1", &[("choice", "yes")]).await.path.clone()
+    };
+    assert!(vote_with(&secret).await.starts_with("/sign/"));
+    let mut stranger = Browser::of(&relay, "Fay").await;
+    stranger.open("/demo").await.shows(404, "");
+    stranger.send("demo", &[]).await.shows(404, "");
+
+    let _commands = relay.pages().unwrap().open_playground(&relay.api_url());
+    assert!(vote_with(&other).await.starts_with("/sign/"));
+    assert!(vote_with("not a key").await.starts_with("/sign/"));
+    assert!(vote_with(&secret).await.starts_with("/receipts/"));
+}

@@ -1,0 +1,98 @@
+//! The four steps of creating a group of people.
+
+use folkmoot_group::msg::{CharterView, QueryMsg};
+
+use super::{Browser, Club, between, ethereum};
+
+/// Presses a button of the current step, and sends the form's hidden fields as a browser does.
+async fn press<'b>(
+    browser: &'b mut Browser,
+    button: &str,
+    typed: &[(&str, &str)],
+) -> &'b mut Browser {
+    let form = between(&browser.html, "id=\"form-new-group\"", "</form>").to_owned();
+    let hidden = form.split("type=\"hidden\" name=\"").skip(1);
+    let hidden = hidden.map(|rest| (between(rest, "", "\""), between(rest, "value=\"", "\"")));
+    let fields: Vec<_> = hidden
+        .chain(typed.iter().copied())
+        .chain([("button", button)])
+        .collect();
+    browser.send("plan", &fields).await
+}
+
+#[tokio::test]
+async fn back_keeps_every_answer_and_the_site_inherits_nothing() {
+    let club = Club::open().await;
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    eve.sign_in("/found/group").await.shows(200, "Step 1 of 4");
+    press(&mut eve, "next", &[]).await.shows(422, "Step 1 of 4");
+    let name = [("name", "Corner Shop"), ("purpose", "Fresh food for all")];
+    (press(&mut eve, "next", &name).await).shows(200, "A quarter of the members must vote");
+    assert!(!eve.html.contains("class=\"fault\""));
+    let kind = [("preset", "consumer-cooperative"), ("period", "5")];
+    press(&mut eve, "next", &kind)
+        .await
+        .shows(200, "Step 3 of 4");
+    let others = format!("Jo\t{}", ethereum("Jo").address());
+    let members = [("own-name", "Eve"), ("members", &others)];
+    (press(&mut eve, "back", &members).await)
+        .shows(200, "value=\"consumer-cooperative\" required checked");
+    (press(&mut eve, "back", &kind).await).shows(200, "value=\"Fresh food for all\" dir");
+    press(&mut eve, "next", &name).await;
+    (press(&mut eve, "next", &kind).await).shows(200, &format!("{others}</textarea>"));
+    (press(&mut eve, "next", &members).await)
+        .shows(200, "<dd>Eve, Jo</dd>")
+        .shows(200, "up to 5 days")
+        .shows(200, "nobody gets that money");
+    assert_eq!(club.world.transactions("carrier").await, 0);
+
+    club.while_polling(press(&mut eve, "found", &[])).await;
+    let group = between(&eve.path, "/groups/", "/").to_owned();
+    let query = QueryMsg::Charter { version: None };
+    let view: CharterView = club.world.client.smart(&group, &query).await.unwrap();
+    assert_eq!(view.charter.heir, folkmoot_words::nobody("wasm"));
+
+    let form = between(&eve.html, "propose/document?", "\"").replace("&#38;", "&");
+    eve.open(&format!("/groups/{group}/propose/document?{form}"))
+        .await
+        .shows(200, "value=\"Fresh food for all\"")
+        .shows(200, "value=\"purpose\" selected");
+}
+
+#[tokio::test]
+async fn members_need_real_names_and_the_founder_need_not_be_one() {
+    let club = Club::open().await;
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    eve.sign_in("/found/group").await;
+    let [own, other] = ["Eve", "Jo"].map(|name| ethereum(name).address());
+    for (own_name, members, status, text) in [
+        ("", String::new(), 422, "Enter your name"),
+        ("your name", String::new(), 422, "Replace “Your name”"),
+        ("", format!("Your name, {own}"), 422, "Replace “Your name”"),
+        ("", format!("Tu nombre, {own}"), 422, "Replace “Your name”"),
+        ("eve@example.org", String::new(), 422, "Names are public"),
+        ("Eve", String::new(), 200, "<dd>Eve</dd>"),
+        ("Eve", format!("Evelyn, {own}"), 200, "<dd>Evelyn</dd>"),
+        ("", format!("Jo, {other}"), 200, "t be a member.</dd>"),
+    ] {
+        let fields = [
+            ("name", "Elm"),
+            ("preset", "association"),
+            ("own-name", own_name),
+            ("members", &members),
+        ];
+        eve.send("plan", &fields).await.shows(status, text);
+    }
+}
+
+#[tokio::test]
+async fn every_type_of_group_has_three_facts() {
+    let club = Club::open().await;
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    eve.sign_in("/found/group").await;
+    press(&mut eve, "next", &[("name", "Elm")]).await;
+    let cards = between(&eve.html, "class=\"presets\"", "</fieldset>");
+    assert_eq!(cards.matches("type=\"radio\"").count(), 8);
+    assert_eq!(cards.matches("<small>").count(), 3 * 8);
+    assert!(!cards.contains("fact-"), "a message is missing: {cards}");
+}

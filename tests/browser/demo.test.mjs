@@ -1,0 +1,74 @@
+// From the demo's address to a first vote, in a browser that has no passkey.
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { audit, auditSent } from './lib/audit.mjs';
+import { browser, Person, watched } from './lib/person.mjs';
+import { demo } from './lib/site.mjs';
+
+const site = await demo('joint-venture');
+
+/**
+ * Somebody who has just opened the demo's address.
+ * @param {import('playwright-core').BrowserContextOptions} options
+ */
+async function visitor(options = {}) {
+  const context = await browser.newContext({ baseURL: site, reducedMotion: 'reduce', ...options });
+  const person = Object.assign(new Person(), { site, context, page: await watched(context, site) });
+  await person.page.goto('/');
+  return person;
+}
+
+/**
+ * Enters the demo and votes yes, with one click for each step. Returns the number of steps.
+ * @param {Person} person
+ * @param {string} title
+ */
+async function firstVote({ page }, title) {
+  const steps = [
+    page.getByRole('button', { name: 'Try the demo' }),
+    page.getByRole('link', { name: title }).first(),
+    page.locator('[name=choice][value=yes]'),
+    page.locator('form:has([name=choice]) button').first(),
+  ];
+  for (const step of steps) await step.click();
+  return steps.length;
+}
+
+for (const [who, title, options] of [
+  ['the first visitor', 'Buy a shared electric van', {}],
+  ['a second visitor, on a phone without JavaScript,', 'Build a shared cold store', { javaScriptEnabled: false, viewport: { width: 390, height: 780 } }],
+]) {
+  test(`${who} decides a joint purchase in four steps`, async (t) => {
+    const person = await visitor(options);
+    const network = await person.page.getByRole('link', { name: 'Valley Co-op Network' }).getAttribute('href');
+    const steps = await firstVote(person, title);
+    t.diagnostic(`${steps} steps`);
+    const isPaid = async () => {
+      const rows = await (await person.context.request.get(`${network}/proposals?table=proposals&format=csv`)).text();
+      return rows.split('\n').some((row) => row.includes(title) && row.includes('done'));
+    };
+    for (let tries = 0; !(await isPaid()); tries += 1) {
+      assert.ok(tries < 200, `the network has not paid:\n${await person.text()}`);
+      await person.page.waitForTimeout(300);
+    }
+  });
+}
+
+test('the landing page and each step of creating a group are accessible', async () => {
+  const person = await visitor();
+  await audit(person, { landing: '/' });
+  await person.open('/');
+  await person.press('Try the demo');
+  await person.open('/found/group');
+  await person.fill({ name: 'Corner Shop', purpose: 'Fresh food for all' });
+  await person.press('Continue');
+  await auditSent(person, 'new-group-type');
+  await person.fill({ preset: 'consumer-cooperative' });
+  await person.press('Continue');
+  await auditSent(person, 'new-group-members');
+  await person.fill({ 'own-name': 'Amara' });
+  await person.press('Continue', 'Back', 'Continue');
+  await auditSent(person, 'new-group-summary');
+  await person.press('Create group', 'Propose the purpose');
+  assert.equal(await person.page.locator('[name=document]').inputValue(), 'Fresh food for all');
+});

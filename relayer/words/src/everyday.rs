@@ -89,8 +89,22 @@ impl Words {
 
     /// Formats a coin as `€2,600` or `€12.50`. A currency without a well-known symbol gives `2,600 CHF`.
     pub fn money(&self, Coin { amount, denom }: &Coin) -> String {
-        let (exact, mark) = (self.amount(*amount, denom), self.decimal_mark());
-        let (whole, fraction) = exact.split_once(mark).unwrap_or((&exact, ""));
+        let name = self.denomination(denom);
+        // Anybody can name a token "EUR", so only a configured denomination gets a symbol.
+        let is_configured = self.denom_called(&name) == Some(denom);
+        self.short_amount(&self.amount(*amount, denom), &name, is_configured)
+    }
+
+    /// Like [`Words::money`], for an amount in the smallest unit of an ISO 4217 currency.
+    pub fn price(&self, units: i64, decimals: usize, currency: &str) -> String {
+        let exact = self.decimal(&units.unsigned_abs().to_string(), decimals, decimals);
+        let sign = if units < 0 { "-" } else { "" };
+        format!("{sign}{}", self.short_amount(&exact, currency, true))
+    }
+
+    fn short_amount(&self, exact: &str, name: &str, may_use_symbol: bool) -> String {
+        let mark = self.decimal_mark();
+        let (whole, fraction) = exact.split_once(mark).unwrap_or((exact, ""));
         let mut amount = String::new();
         for (place, digit) in whole.char_indices() {
             if place > 0 && (whole.len() - place).is_multiple_of(3) {
@@ -101,12 +115,9 @@ impl Words {
         if fraction.bytes().any(|digit| digit != b'0') {
             amount = format!("{amount}{mark}{fraction}");
         }
-        let name = self.denomination(denom);
-        // Anybody can name a token "EUR", so only a configured denomination gets a symbol.
-        let is_configured = self.denom_called(&name) == Some(denom);
         match SYMBOLS
             .iter()
-            .find(|(code, _)| is_configured && *code == name)
+            .find(|(code, _)| may_use_symbol && *code == name)
         {
             Some((_, symbol)) => say!(self, "format-money", symbol = symbol, amount = amount),
             None => format!("{amount} {name}"),
@@ -182,5 +193,8 @@ mod tests {
             let coin = Coin::new(units, denom);
             assert_eq!(readers().map(|words| words.money(&coin)), expected);
         }
+        let words = Words::default();
+        assert_eq!(words.price(-123_450, 2, "EUR"), "-€1,234.50");
+        assert_eq!(words.price(12_000, 3, "KWD"), "12 KWD");
     }
 }

@@ -13,14 +13,14 @@ use crate::ui::{Form, Page};
 /// The most aggregates that a page reads for one list.
 pub(super) const MAX_LISTED: usize = 1_000;
 
-const SECTIONS: [&str; 10] = [
-    "find",
+/// The tabs after "Find", most used first. The frame folds the last ones under "More".
+const SECTIONS: [&str; 9] = [
     "bookings",
-    "exchanges",
     "aid",
+    "costs",
+    "exchanges",
     "labour",
     "investments",
-    "costs",
     "disputes",
     "network",
     "profile",
@@ -68,16 +68,13 @@ impl<'v> PageContext<'v> {
                 .caller
                 .cooperative()
                 .map_or_else(|| req.say("page-commons"), |id| req.aggregate_link(id));
-            self.page.sections = Some((
-                own.text,
-                SECTIONS
-                    .map(|name| req.link(&format!("page-{name}"), path(name)))
-                    .into(),
-            ));
+            let others = SECTIONS.map(|name| req.link(&format!("page-{name}"), path(name)));
+            let tabs = [req.link("page-find", "/commons")].into_iter();
+            self.page.sections = Some((own.text, tabs.chain(others).collect()));
         }
         if !req.query_param("recorded").is_empty() && req.posted.is_empty() {
             self.page
-                .text(req.say("commons-recorded").styled("pill good"));
+                .text(req.say("commons-recorded").styled("success"));
         }
     }
 
@@ -105,7 +102,8 @@ impl<'v> PageContext<'v> {
         }
     }
 
-    fn form(
+    /// Like [`Self::add_form`], but returns the form for a screen to show.
+    pub fn form(
         &mut self,
         name: &'static str,
         fields: impl FnOnce(&mut Form<'v>) -> Option<FormCommand>,
@@ -136,7 +134,7 @@ impl<'v> PageContext<'v> {
         if found.len() > limit {
             found.truncate(limit);
             self.page
-                .text(say!(self.req.words, "commons-only-newest", count = limit));
+                .warning(say!(self.req.words, "commons-only-newest", count = limit));
         }
         found
     }

@@ -1,44 +1,89 @@
-//! The page of one aggregate: its terms, each cooperative's decision, the next steps and the audit trail.
+//! The screen of one booking, exchange or other aggregate: its terms, each cooperative's decision and the next steps.
 
-use folkmoot_commons::{Aggregate, Fact, Head, Motion, Status};
-use folkmoot_rules::ProposalId;
+use askama::Template;
+use folkmoot_commons::{Aggregate, Head, Motion, Status};
+use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
-use super::context::{FormCommand, PageContext, path};
+use super::context::{PageContext, path};
+use super::lists;
+use super::steps::{self, Steps};
 use super::terms::terms;
-use super::{lists, resources, steps};
+use super::trail::{self, Verify};
 use crate::error::Refusal;
 use crate::paths;
-use crate::ui::{Block, Form, Text};
+use crate::request::RequestContext;
+use crate::ui::{Avatar, Chip, Icon, Link, ProposalCard, Text, Timeline};
+
+#[derive(Template)]
+#[template(path = "screens/agreement.html")]
+struct Screen<'v> {
+    req: &'v RequestContext,
+    kind: String,
+    title: String,
+    status: Chip,
+    confirmation: Option<Confirmation>,
+    facts: Vec<(String, Text)>,
+    deciders: Vec<ProposalCard>,
+    disputes: Vec<ProposalCard>,
+    steps: Steps<'v>,
+    contact: Option<Contact>,
+    timeline: Timeline,
+    verify: Verify<'v>,
+}
+
+/// The lead of a booking that still lies ahead.
+struct Confirmation {
+    icon: Icon,
+    headline: String,
+    when: String,
+    calendar: Option<Link>,
+}
+
+/// The other side of a booking. Members' email addresses are private, so this has the cooperative's public details.
+struct Contact {
+    avatar: Avatar,
+    name: Link,
+    domain: String,
+    stewards: Vec<String>,
+    /// Where the resource is.
+    address: Option<String>,
+}
 
 pub(super) async fn show(ctx: &mut PageContext<'_>, one: &Aggregate) -> Result<(), Refusal> {
     let (req, head) = (ctx.req, &one.head);
-    ctx.begin(format!(
-        "{}: {}",
-        req.words.term("aggregate", one.kind().as_str()),
-        req.aggregate_link(head.id).text
-    ));
-    let facts = facts(ctx, one);
-    ctx.page.facts(facts);
-    if let Some(resource) = one.resource().filter(|_| head.status == Status::Active) {
-        resources::book(ctx, one, resource)?;
-    }
-    if let Some(motion) = &head.motion {
-        deciding(ctx, head, motion);
-    }
-    steps::offer(ctx, one);
-    let disputes = ctx.hub.read(|state| {
-        state
-            .disputes(head.id)
-            .filter(|one| ctx.caller.sees(one))
-            .cloned()
-            .collect()
+    let kind = req.words.term("aggregate", one.kind().as_str());
+    let title = req.aggregate_link(head.id).text;
+    ctx.begin(format!("{kind}: {title}"));
+    let confirmation = Confirmation::of(req, one);
+    let mut facts = facts(ctx, one);
+    let is_booked = confirmation.is_some() && head.status == Status::Confirmed;
+    facts.retain(|(name, _)| match *name {
+        "status" => false,
+        "when" => confirmation.is_none(),
+        // For a confirmed booking, these are about the hand-over.
+        "awaiting" | "lapses" => !is_booked,
+        _ => true,
     });
-    lists::table(ctx, "disputed", disputes);
-    match ctx.caller.is_among(true, &[]) {
-        true => trail(ctx, head).await,
-        false => Ok(()),
-    }
+    let deciders = (head.motion.as_ref()).map(|motion| deciders(ctx, motion));
+    let (steps, disputes) = (steps::build(ctx, one), disputes(ctx, head));
+    let (timeline, verify) = trail::build(ctx, one).await?;
+    let screen = Screen {
+        req,
+        kind,
+        title,
+        status: req.status_of(head),
+        confirmation,
+        facts: labelled(req, facts),
+        deciders: deciders.unwrap_or_default(),
+        disputes,
+        steps,
+        contact: Contact::of(ctx, one),
+        timeline,
+        verify,
+    };
+    ctx.page.screen(&screen);
+    Ok(())
 }
 
 /// Returns the aggregate's status and terms.
@@ -63,137 +108,111 @@ pub(super) fn facts(ctx: &PageContext<'_>, one: &Aggregate) -> Vec<(&'static str
         .collect()
 }
 
-/// Shows each cooperative's decision in one table.
-fn deciding(ctx: &mut PageContext<'_>, head: &Head, motion: &Motion) {
-    let (req, hub) = (ctx.req, ctx.hub);
-    let group_of = |id| req.read_commons(|state| req.model.group(state.group_of(id)?));
-    ctx.page.table(
-        "deciders",
-        ["cooperative", "pays", "proposal", "status"],
-        motion.deciders.clone(),
-        |id| {
-            let pays = motion
-                .payments
-                .iter()
-                .find(|payment| payment.from == id)
-                .map(|payment| payment.amount);
-            let (link, status) = match group_of(id).zip(hub.deciding(motion, id)) {
-                Some((group, it)) => (req.proposal_link(group, &it), req.status(it.view.status)),
-                None => (req.say("commons-not-proposed"), Text::default()),
-            };
-            [req.aggregate_link(id), req.money(pays), link, status]
-        },
-    );
-    let groups = hub.groups_of(&ctx.caller.wallet);
-    if let Some(own) = hub
-        .to_sign(head)
-        .into_iter()
-        .find(|one| groups.contains(&one.group))
-    {
-        ctx.add_form("put-to-vote", |_| {
-            Some(FormCommand::Propose(
-                own.group,
-                hub.proposal_for(head, own.cooperative).ok()?,
-            ))
-        });
-    }
-    ctx.page.fold("commons-terms", |page| {
-        page.facts([("hash", Text::code(&motion.sha256))]);
-        page.add(Block::Verbatim(motion.text.clone()));
+/// Gives each fact its label, and drops the empty ones.
+pub(super) fn labelled(req: &RequestContext, facts: Vec<(&str, Text)>) -> Vec<(String, Text)> {
+    let facts = facts.into_iter().filter(|(_, fact)| !fact.text.is_empty());
+    (facts.map(|(name, fact)| (req.words.term("col", name), fact))).collect()
+}
+
+pub(super) fn disputes(ctx: &mut PageContext<'_>, head: &Head) -> Vec<ProposalCard> {
+    let disputes: Vec<_> = ctx.hub.read(|state| {
+        let all = state.disputes(head.id);
+        all.filter(|one| ctx.caller.sees(one)).cloned().collect()
     });
+    lists::export(ctx, "disputed", &disputes);
+    (disputes.iter().map(|one| ctx.req.aggregate_card(one))).collect()
 }
 
-async fn trail(ctx: &mut PageContext<'_>, head: &Head) -> Result<(), Refusal> {
-    let (req, caller) = (ctx.req, &ctx.caller);
-    let events = ctx.hub.trails(caller, &[head.id]).await?;
-    ctx.page.table(
-        "trail",
-        ["what", "cooperative", "when", "hash"],
-        events,
-        |one| {
-            let (event, by) = (&one.event, one.event.initiator);
-            let note = match &event.fact {
-                Fact::Corrected(it) => {
-                    format!("{}: {}", it.version, req.words.foreign(&it.reason))
-                }
-                Fact::PaymentMade(_) => req.money(event.amount).text,
-                _ => String::new(),
-            };
-            // A member's name is visible only within their own cooperative.
-            let member = by.member.map_or_else(
-                || req.say("commons-server"),
-                |id| {
-                    if caller.is_among(false, &[by.cooperative]) {
-                        req.aggregate_link(id)
-                    } else {
-                        Text::default()
-                    }
-                },
-            );
-            let what = Text::from(format!(
-                "{}. {}",
-                event.version,
-                req.words.term("fact", event.fact.name())
-            ));
-            let payment = event
-                .amount
-                .filter(|_| matches!(event.fact, Fact::PaymentMade(_)));
-            let exports = req.money(payment).exports;
-            [
-                Text {
-                    exports,
-                    ..what.noted(note)
-                },
-                req.aggregate_link(by.cooperative).noted(member.text),
-                req.time(event.timestamp),
-                Text::code(format!("{:.12}", one.hash)).valued(one.hash),
-            ]
+/// Lists each cooperative that has to decide, with its proposal once there is one.
+fn deciders(ctx: &mut PageContext<'_>, motion: &Motion) -> Vec<ProposalCard> {
+    let (req, hub) = (ctx.req, ctx.hub);
+    let rows = motion.deciders.iter().map(|&id| {
+        let payment = motion.payments.iter().find(|payment| payment.from == id);
+        let group = req.read_commons(|state| req.model.group(state.group_of(id)?));
+        let (link, status) = match group.zip(hub.deciding(motion, id)) {
+            Some((group, it)) => (req.proposal_link(group, &it), Some(it.view.status)),
+            None => (req.say("commons-not-proposed"), None),
+        };
+        let pays = req.money(payment.map(|payment| payment.amount));
+        (req.aggregate_link(id), pays, link, status)
+    });
+    let (rows, columns) = (
+        Vec::from_iter(rows),
+        ["cooperative", "pays", "proposal", "status"],
+    );
+    (ctx.page).export(
+        "deciders",
+        columns,
+        rows.clone(),
+        |(name, pays, link, status)| {
+            let status = status.map(|status| req.status(status));
+            [name, pays, link, status.unwrap_or_default()]
         },
     );
-    proofs(ctx, head).await
-}
-
-async fn proofs(ctx: &mut PageContext<'_>, head: &Head) -> Result<(), Refusal> {
-    let req = ctx.req;
-    let (check, mut proofs) = (Form::new(req, "check-proofs"), Vec::new());
-    for proof in &head.proofs {
-        proofs.push((
-            proof,
-            if check.is_sent() {
-                Some(ctx.hub.holds(proof, None).await?)
-            } else {
-                None
+    let cards = rows.into_iter().map(|(name, pays, link, status)| {
+        let pays = Some(pays.text).filter(|amount| !amount.is_empty());
+        let pays = pays.map(|amount| say!(req.words, "share-pays", amount = amount));
+        ProposalCard {
+            avatar: Some(Avatar::group(&name.text)),
+            title: Link {
+                label: name.text,
+                href: status.map_or(name.href, |_| link.href),
             },
-        ));
+            details: pays.into_iter().chain([link.text]).collect(),
+            bar: None,
+            chip: status.map(|status| req.status_chip(status)),
+            action: None,
+        }
+    });
+    cards.collect()
+}
+
+impl Confirmation {
+    fn of(req: &RequestContext, one: &Aggregate) -> Option<Self> {
+        let (head, period) = (&one.head, one.booking()?.request.period);
+        let names = req.cooperatives(&head.awaiting).text;
+        let (icon, headline) = match head.status {
+            Status::Confirmed => (Icon::Check, req.t("share-booked")),
+            Status::Held => (Icon::Clock, say!(req.words, "share-held", names = names)),
+            Status::Waiting => (Icon::Clock, req.t("share-waiting")),
+            _ => return None,
+        };
+        let file = path(format!("{}/booking.ics", head.id));
+        Some(Self {
+            icon,
+            headline,
+            when: req.period(period).text,
+            calendar: (one.slot()).map(|_| req.nav_link("share-add-to-calendar", file)),
+        })
     }
-    ctx.page.table(
-        "proofs",
-        ["cooperative", "proposal", "hash"],
-        proofs,
-        |(proof, holds)| {
-            let record = Text::link(
-                format!("{} #{}", req.group_link(&proof.group).text, proof.proposal),
-                paths::proposal(&proof.group, ProposalId(proof.proposal)) + "/record",
-            );
-            let checked = holds.map(|holds| {
-                req.say(if holds {
-                    "commons-holds"
-                } else {
-                    "commons-broken"
-                })
-                .text
-            });
-            [
-                req.aggregate_link(proof.cooperative),
-                record.noted(say!(req.words, "block", height = proof.height)),
-                Text::code(&proof.sha256).noted(checked.unwrap_or_default()),
-            ]
-        },
-    );
-    if !head.proofs.is_empty() {
-        ctx.page.form(check);
+}
+
+impl Contact {
+    fn of(ctx: &PageContext<'_>, one: &Aggregate) -> Option<Self> {
+        let (req, head, resource) = (ctx.req, &one.head, one.booking()?.request.resource_id);
+        let other = match ctx.caller.cooperative() == Some(head.home) {
+            true => head.initiator.cooperative,
+            false => head.home,
+        };
+        let registration =
+            req.read_commons(|state| Some(state.cooperative(other).ok()?.registration.clone()))?;
+        let group = req.model.group(&registration.group);
+        let stewards = (registration.arrangements.stewards.iter())
+            .filter_map(|seat| group?.state.seats.get(SeatId(*seat)))
+            .filter(|seat| seat.left_at.is_none());
+        let resource = ctx.hub.aggregate(&ctx.caller, resource).ok();
+        let place = (resource.as_ref()).and_then(|one| one.resource()?.location.as_ref());
+        let name = req.aggregate_link(other);
+        Some(Self {
+            avatar: Avatar::group(&name.text),
+            name: Link {
+                label: name.text,
+                href: group.map_or(name.href, |group| paths::group(group.address())),
+            },
+            domain: registration.domain.clone(),
+            stewards: stewards.map(|seat| req.words.foreign(&seat.name)).collect(),
+            address: (place.filter(|place| !place.address.is_empty()))
+                .map(|place| req.words.foreign(&place.address)),
+        })
     }
-    ctx.page
-        .text(req.link("commons-trail", path(format!("{}/trail.json", head.id))));
-    Ok(())
 }

@@ -1,4 +1,4 @@
-//! Parses the search filters of the page "Find and book".
+//! Parses the search filters for resources.
 
 use folkmoot_commons::{Access, Currency, MAX_NAME, Refusal, Search, Uuid, ensure};
 use folkmoot_words::say;
@@ -8,7 +8,7 @@ use crate::ui::Form;
 
 /// About half of the Earth's circumference.
 const MAX_KM: u64 = 20_000;
-const FILTERS: [&str; 8] = [
+pub(super) const FILTERS: [&str; 8] = [
     "sought",
     "resource-type",
     "begins",
@@ -33,11 +33,17 @@ const SETTINGS: [&str; 9] = [
 /// Other sites and mail programs add parameters with these prefixes to links, or with the suffix `clid`, such as `fbclid`.
 const TRACKING: [&str; 7] = ["utm_", "mtm_", "pk_", "mc_", "igsh", "_ga", "_hs"];
 
-/// Adds the filters to the form and reads them. The result is incomplete if the form has faults.
+/// Adds the filters to the form and reads them. The words and the category are hidden fields, because the screen has its
+/// own controls for them. The result is incomplete if the form has faults.
 pub(super) fn read(form: &mut Form<'_>, currency: Option<Currency>) -> Search {
+    let [q, resource_type] = ["sought", "resource-type"].map(|name| {
+        let text = form.text(name);
+        form.hidden_field(name, &text);
+        Some(text).filter(|text| !text.is_empty())
+    });
     let mut search = Search {
-        q: form.line("sought", MAX_NAME),
-        resource_type: form.line("resource-type", MAX_NAME),
+        q,
+        resource_type,
         free_from: form.minute("begins"),
         free_until: form.minute("ends"),
         max_cost: (form.money("max-cost", currency)).map(|most| most.to_string()),
@@ -82,7 +88,10 @@ pub(super) fn check_parameters(req: &RequestContext) -> Result<(), Refusal> {
         );
         let (is_readable, allowed) = match name {
             "after" => (value.parse::<Uuid>().is_ok(), "the ID of a resource"),
-            "table" => (value == "resources", "resources"),
+            "table" => (
+                matches!(value.as_str(), "resources" | "awaited"),
+                "resources",
+            ),
             "format" => (matches!(value.as_str(), "csv" | "json"), "csv or json"),
             _ => continue,
         };

@@ -1,7 +1,9 @@
-//! The pages that list aggregates, with the forms for adding to them.
+//! The screens that list agreements and costs, with the forms for adding to them.
 
+use askama::Template;
+use folkmoot_chain::folded;
 use folkmoot_commons::{
-    Aggregate, AidRequest, Body, Caller, Fact, Head, InvestmentProposal, Kind, Labour, MAX_LIST,
+    Aggregate, AidRequest, Caller, Fact, Head, InvestmentProposal, Kind, Labour, MAX_LIST,
     MAX_NAME, Payment, Permission, Share, Status, Uuid,
 };
 use folkmoot_hub::{Filter, Hub};
@@ -11,97 +13,122 @@ use super::context::{FormCommand, MAX_LISTED, PageContext, path};
 use super::fields::amount;
 use crate::notifications::{CalendarEvent, EventStatus, calendar_of};
 use crate::request::RequestContext;
-use crate::ui::{Control, Form, Text};
+use crate::ui::{Avatar, Control, EmptyState, Form, Icon, Link, Pager, ProposalCard, Text};
 
-pub(super) fn overview(ctx: &mut PageContext<'_>) {
-    ctx.section("commons");
-    let req = ctx.req;
-    ctx.page.say("commons-about");
+#[derive(Template)]
+#[template(path = "screens/agreements.html")]
+struct Screen<'v> {
+    req: &'v RequestContext,
+    title: String,
+    lead: String,
+    action: Option<Link>,
+    is_searchable: bool,
+    lists: Vec<List>,
+    /// The form that adds to the list, with its heading.
+    form: Option<(String, Form<'v>)>,
+}
+
+struct List {
+    id: &'static str,
+    title: Option<String>,
+    cards: Vec<ProposalCard>,
+    pager: Pager,
+    /// Shown if there are no cards. Without it, an empty list is left out.
+    empty: Option<EmptyState>,
+}
+
+/// Exports everything that the caller's cooperative has yet to answer, whoever may do so.
+pub(super) fn export_awaited(ctx: &mut PageContext<'_>) {
     let Some(own) = ctx.caller.cooperative() else {
-        ctx.page.say("commons-unregistered");
-        return ctx
-            .page
-            .buttons([req.link("page-network", path("network"))]);
+        return;
     };
-    if !ctx.caller.may(Permission::TakePart) {
-        ctx.page
-            .buttons([req.link("commons-enrol", path("profile"))]);
-    }
     let waits = |one: &&Aggregate| {
+        let mut deciders = one.head.motion.iter().flat_map(|motion| &motion.deciders);
         one.head.awaiting.contains(&own)
-            || one
-                .head
-                .motion
-                .as_ref()
-                .is_some_and(|motion| motion.deciders.contains(&own))
+            || deciders.any(|decider| *decider == own)
             || one.head.status == Status::Open && ctx.caller.sees(one)
     };
+    // One row is enough to offer the export.
+    let is_asked_for = ctx.req.query_param("table") == "awaited";
+    let limit = if is_asked_for { usize::MAX } else { 1 };
     let mut waiting: Vec<Aggregate> = ctx.hub.read(|state| {
         // Open requests for aid may have left memory, so they are listed separately.
         let is_open_aid =
             |one: &Aggregate| one.kind() == Kind::MutualAid && one.head.status == Status::Open;
         let others = state.in_memory().filter(|one| !is_open_aid(one));
-        others.filter(waits).cloned().collect()
+        others.filter(waits).take(limit).cloned().collect()
     });
-    waiting.extend(
-        ctx.newest(Filter::Kind(Kind::MutualAid, Some(Status::Open)))
-            .into_iter()
-            .rev(),
-    );
+    if is_asked_for {
+        let open_aid = ctx.newest(Filter::Kind(Kind::MutualAid, Some(Status::Open)));
+        waiting.extend(open_aid.into_iter().rev());
+    }
     waiting.sort_by_key(|one| one.head.created_at);
-    table(ctx, "awaited", waiting);
+    export(ctx, "awaited", &waiting);
 }
 
-pub(super) fn table(ctx: &mut PageContext<'_>, id: &'static str, all: Vec<Aggregate>) {
-    let req = ctx.req;
-    ctx.page.table(
-        id,
-        ["what", "between", "when", "amount", "status"],
-        all,
-        |one| {
-            let (when, amount) = match &one.body {
-                Body::Booking(booking) => (
-                    req.period(booking.request.period),
-                    req.money(one.effective_amount()),
-                ),
-                Body::Exchange(exchange) => (
-                    req.exchange_days(&exchange.proposal),
-                    req.money(one.head.amount),
-                ),
-                Body::Labour(labour) => (
-                    Text::of(labour.date).exported("date", labour.date),
-                    Text::from(say!(req.words, "commons-minutes", minutes = labour.minutes))
-                        .exported("minutes", labour.minutes),
-                ),
-                _ => (req.time(one.head.created_at), req.money(one.head.amount)),
-            };
-            [
-                req.link_to(&one.head)
-                    .noted(req.words.term("aggregate", one.kind().as_str())),
-                req.cooperatives(&one.head.participants),
-                when,
-                amount,
-                req.aggregate_status(&one.head),
-            ]
-        },
-    );
+pub(super) fn export(ctx: &mut PageContext<'_>, id: &'static str, all: &[Aggregate]) {
+    let (req, columns) = (ctx.req, ["what", "between", "when", "amount", "status"]);
+    ctx.page.export(id, columns, all, |one| {
+        let (when, amount) = req.time_and_amount(one);
+        [
+            req.head_link(&one.head)
+                .noted(req.words.term("aggregate", one.kind().as_str())),
+            req.cooperatives(&one.head.participants),
+            when,
+            amount,
+            req.aggregate_status(&one.head),
+        ]
+    });
 }
 
 pub(super) fn of_kind(ctx: &mut PageContext<'_>, name: &str, kind: Kind) {
     ctx.section(name);
-    ctx.page.say(&format!("commons-{name}"));
-    let all = ctx.newest(Filter::Kind(kind, None));
-    table(ctx, "dealings", all);
-    match (
-        kind,
-        ctx.caller
-            .cooperative()
-            .filter(|_| ctx.caller.may(Permission::TakePart)),
-    ) {
-        (Kind::Booking, _) => ctx
-            .page
-            .text(ctx.req.link("commons-calendar", path("bookings.ics"))),
-        (Kind::MutualAid, Some(_)) => ctx.add_form("mutual_aid_requested", |form| {
+    let (req, mut all) = (ctx.req, ctx.newest(Filter::Kind(kind, None)));
+    let sought = folded(req.query_param("search"));
+    let is_searchable = !all.is_empty();
+    all.retain(|one| folded(&one.head.title).contains(&sought));
+    export(ctx, "dealings", &all);
+    let (shown, pager) = ctx.page.paginate("dealings", all);
+    let cards = shown.iter().map(|one| {
+        let mut card = req.aggregate_card(one);
+        let between = req.cooperatives(&one.head.participants).text;
+        card.details.insert(0, between);
+        card.avatar = Some(Avatar::group(&req.aggregate_link(one.head.home).text));
+        card
+    });
+    let empty = EmptyState {
+        icon: Icon::Inbox,
+        text: req.t(match is_searchable {
+            true => "share-no-match",
+            false => "none-dealings",
+        }),
+        action: matches!(kind, Kind::Booking | Kind::Exchange)
+            .then(|| req.nav_link("page-find", "/commons")),
+    };
+    let form = form_for(ctx, kind);
+    ctx.page.screen(&Screen {
+        req,
+        title: req.words.term("page", name),
+        lead: req.words.term("commons", name),
+        action: (kind == Kind::Booking)
+            .then(|| req.nav_link("commons-calendar", path("bookings.ics"))),
+        is_searchable,
+        lists: vec![List {
+            id: "dealings",
+            title: None,
+            cards: cards.collect(),
+            pager,
+            empty: Some(empty),
+        }],
+        form,
+    });
+}
+
+/// Returns the form that starts an agreement of this kind, with its heading.
+fn form_for<'v>(ctx: &mut PageContext<'v>, kind: Kind) -> Option<(String, Form<'v>)> {
+    let own = (ctx.caller.cooperative()).filter(|_| ctx.caller.may(Permission::TakePart))?;
+    let form = match kind {
+        Kind::MutualAid => ctx.form("mutual_aid_requested", |form| {
             let (need, description) = (
                 form.line("need", MAX_NAME),
                 form.optional_text("description"),
@@ -111,7 +138,7 @@ pub(super) fn of_kind(ctx: &mut PageContext<'_>, name: &str, kind: Kind) {
                 description,
             })))
         }),
-        (Kind::Labour, Some(own)) => ctx.add_form("labor_contribution_recorded", |form| {
+        Kind::Labour => ctx.form("labor_contribution_recorded", |form| {
             form.preset("beneficiary", own);
             let (work, beneficiary, date, minutes) = (
                 form.line("work", MAX_NAME),
@@ -126,12 +153,13 @@ pub(super) fn of_kind(ctx: &mut PageContext<'_>, name: &str, kind: Kind) {
                 minutes: minutes?,
             })))
         }),
-        (Kind::Investment, Some(own)) => ctx
-            .add_form("infrastructure_investment_proposed", |form| {
-                investment(form, own)
-            }),
-        _ => {}
-    }
+        Kind::Investment => ctx.form("infrastructure_investment_proposed", |form| {
+            investment(form, own)
+        }),
+        _ => return None,
+    };
+    ctx.page.check(&form);
+    Some((ctx.req.words.term("share-new", kind.as_str()), form))
 }
 
 fn investment(form: &mut Form<'_>, recipient: Uuid) -> Option<FormCommand> {
@@ -181,11 +209,10 @@ fn investment(form: &mut Form<'_>, recipient: Uuid) -> Option<FormCommand> {
 
 pub(super) fn costs(ctx: &mut PageContext<'_>) {
     ctx.section("costs");
-    ctx.page.say("commons-costs");
     let with_payments = ctx.newest(Filter::WithPayments);
     let is_own = |one: &&Aggregate| ctx.caller.is_among(false, &one.head.participants);
     let of = |head: &Head, payments: &[Payment]| {
-        Vec::from_iter(payments.iter().map(|one| (ctx.req.link_to(head), *one)))
+        Vec::from_iter(payments.iter().map(|one| (ctx.req.head_link(head), *one)))
     };
     let paid = (with_payments.iter().filter(is_own)).flat_map(|one| of(&one.head, &one.head.paid));
     let paid: Vec<_> = paid.collect();
@@ -194,21 +221,83 @@ pub(super) fn costs(ctx: &mut PageContext<'_>) {
         own.flat_map(|one| of(&one.head, one.head.owed())).collect()
     });
     let req = ctx.req;
-    for (id, all) in [("owed", owed), ("paid", paid)] {
-        ctx.page.table(
-            id,
-            ["what", "payer", "payee", "amount"],
-            all,
-            |(link, Payment { from, to, amount })| {
-                [
-                    link,
-                    req.aggregate_link(from),
-                    req.aggregate_link(to),
-                    req.money(amount),
-                ]
+    let nothing_owed = EmptyState {
+        icon: Icon::Check,
+        text: req.t("none-owed"),
+        action: None,
+    };
+    let lists = vec![
+        payments(ctx, "owed", owed, Some(nothing_owed)),
+        payments(ctx, "paid", paid, None),
+    ];
+    ctx.page.screen(&Screen {
+        req,
+        title: req.t("page-costs"),
+        lead: req.t("commons-costs"),
+        action: None,
+        is_searchable: false,
+        lists,
+        form: None,
+    });
+}
+
+fn payments(
+    ctx: &mut PageContext<'_>,
+    id: &'static str,
+    all: Vec<(Text, Payment)>,
+    empty: Option<EmptyState>,
+) -> List {
+    let (req, columns) = (ctx.req, ["what", "payer", "payee", "amount"]);
+    ctx.page.export(id, columns, &all, |(link, payment)| {
+        let [from, to] = [payment.from, payment.to].map(|id| req.aggregate_link(id));
+        [link.clone(), from, to, req.money(payment.amount)]
+    });
+    let (shown, pager) = ctx.page.paginate(id, all);
+    let cards = shown.into_iter().map(|(link, payment)| {
+        let [from, to] = [payment.from, payment.to].map(|id| req.aggregate_link(id).text);
+        let amount = req.money(payment.amount).text;
+        ProposalCard {
+            avatar: Some(Avatar::group(&from)),
+            title: Link {
+                label: link.text,
+                href: link.href,
             },
-        );
+            details: vec![say!(
+                req.words,
+                "share-payment",
+                amount = amount,
+                from = from,
+                to = to
+            )],
+            bar: None,
+            chip: None,
+            action: None,
+        }
+    });
+    List {
+        id,
+        title: Some(req.words.term("table", id)),
+        cards: cards.collect(),
+        pager,
+        empty,
     }
+}
+
+/// Answers with one booking as a calendar file, together with the other current dates of its series.
+pub(super) fn calendar_of_one(ctx: &mut PageContext<'_>, one: &Aggregate) {
+    let (req, series) = (ctx.req, |one: &Aggregate| one.booking()?.request.series_id);
+    let mut dates = Vec::from_iter(event(req, one));
+    if series(one).is_some() {
+        ctx.hub.read(|state| {
+            let others = state.in_memory().filter(|other| {
+                series(other) == series(one)
+                    && other.head.id != one.head.id
+                    && ctx.caller.sees(other)
+            });
+            dates.extend(others.filter_map(|other| event(req, other)));
+        });
+    }
+    (ctx.page).attempt(Ok(calendar_of(req, &one.head.title, &dates)));
 }
 
 pub(super) fn calendar(ctx: &mut PageContext<'_>) {
@@ -233,28 +322,7 @@ pub(crate) fn bookings_of(req: &RequestContext, group: &str, wallet: &str) -> Ve
 }
 
 fn bookings(req: &RequestContext, hub: &Hub, caller: &Caller) -> Vec<CalendarEvent> {
-    let date = |one: &Aggregate| {
-        let (id, period) = (one.head.id, one.booking()?.request.period);
-        let [at, until] = [period.start, period.end].map(|at| at.timestamp().cast_unsigned());
-        let status = match one.head.status {
-            Status::Held => EventStatus::Tentative,
-            _ if one.slot().is_some() => EventStatus::Confirmed,
-            // A program that imported the booking earlier removes it only if it is listed as cancelled.
-            Status::Cancelled | Status::Lapsed | Status::Annulled if until > req.now() => {
-                EventStatus::Cancelled
-            }
-            _ => return None,
-        };
-        Some(CalendarEvent {
-            key: id.to_string(),
-            at,
-            until: Some(until),
-            status: Some(status),
-            revision: one.head.version.saturating_sub(1),
-            summary: one.head.title.clone(),
-            url: format!("{}{}", req.site.settings.origin, path(id)),
-        })
-    };
+    let date = |one: &Aggregate| event(req, one);
     let mut dates: Vec<_> = hub.read(|state| {
         let current = state
             .in_memory()
@@ -270,4 +338,27 @@ fn bookings(req: &RequestContext, hub: &Hub, caller: &Caller) -> Vec<CalendarEve
         dates.extend(ended.unwrap_or_default().iter().rev().filter_map(date));
     }
     dates
+}
+
+fn event(req: &RequestContext, one: &Aggregate) -> Option<CalendarEvent> {
+    let (id, period) = (one.head.id, one.booking()?.request.period);
+    let [at, until] = [period.start, period.end].map(|at| at.timestamp().cast_unsigned());
+    let status = match one.head.status {
+        Status::Held => EventStatus::Tentative,
+        _ if one.slot().is_some() => EventStatus::Confirmed,
+        // A program that imported the booking earlier removes it only if it is listed as cancelled.
+        Status::Cancelled | Status::Lapsed | Status::Annulled if until > req.now() => {
+            EventStatus::Cancelled
+        }
+        _ => return None,
+    };
+    Some(CalendarEvent {
+        key: id.to_string(),
+        at,
+        until: Some(until),
+        status: Some(status),
+        revision: one.head.version.saturating_sub(1),
+        summary: one.head.title.clone(),
+        url: format!("{}{}", req.site.settings.origin, path(id)),
+    })
 }

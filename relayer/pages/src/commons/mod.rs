@@ -2,18 +2,24 @@
 //! executed here.
 
 pub(crate) mod account;
+mod booking;
 mod calendar;
 mod context;
 mod detail;
 mod display;
 mod fields;
 mod filter;
+mod find;
 mod lists;
 pub(crate) mod motion;
 mod network;
+mod quote;
+mod resource;
 mod resources;
 mod steps;
 mod terms;
+mod todo;
+mod trail;
 
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_commons::{Kind, Uuid};
@@ -25,6 +31,21 @@ use crate::signing::{self, require_sign_in};
 use crate::ui::Page;
 
 pub(crate) use self::lists::bookings_of;
+pub(crate) use self::todo::Task;
+
+/// Returns the requests that the signed-in member can answer, and their upcoming bookings.
+pub(crate) async fn todo(req: &RequestContext) -> Vec<Task> {
+    let Some(hub) = req.site.hub.as_deref() else {
+        return Vec::new();
+    };
+    match account::caller(req, hub).await {
+        Ok(Some(caller)) => {
+            hub.run_heavy(async { todo::tasks(req, hub, &caller) })
+                .await
+        }
+        _ => Vec::new(),
+    }
+}
 
 /// Handles every page under `/commons`.
 pub(crate) async fn show(req: &RequestContext) -> Reply {
@@ -62,8 +83,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 
 async fn build_page(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
     match (ctx.req.segment("id"), ctx.req.segment("part")) {
-        ("", _) => lists::overview(ctx),
-        ("find", "") => resources::find(ctx)?,
+        ("", _) | ("find", "") => find::show(ctx)?,
         ("offer", "") => resources::offer(ctx, None)?,
         ("bookings", "") => lists::of_kind(ctx, "bookings", Kind::Booking),
         ("bookings.ics", "") => lists::calendar(ctx),
@@ -78,7 +98,11 @@ async fn build_page(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
         (_, part) => {
             let found = ctx.hub.aggregate(&ctx.caller, ctx.req.id::<Uuid>()?)?;
             match part {
+                "" if found.kind() == Kind::Resource => resource::show(ctx, &found).await?,
                 "" => detail::show(ctx, &found).await?,
+                "booking.ics" if found.kind() == Kind::Booking => {
+                    lists::calendar_of_one(ctx, &found)
+                }
                 "revise" => resources::offer(ctx, Some(&found))?,
                 "exchange" => resources::exchange(ctx, &found),
                 "trail.json" => {

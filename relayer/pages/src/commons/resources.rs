@@ -1,21 +1,18 @@
-//! The pages for finding, offering and booking resources.
+//! The forms for offering a resource, and for proposing to exchange one.
 
 use chrono::{NaiveDate, NaiveTime, TimeDelta};
-use folkmoot_commons::wire::{Request, Reservation, Series};
+use folkmoot_commons::wire::Request;
 use folkmoot_commons::{
     Access, Aggregate, Cancellation, CostModel, Currency, Days, ExchangeProposal, ExchangeTerms,
-    Fact, Found, Location, MAX_LIST, MAX_NAME, Period, Permission, Recurrence, Resource, Search,
-    Share, Unit, Uuid, ensure,
+    Fact, Location, MAX_NAME, Permission, Recurrence, Resource, Unit,
 };
 use folkmoot_words::say;
 
-use super::context::{FormCommand, PageContext, path};
+use super::context::{FormCommand, PageContext};
 use super::fields::line;
-use super::filter;
 use crate::error::Refusal;
-use crate::paths;
 use crate::request::RequestContext;
-use crate::ui::{Control, Form, Text};
+use crate::ui::{Control, Form};
 
 /// The schedules that the form offers, with their recurrence rules. Others can be set with the command line or the API.
 const OPEN_ON: [(&str, &str); 3] = [
@@ -25,7 +22,7 @@ const OPEN_ON: [(&str, &str); 3] = [
 ];
 
 /// Returns the resource's time zone, or the visitor's if it has none.
-fn zone_of(req: &RequestContext, resource: Option<&Resource>) -> String {
+pub(super) fn zone_of(req: &RequestContext, resource: Option<&Resource>) -> String {
     let zone = resource.and_then(Resource::time_zone);
     (zone.or(req.words.zone.iana_name()).unwrap_or("UTC")).to_owned()
 }
@@ -38,113 +35,8 @@ fn always_open(req: &RequestContext) -> Vec<Recurrence> {
 
 fn today(ctx: &PageContext<'_>) -> Result<NaiveDate, Refusal> {
     let now = ctx.hub.now()?;
-    let local = super::calendar::local(ctx.req, now).date().to_string();
+    let local = ctx.req.local(now).date().to_string();
     Ok(local.parse().unwrap_or(now.date_naive()))
-}
-
-pub(super) fn price(req: &RequestContext, resource: &Resource) -> Text {
-    resource.cost_model.map_or_else(
-        || req.say("commons-free"),
-        |cost| {
-            let per = match (cost.per, resource.time_zone()) {
-                (Unit::Day, None) => "24-hours",
-                (per, _) => per.as_str(),
-            };
-            let mut price = req.money(cost.rate).exported("per", cost.per.as_str());
-            price.text = format!("{} {}", price.text, req.words.term("per", per));
-            Text {
-                value: None,
-                class: "",
-                ..price
-            }
-        },
-    )
-}
-
-pub(super) fn find(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
-    ctx.section("find");
-    let (req, mut form) = (ctx.req, Form::filter(ctx.req));
-    let currency = (ctx.caller.cooperative()).and_then(|own| req.currency_of(own));
-    let search = filter::read(&mut form, currency);
-    let is_readable = ctx.page.filter(form);
-    filter::check_parameters(req)?;
-    if !is_readable {
-        return Ok(());
-    }
-    if ctx.caller.may(Permission::Offer) {
-        ctx.page.buttons([req.link("page-offer", path("offer"))]);
-    }
-    let found = found(ctx, search)?;
-    let with = |name: &str, value: &str| {
-        let kept = req
-            .query
-            .iter()
-            .map(|(name, value)| (name.as_str(), value.as_str()))
-            .filter(|(other, _)| ![name, "after"].contains(other));
-        paths::with(
-            &path("find"),
-            &kept.chain([(name, value)]).collect::<Vec<_>>(),
-        )
-    };
-    ctx.page.table(
-        "resources",
-        ["what", "cooperative", "price", "access"],
-        found
-            .items
-            .iter()
-            .filter_map(|one| Some((&one.head, one.resource()?))),
-        |(head, one)| {
-            [
-                req.aggregate_link(head.id)
-                    .noted(req.words.foreign(&one.resource_type)),
-                req.aggregate_link(head.home),
-                price(req, one),
-                req.words.term("access", one.access_model.as_str()).into(),
-            ]
-        },
-    );
-    ctx.page.buttons(
-        found
-            .next
-            .map(|next| req.link("rows-next", with("after", &next.to_string()))),
-    );
-    ctx.page
-        .buttons(found.types.iter().take(MAX_LIST).map(|(name, count)| {
-            Text::link(
-                format!("{} ({count})", req.words.foreign(name)),
-                with("resource-type", name),
-            )
-        }));
-    Ok(())
-}
-
-/// The most resources in an export. Each page of results takes a separate search.
-const MAX_EXPORT: u64 = 5_000;
-
-/// Returns one page of results, or all of them for an export.
-fn found(ctx: &PageContext<'_>, search: Search) -> Result<Found, Refusal> {
-    if ctx.req.query_param("table").is_empty() {
-        return Ok(ctx.hub.search(&ctx.caller, &search)?);
-    }
-    let mut search = Search {
-        after: None,
-        limit: Some(u32::MAX),
-        ..search
-    };
-    let mut found = ctx.hub.search(&ctx.caller, &search)?;
-    ensure!(
-        found.total <= MAX_EXPORT,
-        Invalid,
-        "{} resources were found, and a file has at most {MAX_EXPORT}; narrow the search",
-        found.total
-    );
-    while let Some(next) = found.next.take() {
-        search.after = Some(next);
-        let page = ctx.hub.search(&ctx.caller, &search)?;
-        found.items.extend(page.items);
-        found.next = page.next;
-    }
-    Ok(found)
 }
 
 pub(super) fn offer(ctx: &mut PageContext<'_>, revised: Option<&Aggregate>) -> Result<(), Refusal> {
@@ -279,118 +171,6 @@ fn cost(form: &mut Form<'_>, currency: Option<Currency>) -> Option<CostModel> {
         cancellation,
     })
     .filter(|cost| cost.rate.cents != 0 || deposit.is_some())
-}
-
-/// Shows a resource's calendar, and the ways to book it or propose an exchange.
-pub(super) fn book(
-    ctx: &mut PageContext<'_>,
-    one: &Aggregate,
-    resource: &Resource,
-) -> Result<(), Refusal> {
-    let (req, id) = (ctx.req, one.head.id);
-    super::calendar::show(ctx, id)?;
-    let Some(own) = ctx
-        .caller
-        .cooperative()
-        .filter(|_| ctx.caller.may(Permission::TakePart))
-    else {
-        ctx.page
-            .buttons([req.link("commons-enrol", path("profile"))]);
-        return Ok(());
-    };
-    let allows = |exchange: &Aggregate| {
-        exchange.head.status == folkmoot_commons::Status::Approved
-            && exchange.exchange().is_some_and(|it| {
-                (it.proposal.resource_id, it.proposal.requesting_cooperative) == (id, own)
-            })
-    };
-    let exchanges: Vec<_> = ctx.hub.read(|state| {
-        state
-            .pending()
-            .filter(|one| ctx.caller.sees(one))
-            .filter(|one| allows(one))
-            .cloned()
-            .collect()
-    });
-    if resource.access_model != Access::ByExchange || own == one.head.home || !exchanges.is_empty()
-    {
-        ctx.page.heading("submit-booking_requested");
-        ctx.add_form("booking_requested", |form| {
-            Some(FormCommand::Reserve(
-                id,
-                reservation(form, resource, own, &exchanges)?,
-            ))
-        });
-    }
-    match own == one.head.home {
-        true => ctx.page.buttons(
-            ctx.caller
-                .may(Permission::Offer)
-                .then(|| req.link("page-revise", path(format!("{id}/revise")))),
-        ),
-        false => ctx.page.buttons([req.link(
-            "submit-resource_exchange_proposed",
-            path(format!("{id}/exchange")),
-        )]),
-    }
-    Ok(())
-}
-
-fn reservation(
-    form: &mut Form<'_>,
-    resource: &Resource,
-    own: Uuid,
-    exchanges: &[Aggregate],
-) -> Option<Reservation> {
-    for name in ["begins", "ends"] {
-        form.preset(name, form.req.query_param(name));
-    }
-    let (req, start, end, purpose) = (
-        form.req,
-        form.minute("begins"),
-        form.minute("ends"),
-        form.optional_text("what-for"),
-    );
-    let weeks = form.optional(|form| form.number("weeks", 1..=MAX_LIST as u64));
-    let sharer = form.optional(|form| form.cooperative("sharer", |id| id != own));
-    let exchanges = exchanges.iter().map(|one| {
-        let label = match one.exchange() {
-            Some(it) if it.proposal.requested_period.is_some() => req.exchange_days(&it.proposal),
-            _ => req.time(one.head.created_at),
-        };
-        (one.head.id, one.head.id.to_string(), label.text)
-    });
-    let exchange_id = if exchanges.len() > 0 {
-        form.optional(|form| form.choice("under", exchanges))
-    } else {
-        None
-    };
-    let meets_requirements = !resource.requirements.is_empty() && form.yes_no("meets");
-    form.preset("firmly", "book");
-    let firmly = form.term("firmly", &["book", "hold", "wait"], |word| word)?;
-    Some(Reservation {
-        period: Period {
-            start: start?,
-            end: end?,
-        },
-        series: weeks.map(|weeks| Series {
-            rrule: format!("FREQ=WEEKLY;COUNT={weeks}"),
-            time_zone: zone_of(req, Some(resource)),
-        }),
-        purpose,
-        shares: [own]
-            .into_iter()
-            .chain(sharer)
-            .map(|cooperative| Share {
-                cooperative,
-                weight: 1,
-            })
-            .collect(),
-        meets_requirements,
-        hold: firmly == "hold",
-        wait: firmly == "wait",
-        exchange_id,
-    })
 }
 
 pub(super) fn exchange(ctx: &mut PageContext<'_>, Aggregate { head, .. }: &Aggregate) {

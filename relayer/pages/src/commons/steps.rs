@@ -1,12 +1,14 @@
 //! The forms for an aggregate's next steps. Each step is tried against the rules first, so the page offers none that
 //! would be refused.
 
+use askama::Template;
 use folkmoot_commons::wire::Request;
 use folkmoot_commons::{
-    Aggregate, AidAcceptance, AidOffer, Body, Command, Complaint, Correction, Currency, Fact,
-    MAX_NAME, MAX_TEXT, Member, MutualAid, Nothing, Permission, Resolution, Return, Role, Roles,
-    Status, StepDone, authorize, decide,
+    Aggregate, AidAcceptance, AidOffer, Body, Caller, Command, Complaint, Correction, Currency,
+    Fact, MAX_NAME, MAX_TEXT, Member, MutualAid, Nothing, Permission, Resolution, Return, Role,
+    Roles, Status, StepDone, Uuid, authorize, decide,
 };
+use folkmoot_hub::Hub;
 
 use super::context::{FormCommand, PageContext};
 use super::network::arrangements;
@@ -21,7 +23,50 @@ const PLAIN: [fn(Nothing) -> Fact; 6] = [
     Fact::TrancheCalled,
 ];
 
-impl<'v> PageContext<'v> {
+/// The forms that the visitor can use on one aggregate.
+#[derive(Default, Template)]
+#[template(path = "screens/agreement_steps.html")]
+pub(super) struct Steps<'v> {
+    title: String,
+    open: Vec<Form<'v>>,
+    /// Rarely used forms with their labels. Each stays folded until it is submitted.
+    folded: Vec<(String, Form<'v>)>,
+}
+
+impl askama::filters::HtmlSafe for Steps<'_> {}
+
+struct Builder<'c, 'v> {
+    ctx: &'c mut PageContext<'v>,
+    steps: Steps<'v>,
+}
+
+/// Whether the rules would accept a fact about an aggregate from the caller now.
+pub(super) fn is_allowed(hub: &Hub, caller: &Caller, id: Uuid, fact: &Fact) -> bool {
+    (caller.actor.zip(hub.now().ok())).is_some_and(|(actor, now)| {
+        let command = Command::new(actor, "", Some(id), fact.clone());
+        hub.read(|state| {
+            authorize(state, caller, &command)
+                .and_then(|()| decide(state, &command, now))
+                .is_ok()
+        })
+    })
+}
+
+impl<'v> Builder<'_, 'v> {
+    fn add(
+        &mut self,
+        name: &'static str,
+        fields: impl FnOnce(&mut Form<'v>) -> Option<FormCommand>,
+    ) {
+        let form = self.ctx.form(name, fields);
+        self.ctx.page.check(&form);
+        let (words, aside) = (&self.ctx.req.words, format!("aside-{name}"));
+        match words.knows(&aside) && !form.is_sent() {
+            true => self.steps.folded.push((self.ctx.req.t(&aside), form)),
+            false => self.steps.open.push(form),
+        }
+    }
+
     /// Adds a form if the rules would accept a fact such as `like`. A submitted form is always added, so that the
     /// visitor sees the error.
     fn step(
@@ -30,42 +75,43 @@ impl<'v> PageContext<'v> {
         like: &Fact,
         fields: impl FnOnce(&mut Form<'v>) -> Option<Fact>,
     ) {
-        let (name, id) = (like.name(), one.head.id);
-        let is_open = self
-            .caller
-            .actor
-            .zip(self.hub.now().ok())
-            .is_some_and(|(actor, now)| {
-                let command = Command::new(actor, "", Some(id), like.clone());
-                self.hub.read(|state| {
-                    authorize(state, &self.caller, &command)
-                        .and_then(|()| decide(state, &command, now))
-                        .is_ok()
-                })
+        let (ctx, name, id) = (&*self.ctx, like.name(), one.head.id);
+        if is_allowed(ctx.hub, &ctx.caller, id, like) || Form::new(ctx.req, name).is_sent() {
+            self.add(name, |form| {
+                Some(FormCommand::record(Request::about(id, fields(form)?)))
             });
-        let command =
-            |form: &mut Form<'v>| Some(FormCommand::record(Request::about(id, fields(form)?)));
-        match like {
-            _ if !is_open && !Form::new(self.req, name).is_sent() => {}
-            Fact::Withdrawn(_)
-            | Fact::BookingCancelled(_)
-            | Fact::Corrected(_)
-            | Fact::ArrangementsProposed(_) => self.add_folded_form(name, command),
-            _ => self.add_form(name, command),
         }
     }
 }
 
-pub(super) fn offer(ctx: &mut PageContext<'_>, one: &Aggregate) {
-    for fact in PLAIN.map(|fact| fact(Nothing {})) {
-        ctx.step(one, &fact.clone(), |_| Some(fact));
+pub(super) fn build<'v>(ctx: &mut PageContext<'v>, one: &Aggregate) -> Steps<'v> {
+    let (hub, groups) = (ctx.hub, ctx.hub.groups_of(&ctx.caller.wallet));
+    let steps = Steps {
+        title: ctx.req.t("share-next-step"),
+        ..Steps::default()
+    };
+    let mut builder = Builder { ctx, steps };
+    let mut unproposed = hub.to_sign(&one.head).into_iter();
+    if let Some(own) = unproposed.find(|one| groups.contains(&one.group)) {
+        builder.add("put-to-vote", |_| {
+            let proposal = hub.proposal_for(&one.head, own.cooperative).ok()?;
+            Some(FormCommand::Propose(own.group, proposal))
+        });
     }
-    of_its_kind(ctx, one);
+    add_facts(&mut builder, one);
+    builder.steps
+}
+
+fn add_facts(steps: &mut Builder<'_, '_>, one: &Aggregate) {
+    for fact in PLAIN.map(|fact| fact(Nothing {})) {
+        steps.step(one, &fact.clone(), |_| Some(fact));
+    }
+    of_its_kind(steps, one);
     for fact in [
         Fact::BookingCancelled(Nothing {}),
         Fact::Withdrawn(Nothing {}),
     ] {
-        ctx.step(one, &fact.clone(), |_| Some(fact));
+        steps.step(one, &fact.clone(), |_| Some(fact));
     }
     if !one.kind().is_dealing() {
         return;
@@ -76,7 +122,7 @@ pub(super) fn offer(ctx: &mut PageContext<'_>, one: &Aggregate) {
         amount: None,
         minutes: None,
     };
-    ctx.step(one, &Fact::Corrected(like), |form| {
+    steps.step(one, &Fact::Corrected(like), |form| {
         let (version, reason) = (
             form.parsed("entry", Control::Number),
             form.line("right", MAX_NAME),
@@ -91,8 +137,10 @@ pub(super) fn offer(ctx: &mut PageContext<'_>, one: &Aggregate) {
             minutes,
         }))
     });
-    if ctx.caller.may(Permission::TakePart) && ctx.caller.is_among(false, &one.head.participants) {
-        ctx.add_folded_form("dispute_raised", |form| {
+    if steps.ctx.caller.may(Permission::TakePart)
+        && steps.ctx.caller.is_among(false, &one.head.participants)
+    {
+        steps.add("dispute_raised", |form| {
             Some(FormCommand::record(Fact::DisputeRaised(Complaint {
                 about: one.head.id,
                 reason: form.line("wrong", MAX_NAME)?,
@@ -102,10 +150,10 @@ pub(super) fn offer(ctx: &mut PageContext<'_>, one: &Aggregate) {
     }
 }
 
-fn of_its_kind(ctx: &mut PageContext<'_>, one: &Aggregate) {
-    let currency = ctx.req.currency_of(one.head.home);
+fn of_its_kind(steps: &mut Builder<'_, '_>, one: &Aggregate) {
+    let currency = steps.ctx.req.currency_of(one.head.home);
     match &one.body {
-        Body::Booking(booking) => ctx.step(
+        Body::Booking(booking) => steps.step(
             one,
             &Fact::BookingReturned(Return {
                 damage: booking.damage,
@@ -122,7 +170,7 @@ fn of_its_kind(ctx: &mut PageContext<'_>, one: &Aggregate) {
         Body::Exchange(exchange) => {
             let step = exchange.steps_done + 1;
             // The form posts the step that the visitor saw, because it may have been completed since.
-            ctx.step(
+            steps.step(
                 one,
                 &Fact::ExchangeStepConfirmed(StepDone { step }),
                 |form| {
@@ -132,8 +180,8 @@ fn of_its_kind(ctx: &mut PageContext<'_>, one: &Aggregate) {
                 },
             );
         }
-        Body::MutualAid(aid) => of_aid(ctx, one, aid, currency),
-        Body::Dispute(_) => ctx.step(
+        Body::MutualAid(aid) => of_aid(steps, one, aid, currency),
+        Body::Dispute(_) => steps.step(
             one,
             &Fact::ResolutionProposed(Resolution {
                 agreement: "any".to_owned(),
@@ -149,7 +197,7 @@ fn of_its_kind(ctx: &mut PageContext<'_>, one: &Aggregate) {
         ),
         Body::Cooperative(cooperative) if one.head.status == Status::Active => {
             let now = &cooperative.registration.arrangements;
-            ctx.step(one, &Fact::ArrangementsProposed(now.clone()), |form| {
+            steps.step(one, &Fact::ArrangementsProposed(now.clone()), |form| {
                 form.preset(
                     "stewards",
                     now.stewards
@@ -162,15 +210,20 @@ fn of_its_kind(ctx: &mut PageContext<'_>, one: &Aggregate) {
                 arrangements(form, currency).map(Fact::ArrangementsProposed)
             });
         }
-        Body::Member(member) if ctx.caller.may(Permission::AssignRoles) => {
-            of_member(ctx, one, member)
+        Body::Member(member) if steps.ctx.caller.may(Permission::AssignRoles) => {
+            of_member(steps, one, member)
         }
         _ => {}
     }
 }
 
-fn of_aid(ctx: &mut PageContext<'_>, one: &Aggregate, aid: &MutualAid, currency: Option<Currency>) {
-    ctx.step(
+fn of_aid(
+    steps: &mut Builder<'_, '_>,
+    one: &Aggregate,
+    aid: &MutualAid,
+    currency: Option<Currency>,
+) {
+    steps.step(
         one,
         &Fact::AidOffered(AidOffer {
             help: "any".to_owned(),
@@ -188,7 +241,7 @@ fn of_aid(ctx: &mut PageContext<'_>, one: &Aggregate, aid: &MutualAid, currency:
         },
     );
     if let Some(&cooperative) = aid.offers.keys().next() {
-        ctx.step(
+        steps.step(
             one,
             &Fact::AidAccepted(AidAcceptance { cooperative }),
             |form| {
@@ -201,8 +254,8 @@ fn of_aid(ctx: &mut PageContext<'_>, one: &Aggregate, aid: &MutualAid, currency:
     }
 }
 
-fn of_member(ctx: &mut PageContext<'_>, one: &Aggregate, member: &Member) {
-    ctx.add_form("member_roles_assigned", |form| {
+fn of_member(steps: &mut Builder<'_, '_>, one: &Aggregate, member: &Member) {
+    steps.add("member_roles_assigned", |form| {
         form.preset("given", member.roles.last().unwrap_or(&Role::Guest));
         let highest = form.term(
             "given",
@@ -218,5 +271,5 @@ fn of_member(ctx: &mut PageContext<'_>, one: &Aggregate, member: &Member) {
             Fact::RolesAssigned(Roles { roles }),
         )))
     });
-    ctx.add_folded_form("erase", |_| Some(FormCommand::Erase(one.head.id)));
+    steps.add("erase", |_| Some(FormCommand::Erase(one.head.id)));
 }

@@ -6,7 +6,7 @@ use folkmoot_commons::{
 use folkmoot_words::say;
 
 use super::context::PageContext;
-use super::{network, resources};
+use super::network;
 use crate::request::RequestContext;
 use crate::ui::Text;
 
@@ -187,13 +187,10 @@ fn of_resource(req: &RequestContext, it: &Resource) -> Facts {
                 "access",
                 req.words.term("access", it.access_model.as_str()).into(),
             ),
-            ("price", resources::price(req, it)),
+            ("price", req.rate(it)),
         ],
         conditions(req, it.cost_model),
-        vec![
-            ("requirement", lines(it.requirements.clone())),
-            ("photos", Text::code(it.photos.join(" "))),
-        ],
+        vec![("requirement", lines(it.requirements.clone()))],
     ]
     .concat()
 }

@@ -17,8 +17,8 @@ use crate::discussion::files::Upload;
 use crate::error::Refusal;
 use crate::site::Pages;
 use crate::views::{
-    charter, delegations, dues, gallery, group, groups, health, home, house, members, playground,
-    preferences, proposal, proposals, roles, search, seats, treasury,
+    charter, delegations, dues, gallery, group, groups, health, home, house, members, money,
+    playground, preferences, proposal, proposals, roles, search, seats,
 };
 use crate::{assets, discussion, forms, notifications, setup, signing, wizards};
 
@@ -107,7 +107,7 @@ fn group_routes() -> Router<Pages> {
         )
         .route("/proposals/{id}/talk", page!(discussion::thread, await))
         .route("/house", page!(house::show))
-        .route("/treasury", page!(treasury::show))
+        .route("/treasury", page!(money::show))
         .route("/dues", page!(dues::show))
         .route("/delegations", page!(delegations::show))
         .route("/health", page!(health::show))

@@ -87,7 +87,7 @@ fn links(req: &RequestContext, model: &Model, receipt: &Receipt) -> Vec<Link> {
     let path = proposal(model, receipt);
     let inbox = req.wallet.iter().flat_map(|one| model.inbox(one.key()));
     let mut subjects = inbox.map(|item| {
-        let mut subject = crate::views::home::subject(&req.words, &item);
+        let mut subject = crate::views::inbox::subject(&req.words, &item);
         if let Some(proposal) = item.proposal() {
             subject.text = req.words.foreign(&proposal.view.title);
         }

@@ -1,10 +1,12 @@
 //! SVG charts, graphs and QR codes. Each only repeats information from a table or a link next to it.
 
 use askama::Template;
+use cosmwasm_std::Uint256;
 use qrcodegen::{QrCode, QrCodeEcc};
 
 const WIDTH: u32 = 600;
-const CHART_HEIGHT: u32 = 160;
+/// The part of a chart's width that the time axis takes. The rest shows the last level, however recent it is.
+const TIME_AXIS: u64 = WIDTH as u64 * 19 / 20;
 /// The height of a row in a graph.
 const ROW_HEIGHT: u32 = 30;
 /// Names in a graph are cut to this many characters.
@@ -30,37 +32,63 @@ struct Label {
     text: String,
 }
 
-impl Figure {
-    /// Draws a step chart of `(time, level)` pairs, up to `now`.
-    pub(crate) fn steps(caption: String, levels: &[(u64, f64)], now: u64) -> Self {
-        let start = levels.first().map_or(now, |(at, _)| *at);
-        let highest = levels.iter().map(|(_, level)| *level).fold(1.0, f64::max);
-        // Reserve a tenth of the width for the last level, so that it is visible however recent it is.
-        let x = |at: u64| {
-            at.saturating_sub(start) * u64::from(WIDTH * 9 / 10) / now.saturating_sub(start).max(1)
-        };
-        let columns = levels
-            .chunk_by(|one, next| x(one.0) == x(next.0))
-            .filter_map(<[_]>::last);
-        let steps: String = columns
-            .map(|(at, level)| {
-                format!(
-                    "H{}V{:.0}",
-                    x(*at),
-                    f64::from(CHART_HEIGHT) * (1.0 - 0.95 * level / highest)
-                )
-            })
-            .collect();
-        let path = format!("M0 {CHART_HEIGHT}{steps}H{WIDTH}V{CHART_HEIGHT}Z");
-        Self {
-            caption,
-            class: "chart",
-            size: (WIDTH, CHART_HEIGHT),
-            path,
-            labels: Vec::new(),
-        }
-    }
+/// A step chart of an amount over time, with labelled axes.
+#[derive(Template)]
+#[template(path = "components/step_chart.html")]
+pub(crate) struct StepChart {
+    description: String,
+    /// The outline, in a box that is [`WIDTH`] wide and 100 high.
+    line: String,
+    /// The labels of the top, the middle and the bottom.
+    amounts: [String; 3],
+    first: String,
+    last: String,
+}
 
+impl askama::filters::HtmlSafe for StepChart {}
+
+impl StepChart {
+    /// Draws `(time, level)` pairs up to `now`. Returns `None` if there are none.
+    pub(crate) fn new(
+        description: String,
+        levels: &[(u64, Uint256)],
+        now: u64,
+        amount_label: impl Fn(Uint256) -> String,
+        time_label: impl Fn(u64) -> String,
+    ) -> Option<Self> {
+        let start = levels.first()?.0;
+        let top = round_up(levels.iter().map(|(_, level)| *level).max()?);
+        let float = |level: Uint256| level.to_string().parse::<f64>().unwrap_or_default();
+        let x = |at: u64| at.saturating_sub(start) * TIME_AXIS / now.saturating_sub(start).max(1);
+        let columns = levels.chunk_by(|one, next| x(one.0) == x(next.0));
+        let steps = columns.filter_map(<[_]>::last).map(|(at, level)| {
+            let y = 100.0 * (1.0 - float(*level) / float(top));
+            match x(*at) {
+                0 => format!("M0 {y:.1}"),
+                x => format!("H{x}V{y:.1}"),
+            }
+        });
+        Some(Self {
+            description,
+            line: format!("{}H{WIDTH}", steps.collect::<String>()),
+            amounts: [top, top >> 1, Uint256::zero()].map(amount_label),
+            first: time_label(start),
+            last: time_label(now),
+        })
+    }
+}
+
+/// Returns the smallest round, even number that is at least `level`, so that half of it is a round label too.
+fn round_up(level: Uint256) -> Uint256 {
+    let digits = level.to_string().len() as u32;
+    let unit = Uint256::new(10).saturating_pow(digits - 1);
+    let steps = [1, 2, 3, 4, 6, 8, 10].map(|step| unit.saturating_mul(Uint256::new(step)));
+    let is_even = |top: &Uint256| (*top % Uint256::new(2)).is_zero();
+    let found = steps.into_iter().find(|top| *top >= level && is_even(top));
+    found.unwrap_or(Uint256::MAX)
+}
+
+impl Figure {
     /// Draws arrows from names on the left to names on the right. Arrows with the same target must be adjacent.
     pub(crate) fn arrows(caption: String, arrows: &[(String, String)]) -> Self {
         let label = |x, y: u32, anchor, name: &str| Label {
@@ -112,5 +140,39 @@ impl Figure {
             path,
             labels: Vec::new(),
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_top_of_a_chart_is_round_and_even() {
+        for (level, top) in [
+            (0, 2),
+            (3, 4),
+            (1_000, 1_000),
+            (2_600, 3_000),
+            (8_001, 10_000),
+        ] {
+            assert_eq!(round_up(Uint256::new(level)), Uint256::new(top));
+        }
+        assert_eq!(round_up(Uint256::MAX), Uint256::MAX);
+    }
+
+    #[test]
+    fn a_chart_keeps_the_last_level_of_each_column() {
+        let levels = [(0, 10), (0, 400), (50, 100)].map(|(at, level)| (at, Uint256::new(level)));
+        let chart = StepChart::new(
+            String::new(),
+            &levels,
+            100,
+            |it| it.to_string(),
+            |at| at.to_string(),
+        );
+        let chart = chart.unwrap();
+        assert_eq!(chart.line, "M0 0.0H285V75.0H600");
+        assert_eq!(chart.amounts, ["400", "200", "0"]);
     }
 }

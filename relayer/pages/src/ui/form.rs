@@ -171,6 +171,15 @@ impl<'v> Form<'v> {
             .push((name, self.req.words.term("submit", name)));
     }
 
+    /// Gives a filter another button, and the fragment that the page scrolls to afterwards.
+    pub(crate) fn with_button(mut self, name: &'static str, fragment: &str) -> Self {
+        self.id = name.to_owned();
+        self.action.push_str(fragment);
+        self.buttons.clear();
+        self.button(name);
+        self
+    }
+
     /// Sets a field's initial value, unless it already has one from the query string.
     pub(crate) fn preset(&mut self, name: &str, value: impl ToString) {
         self.presets

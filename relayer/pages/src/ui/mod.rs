@@ -14,7 +14,7 @@ mod prose;
 mod table;
 mod text;
 
-pub(crate) use chart::Figure;
+pub(crate) use chart::{Figure, StepChart};
 pub(crate) use components::{
     Avatar, Bar, Chip, EmptyState, Icon, Link, Progress, ProposalCard, Timeline, Tone,
 };

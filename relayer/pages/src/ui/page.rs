@@ -26,8 +26,6 @@ pub(crate) enum Block<'v> {
     Buttons(Vec<Text>),
     /// An error message, its details, and the language of the details.
     Alert(String, String, Language),
-    /// A calendar: each day's label with its entries.
-    Days(Vec<(String, Vec<Text>)>),
     /// Preformatted text that must be copied exactly.
     Verbatim(String),
     Prose(Prose),

@@ -7,7 +7,7 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{SeatId, Status, visible};
 use folkmoot_words::{Language, Words, say, spreadsheet_time};
 
-use super::components::{Chip, Link, Tone};
+use super::components::{Avatar, Chip, Link, Tone};
 use crate::paths;
 use crate::request::RequestContext;
 
@@ -184,6 +184,13 @@ impl RequestContext {
             format!("{name} ({seat})"),
             paths::seat(group.address(), seat),
         )
+    }
+
+    /// Returns a member's avatar, and their name as a link to their page.
+    pub(crate) fn person(&self, group: &Group, seat: SeatId) -> (Avatar, Link) {
+        let name = group.state.seats.get(seat).map_or("", |seat| &seat.name);
+        let (label, href) = (self.words.foreign(name), paths::seat(group.address(), seat));
+        (Avatar::person(name), Link { label, href })
     }
 
     /// Shows an address, with the name of its owner if the group or the site knows it.

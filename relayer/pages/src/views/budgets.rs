@@ -1,13 +1,24 @@
-//! The table of current budgets and their remainders: the allowances of roles and the pools of cycles.
+//! The current budgets and their remainders: the allowances of roles and the pools of funding rounds.
 
-use cosmwasm_std::Coin;
+use cosmwasm_std::{Coin, Uint256};
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use crate::paths;
-use crate::ui::{Page, Text};
+use crate::ui::{Bar, Page, Text};
 
-pub(super) fn table(page: &mut Page<'_>, group: &Group) {
+/// The number of steps in a budget's bar.
+const BAR_STEPS: u128 = 1_000;
+
+pub(super) struct Budget {
+    pub name: Text,
+    /// The part that is left.
+    pub bar: Bar,
+    pub summary: String,
+}
+
+/// Returns the budgets, and offers them as an export.
+pub(super) fn current(page: &mut Page<'_>, group: &Group) -> Vec<Budget> {
     let (req, words) = (page.req, &page.req.words);
     let allowances = group.state.about.roles.iter().filter_map(|one| {
         let (whole, left) = one.role.allowance.as_ref().zip(one.allowance.as_ref())?;
@@ -25,6 +36,7 @@ pub(super) fn table(page: &mut Page<'_>, group: &Group) {
         let name = say!(words, "budget-of-cycle", cycle = one.cycle);
         (name.into(), &one.pledges, &one.pool, Some(one.ends_at))
     });
+    let all: Vec<_> = allowances.chain(pools).collect();
     let columns = [
         "what",
         "budget",
@@ -33,20 +45,39 @@ pub(super) fn table(page: &mut Page<'_>, group: &Group) {
         "denomination",
         "until",
     ];
-    page.table(
-        "budgets",
-        columns,
-        allowances.chain(pools),
-        |(name, whole, left, until)| {
-            let spent = Coin::new(whole.amount.saturating_sub(left.amount), &whole.denom);
-            [
-                name,
-                req.amount(whole),
-                req.amount(&spent),
-                req.amount(left),
-                words.denomination(&whole.denom).into(),
-                until.map(|at| req.when(at)).unwrap_or_default(),
-            ]
-        },
-    );
+    page.export("budgets", columns, &all, |(name, whole, left, until)| {
+        let spent = Coin::new(whole.amount.saturating_sub(left.amount), &whole.denom);
+        [
+            name.clone(),
+            req.amount(whole),
+            req.amount(&spent),
+            req.amount(left),
+            words.denomination(&whole.denom).into(),
+            until.map(|at| req.when(at)).unwrap_or_default(),
+        ]
+    });
+    let budgets = all.into_iter().map(|(name, whole, left, until)| {
+        let bar = bar(left.amount, whole.amount);
+        let [left, whole] = [left, whole].map(|coin| words.money(coin));
+        let summary = match until.map(|at| words.day(at, req.now())) {
+            Some(day) => say!(
+                words,
+                "money-left-until",
+                left = left,
+                whole = whole,
+                day = day
+            ),
+            None => say!(words, "money-left", left = left, whole = whole),
+        };
+        Budget { name, bar, summary }
+    });
+    budgets.collect()
+}
+
+fn bar(left: Uint256, whole: Uint256) -> Bar {
+    let steps = Uint256::new(BAR_STEPS).checked_multiply_ratio(left.min(whole), whole);
+    let steps = steps
+        .ok()
+        .and_then(|it| cosmwasm_std::Uint128::try_from(it).ok());
+    Bar::new(&[("yes", steps.unwrap_or_default().u128())], BAR_STEPS)
 }

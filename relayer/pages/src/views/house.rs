@@ -1,101 +1,300 @@
 //! The oversight page, for both a house and the groups that it reviews.
 
+use askama::Template;
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::LaterStage;
 use folkmoot_api::msg::ConcernView;
-use folkmoot_journal::{Group, Notice};
+use folkmoot_journal::{Group, Notice, Proposal};
 use folkmoot_rules::{ReviewMode, Status};
 use folkmoot_words::say;
 
 use super::content;
+use crate::paths;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Block, Page, Text};
+use crate::ui::{
+    Avatar, Blocks, Chip, EmptyState, Icon, Link, Page, Pager, ProposalCard, Text, Tone,
+};
+
+#[derive(Template)]
+#[template(path = "screens/oversight.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    open: Vec<OpenReview<'a>>,
+    /// Shown if the group reviews others, and has nothing to review now.
+    nothing_open: Option<EmptyState>,
+    past: Vec<ProposalCard>,
+    pager: Pager,
+    /// The group's own decisions that are under review, if it has an oversight group.
+    referred: Option<Vec<ProposalCard>>,
+    nothing_referred: EmptyState,
+}
+
+struct OpenReview<'a> {
+    avatar: Avatar,
+    title: Text,
+    group: String,
+    effects: Blocks<'a>,
+    review: Review,
+}
+
+/// The review of one decision: its deadline, vetoes and concerns, with the actions that the visitor can take.
+#[derive(Template)]
+#[template(path = "components/review.html")]
+pub(super) struct Review {
+    deadline: Chip,
+    notes: Vec<String>,
+    /// The oversight group's own votes on the decision.
+    votes: Vec<ProposalCard>,
+    concerns: Vec<Concern>,
+    actions: Vec<Text>,
+}
+
+impl askama::filters::HtmlSafe for Review {}
+
+struct Concern {
+    avatar: Avatar,
+    author: Link,
+    when: String,
+    state: Chip,
+    text: Text,
+    /// The answer, with its label.
+    answer: Option<(String, Text)>,
+    actions: Vec<Text>,
+}
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
-    let group = req.group()?;
-    let mut page = Page::named(req, "house");
-    page.say("what-a-house-is");
+    let (group, mut page) = (req.group()?, Page::named(req, "house"));
+    let (reviews_others, is_reviewed) = {
+        let about = &group.state.about;
+        (!about.reviewed.is_empty(), !about.houses.is_empty())
+    };
     let mut notices: Vec<&Notice> = group.state.notices.iter().collect();
-    notices.sort_by_key(|one| {
-        if one.is_open() {
-            (false, one.view.ends.at)
-        } else {
-            (true, u64::MAX - one.view.ends.at)
-        }
+    notices.sort_by_key(|one| match one.is_open() {
+        true => (false, one.view.ends.at),
+        false => (true, u64::MAX - one.view.ends.at),
     });
-    let reviewed = |Notice { view, .. }: &Notice| {
-        req.model
-            .group(&view.group)
-            .and_then(|group| Some((group, group.proposal(view.proposal)?)))
-    };
-    let title = |one: &Notice| {
-        reviewed(one).map_or_else(
-            || req.words.foreign(&one.view.title).into(),
-            |(group, it)| req.proposal_link(group, it),
-        )
-    };
-    page.cards(notices.iter().filter(|one| one.is_open()), |page, one| {
-        page.add(Block::Heading(
-            title(one).noted(req.group_link(&one.view.group).text),
-        ));
-        notice(page, group, one);
-        if let Some((group, proposal)) = reviewed(one) {
-            content::effects(page, group, proposal);
-        }
+    if reviews_others {
+        export(&mut page, &notices);
+    }
+    let (open, past): (Vec<_>, Vec<_>) = notices.into_iter().partition(|one| one.is_open());
+    let open = open.into_iter().map(|one| OpenReview {
+        avatar: Avatar::group(&req.group_link(&one.view.group).text),
+        title: title(req, one),
+        group: req.group_link(&one.view.group).text,
+        effects: page.capture(|page| {
+            if let Some((group, proposal)) = reviewed(req, one) {
+                content::effects(page, group, proposal);
+            }
+        }),
+        review: Review::new(req, group, one),
     });
-    if !group.state.about.reviewed.is_empty() {
-        page.table(
-            "notices",
-            ["proposal", "group", "status", "concerns", "until"],
-            notices,
-            |one| {
-                let status = reviewed(one).map(|(_, proposal)| req.status(proposal.view.status));
-                [
-                    title(one),
-                    req.group_link(&one.view.group),
-                    status.unwrap_or_default(),
-                    Text::of(one.view.concerns),
-                    req.when(one.view.ends.at),
-                ]
-            },
-        );
-    }
-    if !group.state.about.houses.is_empty() {
-        referred(&mut page, group);
-    }
+    let open: Vec<_> = open.collect();
+    let (past, pager) = page.paginate("notices", past);
+    let empty = |key| EmptyState {
+        icon: Icon::Eye,
+        text: req.t(key),
+        action: None,
+    };
+    let screen = Screen {
+        req,
+        nothing_open: (open.is_empty() && (reviews_others || !is_reviewed))
+            .then(|| empty("oversight-nothing-open")),
+        open,
+        past: past
+            .into_iter()
+            .map(|one| past_card(req, group, one))
+            .collect(),
+        pager,
+        referred: is_reviewed.then(|| referred(&mut page, group)),
+        nothing_referred: empty("none-referred"),
+    };
+    page.screen(&screen);
     page.finish()
 }
 
-/// Lists the group's decisions that a house is reviewing.
-fn referred(page: &mut Page<'_>, group: &Group) {
+fn reviewed<'r>(req: &'r RequestContext, notice: &Notice) -> Option<(&'r Group, &'r Proposal)> {
+    let group = req.model.group(&notice.view.group)?;
+    Some((group, group.proposal(notice.view.proposal)?))
+}
+
+fn title(req: &RequestContext, notice: &Notice) -> Text {
+    reviewed(req, notice).map_or_else(
+        || req.words.foreign(&notice.view.title).into(),
+        |(group, it)| req.proposal_link(group, it),
+    )
+}
+
+fn export(page: &mut Page<'_>, notices: &[&Notice]) {
+    let (req, columns) = (
+        page.req,
+        ["proposal", "group", "status", "concerns", "until"],
+    );
+    page.export("notices", columns, notices, |one| {
+        let status = reviewed(req, one).map(|(_, proposal)| req.status(proposal.view.status));
+        [
+            title(req, one),
+            req.group_link(&one.view.group),
+            status.unwrap_or_default(),
+            Text::of(one.view.concerns),
+            req.when(one.view.ends.at),
+        ]
+    });
+}
+
+fn past_card(req: &RequestContext, house: &Group, notice: &Notice) -> ProposalCard {
+    let (words, view, found) = (&req.words, &notice.view, reviewed(req, notice));
+    let name = req.group_link(&view.group).text;
+    ProposalCard {
+        avatar: Some(Avatar::group(&name)),
+        title: Link {
+            label: words.foreign(&view.title),
+            href: found.map_or_else(
+                || paths::below(house.address(), "house"),
+                |_| paths::proposal(&view.group, view.proposal),
+            ),
+        },
+        details: vec![
+            name,
+            say!(words, "oversight-concerns", count = view.concerns),
+        ],
+        bar: None,
+        chip: found.map(|(_, proposal)| req.status_chip(proposal.view.status)),
+        action: None,
+    }
+}
+
+fn card(
+    req: &RequestContext,
+    group: &Group,
+    proposal: &Proposal,
+    details: Vec<String>,
+) -> ProposalCard {
+    ProposalCard {
+        avatar: None,
+        title: Link {
+            label: req.words.foreign(&proposal.view.title),
+            href: paths::proposal(group.address(), proposal.view.proposal),
+        },
+        details,
+        bar: None,
+        chip: Some(req.status_chip(proposal.view.status)),
+        action: None,
+    }
+}
+
+/// Lists the group's decisions that an oversight group is reviewing.
+fn referred(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
     let req = page.req;
     let referred = group.proposals().filter_map(|one| {
-        match (
-            one.view.status,
-            &one.view
-                .stages
-                .iter()
-                .rfind(|stage| stage.begun.is_some())?
-                .stage,
-        ) {
+        let current = one.view.stages.iter().rfind(|it| it.begun.is_some())?;
+        match (one.view.status, &current.stage) {
             (Status::Referred { until }, LaterStage::Refer(refer)) => {
                 Some((one, &refer.house, until))
             }
             _ => None,
         }
     });
-    page.table(
-        "referred",
-        ["proposal", "house", "until"],
-        referred,
-        |(one, house, until)| {
-            [
-                req.proposal_link(group, one),
-                req.group_link(house),
-                req.when(until),
-            ]
-        },
-    );
+    let (referred, columns) = (Vec::from_iter(referred), ["proposal", "house", "until"]);
+    page.export("referred", columns, &referred, |(one, house, until)| {
+        [
+            req.proposal_link(group, one),
+            req.group_link(house),
+            req.when(*until),
+        ]
+    });
+    let cards = referred.into_iter().map(|(one, house, until)| {
+        let (name, time) = (req.group_link(house).text, req.instant(until).text);
+        let avatar = Some(Avatar::group(&name));
+        let details = vec![name, say!(req.words, "oversight-until", time = time)];
+        ProposalCard {
+            avatar,
+            ..card(req, group, one, details)
+        }
+    });
+    cards.collect()
+}
+
+impl Review {
+    pub(super) fn new(req: &RequestContext, house: &Group, notice: &Notice) -> Self {
+        let (words, view) = (&req.words, &notice.view);
+        let blocks = view.ends.height.0.saturating_sub(req.model.now.height.0);
+        let mirror = view.mirror.and_then(|id| house.proposal(id));
+        let mirror = mirror.map(|it| card(req, house, it, vec![req.t("col-ratification")]));
+        let vetoes = house.vetoes(&view.group, view.proposal).filter_map(|veto| {
+            let [Action::Veto { ground, .. }] = veto.content.actions[..] else {
+                return None;
+            };
+            let details = vec![req.t("col-veto"), words.term("ground", ground.as_str())];
+            Some(card(req, house, veto, details))
+        });
+        let notes = [
+            (notice.is_open() && blocks > 0).then(|| say!(words, "blocks-left", count = blocks)),
+            view.extended.then(|| req.t("window-extended")),
+        ];
+        let mut actions = Vec::new();
+        if notice.is_open() && view.mode == ReviewMode::Optimistic && req.seat_in(house).is_some() {
+            let (key, title) = (
+                notice_key(notice),
+                say!(words, "veto-title", proposal = view.proposal),
+            );
+            actions.push(req.action_link(house, "concern", &[("notice", &key)]));
+            actions.push(req.propose_link(house, "veto", &[("notice", &key), ("title", &title)]));
+        }
+        actions.retain(|link| !link.text.is_empty());
+        let time = req.instant(view.ends.at).text;
+        Self {
+            deadline: match notice.is_open() {
+                true => Chip::new(say!(words, "oversight-until", time = time), Tone::Warn)
+                    .with_icon(Icon::Clock),
+                false => Chip::new(req.t("oversight-ended"), Tone::Neutral),
+            },
+            notes: notes.into_iter().flatten().collect(),
+            votes: mirror.into_iter().chain(vetoes).collect(),
+            concerns: (notice.concerns.iter())
+                .map(|one| Concern::new(req, house, notice, one))
+                .collect(),
+            actions,
+        }
+    }
+}
+
+impl Concern {
+    fn new(req: &RequestContext, house: &Group, notice: &Notice, concern: &ConcernView) -> Self {
+        let is_pending = !concern.withdrawn && notice.is_open();
+        let is_own = req
+            .seat_in(house)
+            .is_some_and(|own| own.seat == concern.seat);
+        let withdraw = is_own.then(|| {
+            req.action_link(
+                house,
+                "withdraw-concern",
+                &[("notice", &notice_key(notice))],
+            )
+        });
+        let key = concern_key(house, notice, concern);
+        let answer = (req.model.group(&notice.view.group))
+            .filter(|group| concern.answer.is_none() && req.seat_in(group).is_some())
+            .map(|group| req.propose_link(group, "answer", &[("concern", &key)]));
+        let actions = withdraw.into_iter().chain(answer);
+        let (state, tone) = match (concern.withdrawn, &concern.answer) {
+            (true, _) => ("objection-withdrawn", Tone::Neutral),
+            (false, Some(_)) => ("oversight-answered", Tone::Good),
+            (false, None) => ("oversight-unanswered", Tone::Warn),
+        };
+        let (avatar, author) = req.person(house, concern.seat);
+        Self {
+            avatar,
+            author,
+            when: req.instant(concern.at).text,
+            state: Chip::new(req.t(state), tone),
+            text: Text::quote(&concern.text),
+            answer: (concern.answer.as_deref())
+                .map(|text| (req.t("col-answer"), Text::quote(text))),
+            actions: actions
+                .filter(|link| is_pending && !link.text.is_empty())
+                .collect(),
+        }
+    }
 }
 
 /// Shows a notice's review period, concerns and vetoes, with the actions that the visitor can take.

@@ -1,44 +1,28 @@
-//! The treasury page: balances, stakes, claims, past movements and upcoming payments.
+//! The figures of a group's treasury and their exports: balances, stakes, claims and upcoming payments.
 
 use std::collections::BTreeSet;
 
-use cosmwasm_std::{Coin, Uint256};
+use cosmwasm_std::Coin;
 use folkmoot_api::msg::{ClaimView, Claimant, TreasurySum};
-use folkmoot_journal::{Group, Movement, Treasury};
+use folkmoot_journal::{Group, Proposal, Treasury};
 use folkmoot_rules::Outcome;
 use folkmoot_words::say;
 
 use super::content::spending;
-use crate::paths;
-use crate::request::{Reply, RequestContext};
-use crate::ui::{Block, Figure, Page, Text};
+use crate::request::RequestContext;
+use crate::ui::{Page, Text};
 
-/// The most denominations that get a chart.
-const MAX_CHARTS: usize = 3;
+const LIQUIDITY: [&str; 5] = ["denomination", "free", "promised", "pools", "on-demand"];
+const CALENDAR: [&str; 5] = ["month", "when", "what", "amount", "denomination"];
 /// The most denominations to list that arrived only by plain transfers. Anybody can send a new one.
 const MAX_TRANSFERRED: usize = 20;
 
-pub(crate) fn show(req: &RequestContext) -> Reply {
-    let (group, words) = (req.group()?, &req.words);
-    let treasury = &group.state.treasury;
-    let mut page = Page::named(req, "treasury");
-    page.warn_if_frozen(group);
-    page.text(say!(words, "how-to-give", address = group.address()));
-    let has_stake = req
-        .seat_in(group)
-        .is_some_and(|own| treasury.stakes.contains_key(&own.seat));
-    let own = ["pledge", "take-stake"]
-        .into_iter()
-        .filter(|_| has_stake)
-        .map(|kind| req.action_link(group, kind, &[]));
-    page.buttons(
-        ["spend", "spend-several"]
-            .map(|kind| req.propose_link(group, kind, &[]))
-            .into_iter()
-            .chain(["contribute", "stake"].map(|kind| req.action_link(group, kind, &[])))
-            .chain(own)
-            .chain([req.link("page-dues", paths::below(group.address(), "dues"))]),
-    );
+/// An upcoming payment: its time, its reason and its amount.
+type Due = (u64, Text, Coin);
+
+/// Offers each of the treasury's tables for download.
+pub(super) fn export(page: &mut Page<'_>, group: &Group) {
+    let (req, words) = (page.req, &page.req.words);
     let columns = [
         "denomination",
         "balance",
@@ -48,7 +32,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         "claims",
         "deposits",
     ];
-    page.table("sums", columns, &sums(group), |sum| {
+    page.export("sums", columns, &sums(group), |sum| {
         let parts = [
             &sum.balance,
             &sum.common_fund,
@@ -68,12 +52,13 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
             deposits,
         ]
     });
-    liquidity(&mut page, group);
-    super::budgets::table(&mut page, group);
-    calendar(&mut page, group);
-    stakes(&mut page, group);
-    movements(&mut page, group);
-    page.finish()
+    let (sums, due) = (&group.state.treasury.sums, upcoming(req, group));
+    page.export("liquidity", LIQUIDITY, sums, |sum| {
+        liquidity_row(req, group, sum)
+    });
+    page.export("calendar", CALENDAR, due, |due| calendar_row(req, due));
+    export_stakes(page, group);
+    export_claims(page, group);
 }
 
 /// Returns the contract's sums, and the denominations that arrived only by plain transfers.
@@ -94,48 +79,67 @@ pub(super) fn sums(group: &Group) -> Vec<TreasurySum> {
     sums
 }
 
-/// Shows how much of the common fund is committed to proposals that have passed but haven't been executed.
-pub(super) fn liquidity(page: &mut Page<'_>, group: &Group) {
-    let req = page.req;
-    let pending = group
-        .proposals()
-        .filter(|one| one.view.outcome == Outcome::Passed && !one.view.status.is_final());
-    let promised = spending(pending.flat_map(|one| &one.content.actions));
-    page.table(
-        "liquidity",
-        ["denomination", "free", "promised", "pools", "on-demand"],
-        &group.state.treasury.sums,
-        |sum| {
-            let denom = sum.balance.denom.as_str();
-            let promised = promised.get(&(denom, None)).copied().unwrap_or_default();
-            let owed = sum
-                .free_stakes
-                .amount
-                .saturating_add(sum.claims.amount)
-                .saturating_add(sum.deposits.amount);
-            let amounts = [
-                sum.common_fund.amount.saturating_sub(promised),
-                promised,
-                sum.pools.amount,
-                owed,
-            ];
-            let [free, promised, pools, owed] =
-                amounts.map(|amount| req.amount(&Coin::new(amount, denom)));
-            [
-                req.words.denomination(denom).into(),
-                free,
-                promised,
-                pools,
-                owed,
-            ]
-        },
-    );
+/// Whether a proposal has passed, but hasn't been executed yet.
+pub(super) fn is_approved(proposal: &Proposal) -> bool {
+    proposal.view.outcome == Outcome::Passed && !proposal.view.status.is_final()
 }
 
-/// Lists upcoming payments by date.
+/// Returns how much of the common fund approved proposals will spend.
+pub(super) fn promised(group: &Group, denom: &str) -> Coin {
+    let approved = group.proposals().filter(|one| is_approved(one));
+    let sums = spending(approved.flat_map(|one| &one.content.actions));
+    Coin::new(sums.get(&(denom, None)).copied().unwrap_or_default(), denom)
+}
+
+/// Adds a table of the money that is free, and the money that is committed.
+pub(super) fn liquidity(page: &mut Page<'_>, group: &Group) {
+    let (req, sums) = (page.req, &group.state.treasury.sums);
+    page.table("liquidity", LIQUIDITY, sums, |sum| {
+        liquidity_row(req, group, sum)
+    });
+}
+
+fn liquidity_row(req: &RequestContext, group: &Group, sum: &TreasurySum) -> [Text; 5] {
+    let denom = sum.balance.denom.as_str();
+    let promised = promised(group, denom).amount;
+    let owed = (sum.free_stakes.amount)
+        .saturating_add(sum.claims.amount)
+        .saturating_add(sum.deposits.amount);
+    let free = sum.common_fund.amount.saturating_sub(promised);
+    let [free, promised, pools, owed] = [free, promised, sum.pools.amount, owed]
+        .map(|amount| req.amount(&Coin::new(amount, denom)));
+    [
+        req.words.denomination(denom).into(),
+        free,
+        promised,
+        pools,
+        owed,
+    ]
+}
+
+/// Adds a table of upcoming payments.
 pub(super) fn calendar(page: &mut Page<'_>, group: &Group) {
-    let (req, words, treasury) = (page.req, &page.req.words, &group.state.treasury);
-    let mut due: Vec<(u64, Text, Coin)> = Vec::new();
+    let req = page.req;
+    page.table("calendar", CALENDAR, upcoming(req, group), |due| {
+        calendar_row(req, due)
+    });
+}
+
+fn calendar_row(req: &RequestContext, (at, what, coin): Due) -> [Text; 5] {
+    let (month, denom) = (req.words.month(at), req.words.denomination(&coin.denom));
+    [
+        month.into(),
+        req.when(at),
+        what,
+        req.amount(&coin),
+        denom.into(),
+    ]
+}
+
+/// Returns the upcoming payments, earliest first.
+pub(super) fn upcoming(req: &RequestContext, group: &Group) -> Vec<Due> {
+    let (words, treasury) = (&req.words, &group.state.treasury);
+    let mut due: Vec<Due> = Vec::new();
     for cycle in treasury.cycles.iter().filter(|cycle| !cycle.ended) {
         due.push((
             cycle.ends_at,
@@ -161,10 +165,7 @@ pub(super) fn calendar(page: &mut Page<'_>, group: &Group) {
             ));
         }
     }
-    for one in group
-        .proposals()
-        .filter(|one| one.view.outcome == Outcome::Passed && !one.view.status.is_final())
-    {
+    for one in group.proposals().filter(|one| is_approved(one)) {
         for ((denom, _), amount) in spending(&one.content.actions) {
             due.push((
                 one.until().unwrap_or(req.now()),
@@ -174,25 +175,12 @@ pub(super) fn calendar(page: &mut Page<'_>, group: &Group) {
         }
     }
     due.sort_by_key(|(at, ..)| *at);
-    page.table(
-        "calendar",
-        ["month", "when", "what", "amount", "denomination"],
-        due,
-        |(at, what, coin)| {
-            [
-                words.month(at).into(),
-                req.when(at),
-                what,
-                req.amount(&coin),
-                words.denomination(&coin.denom).into(),
-            ]
-        },
-    );
+    due
 }
 
-fn stakes(page: &mut Page<'_>, group: &Group) {
+fn export_stakes(page: &mut Page<'_>, group: &Group) {
     let (req, words, treasury) = (page.req, &page.req.words, &group.state.treasury);
-    page.table(
+    page.export(
         "cycles",
         [
             "cycle",
@@ -219,10 +207,10 @@ fn stakes(page: &mut Page<'_>, group: &Group) {
         .stakes
         .iter()
         .flat_map(|(seat, stakes)| stakes.iter().map(move |stake| (*seat, stake)));
-    page.table(
+    page.export(
         "stakes",
         ["member", "denomination", "free", "pledged", "share"],
-        stakes.clone(),
+        stakes,
         |(seat, stake)| {
             let share = stake
                 .committed
@@ -240,17 +228,11 @@ fn stakes(page: &mut Page<'_>, group: &Group) {
             ]
         },
     );
-    let has_ended = stakes
-        .filter_map(|(_, stake)| stake.committed.as_ref())
-        .any(|part| part.ends_at <= req.now());
-    page.buttons(has_ended.then(|| req.action_link(group, "settle", &[])));
-    claims(page, group);
 }
 
-/// Lists what the group owes.
-fn claims(page: &mut Page<'_>, group: &Group) {
+fn export_claims(page: &mut Page<'_>, group: &Group) {
     let (req, words, treasury) = (page.req, &page.req.words, &group.state.treasury);
-    page.table(
+    page.export(
         "claims",
         ["member", "amount", "denomination", "address"],
         &treasury.claims,
@@ -267,11 +249,6 @@ fn claims(page: &mut Page<'_>, group: &Group) {
             ]
         },
     );
-    let can_pay = treasury
-        .claims
-        .iter()
-        .any(|claim| is_payable(req, group, claim));
-    page.buttons(can_pay.then(|| req.action_link(group, "pay-claim", &[])));
 }
 
 /// The contract refuses to pay a frozen seat, whoever asks.
@@ -283,94 +260,5 @@ pub(crate) fn claimant(req: &RequestContext, group: &Group, claimant: &Claimant)
     match claimant {
         Claimant::Seat(seat) => req.seat_link(group, *seat),
         Claimant::Address(address) => req.address_link(group, address),
-    }
-}
-
-fn movements(page: &mut Page<'_>, group: &Group) {
-    let (req, words, history) = (page.req, &page.req.words, &group.history);
-    if let Some(height) = history.missing_to {
-        page.warning(say!(words, "history-missing", height = height));
-    }
-    if history
-        .movements
-        .iter()
-        .any(|one| one.cause == Movement::UNEXPLAINED)
-    {
-        page.warning(say!(words, "history-unexplained"));
-    }
-    let columns = ["when", "who", "why", "in", "out", "balance", "denomination"];
-    page.table(
-        "movements",
-        columns,
-        history.movements.iter().rev(),
-        |one| {
-            let cause = if words.knows(&format!("cause-{}", one.cause)) {
-                &one.cause
-            } else {
-                "transfer"
-            };
-            let proposal = one.proposal.and_then(|id| group.proposal(id));
-            let amount = |is_it: bool| {
-                if is_it {
-                    req.amount(&one.coin)
-                } else {
-                    Text::default()
-                }
-            };
-            [
-                req.instant(one.at),
-                req.address_link(group, &one.other),
-                proposal.map_or_else(
-                    || words.term("cause", cause).into(),
-                    |proposal| req.proposal_link(group, proposal),
-                ),
-                amount(one.is_incoming),
-                amount(!one.is_incoming),
-                one.balance
-                    .map(|amount| req.amount(&Coin::new(amount, &one.coin.denom)))
-                    .unwrap_or_default(),
-                words.denomination(&one.coin.denom).into(),
-            ]
-        },
-    );
-    charts(page, group);
-}
-
-/// Charts balances over time, if the history of movements is complete.
-fn charts(page: &mut Page<'_>, group: &Group) {
-    let (req, words, history) = (page.req, &page.req.words, &group.history);
-    let charted = group
-        .state
-        .treasury
-        .sums
-        .iter()
-        .take(MAX_CHARTS)
-        .filter(|_| history.missing_to.is_none());
-    for denom in charted
-        .map(|sum| &sum.balance.denom)
-        .collect::<BTreeSet<_>>()
-    {
-        let own = history
-            .movements
-            .iter()
-            .filter(|one| one.coin.denom == *denom);
-        let levels: Vec<(u64, Uint256)> =
-            own.filter_map(|one| Some((one.at, one.balance?))).collect();
-        if let Some(((since, _), highest)) = levels
-            .first()
-            .zip(levels.iter().map(|(_, level)| *level).max())
-        {
-            let caption = say!(
-                words,
-                "balance-chart",
-                since = words.instant(*since),
-                highest = words.coin(&Coin::new(highest, denom))
-            );
-            let levels: Vec<_> = levels
-                .iter()
-                .map(|(at, level)| (*at, level.to_string().parse().unwrap_or_default()))
-                .collect();
-            page.add(Block::Figure(Figure::steps(caption, &levels, req.now())));
-        }
     }
 }

@@ -1,2 +1,132 @@
-## Shared resources, money, roles and oversight
+## Finding a shared resource
 
+share-search = What do you need?
+share-categories = Categories
+share-all-categories = All
+share-more-filters = More filters
+share-clear-search = Clear search
+share-no-resources = Nobody has offered anything yet.
+share-free-now = Available now
+share-free-at = Available { $time }
+share-not-free = Not available soon
+share-guest = Only members can book. Ask a steward of your cooperative to make you a member.
+share-needs-you = Needs you
+share-see-all = See all
+share-your-bookings = Your bookings
+share-all-bookings = All bookings
+share-help-title = Can't find what you need?
+share-help-text = Ask the other cooperatives to lend a hand, a tool or some money.
+share-todo-open = Open
+share-todo-accept-help = Help has been offered
+share-todo-offer-help = Can you help?
+share-todo-vote = Start your cooperative's vote
+share-todo-dispute = Resolve a dispute
+share-todo-booking = Confirm the booking
+share-todo-hand-over = Confirm the handover
+share-todo-return = Confirm the return
+share-todo-exchange = Confirm the next step
+share-todo-work = Confirm this work
+
+## A resource's calendar
+
+share-period = { $start } to { $end }
+share-choose-start = Choose a start time.
+share-skip-calendar = Skip the calendar
+share-all-hours = Show all 24 hours
+share-closed-week = Closed this week.
+share-hour-bookable = Available
+share-hour-chosen = Your choice
+share-hour-free = Free, but you can't book it
+share-hour-own = Yours
+share-hour-taken = Booked
+share-hour-closed = Unavailable
+
+## Booking
+
+share-book-title = Book it
+share-no-time = There is no free time this week. Try another week, or join the waiting list under More options.
+share-length = Duration
+share-limit = You can book up to { $limit } without a vote, including any deposit.
+share-series = { $count } × { $length }
+share-covered = Covered by your exchange
+share-requirements = By booking, you confirm that you meet these requirements:
+share-charged = { $name } pays { $amount }.
+share-owner-pays-nothing = { $name } is the owner, and pays nothing.
+share-will-wait = You will join the waiting list.
+share-will-hold = The time is held for up to a day, until you confirm.
+share-will-confirm = The booking must be confirmed by { $names }.
+share-deposit = Damage can be charged up to { $amount }.
+share-cancel-free = Free to cancel.
+share-cancel-until = Free to cancel until { $time }. After that, cancelling costs { $percent }%.
+share-cancel-fee = Cancelling costs { $percent }%.
+share-more-options = More options
+submit-update-price = Update price
+
+## Bookings and other agreements
+
+share-booked = Booking confirmed
+share-held = Waiting for { $names } to confirm
+share-waiting = On the waiting list
+share-add-to-calendar = Add to calendar
+share-contact = Contact
+share-ask-for = Ask for
+share-where = Location
+share-details = Details
+share-history = History
+share-next-step = Next step
+share-pays = Pays { $amount }
+share-payment = { $amount } from { $from } to { $to }
+share-verify = Verify: hashes and proofs
+share-search-list = Search by name
+share-no-match = Nothing matches your search.
+share-new-mutual_aid = New request
+share-new-labor = New entry
+share-new-investment = New investment
+
+## Money
+
+money-request = Request a payment
+money-add = Add money
+money-available = Available to spend
+money-other-balances = Other balances
+money-pending = Awaiting approval or payment
+money-budgets = Budgets
+money-left = { $left } left of { $whole }
+money-left-until = { $left } left of { $whole }, until { $day }
+money-ledger = Ledger
+money-search = Search by name, reason or amount
+money-no-payments = No money has come in or gone out yet.
+money-outside = Outside account
+money-unknown = Unknown account
+money-balance-after = Balance { $amount }
+money-verify = Verify: addresses, blocks and hashes
+
+## Roles
+
+roles-add = Propose a role
+roles-none = This group has no roles yet. A role, such as treasurer, gives a member a job and can come with a budget.
+roles-vacancies = { $count ->
+        [one] 1 vacancy
+       *[other] { $count } vacancies
+    }
+roles-since = Since { $day }
+roles-until = Until { $day }
+roles-left = { $amount } left to spend
+roles-nominated = Nominated
+roles-nominated-by = Nominated by { $name }. Members can object until { $time }.
+roles-objection = Objection by { $name }
+roles-rules = How this role works
+
+## Oversight
+
+oversight-nothing-open = There is nothing to review right now.
+oversight-past = Past reviews
+oversight-until = Review ends { $time }
+oversight-ended = Review ended
+oversight-answered = Answered
+oversight-unanswered = Not answered yet
+oversight-concerns = { $count ->
+        [0] no concerns
+        [one] 1 concern
+       *[other] { $count } concerns
+    }

@@ -1,2 +1,132 @@
-## Shared resources, money, roles and oversight
+## Finding a shared resource
 
+share-search = ¿Qué necesitas?
+share-categories = Categorías
+share-all-categories = Todo
+share-more-filters = Más filtros
+share-clear-search = Borrar la búsqueda
+share-no-resources = Nadie ha ofrecido nada todavía.
+share-free-now = Disponible ahora
+share-free-at = Disponible: { $time }
+share-not-free = No disponible próximamente
+share-guest = Solo los miembros pueden reservar. Pide a una persona responsable de tu cooperativa que te haga miembro.
+share-needs-you = Pendiente de ti
+share-see-all = Ver todo
+share-your-bookings = Tus reservas
+share-all-bookings = Todas las reservas
+share-help-title = ¿No encuentras lo que necesitas?
+share-help-text = Pide a las demás cooperativas una mano, una herramienta o algo de dinero.
+share-todo-open = Abrir
+share-todo-accept-help = Os han ofrecido ayuda
+share-todo-offer-help = ¿Puedes ayudar?
+share-todo-vote = Abre la votación de tu cooperativa
+share-todo-dispute = Resuelve una disputa
+share-todo-booking = Confirma la reserva
+share-todo-hand-over = Confirma la entrega
+share-todo-return = Confirma la devolución
+share-todo-exchange = Confirma el siguiente paso
+share-todo-work = Confirma este trabajo
+
+## A resource's calendar
+
+share-period = { $start } – { $end }
+share-choose-start = Elige la hora de inicio.
+share-skip-calendar = Saltar el calendario
+share-all-hours = Ver las 24 horas
+share-closed-week = Cerrado esta semana.
+share-hour-bookable = Disponible
+share-hour-chosen = Tu selección
+share-hour-free = Libre, pero no puedes reservarlo
+share-hour-own = Tuyo
+share-hour-taken = Ocupado
+share-hour-closed = No disponible
+
+## Booking
+
+share-book-title = Tu reserva
+share-no-time = No hay horas libres esta semana. Prueba otra semana o apúntate a la lista de espera en Más opciones.
+share-length = Duración
+share-limit = Puedes reservar hasta { $limit } sin votación, fianza incluida.
+share-series = { $count } × { $length }
+share-covered = Incluido en vuestro intercambio
+share-requirements = Al reservar, confirmas que cumples estos requisitos:
+share-charged = { $name } paga { $amount }.
+share-owner-pays-nothing = { $name } es la propietaria y no paga nada.
+share-will-wait = Entrarás en la lista de espera.
+share-will-hold = El horario se guarda hasta un día, a la espera de que confirmes.
+share-will-confirm = La reserva necesita la confirmación de { $names }.
+share-deposit = Se pueden cobrar daños hasta { $amount }.
+share-cancel-free = Cancelación gratuita.
+share-cancel-until = Cancelación gratuita hasta: { $time }. Después, cancelar cuesta el { $percent } %.
+share-cancel-fee = Cancelar cuesta el { $percent } %.
+share-more-options = Más opciones
+submit-update-price = Actualizar el precio
+
+## Bookings and other agreements
+
+share-booked = Reserva confirmada
+share-held = Falta la confirmación de { $names }
+share-waiting = En lista de espera
+share-add-to-calendar = Añadir al calendario
+share-contact = Contacto
+share-ask-for = Pregunta por
+share-where = Ubicación
+share-details = Detalles
+share-history = Historial
+share-next-step = Siguiente paso
+share-pays = Paga { $amount }
+share-payment = { $amount } de { $from } a { $to }
+share-verify = Verificar: hashes y pruebas
+share-search-list = Buscar por nombre
+share-no-match = Nada coincide con tu búsqueda.
+share-new-mutual_aid = Nueva petición
+share-new-labor = Nuevo registro
+share-new-investment = Nueva inversión
+
+## Money
+
+money-request = Solicitar un pago
+money-add = Añadir dinero
+money-available = Disponible para gastar
+money-other-balances = Otros saldos
+money-pending = Pendientes de aprobación o de pago
+money-budgets = Presupuestos
+money-left = Quedan { $left } de { $whole }
+money-left-until = Quedan { $left } de { $whole }. Fin: { $day }
+money-ledger = Movimientos
+money-search = Buscar por nombre, motivo o importe
+money-no-payments = Todavía no ha entrado ni salido dinero.
+money-outside = Cuenta externa
+money-unknown = Cuenta desconocida
+money-balance-after = Saldo { $amount }
+money-verify = Verificar: direcciones, bloques y hashes
+
+## Roles
+
+roles-add = Proponer un cargo
+roles-none = Este grupo aún no tiene cargos. Un cargo, como la tesorería, da una tarea a un miembro y puede incluir un presupuesto.
+roles-vacancies = { $count ->
+        [one] 1 vacante
+       *[other] { $count } vacantes
+    }
+roles-since = Desde: { $day }
+roles-until = Hasta: { $day }
+roles-left = Quedan { $amount } por gastar
+roles-nominated = Candidatura
+roles-nominated-by = Propuesta de { $name }. Plazo para objetar: { $time }.
+roles-objection = Objeción de { $name }
+roles-rules = Cómo funciona este cargo
+
+## Oversight
+
+oversight-nothing-open = Ahora no hay nada que revisar.
+oversight-past = Revisiones anteriores
+oversight-until = Fin de la revisión: { $time }
+oversight-ended = Revisión terminada
+oversight-answered = Respondida
+oversight-unanswered = Sin respuesta
+oversight-concerns = { $count ->
+        [0] sin inquietudes
+        [one] 1 inquietud
+       *[other] { $count } inquietudes
+    }

@@ -1,0 +1,104 @@
+//! Finds what is waiting for a member among the shared resources: requests to answer, and upcoming bookings.
+
+use folkmoot_commons::{
+    Aggregate, Caller, Fact, Kind, Nothing, Permission, Return, Status, StepDone, Uuid,
+};
+use folkmoot_hub::{Filter, Hub};
+
+use super::display::unix;
+use super::steps::is_allowed;
+use crate::request::RequestContext;
+use crate::ui::{Avatar, ProposalCard};
+
+/// How many of the newest requests for help are considered.
+const MAX_REQUESTS_FOR_HELP: usize = 5;
+
+/// One thing that concerns the signed-in member.
+pub(crate) struct Task {
+    /// Its `action` is set if the member has to do something.
+    pub(crate) card: ProposalCard,
+    /// When it starts, in Unix seconds, if it is one of the member's own bookings.
+    pub(crate) starts_at: Option<u64>,
+}
+
+/// Returns the member's own bookings by their start, after the other tasks.
+pub(super) fn tasks(req: &RequestContext, hub: &Hub, caller: &Caller) -> Vec<Task> {
+    let Some((own, now)) = caller.cooperative().zip(hub.now().ok()) else {
+        return Vec::new();
+    };
+    let start = |one: &Aggregate| {
+        let period = one.booking()?.request.period;
+        let is_current = one.slot().is_some() || one.head.status == Status::Waiting;
+        let is_own = caller.actor == Some(one.head.initiator);
+        (is_own && is_current && period.end > now).then(|| unix(period.start))
+    };
+    let concerns = |one: &&Aggregate| {
+        let head = &one.head;
+        let is_pending = head.awaiting.contains(&own) || head.motion.is_some();
+        head.participants.contains(&own)
+            && (is_pending || one.is_open_dispute() || start(one).is_some())
+            && (caller.actor == Some(head.initiator) || caller.may(Permission::Represent))
+    };
+    let mut found: Vec<_> = hub.read(|state| state.in_memory().filter(concerns).cloned().collect());
+    let open_requests = Filter::Kind(Kind::MutualAid, Some(Status::Open));
+    let requests = hub.newest(caller, open_requests, MAX_REQUESTS_FOR_HELP);
+    found.extend(requests.unwrap_or_default());
+    let tasks = found.iter().filter_map(|one| {
+        let (action, starts_at) = (next_step(hub, caller, own, one), start(one));
+        (action.is_some() || starts_at.is_some()).then(|| Task {
+            card: card(req, one, action),
+            starts_at,
+        })
+    });
+    let mut tasks: Vec<_> = tasks.collect();
+    tasks.sort_by_key(|task| task.starts_at);
+    tasks
+}
+
+fn card(req: &RequestContext, one: &Aggregate, action: Option<&str>) -> ProposalCard {
+    let card = req.aggregate_card(one);
+    let Some(action) = action else {
+        return card;
+    };
+    let asker = req.aggregate_link(one.head.initiator.cooperative).text;
+    let reason = req.words.term("share-todo", action);
+    ProposalCard {
+        avatar: Some(Avatar::group(&asker)),
+        title: card.title,
+        details: [reason].into_iter().chain(card.details).collect(),
+        bar: None,
+        chip: None,
+        action: Some(req.t("share-todo-open")),
+    }
+}
+
+/// Names the step that the member can take now. The name completes the message `share-todo-`.
+fn next_step(hub: &Hub, caller: &Caller, own: Uuid, one: &Aggregate) -> Option<&'static str> {
+    let head = &one.head;
+    if let Some(aid) = one.mutual_aid().filter(|_| head.status == Status::Open) {
+        let is_asker = caller.actor == Some(head.initiator) || caller.may(Permission::Represent);
+        return match head.home == own {
+            true => (is_asker && !aid.offers.is_empty()).then_some("accept-help"),
+            false => (!aid.offers.contains_key(&own)).then_some("offer-help"),
+        };
+    }
+    if hub.to_sign(head).iter().any(|it| it.cooperative == own) {
+        return Some("vote");
+    }
+    if one.dispute().is_some() {
+        return (head.status == Status::Open).then_some("dispute");
+    }
+    let damage = one.booking().and_then(|booking| booking.damage);
+    let step = one.exchange().map_or(0, |exchange| exchange.steps_done + 1);
+    let steps = [
+        ("booking", Fact::BookingConfirmed(Nothing {})),
+        ("hand-over", Fact::BookingHandedOver(Nothing {})),
+        ("return", Fact::BookingReturned(Return { damage })),
+        ("exchange", Fact::ExchangeStepConfirmed(StepDone { step })),
+        ("exchange", Fact::ExchangeCompensated(Nothing {})),
+        ("work", Fact::LabourConfirmed(Nothing {})),
+    ];
+    let mut steps = steps.into_iter().filter(|_| head.awaiting.contains(&own));
+    let found = steps.find(|(_, fact)| is_allowed(hub, caller, head.id, fact));
+    found.map(|(name, _)| name)
+}

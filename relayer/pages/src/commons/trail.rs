@@ -1,0 +1,163 @@
+//! An aggregate's history, and the hashes and proofs with which a member can verify it.
+
+use askama::Template;
+use folkmoot_commons::wire::Logged;
+use folkmoot_commons::{Aggregate, Caller, Fact, Proof};
+use folkmoot_rules::ProposalId;
+use folkmoot_words::say;
+
+use super::context::{PageContext, path};
+use crate::error::Refusal;
+use crate::paths;
+use crate::ui::{Block, Blocks, Form, Page, Progress, Text, Timeline};
+
+/// The most events in the timeline. The table under "Verify" has them all.
+const MAX_STEPS: usize = 20;
+
+/// The folded section with hashes and proofs.
+#[derive(Template)]
+#[template(path = "screens/agreement_proofs.html")]
+pub(super) struct Verify<'v> {
+    title: String,
+    is_open: bool,
+    blocks: Blocks<'v>,
+}
+
+impl askama::filters::HtmlSafe for Verify<'_> {}
+
+/// The timeline is empty for a visitor whose cooperative is still applying to join.
+pub(super) async fn build<'v>(
+    ctx: &mut PageContext<'v>,
+    one: &Aggregate,
+) -> Result<(Timeline, Verify<'v>), Refusal> {
+    let (req, caller, head) = (ctx.req, &ctx.caller, &one.head);
+    let (may_read, check) = (caller.is_among(true, &[]), Form::new(req, "check-proofs"));
+    let (mut events, mut proofs, is_checked) = (Vec::new(), Vec::new(), check.is_sent());
+    if may_read {
+        events = ctx.hub.trails(caller, &[head.id]).await?;
+        for proof in &head.proofs {
+            let holds = match is_checked {
+                true => Some(ctx.hub.holds(proof, None).await?),
+                false => None,
+            };
+            proofs.push((proof, holds));
+        }
+    }
+    let latest = events.iter().skip(events.len().saturating_sub(MAX_STEPS));
+    let steps = latest.map(|Logged { event, .. }| {
+        let mut what = format!(
+            "{}. {}",
+            event.version,
+            req.words.term("fact", event.fact.name())
+        );
+        if let Fact::Corrected(it) = &event.fact {
+            what = format!("{what} ({}): {}", it.version, req.words.foreign(&it.reason));
+        }
+        let who = req.aggregate_link(event.initiator.cooperative).text;
+        let detail = format!("{who} · {}", req.time(event.timestamp).text);
+        (Progress::Done, what, detail)
+    });
+    let timeline = Timeline(steps.collect());
+    let blocks = ctx.page.capture(|page| {
+        if let Some(motion) = &head.motion {
+            page.heading("commons-terms");
+            page.facts([("hash", Text::code(&motion.sha256))]);
+            page.add(Block::Verbatim(motion.text.clone()));
+        }
+        let photos = one.resource().map(|it| it.photos.join(" "));
+        page.facts([("photos", Text::code(photos.unwrap_or_default()))]);
+        if may_read {
+            events_table(page, caller, events);
+            proofs_table(page, proofs);
+            if !head.proofs.is_empty() {
+                page.form(check);
+            }
+            page.text(req.link("commons-trail", path(format!("{}/trail.json", head.id))));
+        }
+    });
+    let verify = Verify {
+        title: req.t("share-verify"),
+        is_open: is_checked || !req.query_param("trail").is_empty(),
+        blocks,
+    };
+    Ok((timeline, verify))
+}
+
+fn events_table(page: &mut Page<'_>, caller: &Caller, events: Vec<Logged>) {
+    let req = page.req;
+    page.table(
+        "trail",
+        ["what", "cooperative", "when", "hash"],
+        events,
+        |one| {
+            let (event, by) = (&one.event, one.event.initiator);
+            let note = match &event.fact {
+                Fact::Corrected(it) => {
+                    format!("{}: {}", it.version, req.words.foreign(&it.reason))
+                }
+                Fact::PaymentMade(_) => {
+                    (event.amount).map_or_else(String::new, |it| req.exact_money(it))
+                }
+                _ => String::new(),
+            };
+            // A member's name is visible only within their own cooperative.
+            let member = by.member.map_or_else(
+                || req.say("commons-server"),
+                |id| {
+                    if caller.is_among(false, &[by.cooperative]) {
+                        req.aggregate_link(id)
+                    } else {
+                        Text::default()
+                    }
+                },
+            );
+            let what = Text::from(format!(
+                "{}. {}",
+                event.version,
+                req.words.term("fact", event.fact.name())
+            ));
+            let payment = event
+                .amount
+                .filter(|_| matches!(event.fact, Fact::PaymentMade(_)));
+            let exports = req.money(payment).exports;
+            [
+                Text {
+                    exports,
+                    ..what.noted(note)
+                },
+                req.aggregate_link(by.cooperative).noted(member.text),
+                req.time(event.timestamp),
+                Text::code(format!("{:.12}", one.hash)).valued(one.hash),
+            ]
+        },
+    );
+}
+
+/// Each proof comes with whether the chain has it, if the visitor asked for that check.
+fn proofs_table(page: &mut Page<'_>, proofs: Vec<(&Proof, Option<bool>)>) {
+    let req = page.req;
+    page.table(
+        "proofs",
+        ["cooperative", "proposal", "hash"],
+        proofs,
+        |(proof, holds)| {
+            let record = Text::link(
+                format!("{} #{}", req.group_link(&proof.group).text, proof.proposal),
+                paths::proposal(&proof.group, ProposalId(proof.proposal)) + "/record",
+            );
+            let checked = holds.map(|holds| {
+                req.say(if holds {
+                    "commons-holds"
+                } else {
+                    "commons-broken"
+                })
+                .text
+            });
+            [
+                req.aggregate_link(proof.cooperative),
+                record.noted(say!(req.words, "block", height = proof.height)),
+                Text::code(&proof.sha256).noted(checked.unwrap_or_default()),
+            ]
+        },
+    );
+}

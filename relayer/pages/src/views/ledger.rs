@@ -1,0 +1,191 @@
+//! A group's past payments: the searchable ledger, its export and the chart of the balance.
+
+use askama::Template;
+use cosmwasm_std::{Coin, Uint256};
+use folkmoot_chain::folded;
+use folkmoot_journal::{Group, Movement};
+use folkmoot_words::say;
+
+use crate::paths;
+use crate::request::RequestContext;
+use crate::ui::{Avatar, EmptyState, Icon, Page, Pager, StepChart, Text};
+
+#[derive(Template)]
+#[template(path = "screens/money_ledger.html")]
+pub(super) struct Ledger<'a> {
+    req: &'a RequestContext,
+    address: &'a str,
+    warnings: Vec<String>,
+    is_searchable: bool,
+    entries: Vec<Entry>,
+    pager: Pager,
+    empty: EmptyState,
+}
+
+impl askama::filters::HtmlSafe for Ledger<'_> {}
+
+struct Entry {
+    avatar: Avatar,
+    /// The payer or payee.
+    name: String,
+    reason: Text,
+    day: String,
+    is_incoming: bool,
+    amount: String,
+    /// The balance afterwards, if it is known.
+    balance: Option<String>,
+    /// The other side's address, the block and the transaction.
+    proof: String,
+}
+
+impl<'a> Ledger<'a> {
+    pub(super) fn new(page: &mut Page<'a>, group: &'a Group) -> Self {
+        let (req, words, history) = (page.req, &page.req.words, &group.history);
+        export(page, group);
+        let sought = folded(req.query_param("search").trim());
+        let matches = |one: &&Movement| {
+            let Entry {
+                name,
+                reason,
+                amount,
+                ..
+            } = Entry::new(req, group, one);
+            let exact = words.coin(&one.coin);
+            let texts = [&name, &reason.text, &amount, &exact, &one.other];
+            texts.iter().any(|text| folded(text).contains(&sought))
+        };
+        let found =
+            (history.movements.iter().rev()).filter(|one| sought.is_empty() || matches(one));
+        let (shown, pager) = page.paginate("movements", found.collect());
+        let is_unexplained =
+            (history.movements.iter()).any(|one| one.cause == Movement::UNEXPLAINED);
+        let warnings = [
+            (history.missing_to).map(|height| say!(words, "history-missing", height = height)),
+            is_unexplained.then(|| req.t("history-unexplained")),
+        ];
+        let is_searchable = !history.movements.is_empty();
+        Self {
+            req,
+            address: group.address(),
+            warnings: warnings.into_iter().flatten().collect(),
+            is_searchable,
+            entries: shown
+                .into_iter()
+                .map(|one| Entry::new(req, group, one))
+                .collect(),
+            pager,
+            empty: EmptyState {
+                icon: Icon::Money,
+                text: req.t(if is_searchable {
+                    "share-no-match"
+                } else {
+                    "money-no-payments"
+                }),
+                action: None,
+            },
+        }
+    }
+
+    fn how_to_give(&self) -> String {
+        say!(self.req.words, "how-to-give", address = self.address)
+    }
+}
+
+impl Entry {
+    fn new(req: &RequestContext, group: &Group, one: &Movement) -> Self {
+        let words = &req.words;
+        let (avatar, name) = party(req, group, &one.other);
+        let reason = match one.proposal.and_then(|id| group.proposal(id)) {
+            Some(it) => Text::link(
+                words.foreign(&it.view.title),
+                paths::proposal(group.address(), it.view.proposal),
+            ),
+            None => cause(req, one),
+        };
+        let sign = if one.is_incoming { '+' } else { '−' };
+        let balance = (one.balance).map(|amount| words.money(&Coin::new(amount, &one.coin.denom)));
+        let proof = [
+            Some(words.foreign(&one.other)).filter(|address| !address.is_empty()),
+            Some(say!(words, "block", height = one.height)),
+            one.tx.as_ref().map(ToString::to_string),
+        ];
+        Self {
+            avatar,
+            name,
+            reason,
+            day: words.day(one.at, req.now()),
+            is_incoming: one.is_incoming,
+            amount: format!("{sign}{}", words.money(&one.coin)),
+            balance: balance.map(|amount| say!(words, "money-balance-after", amount = amount)),
+            proof: Vec::from_iter(proof.into_iter().flatten()).join(" · "),
+        }
+    }
+}
+
+/// Names the owner of an address, as far as the group or the site knows it.
+pub(super) fn party(req: &RequestContext, group: &Group, address: &str) -> (Avatar, String) {
+    let (link, is_group) = (
+        req.address_link(group, address),
+        req.model.group(address).is_some(),
+    );
+    if let Some(seat) = group.state.seats.last_of(address).filter(|_| !is_group) {
+        let (avatar, link) = req.person(group, seat.seat);
+        return (avatar, link.label);
+    }
+    // A link to a known owner has the address as its note.
+    let name = match (address, link.note.as_str()) {
+        ("", _) => req.t("money-unknown"),
+        (_, "") => req.t("money-outside"),
+        _ => link.text,
+    };
+    (Avatar::group(&name), name)
+}
+
+fn cause(req: &RequestContext, one: &Movement) -> Text {
+    let is_known = req.words.knows(&format!("cause-{}", one.cause));
+    let cause = if is_known { &one.cause } else { "transfer" };
+    req.words.term("cause", cause).into()
+}
+
+fn export(page: &mut Page<'_>, group: &Group) {
+    let (req, movements) = (page.req, group.history.movements.iter().rev());
+    let columns = ["when", "who", "why", "in", "out", "balance", "denomination"];
+    page.export("movements", columns, movements, |one| {
+        let proposal = one.proposal.and_then(|id| group.proposal(id));
+        let amount = |is_it: bool| is_it.then(|| req.amount(&one.coin)).unwrap_or_default();
+        let balance = (one.balance).map(|amount| req.amount(&Coin::new(amount, &one.coin.denom)));
+        [
+            req.instant(one.at),
+            req.address_link(group, &one.other),
+            proposal.map_or_else(|| cause(req, one), |it| req.proposal_link(group, it)),
+            amount(one.is_incoming),
+            amount(!one.is_incoming),
+            balance.unwrap_or_default(),
+            req.words.denomination(&one.coin.denom).into(),
+        ]
+    });
+}
+
+/// Charts the balance over time. Returns `None` if the history has gaps, or the balance has never changed.
+pub(super) fn chart(req: &RequestContext, group: &Group, denom: &str) -> Option<StepChart> {
+    let (words, history, now) = (&req.words, &group.history, req.now());
+    let own = (history.movements.iter()).filter(|one| one.coin.denom == denom);
+    let levels: Vec<(u64, Uint256)> = own.filter_map(|one| Some((one.at, one.balance?))).collect();
+    if history.missing_to.is_some() || levels.len() < 2 {
+        return None;
+    }
+    let (since, highest) = (levels.first()?.0, levels.iter().map(|it| it.1).max()?);
+    let money = |amount| words.money(&Coin::new(amount, denom));
+    let is_one_day = words.day(since, now) == words.day(now, now);
+    let time = |at| match is_one_day {
+        true => words.moment(at, now),
+        false => words.day(at, now),
+    };
+    let description = say!(
+        words,
+        "balance-chart",
+        since = time(since),
+        highest = money(highest)
+    );
+    StepChart::new(description, &levels, now, money, time)
+}

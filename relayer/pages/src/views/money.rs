@@ -1,0 +1,227 @@
+//! The money screen: a group's balance, the payments that are waiting, its budgets and its ledger.
+
+use askama::Template;
+use cosmwasm_std::Coin;
+use folkmoot_api::msg::{Claimant, TreasurySum};
+use folkmoot_journal::Group;
+
+use super::budgets::{self, Budget};
+use super::content::spending;
+use super::ledger::{self, Ledger};
+use super::treasury;
+use crate::paths;
+use crate::request::{Reply, RequestContext};
+use crate::ui::{Avatar, Link, Page, Pager, Progress, ProposalCard, StepChart, Text, Timeline};
+
+/// The most denominations that get a card and a chart. Any others are listed by their balance.
+const MAX_CARDS: usize = 3;
+/// The most upcoming payments that are shown. The export has them all.
+const MAX_UPCOMING: usize = 10;
+
+#[derive(Template)]
+#[template(path = "screens/money.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    request: Link,
+    add: Link,
+    other_actions: Vec<Text>,
+    /// The site's own currency comes first.
+    balances: Vec<Balance>,
+    other_balances: Vec<String>,
+    pending: Vec<ProposalCard>,
+    pending_pager: Pager,
+    budgets: Vec<Budget>,
+    upcoming: Timeline,
+    holdings: [Holdings; 2],
+    ledger: Ledger<'a>,
+}
+
+struct Balance {
+    total: String,
+    /// The labels and amounts of the parts that aren't zero. Empty if all of it can be spent.
+    parts: Vec<(String, String)>,
+    chart: Option<StepChart>,
+}
+
+/// Money that the group holds for its members, or owes.
+struct Holdings {
+    id: &'static str,
+    rows: Vec<(Avatar, String, String)>,
+    pager: Pager,
+    actions: Vec<Text>,
+}
+
+pub(crate) fn show(req: &RequestContext) -> Reply {
+    let (group, mut page) = (req.group()?, Page::named(req, "treasury"));
+    page.warn_if_frozen(group);
+    treasury::export(&mut page, group);
+    let (mut sums, own) = (treasury::sums(group), &req.site.settings.denom);
+    sums.retain(|sum| sum.balance.denom == *own || !sum.balance.amount.is_zero());
+    sums.sort_by_key(|sum| (sum.balance.amount.is_zero(), sum.balance.denom != *own));
+    if sums.is_empty() {
+        sums.push(folkmoot_journal::Treasury::transferred(Coin::new(
+            0_u128, own,
+        )));
+    }
+    let others = sums.iter().skip(MAX_CARDS);
+    let upcoming = treasury::upcoming(req, group)
+        .into_iter()
+        .take(MAX_UPCOMING);
+    let upcoming = upcoming.map(|(at, what, coin)| {
+        let detail = [req.words.day(at, req.now()), req.words.money(&coin)];
+        (Progress::Later, what.text, detail.join(" · "))
+    });
+    let (pending, pending_pager) = page.paginate("pending", pending(req, group));
+    let screen = Screen {
+        req,
+        request: req.nav_link(
+            "money-request",
+            paths::below(group.address(), "propose/spend"),
+        ),
+        add: req.nav_link("money-add", paths::below(group.address(), "do/contribute")),
+        other_actions: other_actions(req, group),
+        balances: (sums.iter().take(MAX_CARDS))
+            .map(|sum| Balance::new(req, group, sum))
+            .collect(),
+        other_balances: others.map(|sum| req.words.money(&sum.balance)).collect(),
+        pending,
+        pending_pager,
+        budgets: budgets::current(&mut page, group),
+        upcoming: Timeline(upcoming.collect()),
+        holdings: [claims(&page, group), stakes(&page, group)],
+        ledger: Ledger::new(&mut page, group),
+    };
+    page.screen(&screen);
+    page.finish()
+}
+
+impl Balance {
+    fn new(req: &RequestContext, group: &Group, sum: &TreasurySum) -> Self {
+        let (words, denom) = (&req.words, &sum.balance.denom);
+        let promised = treasury::promised(group, denom);
+        let free = Coin::new(
+            sum.common_fund.amount.saturating_sub(promised.amount),
+            denom,
+        );
+        let committed = [
+            ("promised", &promised),
+            ("pools", &sum.pools),
+            ("free-stakes", &sum.free_stakes),
+            ("claims", &sum.claims),
+            ("deposits", &sum.deposits),
+        ];
+        let mut parts: Vec<_> = (committed.into_iter())
+            .filter(|(_, part)| !part.amount.is_zero())
+            .map(|(name, part)| (words.term("col", name), words.money(part)))
+            .collect();
+        if !parts.is_empty() {
+            parts.insert(0, (req.t("money-available"), words.money(&free)));
+        }
+        Self {
+            total: words.money(&sum.balance),
+            parts,
+            chart: ledger::chart(req, group, denom),
+        }
+    }
+}
+
+fn other_actions(req: &RequestContext, group: &Group) -> Vec<Text> {
+    let stakes = &group.state.treasury.stakes;
+    let has_stake = (req.seat_in(group)).is_some_and(|own| stakes.contains_key(&own.seat));
+    let own = ["pledge", "take-stake"].into_iter().filter(|_| has_stake);
+    let direct = ["stake"].into_iter().chain(own);
+    [req.propose_link(group, "spend-several", &[])]
+        .into_iter()
+        .chain(direct.map(|kind| req.action_link(group, kind, &[])))
+        .chain([req.link("page-dues", paths::below(group.address(), "dues"))])
+        .filter(|link| !link.text.is_empty())
+        .collect()
+}
+
+/// Lists the proposals that would pay something and haven't ended, newest first.
+fn pending(req: &RequestContext, group: &Group) -> Vec<ProposalCard> {
+    let (words, proposals) = (&req.words, group.proposals());
+    let pending = proposals.filter(|one| !one.view.status.is_final());
+    let cards = pending.filter_map(|one| {
+        let sums = spending(&one.content.actions).into_iter();
+        let mut details: Vec<_> =
+            (sums.map(|((denom, _), amount)| words.money(&Coin::new(amount, denom)))).collect();
+        if details.is_empty() {
+            return None;
+        }
+        details.extend(one.until().map(|until| words.time_left(until, req.now())));
+        Some(ProposalCard {
+            avatar: None,
+            title: Link {
+                label: words.foreign(&one.view.title),
+                href: paths::proposal(group.address(), one.view.proposal),
+            },
+            details,
+            bar: None,
+            chip: Some(req.status_chip(one.view.status)),
+            action: None,
+        })
+    });
+    let mut cards: Vec<_> = cards.collect();
+    cards.reverse();
+    cards
+}
+
+fn stakes(page: &Page<'_>, group: &Group) -> Holdings {
+    let (req, words) = (page.req, &page.req.words);
+    let stakes = (group.state.treasury.stakes.iter())
+        .flat_map(|(seat, stakes)| stakes.iter().map(move |stake| (*seat, stake)));
+    let has_ended = (stakes
+        .clone()
+        .filter_map(|(_, stake)| stake.committed.as_ref()))
+    .any(|part| part.ends_at <= req.now());
+    let (shown, pager) = page.paginate("stakes", stakes.collect());
+    let rows = shown.into_iter().filter_map(|(seat, stake)| {
+        let share = stake.committed.as_ref().map(|part| part.share);
+        let parts = [
+            ("free", stake.free),
+            ("pledged", stake.pledged),
+            ("share", share.unwrap_or_default()),
+        ];
+        let parts =
+            (parts.into_iter().filter(|(_, amount)| !amount.is_zero())).map(|(name, amount)| {
+                let amount = words.money(&Coin::new(amount, &stake.denom));
+                format!("{}: {amount}", words.term("col", name))
+            });
+        let (parts, (avatar, name)) = (Vec::from_iter(parts), req.person(group, seat));
+        (!parts.is_empty()).then(|| (avatar, name.label, parts.join(" · ")))
+    });
+    Holdings {
+        id: "stakes",
+        rows: rows.collect(),
+        pager,
+        actions: Vec::from_iter(has_ended.then(|| req.action_link(group, "settle", &[]))),
+    }
+}
+
+fn claims(page: &Page<'_>, group: &Group) -> Holdings {
+    let (req, claims) = (page.req, &group.state.treasury.claims);
+    let can_pay = (claims.iter()).any(|claim| treasury::is_payable(req, group, claim));
+    let lacks_address = claims.iter().any(|claim| claim.pay_to.is_none());
+    let actions = [("pay-claim", can_pay), ("pay-out", lacks_address)].into_iter();
+    let actions = actions.filter(|(_, applies)| *applies);
+    let (shown, pager) = page.paginate("claims", claims.iter().collect());
+    let rows = shown.into_iter().map(|claim| {
+        let (avatar, name) = match &claim.claimant {
+            Claimant::Address(address) => ledger::party(req, group, address),
+            Claimant::Seat(seat) => {
+                let (avatar, link) = req.person(group, *seat);
+                (avatar, link.label)
+            }
+        };
+        (avatar, name, req.words.money(&claim.amount))
+    });
+    Holdings {
+        id: "claims",
+        rows: rows.collect(),
+        pager,
+        actions: actions
+            .map(|(kind, _)| req.action_link(group, kind, &[]))
+            .collect(),
+    }
+}

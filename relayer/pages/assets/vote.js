@@ -32,7 +32,8 @@ async function load(url, fields) {
 const fieldsOf = (source) => Object.fromEntries([...new FormData(source)].map(([name, value]) => [name, String(value)]));
 
 /**
- * Signs with a passkey, and returns the page that follows. Returns the sign page itself if no passkey can sign it.
+ * Signs with a passkey, and returns the page that follows. Returns the sign page itself if the member also has a wallet, so
+ * that they can choose.
  * @param {Page} page
  * @returns {Promise<Page>}
  */
@@ -40,7 +41,7 @@ async function sign(page) {
   const setup = JSON.parse(page.html.getElementById('wallets')?.dataset.setup ?? 'null');
   /** @type {Array<() => Promise<Record<string, string>>>} */
   const prompts = [];
-  if (setup?.wallets.some((/** @type {object} */ wallet) => 'passkey' in wallet)) {
+  if (setup?.wallets.every((/** @type {object} */ wallet) => 'passkey' in wallet)) {
     passkey(setup, (/** @type {string} */ _key, /** @type {string} */ _name, /** @type {typeof prompts[0]} */ prompt) => prompts.push(prompt));
   }
   if (prompts.length === 0) return page;
@@ -66,10 +67,12 @@ async function vote() {
     page = await load(page.url).catch(() => page);
   }
   if (stateOf(page) !== 'counted') return location.assign(page.url);
-  location.replace(`${location.pathname}?receipt=${page.url.pathname.split('/').at(-1)}`);
+  location.replace(`${location.pathname}?receipt=${page.url.pathname.split('/').at(-1)}#vote`);
 }
 
 let isSending = false;
+// The back button can restore this page as it was left.
+addEventListener('pageshow', () => (status.textContent = ''));
 form.addEventListener('submit', async (event) => {
   if (event.submitter?.getAttribute('value') === 'transact') return;
   event.preventDefault();

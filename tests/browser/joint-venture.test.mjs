@@ -40,7 +40,7 @@ test('a Cosmos, an Ethereum and a passkey member decide with a club of fifty, an
   const [small, large] = [`${joe.group}/proposals/3`, `${bob.group}/proposals/2`];
 
   await sam.finds(small, 'Meat and bread');
-  await sam.sees(`pay 420.50 EUR to ${caterer.address}`, '79.50 EUR would be left', 'match the original proposal', /CES?T/);
+  await sam.sees('Pay €420.50 to this outside account', caterer.address, '€79.50 would be left', 'This is a decision of Barbecue Committee');
   await bob.open(small);
   await bob.votes('no', { reason: 'I would rather swim' });
   await sam.sees('no: 1', 'needs Yes from 3 more members');
@@ -51,14 +51,14 @@ test('a Cosmos, an Ethereum and a passkey member decide with a club of fifty, an
   await auditSent(joe, 'transaction');
   await joe.signs();
   await othersVote(site, small, [tony]);
-  await bob.finds(`${committee}/proposals/1`, 'counted on');
+  await bob.finds(`${committee}/proposals/1`, 'Counted ');
   if (!onWasmd) await audit(bob, { joint: bob.path, mirror: large, home: '/' });
 
   await othersVote(site, large, fifty.slice(0, 38));
-  await bob.finds(`${committee}/treasury`, 'Combined barbecue</a></td><td data-label="In"');
-  await bob.sees('79.50');
+  await bob.finds(`${committee}/treasury`, 'Balance €79.50');
+  await bob.sees(/Combined barbecue.*420\.50/s);
   await bob.press('Combined barbecue', 'Decision record');
-  await bob.sees('passed', 'Done');
+  await bob.sees('passed', 'Done', /CES?T/);
   const record = await (await fetch(`${site}${bob.path}.json`)).text();
   writeFileSync(`${home}/record.json`, record);
   assert.match(folkmoot('verify', 'record.json'), /: valid\n.*Combined barbecue/);

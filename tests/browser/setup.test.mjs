@@ -39,8 +39,10 @@ test('the first person fixes the address, makes a passkey, creates a group and v
   await audit(ann, { 'setup-founder': ann.path });
   await ann.press('Sign in', 'Create a passkey', 'Finish setup');
 
-  await ann.fill({ name: 'Corner Food Co-op', preset: 'Worker cooperative' });
-  await ann.press('Review summary');
+  for (const step of [{ name: 'Corner Food Co-op' }, { preset: 'Worker cooperative' }, { 'own-name': 'Ann' }]) {
+    await ann.fill(step);
+    await ann.press('Continue');
+  }
   await ann.sees('nobody gets that money');
   await ann.press('Create group');
   const { group } = ann;
@@ -49,6 +51,7 @@ test('the first person fixes the address, makes a passkey, creates a group and v
   await ann.open(`${group}/propose/statement`);
   await ann.proposes({ title: 'Open on Sundays' });
   await ann.votes('yes');
+  await ann.press('See my receipt');
   await ann.sees('Download signed receipt');
   await audit(ann, { 'signed-receipt': ann.path });
 

@@ -7,7 +7,7 @@ import { browser, watched } from './person.mjs';
 const RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 /** A theme changes only colours: all rules are run once in each theme and each language, and these in the other two pairs. */
 const OF_COLOUR = ['color-contrast', 'link-in-text-block'];
-const MAX_BYTES = 60_000;
+const MAX_BYTES = { first: 150_000, later: 30_000 };
 const SCREENSHOTS = fileURLToPath(new URL('../../../artifacts/screenshots', import.meta.url));
 
 /** The page as it is open: axe in both themes, and a window of 1280 pixels at 400 %, which has 320. */
@@ -21,11 +21,29 @@ async function check(page, name, language) {
     const found = await page.evaluate(async (runOnly) => {
       const { violations } = await axe.run({ runOnly, preload: false, resultTypes: ['violations'] });
       const sideways = document.documentElement.scrollWidth > innerWidth ? ['it scrolls sideways'] : [];
-      return [...violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`), ...sideways];
+      return [...violations.map(({ id, nodes }) => `${id}: ${nodes[0].html} ${nodes[0].failureSummary}`), ...sideways];
     }, isWhole ? RULES : OF_COLOUR);
     assert.deepEqual(found, [], `${name}, ${language}, ${colorScheme}`);
     if (isWhole) await page.screenshot({ path: `${SCREENSHOTS}/${name}-${language}.png`, fullPage: true });
   }
+}
+
+/**
+ * Checks the compressed size of the open page, and returns it in bytes: `first` with everything that it uses, and `later`
+ * without what came from the browser's cache. `isLater` says that this browser has seen another page of the site.
+ */
+export async function weigh(page, name, isLater) {
+  const bytes = await page.evaluate(async () => {
+    await document.fonts.ready;
+    const loaded = performance.getEntries().filter((one) => one.encodedBodySize && one.initiatorType !== 'xmlhttprequest');
+    const sum = (entries) => entries.reduce((total, one) => total + one.encodedBodySize, 0);
+    const hasFont = loaded.some((one) => one.name.endsWith('.woff2'));
+    return { hasFont, first: sum(loaded), later: sum(loaded.filter((one) => one.deliveryType !== 'cache')) };
+  });
+  assert.ok(bytes.hasFont, `${name} has no font`);
+  assert.ok(bytes.first <= MAX_BYTES.first, `${name}: ${bytes.first} bytes on a first visit`);
+  assert.ok(!isLater || bytes.later <= MAX_BYTES.later, `${name}: ${bytes.later} bytes as a later page`);
+  return bytes;
 }
 
 /** A page that answers a form, which is sent again for each language. Gives its Spanish text. */
@@ -52,11 +70,8 @@ export async function audit(person, pages) {
     for (const language of ['en', 'es']) {
       const page = views[language];
       assert.equal((await page.goto(path)).status(), name === 'missing' ? 404 : 200, path);
-      const [lang, bytes] = await page.evaluate(() => {
-        const loaded = performance.getEntries().filter((one) => one.initiatorType !== 'xmlhttprequest');
-        return [document.documentElement.lang, loaded.reduce((sum, one) => sum + (one.encodedBodySize ?? 0), 0)];
-      });
-      assert.ok(lang === language && bytes > 1_000 && bytes <= MAX_BYTES, `${name}: ${lang}, ${bytes} bytes`);
+      assert.equal(await page.getAttribute('html', 'lang'), language, name);
+      await weigh(page, name, path !== Object.values(pages)[0]);
       await check(page, name, language);
     }
     await views.plain.goto(path);

@@ -3,8 +3,10 @@ import assert from 'node:assert/strict';
 import { after } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
 import { chromium } from 'playwright-core';
+import { onScreen } from './screen.mjs';
 
 const PATIENCE = 90_000;
+export const VOTE = /^\s*Vote\s*$/;
 export const browser = await chromium.launch({ executablePath: process.env.CHROMIUM, args: ['--disable-gpu', '--disable-quic'] });
 
 /** What no page may ever do: ask another origin, break its own policy, throw, or open a dialog. */
@@ -28,8 +30,8 @@ export class Person {
   /** Links followed, fields filled in and buttons pressed. */
   steps = 0;
 
-  static async with(wallet, site) {
-    const context = await browser.newContext({ baseURL: site, timezoneId: 'Europe/Madrid', reducedMotion: 'reduce' });
+  static async with(wallet, site, device = {}) {
+    const context = await browser.newContext({ baseURL: site, timezoneId: 'Europe/Madrid', reducedMotion: 'reduce', ...device });
     const person = Object.assign(new Person(), { wallet, site, context, page: await watched(context, site) });
     await wallet.install(context, person.page);
     await person.open('/wallet');
@@ -57,10 +59,23 @@ export class Person {
     await this.page.goto(path);
   }
 
-  /** Presses Tab until the focus is there. Further presses are swallowed, so that they can be sent in bursts. */
+  /** Moves the focus to the first visible match. If there is none, opens the folds around the first match. */
   async reach(locator) {
+    await locator.first().waitFor({ state: 'attached' }).catch(async (error) => assert.fail(`${error.message}\n${await this.text()}`));
+    const visible = locator.filter({ visible: true });
+    while ((await visible.count()) === 0) {
+      const folded = locator.first().locator('xpath=ancestor::details[not(@open)]/summary');
+      assert.ok(await folded.count(), `${locator} is hidden`);
+      await this.tabTo(folded);
+      await this.page.keyboard.press('Enter');
+    }
+    return this.tabTo(visible);
+  }
+
+  /** Presses Tab until the focus is there. Further presses are swallowed, so that they can be sent in bursts. */
+  async tabTo(locator) {
     this.steps += 1;
-    const target = await locator.first().elementHandle().catch(async (error) => assert.fail(`${error.message}\n${await this.text()}`));
+    const target = await locator.first().elementHandle();
     await target.evaluate((it) => void (it.onkeydown = (event) => event.key !== 'Tab'));
     for (let burst = 0; burst < 60; burst += 1) {
       if (await target.evaluate((it) => it === document.activeElement && !(it.onkeydown = null))) return target;
@@ -83,6 +98,13 @@ export class Person {
     await this.page.keyboard.press('Enter');
   }
 
+  /** Touches something on a phone's screen, without scrolling. */
+  async taps(locator) {
+    this.steps += 1;
+    const { x, y } = await onScreen(locator);
+    await this.page.touchscreen.tap(x, y);
+  }
+
   control(name) {
     return this.page.locator('a, button, summary').filter({ hasText: name });
   }
@@ -94,7 +116,7 @@ export class Person {
       const fields = this.page.locator(`[name="${name}"]:not([type=hidden])`);
       const { type, at, wanted } = await fields.evaluateAll((all, value) => {
         const options = [...(all[0].options ?? all)];
-        const wanted = options.findIndex((one) => one.value === value || (one.label ?? one.labels[0].textContent).trim().startsWith(value));
+        const wanted = options.findIndex((one) => one.value === value || (one.label ?? one.labels[0]?.textContent ?? '').trim().startsWith(value));
         return { type: all[0].type, wanted, at: Math.max(0, options.findIndex((one) => one.checked || one.selected)) };
       }, value);
       await this.reach(fields.nth(type === 'radio' ? at : 0));
@@ -163,8 +185,10 @@ export class Person {
   /** On the proposal that is open. */
   async votes(choice, more = {}) {
     await this.fill({ choice, ...more });
-    await this.press('Review vote');
-    await this.signs();
+    await this.press(VOTE);
+    // A passkey signs in place. A wallet signs on a page of its own.
+    if (this.wallet.sign) await this.signs();
+    else await this.sees(`Your vote: ${choice}.`, 'See my receipt');
   }
 
   /** On the proposal that their home page asks them about. */

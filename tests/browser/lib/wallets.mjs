@@ -66,11 +66,15 @@ export async function cosmos(name, label = 'Keplr') {
 
 /** Chromium's virtual authenticator. It has an address once a page has created the passkey. */
 export function passkey(name) {
-  async function install(context, page) {
+  const wallet = { name, label: 'my passkey', prompts: 0 };
+  wallet.install = async (context, page) => {
     const devtools = await context.newCDPSession(page);
     const options = { protocol: 'ctap2', transport: 'internal', hasResidentKey: true, hasUserVerification: true, isUserVerified: true };
     await devtools.send('WebAuthn.enable');
-    await devtools.send('WebAuthn.addVirtualAuthenticator', { options });
-  }
-  return { name, label: 'my passkey', install };
+    const id = await devtools.send('WebAuthn.addVirtualAuthenticator', { options });
+    devtools.on('WebAuthn.credentialAsserted', () => (wallet.prompts += 1));
+    // Browsers report a failed verification and a cancelled prompt with the same error.
+    wallet.confirms = (isUserVerified) => devtools.send('WebAuthn.setUserVerified', { ...id, isUserVerified });
+  };
+  return wallet;
 }

@@ -30,6 +30,14 @@ async function does(person, path, button, values = {}) {
   return here(person);
 }
 
+const BOOK = /^\s*Book\s*$/;
+
+/** Chooses the first hour in the open calendar that has such a name. */
+async function choosesTime(person, name) {
+  await person.reach(person.page.locator('.week').getByRole('link', { name }));
+  await Promise.all([person.page.waitForEvent('load'), person.page.keyboard.press('Enter')]);
+}
+
 async function decides(person, path) {
   await does(person, path, 'Put to a vote');
   await person.signs();
@@ -44,7 +52,7 @@ test('an exchange is proposed, voted on by both, executed and paid', async () =>
   const path = await does(baker, baker.path, 'Propose an exchange', { 'what-for': HOSTILE, 'first-day': '2026-09-01', 'last-day': '2026-09-03', money: '45.50' });
   await decides(baker, path);
   await joiner.open(path);
-  await joiner.sees('awaiting vote', HOSTILE, '45.50 EUR');
+  await joiner.sees('awaiting vote', HOSTILE, '€45.50');
   if (!postgres) await audit(joiner, { 'commons-deciding': path });
   await decides(joiner, path);
   await both((person) => does(person, path, 'Confirm the next step'));
@@ -58,24 +66,47 @@ test('an exchange is proposed, voted on by both, executed and paid', async () =>
   await assert.rejects(status('Farm 4'), /there is no/);
 });
 
+test("another cooperative's resource is booked from the home page in five steps, without a refusal", async (t) => {
+  await baker.open('/');
+  const [{ steps }, refusals] = [baker, []];
+  const note = (response) => response.status() >= 400 && refusals.push(response.url());
+  baker.page.on('response', note);
+  await baker.press('Shared resources', 'Electric van');
+  await choosesTime(baker, /, 10(:00)? am$/);
+  await baker.press('2 hours');
+  await baker.sees(/2 hours\s*€25/);
+  await baker.press(BOOK);
+  await baker.sees('Booking confirmed', 'Add to calendar');
+  baker.page.off('response', note);
+  t.diagnostic(`${baker.steps - steps} steps`);
+  assert.deepEqual(refusals, []);
+  assert.ok(baker.steps - steps <= 5, `${baker.steps - steps} steps`);
+});
+
 test('a resource is offered, found, booked once, handed over and returned', async () => {
   const lathe = await does(joiner, '/commons/offer', 'Save resource', { name: 'Lathe', 'resource-type': 'machine', description: HOSTILE, access: 'on_request', rate: '4', 'open-on': 'weekdays' });
   await baker.open('/commons/find?sought=lath');
   await baker.press('Lathe');
-  await baker.press('09:00–17:00');
-  const begins = await baker.page.inputValue('[name=begins]');
-  const time = { begins, ends: begins.replace('T09', 'T11') };
-  const booking = await does(baker, baker.path, 'Book', { ends: time.ends });
-  await baker.sees('held', '8.00 EUR');
-  await does(joiner, lathe, 'Book', time);
-  await joiner.sees('That time is taken', '11:00–17:00');
-  assert.match(await auditSent(joiner, 'commons-taken'), /Lathe.*09:00:00 CEST.*lista de espera/);
+  await choosesTime(baker, /, 9(:00)? am$/);
+  const begins = await baker.page.inputValue('#book [name=begins]');
+  await baker.press('2 hours');
+  await baker.sees(/2 hours\s*€8/);
+  await joiner.open(baker.path);
+  await baker.press(BOOK);
+  const booking = here(baker);
+  await baker.sees('Waiting for Workshop to confirm', '€8');
+  await joiner.press(BOOK);
+  await joiner.sees('That time is taken');
+  const free = await joiner.page.locator('.week a').evaluateAll((links) => links.map((link) => new URL(link.href).searchParams.get('begins')));
+  assert.deepEqual(['09', '10', '11'].map((hour) => free.includes(begins.replace('T09', `T${hour}`))), [false, false, true]);
+  assert.match(await auditSent(joiner, 'commons-taken'), /Lathe.*lista de espera/s);
   await does(joiner, booking, 'Confirm booking');
-  assert.match(await (await baker.context.request.get('/commons/bookings.ics')).text(), /DTSTART:\d+T070000Z\r\nDTEND:\d+T090000Z\r\nSTATUS:CONFIRMED\r\nSUMMARY:Lathe/);
+  const events = (await (await baker.context.request.get('/commons/bookings.ics')).text()).split('BEGIN:VEVENT');
+  for (const line of [/DTSTART:\d+T070000Z/, /DTEND:\d+T090000Z/, /STATUS:CONFIRMED/]) assert.match(events.find((one) => one.includes('SUMMARY:Lathe')), line);
   await baker.forward(3);
   for (const button of ['Confirm the hand-over', 'Confirm the return']) await both((person) => does(person, booking, button));
   await baker.press('Costs');
-  await baker.sees(/Still to pay.*Lathe.*8\.00 EUR/s);
+  await baker.sees(/Still to pay.*Lathe.*€8/s);
   Object.assign(pages, { 'commons-resource': lathe, 'commons-booking': booking });
 });
 
@@ -101,9 +132,9 @@ test('labour is recorded, disputed and confirmed, an investment proposed, and a 
   pages['commons-dispute'] = here(joiner);
   await aside(joiner, 'Withdraw', 'Confirm withdrawal');
   await does(joiner, work, 'Confirm this work');
-  await joiner.sees(/Status\s*confirmed/);
+  await joiner.sees(/confirmed\s*Labour/);
   await does(baker, '/commons/investments', 'Propose the investment', { name: 'A mill', tranches: '100\n50.50' });
-  await baker.sees('150.50 EUR', 'awaiting vote');
+  await baker.sees('€150.50', 'awaiting vote');
   await does(baker, '/commons/profile', 'Save', { skills: 'Sourdough' });
   await baker.finds('/commons/profile', 'Sourdough');
   await aside(baker, 'Delete email address', 'Delete permanently');

@@ -1,8 +1,9 @@
 // From the demo's address to a first vote, in a browser that has no passkey.
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { audit, auditSent } from './lib/audit.mjs';
-import { browser, Person, watched } from './lib/person.mjs';
+import { audit, auditSent, weigh } from './lib/audit.mjs';
+import { browser, Person, VOTE, watched } from './lib/person.mjs';
+import { PHONE, onScreen } from './lib/screen.mjs';
 import { demo } from './lib/site.mjs';
 
 const site = await demo('joint-venture');
@@ -22,27 +23,39 @@ async function visitor(options = {}) {
  * Enters the demo and votes yes, with one click for each step. Returns the number of steps.
  * @param {Person} person
  * @param {string} title
+ * @param {(name: string) => Promise<void>} inspect Called on each page before the vote.
  */
-async function firstVote({ page }, title) {
-  const steps = [
-    page.getByRole('button', { name: 'Try the demo' }),
-    page.getByRole('link', { name: title }).first(),
-    page.locator('[name=choice][value=yes]'),
-    page.locator('form:has([name=choice]) button').first(),
-  ];
-  for (const step of steps) await step.click();
-  return steps.length;
+async function firstVote(person, title, inspect) {
+  const { page } = person;
+  await inspect('landing');
+  await person.clicks(page.getByRole('button', { name: 'Try the demo' }));
+  await person.sees(title);
+  await inspect('home');
+  await person.clicks(page.getByRole('link', { name: title }).first());
+  await person.sees('If it passes');
+  await inspect('proposal');
+  const [yes, button] = [page.locator('label:has([value=yes])'), page.getByRole('button', { name: VOTE })];
+  for (const locator of [page.locator('.effects .lead'), yes, button]) await onScreen(locator);
+  await person.clicks(yes);
+  await person.clicks(button);
+  await person.sees(/Your vote: yes|Your vote is counted|Counting your vote/);
+  return person.steps;
 }
 
 for (const [who, title, options] of [
-  ['the first visitor', 'Buy a shared electric van', {}],
-  ['a second visitor, on a phone without JavaScript,', 'Build a shared cold store', { javaScriptEnabled: false, viewport: { width: 390, height: 780 } }],
+  ['the first visitor', 'Buy a shared electric van', PHONE],
+  ['a second visitor, without JavaScript,', 'Build a shared cold store', { ...PHONE, javaScriptEnabled: false }],
 ]) {
-  test(`${who} decides a joint purchase in four steps`, async (t) => {
+  test(`${who} decides a joint purchase on a phone in four steps`, async (t) => {
     const person = await visitor(options);
     const network = await person.page.getByRole('link', { name: 'Valley Co-op Network' }).getAttribute('href');
-    const steps = await firstVote(person, title);
+    const steps = await firstVote(person, title, async (name) => {
+      await person.page.waitForLoadState();
+      const { first, later } = await weigh(person.page, name, name !== 'landing');
+      t.diagnostic(`${name}: ${later} bytes, or ${first} as a first visit`);
+    });
     t.diagnostic(`${steps} steps`);
+    assert.ok(steps <= 4, `${steps} steps`);
     const isPaid = async () => {
       const rows = await (await person.context.request.get(`${network}/proposals?table=proposals&format=csv`)).text();
       return rows.split('\n').some((row) => row.includes(title) && row.includes('done'));

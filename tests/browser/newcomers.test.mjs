@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { audit, auditSent } from './lib/audit.mjs';
-import { Person, othersVote } from './lib/person.mjs';
+import { Person, VOTE, othersVote } from './lib/person.mjs';
 import { demo, inDays } from './lib/site.mjs';
 import { cosmos, ethereum, passkey } from './lib/wallets.mjs';
 
@@ -23,14 +23,15 @@ test('a visitor without a wallet votes, and is found again by their passkey', as
   const { path, group, steps } = vera;
   await vera.votes('yes');
   t.diagnostic(`a vote takes ${vera.steps - steps} steps, the first one ${vera.steps} from nothing`);
+  await vera.press('See my receipt');
   const receipt = vera.path;
   await vera.finds(path, 'Done');
   await vera.signsOut();
   await vera.open('/wallet');
   await vera.press('Sign in with a passkey');
-  await vera.sees('Decided since your last visit', 'Member 3 (Vera)');
+  await vera.sees('Recently decided', 'Hello, Vera');
   await vera.press('Mark as read');
-  assert.doesNotMatch(await vera.text(), /Decided since/);
+  assert.doesNotMatch(await vera.text(), /Recently decided/);
   await vera.open(`${group}/do/delegate`);
   await vera.sends({ seat: 'Ana', until: inDays(90) });
   await audit(vera, { receipt, delegations: `${group}/delegations`, wallet: '/wallet', account: '/account', playground: '/playground', preferences: '/preferences', missing: '/nothing' });
@@ -40,7 +41,7 @@ test('each trouble with a wallet has its sentence, and nothing is lost', async (
   const eve = await guest(ethereum('Eve'));
   const { path, group } = eve;
   await eve.fill({ choice: 'no', reason: 'We have a pond' });
-  await eve.press('Review vote');
+  await eve.press(VOTE);
   await audit(eve, { sign: eve.path });
   const troubles = [
     [{ error: { code: 4001 } }, 'request was cancelled'],
@@ -77,7 +78,7 @@ test('each trouble with a wallet has its sentence, and nothing is lost', async (
   await phone.fill({ wallet: leo.wallet.address });
   await phone.press('Use this address');
   await phone.fill({ choice: 'yes' });
-  await phone.press('Review vote');
+  await phone.press(VOTE);
   await phone.sees('find that wallet');
   await phone.push('Sign another way');
   await leo.open(await phone.page.locator('.qr + p a').innerText());
@@ -153,11 +154,11 @@ test('an office goes round, and a round is shared', async () => {
   await ann.founds('Bridge Group', 'association', [ann.wallet, ethereum('Ben')]);
   const { group } = ann;
   await ann.press('Roles', 'Pass the role to the next', 'Confirm');
-  await ann.sees(/chair\s*Ann \(1\)/);
+  await ann.sees(/chair(?:(?!secretary)[^])*Ann\s*(Since|Until)/);
   await ann.forward(92);
   await ann.open(`${group}/roles`);
   await ann.press('Pass the role to the next', 'Confirm');
-  await ann.sees(/chair\s*Ben \(2\)/);
+  await ann.sees(/chair(?:(?!secretary)[^])*Ben\s*(Since|Until)/);
   await ann.press('Discussion');
   await ann.fill({ question: 'How was your month?' });
   await ann.press('Start a sharing round');
@@ -168,7 +169,7 @@ test('an office goes round, and a round is shared', async () => {
   await audit(ann, { roles: `${group}/roles`, talk: `${group}/talk`, round: ann.path, 'my-words': '/my-words' });
 
   await ann.open(`${group}/propose`);
-  await ann.press('Pay an invoice');
+  await ann.press(/^Pay an invoice$/);
   await ann.fill({ to: ann.wallet.address, amount: '5', 'payee-name': 'The card shop' });
   await ann.press('Share as a draft');
   await ann.sees('Payee: The card shop', 'Invoice number');

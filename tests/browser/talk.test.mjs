@@ -12,10 +12,10 @@ const site = await demo('joint-venture');
 
 test("the story's amounts have the name of their currency", async () => {
   const read = async (path) => (await fetch(site + path)).text();
-  const groups = new Set((await read('/')).match(/\/groups\/\w+/g));
+  const groups = new Set((await read('/groups')).match(/\/groups\/\w+/g));
   const pages = await Promise.all([...groups].flatMap((group) => ['', '/treasury', '/proposals/1'].map((page) => read(group + page))));
   assert.doesNotMatch(pages.join(), /ustake/);
-  assert.match(pages.join(), /\b2,?600 EUR/);
+  assert.match(pages.join(), /€2,600\b/);
 });
 
 test('a file is attached, a poll and an election lead to proposals, and a budget is shown', async () => {

@@ -9,6 +9,11 @@ import { cosmos, ethereum } from './lib/wallets.mjs';
 
 const site = await demo('joint-venture');
 
+function kindsIn(file, row) {
+  const table = readFileSync(new URL(`../../relayer/pages/src/forms/${file}`, import.meta.url), 'utf8');
+  return [...table.matchAll(row)].map(([, kind]) => kind);
+}
+
 test("a house's year in twenty steps", async (t) => {
   const [hana, ada] = await Promise.all([await cosmos('Hana'), ethereum('Ada')].map((one) => Person.with(one, site)));
   const [ivo, ben, builder] = [ethereum('Ivo'), ethereum('Ben'), await cosmos('the builder')];
@@ -74,7 +79,7 @@ test("a house's year in twenty steps", async (t) => {
     await ada.finds(budget, 'Write a new version');
     await ada.press('Write a new version', 'Propose a payment');
     await ada.proposes({ to: builder.address, amount: '2000', cycle: '1' });
-    await ada.sees('Before: pay 3000', 'After: pay 2000', 'about an earlier version');
+    await ada.sees('Before: pay €3,000', 'After: pay €2,000', 'about an earlier version');
     await othersVote(site, budget, voters.get(ada), 'yes', 2);
   });
   await step('a concern makes its review longer', async () => {
@@ -120,7 +125,11 @@ test("a house's year in twenty steps", async (t) => {
 
   // All forms are made of the same fields. Each is there in both languages, and takes garbage without harm.
   await ada.open(`${cell}/propose`);
-  const forms = await ada.page.locator('main a').evaluateAll((links) => links.map((link) => link.href));
+  // The menu leaves out kinds that don't apply to the group, and their forms still open.
+  const offered = await ada.page.locator('main a[href*="/propose/"]').evaluateAll((links) => links.map((link) => link.href));
+  const proposals = kindsIn('actions.rs', /^ {8}\("([\w-]+)", /gm).map((kind) => `${site}${cell}/propose/${kind}`);
+  assert.ok(offered.length > 0 && offered.every((url) => proposals.some((one) => one === url.split('?')[0])), `${offered}`);
+  const forms = [...new Set([...offered, ...proposals])];
   const acts = 'withdraw resolve withdraw-concern undelegate nominate object-nomination resign spend-allowance take-stake pay-out keep-pay-out drop-wallet keep-wallet';
   for (const url of [...forms, ...acts.split(' ').map((act) => `${site}${cell}/do/${act}`)]) {
     const headers = { cookie: `folkmoot-csrf=token; folkmoot-wallet=${ada.wallet.address}` };
@@ -131,8 +140,7 @@ test("a house's year in twenty steps", async (t) => {
   }
 
   // No page lists all that a seat can do, so the kinds are read from their table.
-  const table = readFileSync(new URL('../../relayer/pages/src/forms/direct.rs', import.meta.url), 'utf8');
-  const kinds = [...table.matchAll(/^ {4}\("([\w-]+)", /gm)].map(([, kind]) => kind);
+  const kinds = kindsIn('direct.rs', /^ {4}\("([\w-]+)", /gm);
   assert.ok(acts.split(' ').every((act) => kinds.includes(act)));
   const others = ['propose/reword?amends=1', ...[...kinds, 'contribute', 'stake'].map((kind) => `do/${kind}`)];
   await ada.open(`${cell}/talk`);

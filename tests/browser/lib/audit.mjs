@@ -10,8 +10,19 @@ const OF_COLOUR = ['color-contrast', 'link-in-text-block'];
 const MAX_BYTES = { first: 150_000, later: 30_000 };
 const SCREENSHOTS = fileURLToPath(new URL('../../../artifacts/screenshots', import.meta.url));
 
+/** Between them, the two languages show a phone and a laptop in both themes. */
+async function photograph(page, name, language) {
+  for (const [device, width, height] of [['phone', 390, 780], ['laptop', 1280, 800]]) {
+    const colorScheme = (language === 'en') === (device === 'laptop') ? 'light' : 'dark';
+    await page.emulateMedia({ colorScheme });
+    await page.setViewportSize({ width, height });
+    await page.screenshot({ path: `${SCREENSHOTS}/${name}-${device}-${colorScheme}-${language}.png`, fullPage: true });
+  }
+}
+
 /** The page as it is open: axe in both themes, and a window of 1280 pixels at 400 %, which has 320. */
 async function check(page, name, language) {
+  await photograph(page, name, language);
   await page.evaluate(() => document.querySelectorAll('details').forEach((one) => (one.open = true)));
   await page.evaluate(axe.source);
   for (const [colorScheme, width] of [['dark', 320], ['light', 1280]]) {
@@ -24,7 +35,6 @@ async function check(page, name, language) {
       return [...violations.map(({ id, nodes }) => `${id}: ${nodes[0].html} ${nodes[0].failureSummary}`), ...sideways];
     }, isWhole ? RULES : OF_COLOUR);
     assert.deepEqual(found, [], `${name}, ${language}, ${colorScheme}`);
-    if (isWhole) await page.screenshot({ path: `${SCREENSHOTS}/${name}-${language}.png`, fullPage: true });
   }
 }
 

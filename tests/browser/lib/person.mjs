@@ -98,6 +98,11 @@ export class Person {
     await this.page.keyboard.press('Enter');
   }
 
+  async clicks(locator) {
+    this.steps += 1;
+    await locator.click();
+  }
+
   /** Touches something on a phone's screen, without scrolling. */
   async taps(locator) {
     this.steps += 1;

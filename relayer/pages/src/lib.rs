@@ -1,8 +1,8 @@
 //! The server-rendered web app, in which members read proposals, discuss them and vote.
 //!
 //! Pages read the journal's [`Model`](folkmoot_journal::Model), never a node, and pass signed messages to an
-//! [`Intake`]. A page is a function from a request to blocks (`views/`). Blocks become HTML in one place (`ui/` and
-//! `templates/`), so text that members wrote is always escaped. Every page works without JavaScript.
+//! [`Intake`]. A page is a function from a request to a screen: a typed view model (`views/`) with a template of its
+//! own (`templates/screens/`). Templates escape all text that members wrote. Every page works without JavaScript.
 
 mod assets;
 mod commons;

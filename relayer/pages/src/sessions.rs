@@ -18,7 +18,7 @@ const ACCOUNT_LIFETIME: Seconds = Seconds::hours(1);
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Session {
-    /// A one-hour session that an earlier release stored.
+    /// A wallet without a device: a session that an earlier release stored, or the reader of a mail or a feed.
     Wallet(String),
     Device(Device),
     /// An account at the identity provider that was configured with this issuer.

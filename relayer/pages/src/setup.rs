@@ -10,7 +10,7 @@ use crate::host::{Host, MailSettings};
 use crate::notifications::{Mail, MailError};
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
-use crate::ui::{Control, Form, Page};
+use crate::ui::{Buttons, Control, Form, FormScreen, Notice, Page};
 
 /// The longest mail setting, in bytes.
 const MAX_SETTING: usize = 500;
@@ -43,16 +43,15 @@ pub(crate) fn address(req: &RequestContext) -> Reply {
             Ok(()) => {
                 // Show a link instead of redirecting, because the address may need a proxy that isn't set up yet.
                 let next = format!("{url}/setup/{}/founder", req.segment("token"));
-                page.text(say!(words, "setup-saved", url = url));
-                page.buttons([req.link("setup-continue", next)]);
-                page.say("setup-unreachable");
+                page.success(say!(words, "setup-saved", url = url));
+                let next = Buttons::new([req.link("setup-continue", next)]);
+                page.notice(Notice::Prompt(req.t("setup-unreachable"), next, None));
                 return page.finish();
             }
             Err(reason) => page.refusal(&refused(reason)),
         }
     }
-    page.say("setup-address");
-    page.form(form);
+    (FormScreen::new(form).intro([req.t("setup-address")])).show_on(&mut page);
     page.finish()
 }
 
@@ -78,14 +77,15 @@ pub(crate) async fn founder(req: &RequestContext) -> Reply {
         return Ok(Answer::redirect(format!("/setup/{token}")));
     }
     let mut page = Page::named(req, "setup");
-    page.say("setup-founder");
-    if let Some(wallet) = require_sign_in(&mut page).await {
-        let form = Form::new(req, "finish-setup");
-        if form.is_sent() {
-            let finished = host.finish_setup(token, wallet).map_err(refused);
-            page.attempt(finished.map(|()| Answer::redirect("/found/group")));
-        }
-        page.form(form);
+    let Some(wallet) = require_sign_in(&mut page).await else {
+        page.lead = Some(req.t("setup-founder"));
+        return page.finish();
+    };
+    let form = Form::new(req, "finish-setup");
+    if form.is_sent() {
+        let finished = host.finish_setup(token, wallet).map_err(refused);
+        page.attempt(finished.map(|()| Answer::redirect("/found/group")));
     }
+    (FormScreen::new(form).intro([req.t("setup-founder")])).show_on(&mut page);
     page.finish()
 }

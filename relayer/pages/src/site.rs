@@ -12,7 +12,7 @@ use folkmoot_words::Denomination;
 use tokio::sync::{Mutex, mpsc, oneshot, watch};
 
 use crate::database::{Database, DatabaseError};
-use crate::discussion::anchor_older_posts;
+use crate::discussion::{LogoCache, anchor_older_posts};
 use crate::host::Host;
 use crate::intake::Intake;
 use crate::notifications::{Mail, Retries, StreamLimits};
@@ -100,6 +100,7 @@ pub(crate) struct Site {
     /// Sessions, signing requests and planned groups.
     pub(crate) tokens: Tokens,
     pub(crate) db: Database,
+    pub(crate) logos: Arc<LogoCache>,
     /// Read once: a restore needs the site to be stopped.
     pub(crate) restores: Vec<Restore>,
     pub(crate) streams: StreamLimits,
@@ -141,11 +142,15 @@ impl Pages {
     ) -> Result<Self, DatabaseError> {
         let db = Database::open(database).await?;
         let restores = restores::read(&db).await;
+        let logos = Arc::<LogoCache>::default();
+        // If this fails, the first request tries again.
+        drop(logos.refresh(&db).await);
         tokio::spawn(anchor_older_posts(db.clone(), model.clone()));
         Ok(Self(Arc::new(Site {
             restores: restores.map_err(DatabaseError::at(db.source()))?,
             tokens: Tokens::new(db.clone()),
             db,
+            logos,
             streams: StreamLimits::new(settings.max_streams),
             renderer: Renderer::new(),
             mail_retries: Mutex::default(),

@@ -89,11 +89,22 @@ impl Browser {
     }
 
     pub async fn attach_with(&mut self, csrf: &str, name: &str, content: &str) -> &mut Self {
+        self.upload(&[("csrf", csrf)], name, content).await
+    }
+
+    /// Uploads a file with these other fields, which must include the CSRF token.
+    pub async fn upload(
+        &mut self,
+        fields: &[(&str, &str)],
+        name: &str,
+        content: &str,
+    ) -> &mut Self {
         let file = format!("\"file\"; filename=\"{name}\"\r\nContent-Type: text/html");
-        let parts =
-            [("\"form\"", "attach"), ("\"csrf\"", csrf), (&file, content)].map(|(head, value)| {
-                format!("--cut\r\nContent-Disposition: form-data; name={head}\r\n\r\n{value}\r\n")
-            });
+        let fields = [&[("form", "attach")], fields].concat().into_iter();
+        let parts = fields.map(|(name, value)| (format!("\"{name}\""), value));
+        let parts = Vec::from_iter(parts.chain([(file, content)]).map(|(head, value)| {
+            format!("--cut\r\nContent-Disposition: form-data; name={head}\r\n\r\n{value}\r\n")
+        }));
         let request = self.http.post(format!("{}{}", self.origin, self.path));
         let request = request.header("content-type", "multipart/form-data; boundary=cut");
         self.follow(request.body(parts.concat() + "--cut--\r\n"))
@@ -116,7 +127,7 @@ impl Browser {
                     .skip(1)
                     .map(|rest| between(rest, "", "\""))
             };
-            next.extend(all("<a href=\"").map(|link| link.replace("&#38;", "&")));
+            next.extend(all(" href=\"").map(|link| link.replace("&#38;", "&")));
             for form in all("name=\"form\" value=\"") {
                 self.path.clone_from(&link);
                 assert!(self.send(form, &[]).await.status < 500, "{form} at {link}");
@@ -159,13 +170,18 @@ impl Browser {
         }
     }
 
+    /// Returns the exact text that the current page asks to sign.
+    pub fn text_to_sign(&self) -> String {
+        let shown = between(&self.html, "<pre lang=\"en\">", "</pre>").to_owned();
+        "\"'<>&".chars().fold(shown, |text, sign| {
+            text.replace(&format!("&#{};", sign as u32), &sign.to_string())
+        })
+    }
+
     /// Signs the text on the current page with the wallet of `name`.
     pub fn signature_of(&self, name: &str) -> String {
-        let shown = between(&self.html, "<pre lang=\"en\">", "</pre>").to_owned();
-        let text = "\"'<>&".chars().fold(shown, |text, sign| {
-            text.replace(&format!("&#{};", sign as u32), &sign.to_string())
-        });
-        hex::encode(ethereum(name).sign_digest(&eip191_digest(&text)).unwrap())
+        let digest = eip191_digest(&self.text_to_sign());
+        hex::encode(ethereum(name).sign_digest(&digest).unwrap())
     }
 
     pub async fn sign(&mut self) -> &mut Self {
@@ -182,11 +198,19 @@ impl Browser {
             .await
     }
 
+    /// Checks that the page's main content doesn't contain `text`.
+    #[track_caller]
+    pub fn lacks(&mut self, text: &str) -> &mut Self {
+        let main = self.html.split("<main").last().unwrap();
+        assert!(!main.contains(text), "{} has {text:?}: {main}", self.path);
+        self
+    }
+
     #[track_caller]
     pub fn shows(&mut self, status: u16, text: &str) -> &mut Self {
         assert!(
             self.status == status && self.html.contains(text),
-            "{} {}: {}",
+            "expected {status} {text:?}, got {} {}: {}",
             self.status,
             self.path,
             self.html.split("<main").last().unwrap()

@@ -72,9 +72,14 @@ fn each_visitor_has_the_deciding_vote_in_a_joint_decision() {
     assert!(maya.open(&discussion).html.contains("five-year warranty"));
 
     for (visitor, title, choice, status) in [
-        (&mut jonas, "Build a shared cold store", "yes", "done"),
+        (&mut jonas, "Build a shared cold store", "yes", "executed"),
         (&mut maya, VAN, "no", "rejected"),
-        (&mut amara, "Plant a field of heritage wheat", "yes", "done"),
+        (
+            &mut amara,
+            "Plant a field of heritage wheat",
+            "yes",
+            "executed",
+        ),
     ] {
         await_status(visitor, NETWORK, title, "open");
         vote(visitor, title, choice);
@@ -92,7 +97,7 @@ fn each_visitor_has_the_deciding_vote_in_a_joint_decision() {
     let mut sofia = demo.enter();
     vote(&mut sofia, COOLER, "yes");
     vote(&mut sofia, "Start a weekly veg box", "yes");
-    await_status(&mut sofia, NETWORK, "Start a weekly veg box", "done");
+    await_status(&mut sofia, NETWORK, "Start a weekly veg box", "executed");
 }
 
 #[test]
@@ -100,5 +105,5 @@ fn a_visitor_of_another_story_gets_a_new_key_and_a_seat() {
     let demo = Demo::start("fellowship");
     let mut visitor = demo.enter();
     vote(&mut visitor, "A rain barrel", "yes");
-    await_status(&mut visitor, "Garden 1", "A rain barrel", "done");
+    await_status(&mut visitor, "Garden 1", "A rain barrel", "executed");
 }

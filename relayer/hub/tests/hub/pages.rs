@@ -66,8 +66,9 @@ async fn each_link_of_the_commons_leads_to_a_page_and_an_admin_gives_a_role_ther
         .await
         .shows(200, "Bus");
     // The calendar omits the booked hour.
-    hand.shows(200, &hour(9).start.format(">00:00–%R<").to_string())
-        .shows(200, &hour(9).end.format(">%R–24:00<").to_string());
+    let begins = |nth| hour(nth).start.format("begins=%FT%H%%3A%M").to_string();
+    hand.open(&format!("/commons/{van}?{}", begins(8))).await;
+    hand.shows(200, &begins(10)).lacks(&begins(9));
     let pages = hand.crawl("/commons").await;
     assert!(pages > 25, "{pages}");
 }
@@ -95,12 +96,12 @@ async fn a_proposal_shows_its_terms_to_members_and_warns_when_they_are_off() {
     hand.open(&path)
         .await
         .shows(200, "Read them before you vote");
-    assert!(!hand.html.contains("30.00"));
+    hand.lacks("€30");
     hand.sign_in("/commons")
         .await
         .open(&path)
         .await
-        .shows(200, "30.00 EUR")
+        .shows(200, "€30")
         .shows(200, "Press");
     cluster
         .record(0, "withdrawn", Some(id), json!({}))
@@ -369,4 +370,83 @@ async fn the_network_page_shows_the_charters_rule_and_not_the_registered_model()
     let row = between(&hand.html, "couriers.example", "</tr>");
     assert!(row.contains("including abstentions"), "{row}");
     assert!(!row.contains("Consensus"), "{row}");
+}
+
+#[tokio::test]
+async fn editing_a_resource_shows_its_saved_hours_and_notices_another_edit() {
+    let cluster = Cluster::of(2, 1, |config| {
+        let admin = harness::builders::ethereum("bakery's hand").address();
+        config.commons.as_mut().unwrap().admins = vec![admin];
+    })
+    .await;
+    let mut owner = Browser::of(cluster.relay(0), "bakery's hand").await;
+    let hall = |key, days, opens, closes, seen| {
+        [
+            ("key", key),
+            ("name", "Hall"),
+            ("resource-type", "room"),
+            ("access", "open"),
+            ("rate", "0"),
+            ("per", "hour"),
+            ("late-hours", "0"),
+            ("late-fee", "0"),
+            ("open-on", days),
+            ("opens", opens),
+            ("closes", closes),
+            ("seen-version", seen),
+        ]
+    };
+    let form = "resource_registered";
+    let actor = cluster.caller(0, "bakery's hand").actor.unwrap();
+    owner
+        .sign_in(&format!("/commons/{}", actor.member.unwrap()))
+        .await;
+    let role = [("key", "0"), ("given", "coordinator")];
+    owner
+        .send("member_roles_assigned", &role)
+        .await
+        .open("/commons/offer")
+        .await;
+    owner
+        .send(form, &hall("1", "", "18:00", "22:00", ""))
+        .await
+        .shows(422, "Choose the days");
+    owner
+        .send(form, &hall("1", "weekdays", "18:00", "22:00", ""))
+        .await;
+    let edit = owner.path.replace("?recorded=yes", "/revise");
+    owner.open(&edit).await;
+    for saved in ["\"weekdays\" selected", "\"18:00\"", "\"22:00\""] {
+        owner.shows(200, saved);
+    }
+    let seen = between(&owner.html, "\"seen-version\" value=\"", "\"").to_owned();
+    owner
+        .send(form, &hall("2", "", "18:00", "23:00", &seen))
+        .await;
+    owner
+        .open(&edit)
+        .await
+        .shows(200, "\"weekdays\" selected")
+        .shows(200, "\"23:00\"");
+    owner
+        .send(form, &hall("3", "daily", "18:00", "22:00", &seen))
+        .await
+        .shows(412, "changed since you opened it");
+}
+
+#[tokio::test]
+async fn home_lists_a_request_for_help_that_the_member_can_answer() {
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let need = json!({ "need": "A pump" });
+    cluster
+        .record(1, "mutual_aid_requested", None, need)
+        .await
+        .unwrap();
+    let mut hand = Browser::of(cluster.relay(0), "bakery's hand").await;
+    hand.open("/").await.lacks("A pump");
+    hand.sign_in("/commons")
+        .await
+        .open("/")
+        .await
+        .shows(200, "A pump");
 }

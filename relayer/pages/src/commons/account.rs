@@ -13,7 +13,7 @@ use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::sessions::Session;
 use crate::token::random_token;
-use crate::ui::{Page, Text};
+use crate::ui::{Buttons, Text};
 
 /// The path that the provider redirects back to.
 pub(crate) const CALLBACK: &str = "/callback";
@@ -51,10 +51,10 @@ pub(super) async fn member(req: &RequestContext, hub: &Hub) -> Result<Option<Cal
     Ok(Some(found))
 }
 
-/// Adds sign-in links if there is a provider: for the cooperative `only`, or else for each that this server hosts.
-pub(super) async fn offer(page: &mut Page<'_>, hub: &Hub, lead: &str, only: Option<Uuid>) {
-    let (req, Some(endpoint)) = (page.req, hub.authorization_endpoint().await) else {
-        return;
+/// Returns sign-in links if there is a provider: for the cooperative `only`, or else for each that this server hosts.
+pub(super) async fn provider_links(req: &RequestContext, hub: &Hub, only: Option<Uuid>) -> Buttons {
+    let Some(endpoint) = hub.authorization_endpoint().await else {
+        return Buttons::default();
     };
     let link = |Registration {
                     domain, legal_name, ..
@@ -86,13 +86,12 @@ pub(super) async fn offer(page: &mut Page<'_>, hub: &Hub, lead: &str, only: Opti
             paths::with(&endpoint, &query),
         )
     };
-    page.say(lead);
     hub.read(|state| {
         let own = state
             .cooperatives()
             .filter(|(id, _)| hub.serves(state, *id) && only.is_none_or(|only| only == *id));
-        page.buttons(own.map(|(_, one)| link(&one.registration)));
-    });
+        Buttons::new(own.map(|(_, one)| link(&one.registration)))
+    })
 }
 
 /// Handles the provider's redirect. Links the account if the visitor has a wallet session, and otherwise signs them in.

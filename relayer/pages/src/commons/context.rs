@@ -1,4 +1,4 @@
-//! The context of a commons page, which collects its blocks and the command of its submitted form.
+//! The context of a commons page, which holds the caller and the command of a submitted form.
 
 use folkmoot_api::msg::ProposalSpec;
 use folkmoot_commons::wire::{Personal, Request, Reservation};
@@ -67,42 +67,21 @@ impl<'v> PageContext<'v> {
             let own = self
                 .caller
                 .cooperative()
-                .map_or_else(|| req.say("page-commons"), |id| req.aggregate_link(id));
+                .map(|id| req.aggregate_link(id).text);
+            let own = own.map(|name| say!(req.words, "share-acting-for", name = name));
             let others = SECTIONS.map(|name| req.link(&format!("page-{name}"), path(name)));
             let tabs = [req.link("page-find", "/commons")].into_iter();
-            self.page.sections = Some((own.text, tabs.chain(others).collect()));
+            self.page.sections = Some((
+                req.say("page-commons").noted(own.unwrap_or_default()),
+                tabs.chain(others).collect(),
+            ));
         }
         if !req.query_param("recorded").is_empty() && req.posted.is_empty() {
-            self.page
-                .text(req.say("commons-recorded").styled("success"));
+            self.page.success(req.t("commons-recorded"));
         }
     }
 
-    /// Adds a form, and saves its command if it was submitted without errors.
-    pub fn add_form(
-        &mut self,
-        name: &'static str,
-        fields: impl FnOnce(&mut Form<'v>) -> Option<FormCommand>,
-    ) {
-        let form = self.form(name, fields);
-        self.page.form(form);
-    }
-
-    /// Like [`Self::add_form`], for a rarely used form. It stays collapsed until it is submitted.
-    pub fn add_folded_form(
-        &mut self,
-        name: &'static str,
-        fields: impl FnOnce(&mut Form<'v>) -> Option<FormCommand>,
-    ) {
-        match self.form(name, fields) {
-            form if form.is_sent() || form.is_restored() => self.page.form(form),
-            form => self
-                .page
-                .fold(&format!("aside-{name}"), |page| page.form(form)),
-        }
-    }
-
-    /// Like [`Self::add_form`], but returns the form for a screen to show.
+    /// Builds a form, and saves its command if it was submitted without errors.
     pub fn form(
         &mut self,
         name: &'static str,

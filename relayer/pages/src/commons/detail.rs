@@ -13,7 +13,7 @@ use super::trail::{self, Verify};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::RequestContext;
-use crate::ui::{Avatar, Chip, Icon, Link, ProposalCard, Text, Timeline};
+use crate::ui::{Avatar, Chip, Facts, Icon, Link, ProposalCard, Text, Timeline};
 
 #[derive(Template)]
 #[template(path = "screens/agreement.html")]
@@ -23,7 +23,7 @@ struct Screen<'v> {
     title: String,
     status: Chip,
     confirmation: Option<Confirmation>,
-    facts: Vec<(String, Text)>,
+    facts: Facts,
     deciders: Vec<ProposalCard>,
     disputes: Vec<ProposalCard>,
     steps: Steps<'v>,
@@ -74,7 +74,7 @@ pub(super) async fn show(ctx: &mut PageContext<'_>, one: &Aggregate) -> Result<(
         title,
         status: req.status_of(head),
         confirmation,
-        facts: labelled(req, facts),
+        facts: req.facts(facts),
         deciders: deciders.unwrap_or_default(),
         disputes,
         steps,
@@ -106,12 +106,6 @@ pub(super) fn facts(ctx: &PageContext<'_>, one: &Aggregate) -> Vec<(&'static str
         .chain(terms(ctx, one))
         .chain(last)
         .collect()
-}
-
-/// Gives each fact its label, and drops the empty ones.
-pub(super) fn labelled(req: &RequestContext, facts: Vec<(&str, Text)>) -> Vec<(String, Text)> {
-    let facts = facts.into_iter().filter(|(_, fact)| !fact.text.is_empty());
-    (facts.map(|(name, fact)| (req.words.term("col", name), fact))).collect()
 }
 
 pub(super) fn disputes(ctx: &mut PageContext<'_>, head: &Head) -> Vec<ProposalCard> {

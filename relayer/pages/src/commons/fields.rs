@@ -9,6 +9,14 @@ use folkmoot_words::{Words, say};
 use crate::ui::{Control, Form};
 
 impl Form<'_> {
+    /// Makes an edit fail if somebody else has changed the aggregate since the form was shown. Returns the version that
+    /// the visitor saw.
+    pub(super) fn seen_version(&mut self, one: &folkmoot_commons::Aggregate) -> Option<u32> {
+        self.hidden_field("seen-version", one.head.version)
+            .parse()
+            .ok()
+    }
+
     /// A value that is parsed with `FromStr`. The field's hint describes the format.
     pub(super) fn parsed<T: FromStr>(&mut self, name: &'static str, control: Control) -> Option<T> {
         self.read_by(name, control, |text| text.parse().ok())

@@ -28,7 +28,7 @@ use self::context::{FormCommand, PageContext, path, require_hub};
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::{self, require_sign_in};
-use crate::ui::Page;
+use crate::ui::{Notice, Page};
 
 pub(crate) use self::lists::bookings_of;
 pub(crate) use self::todo::Task;
@@ -52,7 +52,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (hub, mut page) = (require_hub(req)?, Page::named(req, "commons"));
     let Some(caller) = account::member(req, hub).await? else {
         require_sign_in(&mut page).await;
-        account::offer(&mut page, hub, "commons-accounts", None).await;
+        let links = account::provider_links(req, hub, None).await;
+        if !links.is_empty() {
+            page.notice(Notice::Prompt(req.t("commons-accounts"), links, None));
+        }
         return page.finish();
     };
     let mut ctx = PageContext {

@@ -1,5 +1,6 @@
 //! The network page, with its cooperatives and members, and the member's own profile.
 
+use askama::Template;
 use folkmoot_api::charter::Covers;
 use folkmoot_commons::wire::Personal;
 use folkmoot_commons::{
@@ -8,11 +9,36 @@ use folkmoot_commons::{
 };
 use folkmoot_hub::Filter;
 
+use super::account::provider_links;
 use super::context::{FormCommand, PageContext};
 use super::fields::line;
 use crate::error::Refusal;
 use crate::request::{Answer, RequestContext};
-use crate::ui::{Control, Form, Text};
+use crate::ui::{Buttons, Control, Facts, Form, Table, Text};
+
+#[derive(Template)]
+#[template(path = "screens/network.html")]
+struct Screen<'v> {
+    req: &'v RequestContext,
+    cooperatives: Table,
+    members: Table,
+    /// Requests that were refused, for an auditor.
+    refusals: Table,
+    /// The form with which a group applies to join.
+    application: Option<Form<'v>>,
+}
+
+#[derive(Template)]
+#[template(path = "screens/profile.html")]
+struct Profile<'v> {
+    req: &'v RequestContext,
+    facts: Facts,
+    details: Form<'v>,
+    erase: Option<Form<'v>>,
+    link_account: Buttons,
+    /// The choice of cooperative, for a member of several.
+    act_for: Option<Form<'v>>,
+}
 
 pub(super) async fn show(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
     ctx.section("network");
@@ -25,7 +51,7 @@ pub(super) async fn show(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
         .iter()
         .rev()
         .filter_map(|one| Some((&one.head, &one.cooperative()?.registration)));
-    ctx.page.table(
+    let cooperatives = ctx.page.table(
         "cooperatives",
         ["cooperative", "rule", "mandate", "status"],
         registered,
@@ -38,7 +64,7 @@ pub(super) async fn show(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
             ]
         },
     );
-    ctx.page.table(
+    let members = ctx.page.table(
         "enrolled",
         ["member", "cooperative", "role"],
         members
@@ -53,17 +79,7 @@ pub(super) async fn show(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
             ]
         },
     );
-    if ctx.caller.may(Permission::Audit) {
-        let refusals = ctx.hub.refusals(&ctx.caller).await?;
-        ctx.page
-            .table("refusals", ["when", "wallet", "why"], refusals, |one| {
-                [
-                    req.time(one.at),
-                    Text::code(one.wallet),
-                    req.say(&format!("problem-commons-{}", one.rule)),
-                ]
-            });
-    }
+    let refusals = refusals(ctx).await?;
     let mut groups = ctx.hub.groups_of(&ctx.caller.wallet);
     ctx.hub.read(|state| {
         groups.retain(|group| {
@@ -72,11 +88,30 @@ pub(super) async fn show(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
                 .all(|(_, one)| one.registration.group != *group)
         })
     });
-    if !groups.is_empty() {
-        ctx.page.heading("submit-cooperative_proposed");
-        ctx.add_form("cooperative_proposed", |form| registration(form, &groups));
-    }
+    let application = (!groups.is_empty())
+        .then(|| ctx.form("cooperative_proposed", |form| registration(form, &groups)));
+    application.iter().for_each(|form| ctx.page.check(form));
+    ctx.page.screen(&Screen {
+        req,
+        cooperatives,
+        members,
+        refusals,
+        application,
+    });
     Ok(())
+}
+
+async fn refusals(ctx: &mut PageContext<'_>) -> Result<Table, Refusal> {
+    if !ctx.caller.may(Permission::Audit) {
+        return Ok(Table::default());
+    }
+    let (req, all) = (ctx.req, ctx.hub.refusals(&ctx.caller).await?);
+    Ok(ctx
+        .page
+        .table("refusals", ["when", "wallet", "why"], all, |one| {
+            let why = req.words.term("problem-commons", &one.rule.to_string());
+            [req.time(one.at), Text::code(one.wallet), why.into()]
+        }))
 }
 
 pub(super) fn roles<'r>(req: &RequestContext, roles: impl IntoIterator<Item = &'r Role>) -> Text {
@@ -146,12 +181,11 @@ pub(super) async fn profile(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
         Some(id) => hub.personal(&ctx.caller, id).await?,
         None => Personal::default(),
     };
-    ctx.page.facts([
+    let facts = req.facts([
         ("cooperative", req.aggregate_link(actor.cooperative)),
         ("role", roles(req, &ctx.caller.roles)),
     ]);
-    ctx.page.say("commons-profile");
-    ctx.add_form(member.map_or("enrol", |_| "save-profile"), |form| {
+    let details = ctx.form(member.map_or("enrol", |_| "save-profile"), |form| {
         form.preset("email", personal.email.unwrap_or_default());
         form.preset("skills", personal.skills.join("\n"));
         Some(FormCommand::Enrol(Personal {
@@ -159,33 +193,33 @@ pub(super) async fn profile(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
             skills: form.entries("skills"),
         }))
     });
-    if let Some(member) = member {
-        ctx.add_folded_form("erase", |_| Some(FormCommand::Erase(member)));
+    ctx.page.check(&details);
+    let mut screen = Profile {
+        req,
+        facts,
+        details,
+        erase: member.map(|member| ctx.form("erase", |_| Some(FormCommand::Erase(member)))),
+        link_account: Buttons::default(),
+        act_for: None,
+    };
+    if req.signed_in().is_some() {
+        screen.link_account = provider_links(req, hub, Some(actor.cooperative)).await;
+        screen.act_for = (hub.groups_of(&ctx.caller.wallet).len() > 1).then(|| act_for(ctx));
     }
-    if req.signed_in().is_none() {
-        return Ok(());
-    }
-    super::account::offer(
-        &mut ctx.page,
-        hub,
-        "commons-link-account",
-        Some(actor.cooperative),
-    )
-    .await;
-    if hub.groups_of(&ctx.caller.wallet).len() > 1 {
-        let mut form = Form::new(req, "act-for");
-        let chosen = form.cooperative("act-for", |id| {
-            hub.caller(&ctx.caller.wallet, Some(id)).is_ok()
-        });
-        if let Some(id) = form.submitted(chosen) {
-            ctx.page.attempt(Ok(Answer::Redirect(
-                "/commons".to_owned(),
-                vec![("cooperative", id.to_string())],
-            )));
-        }
-        ctx.page.form(form);
-    }
+    ctx.page.screen(&screen);
     Ok(())
+}
+
+fn act_for<'v>(ctx: &mut PageContext<'v>) -> Form<'v> {
+    let mut form = Form::new(ctx.req, "act-for");
+    let may_act_for = |id| ctx.hub.caller(&ctx.caller.wallet, Some(id)).is_ok();
+    let chosen = form.cooperative("act-for", may_act_for);
+    if let Some(id) = form.submitted(chosen) {
+        let cookie = vec![("cooperative", id.to_string())];
+        (ctx.page).attempt(Ok(Answer::Redirect("/commons".to_owned(), cookie)));
+    }
+    ctx.page.check(&form);
+    form
 }
 
 /// Describes the rule in the group's charter. The registration's model is only the applicant's claim, and the charter

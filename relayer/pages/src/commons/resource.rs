@@ -12,7 +12,7 @@ use super::trail::{self, Verify};
 use super::{detail, find};
 use crate::error::Refusal;
 use crate::request::RequestContext;
-use crate::ui::{Chip, Link, ProposalCard, Text};
+use crate::ui::{Chip, Facts, Link, ProposalCard, Text};
 
 #[derive(Template)]
 #[template(path = "screens/resource.html")]
@@ -27,7 +27,7 @@ struct Screen<'v> {
     booking: Option<(Calendar<'v>, Panel<'v>)>,
     /// Whether another server takes the resource's bookings, so that this one may not know them all.
     is_elsewhere: bool,
-    facts: Vec<(String, Text)>,
+    facts: Facts,
     action: Option<Link>,
     disputes: Vec<ProposalCard>,
     steps: Steps<'v>,
@@ -71,7 +71,7 @@ pub(super) async fn show(ctx: &mut PageContext<'_>, one: &Aggregate) -> Result<(
         description: Some(Text::quote(&resource.description)).filter(|it| !it.text.is_empty()),
         booking,
         is_elsewhere: ctx.hub.read(|state| !ctx.hub.serves(state, head.home)),
-        facts: detail::labelled(req, facts),
+        facts: req.facts(facts),
         action,
         disputes: detail::disputes(ctx, head),
         steps: steps::build(ctx, one),

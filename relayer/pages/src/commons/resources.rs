@@ -12,7 +12,7 @@ use super::context::{FormCommand, PageContext};
 use super::fields::line;
 use crate::error::Refusal;
 use crate::request::RequestContext;
-use crate::ui::{Control, Form};
+use crate::ui::{Control, Form, FormScreen};
 
 /// The schedules that the form offers, with their recurrence rules. Others can be set with the command line or the API.
 const OPEN_ON: [(&str, &str); 3] = [
@@ -47,8 +47,9 @@ pub(super) fn offer(ctx: &mut PageContext<'_>, revised: Option<&Aggregate>) -> R
         today(ctx)?,
         revised.and_then(Aggregate::resource),
     );
-    ctx.add_form("resource_registered", |form| {
+    let form = ctx.form("resource_registered", |form| {
         old.into_iter().for_each(|old| fill(form, old));
+        let expected_version = revised.and_then(|old| form.seen_version(old));
         let (name, resource_type, description) = (
             form.line("name", MAX_NAME),
             form.line("resource-type", MAX_NAME),
@@ -65,23 +66,7 @@ pub(super) fn offer(ctx: &mut PageContext<'_>, revised: Option<&Aggregate>) -> R
         } else {
             form.optional(|form| form.coordinates("coordinates"))
         };
-        let days = form.optional(|form| form.term("open-on", &OPEN_ON, |(name, _)| name));
-        form.preset("opens", "09:00");
-        form.preset("closes", "17:00");
-        let [opens, closes] = ["opens", "closes"].map(|name| {
-            form.parsed::<NaiveTime>(name, line())
-                .map(|time| today.and_time(time))
-        });
-        let (start, end) = opens.zip(closes)?;
-        let end = end + TimeDelta::days((end <= start).into());
-        let schedule = days.map(|(_, rule)| {
-            vec![Recurrence {
-                start,
-                end,
-                time_zone: zone_of(form.req, old),
-                rrule: rule.to_owned(),
-            }]
-        });
+        let schedule = schedule(form, old, today)?;
         let resource = Resource {
             name: name?,
             resource_type: resource_type?,
@@ -91,22 +76,65 @@ pub(super) fn offer(ctx: &mut PageContext<'_>, revised: Option<&Aggregate>) -> R
                 latitude: north.into(),
                 longitude: east.into(),
             }),
-            availability_schedule: schedule
-                .or_else(|| old.map(|old| old.availability_schedule.clone()))
-                .unwrap_or_else(|| always_open(form.req)),
+            availability_schedule: schedule,
             access_model: access_model?,
             cost_model,
             requirements,
             photos: old.map(|old| old.photos.clone()).unwrap_or_default(),
         };
         Some(match revised {
-            Some(old) => {
-                FormCommand::record(Request::about(old.head.id, Fact::ResourceRevised(resource)))
-            }
+            Some(old) => FormCommand::record(Request {
+                expected_version,
+                ..Request::about(old.head.id, Fact::ResourceRevised(resource))
+            }),
             None => FormCommand::record(Fact::ResourceRegistered(resource)),
         })
     });
+    FormScreen::new(form).show_on(&mut ctx.page);
     Ok(())
+}
+
+/// Reads the opening hours. The form shows the saved ones, and a schedule that it can't show stays unless days are
+/// chosen.
+fn schedule(
+    form: &mut Form<'_>,
+    old: Option<&Resource>,
+    today: NaiveDate,
+) -> Option<Vec<Recurrence>> {
+    let saved = old.map(|old| old.availability_schedule.as_slice());
+    let shown = match saved {
+        Some([only]) if only.end - only.start < TimeDelta::days(1) => Some(only),
+        _ => None,
+    };
+    let mut usual = ["09:00", "17:00"].map(str::to_owned);
+    if let Some(Recurrence {
+        start, end, rrule, ..
+    }) = shown
+    {
+        usual = [start, end].map(|time| time.time().to_string()[..5].to_owned());
+        let days = OPEN_ON.iter().find(|(_, rule)| rule == rrule);
+        form.preset("open-on", days.map_or("", |(name, _)| name));
+    }
+    let days = form.optional(|form| form.term("open-on", &OPEN_ON, |(name, _)| name));
+    form.preset("opens", &usual[0]);
+    form.preset("closes", &usual[1]);
+    let [opens, closes] = ["opens", "closes"].map(|name| form.parsed::<NaiveTime>(name, line()));
+    let (opens, closes) = opens.zip(closes)?;
+    let Some(rule) = (days.map(|(_, rule)| rule)).or(shown.map(|it| it.rrule.as_str())) else {
+        if usual != [form.raw("opens"), form.raw("closes")] {
+            form.add_error("open-on", form.req.t("fault-hours-need-days"));
+        }
+        return Some(saved.map_or_else(|| always_open(form.req), <[_]>::to_vec));
+    };
+    // A rule such as "every other week" counts from its first day.
+    let same = shown.filter(|it| it.rrule == rule);
+    let first = same.map_or(today, |it| it.start.date());
+    Some(vec![Recurrence {
+        start: first.and_time(opens),
+        end: first.and_time(closes) + TimeDelta::days((closes <= opens).into()),
+        time_zone: zone_of(form.req, old),
+        rrule: rule.to_owned(),
+    }])
 }
 
 fn fill(form: &mut Form<'_>, old: &Resource) {
@@ -176,11 +204,7 @@ fn cost(form: &mut Form<'_>, currency: Option<Currency>) -> Option<CostModel> {
 pub(super) fn exchange(ctx: &mut PageContext<'_>, Aggregate { head, .. }: &Aggregate) {
     let (req, own) = (ctx.req, ctx.caller.cooperative());
     ctx.begin(say!(req.words, "submit-resource_exchange_proposed"));
-    ctx.page.facts([
-        ("what", req.aggregate_link(head.id)),
-        ("cooperative", req.aggregate_link(head.home)),
-    ]);
-    ctx.add_form("resource_exchange_proposed", |form| {
+    let form = ctx.form("resource_exchange_proposed", |form| {
         let (purpose, first, last) = (
             form.optional_text("what-for"),
             form.parsed("first-day", Control::Date),
@@ -213,4 +237,7 @@ pub(super) fn exchange(ctx: &mut PageContext<'_>, Aggregate { head, .. }: &Aggre
             },
         )))
     });
+    let owner = req.aggregate_link(head.home).text;
+    let resource = req.aggregate_link(head.id).noted(owner);
+    (FormScreen::new(form).intro([resource])).show_on(&mut ctx.page);
 }

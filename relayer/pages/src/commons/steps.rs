@@ -256,6 +256,7 @@ fn of_aid(
 
 fn of_member(steps: &mut Builder<'_, '_>, one: &Aggregate, member: &Member) {
     steps.add("member_roles_assigned", |form| {
+        let expected_version = form.seen_version(one);
         form.preset("given", member.roles.last().unwrap_or(&Role::Guest));
         let highest = form.term(
             "given",
@@ -266,10 +267,10 @@ fn of_member(steps: &mut Builder<'_, '_>, one: &Aggregate, member: &Member) {
             .into_iter()
             .filter(|role| *role <= highest)
             .collect();
-        Some(FormCommand::record(Request::about(
-            one.head.id,
-            Fact::RolesAssigned(Roles { roles }),
-        )))
+        Some(FormCommand::record(Request {
+            expected_version,
+            ..Request::about(one.head.id, Fact::RolesAssigned(Roles { roles }))
+        }))
     });
     steps.add("erase", |_| Some(FormCommand::Erase(one.head.id)));
 }

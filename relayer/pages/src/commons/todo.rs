@@ -15,6 +15,8 @@ const MAX_REQUESTS_FOR_HELP: usize = 5;
 
 /// One thing that concerns the signed-in member.
 pub(crate) struct Task {
+    /// Names the aggregate and the step that is due.
+    pub(crate) key: String,
     /// Its `action` is set if the member has to do something.
     pub(crate) card: ProposalCard,
     /// When it starts, in Unix seconds, if it is one of the member's own bookings.
@@ -46,6 +48,7 @@ pub(super) fn tasks(req: &RequestContext, hub: &Hub, caller: &Caller) -> Vec<Tas
     let tasks = found.iter().filter_map(|one| {
         let (action, starts_at) = (next_step(hub, caller, own, one), start(one));
         (action.is_some() || starts_at.is_some()).then(|| Task {
+            key: format!("commons/{}/{}", one.head.id, action.unwrap_or("booked")),
             card: card(req, one, action),
             starts_at,
         })

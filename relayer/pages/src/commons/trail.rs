@@ -9,7 +9,8 @@ use folkmoot_words::say;
 use super::context::{PageContext, path};
 use crate::error::Refusal;
 use crate::paths;
-use crate::ui::{Block, Blocks, Form, Page, Progress, Text, Timeline};
+use crate::request::RequestContext;
+use crate::ui::{Facts, Form, Link, Page, Progress, Table, Text, Timeline};
 
 /// The most events in the timeline. The table under "Verify" has them all.
 const MAX_STEPS: usize = 20;
@@ -18,9 +19,15 @@ const MAX_STEPS: usize = 20;
 #[derive(Template)]
 #[template(path = "screens/agreement_proofs.html")]
 pub(super) struct Verify<'v> {
-    title: String,
+    req: &'v RequestContext,
     is_open: bool,
-    blocks: Blocks<'v>,
+    /// The exact terms that the cooperatives vote on, and their hash.
+    terms: Option<(String, Facts)>,
+    photos: Facts,
+    /// The events and the proofs, for a visitor who may read them.
+    tables: Vec<Table>,
+    check: Option<Form<'v>>,
+    download: Option<Link>,
 }
 
 impl askama::filters::HtmlSafe for Verify<'_> {}
@@ -58,32 +65,32 @@ pub(super) async fn build<'v>(
         (Progress::Done, what, detail)
     });
     let timeline = Timeline(steps.collect());
-    let blocks = ctx.page.capture(|page| {
-        if let Some(motion) = &head.motion {
-            page.heading("commons-terms");
-            page.facts([("hash", Text::code(&motion.sha256))]);
-            page.add(Block::Verbatim(motion.text.clone()));
-        }
-        let photos = one.resource().map(|it| it.photos.join(" "));
-        page.facts([("photos", Text::code(photos.unwrap_or_default()))]);
-        if may_read {
-            events_table(page, caller, events);
-            proofs_table(page, proofs);
-            if !head.proofs.is_empty() {
-                page.form(check);
-            }
-            page.text(req.link("commons-trail", path(format!("{}/trail.json", head.id))));
-        }
-    });
-    let verify = Verify {
-        title: req.t("share-verify"),
+    let photos = one.resource().map(|it| it.photos.join(" "));
+    let mut verify = Verify {
+        req,
         is_open: is_checked || !req.query_param("trail").is_empty(),
-        blocks,
+        terms: head.motion.as_ref().map(|motion| {
+            let hash = req.facts([("hash", Text::code(&motion.sha256))]);
+            (motion.text.clone(), hash)
+        }),
+        photos: req.facts([("photos", Text::code(photos.unwrap_or_default()))]),
+        tables: Vec::new(),
+        check: (may_read && !head.proofs.is_empty()).then_some(check),
+        download: None,
     };
+    if may_read {
+        let page = &mut ctx.page;
+        verify.tables = vec![
+            events_table(page, caller, events),
+            proofs_table(page, proofs),
+        ];
+        let file = path(format!("{}/trail.json", head.id));
+        verify.download = Some(req.nav_link("commons-trail", file));
+    }
     Ok((timeline, verify))
 }
 
-fn events_table(page: &mut Page<'_>, caller: &Caller, events: Vec<Logged>) {
+fn events_table(page: &mut Page<'_>, caller: &Caller, events: Vec<Logged>) -> Table {
     let req = page.req;
     page.table(
         "trail",
@@ -130,11 +137,11 @@ fn events_table(page: &mut Page<'_>, caller: &Caller, events: Vec<Logged>) {
                 Text::code(format!("{:.12}", one.hash)).valued(one.hash),
             ]
         },
-    );
+    )
 }
 
 /// Each proof comes with whether the chain has it, if the visitor asked for that check.
-fn proofs_table(page: &mut Page<'_>, proofs: Vec<(&Proof, Option<bool>)>) {
+fn proofs_table(page: &mut Page<'_>, proofs: Vec<(&Proof, Option<bool>)>) -> Table {
     let req = page.req;
     page.table(
         "proofs",
@@ -159,5 +166,5 @@ fn proofs_table(page: &mut Page<'_>, proofs: Vec<(&Proof, Option<bool>)>) {
                 Text::code(&proof.sha256).noted(checked.unwrap_or_default()),
             ]
         },
-    );
+    )
 }

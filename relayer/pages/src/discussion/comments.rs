@@ -1,82 +1,70 @@
-//! The plain comment threads of sharing rounds, drafts and polls.
+//! One comment or attachment as a page shows it, and its deletion.
 
-use folkmoot_journal::Group;
-use folkmoot_rules::SeatId;
+use askama::Template;
 
-use super::files;
-use super::posts::{add_post, is_own};
-use super::store::{Kind, Post};
+use super::files::Attachment;
+use super::posts::is_own;
+use super::store::Post;
 use crate::error::Refusal;
-use crate::request::Answer;
-use crate::ui::{Form, Page, Text};
+use crate::request::{Answer, RequestContext};
+use crate::ui::{Avatar, Chip, Page, Prose};
 
-/// The longest comment, in bytes.
-pub(super) const MAX_COMMENT: usize = 4_000;
-
-pub(super) async fn conversation(
-    page: &mut Page<'_>,
-    group: &Group,
-    seat: SeatId,
-    thread: &str,
-    kind: Kind,
-) -> Result<Vec<Post>, Refusal> {
-    let req = page.req;
-    handle_delete(page).await?;
-    let posts = req.site.db.thread(group, thread).await?;
-    if kind == Kind::Share {
-        page.say("how-rounds-go");
-    }
-    show_posts(page, &posts, |post| req.seat_link(group, SeatId(post.seat)));
-    let mut form = Form::new(req, "post");
-    let words = form.lines("words", MAX_COMMENT);
-    if let Some(words) = form.submitted(words) {
-        page.attempt(
-            add_post(req, group, thread, kind, words, String::new())
-                .await
-                .map(|_| Answer::redirect(req.local_url())),
-        );
-    }
-    if kind == Kind::Remark || form.is_sent() || posts.iter().all(|post| post.seat != seat.0) {
-        page.form(form);
-    }
-    Ok(posts)
+#[derive(Template)]
+#[template(path = "components/comment.html")]
+pub(super) struct Comment<'a> {
+    req: &'a RequestContext,
+    pub(super) id: i64,
+    avatar: Avatar,
+    pub(super) author: String,
+    pub(super) chip: Option<Chip>,
+    when: String,
+    body: Body,
+    is_own: bool,
 }
 
-pub(super) fn show_posts(page: &mut Page<'_>, posts: &[Post], head: impl Fn(&Post) -> Text) {
-    let (req, (shown, others)) = (page.req, page.paginate("posts", posts.iter().collect()));
-    page.cards(shown, |page, post| {
-        page.text(head(post).noted(req.words.instant(post.at)));
-        if post.text.is_empty() {
-            return page.say("deleted");
-        }
-        match post.kind {
-            Kind::File => files::show(page, post),
-            _ => page.text(Text::quote(&post.text)),
-        }
-        if is_own(req, post) {
-            page.form(Form::about(req, "delete", post.id));
-        }
-    });
-    page.buttons(others.0);
+impl askama::filters::HtmlSafe for Comment<'_> {}
+
+enum Body {
+    Text(Prose),
+    File(Attachment),
+    Deleted,
 }
 
+impl<'a> Comment<'a> {
+    /// `is_member` tells which names can be mentioned.
+    pub(super) fn new(
+        req: &'a RequestContext,
+        post: &Post,
+        author: String,
+        is_member: &dyn Fn(&str) -> bool,
+    ) -> Self {
+        Self {
+            req,
+            id: post.id,
+            avatar: Avatar::person(&author),
+            author,
+            chip: None,
+            when: req.words.moment(post.at, req.clock()),
+            body: match Attachment::of(req, post) {
+                _ if post.text.is_empty() => Body::Deleted,
+                Some(file) => Body::File(file),
+                None => Body::Text(Prose::formatted(&post.text, is_member)),
+            },
+            is_own: !post.text.is_empty() && is_own(req, post),
+        }
+    }
+}
+
+/// Deletes a post if its author has asked for that.
 pub(super) async fn handle_delete(page: &mut Page<'_>) -> Result<(), Refusal> {
-    let req = page.req;
-    if let Some(id) = req
-        .form_value("form")
-        .strip_prefix("delete")
-        .and_then(|id| id.parse().ok())
-    {
-        if !is_own(req, &req.site.db.get(id).await?) {
+    let (req, db) = (page.req, &page.req.site.db);
+    let id = req.form_value("form").strip_prefix("delete");
+    if let Some(id) = id.and_then(|id| id.parse().ok()) {
+        if !is_own(req, &db.get(id).await?) {
             return Err(Refusal::forbidden("not-yours"));
         }
-        page.attempt(
-            req.site
-                .db
-                .erase(id)
-                .await
-                .map(|()| Answer::redirect(req.local_url())),
-        );
+        let erased = db.erase(id).await;
+        page.attempt(erased.map(|()| Answer::redirect(req.local_url())));
     }
     Ok(())
 }

@@ -5,7 +5,7 @@ use axum::http::request::Parts;
 use axum::http::{Method, StatusCode};
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
-use folkmoot_words::say;
+use folkmoot_words::{Words, say};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
@@ -15,7 +15,7 @@ use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
 use crate::site::Pages;
-use crate::ui::{Block, Blocks, Form, Link, Page, Text};
+use crate::ui::{Form, Link, Page};
 
 const MEGABYTE: u64 = 1_000_000;
 /// The largest file in bytes. The whole request is held in memory.
@@ -34,16 +34,17 @@ const MAX_OF_GROUP: u64 = 100 * MEGABYTE;
 pub struct Upload(pub usize);
 
 impl Upload {
+    /// Returns the group's address if this request is posted to a page that takes files.
+    pub(crate) fn group(head: &Parts) -> Option<&str> {
+        let (group, page) = head.uri.path().strip_prefix("/groups/")?.split_once('/')?;
+        let takes_files =
+            page == "logo" || page.starts_with("proposals/") && page.ends_with("/talk");
+        (takes_files && head.method == Method::POST).then_some(group)
+    }
+
     /// Decides from the headers, before the body is read, so that non-members keep the ordinary limit.
     pub(crate) async fn of(pages: &Pages, head: &Parts) -> Option<Self> {
-        let path = head
-            .uri
-            .path()
-            .strip_prefix("/groups/")?
-            .strip_suffix("/talk");
-        let (group, _) = path
-            .filter(|_| head.method == Method::POST)?
-            .split_once("/proposals/")?;
+        let group = Self::group(head)?;
         let mut req = RequestContext::new(pages, head);
         req.load_session().await;
         req.model.group(group)?.state.seats.of(req.signed_in()?)?;
@@ -62,11 +63,7 @@ pub(super) fn path_of(file: &Post) -> String {
 }
 
 /// Handles an upload, and returns its form.
-pub(super) async fn upload_form<'v>(
-    page: &mut Page<'v>,
-    group: &Group,
-    thread: &str,
-) -> Blocks<'v> {
+pub(super) async fn upload_form<'v>(page: &mut Page<'v>, group: &Group, thread: &str) -> Form<'v> {
     let (req, words) = (page.req, &page.req.words);
     let mut form = Form::new(req, "attach");
     let (name, bytes) = (form.file(MAX_TITLE), req.file.len() as u64);
@@ -80,19 +77,20 @@ pub(super) async fn upload_form<'v>(
         page.attempt(keep(req, group, thread, name).await);
     }
     page.check(&form);
-    page.capture(|page| {
-        page.heading("attach-a-file");
-        page.text(say!(
-            words,
-            "about-files",
-            megabytes = MAX_FILE / MEGABYTE,
-            count = MAX_IN_THREAD
-        ));
-        page.add(Block::Form(form));
-    })
+    form
 }
 
-async fn keep(req: &RequestContext, group: &Group, thread: &str, name: String) -> Reply {
+pub(super) fn limits(words: &Words) -> String {
+    let megabytes = MAX_FILE / MEGABYTE;
+    say!(
+        words,
+        "about-files",
+        megabytes = megabytes,
+        count = MAX_IN_THREAD
+    )
+}
+
+pub(super) async fn keep(req: &RequestContext, group: &Group, thread: &str, name: String) -> Reply {
     let details = Details {
         bytes: req.file.len() as u64,
         sha256: hex::encode(Sha256::digest(&req.file)),
@@ -136,14 +134,6 @@ impl Attachment {
             size: say!(req.words, "bytes", count = bytes),
             sha256,
         })
-    }
-}
-
-/// Shows a file's name as a link, with its size and hash.
-pub(super) fn show(page: &mut Page<'_>, file: &Post) {
-    if let Some(Attachment { link, size, sha256 }) = Attachment::of(page.req, file) {
-        let link = Text::link(link.label, link.href).noted(size);
-        page.facts([("file", link), ("hash", Text::code(sha256))]);
     }
 }
 

@@ -1,5 +1,6 @@
 //! Announcements of meetings.
 
+use askama::Template;
 use folkmoot_api::limits::{MAX_TITLE, MAX_URI};
 use folkmoot_journal::Group;
 use folkmoot_words::say;
@@ -8,7 +9,7 @@ use super::posts::add_post;
 use super::store::{Kind, Post};
 use crate::error::Refusal;
 use crate::request::{Answer, RequestContext};
-use crate::ui::{Control, Form, Page, Text};
+use crate::ui::{Control, Form, Page, Pager, Text};
 
 const MEETINGS: &str = "meetings";
 
@@ -45,22 +46,31 @@ pub(crate) async fn meetings(req: &RequestContext, group: &Group) -> Result<Vec<
     Ok(all)
 }
 
-pub(super) async fn announcements(page: &mut Page<'_>, group: &Group) -> Result<(), Refusal> {
+/// A group's meetings, latest first, and the form for scheduling one.
+#[derive(Template)]
+#[template(path = "screens/meetings.html")]
+pub(super) struct Meetings<'a> {
+    req: &'a RequestContext,
+    /// The title, time and link of each meeting.
+    rows: Vec<[Text; 3]>,
+    pager: Pager,
+    form: Form<'a>,
+}
+
+impl askama::filters::HtmlSafe for Meetings<'_> {}
+
+pub(super) async fn section<'a>(
+    page: &mut Page<'a>,
+    group: &Group,
+) -> Result<Meetings<'a>, Refusal> {
     let (req, words) = (page.req, &page.req.words);
     let all = meetings(req, group).await?;
-    page.table(
-        "meetings",
-        ["title", "when", "link"],
-        all.iter().rev(),
-        |one| {
-            [
-                words.foreign(&one.title).into(),
-                req.when(one.at),
-                Text::uri(&one.link),
-            ]
-        },
-    );
-    page.heading("announce-meeting");
+    let row = |one: &Meeting| {
+        let title = words.foreign(&one.title);
+        [title.into(), req.when(one.at), Text::uri(&one.link)]
+    };
+    page.export("meetings", ["title", "when", "link"], all.iter().rev(), row);
+    let (shown, pager) = page.paginate("meetings", all.iter().rev().collect());
     let mut form = Form::new(req, "meeting");
     let (title, details) = (
         form.line("title", MAX_TITLE),
@@ -84,6 +94,12 @@ pub(super) async fn announcements(page: &mut Page<'_>, group: &Group) -> Result<
             .map(|_| Answer::redirect(req.local_url())),
         );
     }
-    page.form(form);
-    Ok(())
+    page.check(&form);
+    let rows = shown.into_iter().map(row).collect();
+    Ok(Meetings {
+        req,
+        rows,
+        pager,
+        form,
+    })
 }

@@ -1,4 +1,6 @@
-//! Finds the comments that are addressed to a member, and those that match a search.
+//! Finds comments on proposals: the latest, those addressed to a member, and those that match a search.
+//!
+//! The caller must check that the visitor is a signed-in member of the group.
 
 use std::collections::HashSet;
 
@@ -19,75 +21,113 @@ use crate::ui::{Avatar, Link, ProposalCard, Prose};
 const RECENT: Seconds = Seconds::days(14);
 /// The most comments of one group that the home page reads.
 const MAX_RECENT: i64 = 500;
+/// The most discussions that a group's discussion page lists.
+const MAX_LATEST: usize = 10;
 /// The most comments of one group that a search reads.
 const MAX_SEARCHED: i64 = 5_000;
 /// The most characters of a comment that a list shows.
 const MAX_EXCERPT: usize = 140;
 
+/// A comment, with the proposal that it is on.
+pub(crate) struct Found<'g> {
+    group: &'g Group,
+    proposal: &'g Proposal,
+    post: Post,
+}
+
 /// Returns the latest comment of each discussion that replies to the member, mentions them or is on their proposal,
-/// unless they have commented since. The caller must check that the member is signed in.
-pub(crate) async fn addressed_to(
+/// unless they have commented since.
+pub(crate) async fn addressed_to<'g>(
     req: &RequestContext,
-    group: &Group,
+    group: &'g Group,
     seat: &SeatView,
-) -> Result<Vec<ProposalCard>, Refusal> {
-    let since = req.clock().saturating_sub(RECENT.0);
-    let posts = req.site.db.comments(group, since, MAX_RECENT).await?;
-    let own = req.site.db.comment_ids(group, seat.seat).await?;
-    let own: HashSet<i64> = own.into_iter().collect();
-    let (mut settled, mut cards) = (HashSet::new(), Vec::new());
-    for (post, proposal) in with_proposals(group, &posts) {
+) -> Result<Vec<Found<'g>>, Refusal> {
+    let mut all = recent(req, group).await?;
+    let own: HashSet<i64> = match all.iter().any(|one| parent_of(&one.post).is_some()) {
+        true => HashSet::from_iter(req.site.db.comment_ids(group, seat.seat).await?),
+        false => HashSet::new(),
+    };
+    let mut settled = HashSet::new();
+    all.retain(|Found { proposal, post, .. }| {
         let is_own = post.seat == seat.seat.0;
         let is_addressed = proposal.view.origin == Origin::Own { seat: seat.seat }
             || parent_of(post).is_some_and(|parent| own.contains(&parent))
             || Prose::mentions(&post.text, &seat.name);
-        if (is_own || is_addressed) && settled.insert(&post.thread) && !is_own {
-            cards.push(card(req, group, proposal, post));
-        }
-    }
-    Ok(cards)
+        let is_latest = (is_own || is_addressed) && settled.insert(proposal.view.proposal);
+        is_latest && !is_own
+    });
+    Ok(all)
 }
 
-/// Returns the comments that contain `sought`, which is [`folded`]. The caller must check that the member is signed in.
-pub(crate) async fn matching(
+/// Returns the latest comment of each recent discussion.
+pub(super) async fn latest(
     req: &RequestContext,
     group: &Group,
-    sought: &str,
 ) -> Result<Vec<ProposalCard>, Refusal> {
-    let posts = req.site.db.comments(group, 0, MAX_SEARCHED).await?;
-    let found =
-        with_proposals(group, &posts).filter(|(post, _)| folded(&post.text).contains(sought));
-    Ok(found
-        .map(|(post, proposal)| card(req, group, proposal, post))
-        .collect())
-}
-
-fn with_proposals<'a>(
-    group: &'a Group,
-    posts: &'a [Post],
-) -> impl Iterator<Item = (&'a Post, &'a Proposal)> {
-    let proposal = |post: &Post| group.proposal(anchors::proposal_of(&post.thread)?);
-    posts
+    let (all, mut seen) = (recent(req, group).await?, HashSet::new());
+    let latest = all
         .iter()
-        .filter_map(move |post| Some((post, proposal(post)?)))
+        .filter(|one| seen.insert(one.proposal.view.proposal));
+    Ok(latest.take(MAX_LATEST).map(|one| one.card(req)).collect())
 }
 
-fn card(req: &RequestContext, group: &Group, proposal: &Proposal, post: &Post) -> ProposalCard {
-    let (words, author) = (&req.words, req.member_name(group, SeatId(post.seat)));
-    let mut excerpt = post.text.split_whitespace().collect::<Vec<_>>().join(" ");
-    if let Some((end, _)) = excerpt.char_indices().nth(MAX_EXCERPT) {
-        excerpt.replace_range(end.., "…");
+/// Returns the comments that contain `sought`, which is [`folded`].
+pub(crate) async fn matching<'g>(
+    req: &RequestContext,
+    group: &'g Group,
+    sought: &str,
+) -> Result<Vec<Found<'g>>, Refusal> {
+    let mut posts = req.site.db.comments(group, 0, MAX_SEARCHED).await?;
+    posts.retain(|post| folded(&post.text).contains(sought));
+    Ok(with_proposals(group, posts))
+}
+
+async fn recent<'g>(req: &RequestContext, group: &'g Group) -> Result<Vec<Found<'g>>, Refusal> {
+    let since = req.clock().saturating_sub(RECENT.0);
+    let posts = req.site.db.comments(group, since, MAX_RECENT).await?;
+    Ok(with_proposals(group, posts))
+}
+
+fn with_proposals(group: &Group, posts: Vec<Post>) -> Vec<Found<'_>> {
+    let found = posts.into_iter().filter_map(|post| {
+        let proposal = group.proposal(anchors::proposal_of(&post.thread)?)?;
+        Some(Found {
+            group,
+            proposal,
+            post,
+        })
+    });
+    found.collect()
+}
+
+impl Found<'_> {
+    pub(crate) fn id(&self) -> i64 {
+        self.post.id
     }
-    let path = paths::proposal(group.address(), proposal.view.proposal);
-    ProposalCard {
-        avatar: Some(Avatar::person(&author)),
-        title: Link {
-            label: words.foreign(&proposal.view.title),
-            href: format!("{path}#comment-{}", post.id),
-        },
-        details: vec![format!("{author}: {}", words.quoted(&excerpt))],
-        bar: None,
-        chip: None,
-        action: None,
+
+    /// When the comment was posted, in Unix seconds.
+    pub(crate) fn at(&self) -> u64 {
+        self.post.at
+    }
+
+    pub(crate) fn author(&self, req: &RequestContext) -> String {
+        req.member_name(self.group, SeatId(self.post.seat))
+    }
+
+    pub(crate) fn card(&self, req: &RequestContext) -> ProposalCard {
+        let (words, author, view) = (&req.words, self.author(req), &self.proposal.view);
+        let mut excerpt = Vec::from_iter(self.post.text.split_whitespace()).join(" ");
+        if let Some((end, _)) = excerpt.char_indices().nth(MAX_EXCERPT) {
+            excerpt.replace_range(end.., "…");
+        }
+        let path = paths::proposal(self.group.address(), view.proposal);
+        ProposalCard {
+            avatar: Some(Avatar::person(&author)),
+            details: vec![format!("{author}: {}", words.quoted(&excerpt))],
+            ..ProposalCard::new(Link {
+                label: words.foreign(&view.title),
+                href: format!("{path}#comment-{}", self.post.id),
+            })
+        }
     }
 }

@@ -1,10 +1,12 @@
 //! Discussion: comments, sharing rounds, drafts, meetings, files and polls. Only signed-in members can read them, and
-//! they are never written to the chain or to a log.
+//! they are never written to the chain or to a log. Groups' logos are stored with them, but are public.
 
 mod anchors;
 mod comments;
 mod demo_comments;
 pub(crate) mod files;
+pub(crate) mod logo;
+mod logo_cache;
 mod meetings;
 pub(crate) mod mentions;
 mod my_posts;
@@ -15,7 +17,8 @@ mod thread;
 mod topics;
 
 pub(crate) use anchors::anchor_older_posts;
+pub(crate) use logo_cache::LogoCache;
 pub(crate) use meetings::meetings;
 pub(crate) use my_posts::own;
-pub(crate) use thread::{Discussion, of_proposal, show as thread};
+pub(crate) use thread::{Discussion, show as thread};
 pub(crate) use topics::{index, share_draft, topic};

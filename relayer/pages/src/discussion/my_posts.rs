@@ -1,11 +1,23 @@
 //! The page on which a member exports or deletes their own posts.
 
-use super::comments::{handle_delete, show_posts};
+use askama::Template;
+
+use super::comments::{Comment, handle_delete};
 use super::files;
 use super::store::{Kind, Post};
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
-use crate::ui::Page;
+use crate::ui::{EmptyState, Icon, Page, Pager};
+
+#[derive(Template)]
+#[template(path = "screens/my_comments.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    /// Each has its group's name in place of the author's.
+    comments: Vec<Comment<'a>>,
+    pager: Pager,
+    empty: EmptyState,
+}
 
 /// Lists all of a wallet's posts for export or deletion, even after the member has left.
 pub(crate) async fn own(req: &RequestContext) -> Reply {
@@ -23,8 +35,19 @@ pub(crate) async fn own(req: &RequestContext) -> Reply {
             format!("{:#}", exported.collect::<serde_json::Value>()).into(),
         ));
     }
-    page.buttons([req.link("download-words", "/my-words?format=json")]);
-    show_posts(&mut page, &posts, |post| req.group_link(&post.group));
+    let (shown, pager) = page.paginate("posts", posts);
+    let comment =
+        |post: &Post| Comment::new(req, post, req.group_link(&post.group).text, &|_| false);
+    page.screen(&Screen {
+        req,
+        comments: shown.iter().map(comment).collect(),
+        pager,
+        empty: EmptyState {
+            icon: Icon::Comment,
+            text: req.t("no-comments"),
+            action: None,
+        },
+    });
     page.finish()
 }
 

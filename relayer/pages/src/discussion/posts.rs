@@ -24,6 +24,7 @@ pub(super) async fn require_seat(
             .map(|seat| seat.seat)
             .ok_or_else(|| Refusal::forbidden("not-a-member"))
     };
+    page.lead = Some(page.req.t("talk-is-private"));
     require_sign_in(page).await.map(seat).transpose()
 }
 

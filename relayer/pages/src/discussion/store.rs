@@ -14,7 +14,7 @@ use crate::error::Refusal;
 /// The most posts that one seat can make in 24 hours.
 const MAX_POSTS_PER_DAY: i64 = 100;
 /// An identical post within this time counts as the same form, sent again.
-const REPEAT_SECONDS: i64 = 600;
+pub(super) const REPEAT_SECONDS: i64 = 600;
 
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
@@ -27,7 +27,7 @@ pub(super) enum Kind {
     Share,
     /// A comment on a proposal, a draft or a poll.
     Remark,
-    /// An attachment in a proposal's discussion.
+    /// An attachment in a proposal's discussion, or a group's logo.
     File,
     /// The question of a poll, or the role of an election.
     Poll,
@@ -93,6 +93,16 @@ impl Database {
     /// Stores a post, and returns its ID. A form that is sent twice gets the ID of the first post.
     pub(super) async fn add(&self, post: &Post) -> Result<i64, Refusal> {
         let mut db = self.begin_write().await?;
+        let id = match Self::twin(db.connection(), post).await? {
+            Some(id) => id,
+            None => Self::insert(db.connection(), post).await?,
+        };
+        db.commit().await?;
+        Ok(id)
+    }
+
+    /// Finds the post that the same form made a moment ago.
+    async fn twin(db: impl AnyExecutor<'_>, post: &Post) -> Result<Option<i64>, Refusal> {
         let twin = sqlx::query_scalar(
             "SELECT id FROM posts WHERE grp = $1 AND seat = $2 AND at > $3 AND thread = $4 AND text = $5 AND details = $6 \
              AND opening = $7 AND seat_since = $8",
@@ -106,12 +116,7 @@ impl Database {
             .bind(&post.details)
             .bind(&post.opening)
             .bind(post.seat_since);
-        let id = match twin.fetch_optional(db.connection()).await? {
-            Some(id) => id,
-            None => Self::insert(db.connection(), post).await?,
-        };
-        db.commit().await?;
-        Ok(id)
+        Ok(twin.fetch_optional(db).await?)
     }
 
     async fn insert(db: impl AnyExecutor<'_>, post: &Post) -> Result<i64, Refusal> {
@@ -155,6 +160,9 @@ impl Database {
         check_quota: impl FnOnce(FileUsage) -> Result<(), Refusal>,
     ) -> Result<(), Refusal> {
         let mut db = self.begin_write().await?;
+        if Self::twin(db.connection(), post).await?.is_some() {
+            return Ok(db.commit().await?);
+        }
         let id = Self::insert(db.connection(), post).await?;
         let usage = sqlx::query_as(
             "SELECT 1 + count(*) FILTER (WHERE seat = $2 AND seat_since IN (0, $5) AND thread = $3 AND opening IN ('', $6)) AS in_thread, \
@@ -278,7 +286,7 @@ impl Database {
     ) -> Result<Vec<Post>, Refusal> {
         let posts = sqlx::query_as(
             "SELECT * FROM posts WHERE grp = $1 AND thread LIKE 'proposal-%' AND kind = 'remark' AND text != '' AND at >= $2 \
-             ORDER BY id DESC LIMIT $3",
+             ORDER BY at DESC, id DESC LIMIT $3",
         );
         let posts = posts
             .bind(group.address())
@@ -287,6 +295,13 @@ impl Database {
         let mut posts: Vec<Post> = posts.fetch_all(self.readers()).await?;
         posts.retain(|post| post.belongs_to(group));
         Ok(posts)
+    }
+
+    /// Returns the logos of all groups, oldest first.
+    pub(super) async fn logos(&self) -> Result<Vec<Post>, Refusal> {
+        let posts =
+            sqlx::query_as("SELECT * FROM posts WHERE thread = 'logo' AND text != '' ORDER BY id");
+        Ok(posts.fetch_all(self.readers()).await?)
     }
 
     pub(super) async fn comment_ids(

@@ -1,4 +1,4 @@
-//! A proposal's discussion: comments with one level of replies, and attachments.
+//! A discussion under a proposal, draft, poll or sharing round: comments with one level of replies, and attachments.
 
 use std::collections::HashSet;
 
@@ -8,14 +8,17 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::SeatId;
 use serde::{Deserialize, Serialize};
 
-use super::comments::{MAX_COMMENT, handle_delete};
-use super::posts::{add_post, is_own, require_seat};
+use super::comments::{Comment, handle_delete};
+use super::posts::{add_post, require_seat};
 use super::store::{Kind, Post};
 use super::{anchors, files};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::ui::{Avatar, Blocks, Chip, Form, Link, Page, Pager, Prose, Tone};
+use crate::ui::{Chip, Form, Link, Page, Pager, Tone};
+
+/// The longest comment, in bytes.
+const MAX_COMMENT: usize = 4_000;
 
 /// The details of a comment that replies to another.
 #[derive(Serialize, Deserialize)]
@@ -27,131 +30,148 @@ struct Details {
 #[template(path = "screens/discussion.html")]
 pub(crate) struct Discussion<'a> {
     req: &'a RequestContext,
-    /// The page for signing in and attaching files.
+    /// The page for signing in and attaching files. Only a proposal has one besides the current page.
     own_page: String,
     /// `None` unless the visitor is a signed-in member.
-    thread: Option<Thread>,
+    thread: Option<Thread<'a>>,
 }
 
 impl askama::filters::HtmlSafe for Discussion<'_> {}
 
-struct Thread {
+struct Thread<'a> {
     /// Each comment with its replies.
-    comments: Vec<(Comment, Vec<Comment>)>,
+    comments: Vec<(Comment<'a>, Vec<Comment<'a>>)>,
     pager: Pager,
+    /// In a sharing round, each member speaks once and nobody replies.
+    is_round: bool,
+    may_post: bool,
+    speakers: HashSet<SeatId>,
     /// The text of a comment that was refused, and the comment that it replied to.
     typed: String,
     reply_to: String,
     errors: Vec<String>,
 }
 
-struct Comment {
-    id: i64,
-    avatar: Avatar,
-    author: String,
-    chip: Option<Chip>,
-    when: String,
-    body: Body,
-    is_own: bool,
-}
-
-enum Body {
-    Text(Prose),
-    File(files::Attachment),
-    Deleted,
-}
-
 #[derive(Template)]
 #[template(path = "screens/discussion_page.html")]
 struct Screen<'a> {
+    req: &'a RequestContext,
     proposal: Link,
     discussion: Discussion<'a>,
-    upload: Blocks<'a>,
+    upload_limits: String,
+    upload: Form<'a>,
 }
 
-/// Shows the discussion on a page of its own, with the form for attaching a file.
+/// Shows a proposal's discussion on a page of its own, with the form for attaching a file.
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, proposal) = req.proposal()?;
-    let mut page = Page::named(req, "talk");
+    let (id, mut page) = (proposal.view.proposal, Page::named(req, "talk"));
     if require_seat(&mut page, group).await?.is_none() {
-        page.say("talk-is-private");
         return page.finish();
     }
-    let discussion = of_proposal(&mut page, group, proposal).await?;
-    let form = files::upload_form(
-        &mut page,
-        group,
-        &anchors::thread_of(proposal.view.proposal),
-    )
-    .await;
     let screen = Screen {
+        req,
         proposal: Link {
             label: req.words.foreign(&proposal.view.title),
-            href: paths::proposal(group.address(), proposal.view.proposal),
+            href: paths::proposal(group.address(), id),
         },
-        discussion,
-        upload: form,
+        discussion: Discussion::of_proposal(&mut page, group, proposal).await?,
+        upload_limits: files::limits(&req.words),
+        upload: files::upload_form(&mut page, group, &anchors::thread_of(id)).await,
     };
     page.screen(&screen);
     page.finish()
 }
 
-/// Handles a posted comment or deletion, and builds the discussion.
-pub(crate) async fn of_proposal<'a>(
-    page: &mut Page<'a>,
-    group: &Group,
-    proposal: &Proposal,
-) -> Result<Discussion<'a>, Refusal> {
-    let (req, id) = (page.req, proposal.view.proposal);
-    let mut discussion = Discussion {
-        req,
-        own_page: format!("{}/talk", paths::proposal(group.address(), id)),
-        thread: None,
-    };
-    let mut form = Form::new(req, "post");
-    if req
-        .signed_in()
-        .and_then(|wallet| group.state.seats.of(wallet))
-        .is_none()
-    {
-        if form.is_sent() || req.form_value("form") == "sign-in" {
+impl<'a> Discussion<'a> {
+    /// Handles a posted comment or deletion, and builds the discussion of a proposal.
+    pub(crate) async fn of_proposal(
+        page: &mut Page<'a>,
+        group: &Group,
+        proposal: &Proposal,
+    ) -> Result<Self, Refusal> {
+        let (req, id) = (page.req, proposal.view.proposal);
+        let proposer = match proposal.view.origin {
+            Origin::Own { seat } => Some(seat),
+            _ => None,
+        };
+        let mut thread = None;
+        if let Some(own) = req.signed_in().and_then(|key| group.state.seats.of(key)) {
+            let name = anchors::thread_of(id);
+            let built = Thread::handle(page, group, own.seat, &name, Kind::Remark, proposer);
+            thread = Some(built.await?);
+        } else if ["post", "sign-in"].contains(&req.form_value("form")) {
             require_seat(page, group).await?;
         }
-        return Ok(discussion);
-    }
-    handle_delete(page).await?;
-    let thread = anchors::thread_of(id);
-    let posts = req.site.db.thread(group, &thread).await?;
-    let words = form.lines("words", MAX_COMMENT);
-    if let Some(words) = form.submitted(words) {
-        let parent = posts
-            .iter()
-            .find(|post| post.id.to_string() == form.raw("reply-to"));
-        let details = parent.map(|parent| Details {
-            reply_to: parent_of(parent).unwrap_or(parent.id),
-        });
-        let details = details.map(|details| serde_json::json!(details).to_string());
-        let added = add_post(
+        Ok(Self {
             req,
-            group,
-            &thread,
-            Kind::Remark,
-            words,
-            details.unwrap_or_default(),
-        )
-        .await;
-        page.attempt(added.map(|id| Answer::redirect(format!("{}#comment-{id}", req.uri.path()))));
+            own_page: format!("{}/talk", paths::proposal(group.address(), id)),
+            thread,
+        })
     }
-    page.check(&form);
-    let (comments, pager) = nest(page, group, proposal, &posts);
-    discussion.thread = Some(Thread {
-        comments,
-        pager,
-        typed: form.raw("words").to_owned(),
-        reply_to: form.raw("reply-to").to_owned(),
-        errors: form.errors(),
-    });
-    Ok(discussion)
+
+    /// Like [`Self::of_proposal`], for a poll, a draft or a sharing round. `seat` is the signed-in member's.
+    pub(super) async fn of_post(
+        page: &mut Page<'a>,
+        group: &Group,
+        seat: SeatId,
+        post: &Post,
+    ) -> Result<Self, Refusal> {
+        let kind = match post.kind {
+            Kind::Round => Kind::Share,
+            _ => Kind::Remark,
+        };
+        let thread = Thread::handle(page, group, seat, &post.id.to_string(), kind, None).await?;
+        Ok(Self {
+            req: page.req,
+            own_page: page.req.uri.path().to_owned(),
+            thread: Some(thread),
+        })
+    }
+
+    pub(super) fn has_spoken(&self, seat: SeatId) -> bool {
+        (self.thread.as_ref()).is_some_and(|thread| thread.speakers.contains(&seat))
+    }
+}
+
+impl<'a> Thread<'a> {
+    async fn handle(
+        page: &mut Page<'a>,
+        group: &Group,
+        seat: SeatId,
+        name: &str,
+        kind: Kind,
+        proposer: Option<SeatId>,
+    ) -> Result<Self, Refusal> {
+        let (req, is_round) = (page.req, kind == Kind::Share);
+        handle_delete(page).await?;
+        let posts = req.site.db.thread(group, name).await?;
+        let mut form = Form::new(req, "post");
+        let text = form.lines("words", MAX_COMMENT);
+        if let Some(text) = form.submitted(text) {
+            let is_parent = |post: &&Post| !is_round && post.id.to_string() == form.raw("reply-to");
+            let details = posts.iter().find(is_parent).map(|parent| {
+                let reply_to = parent_of(parent).unwrap_or(parent.id);
+                serde_json::json!(Details { reply_to }).to_string()
+            });
+            let added = add_post(req, group, name, kind, text, details.unwrap_or_default()).await;
+            let next = |id| Answer::redirect(format!("{}#comment-{id}", req.uri.path()));
+            page.attempt(added.map(next));
+        }
+        page.check(&form);
+        let (comments, pager) = nest(page, group, proposer, &posts);
+        let speakers: HashSet<_> = posts.iter().map(|post| SeatId(post.seat)).collect();
+        Ok(Self {
+            comments,
+            pager,
+            is_round,
+            may_post: !is_round || form.is_sent() || !speakers.contains(&seat),
+            speakers,
+            typed: form.raw("words").to_owned(),
+            reply_to: form.raw("reply-to").to_owned(),
+            errors: form.errors(),
+        })
+    }
 }
 
 /// Returns the comment that a post replies to.
@@ -161,12 +181,12 @@ pub(super) fn parent_of(post: &Post) -> Option<i64> {
 }
 
 /// Returns one page of comments, each with its replies.
-fn nest(
-    page: &Page<'_>,
+fn nest<'a>(
+    page: &Page<'a>,
     group: &Group,
-    proposal: &Proposal,
+    proposer: Option<SeatId>,
     posts: &[Post],
-) -> (Vec<(Comment, Vec<Comment>)>, Pager) {
+) -> (Vec<(Comment<'a>, Vec<Comment<'a>>)>, Pager) {
     let req = page.req;
     let names: HashSet<&str> = match posts.iter().any(|post| post.text.contains('@')) {
         true => group
@@ -179,20 +199,10 @@ fn nest(
     };
     let comment = |post: &Post| {
         let (seat, author) = (SeatId(post.seat), req.member_name(group, SeatId(post.seat)));
-        let is_proposer = proposal.view.origin == Origin::Own { seat };
-        Comment {
-            id: post.id,
-            avatar: Avatar::person(&author),
-            author,
-            chip: is_proposer.then(|| Chip::new(req.t("proposer"), Tone::Neutral)),
-            when: req.words.moment(post.at, req.clock()),
-            body: match files::Attachment::of(req, post) {
-                _ if post.text.is_empty() => Body::Deleted,
-                Some(file) => Body::File(file),
-                None => Body::Text(Prose::formatted(&post.text, &|name| names.contains(name))),
-            },
-            is_own: !post.text.is_empty() && is_own(req, post),
-        }
+        let mut comment = Comment::new(req, post, author, &|name| names.contains(name));
+        comment.chip =
+            (proposer == Some(seat)).then(|| Chip::new(req.t("proposer"), Tone::Neutral));
+        comment
     };
     // A reply whose parent was lost in a rollback becomes a comment of its own.
     let parent =

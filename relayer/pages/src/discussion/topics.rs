@@ -1,5 +1,6 @@
 //! A group's discussion page, with its sharing rounds and draft proposals.
 
+use askama::Template;
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::ProposalSpec;
 use folkmoot_api::wallet::Holder;
@@ -7,21 +8,49 @@ use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
-use super::comments::conversation;
-use super::meetings::announcements;
+use super::meetings::{self, Meetings};
+use super::mentions;
 use super::posts::{add_post, is_own, require_seat};
 use super::store::{Kind, Post};
+use super::thread::Discussion;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext, Submission};
-use crate::ui::{Form, Page, Text};
-use crate::views::content;
+use crate::ui::{Avatar, Chip, Form, Link, Page, Pager, ProposalCard, Text, Tone};
+use crate::views::preview::Preview;
 
 /// The thread that holds a group's sharing rounds and drafts.
 const TOPICS: &str = "topics";
 
 /// The largest draft in bytes, including its saved form.
 const MAX_DRAFT: usize = 64_000;
+
+#[derive(Template)]
+#[template(path = "screens/topics.html")]
+struct Index<'a> {
+    req: &'a RequestContext,
+    /// The latest comment on each proposal that was discussed lately.
+    recent: Vec<ProposalCard>,
+    /// The ID, cards and pager of the drafts, and of the sharing rounds.
+    lists: [(&'static str, Vec<ProposalCard>, Pager); 2],
+    new_round: Form<'a>,
+    meetings: Meetings<'a>,
+    polls: String,
+}
+
+#[derive(Template)]
+#[template(path = "screens/topic.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    title: String,
+    byline: String,
+    draft: Option<Preview<'a>>,
+    /// The author's buttons for a draft.
+    actions: Vec<Form<'a>>,
+    discussion: Discussion<'a>,
+    /// The speaking order of a sharing round.
+    order: Option<(Vec<ProposalCard>, Pager)>,
+}
 
 fn path_of(group: &Group, topic: i64) -> String {
     paths::below(group.address(), &format!("talk/{topic}"))
@@ -31,37 +60,49 @@ fn path_of(group: &Group, topic: i64) -> String {
 pub(crate) async fn index(req: &RequestContext) -> Reply {
     let group = req.group()?;
     let mut page = Page::named(req, "talk");
-    page.say("talk-is-private");
     if require_seat(&mut page, group).await?.is_none() {
         return page.finish();
     }
-    page.buttons([req.link("page-polls", paths::below(group.address(), "polls"))]);
     let topics = req.site.db.thread(group, TOPICS).await?;
-    for (id, kind) in [("drafts", Kind::Draft), ("rounds", Kind::Round)] {
-        let shown = topics
-            .iter()
-            .rev()
-            .filter(|one| one.kind == kind && (kind == Kind::Round || !one.text.is_empty()));
-        page.table(id, ["title", "member", "when"], shown, |one| {
+    let lists = [("drafts", Kind::Draft), ("rounds", Kind::Round)].map(|(id, kind)| {
+        let is_listed =
+            |one: &&Post| one.kind == kind && (kind == Kind::Round || !one.text.is_empty());
+        let all: Vec<_> = topics.iter().rev().filter(is_listed).collect();
+        page.export(id, ["title", "member", "when"], &all, |one| {
             [
                 Text::link(title(req, one), path_of(group, one.id)),
                 req.seat_link(group, SeatId(one.seat)),
                 req.instant(one.at),
             ]
         });
-    }
+        let (shown, pager) = page.paginate(id, all);
+        let cards = shown.into_iter().map(|one| {
+            let (label, href) = (title(req, one), path_of(group, one.id));
+            let author = req.member_name(group, SeatId(one.seat));
+            ProposalCard {
+                avatar: Some(Avatar::person(&author)),
+                details: vec![author, req.words.day(one.at, req.clock())],
+                ..ProposalCard::new(Link { label, href })
+            }
+        });
+        (id, cards.collect(), pager)
+    });
     let mut form = Form::new(req, "round");
     let question = form.line("question", MAX_TITLE);
     if let Some(question) = form.submitted(question) {
-        page.attempt(
-            add_post(req, group, TOPICS, Kind::Round, question, String::new())
-                .await
-                .map(|id| Answer::redirect(path_of(group, id))),
-        );
+        let added = add_post(req, group, TOPICS, Kind::Round, question, String::new()).await;
+        page.attempt(added.map(|id| Answer::redirect(path_of(group, id))));
     }
-    page.form(form);
-    announcements(&mut page, group).await?;
-    page.text(req.link("page-my-words", "/my-words"));
+    page.check(&form);
+    let screen = Index {
+        req,
+        recent: mentions::latest(req, group).await?,
+        lists,
+        new_round: form,
+        meetings: meetings::section(&mut page, group).await?,
+        polls: paths::below(group.address(), "polls"),
+    };
+    page.screen(&screen);
     page.finish()
 }
 
@@ -100,32 +141,40 @@ pub(crate) async fn topic(req: &RequestContext) -> Reply {
         return Err(Refusal::missing("no-such-path"));
     }
     let mut page = Page::new(req, title(req, &topic));
-    page.facts([("member", req.seat_link(group, SeatId(topic.seat)))]);
-    if let Ok((spec, submission)) =
-        serde_json::from_str::<(ProposalSpec, Submission)>(&topic.details)
-    {
-        page.warning(say!(req.words, "is-a-draft"));
-        content::preview(&mut page, group, &spec);
-        if is_own(req, &topic) {
-            page.form(submission.edit_button(req, "open-draft"));
-            page.form(Form::about(req, "delete", topic.id));
-        }
-    }
-    let kind = if topic.kind == Kind::Round {
-        Kind::Share
-    } else {
-        Kind::Remark
+    let draft = serde_json::from_str::<(ProposalSpec, Submission)>(&topic.details).ok();
+    let own = draft.iter().filter(|_| is_own(req, &topic));
+    let actions = own.flat_map(|(_, form)| {
+        let delete = Form::about(req, "delete", topic.id);
+        [form.edit_button(req, "open-draft"), delete]
+    });
+    let discussion = Discussion::of_post(&mut page, group, seat, &topic).await?;
+    let author = SeatId(topic.seat);
+    let (name, day) = (
+        req.member_name(group, author),
+        req.words.day(topic.at, req.clock()),
+    );
+    let screen = Screen {
+        req,
+        title: title(req, &topic),
+        byline: say!(req.words, "started-by", name = name, day = day),
+        actions: actions.collect(),
+        draft: (draft.as_ref()).map(|(spec, _)| Preview::new(req, group, spec)),
+        order: (topic.kind == Kind::Round)
+            .then(|| speaking_order(&mut page, group, author, &discussion)),
+        discussion,
     };
-    let posts = conversation(&mut page, group, seat, &topic.id.to_string(), kind).await?;
-    if kind == Kind::Share {
-        speaking_order(&mut page, group, SeatId(topic.seat), &posts);
-    }
+    page.screen(&screen);
     page.finish()
 }
 
-/// Shows the speaking order, starting with the member who opened the round. It isn't enforced, so absent members delay
+/// Returns the speaking order, starting with the member who opened the round. It isn't enforced, so absent members delay
 /// nobody.
-fn speaking_order(page: &mut Page<'_>, group: &Group, first: SeatId, posts: &[Post]) {
+fn speaking_order(
+    page: &mut Page<'_>,
+    group: &Group,
+    first: SeatId,
+    discussion: &Discussion<'_>,
+) -> (Vec<ProposalCard>, Pager) {
     let req = page.req;
     let people = group
         .state
@@ -134,14 +183,23 @@ fn speaking_order(page: &mut Page<'_>, group: &Group, first: SeatId, posts: &[Po
         .filter(|seat| matches!(seat.holder, Holder::Keys { .. }));
     let mut circle: Vec<SeatId> = people.map(|seat| seat.seat).collect();
     circle.sort_by_key(|seat| *seat < first);
-    let has_spoken = |seat: &SeatId| posts.iter().any(|post| post.seat == seat.0);
-    let next = circle.iter().copied().find(|seat| !has_spoken(seat));
-    page.table("circle", ["member", "status"], circle, |seat| {
-        let state = match has_spoken(&seat) {
-            true => req.say("has-spoken"),
-            false if Some(seat) == next => req.say("col-next"),
-            false => Text::default(),
-        };
-        [req.seat_link(group, seat), state]
+    let next = (circle.iter().copied()).find(|seat| !discussion.has_spoken(*seat));
+    let state = |seat| match discussion.has_spoken(seat) {
+        true => Some((req.t("has-spoken"), Tone::Good)),
+        false => (Some(seat) == next).then(|| (req.t("col-next"), Tone::Warn)),
+    };
+    page.export("circle", ["member", "status"], &circle, |seat| {
+        let state = state(*seat).map(|(text, _)| text.into());
+        [req.seat_link(group, *seat), state.unwrap_or_default()]
     });
+    let (shown, pager) = page.paginate("circle", circle);
+    let cards = shown.into_iter().map(|seat| {
+        let (avatar, name) = req.person(group, seat);
+        ProposalCard {
+            avatar: Some(avatar),
+            chip: state(seat).map(|(text, tone)| Chip::new(text, tone)),
+            ..ProposalCard::new(name)
+        }
+    });
+    (cards.collect(), pager)
 }

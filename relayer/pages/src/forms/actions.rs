@@ -11,7 +11,7 @@ use folkmoot_rules::ProposalId;
 use folkmoot_words::say;
 use sha2::{Digest, Sha256};
 
-use super::charter;
+use super::{charter, rule};
 use crate::ui::{Control, Form};
 use crate::views::house::{concern_key, notice_key};
 
@@ -40,7 +40,7 @@ pub(super) const KINDS: [(&str, &[Kind]); 6] = [
         ("release", release),
     ]),
     ("topic-rules", &[
-        ("rule", charter::change_rule),
+        ("rule", rule::change),
         ("role", charter::add_role),
         ("charter", charter::replace_charter),
         ("cycle", |form, group| form.denom(group).zip(form.date("until")).map(|(denom, ends_at)| Action::OpenCycle { denom, ends_at })),

@@ -1,14 +1,12 @@
 //! Forms that amend a charter or create a subgroup.
 
 use folkmoot_api::action::{Action, ActionKind};
-use folkmoot_api::charter::{
-    Allowance, CharterSpec, Covers, Filling, Procedure, Role, Round, Stage, UPSTREAM,
-};
+use folkmoot_api::charter::{Allowance, CharterSpec, Covers, Filling, Procedure, Role, Stage};
 use folkmoot_api::limits::{MAX_COMMITMENT, MAX_DUTIES, MAX_NAME, MAX_PLACES};
 use folkmoot_api::msg::{LinkState, SubgroupSpec};
 use folkmoot_journal::Group;
-use folkmoot_presets::{Adjustment, House, Preset, Setting, deciding};
-use folkmoot_rules::{Fallback, Ratio, ReviewMode, Seconds};
+use folkmoot_presets::{House, Preset, Setting, deciding};
+use folkmoot_rules::{Fallback, ReviewMode, Seconds};
 use folkmoot_words::say;
 
 use crate::ui::Form;
@@ -25,52 +23,15 @@ pub(crate) const JOINT_PRESETS: [&str; 4] = [
 const ACCLAMATION: Seconds = Seconds::days(7);
 
 /// Builds an action that applies `change` to the current charter.
-fn amended(group: &Group, change: impl FnOnce(&mut CharterSpec) -> Option<()>) -> Option<Action> {
+pub(super) fn amended(
+    group: &Group,
+    change: impl FnOnce(&mut CharterSpec) -> Option<()>,
+) -> Option<Action> {
     let mut view = group.state.about.charter.clone();
     change(&mut view.charter)?;
     Some(Action::AmendCharter {
         version: view.version,
         charter: Box::new(view.charter),
-    })
-}
-
-pub(super) fn change_rule(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let (words, procedures) = (
-        &form.req.words,
-        &group.state.about.charter.charter.procedures,
-    );
-    let own = procedures.iter().enumerate().map(|(place, one)| {
-        (
-            Some(place),
-            one.name.clone(),
-            words.procedure(place + 1, one, None).title,
-        )
-    });
-    let place = form.choice(
-        "procedure",
-        own.chain([(None, UPSTREAM.to_owned(), say!(words, "upstream"))]),
-    );
-    let rule = form.optional(|form| {
-        form.term(
-            "rule",
-            &folkmoot_rules::Preset::ALL,
-            folkmoot_rules::Preset::as_str,
-        )
-    });
-    let quorum = form.optional(|form| Ratio::new(form.number("quorum", 1..=100)?, 100).ok());
-    let period = form.optional(|form| form.days("period"));
-    amended(group, |charter| {
-        let round: &mut Round = match place? {
-            None => &mut charter.upstream.round,
-            Some(place) => deciding(charter.procedures.get_mut(place)?)?,
-        };
-        Adjustment {
-            rule: rule.map(folkmoot_rules::Preset::rule),
-            quorum,
-            period,
-        }
-        .apply(round);
-        Some(())
     })
 }
 

@@ -5,6 +5,7 @@ mod charter;
 mod direct;
 mod menu;
 mod payments;
+mod rule;
 
 use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::limits::MAX_TITLE;
@@ -16,7 +17,7 @@ use serde_json::json;
 
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::ui::{Form, Page, Text};
+use crate::ui::{Form, FormScreen, Page, Text};
 use crate::{discussion, paths, signing};
 
 pub(crate) use charter::{JOINT_PRESETS, preset};
@@ -84,11 +85,18 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     }
     let mut page = Page::new(req, words.term("propose", kind));
     let mut form = Form::new(req, "review").prefilled();
+    if req
+        .wallet
+        .as_ref()
+        .is_some_and(|wallet| crate::demo::key_of(req, wallet).is_some())
+    {
+        form.relabel(req.t("submit-proposal"));
+    }
     if !discussion::polls::fill_in(&mut page, &mut form, group).await? {
         return page.finish();
     }
     let spec = spec(&mut form, group, kind)?;
-    about(&mut page, kind);
+    let mut intro = Vec::from_iter(about(req, kind));
     let Some(((own, seat), wallet)) = own_seat(req, group).zip(req.wallet.as_ref()) else {
         signing::ask_for_wallet(&mut page);
         return page.finish();
@@ -98,7 +106,7 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
         own.state.about.representatives.contains(&seat),
     );
     if !is_own {
-        page.text(say!(
+        intro.push(say!(
             words,
             if represents {
                 "as-representative"
@@ -127,7 +135,11 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
         }
         None => {}
     }
-    page.form(form);
+    let mut screen = FormScreen::new(form).intro(intro);
+    if kind == "rule" {
+        screen.tabs = rule::tabs(req, group);
+    }
+    screen.show_on(&mut page);
     page.finish()
 }
 
@@ -187,6 +199,9 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
             form.preset("text", text);
         }
     }
+    if kind == "rule" {
+        form.preset("title", rule::title(form.req, group));
+    }
     let title = form.line("title", MAX_TITLE);
     let actions = match (
         actions::KINDS
@@ -240,7 +255,6 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
         .ok_or_else(|| Refusal::missing("no-such-path"))?;
     let is_call = find(direct::CALLS).is_some();
     let mut page = Page::new(req, req.words.term("act", kind));
-    about(&mut page, kind);
     let mut form = Form::new(req, if is_call { "call" } else { "review" }).prefilled();
     let message = read(&mut form, group);
     // A former member still has claims, and a wallet that is being added has no seat yet.
@@ -284,10 +298,12 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
         ),
         (None, _) => {}
     }
+    let mut screen = FormScreen::new(form).intro(about(req, kind));
     if kind == "add-wallet" {
-        signing::island(&mut page, "create", "review", json!({ "wallets": [] }));
+        let setup = json!({ "wallets": [] });
+        screen.wallets = Some(signing::wallet_buttons(req, "create", "review", setup));
     }
-    page.form(form);
+    screen.show_on(&mut page);
     page.finish()
 }
 
@@ -303,8 +319,6 @@ fn page_after(message: &ExecuteMsg) -> &'static str {
 async fn pay_in(req: &RequestContext, group: &Group, kind: &str, message: &ExecuteMsg) -> Reply {
     let name = req.words.term("act", kind);
     let (mut page, mut form) = (Page::new(req, name.clone()), Form::new(req, "review"));
-    about(&mut page, kind);
-    page.say("problem-needs-cosmos");
     let coin = form.coin(group);
     if let Some(coin) = form.submitted(coin) {
         let facts = vec![
@@ -313,16 +327,15 @@ async fn pay_in(req: &RequestContext, group: &Group, kind: &str, message: &Execu
         ];
         page.attempt(signing::transaction(req, group, message, &[coin], facts).await);
     }
-    page.form(form);
+    let screen = FormScreen::new(form).intro(about(req, kind));
+    (screen.intro([req.t("problem-needs-cosmos")])).show_on(&mut page);
     page.finish()
 }
 
-/// Adds the form's help text `about-{kind}`, if there is one.
-pub(crate) fn about(page: &mut Page<'_>, kind: &str) {
+/// Returns the form's help text `about-{kind}`, if there is one.
+pub(crate) fn about(req: &RequestContext, kind: &str) -> Option<String> {
     let key = format!("about-{kind}");
-    if page.req.words.knows(&key) {
-        page.say(&key);
-    }
+    req.words.knows(&key).then(|| req.t(&key))
 }
 
 #[cfg(test)]

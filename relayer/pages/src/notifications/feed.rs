@@ -1,10 +1,12 @@
-//! Atom feeds (RFC 4287). A member's feed contains only data that is public on the chain.
+//! Atom feeds (RFC 4287). A feed under a member's wallet contains only data that is public on the chain. A feed
+//! under a revocable token has their whole inbox.
 
 use askama::Template;
 use folkmoot_journal::News;
 
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::rfc3339;
+use crate::views::inbox::{self, Item, Kind};
 
 /// The most entries in a feed.
 const MAX_ENTRIES: usize = 50;
@@ -32,18 +34,37 @@ pub(crate) fn of_group(req: &RequestContext) -> Reply {
         req,
         req.words.foreign(group.name()),
         group.news(None, req.now()),
+        Vec::new(),
     ))
 }
 
-pub(crate) fn of_member(req: &RequestContext) -> Reply {
-    Ok(feed(
-        req,
-        "Folkmoot".to_owned(),
-        super::news_for(&req.model, &req.segment("member").to_lowercase()),
-    ))
+pub(crate) async fn of_member(req: &RequestContext) -> Reply {
+    let member = req.segment("member").to_lowercase();
+    let mut private: Option<(String, String)> = None;
+    if folkmoot_wallets::wallet_of(&member).is_err() {
+        let found = sqlx::query_as("SELECT wallet, groups FROM calendars WHERE feed_token = $1");
+        private = found
+            .bind(&member)
+            .fetch_optional(req.site.db.readers())
+            .await?;
+    }
+    let wallet = private.as_ref().map_or(&member, |(wallet, _)| wallet);
+    let mut reader = RequestContext::on_behalf_of(&req.site, wallet, &req.words);
+    reader.session = reader.session.filter(|_| private.is_some());
+    let (mut news, mut items) = (
+        super::news_for(&req.model, wallet),
+        inbox::all(&reader).await?,
+    );
+    // The news already has the votes.
+    items.retain(|item| item.kind != Kind::Vote);
+    if let Some((_, groups)) = &private {
+        news.retain(|one| super::is_among(groups, one.group));
+        items.retain(|item| super::covers(groups, item));
+    }
+    Ok(feed(req, "Folkmoot".to_owned(), news, items))
 }
 
-fn feed(req: &RequestContext, title: String, mut news: Vec<News<'_>>) -> Answer {
+fn feed(req: &RequestContext, title: String, mut news: Vec<News<'_>>, inbox: Vec<Item>) -> Answer {
     news.sort_by_key(|one| one.at);
     let entries = news.iter().rev().take(MAX_ENTRIES).map(|one| {
         let (title, path) = super::headline(&req.words, one);
@@ -54,13 +75,23 @@ fn feed(req: &RequestContext, title: String, mut news: Vec<News<'_>>) -> Answer 
             at: rfc3339(one.at),
         }
     });
-    let updated = rfc3339(news.last().map_or(0, |one| one.at));
+    let times = inbox.iter().map(|item| item.since);
+    let updated = times.chain([news.last().map(|one| one.at)]).flatten().max();
+    let updated = rfc3339(updated.unwrap_or(0));
+    let inbox = inbox.into_iter().map(|item| Entry {
+        // An entry's ID is a URI, and an item's key can contain any text.
+        key: format!("inbox/{}", crate::token::id_of(&item.key)),
+        title: item.headline,
+        path: item.card.title.href,
+        at: item.since.map_or_else(|| updated.clone(), rfc3339),
+    });
+    let entries = inbox.chain(entries).collect();
     let feed = Feed {
         req,
         origin: &req.site.settings.origin,
         title,
         updated,
-        entries: entries.collect(),
+        entries,
     };
     Answer::Document("application/atom+xml; charset=utf-8", feed.to_string())
 }

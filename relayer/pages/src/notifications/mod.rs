@@ -16,6 +16,7 @@ use folkmoot_journal::{Group, Model, News, NewsKind};
 use folkmoot_words::{Words, say};
 
 use crate::paths;
+use crate::views::inbox::Item;
 
 pub(crate) use calendar::{of_group as group_calendar, of_member as member_calendar};
 pub(crate) use feed::{of_group as group_feed, of_member as member_feed};
@@ -44,6 +45,11 @@ fn groups_of(model: &Model, wallet: &str) -> String {
 
 fn is_among(groups: &str, group: &Group) -> bool {
     groups.split(' ').any(|one| one == group.address())
+}
+
+/// Whether an inbox item belongs to one of the groups that a member subscribed to, or to none.
+fn covers(groups: &str, item: &Item) -> bool {
+    (item.group.as_ref()).is_none_or(|group| groups.split(' ').any(|one| one == group))
 }
 
 fn news_for<'a>(model: &'a Model, wallet: &str) -> Vec<News<'a>> {

@@ -12,9 +12,10 @@ use folkmoot_words::{Words, say};
 use super::Retries;
 use super::mail::{DAY, Subscription};
 use crate::error::Refusal;
+use crate::request::RequestContext;
 use crate::site::{Pages, Site};
 use crate::token::random_token;
-use crate::views::inbox::subject;
+use crate::views::inbox::{self, Item, Kind};
 
 /// Older news is not mailed.
 const MAX_NEWS_AGE: Seconds = Seconds::days(14);
@@ -35,42 +36,20 @@ impl Subscription {
         &self,
         words: &Words,
         model: &Model,
+        inbox: &[Item],
         is_new: impl Fn(&str, u64) -> bool,
     ) -> Vec<(String, (String, String))> {
         let now = model.now.at;
+        let inbox = inbox.iter().filter(|item| item.kind != Kind::Booking);
+        let inbox = inbox.filter(|item| super::covers(&self.groups, item));
+        let line = |item: &Item| (item.headline.clone(), item.card.title.href.clone());
         if self.is_digest {
             let key = format!("digest/{}", now / DAY);
-            let lines = model
-                .inbox(&self.wallet)
-                .into_iter()
-                .filter(|need| is_new(&key, 0) && super::is_among(&self.groups, need.group))
-                .map(|need| {
-                    let (what, about) = (
-                        words.term("need", need.topic.as_str()),
-                        subject(words, &need),
-                    );
-                    let (group, text) = (words.foreign(need.group.name()), about.text);
-                    let said = match need.deadline(model.now.at).map(|at| words.instant(at)) {
-                        Some(at) => say!(
-                            words,
-                            "digest-line",
-                            group = group,
-                            what = what,
-                            about = text,
-                            at = at
-                        ),
-                        None => say!(
-                            words,
-                            "digest-line-open",
-                            group = group,
-                            what = what,
-                            about = text
-                        ),
-                    };
-                    (key.clone(), (said, about.href))
-                });
-            return lines.collect();
+            let lines = inbox.filter(|_| is_new(&key, 0));
+            return lines.map(|item| (key.clone(), line(item))).collect();
         }
+        // The news reports when a vote opens, and again before it closes.
+        let tasks = inbox.filter(|item| item.kind != Kind::Vote && is_new(&item.key, 0));
         let since = self
             .since
             .map_or(now, i64::cast_unsigned)
@@ -82,6 +61,7 @@ impl Subscription {
         fresh
             .filter(|one| is_new(&one.key(), one.at) && super::is_among(&self.groups, one.group))
             .map(|one| (one.key(), super::headline(words, &one)))
+            .chain(tasks.map(|item| (item.key.clone(), line(item))))
             .collect()
     }
 }
@@ -97,7 +77,7 @@ impl Pages {
 }
 
 impl Site {
-    async fn send_all(&self) -> Result<(), Refusal> {
+    async fn send_all(self: &Arc<Self>) -> Result<(), Refusal> {
         let retries = &mut *self.mail_retries.lock().await;
         let (db, model) = (self.db.writer(), Arc::clone(&self.model.borrow()));
         // Until the journal is loaded nothing appears to be due, so a pending mail would be marked as sent.
@@ -116,6 +96,8 @@ impl Site {
             if !retries.is_due(&to.wallet, self.intake.now()) {
                 continue;
             }
+            let inbox =
+                inbox::all(&RequestContext::on_behalf_of(self, &to.wallet, &to.words())).await?;
             let noted = sqlx::query_as("SELECT what, at, under_way FROM mailed WHERE wallet = $1");
             let noted: Vec<(String, i64, Option<String>)> =
                 noted.bind(&to.wallet).fetch_all(db).await?;
@@ -131,7 +113,10 @@ impl Site {
                         .get(key)
                         .is_some_and(|(_, one)| one.as_ref() == Some(id))
                 };
-                if !self.deliver(&to, &model, id, is_included, retries).await? {
+                if !self
+                    .deliver(&to, &model, &inbox, id, is_included, retries)
+                    .await?
+                {
                     continue;
                 }
                 self.mark_sent(&to, id).await?;
@@ -139,7 +124,7 @@ impl Site {
             // A record that is older than its news was about a proposal with the same number that was lost in a
             // rollback.
             let is_new = |key: &str, since| noted.get(key).is_none_or(|(at, _)| *at < since);
-            self.deliver(&to, &model, &random_token(), is_new, retries)
+            self.deliver(&to, &model, &inbox, &random_token(), is_new, retries)
                 .await?;
         }
         sqlx::query("DELETE FROM mailed WHERE at < $1")
@@ -164,13 +149,16 @@ impl Site {
         &self,
         to: &Subscription,
         model: &Model,
+        inbox: &[Item],
         id: &str,
         is_included: impl Fn(&str, u64) -> bool,
         retries: &mut Retries,
     ) -> Result<bool, Refusal> {
         let words = to.words();
-        let (keys, lines): (Vec<_>, Vec<_>) =
-            to.due(&words, model, is_included).into_iter().unzip();
+        let (keys, lines): (Vec<_>, Vec<_>) = to
+            .due(&words, model, inbox, is_included)
+            .into_iter()
+            .unzip();
         let subject = match lines.as_slice() {
             [] => return Ok(true),
             _ if to.is_digest => say!(words, "table-needs"),

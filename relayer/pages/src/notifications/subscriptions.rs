@@ -1,5 +1,6 @@
 //! The pages for notification settings, and for confirming or cancelling a mail subscription.
 
+use askama::Template;
 use axum::extract::{Path, State};
 use axum::http::StatusCode;
 use folkmoot_words::say;
@@ -12,7 +13,33 @@ use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
 use crate::site::Pages;
 use crate::token::random_token;
-use crate::ui::{Control, Form, Page, Text};
+use crate::ui::{Control, Facts, Form, FormScreen, Page, Text};
+
+#[derive(Template)]
+#[template(path = "screens/notifications.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    /// A feed of public news. It needs no sign-in.
+    public_feed: Option<Text>,
+    settings: Option<Settings<'a>>,
+}
+
+/// What a signed-in member can set up.
+struct Settings<'a> {
+    /// The groups that the member's mail or calendar doesn't cover yet, each with a button to add it.
+    later_groups: Vec<(Text, Form<'a>)>,
+    /// `None` if the site sends no mail.
+    mail: Option<MailForms<'a>>,
+    /// The member's private calendar and feed, once they have created the links.
+    private_links: Facts,
+    new_links: Form<'a>,
+}
+
+struct MailForms<'a> {
+    /// Says where mail goes now, with the button to stop it.
+    current: Option<(String, Form<'a>)>,
+    subscribe: Form<'a>,
+}
 
 impl RequestContext {
     /// Returns an absolute URL with the visitor's language and time zone in its query, for programs that send no
@@ -28,36 +55,44 @@ impl RequestContext {
 
 pub(crate) async fn settings(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "notifications");
-    if let Some(wallet) = &req.wallet {
-        page.facts([(
-            "feed",
-            Text::uri(&req.feed_url(&format!("/members/{wallet}/feed.atom"))),
-        )]);
+    let feed = |wallet| Text::uri(&req.feed_url(&format!("/members/{wallet}/feed.atom")));
+    let mut settings = None;
+    if let Some(wallet) = require_sign_in(&mut page).await {
+        if super::seats(&req.model, wallet).next().is_none() {
+            return Err(Refusal::forbidden("not-a-member"));
+        }
+        let later_groups = later_groups(&mut page, wallet).await?;
+        let (private_links, new_links) = private_links(&mut page, wallet).await?;
+        let mail = match req.site.settings.mail {
+            Some(_) => Some(by_mail(&mut page, wallet).await?),
+            None => None,
+        };
+        settings = Some(Settings {
+            later_groups,
+            mail,
+            private_links,
+            new_links,
+        });
     }
-    let Some(wallet) = require_sign_in(&mut page).await else {
-        return page.finish();
-    };
-    if super::seats(&req.model, wallet).next().is_none() {
-        return Err(Refusal::forbidden("not-a-member"));
-    }
-    later_groups(&mut page, wallet).await?;
-    calendar(&mut page, wallet).await?;
-    page.heading("by-mail");
-    match req.site.settings.mail {
-        Some(_) => by_mail(&mut page, wallet).await?,
-        None => page.say("no-mail"),
-    }
+    let public_feed = req.wallet.as_ref().map(feed);
+    page.screen(&Screen {
+        req,
+        public_feed,
+        settings,
+    });
     page.finish()
 }
 
-/// Lists the groups that the member's mail or calendar doesn't cover yet, each with a button to add it.
-async fn later_groups(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> {
+async fn later_groups<'a>(
+    page: &mut Page<'a>,
+    wallet: &str,
+) -> Result<Vec<(Text, Form<'a>)>, Refusal> {
     let (req, db) = (page.req, page.req.site.db.writer());
     let kept = sqlx::query_scalar(
         "SELECT groups FROM subscriptions WHERE wallet = $1 UNION SELECT groups FROM calendars WHERE wallet = $1",
     );
     let kept: Vec<String> = kept.bind(wallet).fetch_all(db).await?;
-    page.say("told-of-groups");
+    let mut later = Vec::new();
     for (group, _) in super::seats(&req.model, wallet).collect::<Vec<_>>() {
         if kept.iter().all(|groups| super::is_among(groups, group)) {
             continue;
@@ -76,13 +111,15 @@ async fn later_groups(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> 
             }
             page.attempt(Ok(Answer::redirect(req.local_url())));
         }
-        page.text(req.group_link(group.address()));
-        page.form(form);
+        later.push((req.group_link(group.address()), form));
     }
-    Ok(())
+    Ok(later)
 }
 
-async fn calendar(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> {
+async fn private_links<'a>(
+    page: &mut Page<'a>,
+    wallet: &str,
+) -> Result<(Facts, Form<'a>), Refusal> {
     let (req, db, form) = (
         page.req,
         page.req.site.db.writer(),
@@ -90,38 +127,46 @@ async fn calendar(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> {
     );
     if form.is_sent() {
         sqlx::query(
-            "INSERT INTO calendars (token, wallet, groups) VALUES ($1, $2, $3) \
-             ON CONFLICT (wallet) DO UPDATE SET token = $1, groups = $3",
+            "INSERT INTO calendars (token, wallet, groups, feed_token) VALUES ($1, $2, $3, $4) \
+             ON CONFLICT (wallet) DO UPDATE SET token = $1, groups = $3, feed_token = $4",
         )
         .bind(random_token())
         .bind(wallet)
         .bind(super::groups_of(&req.model, wallet))
+        .bind(random_token())
         .execute(db)
         .await?;
         page.attempt(Ok(Answer::redirect(req.local_url())));
     }
-    let token: Option<String> = sqlx::query_scalar("SELECT token FROM calendars WHERE wallet = $1")
-        .bind(wallet)
-        .fetch_optional(db)
-        .await?;
-    page.heading("col-calendar");
-    page.say("calendar-is-private");
-    page.list(
-        token.map(|token| Text::uri(&req.feed_url(&format!("/members/{token}/calendar.ics")))),
-    );
-    page.form(form);
-    Ok(())
+    let tokens: Option<(String, Option<String>)> =
+        sqlx::query_as("SELECT token, feed_token FROM calendars WHERE wallet = $1")
+            .bind(wallet)
+            .fetch_optional(db)
+            .await?;
+    let url = |token, file| Text::uri(&req.feed_url(&format!("/members/{token}/{file}")));
+    let links = tokens.into_iter().flat_map(|(calendar, feed)| {
+        let feed = feed.map(|token| url(token, "feed.atom"));
+        [
+            ("calendar", url(calendar, "calendar.ics")),
+            ("private-feed", feed.unwrap_or_default()),
+        ]
+    });
+    let links = req.facts(links);
+    Ok((links, form))
 }
 
-async fn by_mail(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> {
+async fn by_mail<'a>(page: &mut Page<'a>, wallet: &str) -> Result<MailForms<'a>, Refusal> {
     let (req, words, db) = (page.req, &page.req.words, page.req.site.db.writer());
     let kept: Option<Subscription> =
         sqlx::query_as("SELECT * FROM subscriptions WHERE wallet = $1")
             .bind(wallet)
             .fetch_optional(db)
             .await?;
+    let (mut current, mut form) = (None, Form::new(req, "subscribe"));
     if let Some(kept) = kept {
-        page.text(say!(
+        form.preset("mail", &kept.address);
+        form.preset("often", if kept.is_digest { "digest" } else { "each" });
+        let status = say!(
             words,
             if kept.since.is_some() {
                 "mail-goes-to"
@@ -129,7 +174,7 @@ async fn by_mail(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> {
                 "mail-unconfirmed"
             },
             address = kept.address
-        ));
+        );
         // Never reveal the token here: the member could use it to confirm somebody else's address.
         let form = Form::new(req, "stop-mail");
         if form.is_sent() {
@@ -140,9 +185,8 @@ async fn by_mail(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> {
                     .map(|()| Answer::redirect(req.local_url())),
             );
         }
-        page.form(form);
+        current = Some((status, form));
     }
-    let mut form = Form::new(req, "subscribe");
     form.preset("often", "each");
     let address = form.field("mail", Control::Line(Vec::new()), |text| {
         let typed = public_address(text).map(|_| text.to_owned());
@@ -167,8 +211,11 @@ async fn by_mail(page: &mut Page<'_>, wallet: &str) -> Result<(), Refusal> {
                 .map(|()| Answer::redirect(req.local_url())),
         );
     }
-    page.form(form);
-    Ok(())
+    page.check(&form);
+    Ok(MailForms {
+        current,
+        subscribe: form,
+    })
 }
 
 /// Confirms a subscription. This takes a button press, because mail scanners follow links.
@@ -178,7 +225,7 @@ pub(crate) async fn confirm(req: &RequestContext) -> Reply {
         Form::new(req, "confirm-mail"),
     );
     if !form.is_sent() {
-        page.form(form);
+        FormScreen::new(form).show_on(&mut page);
         return page.finish();
     }
     if req.now() == 0 {
@@ -196,7 +243,7 @@ pub(crate) async fn confirm(req: &RequestContext) -> Reply {
     {
         return Err(Refusal::missing("no-such-path"));
     }
-    page.text(req.say("mail-confirmed").styled("success"));
+    page.success(req.t("mail-confirmed"));
     page.finish()
 }
 
@@ -207,9 +254,9 @@ pub(crate) async fn stop(req: &RequestContext) -> Reply {
     );
     if form.is_sent() {
         req.site.unsubscribe(req.segment("token")).await?;
-        page.text(req.say("mail-stopped").styled("success"));
+        page.success(req.t("mail-stopped"));
     } else {
-        page.form(form);
+        FormScreen::new(form).show_on(&mut page);
     }
     page.finish()
 }

@@ -13,6 +13,8 @@ pub(crate) enum Answer {
     File(String, Vec<u8>),
     /// A file that a member uploaded, with the name that they gave it.
     Download(String, Vec<u8>),
+    /// A media type and an image that never changes.
+    Image(&'static str, Vec<u8>),
     /// A media type and a body.
     Document(&'static str, String),
     /// A path, and cookies to set. A cookie with an empty value is deleted.

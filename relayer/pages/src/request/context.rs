@@ -101,6 +101,18 @@ impl RequestContext {
         }
     }
 
+    /// Creates the context in which a member's mail or private feed is written. The caller must have checked that the
+    /// member asked for it while signed in.
+    pub(crate) fn on_behalf_of(site: &Arc<Site>, wallet: &str, like: &Words) -> Self {
+        let (head, ()) = axum::http::Request::new(()).into_parts();
+        let mut req = Self::new(&Pages(Arc::clone(site)), &head);
+        req.wallet = folkmoot_wallets::wallet_of(wallet).ok();
+        req.session = Some(Session::Wallet(wallet.to_owned()));
+        req.words.language = like.language;
+        req.words.zone = like.zone.clone();
+        req
+    }
+
     /// Looks up the session cookie. If the database fails, the visitor counts as signed out, so public pages still work.
     pub(crate) async fn load_session(&mut self) {
         let tokens = &self.site.tokens;

@@ -33,6 +33,7 @@ impl FromRequest<Pages> for RequestContext {
                 return Err(req.respond(Err(Refusal::forbidden("forged"))));
             }
         }
+        req.site.logos.refresh_if_old(&req.site.db, req.clock());
         req.load_session().await;
         req.load_unsent().await;
         Ok(req)

@@ -34,7 +34,11 @@ impl RequestContext {
         });
         let mut cookies =
             Vec::from_iter((self.cookie(CSRF) != self.csrf).then(|| (CSRF, self.csrf.clone())));
+        let is_image = matches!(answer, Ok(Answer::Image(..)));
         let response = match answer {
+            Ok(Answer::Image(kind, bytes)) => {
+                ([(header::CONTENT_TYPE, kind)], bytes).into_response()
+            }
             Ok(Answer::Html(status, html)) => {
                 (status, self.body("text/html; charset=utf-8", html.into())).into_response()
             }
@@ -63,7 +67,9 @@ impl RequestContext {
             Err(refusal) => refusal.status.into_response(),
         };
         // Private discussions must not reach a disk cache. Other pages may, so that Back restores a half-filled form.
-        let kept = if self.cookie("session").is_empty() {
+        let kept = if is_image {
+            "private, max-age=604800"
+        } else if self.cookie("session").is_empty() {
             "private, no-cache"
         } else {
             "no-store"

@@ -57,7 +57,7 @@ impl Pages {
             .route("/notifications", page!(notifications::settings, await))
             .route(
                 "/members/{member}/feed.atom",
-                page!(notifications::member_feed),
+                page!(notifications::member_feed, await),
             )
             .route(
                 "/members/{member}/calendar.ics",
@@ -78,6 +78,7 @@ impl Pages {
             .route("/commons/{id}/{part}", page!(crate::commons::show, await))
             .route("/my-words", page!(discussion::own, await))
             .route("/files/{id}", page!(discussion::files::download, await))
+            .route("/logos/{id}", page!(discussion::logo::image, await))
             .route("/sign/{token}", page!(signing::sign, await))
             .route("/receipts/{id}", page!(signing::receipt, await))
             .route(&format!("{}/{{name}}", *assets::FOLDER), get(assets::serve))
@@ -115,6 +116,7 @@ fn group_routes() -> Router<Pages> {
         .route("/feed.atom", page!(notifications::group_feed))
         .route("/calendar.ics", page!(notifications::group_calendar))
         .route("/events", get(notifications::stream))
+        .route("/logo", page!(discussion::logo::edit, await))
         .route("/talk", page!(discussion::index, await))
         .route("/talk/{id}", page!(discussion::topic, await))
         .route("/polls", page!(discussion::polls::index, await))
@@ -132,7 +134,8 @@ async fn redirect_to_stop(req: RequestContext) -> Response {
 /// Middleware outside the limits. It raises the body limit for a member's upload, and renders JSON errors as pages.
 async fn around_limits(State(pages): State<Pages>, request: Request, next: Next) -> Response {
     let (mut head, body) = request.into_parts();
-    if let Some(upload) = Upload::of(&pages, &head).await {
+    let upload = Upload::of(&pages, &head).await;
+    if let Some(upload) = upload {
         head.extensions.insert(upload);
     }
     let response = next.run(Request::from_parts(head.clone(), body)).await;
@@ -143,11 +146,16 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
     {
         return response;
     }
+    let is_too_large = response.status() == StatusCode::PAYLOAD_TOO_LARGE;
     let problem = axum::body::to_bytes(response.into_body(), MAX_PROBLEM)
         .await
         .unwrap_or_default();
     let problem = serde_json::from_slice(&problem).unwrap_or_default();
-    RequestContext::new(&pages, &head).respond(Err(Refusal::of_problem(&problem)))
+    let mut refusal = Refusal::of_problem(&problem);
+    if is_too_large && upload.is_none() && Upload::group(&head).is_some() {
+        refusal = Refusal::new(refusal.status, "upload-signed-out").because(refusal.detail);
+    }
+    RequestContext::new(&pages, &head).respond(Err(refusal))
 }
 
 /// Queues a request behind earlier ones from its address, and then runs its handler.

@@ -4,22 +4,23 @@ use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_words::say;
 
 use crate::paths;
-use crate::ui::{Page, Text};
+use crate::request::RequestContext;
+use crate::ui::{Buttons, Notice, Page, Text};
 
 /// The form field and the cookie that mark a passkey without a backup. Only the browser can tell.
 pub(super) const UNSYNCED: &str = "unsynced";
 
 /// Links that open `path` in a wallet app, because a phone's own browser has no wallets. `wallets` are those that may
 /// sign, or empty if any wallet will do.
-pub(super) fn wallet_apps(page: &mut Page<'_>, wallets: &[Wallet], path: &str) {
-    let (origin, words) = (&page.req.site.settings.origin, &page.req.words);
+pub(super) fn wallet_apps(req: &RequestContext, wallets: &[Wallet], path: &str) -> Buttons {
+    let (origin, words) = (&req.site.settings.origin, &req.words);
     // MetaMask's links always use HTTPS.
     let Some(host) = origin.strip_prefix("https://") else {
-        return;
+        return Buttons::default();
     };
     // Without the app, the link opens its maker's server, which must not learn a setup link.
     if path.contains("%2Fsetup%2F") {
-        return;
+        return Buttons::default();
     }
     let takes = |is_kind: fn(&Wallet) -> bool| wallets.is_empty() || wallets.iter().any(is_kind);
     let link = |name: &str, href| Text::link(say!(words, "open-in-app", name = name), href);
@@ -33,10 +34,7 @@ pub(super) fn wallet_apps(page: &mut Page<'_>, wallets: &[Wallet], path: &str) {
         let href = paths::with("https://deeplink.keplr.app/web-browser", &[("url", &url)]);
         links.push(link("Keplr", href));
     }
-    if !links.is_empty() {
-        page.say("in-an-app-how");
-        page.buttons(links);
-    }
+    Buttons::new(links)
 }
 
 /// Warns of a passkey without a backup, until each of its seats has a spare wallet.
@@ -63,7 +61,6 @@ pub(crate) fn warn_if_unsynced(page: &mut Page<'_>) {
         })
         .collect();
     if !links.is_empty() {
-        page.warning(say!(req.words, "unsynced"));
-        page.buttons(links);
+        page.notice(Notice::Warning(req.t("unsynced"), Buttons::new(links)));
     }
 }

@@ -79,7 +79,7 @@ pub(super) async fn verify(req: &RequestContext) -> Result<Signer, Refusal> {
     let Challenge { wallet, text, .. } = take(req).await?;
     let signature = req.form_value("signature");
     let answer = match &wallet {
-        Some(Wallet::Passkey(_)) | None => assertion(req, signature)?,
+        Some(Wallet::Passkey(_)) | None => check_origin(req, signature)?,
         Some(_) => (serde_json::from_str(signature).ok())
             .filter(Value::is_object)
             .unwrap_or_else(|| signature.into()),
@@ -115,7 +115,7 @@ async fn take(req: &RequestContext) -> Result<Challenge, Refusal> {
 
 /// Reads a passkey's response, and checks that the browser made it on this site. A passkey doesn't show the text that it
 /// signs, so the origin in that text protects nobody.
-fn assertion(req: &RequestContext, posted: &str) -> Result<Value, Refusal> {
+pub(super) fn check_origin(req: &RequestContext, posted: &str) -> Result<Value, Refusal> {
     let assertion: Assertion =
         serde_json::from_str(posted).map_err(|_| Refusal::forbidden("signature-foreign"))?;
     let client_data = hex::decode(&assertion.client_data).unwrap_or_default();

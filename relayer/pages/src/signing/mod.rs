@@ -1,8 +1,8 @@
 //! Signing with a wallet: a request is prepared, explained to the member, signed and submitted to the relayer.
 
 mod advice;
+mod buttons;
 mod challenge;
-mod island;
 mod prepare;
 mod receipt;
 mod request;
@@ -15,7 +15,7 @@ mod transaction;
 mod wallet;
 
 pub(crate) use advice::warn_if_unsynced;
-pub(crate) use island::island;
+pub(crate) use buttons::wallet_buttons;
 pub(crate) use prepare::{ballot, order};
 pub(crate) use receipt::receipt;
 pub(crate) use require::{ask_for_wallet, require_sign_in};

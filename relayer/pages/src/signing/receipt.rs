@@ -10,7 +10,7 @@ use super::screens::{ReceiptScreen, State};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Block, Link, Page, Text};
+use crate::ui::{Alert, Facts, Link, Page, Text};
 
 pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     let (words, id) = (&req.words, req.segment("id"));
@@ -34,15 +34,12 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
             Some(SigningKind::Order { name, .. }) => Some(req.t(name)),
             _ => vote(req, &model, &receipt),
         },
-        problem: page.capture(|page| {
-            if state == State::Refused {
-                let reason = receipt.reason.as_deref().unwrap_or_default();
-                page.add(Block::alert(words, req.t("receipt-refused"), reason));
-                if let Some(request) = &request {
-                    page.form(request.submission.edit_button(req, "change"));
-                }
-            }
+        problem: (state == State::Refused).then(|| {
+            let reason = receipt.reason.as_deref().unwrap_or_default();
+            Alert::new(words, req.t("receipt-refused"), reason)
         }),
+        change: (request.as_ref().filter(|_| state == State::Refused))
+            .map(|request| request.submission.edit_button(req, "change")),
         links: match state {
             State::Received => {
                 vec![req.nav_link(
@@ -53,32 +50,27 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
             State::Counted | State::Refused => links(req, &model, &receipt),
         },
         download: (receipt.proof.as_ref()).map(|_| format!("/api/v1/receipts/{id}")),
-        verify: page.capture(|page| verify(page, &receipt)),
+        recorded: (state == State::Counted).then(|| match (receipt.height, receipt.proposal) {
+            (None, _) => req.t("receipt-carried"),
+            (Some(height), None) => say!(words, "receipt-done-in", height = height),
+            (Some(height), Some(_)) => say!(words, "receipt-counted-in", height = height),
+        }),
+        facts: facts(req, &receipt),
     };
     screen.show_on(&mut page);
     page.finish()
 }
 
-fn verify(page: &mut Page<'_>, receipt: &Receipt) {
-    let req = page.req;
-    if receipt.state == ReceiptState::Carried {
-        match (receipt.height, receipt.proposal) {
-            (None, _) => page.say("receipt-carried"),
-            (Some(height), None) => page.text(say!(req.words, "receipt-done-in", height = height)),
-            (Some(height), Some(_)) => {
-                page.text(say!(req.words, "receipt-counted-in", height = height));
-            }
-        }
-    }
+fn facts(req: &RequestContext, receipt: &Receipt) -> Facts {
     let seat = seat_of(receipt).zip(req.model.group(&receipt.group));
     let seat = seat.map(|(seat, group)| req.seat_link(group, seat));
     let tx = (receipt.tx.as_deref()).filter(|_| receipt.state == ReceiptState::Carried);
-    page.facts([
+    req.facts([
         ("group", req.group_link(&receipt.group)),
         ("member", seat.unwrap_or_default()),
         ("transaction", Text::code(tx.unwrap_or_default())),
         ("receipt", Text::code(&receipt.receipt)),
-    ]);
+    ])
 }
 
 /// Leads to the next thing that needs the member, and to the proposal. A member who has just proposed something goes

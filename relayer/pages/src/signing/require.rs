@@ -3,7 +3,7 @@
 use super::prepare::sign_in;
 use crate::error::Refusal;
 use crate::paths;
-use crate::ui::{Form, Page, Text};
+use crate::ui::{Buttons, Form, Notice, Page, Text};
 
 /// Explains that a wallet, or a different one, is needed, and links to the sign-in screen.
 pub(crate) fn ask_for_wallet(page: &mut Page<'_>) {
@@ -12,12 +12,12 @@ pub(crate) fn ask_for_wallet(page: &mut Page<'_>) {
 
 fn link_to_sign_in(page: &mut Page<'_>, back: &str) {
     let req = page.req;
-    page.say(if req.wallet.is_some() {
-        "problem-not-a-member"
-    } else {
-        "wallet-needed"
+    let why = req.t(match req.wallet {
+        Some(_) => "problem-not-a-member",
+        None => "wallet-needed",
     });
-    page.buttons([req.link("choose-wallet", paths::wallet(back))]);
+    let link = req.link("choose-wallet", paths::wallet(back));
+    page.notice(Notice::Prompt(why, Buttons::new([link]), None));
 }
 
 /// Returns the signed-in wallet. Without a session, it asks the visitor to sign in, and keeps a posted form until then.
@@ -39,8 +39,11 @@ pub(crate) async fn require_sign_in<'v>(page: &mut Page<'v>) -> Option<&'v str> 
         page.attempt(sign_in(req, wallet).await);
     }
     form.post_to(back);
-    page.say("sign-in-needed");
-    page.form(form);
+    page.notice(Notice::Prompt(
+        req.t("sign-in-needed"),
+        Buttons::default(),
+        Some(form),
+    ));
     None
 }
 
@@ -54,7 +57,7 @@ async fn keep_posted_form(page: &mut Page<'_>) -> String {
     page.refusal(&Refusal::forbidden("signed-out"));
     for (name, typed) in &req.posted {
         if req.words.knows(&format!("field-{name}")) {
-            page.text(Text::quote(typed));
+            page.notice(Notice::Unsent(Text::quote(typed)));
         }
     }
     req.local_url().to_owned()

@@ -3,7 +3,11 @@
 use askama::Template;
 
 use crate::request::RequestContext;
-use crate::ui::{Avatar, Blocks, Form, Icon, Link, Live, Page};
+use crate::ui::{
+    Alert, Avatar, Buttons, Facts, Figure, Form, Icon, Link, Live, Page, Text, WalletButtons,
+};
+use crate::views::effects::Effects;
+use crate::views::preview::Preview;
 
 /// Shows what a member is about to sign, with the buttons that sign it.
 #[derive(Template)]
@@ -11,13 +15,29 @@ use crate::ui::{Avatar, Blocks, Form, Icon, Link, Live, Page};
 pub(super) struct SignScreen<'v> {
     pub(super) req: &'v RequestContext,
     pub(super) summary: Summary<'v>,
-    pub(super) buttons: Blocks<'v>,
-    /// The exact text, and everything else that has a hash or an address in it.
-    pub(super) other_ways: Blocks<'v>,
-    /// Whether the form among the other ways has an error to show.
-    pub(super) is_unfolded: bool,
+    /// Says how many signatures are still needed, for a seat that takes several.
+    pub(super) missing: Option<String>,
+    /// `None` once the request has all its signatures, and only has to be sent again.
+    pub(super) buttons: Option<WalletButtons>,
+    /// The form that the buttons fill in, or the one that sends the signatures again.
+    pub(super) form: Option<Form<'v>>,
+    /// Links that open this page in a wallet app.
+    pub(super) apps: Buttons,
+    pub(super) manual: Option<Manual<'v>>,
     /// Reopens the form that led here.
     pub(super) change: Option<Form<'v>>,
+}
+
+/// The ways to sign without the buttons. They show hashes and addresses, so they are folded away.
+pub(super) struct Manual<'v> {
+    /// Starts a sign-in again with another wallet.
+    pub(super) restart: Option<Link>,
+    /// This page's address for another device, and its QR code.
+    pub(super) elsewhere: Option<(Text, Option<Figure>)>,
+    pub(super) instructions: String,
+    /// The exact text to sign.
+    pub(super) text: String,
+    pub(super) form: Form<'v>,
 }
 
 /// What a signature would do, in a member's words.
@@ -29,7 +49,11 @@ pub(super) struct Summary<'v> {
     pub(super) subject: Option<String>,
     /// The chosen answer of a vote.
     pub(super) choice: Option<String>,
-    pub(super) details: Blocks<'v>,
+    /// Help for this kind of action.
+    pub(super) about: Option<String>,
+    pub(super) facts: Facts,
+    pub(super) effects: Option<Effects<'v>>,
+    pub(super) preview: Option<Preview<'v>>,
     /// Small print under the buttons.
     pub(super) note: String,
 }
@@ -51,13 +75,17 @@ pub(super) struct ReceiptScreen<'v> {
     pub(super) is_vote: bool,
     /// One sentence on what was signed.
     pub(super) summary: Option<String>,
-    /// The reason for a refusal, and the way back to the form.
-    pub(super) problem: Blocks<'v>,
+    /// The reason for a refusal.
+    pub(super) problem: Option<Alert>,
+    /// Leads back to the form after a refusal.
+    pub(super) change: Option<Form<'v>>,
     /// The first is the primary button.
     pub(super) links: Vec<Link>,
     /// The URL of the signed receipt, if the site issues them.
     pub(super) download: Option<String>,
-    pub(super) verify: Blocks<'v>,
+    /// Names the block that has the message.
+    pub(super) recorded: Option<String>,
+    pub(super) facts: Facts,
 }
 
 #[derive(Template)]
@@ -66,10 +94,10 @@ struct LiveScreen(Live);
 
 impl Summary<'_> {
     pub(super) fn in_group(req: &RequestContext, address: &str, heading: &str) -> Self {
-        let name = req.model.group(address).map(|group| group.name());
+        let group = req.model.group(address);
         Self {
             heading: req.t(heading),
-            group: name.map(|name| (Avatar::group(name), req.words.foreign(name))),
+            group: group.map(|group| (req.group_avatar(group), req.words.foreign(group.name()))),
             ..Self::default()
         }
     }

@@ -1,20 +1,22 @@
 //! The page on which a member reviews and signs a request.
 
 use folkmoot_api::msg::WalletSignature;
+use folkmoot_api::wallet::Wallet;
 use folkmoot_words::say;
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
 use super::advice::wallet_apps;
-use super::island::island;
+use super::buttons::wallet_buttons;
+use super::challenge::check_origin;
 use super::request::{SigningKind, SigningRequest};
-use super::screens::SignScreen;
+use super::screens::{Manual, SignScreen};
 use super::session::{back, start_session};
 use super::summary::summarise;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::ui::{Block, Control, Figure, Form, Page, Text};
+use crate::ui::{Buttons, Control, Figure, Form, Page, Text};
 
 fn expired() -> Refusal {
     Refusal::missing("paper-gone")
@@ -36,8 +38,13 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
     match form
         .submitted(answer)
         .filter(|_| request.missing() > 0)
-        .map(|answer| request.read(&answer))
-    {
+        .map(|answer| {
+            let signature = request.read(&answer)?;
+            if is_sign_in && matches!(signature.wallet, Wallet::Passkey(_)) {
+                check_origin(req, &answer)?;
+            }
+            Ok(signature)
+        }) {
         Some(Ok(signature)) if is_sign_in => return begin_session(req, &signature).await,
         Some(Ok(signature)) => {
             let add = |request: &mut SigningRequest| request.add(signature);
@@ -82,68 +89,53 @@ async fn begin_session(req: &RequestContext, signature: &WalletSignature) -> Rep
 }
 
 fn show<'v>(mut page: Page<'v>, request: &SigningRequest, form: Form<'v>) -> Reply {
-    let req = page.req;
+    let (req, text, missing) = (page.req, request.message.text.as_str(), request.missing());
     let is_sign_in = matches!(request.kind, SigningKind::SignIn { .. });
     page.check(&form);
-    let screen = SignScreen {
+    let mut screen = SignScreen {
         req,
-        summary: summarise(&mut page, request)?,
-        buttons: page.capture(|page| buttons(page, request)),
-        is_unfolded: form.has_errors(),
-        other_ways: page.capture(|page| match request.missing() {
-            0 => {}
-            _ => other_ways(page, request, form),
-        }),
+        summary: summarise(req, request)?,
+        missing: None,
+        buttons: None,
+        form: (missing == 0).then(|| Form::new(req, "retry")),
+        apps: Buttons::default(),
+        manual: None,
         change: (!is_sign_in).then(|| request.submission.edit_button(req, "change")),
     };
+    if missing > 0 {
+        let has = request.signatures.len();
+        screen.missing = (request.needed != 1).then(|| {
+            say!(
+                req.words,
+                "signatures-missing",
+                has = has,
+                missing = missing
+            )
+        });
+        let setup = json!({
+            "wallets": request.wallets,
+            "text": text,
+            "typed_data": request.message.typed_data,
+            "challenge": Sha256::digest(text).to_vec(),
+        });
+        screen.buttons = Some(wallet_buttons(req, "sign", "sign", setup));
+        // A sign-in is valid only in the browser that began it, so another app or device must start again.
+        let restart = is_sign_in.then(|| paths::wallet(req.query_param("back")));
+        let path = restart.as_deref().unwrap_or(req.uri.path());
+        screen.apps = wallet_apps(req, &request.wallets, path);
+        let address = format!("{}{path}", req.site.settings.origin);
+        let code = || Figure::qr_code(req.t("sign-elsewhere-how"), &address);
+        let wallets = (req.words).either(request.wallets.iter().map(ToString::to_string));
+        screen.manual = Some(Manual {
+            elsewhere: (!is_sign_in).then(|| (Text::uri(&address), code())),
+            restart: restart.map(|path| req.nav_link("sign-in-other", path)),
+            instructions: say!(req.words, "sign-by-hand-how", wallets = wallets),
+            text: text.to_owned(),
+            form,
+        });
+    }
     page.screen(&screen);
     page.finish()
-}
-
-fn buttons(page: &mut Page<'_>, request: &SigningRequest) {
-    let (req, text) = (page.req, request.message.text.as_str());
-    if request.missing() == 0 {
-        page.say("signature-kept");
-        return page.form(Form::new(req, "retry"));
-    }
-    if request.needed != 1 {
-        page.warning(say!(
-            req.words,
-            "signatures-missing",
-            has = request.signatures.len(),
-            missing = request.missing()
-        ));
-    }
-    let setup = json!({
-        "wallets": request.wallets,
-        "text": text,
-        "typed_data": request.message.typed_data,
-        "challenge": Sha256::digest(text).to_vec(),
-    });
-    island(page, "sign", "sign", setup);
-}
-
-fn other_ways<'v>(page: &mut Page<'v>, request: &SigningRequest, form: Form<'v>) {
-    let (req, words) = (page.req, &page.req.words);
-    if let SigningKind::SignIn { .. } = request.kind {
-        // A sign-in is valid only in the browser that began it, so the wallet app must start again.
-        let path = paths::wallet(req.query_param("back"));
-        page.text(req.link("sign-in-other", path.clone()));
-        wallet_apps(page, &request.wallets, &path);
-    } else {
-        let address = format!("{}{}", req.site.settings.origin, req.uri.path());
-        page.heading("sign-elsewhere");
-        if let Some(code) = Figure::qr_code(say!(words, "sign-elsewhere-how"), &address) {
-            page.add(Block::Figure(code));
-        }
-        page.text(Text::uri(&address));
-        wallet_apps(page, &request.wallets, req.uri.path());
-    }
-    page.heading("sign-by-hand");
-    let wallets = words.either(request.wallets.iter().map(ToString::to_string));
-    page.text(say!(words, "sign-by-hand-how", wallets = wallets));
-    page.add(Block::Verbatim(request.message.text.clone()));
-    page.add(Block::Form(form));
 }
 
 impl SigningRequest {

@@ -7,18 +7,20 @@ use folkmoot_words::{Words, say};
 use super::request::{SigningKind, SigningRequest};
 use super::screens::Summary;
 use crate::error::Refusal;
+use crate::request::RequestContext;
 use crate::sessions::SESSION_LIFETIME;
-use crate::ui::{Block, Page, Text};
-use crate::views::content;
+use crate::ui::{Facts, Text};
+use crate::views::effects::Effects;
+use crate::views::preview::Preview;
 
 /// How many characters of a passkey's key are shown, to tell it from the member's others.
 const KEY_ENDING: usize = 6;
 
 pub(super) fn summarise<'v>(
-    page: &mut Page<'v>,
+    req: &'v RequestContext,
     request: &SigningRequest,
 ) -> Result<Summary<'v>, Refusal> {
-    let (req, words) = (page.req, &page.req.words);
+    let words = &req.words;
     Ok(match &request.kind {
         SigningKind::SignIn { .. } => Summary {
             heading: req.t("page-sign-in"),
@@ -37,10 +39,8 @@ pub(super) fn summarise<'v>(
             Summary {
                 subject: Some(words.foreign(&proposal.view.title)),
                 choice: Some(words.choice(ballot.choice, proposal.view.ballot_options)),
-                details: page.capture(|page| {
-                    page.facts([("reason", Text::quote(&ballot.reason))]);
-                    content::effects(page, group, proposal);
-                }),
+                facts: req.facts([("reason", Text::quote(&ballot.reason))]),
+                effects: Some(Effects::of(req, group, proposal)),
                 note: req.t(match proposal.view.revoting {
                     true => "vote-may-change",
                     false => "vote-is-final",
@@ -53,15 +53,12 @@ pub(super) fn summarise<'v>(
             name,
             summary,
         } => {
-            let mut written = Ok(());
-            let details = page.capture(|page| {
-                crate::forms::about(page, name.trim_start_matches("act-"));
-                written = describe_order(page, &request.group, order, summary);
-            });
-            written?;
+            let (facts, preview) = describe_order(req, request, order, summary)?;
             Summary {
                 subject: Some(req.t(name)),
-                details,
+                about: crate::forms::about(req, name.trim_start_matches("act-")),
+                facts,
+                preview,
                 note: req.t("signing-is-free"),
                 ..Summary::in_group(req, &request.group, "sign-action")
             }
@@ -69,39 +66,39 @@ pub(super) fn summarise<'v>(
     })
 }
 
-fn describe_order(
-    page: &mut Page<'_>,
-    own_group: &str,
+fn describe_order<'v>(
+    req: &'v RequestContext,
+    request: &SigningRequest,
     order: &SignedOrder,
     fields: &[(String, String)],
-) -> Result<(), Refusal> {
-    let (req, words) = (page.req, &page.req.words);
-    match order.act.as_ref() {
+) -> Result<(Facts, Option<Preview<'v>>), Refusal> {
+    Ok(match order.act.as_ref() {
         ExecuteMsg::Propose { proposal: spec } | ExecuteMsg::Amend { spec, .. } => {
-            content::preview(page, req.group_at(own_group)?, spec);
+            let preview = Preview::new(req, req.group_at(&request.group)?, spec);
+            (Facts::default(), Some(preview))
         }
         ExecuteMsg::ProposeUpstream { group, proposal }
         | ExecuteMsg::AmendUpstream {
             group,
             spec: proposal,
             ..
-        } => {
-            page.facts([("proposed-in", req.group_link(group))]);
-            content::preview(page, req.group_at(group)?, proposal);
-        }
-        _ if fields.is_empty() => {}
+        } => (
+            req.facts([("proposed-in", req.group_link(group))]),
+            Some(Preview::new(req, req.group_at(group)?, proposal)),
+        ),
         _ => {
-            let fact = |(name, value): &(String, String)| field(words, name, value);
-            page.add(Block::Facts(fields.iter().map(fact).collect()));
+            // Anybody can prepare a request, and can cheaply make a key with a chosen ending.
+            let shortens = request.author == req.browser_id();
+            let fact = |(name, value): &(String, String)| field(&req.words, name, value, shortens);
+            (Facts(fields.iter().map(fact).collect()), None)
         }
-    }
-    Ok(())
+    })
 }
 
-/// Returns a form field's label and value. A passkey's key is shortened, but an address is always shown in full.
-fn field(words: &Words, name: &str, value: &str) -> (String, Text) {
+/// Returns a form field's label and value. A passkey's key may be shortened, but an address is always shown in full.
+fn field(words: &Words, name: &str, value: &str, shortens: bool) -> (String, Text) {
     match folkmoot_wallets::wallet_of(value) {
-        Ok(Wallet::Passkey(key)) if name == "wallet" => {
+        Ok(Wallet::Passkey(key)) if name == "wallet" && shortens => {
             let ending = key.get(key.len().saturating_sub(KEY_ENDING)..);
             let shown = say!(words, "passkey-ending", ending = ending.unwrap_or_default());
             (say!(words, "passkey-label"), shown.into())

@@ -8,13 +8,13 @@ use folkmoot_words::say;
 use serde_json::json;
 
 use super::advice::wallet_apps;
-use super::island::island;
+use super::buttons::wallet_buttons;
 use super::screens::{ReceiptScreen, SignScreen, State, Summary};
 use crate::Call;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Reply, RequestContext, Submission};
-use crate::ui::{Blocks, Page, Text};
+use crate::ui::{Page, Text};
 
 /// Shows the transaction and its fee, and broadcasts it when the form comes back signed.
 pub(crate) async fn transaction(
@@ -58,16 +58,15 @@ pub(crate) async fn transaction(
     let screen = SignScreen {
         req,
         summary: Summary {
-            details: page.capture(|page| page.facts(facts)),
+            facts: req.facts(facts),
             note: req.t("sign-own-fee"),
             ..Summary::in_group(req, group.address(), "sign-action")
         },
-        buttons: page.capture(|page| {
-            island(page, "sign", "transact", setup);
-            page.form(Submission::of(req).hidden_form(req, "transact"));
-        }),
-        other_ways: page.capture(|page| wallet_apps(page, std::slice::from_ref(wallet), &path)),
-        is_unfolded: false,
+        missing: None,
+        buttons: Some(wallet_buttons(req, "sign", "transact", setup)),
+        form: Some(Submission::of(req).hidden_form(req, "transact")),
+        apps: wallet_apps(req, std::slice::from_ref(wallet), &path),
+        manual: None,
         change: Some(Submission::of(req).edit_button(req, "change")),
     };
     page.screen(&screen);
@@ -99,13 +98,12 @@ fn receipt(
         state: State::Counted,
         is_vote: matches!(message, ExecuteMsg::Vote { .. }),
         summary: None,
-        problem: Blocks::default(),
+        problem: None,
+        change: None,
         links: vec![next],
         download: None,
-        verify: page.capture(|page| {
-            page.text(say!(req.words, key, height = height));
-            page.facts([("transaction", Text::code(tx))]);
-        }),
+        recorded: Some(say!(req.words, key, height = height)),
+        facts: req.facts([("transaction", Text::code(tx))]),
     };
     screen.show_on(&mut page);
     page.finish()

@@ -7,12 +7,12 @@ use folkmoot_words::say;
 use serde_json::json;
 
 use super::advice::wallet_apps;
+use super::buttons::wallet_buttons;
 use super::challenge::{self, CANDIDATES, Signer};
-use super::island::island;
 use super::session::{back, name_wallet, sign_out, start_session};
 use crate::paths;
 use crate::request::{Reply, RequestContext, Submission, Values};
-use crate::ui::{Avatar, Blocks, Form, Icon, Page};
+use crate::ui::{Avatar, Buttons, Form, Icon, Page, WalletButtons};
 
 #[derive(Template)]
 #[template(path = "screens/sign_in.html")]
@@ -25,10 +25,10 @@ struct SignInScreen<'v> {
     current: Option<String>,
     /// Asks for a second signature from a passkey that the site doesn't know.
     needs_confirmation: bool,
-    buttons: Blocks<'v>,
+    buttons: WalletButtons,
     /// The form in which the script posts a signature.
     connect: Form<'v>,
-    apps: Blocks<'v>,
+    apps: Buttons,
     address: Form<'v>,
 }
 
@@ -62,15 +62,15 @@ pub(crate) async fn choose_wallet(req: &RequestContext) -> Reply {
             || req.t("page-sign-in"),
             |group| say!(words, "sign-in-invited", group = words.quoted(group.name())),
         ),
-        invited_by: invited_by.map(|group| Avatar::group(group.name()).large()),
+        invited_by: invited_by.map(|group| req.group_avatar(group).large()),
         current: req.signed_in().map(|_| match req.seats().first() {
             Some((_, seat)) => say!(words, "signed-in-as", name = words.foreign(&seat.name)),
             None => req.t("signed-in"),
         }),
         needs_confirmation: !candidates.is_empty(),
-        buttons: page.capture(|page| island(page, "connect", "connect", setup)),
+        buttons: wallet_buttons(req, "connect", "connect", setup),
         connect: connect_form(req, &candidates),
-        apps: page.capture(|page| wallet_apps(page, &[], &paths::wallet(back))),
+        apps: wallet_apps(req, &[], &paths::wallet(back)),
         address,
     };
     page.screen(&screen);

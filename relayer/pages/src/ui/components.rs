@@ -5,6 +5,7 @@ use std::fmt;
 
 use askama::Template;
 use askama::filters::HtmlSafe;
+use folkmoot_words::Section;
 
 /// The number of avatar colours in the stylesheet.
 const COLOURS: usize = 6;
@@ -55,7 +56,7 @@ pub(crate) struct Link {
     pub(crate) href: String,
 }
 
-/// Initials on a colour that follows from the name. Screen readers skip it, so show the name next to it.
+/// A logo, or else initials on a colour that follows from the name. Screen readers skip it, so show the name next to it.
 #[derive(Debug, Clone, Template)]
 #[template(path = "components/avatar.html")]
 pub(crate) struct Avatar {
@@ -63,6 +64,7 @@ pub(crate) struct Avatar {
     colour: usize,
     is_group: bool,
     is_large: bool,
+    logo: Option<i64>,
 }
 
 impl Avatar {
@@ -74,6 +76,7 @@ impl Avatar {
             colour: name.bytes().map(usize::from).sum::<usize>() % COLOURS,
             is_group: false,
             is_large: false,
+            logo: None,
         }
     }
 
@@ -82,6 +85,10 @@ impl Avatar {
             is_group: true,
             ..Self::person(name)
         }
+    }
+
+    pub(super) fn with_logo(self, logo: Option<i64>) -> Self {
+        Self { logo, ..self }
     }
 
     pub(crate) fn large(self) -> Self {
@@ -191,6 +198,19 @@ pub(crate) struct ProposalCard {
     pub(crate) action: Option<String>,
 }
 
+impl ProposalCard {
+    pub(crate) fn new(title: Link) -> Self {
+        Self {
+            avatar: None,
+            title,
+            details: Vec::new(),
+            bar: None,
+            chip: None,
+            action: None,
+        }
+    }
+}
+
 /// How far a [`Timeline`] has come at one of its steps.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Progress {
@@ -213,6 +233,35 @@ pub(crate) struct EmptyState {
     pub(crate) action: Option<Link>,
 }
 
+/// The element in which `assets/wallets.js` renders a button for each wallet.
+#[derive(Template)]
+#[template(path = "components/wallet_buttons.html")]
+pub(crate) struct WalletButtons {
+    pub(crate) note: Option<String>,
+    /// The script's configuration, as JSON.
+    pub(crate) setup: String,
+}
+
+/// A choice of one member, as radio buttons with avatars. `assets/picker.js` adds a search box to a long list.
+#[derive(Template)]
+#[template(path = "components/person_picker.html")]
+pub(crate) struct PersonPicker<'a> {
+    /// The name of the form field.
+    pub(crate) name: &'a str,
+    /// Each member's form value and name.
+    pub(crate) people: &'a [(String, String)],
+    pub(crate) chosen: &'a str,
+    pub(crate) search_label: String,
+}
+
+/// A charter in plain language.
+#[derive(Template)]
+#[template(path = "components/rules.html")]
+pub(crate) struct Rules(pub(crate) Vec<Section>);
+
+impl HtmlSafe for WalletButtons {}
+impl HtmlSafe for PersonPicker<'_> {}
+impl HtmlSafe for Rules {}
 impl HtmlSafe for Icon {}
 impl HtmlSafe for Avatar {}
 impl HtmlSafe for Chip {}

@@ -1,6 +1,6 @@
 //! Typed form fields. Each method adds a field to the form and returns its parsed value.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 use std::ops::RangeInclusive;
 
 use cosmwasm_std::{Coin, HexBinary};
@@ -12,7 +12,7 @@ use folkmoot_journal::Group;
 use folkmoot_rules::{SeatId, Seconds, visible};
 use folkmoot_words::say;
 
-use super::{Control, Form};
+use super::{Control, Form, Layout};
 use crate::request::{FILE, RequestContext};
 
 /// The most addresses that a field suggests.
@@ -208,23 +208,24 @@ impl Form<'_> {
         })
     }
 
-    /// A choice among the chain's native denomination and those that the group holds or has moved.
+    /// A choice among the [denominations](Self::denoms) of the group.
     pub(crate) fn denom(&mut self, group: &Group) -> Option<String> {
         let (words, own) = (&self.req.words, &self.req.site.settings.denom);
-        let held = group
-            .state
-            .treasury
-            .sums
-            .iter()
-            .map(|sum| &sum.balance.denom);
-        let moved = group.history.movements.iter().map(|one| &one.coin.denom);
-        let all: BTreeSet<&String> = held.clone().chain(moved).chain([own]).collect();
-        self.preset("denom", held.clone().next().unwrap_or(own));
+        let held = group.state.treasury.sums.first();
+        self.preset("denom", held.map_or(own, |sum| &sum.balance.denom));
+        let all = Self::denoms(self.req, group).into_iter();
         self.choice(
             "denom",
-            all.into_iter()
-                .map(|denom| (denom.clone(), denom.clone(), words.denomination(denom))),
+            all.map(|denom| (denom.clone(), denom.clone(), words.denomination(denom))),
         )
+    }
+
+    /// Returns the chain's native denomination, and those that the group holds or has moved.
+    fn denoms<'a>(req: &'a RequestContext, group: &'a Group) -> BTreeSet<&'a String> {
+        let held = group.state.treasury.sums.iter();
+        let moved = group.history.movements.iter().map(|one| &one.coin.denom);
+        let all = held.map(|sum| &sum.balance.denom).chain(moved);
+        all.chain([&req.site.settings.denom]).collect()
     }
 
     pub(crate) fn coin(&mut self, group: &Group) -> Option<Coin> {
@@ -235,7 +236,15 @@ impl Form<'_> {
     pub(crate) fn coin_in(&mut self, name: &'static str, group: &Group) -> Option<Coin> {
         let (words, denom) = (&self.req.words, self.raw("denom").to_owned());
         let coin = self.field(name, Control::Number, |text| words.parse_coin(text, &denom));
-        self.denom(group).and(coin)
+        let is_only = Self::denoms(self.req, group).len() == 1;
+        if is_only {
+            self.in_unit(words.denomination(&self.req.site.settings.denom));
+        }
+        let denom = self.denom(group);
+        if is_only {
+            self.lay_out(Layout::Hidden);
+        }
+        denom.and(coin)
     }
 
     /// An address on this chain. `known` has addresses and names to suggest.
@@ -301,20 +310,21 @@ impl Form<'_> {
         group: &Group,
         may_be: impl Fn(&SeatView) -> bool,
     ) -> Option<SeatId> {
-        let (req, seats) = (
-            self.req,
-            group.state.seats.held().filter(|seat| may_be(seat)),
-        );
-        self.choice(
-            "seat",
-            seats.map(|one| {
-                (
-                    one.seat,
-                    one.seat.to_string(),
-                    req.seat_link(group, one.seat).text,
-                )
-            }),
-        )
+        let (req, seats) = (self.req, group.state.seats.held());
+        let mut namesakes = HashMap::<_, usize>::new();
+        for seat in group.state.seats.held() {
+            *namesakes.entry(seat.name.to_lowercase()).or_default() += 1;
+        }
+        let options = seats.filter(|seat| may_be(seat)).map(|one| {
+            let name = match namesakes.get(&one.name.to_lowercase()) {
+                Some(1) => req.words.foreign(&one.name),
+                _ => req.seat_link(group, one.seat).text,
+            };
+            (one.seat, one.seat.to_string(), name)
+        });
+        let seat = self.choice("seat", options);
+        self.lay_out(Layout::People);
+        seat
     }
 
     pub(crate) fn role(&mut self, group: &Group) -> Option<String> {

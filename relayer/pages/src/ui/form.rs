@@ -4,6 +4,7 @@ use askama::Template;
 use folkmoot_input::clean;
 use folkmoot_words::say;
 
+use super::components::PersonPicker;
 use crate::request::{RequestContext, Submission, Values, value};
 use crate::token::random_token;
 
@@ -15,6 +16,8 @@ pub(crate) const IDEMPOTENCY_KEY: &str = "key";
 const AGAIN: &str = "again";
 /// A choice with more options than this is a drop-down list.
 const MAX_RADIOS: usize = 5;
+/// A choice among more members than this is a drop-down list too, which keeps the page small.
+const MAX_PICKED: usize = 300;
 
 #[derive(Template)]
 #[template(path = "form.html")]
@@ -46,6 +49,18 @@ struct Field {
     value: String,
     is_required: bool,
     error: String,
+    layout: Layout,
+}
+
+/// How a field is shown.
+pub(crate) enum Layout {
+    Plain,
+    /// The field is sent but not shown, because there is nothing to choose.
+    Hidden,
+    /// A choice among members.
+    People,
+    /// The control appears inside a sentence, between these two parts.
+    Sentence(String, String),
 }
 
 /// The HTML control of a field.
@@ -160,6 +175,11 @@ impl<'v> Form<'v> {
         value(&self.req.unsent, FORM_ID) == self.id
     }
 
+    /// Whether the visitor has begun to fill in the form, so that it must not be folded away.
+    pub(crate) fn is_in_use(&self) -> bool {
+        self.is_sent() || self.is_restored()
+    }
+
     /// Makes the form post to another URL than the current one.
     pub(crate) fn post_to(&mut self, url: String) {
         self.action = url;
@@ -169,6 +189,13 @@ impl<'v> Form<'v> {
     pub(crate) fn button(&mut self, name: &'static str) {
         self.buttons
             .push((name, self.req.words.term("submit", name)));
+    }
+
+    /// Changes the label of the first button.
+    pub(crate) fn relabel(&mut self, label: String) {
+        if let Some((_, first)) = self.buttons.first_mut() {
+            *first = label;
+        }
     }
 
     /// Gives a filter another button, and the fragment that the page scrolls to afterwards.
@@ -283,6 +310,7 @@ impl<'v> Form<'v> {
             control,
             value,
             is_required: !self.is_optional,
+            layout: Layout::Plain,
             error: read
                 .as_ref()
                 .err()
@@ -346,6 +374,37 @@ impl Form<'_> {
             .any(|field| matches!(field.control, Control::File))
     }
 
+    /// Changes how the last field is shown.
+    pub(crate) fn lay_out(&mut self, layout: Layout) {
+        if let Some(field) = self.fields.last_mut() {
+            field.layout = layout;
+        }
+    }
+
+    /// Shows the last field inside the message `sentence-{name}`, in place of its argument `value`.
+    pub(crate) fn in_sentence(&mut self, name: &str) {
+        let sentence = say!(self.req.words, format!("sentence-{name}"), value = "|");
+        let sentence = sentence.replace(['\u{2068}', '\u{2069}'], "");
+        let (before, after) = sentence.split_once('|').unwrap_or((&sentence, ""));
+        self.lay_out(Layout::Sentence(before.to_owned(), after.to_owned()));
+    }
+
+    fn picker<'f>(&self, field: &'f Field) -> Option<PersonPicker<'f>> {
+        match (&field.layout, &field.control) {
+            (Layout::People, Control::Choice(people))
+                if field.is_required && (1..=MAX_PICKED).contains(&people.len()) =>
+            {
+                Some(PersonPicker {
+                    name: field.name,
+                    people,
+                    chosen: &field.value,
+                    search_label: self.req.t("search-members"),
+                })
+            }
+            _ => None,
+        }
+    }
+
     /// Appends a unit to the label of the last field.
     pub(crate) fn in_unit(&mut self, unit: impl std::fmt::Display) {
         if let Some(field) = self.fields.last_mut() {
@@ -355,6 +414,11 @@ impl Form<'_> {
 }
 
 impl Field {
+    /// A hidden field is shown after all if it has an error, so that the visitor can correct it.
+    fn is_hidden(&self) -> bool {
+        matches!(self.layout, Layout::Hidden) && self.error.is_empty()
+    }
+
     fn radios(&self) -> Option<&[(String, String)]> {
         match &self.control {
             Control::Choice(options)
@@ -364,6 +428,11 @@ impl Field {
             }
             _ => None,
         }
+    }
+
+    /// A sentence reads badly with a blank in it, and its options include the saved value.
+    fn has_blank(&self) -> bool {
+        !matches!(self.layout, Layout::Sentence(..))
     }
 
     fn holds(&self, value: &str) -> bool {

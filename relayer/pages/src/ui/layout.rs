@@ -53,7 +53,7 @@ impl<'a> Layout<'a> {
         let seat = seat.or(seats.first().map(|(_, seat)| *seat));
         let groups = seats.iter().map(|(group, _)| {
             let (label, href) = (words.foreign(group.name()), paths::group(group.address()));
-            (Avatar::group(group.name()), Link { label, href })
+            (req.group_avatar(group), Link { label, href })
         });
         let section = page.group.map(|group| Section::of_group(req, group));
         Self {
@@ -62,14 +62,19 @@ impl<'a> Layout<'a> {
             assets: &assets::FOLDER,
             member: seat.map(|seat| (Avatar::person(&seat.name), words.foreign(&seat.name))),
             groups: groups.collect(),
-            waiting: (req.wallet.as_ref()).map_or(0, |wallet| req.model.inbox(wallet.key()).len()),
+            waiting: page.waiting.unwrap_or_else(|| {
+                (req.wallet.as_ref()).map_or(0, |wallet| req.model.inbox(wallet.key()).len())
+            }),
             section: section.or_else(|| {
                 let (name, links) = page.sections.clone()?;
                 let links = links.into_iter().map(|link| Link {
                     label: link.text,
                     href: link.href,
                 });
-                Some(Section::new(name, links.collect()))
+                Some(Section {
+                    purpose: Some(name.note).filter(|note| !note.is_empty()),
+                    ..Section::new(name.text, links.collect())
+                })
             }),
             notices: restore_notices(req),
             as_of: say!(
@@ -125,6 +130,7 @@ impl Section {
             ("house", has_oversight),
             ("delegations", has_delegation),
             ("health", true),
+            ("logo", req.seat_in(group).is_some()),
         ];
         let mut tabs = vec![req.nav_link("page-overview", paths::group(group.address()))];
         let pages = pages.into_iter().filter(|(_, has_it)| *has_it);
@@ -133,7 +139,7 @@ impl Section {
         let purpose = documents.find(|one| one.kind == DocumentKind::Purpose);
         let action = link("propose");
         Self {
-            avatar: Some(Avatar::group(group.name()).large()),
+            avatar: Some(req.group_avatar(group).large()),
             purpose: purpose.map(|purpose| words.foreign(&purpose.title)),
             action: (!req.uri.path().starts_with(&action.href)).then_some(action),
             ..Self::new(words.foreign(group.name()), tabs)

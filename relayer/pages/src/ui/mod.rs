@@ -1,13 +1,15 @@
-//! The building blocks of pages. Their markup is in `templates/`.
+//! The frame, components and forms that screens are made of. Their markup is in `templates/`.
 
 mod chart;
 mod components;
 mod export;
 mod fields;
 mod form;
+mod form_screen;
 mod layout;
 mod members;
 mod meter;
+mod notice;
 mod page;
 mod pagination;
 mod prose;
@@ -16,11 +18,14 @@ mod text;
 
 pub(crate) use chart::{Figure, StepChart};
 pub(crate) use components::{
-    Avatar, Bar, Chip, EmptyState, Icon, Link, Progress, ProposalCard, Timeline, Tone,
+    Avatar, Bar, Chip, EmptyState, Icon, Link, PersonPicker, Progress, ProposalCard, Rules,
+    Timeline, Tone, WalletButtons,
 };
-pub(crate) use form::{Control, Form, IDEMPOTENCY_KEY};
+pub(crate) use form::{Control, Form, IDEMPOTENCY_KEY, Layout};
+pub(crate) use form_screen::FormScreen;
 pub(crate) use meter::Meter;
-pub(crate) use page::{Block, Blocks, Island, Live, Page};
+pub(crate) use notice::{Alert, Notice};
+pub(crate) use page::{Live, Page};
 pub(crate) use prose::Prose;
-pub(crate) use table::Pager;
-pub(crate) use text::{Text, rfc3339};
+pub(crate) use table::{Pager, Table};
+pub(crate) use text::{Buttons, Facts, Text, rfc3339, tone};

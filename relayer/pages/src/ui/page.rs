@@ -1,44 +1,18 @@
-//! A page under construction: a screen, a sequence of generic blocks, or both.
+//! A page under construction: its screen, the notices above it, and its exports.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use askama::Template;
 use axum::http::StatusCode;
 use folkmoot_journal::Group;
-use folkmoot_words::{Language, Words, say};
+use folkmoot_words::say;
 
 use super::form::Form;
-use super::prose::Prose;
-use super::table::Table;
-use super::{Figure, Text};
+use super::notice::{Alert, Notice};
+use super::text::{Buttons, Text};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
-
-/// One piece of a page's content.
-pub(crate) enum Block<'v> {
-    Heading(Text),
-    Paragraph(Text),
-    List(Vec<Text>),
-    /// A description list of labels and values.
-    Facts(Vec<(String, Text)>),
-    /// Links that are styled as buttons.
-    Buttons(Vec<Text>),
-    /// An error message, its details, and the language of the details.
-    Alert(String, String, Language),
-    /// Preformatted text that must be copied exactly.
-    Verbatim(String),
-    Prose(Prose),
-    Table(Table),
-    Form(Form<'v>),
-    Figure(Figure),
-    Island(Island),
-    /// A collapsed section with its summary.
-    Fold(String, Blocks<'v>),
-    /// A list of nested groups of blocks.
-    Cards(Vec<Blocks<'v>>),
-    Live(Live),
-}
 
 /// A region that screen readers announce when it changes. A page can have only one.
 #[derive(Template)]
@@ -67,48 +41,20 @@ pub(super) struct Export {
     pub(super) json: String,
 }
 
-/// The element in which `assets/wallets.js` renders the wallet buttons.
-pub(crate) struct Island {
-    /// The script's configuration, as JSON.
-    pub(crate) setup: String,
-}
-
-#[derive(Default, Template)]
-#[template(path = "blocks.html")]
-pub(crate) struct Blocks<'v>(Vec<Block<'v>>);
-
-impl Block<'_> {
-    pub(crate) fn alert(words: &Words, sentence: String, reason: &str) -> Self {
-        match words.translated_reason(reason) {
-            Some(reason) => Self::Alert(sentence, words.foreign(&reason), words.language),
-            None => Self::Alert(
-                sentence,
-                words.foreign(&words.reason(reason)),
-                Language::English,
-            ),
-        }
-    }
-}
-
-impl askama::filters::HtmlSafe for Blocks<'_> {}
-
-impl Blocks<'_> {
-    pub(crate) fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-}
-
-/// A page under construction.
 pub(crate) struct Page<'v> {
     pub(crate) req: &'v RequestContext,
     pub(super) title: String,
+    /// A sentence under the title, for a page that has notices but no screen.
+    pub(crate) lead: Option<String>,
     /// The group whose navigation is shown.
     pub(super) group: Option<&'v Group>,
-    /// The name and navigation links of a section of the site, for pages outside a group.
-    pub(crate) sections: Option<(String, Vec<Text>)>,
+    /// The heading and navigation links of a section of the site, for pages outside a group.
+    pub(crate) sections: Option<(Text, Vec<Text>)>,
     /// Whether the header and tabs of the group or section are shown.
     pub(crate) shows_section: bool,
-    pub(super) blocks: Blocks<'v>,
+    /// The number of things that need the visitor, if the page knows it. Otherwise the frame counts those on the chain.
+    pub(crate) waiting: Option<usize>,
+    pub(super) notices: Vec<Notice<'v>>,
     /// The HTML of the page's screen.
     pub(super) screen: Option<String>,
     pub(super) exports: Vec<Export>,
@@ -126,10 +72,12 @@ impl<'v> Page<'v> {
         let mut page = Self {
             req,
             title,
+            lead: None,
             group,
             sections: None,
             shows_section: true,
-            blocks: Blocks::default(),
+            waiting: None,
+            notices: Vec::new(),
             screen: None,
             exports: Vec::new(),
             is_live: false,
@@ -151,7 +99,7 @@ impl<'v> Page<'v> {
         Self::new(req, req.words.term("page", name))
     }
 
-    /// Makes a screen the page's body. The screen has its own `h1`. Blocks, such as alerts, appear above it.
+    /// Makes a screen the page's body. The screen has its own `h1`. Notices appear above it.
     pub(crate) fn screen(&mut self, screen: &impl Template) {
         match screen.render() {
             Ok(html) => self.screen = Some(html),
@@ -161,29 +109,16 @@ impl<'v> Page<'v> {
         }
     }
 
-    pub(crate) fn add(&mut self, block: Block<'v>) {
-        self.blocks.0.push(block);
-    }
-
-    pub(crate) fn heading(&mut self, key: &str) {
-        self.add(Block::Heading(self.req.say(key)));
-    }
-
-    /// Adds a paragraph with a message that takes no arguments.
-    pub(crate) fn say(&mut self, key: &str) {
-        self.text(self.req.say(key));
-    }
-
-    pub(crate) fn text(&mut self, text: impl Into<Text>) {
-        self.add(Block::Paragraph(text.into()));
+    pub(crate) fn notice(&mut self, notice: Notice<'v>) {
+        self.notices.push(notice);
     }
 
     pub(crate) fn warning(&mut self, text: String) {
-        self.text(Text::from(text).styled("warning"));
+        self.notice(Notice::Warning(text, Buttons::default()));
     }
 
-    pub(crate) fn list(&mut self, items: impl IntoIterator<Item = impl Into<Text>>) {
-        self.add_non_empty(items.into_iter().map(Into::into), Block::List);
+    pub(crate) fn success(&mut self, text: String) {
+        self.notice(Notice::Success(text));
     }
 
     /// Tells a member whose seat is frozen why some buttons are missing.
@@ -191,40 +126,6 @@ impl<'v> Page<'v> {
         if self.req.is_frozen_in(group) {
             self.warning(say!(self.req.words, "own-seat-frozen"));
         }
-    }
-
-    /// Adds a row of buttons, skipping links without text.
-    pub(crate) fn buttons(&mut self, links: impl IntoIterator<Item = Text>) {
-        let links = links.into_iter().filter(|link| !link.text.is_empty());
-        self.add_non_empty(links, Block::Buttons);
-    }
-
-    /// Adds a description list with the labels `col-{name}`, skipping empty values.
-    pub(crate) fn facts(&mut self, facts: impl IntoIterator<Item = (&'static str, Text)>) {
-        let (words, facts) = (
-            &self.req.words,
-            facts.into_iter().filter(|(_, fact)| !fact.text.is_empty()),
-        );
-        self.add_non_empty(
-            facts.map(|(name, fact)| (words.term("col", name), fact)),
-            Block::Facts,
-        );
-    }
-
-    fn add_non_empty<T>(
-        &mut self,
-        all: impl IntoIterator<Item = T>,
-        block: fn(Vec<T>) -> Block<'v>,
-    ) {
-        let all: Vec<T> = all.into_iter().collect();
-        if !all.is_empty() {
-            self.add(block(all));
-        }
-    }
-
-    pub(crate) fn form(&mut self, form: Form<'v>) {
-        self.check(&form);
-        self.add(Block::Form(form));
     }
 
     /// Reports a form's errors at the top of the page. Call this for each form that a screen shows.
@@ -235,22 +136,12 @@ impl<'v> Page<'v> {
         self.is_live |= form.is_checked_live;
     }
 
-    /// Adds a filter. Returns false if the filter can't be read, in which case the page must show no results.
-    #[must_use]
-    pub(crate) fn filter(&mut self, form: Form<'v>) -> bool {
-        let is_readable = !form.has_errors();
-        self.form(form);
-        is_readable
-    }
-
     /// Shows an error at the top of the page, and sets the HTTP status.
     pub(crate) fn refusal(&mut self, refusal: &Refusal) {
         let words = &self.req.words;
         self.status = refusal.status;
-        self.blocks.0.insert(
-            0,
-            Block::alert(words, refusal.sentence(words), &refusal.detail),
-        );
+        let alert = Alert::new(words, refusal.sentence(words), &refusal.detail);
+        self.notices.insert(0, Notice::Alert(alert));
     }
 
     /// Handles the result of an action. Success replaces this page, and an error is shown on it.
@@ -259,46 +150,6 @@ impl<'v> Page<'v> {
             Ok(answer) => self.replacement = Some(answer),
             Err(refusal) => self.refusal(&refusal),
         }
-    }
-
-    /// Returns the blocks that `write` adds, for a screen to embed in an element of the class `blocks`.
-    pub(crate) fn capture(&mut self, write: impl FnOnce(&mut Self)) -> Blocks<'v> {
-        let outer = self.begin_capture();
-        write(self);
-        self.end_capture(outer)
-    }
-
-    /// The first half of [`Self::capture`], for asynchronous code. Pass the result to [`Self::end_capture`].
-    pub(crate) fn begin_capture(&mut self) -> Blocks<'v> {
-        std::mem::take(&mut self.blocks)
-    }
-
-    pub(crate) fn end_capture(&mut self, outer: Blocks<'v>) -> Blocks<'v> {
-        std::mem::replace(&mut self.blocks, outer)
-    }
-
-    pub(crate) fn fold(&mut self, key: &str, write: impl FnOnce(&mut Self)) {
-        let inner = self.capture(write);
-        self.add(Block::Fold(say!(self.req.words, key), inner));
-    }
-
-    pub(crate) fn cards<T>(
-        &mut self,
-        items: impl IntoIterator<Item = T>,
-        mut write: impl FnMut(&mut Self, T),
-    ) {
-        let cards: Vec<_> = items
-            .into_iter()
-            .map(|item| self.capture(|page| write(page, item)))
-            .collect();
-        self.add_non_empty(cards, Block::Cards);
-    }
-
-    /// Adds blocks as a [live region](Self::live_region).
-    pub(crate) fn live(&mut self, every: Option<u32>, write: impl FnOnce(&mut Self)) {
-        let inner = self.capture(write);
-        let live = self.live_region(every, &inner);
-        self.add(Block::Live(live));
     }
 
     /// Wraps content in a live region that is polled `every` so many seconds, if given. The browser replaces it only when

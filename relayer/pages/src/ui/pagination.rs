@@ -1,44 +1,41 @@
-//! Adds tables to a page: one page of rows at a time, or all of them as an export.
+//! Splits long lists and tables into pages.
 
 use folkmoot_words::say;
 
 use super::table::{Pager, Table};
-use super::{Block, Page, Text};
+use super::{Page, Text};
 
 /// The number of rows on one page.
 const PAGE_SIZE: usize = 50;
 
 impl Page<'_> {
-    /// Adds a table with the heading `table-{id}` and the columns `col-{name}`. An empty table shows the message
-    /// `none-{id}`, or nothing if there is no such message. `row` is called only for the rows that are shown.
+    /// Builds a table with the heading `table-{id}`, the columns `col-{name}` and the empty message `none-{id}`, and
+    /// offers it for export. `row` is called only for the rows that are shown.
+    #[must_use]
     pub(crate) fn table<T, const N: usize>(
         &mut self,
         id: &'static str,
         columns: [&str; N],
         items: impl IntoIterator<Item = T>,
         row: impl Fn(T) -> [Text; N],
-    ) {
-        let (req, words) = (self.req, &self.req.words);
+    ) -> Table {
+        let (req, words, empty) = (self.req, &self.req.words, format!("none-{id}"));
         if req.query_param("table") == id {
-            return self.export(id, columns, items, row);
+            self.export(id, columns, items, row);
+            return Table::default();
         }
-        let items: Vec<T> = items.into_iter().collect();
-        if items.is_empty() {
-            if words.knows(&format!("none-{id}")) {
-                self.heading(&format!("table-{id}"));
-                self.say(&format!("none-{id}"));
-            }
-            return;
+        let (shown, pager) = self.paginate(id, items.into_iter().collect());
+        if !shown.is_empty() {
+            self.offer_export(id);
         }
-        self.offer_export(id);
-        let (shown, pager) = self.paginate(id, items);
-        self.add(Block::Table(Table {
+        Table {
             id,
             title: words.term("table", id),
             columns: columns.map(|name| words.term("col", name)).into(),
             rows: shown.into_iter().map(|item| row(item).into()).collect(),
             pager,
-        }));
+            empty: words.knows(&empty).then(|| req.t(&empty)),
+        }
     }
 
     /// Returns the items on the requested page, and links to the neighbouring pages.

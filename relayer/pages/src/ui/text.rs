@@ -30,6 +30,31 @@ pub(crate) struct Text {
 
 impl askama::filters::HtmlSafe for Text {}
 
+/// A description list of labels and values.
+#[derive(Default, Template)]
+#[template(path = "components/facts.html")]
+pub(crate) struct Facts(pub(crate) Vec<(String, Text)>);
+
+/// A row of links that look like buttons.
+#[derive(Default, Template)]
+#[template(path = "components/buttons.html")]
+pub(crate) struct Buttons(Vec<Text>);
+
+impl askama::filters::HtmlSafe for Facts {}
+impl askama::filters::HtmlSafe for Buttons {}
+
+impl Buttons {
+    /// Skips links without text.
+    pub(crate) fn new(links: impl IntoIterator<Item = Text>) -> Self {
+        let links = links.into_iter().filter(|link| !link.text.is_empty());
+        Self(links.collect())
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+}
+
 impl From<String> for Text {
     fn from(text: String) -> Self {
         Self {
@@ -116,6 +141,20 @@ impl RequestContext {
         Text::link(say!(self.words, key), href.into())
     }
 
+    /// Labels each value with the message `col-{name}`, and skips the empty ones.
+    pub(crate) fn facts(&self, facts: impl IntoIterator<Item = (&'static str, Text)>) -> Facts {
+        let facts = facts.into_iter().filter(|(_, fact)| !fact.text.is_empty());
+        Facts(Vec::from_iter(
+            facts.map(|(name, fact)| (self.words.term("col", name), fact)),
+        ))
+    }
+
+    /// Names the time zone in which times are shown.
+    pub(crate) fn zone_note(&self) -> String {
+        let zone = self.words.zone.iana_name().unwrap_or("UTC");
+        say!(self.words, "times-in-zone", zone = zone.replace('_', " "))
+    }
+
     /// Shows a time, with its distance from now as a note.
     pub(crate) fn when(&self, at: u64) -> Text {
         self.instant(at).noted(self.words.distance(at, self.now()))
@@ -161,6 +200,10 @@ impl RequestContext {
         }
     }
 
+    pub(crate) fn group_avatar(&self, group: &Group) -> Avatar {
+        Avatar::group(group.name()).with_logo(self.site.logos.id(group))
+    }
+
     /// Returns a member's name, with their number only if another member's name could be mistaken for it.
     pub(crate) fn member_name(&self, group: &Group, seat: SeatId) -> String {
         let seats = &group.state.seats;
@@ -184,6 +227,12 @@ impl RequestContext {
             format!("{name} ({seat})"),
             paths::seat(group.address(), seat),
         )
+    }
+
+    /// Shows a member's name alone. Exports keep the number of their seat.
+    pub(crate) fn member_cell(&self, group: &Group, seat: SeatId) -> Text {
+        let link = self.seat_link(group, seat);
+        Text::link(self.member_name(group, seat), link.href).valued(link.text)
     }
 
     /// Returns a member's avatar, and their name as a link to their page.
@@ -235,7 +284,7 @@ impl RequestContext {
     }
 }
 
-fn tone(status: Status) -> Tone {
+pub(crate) fn tone(status: Status) -> Tone {
     match status {
         Status::Passed | Status::Executed => Tone::Good,
         Status::ExecutionFailed | Status::Rejected | Status::Blocked | Status::Vetoed => Tone::Bad,

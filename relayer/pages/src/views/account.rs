@@ -97,7 +97,7 @@ fn memberships(req: &RequestContext) -> Vec<Membership> {
         let (name, day) = (words.foreign(&seat.name), words.day(seat.since, req.now()));
         let keys = seat.holder.keys().len();
         Membership {
-            avatar: Avatar::group(group.name()),
+            avatar: req.group_avatar(group),
             group: words.foreign(group.name()),
             address: group.address().to_owned(),
             seat_path: paths::seat(group.address(), seat.seat),

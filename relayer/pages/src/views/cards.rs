@@ -7,7 +7,7 @@ use folkmoot_words::say;
 
 use crate::paths;
 use crate::request::RequestContext;
-use crate::ui::{Avatar, Link, Meter, ProposalCard};
+use crate::ui::{Link, Meter, ProposalCard};
 
 pub(super) fn group_link(req: &RequestContext, group: &Group) -> Link {
     Link {
@@ -65,7 +65,7 @@ pub(super) fn proposal_with_group(
     one: &Proposal,
 ) -> ProposalCard {
     let mut card = proposal(req, group, one);
-    card.avatar = Some(Avatar::group(group.name()));
+    card.avatar = Some(req.group_avatar(group));
     card.details.insert(0, req.words.foreign(group.name()));
     card
 }

@@ -1,36 +1,71 @@
-//! The page that explains a group's charter.
+//! The rules screen, which explains a group's charter.
 
-use folkmoot_api::charter::CharterSpec;
+use askama::Template;
+use folkmoot_api::charter::UPSTREAM;
 use folkmoot_journal::Group;
-use folkmoot_words::Seated;
+use folkmoot_words::{Seated, Section, say};
 
-use super::diff::show_changes;
-use crate::paths;
+use super::diff::Changes;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Block, Page, Text};
+use crate::ui::Page;
 
-pub(crate) fn show(req: &RequestContext) -> Reply {
-    let group = req.group()?;
-    let about = &group.state.about;
-    let mut page = Page::named(req, "charter");
-    page.facts([("version", Text::of(about.charter.version))]);
-    page.buttons([req.link(
-        "propose-rule",
-        paths::below(group.address(), "propose/rule"),
-    )]);
-    explain(&mut page, &about.charter.charter, Some(seated(group)));
-    if let Some(before) = about.earlier_charters.last() {
-        page.heading("last-change");
-        charter_diff(&mut page, &before.charter, &about.charter.charter);
-    }
-    page.finish()
+#[derive(Template)]
+#[template(path = "screens/rules.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    version: String,
+    voting: Vec<VotingRule>,
+    others: Vec<Section>,
+    last_change: Option<Changes>,
 }
 
-pub(crate) fn explain(page: &mut Page<'_>, charter: &CharterSpec, seated: Option<Seated>) {
-    for section in page.req.words.explain(charter, seated) {
-        page.add(Block::Heading(section.title.into()));
-        page.list(section.lines);
+struct VotingRule {
+    heading: String,
+    /// Gives the name by which other rules refer to this one.
+    name: Option<String>,
+    lines: Vec<String>,
+    /// The address of the form that changes it.
+    form: String,
+}
+
+pub(crate) fn show(req: &RequestContext) -> Reply {
+    let (group, words) = (req.group()?, &req.words);
+    let (about, charter) = (&group.state.about, &group.state.about.charter.charter);
+    let procedures = (1..).zip(&charter.procedures);
+    // The title that the explanation gives each voting rule, its heading here, and its name in the charter.
+    let editable = procedures.map(|(number, one)| {
+        let title = words.procedure(number, one, None).title;
+        (
+            title,
+            words.procedure_heading(number, one),
+            one.name.as_str(),
+        )
+    });
+    let upstream = (req.t("upstream"), req.t("upstream"), UPSTREAM);
+    let editable: Vec<_> = editable.chain([upstream]).collect();
+    let (mut voting, mut others) = (Vec::new(), Vec::new());
+    for section in words.explain(charter, Some(seated(group))) {
+        match editable.iter().find(|(title, ..)| *title == section.title) {
+            Some((_, heading, name)) => voting.push(VotingRule {
+                heading: heading.clone(),
+                name: (*name != UPSTREAM)
+                    .then(|| say!(words, "procedure-name", name = words.quoted(name))),
+                form: req.propose_link(group, "rule", &[("procedure", name)]).href,
+                lines: section.lines,
+            }),
+            None => others.push(section),
+        }
     }
+    let mut page = Page::named(req, "charter");
+    page.screen(&Screen {
+        req,
+        version: say!(words, "rules-version", version = about.charter.version),
+        voting,
+        others,
+        last_change: (about.earlier_charters.last())
+            .map(|before| Changes::of_charter(words, &before.charter, charter)),
+    });
+    page.finish()
 }
 
 pub(super) fn seated(group: &Group) -> Seated {
@@ -39,8 +74,4 @@ pub(super) fn seated(group: &Group) -> Seated {
         all: view.electorate,
         groups: view.group_electorate,
     }
-}
-
-pub(super) fn charter_diff(page: &mut Page<'_>, before: &CharterSpec, after: &CharterSpec) {
-    show_changes(page, page.req.words.charter_changes(before, after));
 }

@@ -1,15 +1,24 @@
 //! The page that shows who has delegated their vote to whom.
 
+use askama::Template;
 use folkmoot_words::say;
 
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Block, Figure, Page};
+use crate::ui::{Buttons, Figure, Page, Table};
+
+#[derive(Template)]
+#[template(path = "screens/delegations.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    actions: Buttons,
+    graph: Option<Figure>,
+    table: Table,
+}
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
     let (group, words) = (req.group()?, &req.words);
     let mut page = Page::named(req, "delegations");
     page.warn_if_frozen(group);
-    page.say("delegating");
     let mut given: Vec<_> = group
         .state
         .about
@@ -21,24 +30,19 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     let own = req
         .seat_in(group)
         .filter(|own| given.iter().any(|one| one.seat == own.seat));
-    page.buttons(
+    let actions = Buttons::new(
         [req.action_link(group, "delegate", &[])]
             .into_iter()
             .chain(own.map(|_| req.action_link(group, "undelegate", &[]))),
     );
-    let name = |seat| req.seat_link(group, seat);
+    let name = |seat| req.member_cell(group, seat);
     let (shown, _) = page.paginate("delegations", given.clone());
     let arrows: Vec<_> = shown
         .iter()
         .map(|one| (name(one.seat).text, name(one.to).text))
         .collect();
-    if !arrows.is_empty() {
-        page.add(Block::Figure(Figure::arrows(
-            say!(words, "delegations-graph"),
-            &arrows,
-        )));
-    }
-    page.table(
+    let graph = (!arrows.is_empty()).then(|| Figure::arrows(req.t("delegations-graph"), &arrows));
+    let table = page.table(
         "delegations",
         ["member", "delegate", "procedure", "until"],
         given,
@@ -55,5 +59,11 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
             ]
         },
     );
+    page.screen(&Screen {
+        req,
+        actions,
+        graph,
+        table,
+    });
     page.finish()
 }

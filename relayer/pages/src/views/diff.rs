@@ -1,35 +1,50 @@
 //! Shows the differences between versions of a proposal or a charter.
 
+use askama::Template;
+use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::{ContentView, TextView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_words::{Change, Words, changes, say};
 
-use crate::ui::{Page, Text};
-
 /// A longer text is compared as a single line, because the cost of a diff is quadratic in the number of lines.
 const MAX_COMPARED: usize = 300;
 
-pub(super) fn show_changes(page: &mut Page<'_>, changes: Vec<Change>) {
-    let words = &page.req.words;
-    if changes.is_empty() {
-        page.say("no-change");
-    }
-    for change in changes {
-        page.text(match change {
-            Change::Within(title) => Text::from(title).styled("lead"),
-            Change::Removed(line) => {
-                Text::from(say!(words, "line-removed", line = line)).styled("removed")
-            }
-            Change::Added(line) => {
-                Text::from(say!(words, "line-added", line = line)).styled("added")
-            }
+/// The lines that differ, each with its CSS class.
+#[derive(Template)]
+#[template(path = "components/changes.html")]
+pub(super) struct Changes(Vec<(&'static str, String)>);
+
+impl askama::filters::HtmlSafe for Changes {}
+
+impl Changes {
+    fn new(words: &Words, changes: Vec<Change>) -> Self {
+        if changes.is_empty() {
+            return Self(vec![("muted", say!(words, "no-change"))]);
+        }
+        let lines = changes.into_iter().map(|change| match change {
+            Change::Within(title) => ("lead", title),
+            Change::Removed(line) => ("removed", say!(words, "line-removed", line = line)),
+            Change::Added(line) => ("added", say!(words, "line-added", line = line)),
         });
+        Self(lines.collect())
+    }
+
+    pub(super) fn of_charter(words: &Words, before: &CharterSpec, after: &CharterSpec) -> Self {
+        Self::new(words, words.charter_changes(before, after))
     }
 }
 
-/// Shows what each amendment of a proposal changed.
-pub(super) fn versions(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
-    let (words, view) = (&page.req.words, &proposal.view);
+/// What one amendment of a proposal changed.
+pub(super) struct Version {
+    pub(super) title: String,
+    /// False if the site lacks one of the two texts, so that only the titles are compared.
+    pub(super) is_complete: bool,
+    pub(super) changes: Changes,
+}
+
+/// Returns a proposal's amendments, newest first.
+pub(super) fn versions(words: &Words, group: &Group, proposal: &Proposal) -> Vec<Version> {
+    let view = &proposal.view;
     let seen = |hash: String| group.timeline(view.proposal)?.contents.get(&hash);
     let earlier = proposal
         .versions
@@ -38,21 +53,17 @@ pub(super) fn versions(page: &mut Page<'_>, group: &Group, proposal: &Proposal) 
     let all: Vec<_> = earlier
         .chain([(view.version, &view.title, Some(&proposal.content))])
         .collect();
-    if all.len() > 1 {
-        page.heading("versions");
-    }
-    page.cards(all.windows(2).rev(), |page, pair| {
+    let versions = all.windows(2).rev().map(|pair| {
         let ((_, old_title, old), (version, new_title, new)) = (pair[0], pair[1]);
-        page.text(Text::from(say!(words, "version-changed", version = version)).styled("lead"));
         let (old, new) = old.zip(new).unzip();
-        if old.is_none() {
-            page.say("version-unknown");
+        let changes = changes(&lines(words, old_title, old), &lines(words, new_title, new));
+        Version {
+            title: say!(words, "version-changed", version = version),
+            is_complete: old.is_some(),
+            changes: Changes::new(words, changes),
         }
-        show_changes(
-            page,
-            changes(&lines(words, old_title, old), &lines(words, new_title, new)),
-        );
     });
+    versions.collect()
 }
 
 fn lines(words: &Words, title: &str, content: Option<&ContentView>) -> Vec<String> {

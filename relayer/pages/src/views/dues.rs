@@ -1,16 +1,31 @@
 //! The page that shows who has paid their dues for a period, and who is in arrears.
 
+use askama::Template;
 use cosmwasm_std::Coin;
 use folkmoot_journal::{Dues, Group, dues};
 use folkmoot_words::say;
 
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Control, Form, Page};
+use crate::ui::{Bar, Control, Form, Page, Table};
+
+#[derive(Template)]
+#[template(path = "screens/dues.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    filter: Form<'a>,
+    report: Option<Report>,
+}
+
+struct Report {
+    summary: String,
+    bar: Bar,
+    members: Table,
+    others: Table,
+}
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
     let (group, words) = (req.group()?, &req.words);
     let mut page = Page::named(req, "dues");
-    page.say("dues-how");
     let mut form = Form::filter(req);
     let held = group.state.treasury.sums.first();
     // A link may give an amount without a denomination.
@@ -28,38 +43,43 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
             .ok_or_else(|| say!(words, "fault-day"))
     });
     let until = until.or(form.raw("last-day").is_empty().then_some(u64::MAX));
-    if !page.filter(form) {
-        return page.finish();
-    }
+    page.check(&form);
     let period = from.zip(until).map(|(from, until)| from..until);
+    let mut report = None;
     match amount.zip(period.filter(|period| !period.is_empty())) {
+        _ if form.has_errors() => {}
         Some((amount, period)) => {
             let (seats, movements) = (&group.state.seats, &group.history.movements);
             let found = dues(seats, movements, &amount, &period);
-            tables(&mut page, group, &amount, &found);
+            report = Some(self::report(&mut page, group, &amount, &found));
         }
         None if req.query.contains_key("amount") => page.warning(say!(words, "dues-ask")),
         None => {}
     }
+    page.screen(&Screen {
+        req,
+        filter: form,
+        report,
+    });
     page.finish()
 }
 
-fn tables(page: &mut Page<'_>, group: &Group, amount: &Coin, found: &Dues<'_>) {
+fn report(page: &mut Page<'_>, group: &Group, amount: &Coin, found: &Dues<'_>) -> Report {
     let (req, words) = (page.req, &page.req.words);
     let coin = |units| Coin::new(units, &amount.denom);
     if let Some(height) = group.history.missing_to {
         page.warning(say!(words, "history-missing", height = height));
     }
-    page.text(say!(
+    let summary = say!(
         words,
         "dues-sum",
         paid = found.settled(),
         all = found.seats.len(),
         amount = words.coin(amount),
         short = words.coin(&coin(found.short()))
-    ));
+    );
     let columns = ["member", "dues-paid", "dues-short", "dues-last"];
-    page.table("dues", columns, &found.seats, |due| {
+    let members = page.table("dues", columns, &found.seats, |due| {
         [
             req.seat_link(group, due.seat),
             req.amount(&coin(due.paid)),
@@ -70,11 +90,20 @@ fn tables(page: &mut Page<'_>, group: &Group, amount: &Coin, found: &Dues<'_>) {
         ]
     });
     let columns = ["when", "who", "amount"];
-    page.table("dues-others", columns, &found.from_others, |one| {
+    let others = page.table("dues-others", columns, &found.from_others, |one| {
         [
             req.instant(one.at),
             req.address_link(group, &one.other),
             req.amount(&one.coin),
         ]
     });
+    Report {
+        summary,
+        bar: Bar::new(
+            &[("yes", found.settled() as u128)],
+            found.seats.len() as u128,
+        ),
+        members,
+        others,
+    }
 }

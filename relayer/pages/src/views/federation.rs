@@ -70,7 +70,7 @@ impl MapNode {
             node
         });
         Self {
-            avatar: Avatar::group(group.name()),
+            avatar: req.group_avatar(group),
             name: Link {
                 label: words.foreign(group.name()),
                 href: paths::group(group.address()),
@@ -82,43 +82,25 @@ impl MapNode {
     }
 }
 
+/// Returns the relation, address and state of each of a group's links.
+fn links<'g>(req: &'g RequestContext, group: &'g Group) -> Vec<(&'static str, &'g str, LinkState)> {
+    let (about, seats) = (&group.state.about, group.state.seats.held());
+    let above = (about.uplinks.iter()).map(|link| ("above", link.group.as_str(), link.state));
+    let below = seats.filter_map(|seat| Some(("below", *seat.holder.keys().first()?, seat.link?)));
+    let houses = (about.houses.iter()).map(|link| ("house", link.group.as_str(), link.state));
+    let reviewed =
+        (about.reviewed.iter()).map(|link| ("reviewed", link.group.as_str(), link.state));
+    let founded =
+        (about.subgroups.iter()).map(|one| ("founded", one.group.as_str(), LinkState::Linked));
+    let founder = req.model.group(&about.group.founder);
+    let founder = founder.map(|parent| ("founder", parent.address(), LinkState::Linked));
+    let links = above.chain(below).chain(houses).chain(reviewed);
+    links.chain(founded).chain(founder).collect()
+}
+
 /// Returns the linked groups that the map doesn't show, and exports all links.
 pub(super) fn related(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
-    let (req, about) = (page.req, &group.state.about);
-    let below = group
-        .state
-        .seats
-        .held()
-        .filter_map(|seat| Some(("below", *seat.holder.keys().first()?, seat.link?)));
-    let links = (about
-        .uplinks
-        .iter()
-        .map(|link| ("above", link.group.as_str(), link.state)))
-    .chain(below)
-    .chain(
-        about
-            .houses
-            .iter()
-            .map(|link| ("house", link.group.as_str(), link.state)),
-    )
-    .chain(
-        about
-            .reviewed
-            .iter()
-            .map(|link| ("reviewed", link.group.as_str(), link.state)),
-    )
-    .chain(
-        about
-            .subgroups
-            .iter()
-            .map(|one| ("founded", one.group.as_str(), LinkState::Linked)),
-    )
-    .chain(
-        req.model
-            .group(&about.group.founder)
-            .map(|parent| ("founder", parent.address(), LinkState::Linked)),
-    );
-    let links: Vec<_> = links.collect();
+    let (req, links) = (page.req, links(page.req, group));
     let status = |state| {
         req.say(if state == LinkState::Linked {
             "link-linked"

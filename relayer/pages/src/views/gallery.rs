@@ -5,12 +5,14 @@ use askama::Template;
 use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{
-    Avatar, Bar, Chip, EmptyState, Icon, Link, Page, Progress, ProposalCard, Timeline, Tone,
+    Avatar, Bar, Chip, EmptyState, Icon, Link, Page, PersonPicker, Progress, ProposalCard,
+    Timeline, Tone,
 };
 
 #[derive(Template)]
 #[template(path = "screens/gallery.html")]
-struct Screen {
+struct Screen<'a> {
+    picker: PersonPicker<'a>,
     icons: &'static [Icon],
     chips: Vec<Chip>,
     bar: Bar,
@@ -58,7 +60,14 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     let tones = [Tone::Neutral, Tone::Good, Tone::Warn, Tone::Bad, Tone::Info];
     let steps = [Progress::Done, Progress::Now, Progress::Later];
     let mut page = Page::new(req, "Components".to_owned());
+    let people = ["Maya Okafor", "Tom Ruiz"].map(|name| (name.to_owned(), name.to_owned()));
     page.screen(&Screen {
+        picker: PersonPicker {
+            name: "member",
+            people: &people,
+            chosen: "Tom Ruiz",
+            search_label: req.t("search-members"),
+        },
         icons: ICONS,
         chips: tones
             .map(|tone| Chip::new(format!("{tone:?}"), tone).with_icon(Icon::Clock))

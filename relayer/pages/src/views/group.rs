@@ -106,7 +106,7 @@ fn tiles(req: &RequestContext, group: &Group) -> Vec<Tile> {
         say!(words, "count-voting", count = voting),
     );
     let funds = super::treasury::sums(group).into_iter();
-    let funds = words.list(funds.map(|sum| words.money(&sum.common_fund)));
+    let funds = words.list(funds.map(|sum| words.money(&super::treasury::available(group, &sum))));
     let decided = group.proposals().rev().filter(|one| one.receipt.is_some());
     let decided: Vec<_> = decided.take(TURNOUT_SAMPLE).map(|one| &one.view).collect();
     let voted: u128 = decided.iter().map(|view| view.tally.seats.present()).sum();

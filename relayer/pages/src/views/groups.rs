@@ -7,7 +7,7 @@ use folkmoot_words::say;
 
 use crate::paths;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Avatar, Chip, EmptyState, Icon, Link, Page, Pager, ProposalCard, Text, Tone};
+use crate::ui::{Chip, EmptyState, Icon, Link, Page, Pager, ProposalCard, Text, Tone};
 
 #[derive(Template)]
 #[template(path = "screens/groups.html")]
@@ -54,7 +54,7 @@ pub(super) fn by_name(req: &RequestContext) -> Vec<&Group> {
 pub(super) fn card(req: &RequestContext, group: &Group) -> ProposalCard {
     let (words, members) = (&req.words, group.state.seats.held().count());
     ProposalCard {
-        avatar: Some(Avatar::group(group.name())),
+        avatar: Some(req.group_avatar(group)),
         title: Link {
             label: words.foreign(group.name()),
             href: paths::group(group.address()),

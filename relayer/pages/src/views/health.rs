@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use askama::Template;
 use cosmwasm_std::{Coin, Uint128};
 use folkmoot_api::charter::ElectorateKind;
 use folkmoot_journal::{Group, Proposal};
@@ -13,11 +14,42 @@ use folkmoot_words::say;
 
 use super::{proposals, treasury};
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Page, Text};
+use crate::ui::{Page, Table, Text};
+
+#[derive(Template)]
+#[template(path = "screens/health.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    participation: [Table; 3],
+    power: [Table; 2],
+    money: [Table; 2],
+}
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
-    let (group, words) = (req.group()?, &req.words);
-    let mut page = Page::named(req, "health");
+    let (group, mut page) = (req.group()?, Page::named(req, "health"));
+    let at_risk = (group.proposals()).filter(|one| is_near_deadlock(one, req.now()));
+    let screen = Screen {
+        req,
+        participation: [
+            proposals::table(&mut page, "deadlock", group, at_risk),
+            months(&mut page, group),
+            delays(&mut page, group),
+        ],
+        power: [
+            majorities(&mut page, group),
+            concentration(&mut page, group),
+        ],
+        money: [
+            treasury::liquidity(&mut page, group),
+            treasury::calendar(&mut page, group),
+        ],
+    };
+    page.screen(&screen);
+    page.finish()
+}
+
+fn months(page: &mut Page<'_>, group: &Group) -> Table {
+    let words = &page.req.words;
     let mut months = BTreeMap::<_, Vec<_>>::new();
     for receipt in group.proposals().filter_map(|one| one.receipt.as_ref()) {
         months
@@ -42,15 +74,12 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
                 rate(|one| matches!(one, Outcome::Rejected | Outcome::Blocked)),
             ]
         },
-    );
-    proposals::table(
-        &mut page,
-        "deadlock",
-        group,
-        group
-            .proposals()
-            .filter(|one| is_near_deadlock(one, req.now())),
-    );
+    )
+}
+
+/// Shows how few members could decide under each procedure.
+fn majorities(page: &mut Page<'_>, group: &Group) -> Table {
+    let words = &page.req.words;
     let rounds = group
         .state
         .about
@@ -74,16 +103,11 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
                 pass,
             ]
         },
-    );
-    concentration(&mut page, group);
-    delays(&mut page, group);
-    treasury::liquidity(&mut page, group);
-    treasury::calendar(&mut page, group);
-    page.finish()
+    )
 }
 
 /// Shows how long each of the group's results took to reach the joint group.
-fn delays(page: &mut Page<'_>, group: &Group) {
+fn delays(page: &mut Page<'_>, group: &Group) -> Table {
     let (req, words) = (page.req, &page.req.words);
     let carried = group
         .proposals()
@@ -107,7 +131,7 @@ fn delays(page: &mut Page<'_>, group: &Group) {
                 Text::from(words.time(Seconds(delay))).valued(delay.to_string()),
             ]
         },
-    );
+    )
 }
 
 /// Whether a proposal is blocked, or is tied or short of its quorum in the last quarter of its voting period.
@@ -183,10 +207,10 @@ fn fewest(rule: &Rule, mut weights: Vec<u64>) -> [Option<u32>; 2] {
 }
 
 /// Shows who has the largest share of the weight, roles, stakes and payments.
-fn concentration(page: &mut Page<'_>, group: &Group) {
+fn concentration(page: &mut Page<'_>, group: &Group) -> Table {
     let (req, words, state) = (page.req, &page.req.words, &group.state);
     let of_seats = |what: String, parts: Vec<(SeatId, u128)>| {
-        largest(parts).map(|(seat, part, all)| (what, req.seat_link(group, seat), part, all))
+        largest(parts).map(|(seat, part, all)| (what, req.member_cell(group, seat), part, all))
     };
     let holders = state
         .about
@@ -243,7 +267,7 @@ fn concentration(page: &mut Page<'_>, group: &Group) {
         ["what", "largest", "of-all"],
         rows.into_iter().flatten(),
         |(what, who, part, all)| [what.into(), who, words.percent(part, all).into()],
-    );
+    )
 }
 
 /// Sums the parts by key. Returns the key with the largest sum, that sum, and the total.

@@ -7,8 +7,9 @@ use folkmoot_journal::{Group, InboxItem, Proposal};
 use folkmoot_words::say;
 
 use super::holdings::holdings;
+use super::inbox::Kind;
 use super::{cards, groups, inbox, landing, proposals};
-use crate::discussion::{self, mentions};
+use crate::discussion;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
@@ -31,6 +32,7 @@ struct Screen<'a> {
     /// The key that a visitor without a group must send to one.
     key: Option<&'a str>,
     comments: Vec<ProposalCard>,
+    bookings: Vec<ProposalCard>,
     decided: Vec<ProposalCard>,
     mark_seen: Option<Form<'a>>,
     coming_up: Timeline,
@@ -44,18 +46,22 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (words, seats, items) = (&req.words, req.seats(), req.model.inbox(wallet.key()));
     let mut page = Page::named(req, "home");
     crate::signing::warn_if_unsynced(&mut page);
-    let mut comments = Vec::new();
-    for (group, seat) in &seats {
+    for (group, _) in &seats {
         proposals::unreadable(&mut page, group);
-        if req.signed_in().is_some() {
-            comments.extend(mentions::addressed_to(req, group, seat).await?);
+    }
+    let (mut inbox, mut comments, mut bookings) = (Vec::new(), Vec::new(), Vec::new());
+    for item in inbox::all(req).await? {
+        match item.kind {
+            Kind::Vote | Kind::Task => inbox.push(item.card),
+            Kind::Comment => comments.push(item.card),
+            Kind::Booking => bookings.push(item.card),
         }
     }
-    let inbox = inbox::all(req, &items).await?;
     let summary = match inbox.len() {
         0 => String::new(),
         count => say!(words, "home-summary", count = count),
     };
+    page.waiting = Some(inbox.len());
     let (inbox, pager) = page.paginate("needs", inbox);
     let (decided, mark_seen) = decided(&mut page);
     export(&mut page, wallet.key(), &items);
@@ -77,6 +83,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             .then(|| req.nav_link("home-sign-in", paths::wallet("/"))),
         key: seats.is_empty().then(|| wallet.key()),
         comments,
+        bookings,
         decided,
         mark_seen,
         coming_up: coming_up(req).await?,

@@ -8,12 +8,10 @@ use folkmoot_journal::{Group, Notice, Proposal};
 use folkmoot_rules::{ReviewMode, Status};
 use folkmoot_words::say;
 
-use super::content;
+use super::effects::Effects;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{
-    Avatar, Blocks, Chip, EmptyState, Icon, Link, Page, Pager, ProposalCard, Text, Tone,
-};
+use crate::ui::{Avatar, Chip, EmptyState, Icon, Link, Page, Pager, ProposalCard, Text, Tone};
 
 #[derive(Template)]
 #[template(path = "screens/oversight.html")]
@@ -33,7 +31,7 @@ struct OpenReview<'a> {
     avatar: Avatar,
     title: Text,
     group: String,
-    effects: Blocks<'a>,
+    effects: Option<Effects<'a>>,
     review: Review,
 }
 
@@ -81,11 +79,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         avatar: Avatar::group(&req.group_link(&one.view.group).text),
         title: title(req, one),
         group: req.group_link(&one.view.group).text,
-        effects: page.capture(|page| {
-            if let Some((group, proposal)) = reviewed(req, one) {
-                content::effects(page, group, proposal);
-            }
-        }),
+        effects: reviewed(req, one).map(|(group, proposal)| Effects::of(req, group, proposal)),
         review: Review::new(req, group, one),
     });
     let open: Vec<_> = open.collect();
@@ -295,97 +289,6 @@ impl Concern {
                 .collect(),
         }
     }
-}
-
-/// Shows a notice's review period, concerns and vetoes, with the actions that the visitor can take.
-pub(super) fn notice(page: &mut Page<'_>, house: &Group, notice: &Notice) {
-    let (req, words, view) = (page.req, &page.req.words, &notice.view);
-    let blocks = view.ends.height.0.saturating_sub(req.model.now.height.0);
-    let mirror = view
-        .mirror
-        .and_then(|id| house.proposal(id))
-        .map(|mirror| ("ratification", req.proposal_link(house, mirror)));
-    let vetoes = house.vetoes(&view.group, view.proposal).filter_map(|veto| {
-        let [Action::Veto { ground, .. }] = veto.content.actions[..] else {
-            return None;
-        };
-        let note = format!(
-            "{}: {}",
-            req.status(veto.view.status).text,
-            words.term("ground", ground.as_str())
-        );
-        Some(("veto", req.proposal_link(house, veto).noted(note)))
-    });
-    page.facts(
-        [("until", req.when(view.ends.at))]
-            .into_iter()
-            .chain(mirror)
-            .chain(vetoes),
-    );
-    if notice.is_open() && blocks > 0 {
-        page.text(say!(words, "blocks-left", count = blocks));
-    }
-    if view.extended {
-        page.say("window-extended");
-    }
-    let named = notice_key(notice);
-    page.cards(&notice.concerns, |page, one| {
-        concern(page, house, notice, one)
-    });
-    if notice.is_open() && view.mode == ReviewMode::Optimistic && req.seat_in(house).is_some() {
-        let title = say!(words, "veto-title", proposal = view.proposal);
-        page.buttons([
-            req.action_link(house, "concern", &[("notice", &named)]),
-            req.propose_link(house, "veto", &[("notice", &named), ("title", &title)]),
-        ]);
-    }
-}
-
-fn concern(page: &mut Page<'_>, house: &Group, notice: &Notice, concern: &ConcernView) {
-    let req = page.req;
-    let state = concern
-        .withdrawn
-        .then(|| say!(req.words, "objection-withdrawn"));
-    page.facts([
-        (
-            "concern-of",
-            req.seat_link(house, concern.seat)
-                .noted(state.unwrap_or_else(|| req.words.instant(concern.at))),
-        ),
-        ("text", Text::quote(&concern.text)),
-        (
-            "answer",
-            concern
-                .answer
-                .as_deref()
-                .map_or_else(|| req.say("unanswered"), Text::quote),
-        ),
-    ]);
-    if concern.withdrawn || !notice.is_open() {
-        return;
-    }
-    let own = req.seat_in(house).filter(|own| own.seat == concern.seat);
-    let reviewed = req
-        .model
-        .group(&notice.view.group)
-        .filter(|group| concern.answer.is_none() && req.seat_in(group).is_some());
-    let buttons = [
-        own.map(|_| {
-            req.action_link(
-                house,
-                "withdraw-concern",
-                &[("notice", &notice_key(notice))],
-            )
-        }),
-        reviewed.map(|group| {
-            req.propose_link(
-                group,
-                "answer",
-                &[("concern", &concern_key(house, notice, concern))],
-            )
-        }),
-    ];
-    page.buttons(buttons.into_iter().flatten());
 }
 
 /// Returns the form value that identifies a notice.

@@ -1,100 +1,176 @@
-//! Everything that is waiting for a member, nearest deadline first.
+//! Everything that concerns a member now. The home page, mail and feeds all show this list.
 
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::LinkState;
+use folkmoot_api::msg::{LinkState, SeatView};
 use folkmoot_journal::{Group, InboxItem, Matter, Topic};
 use folkmoot_words::{Words, say};
 
 use super::cards;
-use crate::discussion::polls;
+use crate::discussion::{mentions, polls};
 use crate::error::Refusal;
-use crate::paths;
 use crate::request::RequestContext;
-use crate::ui::{Avatar, Link, ProposalCard, Text};
+use crate::ui::{Link, ProposalCard, Text};
+use crate::{commons, paths};
 
-/// Returns the chain's items and invitations to joint groups, and polls too if the member is signed in.
-pub(super) async fn all(
-    req: &RequestContext,
-    items: &[InboxItem<'_>],
-) -> Result<Vec<ProposalCard>, Refusal> {
-    let mut all: Vec<_> = items
-        .iter()
-        .map(|item| (item.until, item_card(req, item)))
-        .collect();
-    for (group, seat) in req.seats() {
-        all.extend(invitations(req, group).map(|card| (u64::MAX, card)));
-        if req.signed_in().is_none() {
-            continue;
-        }
-        for (label, href, until) in polls::unanswered(req, group, seat.seat).await? {
-            let closes = say!(req.words, "closes", at = req.words.moment(until, req.now()));
-            all.push((
-                until,
-                card(
-                    req,
-                    group,
-                    Link { label, href },
-                    vec![closes],
-                    "inbox-answer",
-                ),
-            ));
-        }
-    }
-    all.sort_by_key(|(until, _)| *until);
-    Ok(all.into_iter().map(|(_, card)| card).collect())
+pub(crate) struct Item {
+    pub(crate) kind: Kind,
+    /// Stays the same for as long as the item exists, so that it is mailed only once.
+    pub(crate) key: String,
+    /// The address of the group. Shared resources belong to none.
+    pub(crate) group: Option<String>,
+    /// When the item arose, in Unix seconds, if that is known.
+    pub(crate) since: Option<u64>,
+    /// The deadline, or the start of a booking, in Unix seconds.
+    pub(crate) until: u64,
+    /// One line for mail and feeds. It never quotes a comment.
+    pub(crate) headline: String,
+    pub(crate) card: ProposalCard,
 }
 
-fn card(
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Kind {
+    Vote,
+    /// Anything else that needs an answer.
+    Task,
+    /// A reply, a mention, or a comment on the member's proposal.
+    Comment,
+    /// One of the member's own bookings, which needs nothing from them.
+    Booking,
+}
+
+/// Returns the visitor's items, nearest deadline first. Without a session, these are only what the chain shows anybody.
+pub(crate) async fn all(req: &RequestContext) -> Result<Vec<Item>, Refusal> {
+    let on_chain = (req.wallet.iter()).flat_map(|wallet| req.model.inbox(wallet.key()));
+    let mut all: Vec<_> = on_chain.map(|item| Item::on_chain(req, &item)).collect();
+    for (group, seat) in req.seats() {
+        all.extend(invitations(req, group));
+        if req.signed_in().is_some() {
+            all.extend(open_polls(req, group, seat).await?);
+            all.extend(comments(req, group, seat).await?);
+        }
+    }
+    for task in commons::todo(req).await {
+        let (card, until) = (task.card, task.starts_at.unwrap_or(u64::MAX));
+        all.push(Item {
+            kind: (card.action.as_ref()).map_or(Kind::Booking, |_| Kind::Task),
+            key: task.key,
+            group: None,
+            since: None,
+            until,
+            headline: format!("{}: {}", card.title.label, card.details.join(" · ")),
+            card,
+        });
+    }
+    all.sort_by_key(|item| item.until);
+    Ok(all)
+}
+
+impl Item {
+    /// Builds a task in a group. `what` names its kind, and `about` its subject.
+    fn task(
+        req: &RequestContext,
+        group: &Group,
+        what: &str,
+        about: Link,
+        deadline: Option<u64>,
+    ) -> Self {
+        let (words, name) = (&req.words, req.words.foreign(group.name()));
+        let headline = say!(
+            words,
+            deadline.map_or("digest-line-open", |_| "digest-line"),
+            group = name.as_str(),
+            what = words.term("need", what),
+            about = about.label.as_str(),
+            at = deadline.map(|at| words.instant(at)).unwrap_or_default()
+        );
+        Self {
+            kind: Kind::Task,
+            key: format!("todo/{what}{}/{}", about.href, deadline.unwrap_or(0)),
+            group: Some(group.address().to_owned()),
+            since: None,
+            until: deadline.unwrap_or(u64::MAX),
+            headline,
+            card: ProposalCard {
+                avatar: Some(req.group_avatar(group)),
+                details: vec![name],
+                action: Some(req.t("inbox-review")),
+                ..ProposalCard::new(about)
+            },
+        }
+    }
+
+    fn on_chain(req: &RequestContext, need: &InboxItem<'_>) -> Self {
+        let (words, deadline) = (&req.words, need.deadline(req.now()));
+        let Text { text, href, .. } = subject(words, need);
+        let about = Link { label: text, href };
+        let mut item = Self::task(req, need.group, need.topic.as_str(), about, deadline);
+        item.key = format!("{}/{}", item.key, need.subject());
+        item.until = need.until;
+        let (card, deadline) = (
+            &mut item.card,
+            deadline.map(|at| words.moment(at, req.now())),
+        );
+        if let Topic::Matter(Matter::Vote(proposal)) = need.topic {
+            item.kind = Kind::Vote;
+            card.title.label = words.foreign(&proposal.view.title);
+            card.details.extend(cards::stage(req, proposal));
+            (card.details).extend(deadline.map(|at| say!(words, "closes", at = at)));
+            card.action = Some(req.t("cast-vote"));
+        } else {
+            let what = words.term("need", need.topic.as_str());
+            (card.details).push(std::mem::replace(&mut card.title.label, what));
+            (card.details).extend(deadline.map(|at| say!(words, "until", at = at)));
+        }
+        item
+    }
+}
+
+async fn open_polls(
     req: &RequestContext,
     group: &Group,
-    title: Link,
-    details: Vec<String>,
-    action: &str,
-) -> ProposalCard {
-    ProposalCard {
-        avatar: Some(Avatar::group(group.name())),
-        title,
-        details: [vec![req.words.foreign(group.name())], details].concat(),
-        bar: None,
-        chip: None,
-        action: Some(req.t(action)),
-    }
+    seat: &SeatView,
+) -> Result<Vec<Item>, Refusal> {
+    let polls = polls::unanswered(req, group, seat.seat).await?;
+    let items = polls.into_iter().map(|poll| {
+        let mut item = Item::task(req, group, "poll", poll.link, Some(poll.closes_at));
+        let at = req.words.moment(poll.closes_at, req.now());
+        item.since = Some(poll.opened_at);
+        item.card.details.push(say!(req.words, "closes", at = at));
+        item.card.action = Some(req.t("inbox-answer"));
+        item
+    });
+    Ok(items.collect())
 }
 
-fn item_card(req: &RequestContext, item: &InboxItem<'_>) -> ProposalCard {
-    let (words, Text { text, href, .. }) = (&req.words, subject(&req.words, item));
-    let deadline = item
-        .deadline(req.now())
-        .map(|at| words.moment(at, req.now()));
-    if let Topic::Matter(Matter::Vote(proposal)) = item.topic {
-        let label = words.foreign(&proposal.view.title);
-        let closes = deadline.map(|at| say!(words, "closes", at = at));
-        let details = cards::stage(req, proposal).into_iter().chain(closes);
-        return card(
-            req,
-            item.group,
-            Link { label, href },
-            details.collect(),
-            "cast-vote",
-        );
-    }
-    let label = words.term("need", item.topic.as_str());
-    let until = deadline.map(|at| say!(words, "until", at = at));
-    let details = [text].into_iter().chain(until).collect();
-    card(
-        req,
-        item.group,
-        Link { label, href },
-        details,
-        "inbox-review",
-    )
+async fn comments(
+    req: &RequestContext,
+    group: &Group,
+    seat: &SeatView,
+) -> Result<Vec<Item>, Refusal> {
+    let comments = mentions::addressed_to(req, group, seat).await?;
+    let items = comments.iter().map(|comment| {
+        let card = comment.card(req);
+        Item {
+            kind: Kind::Comment,
+            key: format!("comment/{}", comment.id()),
+            group: Some(group.address().to_owned()),
+            since: Some(comment.at()),
+            until: u64::MAX,
+            headline: say!(
+                req.words,
+                "news-comment",
+                group = req.words.foreign(group.name()),
+                name = comment.author(req),
+                title = card.title.label.as_str()
+            ),
+            card,
+        }
+    });
+    Ok(items.collect())
 }
 
 /// Returns the offers of a place in a joint group, until somebody proposes to accept them.
-fn invitations<'a>(
-    req: &'a RequestContext,
-    group: &'a Group,
-) -> impl Iterator<Item = ProposalCard> {
+fn invitations<'a>(req: &'a RequestContext, group: &'a Group) -> impl Iterator<Item = Item> {
     let is_proposed = move |above: &Group| {
         let pending = group.proposals().filter(|one| !one.view.status.is_final());
         let mut actions = pending.flat_map(|one| &one.content.actions);
@@ -105,16 +181,15 @@ fn invitations<'a>(
     let offers = offers.filter(move |(above, seat)| {
         seat.left_at.is_none() && seat.link == Some(LinkState::Offered) && !is_proposed(above)
     });
-    offers.map(move |(above, _)| {
-        let title = Link {
-            label: say!(
-                req.words,
-                "inbox-invitation",
-                group = req.words.foreign(above.name())
-            ),
-            href: paths::below(above.address(), "invitations"),
-        };
-        card(req, group, title, Vec::new(), "inbox-review")
+    offers.map(move |(above, seat)| {
+        let label = req.words.foreign(above.name());
+        let title = say!(req.words, "inbox-invitation", group = label.as_str());
+        let href = paths::below(above.address(), "invitations");
+        let mut item = Item::task(req, group, "invitation", Link { label, href }, None);
+        item.key = format!("{}/{}", item.key, seat.seat);
+        item.since = Some(seat.since);
+        item.card.title.label = title;
+        item
     })
 }
 

@@ -1,5 +1,7 @@
 //! A group's past payments: the searchable ledger, its export and the chart of the balance.
 
+use std::collections::HashMap;
+
 use askama::Template;
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_chain::folded;
@@ -43,16 +45,15 @@ impl<'a> Ledger<'a> {
         let (req, words, history) = (page.req, &page.req.words, &group.history);
         export(page, group);
         let sought = folded(req.query_param("search").trim());
-        let matches = |one: &&Movement| {
-            let Entry {
-                name,
-                reason,
-                amount,
-                ..
-            } = Entry::new(req, group, one);
-            let exact = words.coin(&one.coin);
-            let texts = [&name, &reason.text, &amount, &exact, &one.other];
-            texts.iter().any(|text| folded(text).contains(&sought))
+        // A group's whole history is searched, so names are looked up once, and amounts are formatted only for digits.
+        let (mut parties, has_digit) = (HashMap::new(), sought.contains(char::is_numeric));
+        let has = |text: &str| folded(text).contains(&sought);
+        let mut matches = |one: &'a Movement| {
+            let is_party = || has(&party(req, group, &one.other).1) || has(&one.other);
+            let proposal = one.proposal.and_then(|id| group.proposal(id));
+            *parties.entry(&one.other).or_insert_with(is_party)
+                || proposal.map_or_else(|| has(&cause(req, one).text), |it| has(&it.view.title))
+                || has_digit && (has(&words.coin(&one.coin)) || has(&words.money(&one.coin)))
         };
         let found =
             (history.movements.iter().rev()).filter(|one| sought.is_empty() || matches(one));
@@ -152,7 +153,13 @@ fn export(page: &mut Page<'_>, group: &Group) {
     let columns = ["when", "who", "why", "in", "out", "balance", "denomination"];
     page.export("movements", columns, movements, |one| {
         let proposal = one.proposal.and_then(|id| group.proposal(id));
-        let amount = |is_it: bool| is_it.then(|| req.amount(&one.coin)).unwrap_or_default();
+        let amount = |is_it: bool| {
+            if is_it {
+                req.amount(&one.coin)
+            } else {
+                Text::default()
+            }
+        };
         let balance = (one.balance).map(|amount| req.amount(&Coin::new(amount, &one.coin.denom)));
         [
             req.instant(one.at),

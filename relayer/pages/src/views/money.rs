@@ -6,7 +6,7 @@ use folkmoot_api::msg::{Claimant, TreasurySum};
 use folkmoot_journal::Group;
 
 use super::budgets::{self, Budget};
-use super::content::spending;
+use super::effects::spending;
 use super::ledger::{self, Ledger};
 use super::treasury;
 use crate::paths;
@@ -99,10 +99,7 @@ impl Balance {
     fn new(req: &RequestContext, group: &Group, sum: &TreasurySum) -> Self {
         let (words, denom) = (&req.words, &sum.balance.denom);
         let promised = treasury::promised(group, denom);
-        let free = Coin::new(
-            sum.common_fund.amount.saturating_sub(promised.amount),
-            denom,
-        );
+        let free = treasury::available(group, sum);
         let committed = [
             ("promised", &promised),
             ("pools", &sum.pools),

@@ -1,5 +1,6 @@
 //! The playground of a demo site, where anybody can get a seat and advance the chain's clock.
 
+use askama::Template;
 use folkmoot_api::wallet::Wallet;
 
 use crate::error::Refusal;
@@ -13,6 +14,15 @@ const MAX_NAME: usize = 60;
 /// The number of blocks that a house's review lasts.
 const MAX_BLOCKS: u64 = 1_000;
 
+#[derive(Template)]
+#[template(path = "screens/playground.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    /// Empty until the visitor has a wallet.
+    joining: Vec<Form<'a>>,
+    time: Vec<Form<'a>>,
+}
+
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let sender = req
         .site
@@ -20,9 +30,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         .get()
         .ok_or_else(|| Refusal::missing("no-such-path"))?;
     let mut page = Page::named(req, "playground");
-    let mut command = None;
-    page.say("playground");
-    page.heading("try-a-vote");
+    let (mut command, mut joining, mut time) = (None, Vec::new(), Vec::new());
     match &req.wallet {
         None => signing::ask_for_wallet(&mut page),
         Some(wallet) => {
@@ -31,28 +39,32 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             command = form
                 .submitted(name)
                 .map(|name| PlaygroundCommand::Seat(name, wallet.clone()));
-            page.form(form);
+            joining.push(form);
         }
     }
     if let Some(Wallet::Cosmos(address)) = &req.wallet {
         let form = Form::new(req, "faucet");
         command = command.or(form.submitted(Some(PlaygroundCommand::Coins(address.clone()))));
-        page.form(form);
+        joining.push(form);
     }
-    page.heading("let-time-pass");
     let mut form = Form::new(req, "forward");
     form.preset("days", 7);
     let days = form.days("days");
     command = command.or(form.submitted(days).map(PlaygroundCommand::Forward));
-    page.form(form);
+    time.push(form);
     let mut form = Form::new(req, "mine");
     form.preset("blocks", MAX_BLOCKS);
     let blocks = form.number("blocks", 1..=MAX_BLOCKS);
     command = command.or(form.submitted(blocks).map(PlaygroundCommand::Mine));
-    page.form(form);
+    time.push(form);
     if let Some(command) = command {
         let outcome = demo::ask(sender, |reply_to| (command, reply_to)).await;
         page.attempt(outcome.map(|()| Answer::redirect("/")));
     }
+    joining
+        .iter()
+        .chain(&time)
+        .for_each(|form| page.check(form));
+    page.screen(&Screen { req, joining, time });
     page.finish()
 }

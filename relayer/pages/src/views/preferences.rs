@@ -3,7 +3,7 @@
 use folkmoot_words::{Language, TimeZone, Words, say};
 
 use crate::request::{Answer, Reply, RequestContext};
-use crate::ui::{Control, Form, Page};
+use crate::ui::{Control, Form, FormScreen, Page};
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
     let words = &req.words;
@@ -37,6 +37,6 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         ));
     }
     let mut page = Page::named(req, "preferences");
-    page.form(form);
+    FormScreen::new(form).show_on(&mut page);
     page.finish()
 }

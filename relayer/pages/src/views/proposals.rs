@@ -9,7 +9,7 @@ use folkmoot_rules::Status;
 use super::cards;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{EmptyState, Form, Icon, Page, Pager, ProposalCard, Text};
+use crate::ui::{EmptyState, Form, Icon, Page, Pager, ProposalCard, Table, Text};
 
 const COLUMNS: [&str; 4] = ["proposal", "status", "turnout", "until"];
 
@@ -56,7 +56,10 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
             .collect(),
     };
     if !form.has_errors() {
-        export(&mut page, "proposals", group, found.iter().copied());
+        // Programs rely on the export to search titles only.
+        let titled = found.iter().copied();
+        let titled = titled.filter(|one| folded(&one.view.title).contains(&sought));
+        export(&mut page, "proposals", group, titled);
     }
     let (shown, pager) = page.paginate("proposals", found);
     page.screen(&Screen {
@@ -110,9 +113,9 @@ pub(super) fn table<'a>(
     id: &'static str,
     group: &Group,
     proposals: impl Iterator<Item = &'a Proposal>,
-) {
+) -> Table {
     let req = page.req;
-    page.table(id, COLUMNS, proposals, |one| row(req, group, one));
+    page.table(id, COLUMNS, proposals, |one| row(req, group, one))
 }
 
 fn row(req: &RequestContext, group: &Group, proposal: &Proposal) -> [Text; 4] {

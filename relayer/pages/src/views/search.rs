@@ -37,6 +37,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         .into_iter()
         .map(|(group, one)| cards::proposal_with_group(req, group, one));
     let (comments, comment_pages) = page.paginate("comments", comments);
+    let comments = comments.iter().map(|one| one.card(req)).collect();
     let mut sections = vec![
         (
             "decisions",

@@ -1,15 +1,58 @@
 //! A member's page.
 
+use askama::Template;
+use folkmoot_api::charter::Delegating;
 use folkmoot_api::msg::{KeysView, PendingChange, Recovery, RecoveryState, SeatView};
 use folkmoot_api::wallet::Holder;
 use folkmoot_journal::Group;
-use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
 use super::holdings::holdings;
 use crate::error::Refusal;
+use crate::paths;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Page, Text};
+use crate::ui::{
+    Avatar, Buttons, Chip, EmptyState, Facts, Icon, Link, Page, Pager, ProposalCard, Text, Tone,
+};
+
+#[derive(Template)]
+#[template(path = "screens/member.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    avatar: Avatar,
+    name: String,
+    summary: String,
+    pending: Vec<Pending>,
+    votes: Vec<ProposalCard>,
+    pager: Pager,
+    no_votes: EmptyState,
+    /// The page of a member that is a group.
+    group: Option<Text>,
+    holdings: Vec<(Text, Option<String>)>,
+    actions: Buttons,
+    recovery_plan: Option<String>,
+    technical: Facts,
+}
+
+/// A change to the member's keys that is under way, and what can be done about it.
+#[derive(Default)]
+struct Pending {
+    warnings: Vec<String>,
+    actions: Buttons,
+    /// Introduces the commands.
+    help: Option<String>,
+    commands: Vec<String>,
+}
+
+impl Pending {
+    fn new(warning: String, action: Option<Text>) -> Self {
+        Self {
+            warnings: vec![warning],
+            actions: Buttons::new(action),
+            ..Self::default()
+        }
+    }
+}
 
 pub(super) fn standing(req: &RequestContext, group: &Group, seat: &SeatView) -> Text {
     let represents = group
@@ -24,151 +67,195 @@ pub(super) fn standing(req: &RequestContext, group: &Group, seat: &SeatView) -> 
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
     let (group, words) = (req.group()?, &req.words);
-    let seat = group
-        .state
-        .seats
-        .get(req.id()?)
-        .ok_or_else(|| Refusal::missing("no-such-path"))?;
-    let mut page = Page::new(req, req.seat_link(group, seat.seat).text);
-    let holder = match &seat.holder {
-        Holder::Group { address, .. } => ("group", req.group_link(address)),
-        holder => ("wallet", words.holder(holder).into()),
-    };
-    page.facts([
-        holder,
-        ("standing", standing(req, group, seat)),
-        ("weight", Text::of(seat.weight)),
-        ("since", req.instant(seat.since)),
-    ]);
-    for wallet in &seat.offered {
-        page.warning(say!(words, "wallet-is-offered", wallet = wallet.key()));
-        page.buttons([req.action_link(
-            group,
-            "confirm-wallet",
-            &[("seat", &seat.seat.to_string()), ("wallet", wallet.key())],
-        )]);
-    }
-    if let Some(keys) = group.state.seats.keys(seat.seat) {
-        pending(&mut page, group, keys);
-    }
-    for dropping in &seat.dropping {
-        page.warning(say!(
-            words,
-            "wallet-is-dropped",
-            wallet = dropping.wallet.key(),
-            at = req.until(dropping.from)
-        ));
-        page.buttons([req.action_link(group, "keep-wallet", &[("wallet", dropping.wallet.key())])]);
-    }
-    let is_own = req.seat_in(group).is_some_and(|own| own.seat == seat.seat);
-    if is_own && !group.is_frozen(seat.seat, req.now()) {
-        page.buttons(
-            [
-                "add-wallet",
-                "drop-wallet",
-                "pay-out",
-                "keep-pay-out",
-                "leave",
-            ]
-            .map(|kind| req.action_link(group, kind, &[])),
-        );
-    }
-    page.table(
-        "holds",
-        ["what", "until"],
-        holdings(req, group, seat),
-        |(what, until)| [what, until.map(|at| req.when(at)).unwrap_or_default()],
+    let seat = group.state.seats.get(req.id()?);
+    let seat = seat.ok_or_else(|| Refusal::missing("no-such-path"))?;
+    let (name, keys) = (
+        req.member_name(group, seat.seat),
+        group.state.seats.keys(seat.seat),
     );
-    ballots(&mut page, group, seat);
+    let mut page = Page::new(req, name.clone());
+    let is_own = req.seat_in(group).is_some_and(|own| own.seat == seat.seat);
+    let may_act = is_own && !group.is_frozen(seat.seat, req.now());
+    let may_delegate = group.state.about.charter.charter.delegation != Delegating::Nowhere;
+    let actions = [
+        ("delegate", may_delegate),
+        ("add-wallet", true),
+        ("drop-wallet", seat.holder.keys().len() > 1),
+        ("pay-out", true),
+        ("leave", true),
+    ];
+    let actions =
+        (actions.into_iter()).filter_map(|(kind, applies)| (may_act && applies).then_some(kind));
+    let holdings = holdings(req, group, seat);
+    page.export("holds", ["what", "until"], &holdings, |(what, until)| {
+        [
+            what.clone(),
+            until.map(|at| req.when(at)).unwrap_or_default(),
+        ]
+    });
+    let until = |at| say!(words, "until", at = words.day(at, req.now()));
+    let (votes, pager) = votes(&mut page, group, seat);
+    let (avatar, below) = match &seat.holder {
+        Holder::Group { address, .. } => (Avatar::group(&seat.name), Some(address)),
+        _ => (Avatar::person(&seat.name), None),
+    };
+    let summary = [
+        words.term("standing", seat.standing.as_str()),
+        say!(words, "count-votes", count = seat.weight),
+        say!(
+            words,
+            "member-joined",
+            day = words.day(seat.since, req.now())
+        ),
+    ];
+    let mut pending = wallet_changes(req, group, seat);
+    pending.extend((keys.into_iter()).flat_map(|keys| key_changes(req, group, keys, is_own)));
+    page.screen(&Screen {
+        req,
+        avatar: avatar.large(),
+        name,
+        summary: summary.join(" · "),
+        pending,
+        votes,
+        pager,
+        no_votes: EmptyState {
+            icon: Icon::Vote,
+            text: req.t("member-no-votes"),
+            action: None,
+        },
+        group: below.map(|address| req.group_link(address)),
+        // The first is the seat itself.
+        holdings: Vec::from_iter(
+            (holdings.into_iter().skip(1)).map(|(what, at)| (what, at.map(until))),
+        ),
+        actions: Buttons::new(actions.map(|kind| req.action_link(group, kind, &[]))),
+        recovery_plan: (keys.filter(|keys| !keys.plan.is_empty()))
+            .map(|keys| words.recovery_plan(&keys.plan)),
+        technical: req.facts([("wallet", words.holder(&seat.holder).into())]),
+    });
     page.finish()
 }
 
-/// Says whether a recovery freezes the seat, and how it is settled or completed.
-fn next_step(page: &mut Page<'_>, group: &Group, seat: SeatId, recovery: &Recovery) {
-    let (req, address) = (page.req, group.address());
-    let is_seat_frozen = group.is_frozen(seat, req.now());
-    if is_seat_frozen {
-        page.warning(say!(req.words, "seat-frozen"));
-    }
-    if !recovery.is_contested() {
-        page.say("recovery-how-to-complete");
-        page.text(Text::code(format!(
-            "folkmoot recovery complete {address} {seat} --key NEW_KEY"
-        )));
-    } else if is_seat_frozen {
-        page.say("recovery-how-to-settle");
-        page.list(["--end", "--give-to WALLET"].map(|outcome| {
-            Text::code(format!(
-                "folkmoot recovery settle {address} {seat} {outcome}"
-            ))
-        }));
-    }
+/// Lists the wallets that are being added or removed.
+fn wallet_changes(req: &RequestContext, group: &Group, seat: &SeatView) -> Vec<Pending> {
+    let (words, number) = (&req.words, seat.seat.to_string());
+    let offered = seat.offered.iter().map(|wallet| {
+        let fields = [("seat", number.as_str()), ("wallet", wallet.key())];
+        Pending::new(
+            say!(words, "wallet-is-offered", wallet = wallet.key()),
+            Some(req.action_link(group, "confirm-wallet", &fields)),
+        )
+    });
+    let dropped = seat.dropping.iter().map(|dropping| {
+        let (key, at) = (dropping.wallet.key(), req.until(dropping.from));
+        Pending::new(
+            say!(words, "wallet-is-dropped", wallet = key, at = at),
+            Some(req.action_link(group, "keep-wallet", &[("wallet", key)])),
+        )
+    });
+    offered.chain(dropped).collect()
 }
 
-/// Shows the recovery plan and the pending changes. The member gets a button to stop each change.
-fn pending(page: &mut Page<'_>, group: &Group, keys: &KeysView) {
-    let req = page.req;
-    let words = req.words.within(group.address());
-    let own = req.seat_in(group).filter(|own| own.seat == keys.seat);
-    if let Some(recovery) = &keys.recovery {
-        page.warning(words.recovery(recovery));
-        if !recovery.contested_by_seat && recovery.state != RecoveryState::Upheld {
-            page.buttons(own.map(|_| req.action_link(group, "contest-recovery", &[])));
-        }
-        next_step(page, group, keys.seat, recovery);
-    }
-    for approval in &keys.approvals {
-        let (seat, wallet) = (
+/// Lists a recovery, its approvals and other delayed changes. The member gets a button to stop each.
+fn key_changes(req: &RequestContext, group: &Group, keys: &KeysView, is_own: bool) -> Vec<Pending> {
+    let (address, seat, words) = (
+        group.address(),
+        keys.seat,
+        req.words.within(group.address()),
+    );
+    let approvals = keys.approvals.iter().map(|approval| {
+        let (seat, key) = (
             words.seat(approval.seat),
             words.foreign(approval.wallet.key()),
         );
-        page.warning(say!(
-            words,
-            "recovery-approved",
-            seat = seat,
-            wallet = wallet
-        ));
-    }
-    if own.is_none() && !keys.approvals.is_empty() {
-        let (address, seat) = (group.address(), keys.seat);
-        page.say("recovery-how-to-approve");
-        page.text(Text::code(format!(
-            "folkmoot recovery approve {address} {seat} WALLET"
-        )));
-    }
-    for change in &keys.pending {
-        page.warning(words.pending_change(change));
-        page.buttons(own.map(|_| match change {
+        say!(words, "recovery-approved", seat = seat, wallet = key)
+    });
+    let command = (!is_own).then(|| format!("folkmoot recovery approve {address} {seat} WALLET"));
+    let approvals = (!keys.approvals.is_empty()).then(|| Pending {
+        warnings: approvals.collect(),
+        actions: Buttons::default(),
+        help: command.as_ref().map(|_| req.t("recovery-how-to-approve")),
+        commands: Vec::from_iter(command),
+    });
+    let changes = keys.pending.iter().map(|change| {
+        let stop = is_own.then(|| match change {
             PendingChange::Offer { wallet, .. } => {
                 req.action_link(group, "drop-wallet", &[("wallet", wallet.key())])
             }
             PendingChange::PayOut { .. } => req.action_link(group, "keep-pay-out", &[]),
             PendingChange::Plan { .. } => req.action_link(group, "keep-recovery-plan", &[]),
-        }));
-    }
-    if !keys.plan.is_empty() {
-        page.text(words.recovery_plan(&keys.plan));
-    }
+        });
+        Pending::new(words.pending_change(change), stop)
+    });
+    let recoveries = (keys.recovery.iter()).map(|one| recovery(req, group, keys, one, is_own));
+    recoveries.chain(approvals).chain(changes).collect()
 }
 
-fn ballots(page: &mut Page<'_>, group: &Group, seat: &SeatView) {
-    let (req, words) = (page.req, &page.req.words);
-    let ballots = group
-        .proposals()
-        .rev()
-        .filter_map(|proposal| Some((proposal, group.ballot(proposal, seat.seat)?)));
-    page.table(
-        "ballots",
-        ["proposal", "vote", "reason"],
-        ballots,
-        |(proposal, ballot)| {
-            [
-                req.proposal_link(group, proposal),
-                words
-                    .cast(&ballot.cast, proposal.view.ballot_options)
-                    .into(),
-                Text::quote(&ballot.reason),
-            ]
-        },
+/// Says whether a recovery freezes the seat, and how it is settled or completed.
+fn recovery(
+    req: &RequestContext,
+    group: &Group,
+    KeysView { seat, .. }: &KeysView,
+    recovery: &Recovery,
+    is_own: bool,
+) -> Pending {
+    let (address, is_frozen) = (group.address(), group.is_frozen(*seat, req.now()));
+    let may_contest =
+        is_own && !recovery.contested_by_seat && recovery.state != RecoveryState::Upheld;
+    let mut pending = Pending::new(
+        req.words.within(address).recovery(recovery),
+        may_contest.then(|| req.action_link(group, "contest-recovery", &[])),
     );
+    (pending.warnings).extend(is_frozen.then(|| req.t("seat-frozen")));
+    let command = |verb, rest| format!("folkmoot recovery {verb} {address} {seat} {rest}");
+    if !recovery.is_contested() {
+        pending.help = Some(req.t("recovery-how-to-complete"));
+        pending.commands = vec![command("complete", "--key NEW_KEY")];
+    } else if is_frozen {
+        pending.help = Some(req.t("recovery-how-to-settle"));
+        pending.commands = vec![
+            command("settle", "--end"),
+            command("settle", "--give-to WALLET"),
+        ];
+    }
+    pending
+}
+
+/// Returns one page of the member's votes, newest first.
+fn votes(page: &mut Page<'_>, group: &Group, seat: &SeatView) -> (Vec<ProposalCard>, Pager) {
+    let (req, words, proposals) = (page.req, &page.req.words, group.proposals().rev());
+    let ballots = proposals.filter_map(|one| Some((one, group.ballot(one, seat.seat)?)));
+    let (ballots, columns) = (Vec::from_iter(ballots), ["proposal", "vote", "reason"]);
+    page.export("ballots", columns, &ballots, |(proposal, ballot)| {
+        [
+            req.proposal_link(group, proposal),
+            words
+                .cast(&ballot.cast, proposal.view.ballot_options)
+                .into(),
+            Text::quote(&ballot.reason),
+        ]
+    });
+    let (shown, pager) = page.paginate("ballots", ballots);
+    let cards = shown.into_iter().map(|(proposal, ballot)| {
+        let (view, reason) = (
+            &proposal.view,
+            Some(&ballot.reason).filter(|it| !it.is_empty()),
+        );
+        let details = [words.day(ballot.at, req.now())].into_iter();
+        ProposalCard {
+            avatar: None,
+            title: Link {
+                label: words.foreign(&view.title),
+                href: paths::proposal(group.address(), view.proposal),
+            },
+            details: details.chain(reason.map(|it| words.quoted(it))).collect(),
+            bar: None,
+            chip: Some(Chip::new(
+                words.cast(&ballot.cast, view.ballot_options),
+                Tone::Neutral,
+            )),
+            action: None,
+        }
+    });
+    (cards.collect(), pager)
 }

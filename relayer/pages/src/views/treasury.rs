@@ -8,9 +8,9 @@ use folkmoot_journal::{Group, Proposal, Treasury};
 use folkmoot_rules::Outcome;
 use folkmoot_words::say;
 
-use super::content::spending;
+use super::effects::spending;
 use crate::request::RequestContext;
-use crate::ui::{Page, Text};
+use crate::ui::{Page, Table, Text};
 
 const LIQUIDITY: [&str; 5] = ["denomination", "free", "promised", "pools", "on-demand"];
 const CALENDAR: [&str; 5] = ["month", "when", "what", "amount", "denomination"];
@@ -91,12 +91,21 @@ pub(super) fn promised(group: &Group, denom: &str) -> Coin {
     Coin::new(sums.get(&(denom, None)).copied().unwrap_or_default(), denom)
 }
 
-/// Adds a table of the money that is free, and the money that is committed.
-pub(super) fn liquidity(page: &mut Page<'_>, group: &Group) {
+/// Returns the part of the common fund that no approved proposal will spend.
+pub(super) fn available(group: &Group, TreasurySum { common_fund, .. }: &TreasurySum) -> Coin {
+    let promised = promised(group, &common_fund.denom).amount;
+    Coin::new(
+        common_fund.amount.saturating_sub(promised),
+        &common_fund.denom,
+    )
+}
+
+/// Returns a table of the money that is free, and the money that is committed.
+pub(super) fn liquidity(page: &mut Page<'_>, group: &Group) -> Table {
     let (req, sums) = (page.req, &group.state.treasury.sums);
     page.table("liquidity", LIQUIDITY, sums, |sum| {
         liquidity_row(req, group, sum)
-    });
+    })
 }
 
 fn liquidity_row(req: &RequestContext, group: &Group, sum: &TreasurySum) -> [Text; 5] {
@@ -117,12 +126,12 @@ fn liquidity_row(req: &RequestContext, group: &Group, sum: &TreasurySum) -> [Tex
     ]
 }
 
-/// Adds a table of upcoming payments.
-pub(super) fn calendar(page: &mut Page<'_>, group: &Group) {
+/// Returns a table of upcoming payments.
+pub(super) fn calendar(page: &mut Page<'_>, group: &Group) -> Table {
     let req = page.req;
     page.table("calendar", CALENDAR, upcoming(req, group), |due| {
         calendar_row(req, due)
-    });
+    })
 }
 
 fn calendar_row(req: &RequestContext, (at, what, coin): Due) -> [Text; 5] {

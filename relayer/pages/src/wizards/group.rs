@@ -7,14 +7,14 @@ use askama::Template;
 use axum::http::StatusCode;
 use folkmoot_founding::Founding;
 use folkmoot_presets::Preset;
-use folkmoot_words::{Section, say};
+use folkmoot_words::say;
 
 use super::{group_fields, partner};
 use crate::error::Refusal;
 use crate::forms::JOINT_PRESETS;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::ui::{Form, Page};
+use crate::ui::{Form, Page, Rules};
 
 /// The name and the fields of each step.
 const STEPS: [(&str, &[&str]); 4] = [
@@ -47,7 +47,7 @@ struct Screen<'a> {
 struct Summary {
     /// Labels and values.
     lines: [(String, String); 5],
-    rules: Vec<Section>,
+    rules: Rules,
     addresses: Vec<String>,
 }
 
@@ -163,7 +163,7 @@ impl Summary {
         ];
         Self {
             lines: lines.map(|(key, value)| (say!(words, key), value)),
-            rules: words.explain(&group.charter, None),
+            rules: Rules(words.explain(&group.charter, None)),
             addresses: founding.in_words(words),
         }
     }

@@ -1,7 +1,8 @@
 //! The page with a group's invitation links, which also shows who has accepted.
 
+use askama::Template;
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::LinkState;
+use folkmoot_api::msg::{LinkState, SeatView};
 use folkmoot_api::wallet::Holder;
 use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
@@ -9,84 +10,95 @@ use folkmoot_words::say;
 
 use crate::paths;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Page, Text};
+use crate::ui::{Avatar, Figure, Page, Text};
+
+#[derive(Template)]
+#[template(path = "screens/invitations.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    path: String,
+    is_member: bool,
+    /// The form that proposes the purpose which the founder typed. Only a decision can adopt it.
+    purpose: Option<String>,
+    /// The link that a newcomer sends to a member, who can then propose admitting them.
+    request: Option<String>,
+    /// Each invited group, and the state of its invitation.
+    groups: Vec<(Avatar, String, Text)>,
+    /// The link for newcomers, and its QR code.
+    invitation: Option<(String, Option<Figure>)>,
+}
 
 pub(crate) fn invitations(req: &RequestContext) -> Reply {
-    let (group, origin) = (req.group()?, &req.site.settings.origin);
-    let mut page = Page::named(req, "invitations");
+    let (group, words, origin) = (req.group()?, &req.words, &req.site.settings.origin);
+    let (mut page, own) = (Page::named(req, "invitations"), req.seat_in(group));
     if !req.query_param("founded").is_empty() {
-        let said = say!(
-            req.words,
+        page.success(say!(
+            words,
             "is-founded",
-            group = req.words.quoted(group.name())
-        );
-        page.text(Text::from(said).styled("success"));
-        offer_purpose(&mut page, group);
-    } else if let Some(seat) = req.seat_in(group) {
-        page.text(say!(
-            req.words,
-            "is-seated",
-            name = req.words.foreign(&seat.name)
+            group = words.quoted(group.name())
         ));
-        page.buttons([req.link("to-what-needs-me", "/")]);
+    } else if let Some(seat) = own {
+        page.success(say!(words, "is-seated", name = words.foreign(&seat.name)));
     }
     crate::signing::warn_if_unsynced(&mut page);
-    if let Some(wallet) = req.wallet.as_ref().filter(|_| {
-        req.seat_in(group).is_none() && group.state.seats.held().any(|seat| seat.link.is_none())
-    }) {
-        page.say("ask-for-a-seat");
-        page.text(Text::code(format!(
-            "{origin}{}",
-            req.propose_link(group, "admit", &[("wallet", wallet.key())])
-                .href
-        )));
-        if group.state.seats.held().all(|seat| seat.link.is_none()) {
-            return page.finish();
-        }
-    }
-    let invited = group
-        .state
-        .seats
-        .held()
-        .filter_map(|seat| match &seat.holder {
-            Holder::Group { address, lead_time } => {
-                Some((seat, req.model.group(address), lead_time))
-            }
-            _ => None,
-        });
-    page.table("invited", ["group", "status"], invited, |(seat, below, lead_time)| {
-        let state = match below {
-            _ if seat.link == Some(LinkState::Linked) => req.say("has-accepted").styled("pill good"),
-            None => req.say("link-offered"),
-            Some(below) => {
-                let (title, days) = (say!(req.words, "join-title", group = group.name()), (lead_time.0 / Seconds::days(1).0).to_string());
-                let link = req.propose_link(below, "join", &[("title", &title), ("group", group.address()), ("lead-time", &days)]);
-                let joins = |action: &Action| matches!(action, Action::Join { group: above, .. } if above == group.address());
-                let invitation = Text::link(say!(req.words, "invitation-for", group = req.words.foreign(below.name())), link.href);
-                pending_proposal(req, below, joins).unwrap_or_else(|| invitation.noted(say!(req.words, "send-this-link")))
-            }
-        };
-        [req.seat_link(group, seat.seat), state]
+    let has_people = group.state.seats.held().any(|seat| seat.link.is_none());
+    let newcomer = req.wallet.as_ref().filter(|_| own.is_none() && has_people);
+    let request = newcomer.map(|wallet| {
+        let form = req.propose_link(group, "admit", &[("wallet", wallet.key())]);
+        format!("{origin}{}", form.href)
     });
-    page.heading("for-people");
-    page.say("invite-people");
-    page.text(Text::code(format!(
-        "{origin}{}",
-        paths::with("/wallet", &[("back", req.uri.path())])
-    )));
-    page.buttons([
-        req.link("page-propose", paths::below(group.address(), "propose")),
-        req.link("to-what-needs-me", "/"),
-    ]);
+    let seats = group.state.seats.held();
+    let invited = Vec::from_iter(seats.filter_map(|seat| Some((seat, state(req, group, seat)?))));
+    page.export("invited", ["group", "status"], &invited, |(seat, state)| {
+        [req.seat_link(group, seat.seat), state.clone()]
+    });
+    let groups = (invited.into_iter())
+        .map(|(seat, state)| (Avatar::group(&seat.name), words.foreign(&seat.name), state));
+    let link = format!("{origin}{}", paths::wallet(req.uri.path()));
+    let code = || Figure::qr_code(req.t("invitation-code"), &link);
+    page.screen(&Screen {
+        req,
+        path: paths::group(group.address()),
+        is_member: own.is_some(),
+        purpose: purpose_form(req, group).filter(|_| own.is_some()),
+        groups: groups.collect(),
+        invitation: request.is_none().then(|| (link.clone(), code())),
+        request,
+    });
     page.finish()
 }
 
-/// Offers to propose the purpose that the founder typed. Only a decision can adopt it.
-fn offer_purpose(page: &mut Page<'_>, group: &Group) {
-    let (req, purpose) = (page.req, page.req.query_param("purpose"));
-    if purpose.is_empty() || req.seat_in(group).is_none() {
-        return;
+/// Says how far the invitation of a member group has come. Returns `None` for a person.
+fn state(req: &RequestContext, group: &Group, seat: &SeatView) -> Option<Text> {
+    let Holder::Group { address, lead_time } = &seat.holder else {
+        return None;
+    };
+    if seat.link == Some(LinkState::Linked) {
+        return Some(req.say("has-accepted").styled("pill good"));
     }
+    let Some(below) = req.model.group(address) else {
+        return Some(req.say("link-offered"));
+    };
+    let title = say!(req.words, "join-title", group = group.name());
+    let days = (lead_time.0 / Seconds::days(1).0).to_string();
+    let fields = [
+        ("title", title.as_str()),
+        ("group", group.address()),
+        ("lead-time", &days),
+    ];
+    let label = say!(
+        req.words,
+        "invitation-for",
+        group = req.words.foreign(below.name())
+    );
+    let invitation = Text::link(label, req.propose_link(below, "join", &fields).href);
+    let joins = |action: &Action| matches!(action, Action::Join { group: above, .. } if above == group.address());
+    let proposal = pending_proposal(req, below, joins);
+    Some(proposal.unwrap_or_else(|| invitation.noted(req.t("send-this-link"))))
+}
+
+fn purpose_form(req: &RequestContext, group: &Group) -> Option<String> {
+    let purpose = Some(req.query_param("purpose")).filter(|it| !it.is_empty())?;
     let title = req.t("purpose-title");
     let fields = [
         ("title", title.as_str()),
@@ -94,9 +106,7 @@ fn offer_purpose(page: &mut Page<'_>, group: &Group) {
         ("document", purpose),
         ("text", purpose),
     ];
-    page.say("purpose-next");
-    let form = req.propose_link(group, "document", &fields).href;
-    page.buttons([req.link("purpose-propose", form)]);
+    Some(req.propose_link(group, "document", &fields).href)
 }
 
 /// Returns a link to the group's latest pending proposal with a matching action.

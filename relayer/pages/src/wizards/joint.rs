@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use askama::Template;
 use folkmoot_api::limits::MAX_NAME;
 use folkmoot_api::msg::{InstantiateMsg, SeatSpec, Standing};
 use folkmoot_api::wallet::Holder;
@@ -9,13 +10,25 @@ use folkmoot_presets::{Setting, deciding};
 use folkmoot_rules::{Seconds, check_period};
 use folkmoot_words::say;
 
+use super::GroupChooser;
 use super::partner::{DAY, Partner};
 use crate::forms::{JOINT_PRESETS, preset};
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Form, Page, Text};
+use crate::ui::{Avatar, Form, Live, Page, Text};
 
 /// The partners' keys are appended, separated by dots.
 const PATH: &str = "/found/joint?with=";
+
+#[derive(Template)]
+#[template(path = "screens/new_joint_venture.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    /// Each partner's avatar, name, time to decide, and the link that removes it.
+    partners: Vec<(Avatar, [Text; 3])>,
+    chooser: GroupChooser<'a>,
+    /// The form for the venture's rules, and whether its times fit. It appears once there are two partners.
+    venture: Option<(Form<'a>, Live)>,
+}
 
 pub(crate) async fn joint(req: &RequestContext) -> Reply {
     let (words, mut page) = (&req.words, Page::named(req, "found-joint"));
@@ -41,23 +54,21 @@ pub(crate) async fn joint(req: &RequestContext) -> Reply {
             .filter(|address| *address != other);
         kept.fold(PATH.to_owned(), |path, address| format!("{path}{address}."))
     };
-    page.table(
-        "partners",
-        ["group", "lead-time", "what"],
-        &partners,
-        |group| {
-            [
-                group.shown(req),
-                words.time(group.lead_time).into(),
-                req.link("take-out", without(group.key)),
-            ]
-        },
-    );
-    super::choose_or_found(&mut page, "", &without(""));
+    let row = |group: &Partner<'_>| {
+        let remove = req.link("take-out", without(group.key));
+        [group.shown(req), words.time(group.lead_time).into(), remove]
+    };
+    page.export("partners", ["group", "lead-time", "what"], &partners, row);
+    let mut screen = Screen {
+        req,
+        partners: Vec::from_iter((partners.iter()).map(|one| (Avatar::group(&one.name), row(one)))),
+        chooser: super::choose_or_found(&mut page, "", &without("")),
+        venture: None,
+    };
     if !is_whole || partners.len() < 2 {
+        page.screen(&screen);
         return page.finish();
     }
-    page.heading("the-joint-venture");
     let mut form = Form::new(req, "plan");
     form.is_checked_live = true;
     let (group, verdict) = read(&mut form, &partners);
@@ -68,8 +79,9 @@ pub(crate) async fn joint(req: &RequestContext) -> Reply {
             .collect();
         page.attempt(super::plan(req, wallet, group, &new).await);
     }
-    page.form(form);
-    page.live(None, |page| page.text(verdict));
+    page.check(&form);
+    screen.venture = Some((form, page.live_region(None, &verdict)));
+    page.screen(&screen);
     page.finish()
 }
 

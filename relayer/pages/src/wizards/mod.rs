@@ -8,17 +8,16 @@ mod joint;
 mod partner;
 mod partnership;
 
+use askama::Template;
 use axum::http::StatusCode;
 use folkmoot_api::msg::InstantiateMsg;
 use folkmoot_founding::Founding;
-use folkmoot_words::say;
 
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext, Submission};
 use crate::signing::require_sign_in;
-use crate::ui::{Block, Form, Page};
-use crate::views::charter::explain;
+use crate::ui::{Buttons, Facts, Form, Icon, Page, Rules};
 
 pub(crate) use group::group;
 pub(crate) use invitations::invitations;
@@ -31,14 +30,58 @@ pub const ANYBODY: &str = "anybody";
 /// Confirms a plan and makes the site the default heir. No page has this button, but programs may send it.
 const FOUND_FOR_SITE: &str = "found-for-site";
 
+#[derive(Template)]
+#[template(path = "screens/wizards.html")]
+struct Menu<'a> {
+    req: &'a RequestContext,
+    /// The last segment of each wizard's path, and its icon.
+    kinds: [(&'static str, Icon); 3],
+}
+
+/// The summary of the groups that are about to be created.
+#[derive(Template)]
+#[template(path = "screens/plan.html")]
+struct Plan<'a> {
+    req: &'a RequestContext,
+    /// The two sides of a partnership.
+    sides: Facts,
+    /// Links for choosing other sides.
+    alternatives: Buttons,
+    groups: Vec<PlannedGroup>,
+    /// Names the groups that have no heir.
+    without_heir: String,
+    confirm: Form<'a>,
+    back: Option<Form<'a>>,
+}
+
+struct PlannedGroup {
+    name: String,
+    members: String,
+    rules: Rules,
+    /// The plan with its addresses.
+    details: Vec<String>,
+}
+
+/// Offers an existing group, or a new one.
+#[derive(Template)]
+#[template(path = "components/group_chooser.html")]
+struct GroupChooser<'a> {
+    req: &'a RequestContext,
+    form: Form<'a>,
+    new_group: String,
+}
+
+impl askama::filters::HtmlSafe for GroupChooser<'_> {}
+
 /// Lists the wizards.
 pub(crate) fn menu(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "found");
-    page.cards(["group", "joint", "partnership"], |page, kind| {
-        page.buttons([req.link(&format!("page-found-{kind}"), format!("/found/{kind}"))]);
-        page.say(&format!("about-found-{kind}"));
-    });
-    page.say("who-pays");
+    let kinds = [
+        ("group", Icon::Members),
+        ("joint", Icon::Joint),
+        ("partnership", Icon::Eye),
+    ];
+    page.screen(&Menu { req, kinds });
     page.finish()
 }
 
@@ -93,48 +136,45 @@ async fn plan(
 ) -> Reply {
     let last = founding(req, wallet, group).await?;
     let next = paths::below(&address(&last)?, "invitations?founded=yes");
-    let (page, all) = (Page::named(req, "plan"), [partners, &[&last]].concat());
-    review_plan(
-        page,
-        &all,
-        next,
-        Some(Submission::of(req).edit_button(req, "change")),
-    )
-    .await
+    let all = [partners, &[&last]].concat();
+    let plan = Plan {
+        back: Some(Submission::of(req).edit_button(req, "change")),
+        ..Plan::new(req, &all)
+    };
+    plan.review(&all, next).await
 }
 
-/// Shows the plan for review, with an optional Back button. Once it is confirmed, creates the groups and redirects to
-/// `next`.
-async fn review_plan<'v>(
-    mut page: Page<'v>,
-    all: &[&Founding],
-    next: String,
-    back: Option<Form<'v>>,
-) -> Reply {
-    let req = page.req;
-    if is_confirmed(req) {
-        match found(req, all).await {
-            Ok(()) => return Ok(Answer::redirect(next)),
-            Err(refusal) => page.refusal(&refusal),
+impl<'a> Plan<'a> {
+    fn new(req: &'a RequestContext, all: &[&Founding]) -> Self {
+        let words = &req.words;
+        let groups = all.iter().map(|one| PlannedGroup {
+            name: words.foreign(&one.group.name),
+            members: words.list(one.group.seats.iter().map(|seat| words.foreign(&seat.name))),
+            rules: Rules(words.explain(&one.group.charter, None)),
+            details: one.in_words(words),
+        });
+        let without_heir = all.iter().filter(|one| named_heir(one).is_none());
+        Self {
+            req,
+            sides: Facts::default(),
+            alternatives: Buttons::default(),
+            groups: groups.collect(),
+            without_heir: words.list(without_heir.map(|one| words.foreign(&one.group.name))),
+            confirm: Submission::of(req).confirm_button(req, "found"),
+            back: None,
         }
     }
-    page.member_notices();
-    for one in all {
-        page.list(one.in_words(&req.words));
-        if named_heir(one).is_none() {
-            page.warning(say!(req.words, "no-heir"));
+
+    /// Shows the plan. Once it is confirmed, creates the groups and redirects to `next`.
+    async fn review(self, all: &[&Founding], next: String) -> Reply {
+        let mut page = Page::named(self.req, "plan");
+        if is_confirmed(self.req) {
+            page.attempt(found(self.req, all).await.map(|()| Answer::redirect(next)));
         }
+        page.member_notices();
+        page.screen(&self);
+        page.finish()
     }
-    page.say("who-pays");
-    page.form(Submission::of(req).confirm_button(req, "found"));
-    if let Some(back) = back {
-        page.form(back);
-    }
-    for one in all {
-        page.add(Block::Heading(req.words.quoted(&one.group.name).into()));
-        page.cards([one], |page, one| explain(page, &one.group.charter, None));
-    }
-    page.finish()
 }
 
 fn is_confirmed(req: &RequestContext) -> bool {
@@ -157,13 +197,8 @@ async fn found(req: &RequestContext, all: &[&Founding]) -> Result<(), Refusal> {
 
 /// Lets the visitor choose an existing group or plan a new one. Both lead to `back`, with the address or the plan's
 /// token appended.
-fn choose_or_found(page: &mut Page<'_>, preset: &str, back: &str) {
+fn choose_or_found<'a>(page: &mut Page<'a>, preset: &str, back: &str) -> GroupChooser<'a> {
     let req = page.req;
-    let found = req.link(
-        "found-one-for-it",
-        paths::with("/found/group", &[("preset", preset), ("back", back)]),
-    );
-    page.buttons([found]);
     let mut form = Form::new(req, "choose-group");
     let chosen = form.group_among(
         req.model
@@ -174,5 +209,10 @@ fn choose_or_found(page: &mut Page<'_>, preset: &str, back: &str) {
     if let Some(address) = form.submitted(chosen) {
         page.attempt(Ok(Answer::redirect(format!("{back}{address}"))));
     }
-    page.form(form);
+    page.check(&form);
+    GroupChooser {
+        req,
+        form,
+        new_group: paths::with("/found/group", &[("preset", preset), ("back", back)]),
+    }
 }

@@ -1,6 +1,7 @@
 //! The checklist for a partnership between a team and its stakeholders. It has no state: progress is read from the two
 //! groups.
 
+use askama::Template;
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::Procedure;
 use folkmoot_api::document::DocumentKind;
@@ -11,16 +12,46 @@ use folkmoot_words::say;
 
 use super::invitations::pending_proposal;
 use super::partner::Partner;
+use super::{GroupChooser, Plan};
 use crate::paths;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Block, Page, Text};
+use crate::ui::{Buttons, Facts, Page, Text};
 
 const PATH: &str = "/found/partnership";
 const SIDES: [&str; 2] = ["house", "cell"];
 
+#[derive(Template)]
+#[template(path = "screens/partnership.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    sides: Facts,
+    /// Asks for the side that hasn't been chosen yet.
+    chooser: Option<(String, GroupChooser<'a>)>,
+    steps: Vec<Step>,
+}
+
+struct Step {
+    title: String,
+    about: String,
+    is_done: bool,
+    /// Links to the proposals that the step still needs.
+    tasks: Vec<Text>,
+}
+
+impl Step {
+    fn new(req: &RequestContext, name: &str, is_done: bool, tasks: Vec<Text>) -> Self {
+        let (words, key) = (&req.words, if is_done { "is-done" } else { "is-to-do" });
+        Self {
+            title: say!(words, key, step = words.term("partnership", name)),
+            about: words.term("about-partnership", name),
+            is_done,
+            tasks,
+        }
+    }
+}
+
 pub(crate) async fn partnership(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "found-partnership");
-    page.say("about-found-partnership");
     let sides = [
         Partner::find(req, req.query_param(SIDES[0])).await?,
         Partner::find(req, req.query_param(SIDES[1])).await?,
@@ -36,20 +67,28 @@ pub(crate) async fn partnership(req: &RequestContext) -> Reply {
         return plan(req, house, cell).await;
     }
     let groups = SIDES.map(|side| req.model.group(req.query_param(side)));
-    step(&mut page, "meet", groups.iter().all(Option::is_some));
+    let has_met = groups.iter().all(Option::is_some);
     let [house, cell] = sides
         .each_ref()
         .map(|side| side.as_ref().map(|one| one.shown(req)).unwrap_or_default());
-    page.facts([("stakeholders", house), ("team", cell)]);
-    match groups {
-        [Some(house), Some(cell)] => checklist(&mut page, house, cell),
-        _ => choose(&mut page, sides[0].as_ref()),
+    let mut screen = Screen {
+        req,
+        sides: req.facts([("stakeholders", house), ("team", cell)]),
+        chooser: None,
+        steps: vec![Step::new(req, "meet", has_met, Vec::new())],
+    };
+    if let [Some(house), Some(cell)] = groups {
+        screen.steps.extend(checklist(req, house, cell));
+    } else {
+        screen.chooser = Some(choose(&mut page, sides[0].as_ref()));
+        let later = ["decide", "purpose", "requirements", "cell_state"];
+        (screen.steps).extend(later.map(|name| Step::new(req, name, false, Vec::new())));
     }
+    page.screen(&screen);
     page.finish()
 }
 
-/// Asks for whichever side hasn't been chosen yet.
-fn choose(page: &mut Page<'_>, house: Option<&Partner<'_>>) {
+fn choose<'a>(page: &mut Page<'a>, house: Option<&Partner<'_>>) -> (String, GroupChooser<'a>) {
     let (key, preset, back) = match house {
         None => (
             "choose-stakeholders",
@@ -62,11 +101,7 @@ fn choose(page: &mut Page<'_>, house: Option<&Partner<'_>>) {
             format!("{PATH}?house={}&cell=", house.key),
         ),
     };
-    page.say(key);
-    super::choose_or_found(page, preset, &back);
-    for name in ["decide", "purpose", "requirements", "cell_state"] {
-        step(page, name, false);
-    }
+    (page.req.t(key), super::choose_or_found(page, preset, &back))
 }
 
 /// Shows one plan for both sides, at least one of which is new.
@@ -75,27 +110,29 @@ async fn plan(req: &RequestContext, house: &Partner<'_>, cell: &Partner<'_>) -> 
     if super::founder(&mut page).await?.is_none() {
         return page.finish();
     }
-    page.facts([
-        ("stakeholders", house.shown(req)),
-        ("team", cell.shown(req)),
-    ]);
-    page.say("after-the-plan");
-    page.buttons([
-        req.link("another-team", paths::with(PATH, &[("house", house.key)])),
-        req.link("begin-anew", PATH),
-    ]);
     let new: Vec<_> = [house, cell]
         .iter()
         .filter_map(|one| one.planned.as_ref())
         .collect();
     let next = paths::with(PATH, &[("house", &house.address), ("cell", &cell.address)]);
-    super::review_plan(page, &new, next, None).await
+    let plan = Plan {
+        sides: req.facts([
+            ("stakeholders", house.shown(req)),
+            ("team", cell.shown(req)),
+        ]),
+        alternatives: Buttons::new([
+            req.link("another-team", paths::with(PATH, &[("house", house.key)])),
+            req.link("begin-anew", PATH),
+        ]),
+        ..Plan::new(req, &new)
+    };
+    plan.review(&new, next).await
 }
 
-/// Shows the remaining steps once both groups exist.
-fn checklist(page: &mut Page<'_>, house: &Group, cell: &Group) {
-    let req = page.req;
-    let is_guarded = link(page, house, cell);
+/// Returns the remaining steps once both groups exist.
+fn checklist(req: &RequestContext, house: &Group, cell: &Group) -> Vec<Step> {
+    let mut steps = vec![link(req, house, cell)];
+    let is_guarded = steps[0].is_done;
     for (group, kind) in [
         (house, DocumentKind::Purpose),
         (house, DocumentKind::Requirements),
@@ -110,7 +147,7 @@ fn checklist(page: &mut Page<'_>, house: &Group, cell: &Group) {
                 .iter()
                 .any(|one| one.kind == kind),
         );
-        step(page, &key, is_done);
+        let mut tasks = Vec::new();
         // Until the groups are linked, the stakeholders wouldn't be asked to review the team's document.
         if !is_done && (is_guarded || kind != DocumentKind::CellState) {
             let title = req.words.term("title", &key);
@@ -125,31 +162,18 @@ fn checklist(page: &mut Page<'_>, house: &Group, cell: &Group) {
                     ("document-kind", &key),
                 ],
             );
-            page.list([pending_proposal(req, group, adopts).unwrap_or(Text {
+            tasks.push(pending_proposal(req, group, adopts).unwrap_or(Text {
                 text: title,
                 ..form
-            })]);
+            }));
         }
+        steps.push(Step::new(req, &key, is_done, tasks));
     }
+    steps
 }
 
-fn step(page: &mut Page<'_>, name: &str, is_done: bool) {
-    let words = &page.req.words;
-    page.add(Block::Heading(
-        say!(
-            words,
-            if is_done { "is-done" } else { "is-to-do" },
-            step = words.term("partnership", name)
-        )
-        .into(),
-    ));
-    page.say(&format!("about-partnership-{name}"));
-}
-
-/// Shows the step in which both groups approve the link, and the team adds the house to its charter. Returns whether it
-/// is complete.
-fn link(page: &mut Page<'_>, house: &Group, cell: &Group) -> bool {
-    let req = page.req;
+/// Returns the step in which both groups approve the link, and the team adds the house to its charter.
+fn link(req: &RequestContext, house: &Group, cell: &Group) -> Step {
     let is_guarded = cell
         .state
         .about
@@ -159,7 +183,6 @@ fn link(page: &mut Page<'_>, house: &Group, cell: &Group) -> bool {
         .iter()
         .flat_map(Procedure::refers)
         .any(|refer| refer.house == house.address());
-    step(page, "decide", is_guarded);
     let has =
         |links: &[HouseView], other: &Group| links.iter().any(|link| link.group == other.address());
     let (asked, agreed) = (
@@ -198,8 +221,12 @@ fn link(page: &mut Page<'_>, house: &Group, cell: &Group) -> bool {
             })
         }),
     ];
-    page.list(tasks.into_iter().flatten());
-    is_guarded
+    Step::new(
+        req,
+        "decide",
+        is_guarded,
+        tasks.into_iter().flatten().collect(),
+    )
 }
 
 /// Returns a response time that is long enough for a veto and for a ratification, and at least a week.

@@ -92,6 +92,7 @@ async fn files_are_bounded_and_a_stranger_gets_no_room_for_one() {
         .await
         .attach("a", &"x".repeat(70_000))
         .await
+        .shows(413, "signed in as a member")
         .shows(413, "65536");
     eve.sign_in(&thread).await;
     eve.attach("a", "").await.shows(422, "is 0 bytes");
@@ -101,7 +102,8 @@ async fn files_are_bounded_and_a_stranger_gets_no_room_for_one() {
     eve.attach("a", &"x".repeat(2_064_000))
         .await
         .shows(413, "2064000");
-    for bytes in [2_000_000, 1, 1, 1, 1] {
+    // The last is the same form again, which stores nothing.
+    for bytes in [2_000_000, 1, 2, 3, 4, 4] {
         eve.attach("a", &"x".repeat(bytes)).await.shows(200, "");
     }
     eve.attach("sixth", "x").await.shows(409, "6 &#62; 5");

@@ -94,13 +94,13 @@ async fn a_venture_and_its_new_groups_have_one_plan_and_no_heir_unasked() {
         .shows(200, "no longer available");
     eve.open(&back)
         .await
-        .send("plan", &answers("found"))
+        .send("plan", &answers("plan"))
         .await
         .shows(200, "named a beneficiary")
-        .shows(200, "value=\"found-for-site\"");
+        .lacks("found-for-site");
     assert_eq!(eve.html.matches("will be created at").count(), 3);
     assert_eq!(club.world.transactions("carrier").await, 0);
-    club.while_polling(eve.send("plan", &answers("found-for-site")))
+    club.while_polling(eve.send("plan", &answers("found")))
         .await
         .shows(200, "Invitation for Mill");
     assert_eq!(club.world.transactions("carrier").await, 3);

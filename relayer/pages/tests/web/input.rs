@@ -88,13 +88,13 @@ async fn amounts_take_either_decimal_mark_and_text_is_cleaned() {
     };
     let page = club.at("propose/spend-several");
     eve.open(&page).await.send("review", &form(&comma)).await;
-    eve.shows(200, "12.50 EUR").shows(200, "Schermkast");
+    eve.shows(200, "€12.50").shows(200, "Schermkast");
     eve.open(&page).await.send("review", &form(&unclear)).await;
     eve.shows(422, "This could mean 1500 or 1.5.");
     eve.cookies
         .insert("folkmoot-language".to_owned(), "es".to_owned());
     eve.open(&page).await.send("review", &form(&point)).await;
-    eve.shows(200, "12,50 EUR");
+    eve.shows(200, "12,50\u{a0}€");
 }
 
 #[tokio::test]
@@ -114,11 +114,11 @@ async fn a_filter_that_cannot_be_read_is_reported_and_shows_no_results() {
         ("dues?amount=10&first-day=01/02/2020", "year, month and day"),
     ] {
         eve.open(&club.at(page)).await.shows(422, fault);
-        assert!(!eve.html.contains("<table"), "{page}");
+        eve.lacks("<table").lacks("Tent");
     }
     eve.open(&club.at("proposals?search=Te%C2%ADnt"))
         .await
-        .shows(200, "<table");
+        .shows(200, "Tent");
 }
 
 #[tokio::test]

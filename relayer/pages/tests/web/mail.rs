@@ -9,7 +9,7 @@ use super::Club;
 
 impl Club {
     /// Returns the confirmation mail.
-    async fn subscribe(&self, name: &'static str, address: &str) -> String {
+    pub(super) async fn subscribe(&self, name: &'static str, address: &str) -> String {
         let mut member = Browser::of(&self.relay, name).await;
         member.sign_in("/notifications").await;
         let fields = [("mail", address), ("often", "each")];

@@ -6,11 +6,15 @@
 mod account;
 mod calendars;
 mod charters;
+mod discussions;
 mod escaping;
 mod files;
 mod founding;
+mod inbox;
 mod input;
+mod joint;
 mod landing;
+mod logos;
 mod mail;
 mod names;
 mod new_group;
@@ -22,6 +26,7 @@ mod postgres;
 mod recovery;
 mod restores;
 mod rollbacks;
+mod rules;
 mod sessions;
 mod sign_in;
 
@@ -187,6 +192,13 @@ impl Club {
         query.bind(text).fetch_one(&db).await.unwrap()
     }
 
+    /// Returns the browser of a member who has signed in.
+    async fn member(&self, name: &'static str) -> Browser {
+        let mut browser = Browser::of(&self.relay, name).await;
+        browser.sign_in(&self.at("talk")).await;
+        browser
+    }
+
     fn at(&self, page: &str) -> String {
         format!("/groups/{}/{page}", self.group)
     }
@@ -202,13 +214,13 @@ impl Club {
 async fn a_vote_needs_no_javascript_and_a_seat_of_two_signs_one_after_the_other() {
     let club = Club::open().await;
     let mut bea = Browser::of(&club.relay, "Bea").await;
-    bea.shows(200, "#1 &#60;b&#62;Tent")
+    bea.shows(200, ">&#60;b&#62;Tent")
         .open(&club.at("proposals/1"))
         .await;
-    bea.shows(200, "pay 12.50 EUR to “Ann”")
-        .shows(200, "87.50 EUR would be left")
+    bea.shows(200, "Pay €12.50 to Ann")
+        .shows(200, "€87.50 would be left")
         .shows(200, "Yes from 2 more members")
-        .shows(200, "0 (2 needed)");
+        .shows(200, "0 of 4 voted");
     bea.send("vote1", &[("choice", "yes"), ("reason", "dry\u{202e}")])
         .await
         .shows(422, "Character 4");
@@ -510,7 +522,7 @@ async fn feeds_calendars_and_streams_tell_and_a_calendar_can_be_revoked() {
         .await
         .send("meeting", &meeting)
         .await
-        .shows(200, "2026-02-01 19:30:00 UTC");
+        .shows(200, "1 February, 7:30 pm");
     eve.open(&club.at("calendar.ics"))
         .await
         .shows(200, "</b>\\; \"big\"\\, & dry")
@@ -581,6 +593,12 @@ async fn each_link_of_a_group_leads_to_a_page_and_no_empty_form_breaks_one() {
         format!("/groups/{}", club.group),
     );
     eve.sign_in(&format!("{group}/talk")).await;
-    let pages = club.while_polling(eve.crawl(&group)).await;
+    let mut pages = club.while_polling(eve.crawl(&group)).await;
+    // The menu leaves out the proposals that don't apply to this group.
+    let unlisted = "rescind appoint apprentice release representative leave-group stake pledge take-stake \
+                    withdraw-upstream veto end-review answer guard dismiss-house";
+    for kind in unlisted.split(' ') {
+        pages += eve.crawl(&club.at(&format!("propose/{kind}"))).await;
+    }
     assert!(pages > 50, "{pages}");
 }

@@ -55,7 +55,7 @@ async fn one_proposal_pays_several_payees_and_warns_of_their_sum() {
     let rows = format!("{ann}\t60.50\r\n{other}; 40");
     eve.send("review", &filled(&rows))
         .await
-        .shows(200, "has only 100.00 EUR today, and this needs 100.50 EUR");
+        .shows(200, "has only €100 today, and this needs €100.50");
     club.while_polling(eve.sign()).await;
     assert_eq!(
         club.actions_of(2).await,
@@ -82,10 +82,10 @@ async fn a_payment_is_warned_of_what_is_decided_and_not_yet_paid() {
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open(&club.at("proposals/1"))
         .await
-        .shows(200, "but 90.00 EUR is approved and not yet paid");
+        .shows(200, "but €90 is approved and not yet paid");
     eve.open(&club.at("proposals/2"))
         .await
-        .shows(200, "10.00 EUR would be left");
+        .shows(200, "€10 would be left");
 }
 
 #[tokio::test]

@@ -155,3 +155,41 @@ async fn an_election_leads_by_one_link_to_the_proposal_that_appoints_its_winner(
     };
     assert_eq!(club.actions_of(2).await, [appoints]);
 }
+
+#[tokio::test]
+async fn a_poll_that_is_sent_twice_opens_once_and_counts_only_current_members() {
+    let club = Club::open().await;
+    let [mut eve, mut fay] = signed_in(&club, ["Eve", "Fay"]).await;
+    let fields = [
+        ("poll-question", "Where to?"),
+        ("choices", "Lake\nHills"),
+        ("period", "2"),
+    ];
+    let poll = eve.send("poll", &fields).await.path.clone();
+    club.world.advance(5).await;
+    club.settles().await;
+    assert_eq!(
+        eve.open(&club.at("polls"))
+            .await
+            .send("poll", &fields)
+            .await
+            .path,
+        poll
+    );
+
+    answers(&mut eve, &poll, "0").await;
+    answers(&mut fay, &poll, "1")
+        .await
+        .shows(200, "2 of 4 answered");
+    fay.open(&club.at("do/leave"))
+        .await
+        .send("review", &[])
+        .await;
+    club.while_polling(fay.sign()).await;
+    eve.open(&poll).await.shows(200, "1 of 3 answered");
+    club.world.advance(2 * DAY).await;
+    club.settles().await;
+    eve.open(&poll)
+        .await
+        .shows(200, "“Lake” got the most answers");
+}

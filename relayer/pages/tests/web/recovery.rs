@@ -81,13 +81,7 @@ async fn a_frozen_seat_says_what_settles_it_and_offers_nothing_that_is_refused()
     let mut fay = Browser::of(&club.relay, "Fay").await;
     fay.open(&club.at("seats/3")).await;
     assert!(!fay.html.contains("frozen"));
-    for act in [
-        "add-wallet",
-        "drop-wallet",
-        "pay-out",
-        "keep-pay-out",
-        "leave",
-    ] {
+    for act in ["add-wallet", "pay-out", "leave"] {
         let link = format!("/do/{act}");
         assert!(!eve.html.contains(&link), "{act}");
         fay.shows(200, &link);

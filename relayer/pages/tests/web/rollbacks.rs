@@ -98,12 +98,12 @@ async fn a_lost_payment_disappears_while_the_chain_is_still_shorter_than_before(
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open(&club.at("treasury"))
         .await
-        .shows(200, ">99.00<")
+        .shows(200, ">€99<")
         .shows(200, "miller");
 
     club.rolls_back(snapshot).await;
-    eve.open(&club.at("treasury")).await.shows(200, ">100.00<");
-    assert_absent(&eve, &[">99.00<", "miller"]);
+    eve.open(&club.at("treasury")).await.shows(200, ">€100<");
+    assert_absent(&eve, &[">€99<", "miller"]);
     eve.open(&club.at("proposals/2")).await.shows(404, "");
 }
 
@@ -335,7 +335,8 @@ async fn posts_from_before_the_migration_stay_and_then_do_not_move_either() {
         .create_if_missing(true);
     let db = SqlitePool::connect_with(options).await.unwrap();
     sqlx::migrate!().run_to(4, &db).await.unwrap();
-    let poll = r#"{"choices":[{"label":"Lake","seat":null}],"closes_at":0,"is_election":false}"#;
+    let poll =
+        r#"{"choices":[{"label":"Lake","seat":null}],"closes_at":1800000000,"is_election":false}"#;
     let older = "INSERT INTO posts (grp, thread, seat, wallet, at, text, details, kind) VALUES \
                  (?1, 'proposal-1', 2, ?2, 1, 'A tent is good', '', 'remark'), \
                  (?1, 'proposal-2', 2, ?2, 1, 'Yes, pay at once', '', 'remark'), \

@@ -167,3 +167,36 @@ async fn a_newcomers_passkey_signs_in_when_it_is_created_and_later_with_two_sign
     ];
     assert_signed_in(phone.send("connect", &fields).await, &passkey.key());
 }
+
+#[tokio::test]
+async fn a_signing_request_signs_a_passkey_in_only_at_this_origin() {
+    let (club, passkey) = (Club::open().await, Passkey::of("Pat"));
+    let (mut pat, origin) = (visitor(&club).await, club.relay.pages().unwrap().url());
+    pat.cookies
+        .insert("folkmoot-wallet".to_owned(), passkey.key());
+    pat.open("/my-words").await.send("sign-in", &[]).await;
+    let text = pat.text_to_sign();
+    let elsewhere = passkey.sign(&text, "https://other.example");
+    pat.send("sign", &[("signature", &elsewhere)])
+        .await
+        .shows(403, origin);
+    let here = passkey.sign(&text, origin);
+    pat.send("sign", &[("signature", &here)])
+        .await
+        .shows(200, "Download all");
+}
+
+#[tokio::test]
+async fn a_key_that_somebody_else_prepared_for_adding_is_shown_in_full() {
+    let (club, key) = (Club::open().await, Passkey::of("Mallory").key());
+    let mut author = Browser::of(&club.relay, "Eve").await;
+    author.open(&club.at("do/add-wallet")).await;
+    let in_full = format!("<dd>{key}</dd>");
+    author
+        .send("review", &[("wallet", &key)])
+        .await
+        .shows(200, "Sign")
+        .lacks(&in_full);
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    eve.open(&author.path).await.shows(200, &in_full);
+}

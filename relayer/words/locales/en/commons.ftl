@@ -13,7 +13,6 @@ page-costs = Costs
 page-disputes = Disputes
 page-network = Network
 page-profile = Profile
-commons-about = Co-ops share equipment, trade and help each other here. Your co-op is only committed to what it has agreed to.
 commons-unregistered = You aren't a member of a co-op that shares resources here. Any member can propose that their group takes part.
 commons-enrol = Register to take part
 commons-recorded = Saved.
@@ -30,7 +29,6 @@ commons-calendar = Add to calendar
 commons-minutes = { $minutes } min
 commons-free = Free of charge
 commons-no-days = No set days
-commons-later = Next two weeks
 commons-late = Free until { $hours } h before the start, then { $percent }% of the price
 commons-no-mandate = none
 commons-arrangements = Stewards: { $stewards }. Bookings without a vote: { $mandate }.
@@ -322,18 +320,6 @@ problem-commons-unavailable = A server isn't responding. Wait a moment, and chec
 
 ## A resource's calendar
 
-commons-fortnight = Calendar
-commons-choose-time = Available times from { $first }, in { $zone }. Choose one to fill in the form, where you can shorten it.
-commons-not-free = unavailable
-commons-earlier = Previous two weeks
-commons-as-table = Show as a table
-weekday-1 = Mon
-weekday-2 = Tue
-weekday-3 = Wed
-weekday-4 = Thu
-weekday-5 = Fri
-weekday-6 = Sat
-weekday-7 = Sun
 
 ## Accounts at an identity provider
 

@@ -34,7 +34,7 @@ asked-by = Asked by { $name }, { $day }
 a-non-member = a non-member
 pay-member = Pay { $coins } to { $name }
 pay-group = Pay { $coins } to the group { $name }
-pay-outside = Pay { $coins } to this outside account:
+pay-outside = Pay { $coins } to an outside account
 timeline = Timeline
 next-open = Voting closes
 next-resolving = Objections are resolved
@@ -76,7 +76,7 @@ outcome-no_quorum = Too few voted
 outcome-blocked = Blocked
 outcome-undecided = Undecided
 outcome-in = { $outcome } in { $group }
-meter-no-votes = No yes or no votes
+meter-no-votes = No votes for or against
 meter-support-members = { $percent }% in favour
 meter-support-votes = { $percent }% of votes in favour
 meter-support-all-members = { $percent }% of all members in favour
@@ -152,7 +152,7 @@ count-votes = { $count ->
        *[other] { $count } votes
     }
 available = Available
-in-common-fund = in the general fund
+in-common-fund = in the common fund
 turnout = Turnout
 turnout-sample = { $count ->
         [one] in the last decision
@@ -187,3 +187,68 @@ menu-rule = Change how many must vote or agree, or for how long.
 menu-document = Approve minutes, bylaws or an agreement.
 menu-start-poll = Start a poll or election
 menu-more = More kinds of proposal
+
+## Rules
+
+rules-version = Version { $version }. Any member can propose a change.
+rules-change = Change
+procedure-name = Procedure { $name }
+rule-title = Change the voting rule: { $topic }
+submit-proposal = Submit proposal
+rules-other = Other rules
+rule-unchanged = The current rule
+sentence-rule = A proposal passes with: { $value }
+sentence-quorum = At least { $value }% must take part.
+sentence-period = Voting stays open for { $value } days.
+fault-rules-changed = The rules changed after you opened this form. Check them, and send the form again. The rule is now:
+
+## More about a proposal
+
+pay-from-round = { $payment }, from funding round { $cycle }
+verify-payee = Verify the payee's address
+groups-voted = How the groups voted
+count-groups = { $count ->
+        [one] 1 group
+       *[other] { $count } groups
+    }
+times-in-zone = Times are in { $zone }.
+reviewed-by = { $group } reviews this decision.
+review-rule = How the review works
+
+## A member
+
+member-no-votes = No votes yet.
+member-manage = Manage your membership
+member-verify = Verify this member's keys
+health-lead = Whether the group reaches decisions, and who has the most say.
+
+## Polls, drafts and comments
+
+started-by = Started by { $name }, { $day }
+recent-comments = Recent comments
+no-recent-comments = Nobody has commented on a proposal in the last two weeks.
+no-comments = You haven't posted anything yet.
+poll-has-closed = closed
+poll-turnout = { $part } of { $all } answered
+problem-upload-signed-out = The file wasn't uploaded, because you aren't signed in as a member. Go back, sign in, and choose the file again.
+
+## The inbox, mail and feeds
+
+need-poll = Answer a poll
+need-invitation = Invitation to a joint group
+news-comment = { $group }: { $name } commented on “{ $title }”
+home-bookings = Your bookings
+private-links = Calendar and feed
+col-private-feed = Your feed (Atom)
+
+## Invitations and logos
+
+next-steps = Next steps
+invitation-code = People can also scan this code.
+page-logo = Logo
+add-logo = Add a logo
+about-logo = Choose a square PNG, JPEG or WebP image of up to { $kilobytes } kB. The logo is public, and any member can change it.
+logo-uploaded-by = Uploaded by { $name }, { $day }
+submit-remove-logo = Remove logo
+fault-not-an-image = This file isn't a PNG, JPEG or WebP image.
+problem-logo-changed = Another member has just changed the logo. To replace theirs, choose your file again.

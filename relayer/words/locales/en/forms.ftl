@@ -125,7 +125,7 @@ fault-file-size = This file is { $bytes } bytes. It must be between 1 and { $lim
 
 submit-vote = Review vote
 submit-review = Review and sign
-submit-draft = Share as a draft
+submit-draft = Save as a shared draft
 submit-open-draft = Edit and submit
 submit-call = Confirm
 submit-sign = Submit signature
@@ -274,7 +274,7 @@ about-representative = A representative can make proposals in the joint groups t
 propose-release = Remove from a role
 about-release = To remove a representative, leave the role empty.
 propose-rule = Change a rule
-about-rule = Fill in only what changes.
+about-rule = Edit the sentences. The new rule applies once the group has approved it.
 propose-role = Create or replace a role
 propose-charter = Replace all the rules
 propose-cycle = Start a funding round
@@ -357,7 +357,7 @@ submit-faucet = Get play money
 submit-meeting = Schedule meeting
 submit-add-partner = Add group
 submit-tell-too = Notify me about this group too
-submit-calendar = Create a new calendar link
+submit-calendar = Create new links
 submit-subscribe = Send confirmation link
 submit-confirm-mail = Confirm this address
 submit-stop-mail = Unsubscribe
@@ -373,7 +373,7 @@ field-when = When
 field-link = Meeting link
 field-mail = Your email address
 field-often = What to send
-often-each = Every new proposal, reminder and result
+often-each = Each proposal, result, reply and task
 often-digest = A daily summary of my to-do list
 
 ## Proposals that most groups make

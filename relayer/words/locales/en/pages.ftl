@@ -150,7 +150,6 @@ col-role = Role
 col-rule = Rule
 col-sender = Sent by
 col-share = Share of the round
-col-signal = The group's vote
 col-since = Since
 col-standing = Membership type
 col-status = Status
@@ -159,7 +158,6 @@ col-title = Title
 col-transaction = Transaction
 col-turnout = Voted
 col-until = Until
-col-usual-rule = Usual voting rule
 col-vacancies = Vacancies
 col-version = Version
 col-veto = Veto
@@ -174,7 +172,6 @@ col-your-vote = Your vote
 
 ## Home
 
-welcome = Make decisions with your co-op, and with other co-ops. Anyone can read the decisions. Members vote with a passkey or a wallet.
 no-seat-anywhere = You aren't a member of any group on this site yet. To join one, send this address to one of its members. It's safe to share:
 choose-wallet = Sign in
 need-vote = Vote
@@ -206,8 +203,6 @@ let-time-pass = Skip ahead in time
 
 ## A group
 
-seats-in-short = { $all } ({ $voting } can vote)
-health-in-short = Enough voted: { $quorate } of { $all }. At risk: { $stuck }.
 relation-above = We are a member
 relation-below = Member of our group
 relation-house = Reviews our decisions
@@ -268,19 +263,16 @@ until = until { $at }
 waits-for-blocks = The deadline has passed. The rules also require a minimum number of blocks on the blockchain, which hasn't been reached yet.
 is-in-fallback = The objections weren't resolved, so everyone votes again and the count decides.
 execution-failed = This decision couldn't be completed, and no money was moved. It can be retried until it expires, unless the group cancels it. The reason:
-not-voted = not voted: { $count }
 test-met = ✓ met: { $detail }
 test-unmet = ✗ not met: { $detail }
 is-certain = the remaining votes can't change the outcome: { $outcome }
 former-holder = former member { $seat }, until { $date }
-you-voted = Your vote: { $vote }.
-discuss = Discussion
+you-voted = You voted { $vote }.
 if-it-passes = If it passes
 what-was-proposed = What was proposed
 what-it-needs = What it needs to pass
 is-a-statement = This only records a decision. Nothing is paid or changed.
 text-is-carried = This site doesn't have the description. Ask the proposer for a copy. Its SHA-256 checksum is { $hash }.
-original-checked = This happens in { $group } if it passes there. We checked that the text and actions match the original proposal.
 original-unknown = This site can't find the original proposal (checksum { $hash }). Don't vote until the joint group has shown it to you.
 the-common-fund = The common fund
 the-pool = Funding round { $cycle }
@@ -306,18 +298,11 @@ download-record = Download the receipt
 
 ## Joint proposals
 
-vote-above = This group's vote on the joint decision
-groups-asked = How each group is voting
 translation = How the result becomes the group's vote
-vote-below = Vote in { $group }
 ask-waiting = This group hasn't been asked yet.
 ask-elsewhere = This group was asked, but its vote isn't shown on this site.
 ask-failed = We couldn't ask this group, and will try again.
 ask-never = This group wasn't asked in time, so it can't vote on this.
-verdict-counted = counted on { $at }
-verdict-late = arrived too late, on { $at }
-verdict-superseded = arrived on { $at }, after the joint vote had ended
-verdict-moot = arrived on { $at }, when the group had no vote there
 
 ## Houses
 
@@ -475,7 +460,7 @@ table-meetings = Meetings
 none-meetings = No meetings scheduled.
 announce-meeting = Schedule a meeting
 told-of-groups = Emails and your calendar cover the groups that you were in when you set them up. Groups that you join later appear here, so that you can add them.
-calendar-is-private = Your calendar shows deadlines, the ends of funding rounds and terms, and meetings with their links. Anyone with the calendar's link can read it. Creating a new link turns off the old one.
+calendar-is-private = Your calendar shows deadlines, bookings and meetings. Your feed shows your to-do list and your groups' news. Anyone with a link can read it. Creating new links turns off the old ones.
 date-deadline = deadline for { $title }
 date-term = term ends for member { $seat } as { $role }
 news-opened = { $group }: { $title } is open until { $at }

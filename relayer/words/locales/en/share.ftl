@@ -130,3 +130,5 @@ oversight-concerns = { $count ->
         [one] 1 concern
        *[other] { $count } concerns
     }
+fault-hours-need-days = Choose the days on which these hours apply.
+share-acting-for = You act for { $name }.

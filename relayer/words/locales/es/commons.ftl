@@ -13,7 +13,6 @@ page-costs = Costes
 page-disputes = Disputas
 page-network = Red
 page-profile = Perfil
-commons-about = Aquí las cooperativas comparten equipos, intercambian y se ayudan. La tuya solo se compromete a lo que haya acordado.
 commons-unregistered = No eres miembro de una cooperativa que comparta recursos aquí. Cualquier miembro puede proponer que su grupo participe.
 commons-enrol = Regístrate para participar
 commons-recorded = Guardado.
@@ -30,7 +29,6 @@ commons-calendar = Añadir al calendario
 commons-minutes = { $minutes } min
 commons-free = Gratis
 commons-no-days = Sin días fijados
-commons-later = Las dos semanas siguientes
 commons-late = Gratis hasta { $hours } h antes del inicio; después, el { $percent } % del precio
 commons-no-mandate = ninguna
 commons-arrangements = Responsables: { $stewards }. Reservas sin votación: { $mandate }.
@@ -322,18 +320,6 @@ problem-commons-unavailable = Un servidor no responde. Espera un momento y compr
 
 ## A resource's calendar
 
-commons-fortnight = Calendario
-commons-choose-time = Horas disponibles a partir del { $first }, en { $zone }. Elige una para rellenar el formulario, donde podrás acortarla.
-commons-not-free = no disponible
-commons-earlier = Las dos semanas anteriores
-commons-as-table = Ver como tabla
-weekday-1 = lun.
-weekday-2 = mar.
-weekday-3 = mié.
-weekday-4 = jue.
-weekday-5 = vie.
-weekday-6 = sáb.
-weekday-7 = dom.
 
 ## Accounts at an identity provider
 

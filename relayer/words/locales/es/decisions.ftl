@@ -34,7 +34,7 @@ asked-by = Consulta de { $name }, { $day }
 a-non-member = alguien ajeno al grupo
 pay-member = Pagar { $coins } a { $name }
 pay-group = Pagar { $coins } al grupo { $name }
-pay-outside = Pagar { $coins } a esta cuenta externa:
+pay-outside = Pagar { $coins } a una cuenta externa
 timeline = Calendario
 next-open = Se cierra la votación
 next-resolving = Se resuelven las objeciones
@@ -152,7 +152,7 @@ count-votes = { $count ->
        *[other] { $count } votos
     }
 available = Disponible
-in-common-fund = en el fondo general
+in-common-fund = en el fondo común
 turnout = Participación
 turnout-sample = { $count ->
         [one] en la última decisión
@@ -187,3 +187,68 @@ menu-rule = Cambiar cuántos deben votar o estar de acuerdo, o el plazo.
 menu-document = Aprobar un acta, unos estatutos o un acuerdo.
 menu-start-poll = Crear una encuesta o elección
 menu-more = Más tipos de propuesta
+
+## Rules
+
+rules-version = Versión { $version }. Cualquier miembro puede proponer un cambio.
+rules-change = Cambiar
+procedure-name = Procedimiento { $name }
+rule-title = Cambiar la regla de votación: { $topic }
+submit-proposal = Enviar propuesta
+rules-other = Otras reglas
+rule-unchanged = La regla actual
+sentence-rule = Una propuesta se aprueba con: { $value }
+sentence-quorum = Debe participar al menos el { $value } %.
+sentence-period = La votación queda abierta { $value } días.
+fault-rules-changed = Las reglas cambiaron después de que abrieras este formulario. Revísalas y envíalo de nuevo. La regla actual es:
+
+## More about a proposal
+
+pay-from-round = { $payment }, de la ronda de financiación { $cycle }
+verify-payee = Verificar la dirección del beneficiario
+groups-voted = Cómo votaron los grupos
+count-groups = { $count ->
+        [one] 1 grupo
+       *[other] { $count } grupos
+    }
+times-in-zone = Las horas corresponden a { $zone }.
+reviewed-by = { $group } revisa esta decisión.
+review-rule = Cómo funciona la revisión
+
+## A member
+
+member-no-votes = Todavía no hay votos.
+member-manage = Gestiona tu membresía
+member-verify = Verificar las claves de este miembro
+health-lead = Si el grupo llega a decisiones y quién tiene más peso.
+
+## Polls, drafts and comments
+
+started-by = Iniciado por { $name }, { $day }
+recent-comments = Comentarios recientes
+no-recent-comments = Nadie ha comentado una propuesta en las últimas dos semanas.
+no-comments = Todavía no has publicado nada.
+poll-has-closed = cerrada
+poll-turnout = Respondieron { $part } de { $all }
+problem-upload-signed-out = El archivo no se subió porque no has iniciado sesión como miembro. Vuelve, inicia sesión y elige el archivo de nuevo.
+
+## The inbox, mail and feeds
+
+need-poll = Responder a una encuesta
+need-invitation = Invitación a un grupo conjunto
+news-comment = { $group }: { $name } comentó en «{ $title }»
+home-bookings = Tus reservas
+private-links = Calendario y canal
+col-private-feed = Tu canal (Atom)
+
+## Invitations and logos
+
+next-steps = Siguientes pasos
+invitation-code = También se puede escanear este código.
+page-logo = Logotipo
+add-logo = Añadir un logotipo
+about-logo = Elige una imagen cuadrada PNG, JPEG o WebP de hasta { $kilobytes } kB. El logotipo es público y cualquier miembro puede cambiarlo.
+logo-uploaded-by = Subido por { $name }, { $day }
+submit-remove-logo = Quitar el logotipo
+fault-not-an-image = Este archivo no es una imagen PNG, JPEG ni WebP.
+problem-logo-changed = Otro miembro acaba de cambiar el logotipo. Para sustituirlo, elige tu archivo de nuevo.

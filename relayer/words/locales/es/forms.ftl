@@ -125,7 +125,7 @@ fault-file-size = Este archivo ocupa { $bytes } bytes. Debe ocupar entre 1 y { $
 
 submit-vote = Revisar voto
 submit-review = Revisar y firmar
-submit-draft = Compartir como borrador
+submit-draft = Guardar como borrador compartido
 submit-open-draft = Editar y presentar
 submit-call = Confirmar
 submit-sign = Enviar firma
@@ -274,7 +274,7 @@ about-representative = Un representante puede hacer propuestas en los grupos con
 propose-release = Cesar en un cargo
 about-release = Para cesar a un representante, deja el cargo vacío.
 propose-rule = Cambiar una regla
-about-rule = Rellena solo lo que cambia.
+about-rule = Edita las frases. La nueva regla se aplica cuando el grupo la apruebe.
 propose-role = Crear o sustituir un cargo
 propose-charter = Sustituir todas las reglas
 propose-cycle = Iniciar una ronda de financiación
@@ -357,7 +357,7 @@ submit-faucet = Obtener dinero de prueba
 submit-meeting = Programar reunión
 submit-add-partner = Añadir grupo
 submit-tell-too = Avisarme también de este grupo
-submit-calendar = Crear un enlace de calendario nuevo
+submit-calendar = Crear enlaces nuevos
 submit-subscribe = Enviar enlace de confirmación
 submit-confirm-mail = Confirmar esta dirección
 submit-stop-mail = Darme de baja
@@ -373,7 +373,7 @@ field-when = Cuándo
 field-link = Enlace de la reunión
 field-mail = Tu dirección de correo
 field-often = Qué enviar
-often-each = Cada propuesta nueva, recordatorio y resultado
+often-each = Cada propuesta, resultado, respuesta y tarea
 often-digest = Un resumen diario de mis tareas pendientes
 
 ## Proposals that most groups make

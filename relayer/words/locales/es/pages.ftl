@@ -150,7 +150,6 @@ col-role = Cargo
 col-rule = Regla
 col-sender = Enviado por
 col-share = Parte de la ronda
-col-signal = Voto del grupo
 col-since = Desde
 col-standing = Tipo de miembro
 col-status = Estado
@@ -159,7 +158,6 @@ col-title = Título
 col-transaction = Transacción
 col-turnout = Han votado
 col-until = Hasta
-col-usual-rule = Regla de votación habitual
 col-vacancies = Plazas vacantes
 col-version = Versión
 col-veto = Veto
@@ -174,7 +172,6 @@ col-your-vote = Tu voto
 
 ## Home
 
-welcome = Toma decisiones con tu cooperativa y con otras cooperativas. Cualquiera puede leer las decisiones. Los miembros votan con una llave de acceso o una cartera.
 no-seat-anywhere = Aún no eres miembro de ningún grupo de este sitio. Para unirte a uno, envía esta dirección a uno de sus miembros. Puedes compartirla sin riesgo:
 choose-wallet = Iniciar sesión
 need-vote = Votar
@@ -206,8 +203,6 @@ let-time-pass = Adelantar el tiempo
 
 ## A group
 
-seats-in-short = { $all }, { $voting } con voto
-health-in-short = Con participación suficiente: { $quorate } de { $all }. En riesgo: { $stuck }.
 relation-above = Somos miembros
 relation-below = Es miembro de nuestro grupo
 relation-house = Revisa nuestras decisiones
@@ -268,19 +263,16 @@ until = hasta el { $at }
 waits-for-blocks = El plazo ha terminado. Las reglas también exigen un mínimo de bloques en la cadena, que aún no se ha alcanzado.
 is-in-fallback = No se resolvieron las objeciones, así que todos votan de nuevo y decide el recuento.
 execution-failed = No se pudo realizar esta decisión y no se movió dinero. Puede reintentarse hasta que caduque, salvo que el grupo la cancele. El motivo:
-not-voted = sin votar: { $count }
 test-met = ✓ se cumple: { $detail }
 test-unmet = ✗ no se cumple: { $detail }
 is-certain = ningún voto pendiente puede cambiar el resultado: { $outcome }
 former-holder = antiguo miembro { $seat }, hasta el { $date }
-you-voted = Tu voto: { $vote }.
-discuss = Debate
+you-voted = Votaste { $vote }.
 if-it-passes = Si se aprueba
 what-was-proposed = Qué se propuso
 what-it-needs = Qué necesita para aprobarse
 is-a-statement = Solo deja constancia de una decisión. No se paga ni se cambia nada.
 text-is-carried = Este sitio no tiene la descripción. Pide una copia a quien hizo la propuesta. Su suma de verificación SHA-256 es { $hash }.
-original-checked = Esto se hará en { $group } si se aprueba allí. Hemos comprobado que el texto y las acciones coinciden con la propuesta original.
 original-unknown = Este sitio no encuentra la propuesta original (suma de verificación { $hash }). No votes hasta que el grupo conjunto te la muestre.
 the-common-fund = El fondo común
 the-pool = La ronda de financiación { $cycle }
@@ -306,18 +298,11 @@ download-record = Descargar el recibo
 
 ## Joint proposals
 
-vote-above = El voto de este grupo en la decisión conjunta
-groups-asked = Cómo vota cada grupo
 translation = Cómo se convierte el resultado en el voto del grupo
-vote-below = Votar en { $group }
 ask-waiting = Aún no se ha consultado a este grupo.
 ask-elsewhere = Se consultó a este grupo, pero su votación no se muestra en este sitio.
 ask-failed = No pudimos consultar a este grupo y volveremos a intentarlo.
 ask-never = No se consultó a tiempo a este grupo, así que no puede votar.
-verdict-counted = contado el { $at }
-verdict-late = llegó tarde, el { $at }
-verdict-superseded = llegó el { $at }, cuando la votación conjunta ya había terminado
-verdict-moot = llegó el { $at }, cuando el grupo no tenía voto allí
 
 ## Houses
 
@@ -475,7 +460,7 @@ table-meetings = Reuniones
 none-meetings = No hay reuniones programadas.
 announce-meeting = Programar una reunión
 told-of-groups = El correo y el calendario incluyen los grupos en los que estabas al activarlos. Los grupos a los que te unas después aparecen aquí para que los añadas.
-calendar-is-private = Tu calendario muestra plazos, finales de rondas de financiación y de mandatos, y reuniones con sus enlaces. Cualquiera que tenga el enlace del calendario puede leerlo. Al crear un enlace nuevo, el anterior deja de funcionar.
+calendar-is-private = Tu calendario muestra plazos, reservas y reuniones. Tu canal muestra tus tareas y las novedades de tus grupos. Cualquiera que tenga un enlace puede leerlo. Al crear enlaces nuevos, los anteriores dejan de funcionar.
 date-deadline = fin del plazo de { $title }
 date-term = termina el mandato del miembro { $seat } como { $role }
 news-opened = { $group }: { $title } está abierta hasta el { $at }

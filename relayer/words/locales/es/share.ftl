@@ -130,3 +130,5 @@ oversight-concerns = { $count ->
         [one] 1 inquietud
        *[other] { $count } inquietudes
     }
+fault-hours-need-days = Elige los días en que se aplica este horario.
+share-acting-for = Actúas en nombre de { $name }.

@@ -53,7 +53,28 @@ impl Words {
             }
             Stage::Refer(refer) => self.refer(refer),
         }));
-        let covered = match covers {
+        let covered = self.coverage(number, covers, Self::coin);
+        Section {
+            title: format!("{number}. {}: {covered}", self.foreign(name)),
+            lines,
+        }
+    }
+
+    /// Names a procedure by what it decides, for a heading: "Payments above €1,000". `number` counts from 1.
+    pub fn procedure_heading(&self, number: usize, procedure: &Procedure) -> String {
+        let covered = self.coverage(number, &procedure.covers, Self::money);
+        let mut letters = covered.chars();
+        let first = letters.next().into_iter().flat_map(char::to_uppercase);
+        first.chain(letters).collect()
+    }
+
+    fn coverage(
+        &self,
+        number: usize,
+        covers: &Covers,
+        amount: fn(&Self, &cosmwasm_std::Coin) -> String,
+    ) -> String {
+        match covers {
             Covers::Everything {} => say!(
                 self,
                 if number == 1 {
@@ -68,12 +89,8 @@ impl Words {
             Covers::SpendsAbove(bar) => say!(
                 self,
                 "covers-above",
-                coins = self.either(bar.iter().map(|coin| self.coin(coin)))
+                coins = self.either(bar.iter().map(|coin| amount(self, coin)))
             ),
-        };
-        Section {
-            title: format!("{number}. {}: {covered}", self.foreign(name)),
-            lines,
         }
     }
 

@@ -12,7 +12,7 @@ use folkmoot_words::say;
 use super::joint;
 use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Form, Icon, Link, Page, Text};
+use crate::ui::{Form, Icon, Link, Notice, Page, Text};
 use crate::{assets, paths, signing};
 
 #[derive(Template)]
@@ -102,6 +102,11 @@ impl<'a> VotePanel<'a> {
     /// Returns when the vote that the panel offers closes.
     pub(super) fn deadline(&self) -> Option<u64> {
         Some(self.ballot.as_ref()?.deadline)
+    }
+
+    /// Whether the member still has to vote.
+    pub(super) fn awaits_vote(&self) -> bool {
+        self.ballot.as_ref().is_some_and(|ballot| !ballot.is_change)
     }
 
     fn script(&self) -> String {
@@ -222,5 +227,5 @@ fn report_late_vote(page: &mut Page<'_>, proposal: &Proposal) {
         _ => "proposal-not-open",
     };
     page.refusal(&Refusal::new(StatusCode::CONFLICT, why));
-    page.text(Text::quote(req.form_value("reason")));
+    page.notice(Notice::Unsent(Text::quote(req.form_value("reason"))));
 }

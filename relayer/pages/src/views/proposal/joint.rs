@@ -73,14 +73,26 @@ impl Builder<'_> {
             .unwrap_or_default();
         self.room -= asks.len();
         let is_own = req.seat_in(group).is_some();
-        let members = say!(words, "count-members", count = view.electorate.seats);
+        let (count, only_groups) = (
+            view.electorate.seats,
+            view.electorate.seats as usize == proposal.asks.len(),
+        );
+        let members = say!(
+            words,
+            if only_groups {
+                "count-groups"
+            } else {
+                "count-members"
+            },
+            count = count
+        );
         let mut meters = Meter::all(words, view).into_iter();
         let meter = meters.next();
         let others = meters.map(|meter| format!("{} ({})", meter.label, meter.needs));
         let hidden = proposal.asks.len() - asks.len();
         let hidden = (hidden > 0).then(|| say!(words, "groups-hidden", count = hidden));
         Node {
-            avatar: Avatar::group(group.name()),
+            avatar: req.group_avatar(group),
             name: Link {
                 label: words.foreign(group.name()),
                 href: paths::proposal(group.address(), view.proposal),

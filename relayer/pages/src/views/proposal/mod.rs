@@ -1,5 +1,6 @@
 //! The proposal screen: what is proposed, the member's vote, the results and the discussion.
 
+mod aftermath;
 mod ballot;
 mod joint;
 pub(crate) mod record;
@@ -15,13 +16,17 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 use folkmoot_words::say;
 
+use self::aftermath::Aftermath;
 use self::ballot::VotePanel;
 use self::results::Results;
-use super::{cards, content, diff};
-use crate::discussion::{self, Discussion};
+use super::cards;
+use super::description::Description;
+use super::effects::Effects;
+use crate::commons::motion::Terms;
+use crate::discussion::Discussion;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Blocks, Chip, Icon, Link, Live, Page, Text, Timeline, Tone};
+use crate::ui::{Chip, Facts, Icon, Link, Live, Page, Table, Text, Timeline, Tone};
 
 /// The polling interval for the results. A change in the group itself also triggers a request.
 const POLL_SECONDS: u32 = 60;
@@ -39,18 +44,19 @@ struct Screen<'a> {
     byline: String,
     /// Explains a vote that only asks for permission to propose in a joint group.
     permission: Option<Permission>,
-    is_closed: bool,
-    effects: Blocks<'a>,
-    text: Blocks<'a>,
+    outcome: Option<Chip>,
+    effects: Effects<'a>,
+    description: Description,
+    terms: Option<Terms>,
     vote: Option<VotePanel<'a>>,
     results: Live,
     voters: tables::Voters,
-    /// Reviews, objections and earlier versions.
-    aftermath: Blocks<'a>,
+    aftermath: Aftermath<'a>,
     discussion: Discussion<'a>,
     timeline: Timeline,
     actions: Vec<Text>,
-    verification: Blocks<'a>,
+    requirements: Facts,
+    steps: Table,
 }
 
 struct Permission {
@@ -70,11 +76,12 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         return page.finish();
     }
     let vote = VotePanel::handle(&mut page, group, proposal).await;
-    let effects = page.capture(|page| content::effects(page, group, proposal));
-    let outer = page.begin_capture();
-    content::text(&mut page, group, proposal);
-    crate::commons::motion::show(&mut page, group, proposal).await;
-    let text = page.end_capture(outer);
+    let mut effects = Effects::of(req, group, proposal);
+    if !vote.as_ref().is_some_and(VotePanel::awaits_vote) {
+        effects.fold_addresses();
+    }
+    let mut requirements = tables::requirements(req, proposal);
+    (requirements.0).push((req.t("col-hash"), Text::code(&view.content_hash)));
     let screen = Screen {
         req,
         group: cards::group_link(req, group),
@@ -83,25 +90,19 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         chips: chips(req, proposal, vote.as_ref()),
         byline: byline(req, group, proposal),
         permission: permission(req, group, proposal),
-        is_closed: proposal.receipt.is_some() || view.status.is_final(),
+        outcome: results::banner(req, group, proposal),
         effects,
-        text,
+        description: Description::of(req, group, proposal),
+        terms: Terms::of(req, group, proposal).await,
         vote,
         results,
         voters: tables::voters(&mut page, group, proposal),
-        aftermath: page.capture(|page| {
-            tables::stages(page, group, proposal);
-            tables::objections(page, group, proposal);
-            diff::versions(page, group, proposal);
-        }),
-        discussion: discussion::of_proposal(&mut page, group, proposal).await?,
+        aftermath: Aftermath::of(&mut page, group, proposal),
+        discussion: Discussion::of_proposal(&mut page, group, proposal).await?,
         timeline: timeline::of(req, group, proposal),
         actions: action_buttons(req, group, proposal),
-        verification: page.capture(|page| {
-            tables::requirements(page, proposal);
-            page.facts([("hash", Text::code(&view.content_hash))]);
-            tables::steps(page, group, proposal);
-        }),
+        requirements,
+        steps: tables::steps(&mut page, group, proposal),
     };
     page.screen(&screen);
     page.finish()

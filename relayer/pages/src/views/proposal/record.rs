@@ -5,21 +5,28 @@ use folkmoot_api::msg::Origin;
 use folkmoot_hub::Download;
 use folkmoot_journal::{Group, Proposal, Record};
 
+use super::aftermath::Aftermath;
 use super::results::Results;
 use super::tables;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::ui::{Blocks, Page, Text};
-use crate::views::{content, diff};
+use crate::ui::{Facts, Page, Table, Text};
+use crate::views::description::Description;
+use crate::views::effects::Effects;
 
 #[derive(Template)]
 #[template(path = "screens/record.html")]
 struct Screen<'a> {
     req: &'a RequestContext,
-    proposal: Blocks<'a>,
+    facts: Facts,
+    description: Description,
+    effects: Effects<'a>,
     results: Results<'a>,
-    evidence: Blocks<'a>,
+    requirements: Facts,
+    aftermath: Aftermath<'a>,
+    ballots: [Table; 2],
+    steps: Table,
 }
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
@@ -50,30 +57,18 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         ("version", Text::of(receipt.version)),
         ("hash", Text::code(&receipt.content_hash)),
     ];
-    let proposal = page.capture(|page| {
-        page.facts(head.into_iter().chain(origin(req, group, decided)));
-        content::text(page, group, decided);
-        content::effects(page, group, decided);
-    });
-    let evidence = page.capture(|page| {
-        page.heading("the-count");
-        tables::requirements(page, decided);
-        tables::stages(page, group, decided);
-        tables::objections(page, group, decided);
-        tables::ballots(page, group, decided);
-        diff::versions(page, group, decided);
-        tables::steps(page, group, decided);
-        page.heading("col-receipt");
-        page.say("how-to-verify");
-        let download = format!("{}.json?signed=true", req.uri.path());
-        page.buttons([req.link("download-record", download)]);
-    });
-    page.screen(&Screen {
+    let screen = Screen {
         req,
-        proposal,
+        facts: req.facts(head.into_iter().chain(origin(req, group, decided))),
+        description: Description::of(req, group, decided),
+        effects: Effects::of(req, group, decided),
         results: Results::of(req, group, decided),
-        evidence,
-    });
+        requirements: tables::requirements(req, decided),
+        aftermath: Aftermath::of(&mut page, group, decided),
+        ballots: tables::ballots(&mut page, group, decided),
+        steps: tables::steps(&mut page, group, decided),
+    };
+    page.screen(&screen);
     page.finish()
 }
 

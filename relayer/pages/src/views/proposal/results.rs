@@ -8,7 +8,7 @@ use folkmoot_words::say;
 use super::joint::Node;
 use crate::paths;
 use crate::request::RequestContext;
-use crate::ui::{Chip, Link, Meter, Tone};
+use crate::ui::{Chip, Link, Meter, Tone, tone};
 
 #[derive(Template)]
 #[template(path = "screens/results.html")]
@@ -32,18 +32,7 @@ impl askama::filters::HtmlSafe for Results<'_> {}
 impl<'a> Results<'a> {
     pub(super) fn of(req: &'a RequestContext, group: &Group, proposal: &Proposal) -> Self {
         let (words, view) = (&req.words, &proposal.view);
-        let outcome = proposal.receipt.as_ref().map(|receipt| {
-            let outcome = words.term("outcome", receipt.outcome.as_str());
-            match proposal.mirrors() {
-                Some(_) => say!(
-                    words,
-                    "outcome-in",
-                    outcome = outcome,
-                    group = words.foreign(group.name())
-                ),
-                None => outcome,
-            }
-        });
+        let outcome = outcome(req, group, proposal);
         let failure = view
             .failure
             .as_ref()
@@ -68,6 +57,29 @@ impl<'a> Results<'a> {
             tree: Node::around(req, group, proposal),
         }
     }
+}
+
+fn outcome(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<String> {
+    let words = &req.words;
+    let outcome = words.term("outcome", proposal.receipt.as_ref()?.outcome.as_str());
+    let name = words.foreign(group.name());
+    Some(match proposal.mirrors() {
+        Some(_) => say!(words, "outcome-in", outcome = outcome, group = name),
+        None => outcome,
+    })
+}
+
+/// Returns the line that leads a closed proposal. A decision that passed can still be vetoed, or fail to be paid.
+pub(super) fn banner(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<Chip> {
+    let (view, status) = (&proposal.view, proposal.view.status);
+    let Some(outcome) = outcome(req, group, proposal) else {
+        return status.is_final().then(|| req.status_chip(status));
+    };
+    let text = match view.outcome == Outcome::Passed && status != Status::Passed {
+        true => format!("{outcome} · {}", req.status(status).text),
+        false => outcome,
+    };
+    Some(Chip::new(text, tone(status)))
 }
 
 fn chip(req: &RequestContext, Proposal { view, .. }: &Proposal) -> Chip {

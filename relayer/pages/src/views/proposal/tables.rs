@@ -1,6 +1,5 @@
-//! The detailed lists of a proposal: requirements, ballots, objections, stages and steps.
+//! The detailed lists of a proposal: requirements, ballots, objections and steps.
 
-use folkmoot_api::charter::LaterStage;
 use folkmoot_api::msg::{BallotView, Cast, ObjectionState, Origin};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Choice, SeatId};
@@ -8,8 +7,7 @@ use folkmoot_words::say;
 
 use crate::paths;
 use crate::request::RequestContext;
-use crate::ui::{Avatar, Block, Chip, Link, Page, Pager, Text, Tone};
-use crate::views::house;
+use crate::ui::{Avatar, Chip, Facts, Link, Page, Pager, Table, Text, Tone};
 
 const BALLOT_COLUMNS: [&str; 6] = ["member", "vote", "weight", "reason", "when", "transaction"];
 
@@ -71,17 +69,18 @@ pub(super) fn voters(page: &mut Page<'_>, group: &Group, proposal: &Proposal) ->
     }
 }
 
-/// Adds the ballots as tables, with their transactions.
-pub(super) fn ballots(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
+/// Returns tables of the ballots, with their transactions, and of the members who didn't vote.
+pub(super) fn ballots(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> [Table; 2] {
     let req = page.req;
     let (ballots, former) = (group.ballots(proposal), former_voters(req, group, proposal));
     let counting: Vec<_> = ballots.iter().filter(|ballot| !ballot.lapsed).collect();
-    page.table("ballots", BALLOT_COLUMNS, &counting, |ballot| {
+    let cast = page.table("ballots", BALLOT_COLUMNS, &counting, |ballot| {
         ballot_row(req, group, proposal, &former, ballot)
     });
-    page.table("silent", ["member"], silent(proposal, &counting), |seat| {
+    let silent = page.table("silent", ["member"], silent(proposal, &counting), |seat| {
         [req.seat_link(group, seat)]
     });
+    [cast, silent]
 }
 
 /// `ballots` are in order of their seats.
@@ -136,10 +135,10 @@ fn ballot_row(
     ]
 }
 
-/// Shows the exact rule, and which of its requirements are met.
-pub(super) fn requirements(page: &mut Page<'_>, Proposal { view, .. }: &Proposal) {
-    let words = &page.req.words;
-    page.text(words.rule(&view.rule));
+/// Returns the exact rule, and which of its requirements are met.
+pub(super) fn requirements(req: &RequestContext, Proposal { view, .. }: &Proposal) -> Facts {
+    let words = &req.words;
+    let rule = (req.t("col-rule"), words.rule(&view.rule).into());
     let tests = words.tests(&view.rule, &view.electorate, &view.tally);
     let tests = tests.into_iter().map(|test| {
         let key = if test.is_met {
@@ -149,13 +148,14 @@ pub(super) fn requirements(page: &mut Page<'_>, Proposal { view, .. }: &Proposal
         };
         (test.name, say!(words, key, detail = test.detail).into())
     });
-    page.add(Block::Facts(tests.collect()));
-    if let Origin::Outside { proposer } = &view.origin {
-        page.facts([("proposer", Text::code(proposer))]);
-    }
+    let proposer = match &view.origin {
+        Origin::Outside { proposer } => Some((req.t("col-proposer"), Text::code(proposer))),
+        _ => None,
+    };
+    Facts([rule].into_iter().chain(tests).chain(proposer).collect())
 }
 
-pub(super) fn objections(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
+pub(super) fn objections(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> Table {
     let req = page.req;
     page.table(
         "objections",
@@ -170,38 +170,17 @@ pub(super) fn objections(page: &mut Page<'_>, group: &Group, proposal: &Proposal
                 ObjectionState::Lapsed => "objection-lapsed",
             };
             [
-                req.seat_link(group, one.seat),
+                req.member_cell(group, one.seat),
                 Text::of(one.version),
                 Text::quote(&one.reason),
                 req.say(state),
             ]
         },
-    );
+    )
 }
 
-/// Shows the delays and reviews that follow the vote.
-pub(super) fn stages(page: &mut Page<'_>, group: &Group, Proposal { view, .. }: &Proposal) {
-    let (req, words) = (page.req, &page.req.words);
-    if !view.stages.is_empty() {
-        page.heading("after-the-vote");
-    }
-    page.cards(&view.stages, |page, stage| match &stage.stage {
-        LaterStage::Delay { duration } => {
-            page.text(say!(words, "stage-delay", time = words.time(*duration)))
-        }
-        LaterStage::Refer(refer) => {
-            page.text(words.refer(refer).join(" "));
-            if let Some(house) = req.model.group(&refer.house)
-                && let Some(notice) = house.notice(group.address(), view.proposal)
-            {
-                house::notice(page, house, notice);
-            }
-        }
-    });
-}
-
-/// Shows each step with its sender and transaction.
-pub(super) fn steps(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
+/// Lists each step with its sender and transaction.
+pub(super) fn steps(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> Table {
     let (req, steps) = (
         page.req,
         group
@@ -228,5 +207,5 @@ pub(super) fn steps(page: &mut Page<'_>, group: &Group, proposal: &Proposal) {
                 tx,
             ]
         },
-    );
+    )
 }

@@ -3,7 +3,8 @@
 use folkmoot_words::say;
 use serde_json::{Value, json};
 
-use crate::ui::{Block, Island, Page};
+use crate::request::RequestContext;
+use crate::ui::WalletButtons;
 
 /// The messages `wallet-{key}` that the scripts can show.
 const SENTENCES: [&str; 21] = [
@@ -30,9 +31,13 @@ const SENTENCES: [&str; 21] = [
     "failed",
 ];
 
-/// Adds buttons that fill in a form by calling a wallet.
-pub(crate) fn island(page: &mut Page<'_>, task: &str, form: &str, mut setup: Value) {
-    let req = page.req;
+/// Returns buttons that fill in a form by calling a wallet.
+pub(crate) fn wallet_buttons(
+    req: &RequestContext,
+    task: &str,
+    form: &str,
+    mut setup: Value,
+) -> WalletButtons {
     setup["say"] = SENTENCES
         .into_iter()
         .map(|key| (key, say!(req.words, format!("wallet-{key}"), name = "%")))
@@ -47,11 +52,12 @@ pub(crate) fn island(page: &mut Page<'_>, task: &str, form: &str, mut setup: Val
     if let Some(endpoints) = &*req.site.endpoints.borrow() {
         setup["suggest"] = json!({ "rpc": endpoints.rpc, "rest": endpoints.rest, "prefix": req.site.settings.prefix, "denom": req.site.settings.denom });
     }
-    if (req.site.host.get()).is_some_and(|host| host.public_url().is_none()) {
+    let has_no_address = (req.site.host.get()).is_some_and(|host| host.public_url().is_none());
+    if has_no_address {
         setup["noPasskeys"] = true.into();
-        page.say("no-passkeys-yet");
     }
-    page.add(Block::Island(Island {
+    WalletButtons {
+        note: has_no_address.then(|| req.t("no-passkeys-yet")),
         setup: setup.to_string(),
-    }));
+    }
 }

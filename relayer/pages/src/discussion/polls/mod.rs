@@ -1,0 +1,99 @@
+//! Multiple-choice polls and elections. They aren't binding: the result can become a proposal, which the group then
+//! decides under its charter.
+
+mod list;
+mod poll;
+mod screen;
+
+use axum::http::StatusCode;
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use folkmoot_words::{Words, say};
+
+use self::poll::{Details, POLLS, Poll, path_of};
+use super::posts::require_seat;
+use crate::error::Refusal;
+use crate::request::RequestContext;
+use crate::ui::{Form, Link, Page};
+
+pub(crate) use list::index;
+pub(crate) use screen::show;
+
+/// An open poll that a member hasn't answered.
+pub(crate) struct Unanswered {
+    pub(crate) link: Link,
+    pub(crate) opened_at: u64,
+    pub(crate) closes_at: u64,
+}
+
+/// The caller must check that the member is signed in.
+pub(crate) async fn unanswered(
+    req: &RequestContext,
+    group: &Group,
+    seat: SeatId,
+) -> Result<Vec<Unanswered>, Refusal> {
+    let mut found = Vec::new();
+    for post in req.site.db.thread(group, POLLS).await? {
+        let Some(details) = Details::of(&post).filter(|one| req.now() < one.closes_at) else {
+            continue;
+        };
+        let answers = req.site.db.answers(group, post.id).await?;
+        if answers.iter().all(|(other, ..)| *other != seat.0) {
+            let (label, href) = (details.title(&req.words, &post), path_of(group, post.id));
+            found.push(Unanswered {
+                link: Link { label, href },
+                opened_at: post.at,
+                closes_at: details.closes_at,
+            });
+        }
+    }
+    Ok(found)
+}
+
+/// Prefills a proposal form with the result of the poll that the query names, if any. Returns false if the visitor must
+/// sign in first, because only members can read a poll.
+pub(crate) async fn fill_in(
+    page: &mut Page<'_>,
+    form: &mut Form<'_>,
+    group: &Group,
+) -> Result<bool, Refusal> {
+    let req = page.req;
+    if req.query_param("poll").is_empty() {
+        return Ok(true);
+    }
+    if require_seat(page, group).await?.is_none() {
+        return Ok(false);
+    }
+    let poll = Poll::read(req, group, req.query_param("poll")).await?;
+    if poll.is_open(req) {
+        return Err(Refusal::new(StatusCode::CONFLICT, "poll-open"));
+    }
+    // Proposals can't contain invisible characters, which include bidirectional isolates.
+    let words = &Words {
+        isolates: false,
+        ..req.words.clone()
+    };
+    let title = poll.details.title(words, &poll.post);
+    let head = say!(
+        words,
+        "poll-quoted",
+        title = words.quoted(&title),
+        at = words.instant(poll.details.closes_at)
+    );
+    let rows = poll
+        .result()
+        .into_iter()
+        .map(|(choice, count)| format!("{}: {count}", choice.label));
+    let text: Vec<String> = [head]
+        .into_iter()
+        .chain(rows)
+        .chain([poll.verdict(words)])
+        .collect();
+    form.preset("text", text.join("\n"));
+    form.preset("title", title);
+    if let Some(seat) = poll.winner(group) {
+        form.preset("seat", seat);
+        form.preset("role", &poll.post.text);
+    }
+    Ok(true)
+}

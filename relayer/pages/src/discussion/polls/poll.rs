@@ -1,0 +1,151 @@
+//! A stored poll, and the count of its answers.
+
+use folkmoot_api::msg::SeatView;
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use folkmoot_words::{Words, say};
+use serde::{Deserialize, Serialize};
+
+use crate::discussion::anchors;
+use crate::discussion::store::{Kind, Post};
+use crate::error::Refusal;
+use crate::paths;
+use crate::request::RequestContext;
+
+/// The thread that holds a group's polls.
+pub(super) const POLLS: &str = "polls";
+
+/// A poll's settings, stored as JSON in its post. The post's text is the question.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Details {
+    pub(super) choices: Vec<Choice>,
+    /// Block time, in Unix seconds.
+    pub(super) closes_at: u64,
+    /// In an election, the question is the name of a role.
+    pub(super) is_election: bool,
+}
+
+#[derive(Serialize, Deserialize, PartialEq)]
+pub(super) struct Choice {
+    pub(super) label: String,
+    /// The candidate's seat, in an election.
+    pub(super) seat: Option<SeatId>,
+    /// When the candidate was admitted. See [`anchors::seat_since`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) seat_since: Option<i64>,
+}
+
+/// A poll with its answers.
+pub(super) struct Poll {
+    pub(super) post: Post,
+    pub(super) details: Details,
+    /// The seat, the index of its choice, and the wallet that answered.
+    pub(super) answers: Vec<(u32, u32, String)>,
+}
+
+impl Details {
+    /// Returns `None` if the poll was deleted.
+    pub(super) fn of(post: &Post) -> Option<Self> {
+        serde_json::from_str(&post.details).ok()
+    }
+
+    /// Whether the member stayed until the poll closed, or is still there.
+    pub(super) fn counts(&self, seat: &SeatView) -> bool {
+        seat.left_at.is_none_or(|at| at >= self.closes_at)
+    }
+
+    pub(super) fn title(&self, words: &Words, post: &Post) -> String {
+        match self.is_election {
+            true => say!(words, "election-of", role = words.foreign(&post.text)),
+            false => words.foreign(&post.text),
+        }
+    }
+}
+
+impl Poll {
+    pub(super) async fn read(
+        req: &RequestContext,
+        group: &Group,
+        id: &str,
+    ) -> Result<Self, Refusal> {
+        let missing = || Refusal::missing("no-such-path");
+        let post = req.site.db.get(id.parse().map_err(|_| missing())?).await?;
+        let details =
+            Details::of(&post).filter(|_| post.belongs_to(group) && post.kind == Kind::Poll);
+        let (details, mut answers) = (
+            details.ok_or_else(missing)?,
+            req.site.db.answers(group, post.id).await?,
+        );
+        // A member who leaves before the poll closes no longer counts.
+        answers.retain(|(seat, ..)| {
+            (group.state.seats.get(SeatId(*seat))).is_some_and(|seat| details.counts(seat))
+        });
+        Ok(Self {
+            post,
+            details,
+            answers,
+        })
+    }
+
+    pub(super) fn is_open(&self, req: &RequestContext) -> bool {
+        req.now() < self.details.closes_at
+    }
+
+    /// Counts the members who could answer.
+    pub(super) fn electorate(&self, group: &Group) -> usize {
+        let seats = group.state.seats.all().iter();
+        let asked =
+            seats.filter(|seat| seat.since <= self.details.closes_at && self.details.counts(seat));
+        asked.count().max(self.answers.len())
+    }
+
+    /// Returns each choice with its count, highest first.
+    pub(super) fn result(&self) -> Vec<(&Choice, usize)> {
+        let count = |place| {
+            self.answers
+                .iter()
+                .filter(|(_, choice, _)| *choice == place)
+                .count()
+        };
+        let mut all: Vec<_> = (0..)
+            .zip(&self.details.choices)
+            .map(|(place, choice)| (choice, count(place)))
+            .collect();
+        all.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
+        all
+    }
+
+    /// Returns the choices with the highest count, or none if nobody answered.
+    pub(super) fn leaders(&self) -> Vec<&Choice> {
+        let all = self.result();
+        let most = all.first().map_or(0, |(_, count)| *count);
+        let leaders = all
+            .into_iter()
+            .filter(|(_, count)| *count == most && most > 0);
+        leaders.map(|(choice, _)| choice).collect()
+    }
+
+    /// Returns the sole winner of an election, unless their seat was lost in a rollback.
+    pub(super) fn winner(&self, group: &Group) -> Option<SeatId> {
+        match self.leaders()[..] {
+            [only] => only.seat.filter(|seat| {
+                anchors::is_same_seat(group, *seat, only.seat_since.unwrap_or(anchors::UNANCHORED))
+            }),
+            _ => None,
+        }
+    }
+
+    pub(super) fn verdict(&self, words: &Words) -> String {
+        let leaders = self.leaders();
+        let named = words.list(leaders.iter().map(|one| words.quoted(&one.label)));
+        match leaders.len() {
+            0 => say!(words, "poll-unanswered"),
+            1 => say!(words, "poll-won", choice = named),
+            _ => say!(words, "poll-tied", choices = named),
+        }
+    }
+}
+
+pub(super) fn path_of(group: &Group, poll: i64) -> String {
+    paths::below(group.address(), &format!("polls/{poll}"))
+}

@@ -1,0 +1,53 @@
+//! A proposal's description.
+#![expect(unused_qualifications, reason = "askama's derive for enums")]
+
+use askama::Template;
+use cosmwasm_std::HexBinary;
+use folkmoot_api::msg::{Text as Written, TextView};
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_words::say;
+
+use crate::request::RequestContext;
+use crate::ui::{Facts, Prose, Text};
+
+#[derive(Default, Template)]
+#[template(path = "components/description.html")]
+pub(super) enum Description {
+    #[default]
+    None,
+    Prose(Prose),
+    /// A description among the site's own sentences, from which it must stand out.
+    Quote(Text),
+    /// Explains that the site has only the description's hash.
+    Missing(String),
+    Linked(Facts),
+}
+
+impl askama::filters::HtmlSafe for Description {}
+
+impl Description {
+    /// A mirror has the description of its original.
+    pub(super) fn of(req: &RequestContext, group: &Group, proposal: &Proposal) -> Self {
+        let content = req.model.content(group, proposal);
+        match content.map(|(_, content)| &content.text) {
+            Some(TextView::Stored { text }) => Self::Prose(Prose::plain(text)),
+            Some(TextView::Carried { sha256 }) => {
+                Self::Missing(say!(req.words, "text-is-carried", hash = sha256.to_hex()))
+            }
+            Some(TextView::Linked { uri, sha256 }) => Self::linked(req, uri, sha256),
+            Some(TextView::None {}) | None => Self::None,
+        }
+    }
+
+    pub(super) fn quoted(req: &RequestContext, text: &Written) -> Self {
+        match text {
+            Written::None => Self::None,
+            Written::Stored(text) | Written::Carried(text) => Self::Quote(Text::quote(text)),
+            Written::Linked { uri, sha256 } => Self::linked(req, uri, sha256),
+        }
+    }
+
+    fn linked(req: &RequestContext, uri: &str, sha256: &HexBinary) -> Self {
+        Self::Linked(req.facts([("text", Text::uri(uri)), ("hash", Text::code(sha256))]))
+    }
+}

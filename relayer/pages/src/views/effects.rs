@@ -1,0 +1,277 @@
+//! What a proposal does if it passes, and what it costs.
+
+use std::collections::BTreeMap;
+
+use askama::Template;
+use cosmwasm_std::{Coin, Uint256};
+use folkmoot_api::action::Action;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::{Outcome, Status};
+use folkmoot_words::say;
+
+use super::description::Description;
+use super::diff::Changes;
+use crate::request::RequestContext;
+use crate::ui::{Rules, Text};
+
+#[derive(Template)]
+#[template(path = "components/effects.html")]
+pub(crate) struct Effects<'a> {
+    req: &'a RequestContext,
+    heading: Option<String>,
+    actions: Vec<Effect<'a>>,
+    notes: Vec<Text>,
+    /// Whether the addresses of outside payees are folded away. They are shown to a member who may sign for them.
+    folds_addresses: bool,
+}
+
+impl askama::filters::HtmlSafe for Effects<'_> {}
+
+/// One action of a proposal.
+#[derive(Default)]
+struct Effect<'a> {
+    summary: String,
+    /// The address of a payee who has no seat in the paying group.
+    address: Option<String>,
+    changes: Option<Changes>,
+    details: Vec<Text>,
+    /// The proposal that this action makes in a joint group.
+    proposes: Option<(Description, Effects<'a>)>,
+    rules: Option<Rules>,
+}
+
+impl<'a> Effects<'a> {
+    /// A mirror has the effects of its original.
+    pub(crate) fn of(req: &'a RequestContext, group: &Group, proposal: &Proposal) -> Self {
+        let (model, words) = (&req.model, &req.words);
+        let original = model.original(group, proposal);
+        let Some(((home, original), (_, content))) = original.zip(model.content(group, proposal))
+        else {
+            let hash = proposal.view.content_hash.to_hex();
+            return Self {
+                actions: Vec::new(),
+                notes: vec![warning(say!(words, "original-unknown", hash = hash))],
+                ..Self::listing(req, group.address(), &[])
+            };
+        };
+        let mut effects = match original.view.status.is_final() {
+            true => Self::listing(req, home.address(), &content.actions),
+            false => Self::proposed(req, home, &content.actions),
+        };
+        effects.heading = Some(req.t(match original.receipt {
+            None => "if-it-passes",
+            Some(_) => "what-was-proposed",
+        }));
+        if proposal.mirrors().is_some() {
+            let name = words.foreign(home.name());
+            (effects.notes).push(say!(words, "done-in-joint-group", group = name).into());
+        }
+        if original.view.status == Status::Executed {
+            (effects.notes).extend(pending_recoveries(req, home, &content.actions));
+        }
+        effects
+    }
+
+    /// Describes actions that haven't been executed, with what they would leave in the group's funds.
+    pub(super) fn proposed(req: &'a RequestContext, group: &Group, actions: &[Action]) -> Self {
+        let words = req.words.within(group.address());
+        let departures = (actions.iter())
+            .filter_map(|action| group.state.seats.departure(action))
+            .map(|one| warning(words.departure(one.seat, &one.coins, one.address.as_deref())));
+        Self {
+            heading: Some(req.t("if-it-passes")),
+            notes: (departures.chain(what_is_left(req, group, actions))).collect(),
+            ..Self::listing(req, group.address(), actions)
+        }
+    }
+
+    fn listing(req: &'a RequestContext, group: &str, actions: &[Action]) -> Self {
+        let statement = actions.is_empty().then(|| Effect {
+            summary: req.t("is-a-statement"),
+            ..Effect::default()
+        });
+        let actions = actions.iter().map(|one| Effect::new(req, group, one));
+        Self {
+            req,
+            heading: None,
+            actions: actions.chain(statement).collect(),
+            notes: Vec::new(),
+            folds_addresses: false,
+        }
+    }
+
+    pub(super) fn fold_addresses(&mut self) {
+        self.folds_addresses = true;
+        let nested = self.actions.iter_mut().flat_map(|one| &mut one.proposes);
+        nested.for_each(|(_, effects)| effects.fold_addresses());
+    }
+}
+
+impl<'a> Effect<'a> {
+    fn new(req: &'a RequestContext, group: &str, action: &Action) -> Self {
+        let (model, words) = (&req.model, req.words.within(group));
+        let mut effect = Self::payment(req, group, action).unwrap_or_else(|| Self {
+            summary: words.action(action),
+            ..Self::default()
+        });
+        match action {
+            Action::AmendCharter { version, charter } => {
+                let about = model.group(group).map(|group| &group.state.about);
+                let before = about.and_then(|about| about.charter_of(*version));
+                effect.changes = before.map(|old| Changes::of_charter(&req.words, old, charter));
+                effect.rules = Some(Rules(req.words.explain(charter, None)));
+            }
+            Action::ProposeUpstream { group, proposal } => {
+                let effects = Effects::listing(req, group, &proposal.actions);
+                effect.proposes = Some((Description::quoted(req, &proposal.text), effects));
+            }
+            Action::FoundSubgroup(subgroup) => {
+                let seats = subgroup.seats.iter();
+                effect.details = seats.map(|seat| words.new_seat(seat).into()).collect();
+                effect.rules = Some(Rules(req.words.explain(&subgroup.charter, None)));
+            }
+            Action::AdoptDocument(document) => {
+                let answers = document.answers.iter();
+                effect.details = answers.map(|one| words.answer(one).into()).collect();
+            }
+            Action::Veto {
+                group, proposal, ..
+            } => {
+                let link = |group| Some(req.proposal_link(group, group.proposal(*proposal)?));
+                effect.details.extend(model.group(group).and_then(link));
+            }
+            _ => {}
+        }
+        effect
+    }
+
+    /// Describes a payment. Anybody can give a group any name, so only a payee that has a seat in
+    /// the paying group is shown without its address.
+    fn payment(req: &RequestContext, group: &str, action: &Action) -> Option<Self> {
+        let Action::Spend { to, amount, cycle } = action else {
+            return None;
+        };
+        let (words, group) = (&req.words, req.model.group(group)?);
+        let coins = words.list(amount.iter().map(|coin| words.money(coin)));
+        let seat = group.state.seats.of(to);
+        let (key, name) = match (seat, req.model.group(to)) {
+            (Some(seat), _) => ("pay-member", req.member_name(group, seat.seat)),
+            (None, Some(payee)) => ("pay-group", words.quoted(payee.name())),
+            (None, None) => ("pay-outside", String::new()),
+        };
+        let payment = say!(words, key, coins = coins, name = name);
+        Some(Self {
+            summary: match cycle {
+                Some(cycle) => say!(words, "pay-from-round", payment = payment, cycle = cycle),
+                None => payment,
+            },
+            address: seat.is_none().then(|| words.foreign(to)),
+            ..Self::default()
+        })
+    }
+}
+
+fn warning(text: String) -> Text {
+    Text::from(text).styled("warning")
+}
+
+/// A recovery proposal counts as executed when its notice period begins. Warns while the new wallet is still waiting
+/// for the seat.
+fn pending_recoveries(req: &RequestContext, group: &Group, actions: &[Action]) -> Vec<Text> {
+    let notes = actions.iter().filter_map(|action| {
+        let (Action::RecoverSeat { seat, wallet }
+        | Action::SettleRecovery {
+            seat,
+            wallet: Some(wallet),
+        }) = action
+        else {
+            return None;
+        };
+        let recovery = group.state.seats.keys(*seat)?.recovery.as_ref()?;
+        (recovery.wallet.key().eq_ignore_ascii_case(wallet.key())).then(|| {
+            [
+                warning(req.t("recovery-not-in-effect")),
+                req.words.recovery(recovery).into(),
+                req.seat_link(group, *seat),
+            ]
+        })
+    });
+    notes.flatten().collect()
+}
+
+/// Sums what the actions would spend, by denomination and cycle. `None` as the cycle means the common fund.
+pub(super) fn spending<'a>(
+    actions: impl IntoIterator<Item = &'a Action>,
+) -> BTreeMap<(&'a str, Option<u32>), Uint256> {
+    let mut sums = BTreeMap::<_, Uint256>::new();
+    // A pledge uses coins that are already staked in another group.
+    for action in actions
+        .into_iter()
+        .filter(|action| !matches!(action, Action::Pledge { .. }))
+    {
+        for coin in action.coins() {
+            let sum = sums
+                .entry((coin.denom.as_str(), action.cycle()))
+                .or_default();
+            *sum = sum.saturating_add(coin.amount);
+        }
+    }
+    sums
+}
+
+/// Says, for each fund that the actions spend from, what would be left.
+fn what_is_left(req: &RequestContext, group: &Group, actions: &[Action]) -> Vec<Text> {
+    let words = &req.words;
+    let is_elsewhere = req
+        .group()
+        .is_ok_and(|here| here.address() != group.address());
+    let (treasury, mut notes) = (&group.state.treasury, Vec::new());
+    let others = group.proposals().filter(|one| {
+        let is_pending = one.view.outcome == Outcome::Passed && !one.view.status.is_final();
+        is_pending && !std::ptr::eq(one.content.actions.as_slice(), actions)
+    });
+    let promised = spending(others.flat_map(|one| &one.content.actions));
+    for ((denom, cycle), amount) in spending(actions) {
+        let (source, has) = match cycle {
+            None if is_elsewhere => (words.foreign(group.name()), group.common_fund(denom)),
+            None => (say!(words, "the-common-fund"), group.common_fund(denom)),
+            Some(cycle) => {
+                let pool = treasury
+                    .cycles
+                    .iter()
+                    .find(|one| one.cycle == cycle && one.pool.denom == denom && !one.ended);
+                (
+                    say!(words, "the-pool", cycle = cycle),
+                    pool.map(|one| one.pool.amount).unwrap_or_default(),
+                )
+            }
+        };
+        let coins = |amount| words.money(&Coin::new(amount, denom));
+        let promised = promised.get(&(denom, cycle)).copied().unwrap_or_default();
+        notes.push(match has.checked_sub(amount) {
+            Ok(left) if left < promised => warning(say!(
+                words,
+                "would-crowd-out",
+                source = source,
+                has = coins(has),
+                promised = coins(promised),
+                needed = coins(amount)
+            )),
+            Ok(left) => Text::from(say!(
+                words,
+                "would-leave",
+                source = source,
+                has = coins(has),
+                left = coins(left)
+            )),
+            Err(_) => warning(say!(
+                words,
+                "would-overdraw",
+                source = source,
+                has = coins(has),
+                needed = coins(amount)
+            )),
+        });
+    }
+    notes
+}

@@ -1,0 +1,44 @@
+//! A proposal that hasn't been opened yet, with the procedure that would decide it.
+
+use askama::Template;
+use folkmoot_api::action::{Action, Bill};
+use folkmoot_api::msg::ProposalSpec;
+use folkmoot_journal::Group;
+
+use super::charter::seated;
+use super::description::Description;
+use super::effects::Effects;
+use crate::request::RequestContext;
+
+#[derive(Template)]
+#[template(path = "components/preview.html")]
+pub(crate) struct Preview<'a> {
+    req: &'a RequestContext,
+    title: String,
+    description: Description,
+    effects: Effects<'a>,
+    requirements: Vec<String>,
+}
+
+impl askama::filters::HtmlSafe for Preview<'_> {}
+
+impl<'a> Preview<'a> {
+    pub(crate) fn new(req: &'a RequestContext, group: &Group, spec: &ProposalSpec) -> Self {
+        let (charter, first) = (&group.state.about.charter.charter, spec.actions.first());
+        let procedure = || {
+            let bill = Bill::of(&spec.actions).ok()?;
+            let (place, one) = charter.procedure_for(first.and_then(Action::kind), &bill)?;
+            Some((req.words.procedure(place + 1, one, Some(seated(group)))).lines)
+        };
+        Self {
+            req,
+            title: req.words.foreign(&spec.title),
+            description: Description::quoted(req, &spec.text),
+            effects: Effects::proposed(req, group, &spec.actions),
+            requirements: match first {
+                Some(Action::Rescind { .. }) => vec![req.t("execution-rescind")],
+                _ => procedure().unwrap_or_default(),
+            },
+        }
+    }
+}

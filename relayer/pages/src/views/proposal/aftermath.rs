@@ -1,0 +1,66 @@
+//! What follows a vote: waiting periods, reviews, objections and amendments.
+
+use askama::Template;
+use folkmoot_api::charter::LaterStage;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_words::say;
+
+use super::tables;
+use crate::request::RequestContext;
+use crate::ui::{Page, Table};
+use crate::views::diff::{self, Version};
+use crate::views::house::Review;
+
+#[derive(Template)]
+#[template(path = "screens/aftermath.html")]
+pub(super) struct Aftermath<'a> {
+    req: &'a RequestContext,
+    stages: Vec<Stage>,
+    objections: Table,
+    versions: Vec<Version>,
+}
+
+/// A waiting period or a review.
+struct Stage {
+    summary: String,
+    /// The exact rule of a review, which has the oversight group's address.
+    rule: Option<String>,
+    /// The review, once it has begun.
+    review: Option<Review>,
+}
+
+impl askama::filters::HtmlSafe for Aftermath<'_> {}
+
+impl<'a> Aftermath<'a> {
+    pub(super) fn of(page: &mut Page<'a>, group: &Group, proposal: &Proposal) -> Self {
+        let (req, words, view) = (page.req, &page.req.words, &proposal.view);
+        let stages = view.stages.iter().map(|stage| match &stage.stage {
+            LaterStage::Delay { duration } => {
+                let time = words.time(*duration);
+                Stage {
+                    summary: say!(words, "stage-delay", time = time),
+                    rule: None,
+                    review: None,
+                }
+            }
+            LaterStage::Refer(refer) => {
+                let review = req.model.group(&refer.house).and_then(|house| {
+                    let notice = house.notice(group.address(), view.proposal)?;
+                    Some(Review::new(req, house, notice))
+                });
+                let name = req.group_link(&refer.house).text;
+                Stage {
+                    summary: say!(words, "reviewed-by", group = name),
+                    rule: Some(words.refer(refer).join(" ")),
+                    review,
+                }
+            }
+        });
+        Self {
+            req,
+            stages: stages.collect(),
+            objections: tables::objections(page, group, proposal),
+            versions: diff::versions(words, group, proposal),
+        }
+    }
+}

@@ -1,0 +1,61 @@
+//! Comments under a proposal: replies, formatting, mentions and search.
+
+use super::{Browser, Club, between};
+
+#[tokio::test]
+async fn a_reply_appears_under_its_comment_and_a_form_that_is_sent_twice_posts_once() {
+    let club = Club::open().await;
+    let (mut eve, mut fay) = (club.member("Eve").await, club.member("Fay").await);
+    let proposal = club.at("proposals/1");
+    for text in ["Is it **dry**? <i>", "Is it **dry**? <i>", "Something else"] {
+        eve.open(&proposal)
+            .await
+            .send("post", &[("words", text)])
+            .await;
+    }
+    assert_eq!(
+        eve.html
+            .matches("Is it <strong>dry</strong>? &#60;i&#62;")
+            .count(),
+        1,
+        "{}",
+        eve.html
+    );
+
+    let reply = [("words", "See https://example.org/tent"), ("reply-to", "1")];
+    fay.open(&proposal).await.send("post", &reply).await;
+    let replies = between(&fay.html, "id=\"comment-1\"", "id=\"comment-2\"");
+    assert!(
+        replies.contains("href=\"https://example.org/tent\""),
+        "{replies}"
+    );
+}
+
+#[tokio::test]
+async fn only_signed_in_members_find_comments() {
+    let club = Club::open().await;
+    let mut eve = club.member("Eve").await;
+    eve.open(&club.at("proposals/1")).await;
+    eve.send("post", &[("words", "The café has one")]).await;
+    eve.open("/search?search=CAF%C3%89")
+        .await
+        .shows(200, "The café has one");
+    eve.open("/search?search=tent")
+        .await
+        .shows(200, "&#62;Tent")
+        .lacks("café");
+    eve.open(&club.at("talk"))
+        .await
+        .shows(200, "The café has one");
+
+    let unproven = Browser::of(&club.relay, "Fay").await;
+    for mut visitor in [unproven, club.member("Mallory").await] {
+        for page in [
+            "/search?search=caf".to_owned(),
+            club.at("proposals/1"),
+            "/".to_owned(),
+        ] {
+            visitor.open(&page).await.shows(200, "").lacks("has one");
+        }
+    }
+}

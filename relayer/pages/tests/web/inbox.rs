@@ -1,0 +1,98 @@
+//! The home page, mail and feeds show the same inbox.
+
+use harness::builders::ethereum;
+
+use super::{Browser, Club, between};
+
+/// Eve opens a poll, and mentions Fay in a comment.
+async fn address_fay(club: &Club) {
+    let mut eve = club.member("Eve").await;
+    let poll = [
+        ("poll-question", "Where to?"),
+        ("choices", "Lake\nHills"),
+        ("period", "2"),
+    ];
+    eve.open(&club.at("polls")).await.send("poll", &poll).await;
+    eve.open(&club.at("proposals/1")).await;
+    eve.send("post", &[("words", "@Fay has a secret")])
+        .await
+        .shows(200, "mention");
+}
+
+#[tokio::test]
+async fn home_lists_polls_and_mentions_until_they_are_answered() {
+    let club = Club::open().await;
+    address_fay(&club).await;
+    club.member("Bea")
+        .await
+        .open("/")
+        .await
+        .shows(200, "Where to?")
+        .lacks("secret");
+    let mut fay = club.member("Fay").await;
+    fay.open("/")
+        .await
+        .shows(200, "2 things need you")
+        .shows(200, "has a secret");
+
+    fay.open(&club.at("polls/1"))
+        .await
+        .send("answer", &[("poll-answer", "0")])
+        .await;
+    fay.open(&club.at("proposals/1"))
+        .await
+        .send("post", &[("words", "I do")])
+        .await;
+    fay.open("/")
+        .await
+        .shows(200, "One thing needs you")
+        .lacks("Where to?")
+        .lacks("secret");
+}
+
+#[tokio::test]
+async fn mail_reports_each_item_once_and_never_quotes_a_comment() {
+    let club = Club::open().await;
+    club.subscribe("Fay", "fay@example.org").await;
+    club.mail().await;
+    address_fay(&club).await;
+    let [mail] = club.mail().await.try_into().unwrap();
+    for expected in [
+        "Answer a poll: Where to?",
+        "/polls/1",
+        "Eve commented on",
+        "#comment-2",
+    ] {
+        assert!(mail.contains(expected), "{expected}: {mail}");
+    }
+    assert!(!mail.contains("secret"), "{mail}");
+    assert_eq!(club.mail().await, [""; 0]);
+}
+
+#[tokio::test]
+async fn only_a_members_private_feed_has_their_polls_and_comments() {
+    let club = Club::open().await;
+    address_fay(&club).await;
+    let mut fay = club.member("Fay").await;
+    fay.open("/notifications").await.send("calendar", &[]).await;
+    let token = |label| between(fay.html.split_once(label).unwrap().1, "/members/", "/").to_owned();
+    let feed = |token: String| format!("/members/{token}/feed.atom");
+    let [private, calendar] = ["<dt>Your feed", "<dt>Calendar"].map(token).map(feed);
+
+    let mut reader = Browser::of(&club.relay, "a feed reader").await;
+    reader
+        .open(&private)
+        .await
+        .shows(200, "Where to?")
+        .shows(200, "Eve commented on")
+        .shows(200, "is open until");
+    reader
+        .open(&feed(ethereum("Fay").address()))
+        .await
+        .shows(200, "is open until")
+        .lacks("Where to?")
+        .lacks("commented");
+    reader.open(&calendar).await.lacks("Where to?");
+    fay.send("calendar", &[]).await;
+    reader.open(&private).await.lacks("Where to?");
+}

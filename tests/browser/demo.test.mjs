@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { audit, auditSent, weigh } from './lib/audit.mjs';
 import { browser, Person, VOTE, watched } from './lib/person.mjs';
-import { PHONE, onScreen } from './lib/screen.mjs';
+import { PHONE, onScreen, visibleCodes } from './lib/screen.mjs';
 import { demo } from './lib/site.mjs';
 
 const site = await demo('joint-venture');
@@ -38,7 +38,7 @@ async function firstVote(person, title, inspect) {
   for (const locator of [page.locator('.effects .lead'), yes, button]) await onScreen(locator);
   await person.clicks(yes);
   await person.clicks(button);
-  await person.sees(/Your vote: yes|Your vote is counted|Counting your vote/);
+  await person.sees(/You voted yes|Your vote is counted|Counting your vote/);
   return person.steps;
 }
 
@@ -51,6 +51,8 @@ for (const [who, title, options] of [
     const network = await person.page.getByRole('link', { name: 'Valley Co-op Network' }).getAttribute('href');
     const steps = await firstVote(person, title, async (name) => {
       await person.page.waitForLoadState();
+      const outsidePayees = await person.page.locator('main:has(#form-vote) .effects .code').allInnerTexts();
+      assert.deepEqual(await visibleCodes(person.page), outsidePayees, name);
       const { first, later } = await weigh(person.page, name, name !== 'landing');
       t.diagnostic(`${name}: ${later} bytes, or ${first} as a first visit`);
     });
@@ -58,7 +60,7 @@ for (const [who, title, options] of [
     assert.ok(steps <= 4, `${steps} steps`);
     const isPaid = async () => {
       const rows = await (await person.context.request.get(`${network}/proposals?table=proposals&format=csv`)).text();
-      return rows.split('\n').some((row) => row.includes(title) && row.includes('done'));
+      return rows.split('\n').some((row) => row.includes(title) && row.includes('executed'));
     };
     for (let tries = 0; !(await isPaid()); tries += 1) {
       assert.ok(tries < 200, `the network has not paid:\n${await person.text()}`);
@@ -84,4 +86,18 @@ test('the landing page and each step of creating a group are accessible', async 
   await auditSent(person, 'new-group-summary');
   await person.press('Create group', 'Propose the purpose');
   assert.equal(await person.page.locator('[name=document]').inputValue(), 'Fresh food for all');
+});
+
+test('a member is found by searching a long list, and stays chosen', async () => {
+  const person = await visitor();
+  await person.press('Try the demo', 'Riverside Food Co-op');
+  await person.open(`${person.group}/propose/representative`);
+  const [search, names] = [person.page.locator('.picker [type=search]'), person.page.locator('.picker label:visible')];
+  const shown = async () => (await names.allInnerTexts()).map((name) => name.trim());
+  await search.fill('PRÍYA');
+  assert.deepEqual(await shown(), ['Priya Nair']);
+  await names.click();
+  await search.fill('ortega');
+  assert.deepEqual((await shown()).sort(), ['Luis Ortega', 'Priya Nair']);
+  await audit(person, { picker: person.path, rule: `${person.group}/propose/rule`, logo: `${person.group}/logo` });
 });

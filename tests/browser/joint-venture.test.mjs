@@ -40,7 +40,7 @@ test('a Cosmos, an Ethereum and a passkey member decide with a club of fifty, an
   const [small, large] = [`${joe.group}/proposals/3`, `${bob.group}/proposals/2`];
 
   await sam.finds(small, 'Meat and bread');
-  await sam.sees('Pay €420.50 to this outside account', caterer.address, '€79.50 would be left', 'This is a decision of Barbecue Committee');
+  await sam.sees('Pay €420.50 to an outside account', caterer.address, '€79.50 would be left', 'This is a decision of Barbecue Committee');
   await bob.open(small);
   await bob.votes('no', { reason: 'I would rather swim' });
   await sam.sees('no: 1', 'needs Yes from 3 more members');

@@ -69,6 +69,9 @@ test('each trouble with a wallet has its sentence, and nothing is lost', async (
   await eve.sends();
   await eve.press('Eve (3)', 'Confirm with the new passkey', 'Review and sign');
   await eve.signs('Sign with my passkey');
+  await eve.open(`${group}/propose/statement`);
+  await eve.proposes({ title: 'I can still vote with my wallet' });
+  await eve.votes('yes');
 
   // a phone without the wallet hands over to the device that has it
   const leo = await guest(await cosmos('Leo'));
@@ -171,7 +174,7 @@ test('an office goes round, and a round is shared', async () => {
   await ann.open(`${group}/propose`);
   await ann.press(/^Pay an invoice$/);
   await ann.fill({ to: ann.wallet.address, amount: '5', 'payee-name': 'The card shop' });
-  await ann.press('Share as a draft');
+  await ann.press('Save as a shared draft');
   await ann.sees('Payee: The card shop', 'Invoice number');
   await audit(ann, { draft: ann.path, 'mail-confirm': '/mail/any/confirm', 'mail-stop': '/mail/any/stop' });
 });

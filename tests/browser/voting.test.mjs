@@ -33,8 +33,8 @@ test('a vote from a link takes two taps and one prompt, all on the first screen'
   for (const name of ['no', 'abstain']) await onScreen(pat.page.locator(`label:has([value=${name}])`));
   await pat.taps(pat.page.locator('label:has([value=yes])'));
   await pat.taps(pat.page.locator('button').filter({ hasText: VOTE }));
-  await pat.sees('Your vote: yes.', 'yes: 1');
-  await onScreen(pat.page.getByText('Your vote: yes.'));
+  await pat.sees('You voted yes.', 'yes: 1');
+  await onScreen(pat.page.getByText('You voted yes.'));
 
   const cost = { taps: pat.steps - steps, prompts: pat.wallet.prompts - prompts, pages: [...visited] };
   t.diagnostic(`${cost.taps} taps and ${cost.prompts} prompt`);
@@ -59,7 +59,7 @@ test('a cancelled prompt or a lost connection sends nothing, and the member can 
   await joe.sees('0 of 3 voted');
 
   await pat.press(VOTE);
-  await pat.sees('Your vote: no.', 'We should sell it', '1 of 3 voted');
+  await pat.sees('You voted no.', 'We should sell it', '1 of 3 voted');
 });
 
 test('a vote on a proposal that has just closed is explained, and asks for no passkey', async () => {

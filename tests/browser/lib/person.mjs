@@ -193,7 +193,7 @@ export class Person {
     await this.press(VOTE);
     // A passkey signs in place. A wallet signs on a page of its own.
     if (this.wallet.sign) await this.signs();
-    else await this.sees(`Your vote: ${choice}.`, 'See my receipt');
+    else await this.sees(`You voted ${choice}.`, 'See my receipt');
   }
 
   /** On the proposal that their home page asks them about. */

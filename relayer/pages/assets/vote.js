@@ -1,13 +1,16 @@
 // Casts a vote without leaving the proposal. It walks through the same pages as a browser without JavaScript: the vote form,
 // the sign page and the receipt. Anything other than one passkey prompt continues on those pages.
-import passkey from './passkey.js';
 
 const POLL_MILLISECONDS = 1_000;
 /** After this many polls, the receipt page takes over the waiting. */
 const MAX_POLLS = 20;
 
 const form = /** @type {HTMLFormElement} */ (document.getElementById('form-vote'));
-const status = /** @type {HTMLElement} */ (form.querySelector('[role=status]'));
+const statusLine = /** @type {HTMLElement} */ (form.querySelector('[role=status]'));
+
+/** Most visits are for reading, so the passkey code is loaded only once the member has made a choice. */
+const loadPasskey = () => import('./passkey.js').then((module) => module.default, () => undefined);
+form.addEventListener('change', loadPasskey, { once: true });
 
 /** @typedef {{ url: URL, ok: boolean, html: Document }} Page */
 
@@ -42,7 +45,8 @@ async function sign(page) {
   /** @type {Array<() => Promise<Record<string, string>>>} */
   const prompts = [];
   if (setup?.wallets.every((/** @type {object} */ wallet) => 'passkey' in wallet)) {
-    passkey(setup, (/** @type {string} */ _key, /** @type {string} */ _name, /** @type {typeof prompts[0]} */ prompt) => prompts.push(prompt));
+    const passkey = await loadPasskey();
+    passkey?.(setup, (/** @type {string} */ _key, /** @type {string} */ _name, /** @type {typeof prompts[0]} */ prompt) => prompts.push(prompt));
   }
   if (prompts.length === 0) return page;
   const signature = await prompts[0]().catch(({ message }) => {
@@ -72,15 +76,15 @@ async function vote() {
 
 let isSending = false;
 // The back button can restore this page as it was left.
-addEventListener('pageshow', () => (status.textContent = ''));
+addEventListener('pageshow', () => (statusLine.textContent = ''));
 form.addEventListener('submit', async (event) => {
   if (event.submitter?.getAttribute('value') === 'transact') return;
   event.preventDefault();
   if (isSending) return;
   isSending = true;
-  Object.assign(status, { className: 'muted', textContent: form.dataset.sending });
+  Object.assign(statusLine, { className: 'muted', textContent: form.dataset.sending });
   await vote().catch((error) => {
-    Object.assign(status, { className: 'warning', textContent: error instanceof Notice ? error.message : form.dataset.failed });
+    Object.assign(statusLine, { className: 'warning', textContent: error instanceof Notice ? error.message : form.dataset.failed });
   });
   isSending = false;
 });

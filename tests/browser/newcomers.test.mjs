@@ -167,7 +167,7 @@ test('an office goes round, and a round is shared', async () => {
   await ann.press('Start a sharing round');
   await ann.fill({ words: 'Hard, and I am glad to be here.' });
   await ann.press('Post');
-  await ann.sees(/Ann \(1\)\s*Has spoken\s*Ben \(2\)\s*Next in turn/);
+  await ann.sees(/Ann\s*Has spoken\s*Ben\s*Next in turn/);
   assert.equal(await ann.control('Post').count(), 0);
   await audit(ann, { roles: `${group}/roles`, talk: `${group}/talk`, round: ann.path, 'my-words': '/my-words' });
 

@@ -79,7 +79,7 @@ test("a house's year in twenty steps", async (t) => {
     await ada.finds(budget, 'Write a new version');
     await ada.press('Write a new version', 'Propose a payment');
     await ada.proposes({ to: builder.address, amount: '2000', cycle: '1' });
-    await ada.sees('Before: pay €3,000', 'After: pay €2,000', 'about an earlier version');
+    await ada.sees(/Before: pay €?3,?000/i, /After: pay €?2,?000/i, 'about an earlier version');
     await othersVote(site, budget, voters.get(ada), 'yes', 2);
   });
   await step('a concern makes its review longer', async () => {

@@ -46,6 +46,7 @@ async function check(page, name, language) {
 /**
  * Checks the compressed size of the open page, and returns it in bytes: `first` with everything that it uses, and `later`
  * without what came from the browser's cache. `isLater` says that this browser has seen another page of the site.
+ * A debug build serves an edited asset uncompressed and uncached, so rebuild after editing one.
  */
 export async function weigh(page, name, isLater) {
   const bytes = await page.evaluate(async () => {

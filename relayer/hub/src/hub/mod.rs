@@ -52,17 +52,14 @@ pub enum OpenError {
 }
 
 impl OpenError {
-    /// Returns true if a database is unreachable, so that a later attempt may succeed.
+    /// Returns true if a database is unreachable, locked or still starting, so that a later attempt may succeed.
     pub fn is_retry(&self) -> bool {
         let (Self::Database(DatabaseError::Sql(error))
         | Self::Journal(JournalError::Database(error))) = self
         else {
             return false;
         };
-        let is_gone =
-            |error: &sqlx::Error| matches!(error, sqlx::Error::Io(_) | sqlx::Error::PoolTimedOut);
-        matches!(error, sqlx::Error::Migrate(error) if matches!(&**error, sqlx::migrate::MigrateError::Execute(error) if is_gone(error)))
-            || is_gone(error)
+        folkmoot_database::is_transient(error)
     }
 }
 
@@ -197,4 +194,22 @@ fn http_client(authorities: &[u8]) -> reqwest::Result<reqwest::Client> {
         .into_iter()
         .fold(builder, reqwest::ClientBuilder::add_root_certificate)
         .build()
+}
+
+#[cfg(test)]
+mod tests {
+    use sqlx::migrate::MigrateError;
+
+    use super::*;
+
+    #[test]
+    fn a_connection_that_is_lost_during_a_migration_is_waited_for() {
+        let failed = |error| {
+            let error = sqlx::Error::Migrate(Box::new(error));
+            OpenError::Database(DatabaseError::Sql(error))
+        };
+        let lost = sqlx::Error::Io(std::io::ErrorKind::ConnectionReset.into());
+        assert!(failed(MigrateError::ExecuteMigration(lost, 2)).is_retry());
+        assert!(!failed(MigrateError::VersionMissing(99)).is_retry());
+    }
 }

@@ -56,6 +56,8 @@ const ASSETS: &[Asset] = &[
     asset!("live.js", SCRIPT),
     asset!("vote.js", SCRIPT),
     asset!("picker.js", SCRIPT),
+    asset!("copy.js", SCRIPT),
+    asset!("typed-text.js", SCRIPT),
     asset!("zone.js", SCRIPT),
     asset!("wallets.js", SCRIPT),
     asset!("challenge.js", SCRIPT),

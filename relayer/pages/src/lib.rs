@@ -16,6 +16,7 @@ mod host;
 mod intake;
 mod notifications;
 mod paths;
+mod query;
 mod request;
 mod restores;
 mod sessions;

@@ -15,6 +15,11 @@ pub(crate) fn proposal(group: &str, proposal: ProposalId) -> String {
     format!("/groups/{group}/proposals/{proposal}")
 }
 
+/// Returns the link of a document that has no address of its own, because it is the text of its proposal.
+pub(crate) fn documents(origin: &str, group: &str) -> String {
+    format!("{origin}/groups/{group}#documents")
+}
+
 pub(crate) fn seat(group: &str, seat: SeatId) -> String {
     format!("/groups/{group}/seats/{seat}")
 }

@@ -1,7 +1,6 @@
 //! The screens that list agreements and costs, with the forms for adding to them.
 
 use askama::Template;
-use folkmoot_chain::folded;
 use folkmoot_commons::{
     Aggregate, AidRequest, Caller, Fact, Head, InvestmentProposal, Kind, Labour, MAX_LIST,
     MAX_NAME, Payment, Permission, Share, Status, Uuid,
@@ -12,6 +11,7 @@ use folkmoot_words::say;
 use super::context::{FormCommand, MAX_LISTED, PageContext, path};
 use super::fields::amount;
 use crate::notifications::{CalendarEvent, EventStatus, calendar_of};
+use crate::query::Query;
 use crate::request::RequestContext;
 use crate::ui::{Avatar, Control, EmptyState, Form, Icon, Link, Pager, ProposalCard, Text};
 
@@ -84,9 +84,9 @@ pub(super) fn export(ctx: &mut PageContext<'_>, id: &'static str, all: &[Aggrega
 pub(super) fn of_kind(ctx: &mut PageContext<'_>, name: &str, kind: Kind) {
     ctx.section(name);
     let (req, mut all) = (ctx.req, ctx.newest(Filter::Kind(kind, None)));
-    let sought = folded(req.query_param("search"));
+    let sought = Query::new(req.query_param("search"));
     let is_searchable = !all.is_empty();
-    all.retain(|one| folded(&one.head.title).contains(&sought));
+    all.retain(|one| sought.matches(&[&one.head.title]));
     export(ctx, "dealings", &all);
     let (shown, pager) = ctx.page.paginate("dealings", all);
     let cards = shown.iter().map(|one| {

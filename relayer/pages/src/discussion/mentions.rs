@@ -5,7 +5,6 @@
 use std::collections::HashSet;
 
 use folkmoot_api::msg::{Origin, SeatView};
-use folkmoot_chain::folded;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{SeatId, Seconds};
 
@@ -14,6 +13,7 @@ use super::store::Post;
 use super::thread::parent_of;
 use crate::error::Refusal;
 use crate::paths;
+use crate::query::Query;
 use crate::request::RequestContext;
 use crate::ui::{Avatar, Link, ProposalCard, Prose};
 
@@ -71,14 +71,14 @@ pub(super) async fn latest(
     Ok(latest.take(MAX_LATEST).map(|one| one.card(req)).collect())
 }
 
-/// Returns the comments that contain `sought`, which is [`folded`].
+/// Returns the comments that match a search, newest first.
 pub(crate) async fn matching<'g>(
     req: &RequestContext,
     group: &'g Group,
-    sought: &str,
+    sought: &Query,
 ) -> Result<Vec<Found<'g>>, Refusal> {
     let mut posts = req.site.db.comments(group, 0, MAX_SEARCHED).await?;
-    posts.retain(|post| folded(&post.text).contains(sought));
+    posts.retain(|post| sought.matches(&[&post.text]));
     Ok(with_proposals(group, posts))
 }
 

@@ -324,6 +324,13 @@ impl Database {
         )
     }
 
+    /// Does nothing if the post has been erased.
+    pub(super) async fn set_details(&self, id: i64, details: &str) -> Result<(), Refusal> {
+        let update = sqlx::query("UPDATE posts SET details = $2 WHERE id = $1 AND text != ''");
+        update.bind(id).bind(details).execute(self.writer()).await?;
+        Ok(())
+    }
+
     /// Erases a post's text, and with it any file or poll answers. The row remains, so that nobody can speak twice in a
     /// round.
     pub(super) async fn erase(&self, id: i64) -> Result<(), Refusal> {

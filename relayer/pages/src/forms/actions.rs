@@ -212,6 +212,12 @@ fn document(form: &mut Form<'_>, group: &Group) -> Option<Action> {
             text.lines().map(answer).collect()
         })
     });
+    // A founder has already typed the purpose, and only has to confirm it.
+    if form.req.query_param("document-kind") == "purpose"
+        && !form.req.query_param("text").is_empty()
+    {
+        form.hide(&["document-kind", "uri", "hash", "answers"]);
+    }
     let kind = kind.unwrap_or(DocumentKind::Other(title.clone()?));
     Some(Action::AdoptDocument(Box::new(DocumentSpec {
         kind,
@@ -231,11 +237,7 @@ fn uri_and_hash(form: &mut Form<'_>, group: &Group) -> Option<(String, HexBinary
     ) {
         (Some(uri), Some(hash)) => Some((uri, hash)),
         (None, None) if !text.is_empty() => {
-            let here = format!(
-                "{}{}#documents",
-                req.site.settings.origin,
-                crate::paths::group(group.address())
-            );
+            let here = crate::paths::documents(&req.site.settings.origin, group.address());
             Some((here, Sha256::digest(text).to_vec().into()))
         }
         (uri, _) => {

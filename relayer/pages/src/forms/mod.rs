@@ -201,6 +201,8 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
     }
     if kind == "rule" {
         form.preset("title", rule::title(form.req, group));
+    } else if kind == "admit" && !form.req.query_param("wallet").is_empty() {
+        form.preset("title", form.req.t("template-newcomer"));
     }
     let title = form.line("title", MAX_TITLE);
     let actions = match (

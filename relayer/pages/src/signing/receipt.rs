@@ -1,5 +1,6 @@
 //! The receipt page, which shows the status of a submitted ballot or order.
 
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::{Model, Step};
 use folkmoot_protocol::intake::{Receipt, ReceiptState};
 use folkmoot_rules::SeatId;
@@ -31,7 +32,16 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
         state,
         is_vote: receipt.proposal.is_some(),
         summary: match request.as_ref().map(|request| &request.kind) {
-            Some(SigningKind::Order { name, .. }) => Some(req.t(name)),
+            Some(SigningKind::Order { name, order, .. }) => Some(match order.act.as_ref() {
+                ExecuteMsg::Propose { proposal } if state == State::Counted => {
+                    say!(
+                        words,
+                        "receipt-proposed",
+                        title = words.quoted(&proposal.title)
+                    )
+                }
+                _ => req.t(name),
+            }),
             _ => vote(req, &model, &receipt),
         },
         problem: (state == State::Refused).then(|| {

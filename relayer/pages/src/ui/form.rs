@@ -381,6 +381,14 @@ impl Form<'_> {
         }
     }
 
+    /// Hides fields that have been added already.
+    pub(crate) fn hide(&mut self, names: &[&str]) {
+        let fields = self.fields.iter_mut();
+        for field in fields.filter(|field| names.contains(&field.name)) {
+            field.layout = Layout::Hidden;
+        }
+    }
+
     /// Shows the last field inside the message `sentence-{name}`, in place of its argument `value`.
     pub(crate) fn in_sentence(&mut self, name: &str) {
         let sentence = say!(self.req.words, format!("sentence-{name}"), value = "|");

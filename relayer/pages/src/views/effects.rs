@@ -5,12 +5,16 @@ use std::collections::BTreeMap;
 use askama::Template;
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::action::Action;
+use folkmoot_api::document::DocumentKind;
+use folkmoot_api::msg::SeatSpec;
+use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Outcome, Status};
 use folkmoot_words::say;
 
 use super::description::Description;
 use super::diff::Changes;
+use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::{Rules, Text};
 
@@ -33,6 +37,8 @@ struct Effect<'a> {
     summary: String,
     /// The address of a payee who has no seat in the paying group.
     address: Option<String>,
+    /// The full sentence, if the summary leaves out a key or a hash.
+    exact: Option<String>,
     changes: Option<Changes>,
     details: Vec<Text>,
     /// The proposal that this action makes in a joint group.
@@ -133,6 +139,21 @@ impl<'a> Effect<'a> {
             Action::AdoptDocument(document) => {
                 let answers = document.answers.iter();
                 effect.details = answers.map(|one| words.answer(one).into()).collect();
+                let is_here = document.uri == paths::documents(&req.site.settings.origin, group);
+                (effect.details).extend((!is_here).then(|| Text::uri(&document.uri)));
+                let (kind, title) = (
+                    words.document(&document.kind),
+                    words.quoted(&document.title),
+                );
+                effect.shorten(match document.kind {
+                    DocumentKind::Other(ref name) if *name == document.title => {
+                        say!(words, "adopt-document", title = title)
+                    }
+                    _ => say!(words, "adopt-document-as", title = title, kind = kind),
+                });
+            }
+            Action::AdmitSeat { seat } if is_ordinary(seat) => {
+                effect.shorten(say!(words, "admit-member", name = words.quoted(&seat.name)));
             }
             Action::Veto {
                 group, proposal, ..
@@ -143,6 +164,10 @@ impl<'a> Effect<'a> {
             _ => {}
         }
         effect
+    }
+
+    fn shorten(&mut self, summary: String) {
+        self.exact = Some(std::mem::replace(&mut self.summary, summary));
     }
 
     /// Describes a payment. Anybody can give a group any name, so only a payee that has a seat in
@@ -169,6 +194,12 @@ impl<'a> Effect<'a> {
             ..Self::default()
         })
     }
+}
+
+/// Whether a new seat is that of a voting member with one passkey and the usual weight.
+fn is_ordinary(seat: &SeatSpec) -> bool {
+    let has_one_passkey = matches!(&seat.holder, Holder::Keys { wallets, .. } if matches!(wallets[..], [Wallet::Passkey(_)]));
+    has_one_passkey && seat.standing.is_core() && seat.weight.is_none()
 }
 
 fn warning(text: String) -> Text {

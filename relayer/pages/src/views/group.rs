@@ -56,9 +56,13 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     let charter = &about.charter.charter;
     let usual = charter.procedures.last().and_then(|last| last.round());
     let feed = |key, file| req.nav_link(key, req.feed_url(&paths::below(group.address(), file)));
-    let documents = about.documents.iter().map(|one| Text {
-        text: words.foreign(&one.title),
-        ..Text::uri(&one.uri)
+    let here = paths::documents(&req.site.settings.origin, group.address());
+    let documents = about.documents.iter().map(|one| {
+        let href = match one.uri == here {
+            true => paths::proposal(group.address(), one.proposal),
+            false => Text::uri(&one.uri).href,
+        };
+        Text::link(words.foreign(&one.title), href)
     });
     page.screen(&Screen {
         req,

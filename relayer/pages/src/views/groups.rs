@@ -1,11 +1,11 @@
 //! The list of a site's groups.
 
 use askama::Template;
-use folkmoot_chain::folded;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use crate::paths;
+use crate::query::Query;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Chip, EmptyState, Icon, Link, Page, Pager, ProposalCard, Text, Tone};
 
@@ -21,9 +21,9 @@ struct Screen<'a> {
 /// Lists the visitor's own groups first.
 pub(crate) fn show(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "groups");
-    let sought = folded(req.query_param("search"));
+    let sought = Query::new(req.query_param("search"));
     let mut groups = by_name(req);
-    groups.retain(|group| folded(group.name()).contains(&sought));
+    groups.retain(|group| sought.matches(&[group.name()]));
     groups.sort_by_key(|group| req.seat_in(group).is_none());
     let (groups, pager) = page.paginate("groups", groups);
     export(&mut page);

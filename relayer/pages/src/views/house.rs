@@ -79,7 +79,11 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         avatar: Avatar::group(&req.group_link(&one.view.group).text),
         title: title(req, one),
         group: req.group_link(&one.view.group).text,
-        effects: reviewed(req, one).map(|(group, proposal)| Effects::of(req, group, proposal)),
+        effects: reviewed(req, one).map(|(group, proposal)| {
+            let mut effects = Effects::of(req, group, proposal);
+            effects.fold_addresses();
+            effects
+        }),
         review: Review::new(req, group, one),
     });
     let open: Vec<_> = open.collect();

@@ -4,11 +4,11 @@ use std::collections::HashMap;
 
 use askama::Template;
 use cosmwasm_std::{Coin, Uint256};
-use folkmoot_chain::folded;
 use folkmoot_journal::{Group, Movement};
 use folkmoot_words::say;
 
 use crate::paths;
+use crate::query::Query;
 use crate::request::RequestContext;
 use crate::ui::{Avatar, EmptyState, Icon, Page, Pager, StepChart, Text};
 
@@ -44,10 +44,13 @@ impl<'a> Ledger<'a> {
     pub(super) fn new(page: &mut Page<'a>, group: &'a Group) -> Self {
         let (req, words, history) = (page.req, &page.req.words, &group.history);
         export(page, group);
-        let sought = folded(req.query_param("search").trim());
+        let sought = Query::new(req.query_param("search"));
         // A group's whole history is searched, so names are looked up once, and amounts are formatted only for digits.
-        let (mut parties, has_digit) = (HashMap::new(), sought.contains(char::is_numeric));
-        let has = |text: &str| folded(text).contains(&sought);
+        let (mut parties, has_digit) = (
+            HashMap::new(),
+            req.query_param("search").contains(char::is_numeric),
+        );
+        let has = |text: &str| sought.matches(&[text]);
         let mut matches = |one: &'a Movement| {
             let is_party = || has(&party(req, group, &one.other).1) || has(&one.other);
             let proposal = one.proposal.and_then(|id| group.proposal(id));

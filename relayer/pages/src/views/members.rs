@@ -2,12 +2,12 @@
 
 use askama::Template;
 use folkmoot_api::msg::{LinkState, SeatView};
-use folkmoot_chain::folded;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use super::seats::standing;
 use crate::paths;
+use crate::query::Query;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Avatar, Chip, EmptyState, Icon, Link, Page, Pager, ProposalCard, Text, Tone};
 
@@ -26,12 +26,12 @@ struct Screen<'a> {
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
     let (group, mut page) = (req.group()?, Page::named(req, "seats"));
-    let (seats, sought) = (&group.state.seats, folded(req.query_param("search").trim()));
+    let (seats, sought) = (&group.state.seats, Query::new(req.query_param("search")));
     export(&mut page, group);
     let found = seats
         .all()
         .iter()
-        .filter(|seat| sought.is_empty() || folded(&seat.name).contains(&sought));
+        .filter(|seat| sought.matches(&[&seat.name]));
     let (current, former): (Vec<_>, Vec<_>) = found.partition(|seat| seat.left_at.is_none());
     let heading = say!(req.words, "count-members", count = current.len());
     let (current, pager) = page.paginate("seats", current);

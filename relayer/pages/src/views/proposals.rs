@@ -1,6 +1,7 @@
 //! The list of a group's proposals, with its filter.
 
 use askama::Template;
+use folkmoot_api::action::Action;
 use folkmoot_api::msg::TextView;
 use folkmoot_chain::folded;
 use folkmoot_journal::{Group, Proposal};
@@ -8,6 +9,7 @@ use folkmoot_rules::Status;
 
 use super::cards;
 use crate::paths;
+use crate::query::Query;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{EmptyState, Form, Icon, Page, Pager, ProposalCard, Table, Text};
 
@@ -34,7 +36,8 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         &["open", "unvoted", "passed", "failed", "joint"],
         |word| word,
     );
-    let sought = folded(&form.line("search", usize::MAX).unwrap_or_default());
+    let typed = form.line("search", usize::MAX).unwrap_or_default();
+    let (sought, phrase) = (Query::new(&typed), folded(&typed));
     page.check(&form);
     let own = req.seat_in(group).map(|seat| seat.seat);
     let is_wanted = |one: &&Proposal| match wanted {
@@ -58,7 +61,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     if !form.has_errors() {
         // Programs rely on the export to search titles only.
         let titled = found.iter().copied();
-        let titled = titled.filter(|one| folded(&one.view.title).contains(&sought));
+        let titled = titled.filter(|one| folded(&one.view.title).contains(&phrase));
         export(&mut page, "proposals", group, titled);
     }
     let (shown, pager) = page.paginate("proposals", found);
@@ -80,22 +83,28 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-/// Whether the title or description contains `sought`, which is [`folded`].
+/// Searches the title, the description, and the names of the members that the proposal admits.
 pub(super) fn matches(
     req: &RequestContext,
     group: &Group,
     proposal: &Proposal,
-    sought: &str,
+    sought: &Query,
 ) -> bool {
-    let is_in_text = || {
-        // Verifying a mirror's text would hash it, which is too slow for every proposal in a search.
-        let (_, original) = req
-            .model
-            .original(group, proposal)
-            .unwrap_or((group, proposal));
-        matches!(&original.content.text, TextView::Stored { text } if folded(text).contains(sought))
-    };
-    sought.is_empty() || folded(&proposal.view.title).contains(sought) || is_in_text()
+    if sought.is_empty() {
+        return true;
+    }
+    // Verifying a mirror's text would hash it, which is too slow for every proposal in a search.
+    let original = req.model.original(group, proposal);
+    let content = &original.map_or(proposal, |(_, original)| original).content;
+    let mut texts = vec![proposal.view.title.as_str()];
+    if let TextView::Stored { text } = &content.text {
+        texts.push(text);
+    }
+    texts.extend(content.actions.iter().filter_map(|action| match action {
+        Action::AdmitSeat { seat } => Some(seat.name.as_str()),
+        _ => None,
+    }));
+    sought.matches(&texts)
 }
 
 pub(super) fn export<'a>(

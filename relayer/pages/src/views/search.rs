@@ -1,10 +1,10 @@
 //! Searches the decisions and discussions of the visitor's groups.
 
 use askama::Template;
-use folkmoot_chain::folded;
 
 use super::{cards, proposals};
-use crate::discussion::mentions;
+use crate::discussion::{mentions, polls};
+use crate::query::Query;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{EmptyState, Icon, Page, Pager, ProposalCard};
 
@@ -19,8 +19,8 @@ struct Screen<'a> {
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "search");
-    let sought = folded(req.query_param("search").trim());
-    let (mut decisions, mut comments) = (Vec::new(), Vec::new());
+    let sought = Query::new(req.query_param("search"));
+    let (mut decisions, mut comments, mut polls) = (Vec::new(), Vec::new(), Vec::new());
     let seats = req.seats();
     for (group, _) in seats.iter().filter(|_| !sought.is_empty()) {
         let found = group
@@ -29,6 +29,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         decisions.extend(found.map(|one| (*group, one)));
         if req.signed_in().is_some() {
             comments.extend(mentions::matching(req, group, &sought).await?);
+            polls.extend(polls::matching(req, group, &sought).await?);
         }
     }
     decisions.sort_by_key(|(_, one)| std::cmp::Reverse(one.view.opened_at));
@@ -38,6 +39,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         .map(|(group, one)| cards::proposal_with_group(req, group, one));
     let (comments, comment_pages) = page.paginate("comments", comments);
     let comments = comments.iter().map(|one| one.card(req)).collect();
+    let (polls, poll_pages) = page.paginate("polls", polls);
     let mut sections = vec![
         (
             "decisions",
@@ -45,6 +47,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             decisions.collect::<Vec<_>>(),
             decision_pages,
         ),
+        ("polls", req.t("page-polls"), polls, poll_pages),
         ("comments", req.t("comments"), comments, comment_pages),
     ];
     sections.retain(|(_, _, found, _)| !found.is_empty());

@@ -22,6 +22,8 @@ struct Screen<'a> {
     purpose: Option<String>,
     /// The link that a newcomer sends to a member, who can then propose admitting them.
     request: Option<String>,
+    /// The proposal to admit the newcomer, once there is one.
+    admission: Option<Text>,
     /// Each invited group, and the state of its invitation.
     groups: Vec<(Avatar, String, Text)>,
     /// The link for newcomers, and its QR code.
@@ -43,6 +45,10 @@ pub(crate) fn invitations(req: &RequestContext) -> Reply {
     crate::signing::warn_if_unsynced(&mut page);
     let has_people = group.state.seats.held().any(|seat| seat.link.is_none());
     let newcomer = req.wallet.as_ref().filter(|_| own.is_none() && has_people);
+    let admission = newcomer.and_then(|wallet| {
+        let admits = |action: &Action| matches!(action, Action::AdmitSeat { seat } if seat.holder.keys().contains(&wallet.key()));
+        pending_proposal(req, group, admits)
+    });
     let request = newcomer.map(|wallet| {
         let form = req.propose_link(group, "admit", &[("wallet", wallet.key())]);
         format!("{origin}{}", form.href)
@@ -64,6 +70,7 @@ pub(crate) fn invitations(req: &RequestContext) -> Reply {
         groups: groups.collect(),
         invitation: request.is_none().then(|| (link.clone(), code())),
         request,
+        admission,
     });
     page.finish()
 }

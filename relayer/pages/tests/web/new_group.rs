@@ -56,7 +56,7 @@ async fn back_keeps_every_answer_and_the_site_inherits_nothing() {
     eve.open(&format!("/groups/{group}/propose/document?{form}"))
         .await
         .shows(200, "value=\"Fresh food for all\"")
-        .shows(200, "value=\"purpose\" selected");
+        .shows(200, "name=\"document-kind\" value=\"purpose\"");
 }
 
 #[tokio::test]

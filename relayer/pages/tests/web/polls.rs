@@ -193,3 +193,26 @@ async fn a_poll_that_is_sent_twice_opens_once_and_counts_only_current_members() 
         .await
         .shows(200, "“Lake” got the most answers");
 }
+
+#[tokio::test]
+async fn only_its_author_closes_a_poll_early_and_members_can_search_for_it() {
+    let club = Club::open().await;
+    let [mut eve, mut fay] = signed_in(&club, ["Eve", "Fay"]).await;
+    let fields = [
+        ("poll-question", "Which café?"),
+        ("choices", "Lake\nHills"),
+        ("period", "2"),
+    ];
+    let poll = eve.send("poll", &fields).await.path.clone();
+    answers(&mut fay, &poll, "1").await.lacks("close-poll");
+    fay.send("close-poll", &[])
+        .await
+        .shows(403, "Only the author");
+    eve.send("close-poll", &[])
+        .await
+        .shows(200, "“Hills” got the most answers");
+    answers(&mut fay, &poll, "0").await.shows(409, "has closed");
+    fay.open("/search?search=cafe+which")
+        .await
+        .shows(200, &poll);
+}

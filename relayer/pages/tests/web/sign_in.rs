@@ -200,3 +200,37 @@ async fn a_key_that_somebody_else_prepared_for_adding_is_shown_in_full() {
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open(&author.path).await.shows(200, &in_full);
 }
+
+#[tokio::test]
+async fn a_newcomer_sees_that_the_group_is_voting_on_them() {
+    let (club, key) = (Club::open().await, Passkey::of("Noor").key());
+    let mut noor = visitor(&club).await;
+    noor.cookies
+        .insert("folkmoot-wallet".to_owned(), key.clone());
+    noor.open(&club.at("invitations"))
+        .await
+        .shows(200, "Send this link");
+    let seat = SeatSpec {
+        holder: Holder::person(vec![Wallet::Passkey(key)]),
+        ..signer("Noor")
+    };
+    club.world
+        .propose(
+            "Ann",
+            &club.group,
+            "Welcome",
+            vec![Action::AdmitSeat { seat }],
+        )
+        .await;
+    club.settles().await;
+    noor.open(&club.at("invitations"))
+        .await
+        .shows(200, "has proposed adding you")
+        .lacks("Send this link");
+    noor.open(&club.at("proposals/2"))
+        .await
+        .shows(200, ">Add “Noor” as a voting member<");
+    noor.open(&club.at("proposals?search=noor"))
+        .await
+        .shows(200, "Welcome");
+}

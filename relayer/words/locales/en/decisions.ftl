@@ -119,7 +119,7 @@ discussion-members-only = Only this group's members can read its discussion.
 sign-in-to-read = Sign in to read it.
 comments = Comments
 search-everything = Search decisions and comments
-search-prompt = Search the titles, descriptions and comments in all your groups.
+search-prompt = Search the decisions, polls and comments in all your groups.
 search-nothing = Nothing matches your search.
 search-needs-group = Search covers your own groups. To search another group, open its decisions.
 
@@ -205,6 +205,11 @@ fault-rules-changed = The rules changed after you opened this form. Check them, 
 ## More about a proposal
 
 pay-from-round = { $payment }, from funding round { $cycle }
+admit-member = Add { $name } as a voting member
+adopt-document = Adopt the document { $title }
+adopt-document-as = Adopt { $title } as { $kind }
+verify-action = Verify the exact action
+receipt-proposed = You proposed { $title }. Proposing isn't voting, so remember to vote on it.
 verify-payee = Verify the payee's address
 groups-voted = How the groups voted
 count-groups = { $count ->
@@ -228,6 +233,9 @@ started-by = Started by { $name }, { $day }
 recent-comments = Recent comments
 no-recent-comments = Nobody has commented on a proposal in the last two weeks.
 no-comments = You haven't posted anything yet.
+close-poll = Close this poll early
+submit-close-poll = Close the poll now
+delete-comment = Delete
 poll-has-closed = closed
 poll-turnout = { $part } of { $all } answered
 problem-upload-signed-out = The file wasn't uploaded, because you aren't signed in as a member. Go back, sign in, and choose the file again.
@@ -245,6 +253,9 @@ col-private-feed = Your feed (Atom)
 
 next-steps = Next steps
 invitation-code = People can also scan this code.
+copy-link = Copy link
+link-copied = Copied
+admission-pending = A member has proposed adding you. You can take part once the group has voted yes.
 page-logo = Logo
 add-logo = Add a logo
 about-logo = Choose a square PNG, JPEG or WebP image of up to { $kilobytes } kB. The logo is public, and any member can change it.

@@ -119,7 +119,7 @@ discussion-members-only = Solo los miembros de este grupo pueden leer su debate.
 sign-in-to-read = Inicia sesión para leerlo.
 comments = Comentarios
 search-everything = Buscar decisiones y comentarios
-search-prompt = Busca en los títulos, descripciones y comentarios de todos tus grupos.
+search-prompt = Busca en las decisiones, encuestas y comentarios de todos tus grupos.
 search-nothing = No hay resultados.
 search-needs-group = La búsqueda abarca tus propios grupos. Para buscar en otro grupo, abre sus decisiones.
 
@@ -205,6 +205,11 @@ fault-rules-changed = Las reglas cambiaron después de que abrieras este formula
 ## More about a proposal
 
 pay-from-round = { $payment }, de la ronda de financiación { $cycle }
+admit-member = Añadir a { $name } como miembro con voto
+adopt-document = Adoptar el documento { $title }
+adopt-document-as = Adoptar { $title } como { $kind }
+verify-action = Verificar la acción exacta
+receipt-proposed = Has propuesto { $title }. Proponer no es votar, así que recuerda votar.
 verify-payee = Verificar la dirección del beneficiario
 groups-voted = Cómo votaron los grupos
 count-groups = { $count ->
@@ -228,6 +233,9 @@ started-by = Iniciado por { $name }, { $day }
 recent-comments = Comentarios recientes
 no-recent-comments = Nadie ha comentado una propuesta en las últimas dos semanas.
 no-comments = Todavía no has publicado nada.
+close-poll = Cerrar esta encuesta antes de tiempo
+submit-close-poll = Cerrar la encuesta ahora
+delete-comment = Eliminar
 poll-has-closed = cerrada
 poll-turnout = Respondieron { $part } de { $all }
 problem-upload-signed-out = El archivo no se subió porque no has iniciado sesión como miembro. Vuelve, inicia sesión y elige el archivo de nuevo.
@@ -245,6 +253,9 @@ col-private-feed = Tu canal (Atom)
 
 next-steps = Siguientes pasos
 invitation-code = También se puede escanear este código.
+copy-link = Copiar enlace
+link-copied = Copiado
+admission-pending = Un miembro ha propuesto añadirte. Podrás participar cuando el grupo vote a favor.
 page-logo = Logotipo
 add-logo = Añadir un logotipo
 about-logo = Elige una imagen cuadrada PNG, JPEG o WebP de hasta { $kilobytes } kB. El logotipo es público y cualquier miembro puede cambiarlo.

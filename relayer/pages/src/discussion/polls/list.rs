@@ -11,6 +11,8 @@ use super::poll::{Choice, Details, POLLS, path_of};
 use crate::discussion::anchors;
 use crate::discussion::posts::{add_post, is_own, require_seat};
 use crate::discussion::store::{Kind, Post, REPEAT_SECONDS};
+use crate::error::Refusal;
+use crate::query::Query;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{
     Avatar, Chip, EmptyState, Form, Icon, Link, Page, Pager, ProposalCard, Text, Tone,
@@ -80,6 +82,18 @@ pub(crate) async fn index(req: &RequestContext) -> Reply {
         new_election,
     });
     page.finish()
+}
+
+/// Returns the polls whose question matches a search, newest first. The caller must check that the member is signed in.
+pub(crate) async fn matching(
+    req: &RequestContext,
+    group: &Group,
+    sought: &Query,
+) -> Result<Vec<ProposalCard>, Refusal> {
+    let posts = req.site.db.thread(group, POLLS).await?;
+    let found = (posts.iter().rev()).filter(|post| sought.matches(&[&post.text]));
+    let cards = found.filter_map(|post| Some(card(req, group, post, &Details::of(post)?)));
+    Ok(cards.collect())
 }
 
 fn card(req: &RequestContext, group: &Group, post: &Post, details: &Details) -> ProposalCard {

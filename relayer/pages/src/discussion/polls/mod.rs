@@ -16,7 +16,7 @@ use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::ui::{Form, Link, Page};
 
-pub(crate) use list::index;
+pub(crate) use list::{index, matching};
 pub(crate) use screen::show;
 
 /// An open poll that a member hasn't answered.

@@ -29,6 +29,8 @@ struct Screen<'a> {
     /// Each choice with its count, highest first.
     results: Vec<(String, usize, Bar)>,
     discussion: Discussion<'a>,
+    /// The author's buttons.
+    close: Option<Form<'a>>,
     delete: Option<Form<'a>>,
 }
 
@@ -46,13 +48,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         return page.finish();
     };
     let poll = Poll::read(req, group, req.segment("id")).await?;
-    let delete = Form::new(req, "delete-poll");
-    if delete.is_sent() {
-        if !is_own(req, &poll.post) {
-            return Err(Refusal::forbidden("not-yours"));
-        }
-        req.site.db.erase(poll.post.id).await?;
-        return Ok(Answer::redirect(paths::below(group.address(), "polls")));
+    let (close, delete) = (Form::new(req, "close-poll"), Form::new(req, "delete-poll"));
+    if close.is_sent() || delete.is_sent() {
+        return end(req, group, poll, delete.is_sent()).await;
     }
     let (title, is_open) = (poll.details.title(words, &poll.post), poll.is_open(req));
     let mut page = Page::new(req, title.clone());
@@ -93,10 +91,26 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         turnout: say!(words, "poll-turnout", part = answers, all = asked),
         results: results.collect(),
         discussion: Discussion::of_post(&mut page, group, seat, &poll.post).await?,
+        close: (is_open && is_own(req, &poll.post)).then_some(close),
         delete: is_own(req, &poll.post).then_some(delete),
     };
     page.screen(&screen);
     page.finish()
+}
+
+/// Closes a poll now or deletes it, which only its author may do.
+async fn end(req: &RequestContext, group: &Group, mut poll: Poll, deletes: bool) -> Reply {
+    if !is_own(req, &poll.post) {
+        return Err(Refusal::forbidden("not-yours"));
+    }
+    if deletes {
+        req.site.db.erase(poll.post.id).await?;
+        return Ok(Answer::redirect(paths::below(group.address(), "polls")));
+    }
+    poll.details.closes_at = poll.details.closes_at.min(req.now());
+    let details = serde_json::json!(poll.details).to_string();
+    req.site.db.set_details(poll.post.id, &details).await?;
+    Ok(Answer::redirect(req.local_url()))
 }
 
 /// Returns the index of the member's choice. The answer of the seat's previous holder isn't theirs to see.

@@ -44,7 +44,8 @@ struct Screen<'a> {
     byline: String,
     /// Explains a vote that only asks for permission to propose in a joint group.
     permission: Option<Permission>,
-    outcome: Option<Chip>,
+    /// The joint group's outcome, and then this group's.
+    outcomes: Vec<Chip>,
     effects: Effects<'a>,
     description: Description,
     terms: Option<Terms>,
@@ -90,7 +91,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         chips: chips(req, proposal, vote.as_ref()),
         byline: byline(req, group, proposal),
         permission: permission(req, group, proposal),
-        outcome: results::banner(req, group, proposal),
+        outcomes: results::banners(req, group, proposal),
         effects,
         description: Description::of(req, group, proposal),
         terms: Terms::of(req, group, proposal).await,

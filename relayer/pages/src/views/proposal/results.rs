@@ -32,7 +32,7 @@ impl askama::filters::HtmlSafe for Results<'_> {}
 impl<'a> Results<'a> {
     pub(super) fn of(req: &'a RequestContext, group: &Group, proposal: &Proposal) -> Self {
         let (words, view) = (&req.words, &proposal.view);
-        let outcome = outcome(req, group, proposal);
+        let outcome = outcome(req, group, proposal, proposal.mirrors().is_some());
         let failure = view
             .failure
             .as_ref()
@@ -59,20 +59,38 @@ impl<'a> Results<'a> {
     }
 }
 
-fn outcome(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<String> {
+fn outcome(
+    req: &RequestContext,
+    group: &Group,
+    proposal: &Proposal,
+    names_group: bool,
+) -> Option<String> {
     let words = &req.words;
     let outcome = words.term("outcome", proposal.receipt.as_ref()?.outcome.as_str());
     let name = words.foreign(group.name());
-    Some(match proposal.mirrors() {
-        Some(_) => say!(words, "outcome-in", outcome = outcome, group = name),
-        None => outcome,
+    Some(match names_group {
+        true => say!(words, "outcome-in", outcome = outcome, group = name),
+        false => outcome,
     })
 }
 
-/// Returns the line that leads a closed proposal. A decision that passed can still be vetoed, or fail to be paid.
-pub(super) fn banner(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<Chip> {
+/// Returns the lines that lead a closed proposal: the outcome of the joint decision that it is part of, and its own.
+pub(super) fn banners(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<Chip> {
+    let original = proposal.mirrors().and(req.model.original(group, proposal));
+    let joint = original.and_then(|(home, original)| banner(req, home, original, true));
+    let own = banner(req, group, proposal, proposal.mirrors().is_some());
+    joint.into_iter().chain(own).collect()
+}
+
+/// A decision that passed can still be vetoed or fail to be paid, so its status follows its outcome.
+fn banner(
+    req: &RequestContext,
+    group: &Group,
+    proposal: &Proposal,
+    names_group: bool,
+) -> Option<Chip> {
     let (view, status) = (&proposal.view, proposal.view.status);
-    let Some(outcome) = outcome(req, group, proposal) else {
+    let Some(outcome) = outcome(req, group, proposal, names_group) else {
         return status.is_final().then(|| req.status_chip(status));
     };
     let text = match view.outcome == Outcome::Passed && status != Status::Passed {

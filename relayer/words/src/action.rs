@@ -269,7 +269,7 @@ impl Words {
     /// it.
     pub fn upstream_ballot(&self, ballot: &UpstreamBallot) -> String {
         let split = |shares: &Shares| {
-            let of = |part| self.percent(part, shares.of);
+            let of = |part| self.percentage(part, shares.of);
             say!(
                 self,
                 "split",

@@ -7,15 +7,27 @@ use crate::words::Words;
 
 impl Words {
     /// Formats a share as a percentage. If it isn't exact, it is truncated to two decimals and followed by an ellipsis.
+    pub fn percentage(&self, part: u128, whole: u128) -> String {
+        say!(
+            self,
+            "percentage",
+            number = self.percent_figure(part, whole)
+        )
+    }
+
+    /// Like [`Self::percentage`], with a space before the sign in every language. Exports use this form.
     pub fn percent(&self, part: u128, whole: u128) -> String {
-        let percentage = |number: String| say!(self, "percentage", number = number);
+        format!("{} %", self.percent_figure(part, whole))
+    }
+
+    fn percent_figure(&self, part: u128, whole: u128) -> String {
         let Some(scaled) = part.checked_mul(10_000).filter(|_| whole > 0) else {
-            return percentage("–".to_owned());
+            return "–".to_owned();
         };
         let hundredths = (scaled / whole).to_string();
         match scaled % whole {
-            0 => percentage(self.decimal(&hundredths, 2, 0)),
-            _ => percentage(format!("{}…", self.decimal(&hundredths, 2, 2))),
+            0 => self.decimal(&hundredths, 2, 0),
+            _ => format!("{}…", self.decimal(&hundredths, 2, 2)),
         }
     }
 

@@ -134,7 +134,7 @@ impl Words {
             detail: say!(
                 self,
                 key,
-                has = self.percent(measure.yes, base.max(1)),
+                has = self.percentage(measure.yes, base.max(1)),
                 needed = self.bar(share, strict)
             ),
         }

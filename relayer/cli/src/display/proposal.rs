@@ -111,7 +111,7 @@ fn answers(options: BallotOptions, electorate: &Electorate, tally: &Tally, of: &
         return say!(words, "cli-no-answers", of = of);
     }
     let counts = counts(options, &tally.seats, all, |seats| seats.to_string());
-    let part = words.percent(tally.weight.present(), electorate.units());
+    let part = words.percentage(tally.weight.present(), electorate.units());
     say!(words, "cli-answers", counts = counts, of = of, part = part)
 }
 
@@ -122,8 +122,8 @@ fn votes(measure: &Measure, all: u128, figure: impl Fn(u128) -> String, of: &str
         _ => "cli-votes",
     };
     let (words, counts) = (locale(), counts(BallotOptions::Vote, measure, all, figure));
-    let yes = words.percent(measure.yes, measure.cast());
-    let part = words.percent(measure.present(), all);
+    let yes = words.percentage(measure.yes, measure.cast());
+    let part = words.percentage(measure.present(), all);
     say!(words, key, counts = counts, of = of, yes = yes, part = part)
 }
 

@@ -31,7 +31,7 @@ fn shares_are_exact_or_marked_as_cut_off() {
         (u128::MAX, u128::MAX, "–%"),
     ];
     for (part, whole, words) in table {
-        assert_eq!(locale().percent(part, whole), words, "{part}/{whole}");
+        assert_eq!(locale().percentage(part, whole), words, "{part}/{whole}");
     }
     assert_eq!(locale().weight(27_000_000), "27");
     assert_eq!(locale().weight(1_250_000), "1.25");

@@ -10,7 +10,7 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{
     Choice, Electorate, Outcome, Rule, SeatId, Seconds, Status, Tally, early_outcome, outcome,
 };
-use folkmoot_words::say;
+use folkmoot_words::{Words, say};
 
 use super::{proposals, treasury};
 use crate::request::{Reply, RequestContext};
@@ -63,9 +63,11 @@ fn months(page: &mut Page<'_>, group: &Group) -> Table {
         months.into_iter().rev(),
         |(month, all)| {
             let rate = |is_it: fn(&&Outcome) -> bool| {
-                words
-                    .percent(all.iter().filter(is_it).count() as u128, all.len() as u128)
-                    .into()
+                share(
+                    words,
+                    all.iter().filter(is_it).count() as u128,
+                    all.len() as u128,
+                )
             };
             [
                 month.into(),
@@ -266,8 +268,12 @@ fn concentration(page: &mut Page<'_>, group: &Group) -> Table {
         "concentration",
         ["what", "largest", "of-all"],
         rows.into_iter().flatten(),
-        |(what, who, part, all)| [what.into(), who, words.percent(part, all).into()],
+        |(what, who, part, all)| [what.into(), who, share(words, part, all)],
     )
+}
+
+fn share(words: &Words, part: u128, whole: u128) -> Text {
+    Text::from(words.percentage(part, whole)).valued(words.percent(part, whole))
 }
 
 /// Sums the parts by key. Returns the key with the largest sum, that sum, and the total.

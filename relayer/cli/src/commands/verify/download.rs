@@ -91,7 +91,8 @@ fn summarise_record(record: &Record) -> Result<String, String> {
         receipt.chain_id,
         display::outcome(receipt.outcome),
         display::instant(receipt.decided_at),
-        display::tally(&record.rule, &receipt.electorate, &receipt.tally),
+        // This text is also in the JSON output, where programs expect a space before each percent sign.
+        display::tally(&record.rule, &receipt.electorate, &receipt.tally).replace('%', " %"),
     ))
 }
 

@@ -14,7 +14,7 @@ async fn a_site_comes_back_whole_and_without_its_stored_credentials() {
     let site = Site::new().await;
     site.execute(
         "home/folkmoot.pages.sqlite",
-        "INSERT INTO calendars VALUES ('token', 'wallet', ''); INSERT INTO tokens VALUES ('hash', 'session', 'session', '{}', 1, 1, 1, 2)",
+        "INSERT INTO calendars VALUES ('token', 'wallet', '', 'feed token'); INSERT INTO tokens VALUES ('hash', 'session', 'session', '{}', 1, 1, 1, 2)",
     );
     site.execute(
         "home/folkmoot.commons.sqlite",

@@ -48,7 +48,7 @@ fn vote(visitor: &mut Visitor, title: &str, choice: &str) {
     assert!(!visitor.path.starts_with("/sign/"), "{}", visitor.path);
 }
 
-/// Waits until one of a group's proposals has a status, as the export of its proposals gives it.
+/// Waits until one of a group's proposals has a status or a turnout, as the export of its proposals gives it.
 #[track_caller]
 fn await_status(visitor: &mut Visitor, group: &str, title: &str, status: &str) {
     let group = visitor.open("/groups").link(group);
@@ -73,7 +73,7 @@ fn each_visitor_has_the_deciding_vote_in_a_joint_decision() {
 
     for (visitor, title, choice, status) in [
         (&mut jonas, "Build a shared cold store", "yes", "executed"),
-        (&mut maya, VAN, "no", "rejected"),
+        (&mut maya, VAN, "no", "3 of 3"),
         (
             &mut amara,
             "Plant a field of heritage wheat",
@@ -85,6 +85,11 @@ fn each_visitor_has_the_deciding_vote_in_a_joint_decision() {
         vote(visitor, title, choice);
         await_status(visitor, NETWORK, title, status);
     }
+
+    // A proposal that can no longer pass stays open until its deadline.
+    let network = maya.open("/groups").link(NETWORK);
+    let van = maya.open(&network).link(VAN);
+    assert!(maya.open(&van).html.contains("the outcome: rejected"));
 
     // An order needs no signature either.
     let riverside = maya.open("/groups").link("Riverside Food Co-op");

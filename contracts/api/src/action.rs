@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::charter::CharterSpec;
 use crate::document::DocumentSpec;
+use crate::invitation::BatchSpec;
 use crate::msg::{ProposalSpec, SeatSpec, Standing, SubgroupSpec};
 use crate::wallet::{Holder, Wallet};
 
@@ -235,6 +236,13 @@ pub enum Action {
         #[serde(default)]
         wallet: Option<Wallet>,
     },
+    /// Approves a batch of invitations for 90 days. Each person who claims one becomes a member without another vote.
+    Invite(BatchSpec),
+    /// Ends a batch of invitations. The people who have already joined stay.
+    CancelInvitations {
+        /// The number of the batch.
+        batch: u32,
+    },
 }
 
 /// The reason for a veto. Only these three are allowed.
@@ -280,7 +288,8 @@ impl Ground {
 pub enum ActionKind {
     /// `spend`, `contribute`, `stake` and `pledge`, and any `call` or `found_subgroup` that sends coins.
     Spend,
-    /// `admit_seat`, `remove_seat`, `change_seat`, `recover_seat`, `settle_recovery`, `appoint` and `release`.
+    /// `admit_seat`, `remove_seat`, `change_seat`, `recover_seat`, `settle_recovery`, `appoint`, `release`,
+    /// `invite` and `cancel_invitations`.
     Seats,
     /// `join`, `leave`, `appoint_house`, `dismiss_house`, `become_house` and `end_review`.
     Links,
@@ -366,7 +375,9 @@ impl Action {
             | Self::RecoverSeat { .. }
             | Self::SettleRecovery { .. }
             | Self::Appoint { .. }
-            | Self::Release { .. } => ActionKind::Seats,
+            | Self::Release { .. }
+            | Self::Invite(_)
+            | Self::CancelInvitations { .. } => ActionKind::Seats,
             Self::Join { .. }
             | Self::Leave { .. }
             | Self::AppointHouse { .. }

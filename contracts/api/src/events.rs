@@ -2,7 +2,9 @@
 //!
 //! Everything that needs someone's attention is reported as `attention_needed`, whose `what` attribute gives the cause.
 
+mod books;
 mod houses;
+mod invitations;
 mod recovery;
 mod roles;
 mod treasury;
@@ -12,7 +14,9 @@ use folkmoot_rules::{Outcome, UpstreamBallot};
 
 use crate::msg::{Claimant, Hindrance, Initiator, ProposalId, Resolution, SeatId, Verdict};
 
+pub use books::BooksEvent;
 pub use houses::HouseEvent;
+pub use invitations::InvitationEvent;
 pub use recovery::RecoveryEvent;
 pub use roles::RoleEvent;
 pub use treasury::TreasuryEvent;
@@ -35,7 +39,15 @@ macro_rules! listed {
     };
 }
 
-listed!(Event, HouseEvent, RoleEvent, TreasuryEvent, RecoveryEvent);
+listed!(
+    Event,
+    HouseEvent,
+    RoleEvent,
+    TreasuryEvent,
+    RecoveryEvent,
+    InvitationEvent,
+    BooksEvent
+);
 
 /// A value that can be formatted as an event attribute.
 trait Attribute {

@@ -4,11 +4,13 @@
 #![deny(clippy::arithmetic_side_effects, clippy::cast_possible_truncation)]
 
 pub mod action;
+pub mod books;
 pub mod charter;
 pub mod client;
 pub mod document;
 pub mod error;
 pub mod events;
+pub mod invitation;
 pub mod json;
 pub mod limits;
 pub mod msg;

@@ -126,3 +126,9 @@ pub const ALL_OTHERS_NOTICE_SECONDS: u64 = 90 * 24 * 60 * 60;
 pub const OFFER_SECONDS: u64 = 7 * 24 * 60 * 60;
 /// Guardians per member, and other core seats that can recover a seat together. Their approvals share one record.
 pub const MAX_GUARDIANS: usize = 10;
+/// Invitations in one batch. The contract's cost doesn't depend on it, but a relayer holds a batch's tree in memory.
+pub const MAX_INVITATIONS: u32 = 10_000;
+/// Seconds that an approved batch of invitations lasts, so that unused places can't be filled much later.
+pub const BATCH_SECONDS: u64 = 90 * 24 * 60 * 60;
+/// Entries in the books that are waiting to be confirmed. They share one record.
+pub const MAX_PENDING_ENTRIES: usize = 20;

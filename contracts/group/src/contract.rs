@@ -28,8 +28,8 @@ use crate::proposals::{amend, decide, perform, propose};
 use crate::recovery::{announcing, freeze, plan, settling};
 use crate::reviews::{concerns, linking, notices, refer, veto};
 use crate::roles::{filling, nominating};
-use crate::seats::{delegating, membership, wallets, weights};
-use crate::treasury::{allowance, deposits, funds, paying_out, staking};
+use crate::seats::{delegating, invitations, membership, wallets, weights};
+use crate::treasury::{allowance, books, deposits, funds, paying_out, staking};
 use crate::{migrations, query};
 
 pub use crate::migrations::{CONTRACT_NAME, CONTRACT_VERSION};
@@ -201,6 +201,22 @@ pub(crate) fn dispatch(
         ExecuteMsg::RetryOrder { index, order } => {
             carrying::retry(deps, env, index, order, dispatch)
         }
+        ExecuteMsg::InviteFounders {
+            invitations,
+            wait_until,
+        } => founding::invite(deps, env, invitations, wait_until),
+        ExecuteMsg::Invite(invitations) => {
+            invitations::approve_as_officer(deps, env, info, caller, invitations)
+        }
+        ExecuteMsg::IssueInvitations {
+            batch,
+            revision,
+            root,
+        } => invitations::issue(deps, env, info, caller, (batch, revision), root),
+        ExecuteMsg::ClaimInvitation(claim) => invitations::claim(deps, env, *claim),
+        ExecuteMsg::RecordEntry(entry) => books::record(deps, env, info, caller, entry),
+        ExecuteMsg::ConfirmEntry(entry) => books::confirm(deps, info, caller, &entry),
+        ExecuteMsg::DiscardEntry(entry) => books::discard(deps, info, caller, &entry),
     }
 }
 

@@ -27,5 +27,6 @@ mod treasury;
 mod undo;
 
 pub use folkmoot_api::{
-    ContractError, GroupClient, action, client, document, error, events, json, limits, msg, wallet,
+    ContractError, GroupClient, action, books, client, document, error, events, invitation, json,
+    limits, msg, wallet,
 };

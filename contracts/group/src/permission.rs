@@ -1,6 +1,6 @@
 //! Authorises the sender of each message before its handler runs.
 
-use cosmwasm_std::{Deps, Env, MessageInfo};
+use cosmwasm_std::{Deps, Env, MessageInfo, Storage};
 
 pub use folkmoot_api::permission::Permission;
 
@@ -172,4 +172,18 @@ pub(crate) fn check_seat(
         _ => return Ok(()),
     };
     Err(refused.into())
+}
+
+/// Checks that a seat currently holds a role.
+pub(crate) fn check_role(
+    storage: &dyn Storage,
+    env: &Env,
+    role: &str,
+    seat: SeatId,
+) -> Result<(), ContractError> {
+    if Roster::load(storage, Some(role))?.is_held_by(seat, env.block.time.seconds()) {
+        return Ok(());
+    }
+    let role = role.into();
+    Err(PermissionError::NotInRole { seat, role }.into())
 }

@@ -63,6 +63,10 @@ pub(crate) fn answer(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, Con
         QueryMsg::Keys { start_after, limit } => {
             binary(&seats::queries::keys(deps, env, start_after, limit)?)
         }
+        QueryMsg::Invitations { start_after, limit } => {
+            binary(&seats::batches::list(deps.storage, start_after, limit)?)
+        }
+        QueryMsg::PendingEntries {} => binary(&treasury::books::pending(deps.storage)?),
         QueryMsg::Roles {} => binary(&roles::queries::roles(deps, env)?),
         QueryMsg::AllowanceSpends {
             role,

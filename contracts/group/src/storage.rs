@@ -1,6 +1,6 @@
 //! The index of storage keys, and pagination helpers. Each module keeps its keys private and exposes domain operations.
 //!
-//! Keys are one letter long, because every byte of a key costs gas on each write:
+//! Keys are one character long, because every byte of a key costs gas on each write:
 //!
 //! | Module | Keys |
 //! |---|---|
@@ -24,6 +24,8 @@
 //! | [`seats::delegations`](crate::seats::delegations) | `V` delegations, `W` past delegations, `X` each delegate's delegators |
 //! | [`orders::carried`](crate::orders::carried) | `z` used orders, `r` cancelled orders |
 //! | [`seats::keys`](crate::seats::keys) | `I` recovery plans, recoveries, and which wallet began a pending change |
+//! | [`seats::batches`](crate::seats::batches) | `M` batches of invitations, `1` claimed invitations |
+//! | [`treasury::books`](crate::treasury::books) | `2` entries that are waiting to be confirmed |
 //! | [`crate::migrations`] | `contract_info`, as cw2 names it |
 
 use cw_storage_plus::Bound;
@@ -34,7 +36,7 @@ use crate::limits::{DEFAULT_PAGE, MAX_FAILURE, MAX_PAGE};
 use crate::msg::SeatId;
 
 /// The namespaces of all [`Table`](crate::table::Table)s. The other namespaces hold JSON, which has no version.
-pub(crate) const TABLES: &[u8] = b"ABCDFHIJKLNOPQRSTUVWXYZabdklnopqsuvxy";
+pub(crate) const TABLES: &[u8] = b"1ABCDFHIJKLMNOPQRSTUVWXYZabdklnopqsuvxy";
 
 /// Returns the page size: the requested limit or the default, capped at the maximum.
 pub(crate) fn page(limit: Option<u32>) -> usize {

@@ -1,6 +1,6 @@
 //! The messages that change a group, each with who may send it.
 
-use cosmwasm_std::Coin;
+use cosmwasm_std::{Coin, HexBinary};
 use folkmoot_rules::Choice;
 use folkmoot_wire::{Decode, Encode, Permissions};
 use schemars::JsonSchema;
@@ -10,6 +10,8 @@ use super::{
     Claimant, Handshake, HouseSays, LinkSide, MirrorSpec, NoticeSpec, ProposalId, ProposalSpec,
     RecoveryPlan, Resolution, SeatId, SeatSpec, SignalSpec, SignedBallot, SignedOrder,
 };
+use crate::books::Entry;
+use crate::invitation::{BatchSpec, InvitationClaim};
 use crate::wallet::Wallet;
 
 /// A request to change the group's state. Only `contribute`, `stake`, `stake_for` and `propose` accept coins.
@@ -461,4 +463,37 @@ pub enum ExecuteMsg {
         /// The order as submitted, with its signatures.
         order: SignedOrder,
     },
+    /// Approves the invitations of the founding members. Only the founder can send it, once, before the group is founded.
+    #[permission(Founder)]
+    InviteFounders {
+        /// Its inviter must already have a seat.
+        invitations: BatchSpec,
+        /// Until more than half have joined, the group opens no proposal before this time. In Unix seconds, within 90 days.
+        wait_until: u64,
+    },
+    /// Approves a batch of invitations for 90 days, without a decision. Only a holder of the role `membership-officer` can send it.
+    #[permission(OwnSeat)]
+    Invite(BatchSpec),
+    /// Replaces all unclaimed invitations of a batch, to send, resend or revoke some. Only its inviter can send it.
+    #[permission(OwnSeat)]
+    IssueInvitations {
+        /// The number of the batch.
+        batch: u32,
+        /// The batch's current `revision`, so that a delayed message can't bring revoked invitations back.
+        revision: u32,
+        /// The Merkle root of the invitations that work from now on. Empty to revoke them all.
+        root: HexBinary,
+    },
+    /// Gives a seat to the wallet that an invitation's key has signed for. Anyone can send it.
+    #[permission(Anybody)]
+    ClaimInvitation(Box<InvitationClaim>),
+    /// Records income or a reversal in the books. A treasurer can send it, or any core member while there is none.
+    #[permission(OwnSeat)]
+    RecordEntry(Entry),
+    /// Applies an entry, given exactly as recorded, to the balance. Any core seat but the recorder's can send it.
+    #[permission(CoreSeat)]
+    ConfirmEntry(Entry),
+    /// Removes a recorded entry that hasn't been confirmed. Any core seat can send it.
+    #[permission(CoreSeat)]
+    DiscardEntry(Entry),
 }

@@ -18,6 +18,7 @@ mod recovery;
 mod reply;
 mod roles;
 mod specs;
+mod standing;
 mod treasury;
 mod view;
 mod warning;
@@ -52,7 +53,8 @@ pub use reply::{Awaited, CarriedVote, SignalAnswer};
 pub use roles::{
     AllowanceLeft, AllowanceSpendView, NominationObjection, NominationView, RoleHolder, RoleView,
 };
-pub use specs::{ProposalSpec, SeatSpec, Standing, SubgroupSpec, Text};
+pub use specs::{ProposalSpec, SeatSpec, SubgroupSpec, Text};
+pub use standing::Standing;
 pub use treasury::{
     ClaimKey, ClaimView, Claimant, CommittedView, CycleView, PayOutView, StakeView, TreasurySum,
     TreasuryView,

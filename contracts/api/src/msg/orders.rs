@@ -203,6 +203,11 @@ impl ExecuteMsg {
             Self::ContestRecovery {} => "contest the recovery of the seat",
             Self::CompleteRecovery { .. } => "make this wallet the only one of the seat",
             Self::CancelOrder { .. } => "cancel a signed order",
+            Self::Invite { .. } => "approve a batch of invitations",
+            Self::IssueInvitations { .. } => "issue or revoke invitations",
+            Self::RecordEntry(_) => "record an entry in the books",
+            Self::ConfirmEntry(_) => "confirm an entry in the books",
+            Self::DiscardEntry(_) => "discard an entry in the books",
             _ => return None,
         })
     }

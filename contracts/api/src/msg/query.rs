@@ -12,7 +12,9 @@ use super::{
     Receipt, RoleView, SeatId, SeatView, SeatVoteView, StakeView, SubgroupView, TreasurySum,
     TreasuryView, UplinkView, VersionView, WeightView, cw3, cw4,
 };
+use crate::books::PendingEntry;
 use crate::document::DocumentKind;
+use crate::invitation::Batch;
 
 /// A read-only request to a group. Anyone can send one.
 ///
@@ -443,6 +445,19 @@ pub enum QueryMsg {
     /// cw3: lists one voter per seat, like `list_members`: [`VoterListResponse`](super::cw3::VoterListResponse).
     #[answer(cw3::VoterListResponse)]
     ListVoters(MemberPage),
+    /// Lists the batches of invitations, oldest first: `Vec<Batch>`.
+    #[answer(Vec<Batch>)]
+    Invitations {
+        /// The last batch number of the previous page.
+        #[serde(default)]
+        start_after: Option<u32>,
+        /// The page size: 30 by default, 100 at most. A shorter page is the last.
+        #[serde(default)]
+        limit: Option<u32>,
+    },
+    /// Lists the entries in the books that are waiting to be confirmed: `Vec<PendingEntry>`.
+    #[answer(Vec<PendingEntry>)]
+    PendingEntries {},
 }
 
 /// The empty object, for a query with no parameters.

@@ -1,6 +1,7 @@
 //! Founds a group with a name, a charter and its first seats, in one message or several.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
+use folkmoot_api::invitation::BatchSpec;
 
 use crate::cells::group::Group;
 use crate::charter::Charter;
@@ -11,7 +12,7 @@ use crate::error::{ContractError, FoundingError};
 use crate::events::Event;
 use crate::limits::MAX_SEATS_A_MESSAGE;
 use crate::msg::{Height, InstantiateMsg, SeatSpec};
-use crate::seats::{membership, registry};
+use crate::seats::{invitations, membership, registry};
 
 /// Starts founding a group, and completes the founding if the message asks for that.
 ///
@@ -58,6 +59,21 @@ pub fn add_seats(
 ) -> Result<Response, ContractError> {
     unfounded(&deps)?;
     admit_all(&mut deps, env, seats)
+}
+
+/// Message: approves the invitations of the founding members.
+///
+/// # Errors
+/// The founding is complete, or the batch is invalid or not the first.
+#[inline(never)]
+pub fn invite(
+    deps: DepsMut,
+    env: &Env,
+    spec: BatchSpec,
+    wait_until: u64,
+) -> Result<Response, ContractError> {
+    unfounded(&deps)?;
+    invitations::approve_founders(deps.storage, env, spec, wait_until)
 }
 
 /// Message: completes the founding.

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::error::{ContractError, FoundingError};
 use crate::querier;
+use crate::seats::batches;
 use crate::table::Single;
 
 const GROUP: Single<Group> = Single::new("i");
@@ -18,8 +19,8 @@ pub struct Group {
     pub founder: Addr,
     /// When the founding was completed, in Unix seconds.
     pub founded_at: Option<u64>,
-    /// Caches the fact that no outside admin can change the group's code. Only the group could undo that, and no action
-    /// does.
+    /// Caches two facts that nothing can undo: no outside admin can change the group's code, and the group has stopped
+    /// waiting for its founding members.
     pub sealed: bool,
     /// When the group ends, in Unix seconds. Copied from the current charter.
     #[serde(default)]
@@ -74,7 +75,7 @@ impl Group {
     /// Loads the group and checks that it may open proposals, accept coins and form links.
     ///
     /// # Errors
-    /// The group is not founded, has an outside admin, or is past its sunset.
+    /// The group is not founded, has an outside admin, is waiting for its founding members, or is past its sunset.
     pub fn ready(deps: &mut DepsMut, env: &Env) -> Result<Self, ContractError> {
         let mut group = Self::load(deps.storage)?;
         if group.founded_at.is_none() {
@@ -82,6 +83,7 @@ impl Group {
         }
         if !group.sealed {
             check_sealed(deps.as_ref(), env)?;
+            batches::check_founders_joined(deps.storage, env.block.time.seconds())?;
             group.sealed = true;
             group.save(deps.storage);
         }

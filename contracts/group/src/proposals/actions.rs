@@ -1,7 +1,7 @@
 //! The three stages of each action, side by side: validation when it is proposed, prediction of obstacles, and
 //! execution.
 
-use cosmwasm_std::{Binary, Coin, Deps, DepsMut, Env, Response, Storage, WasmMsg};
+use cosmwasm_std::{Deps, DepsMut, Env, Response, Storage};
 use folkmoot_rules::check_line;
 use folkmoot_wire::Tree;
 
@@ -15,14 +15,12 @@ use crate::checks::{
     Place, check_concern, check_given, check_lead_time, check_name, check_response_time,
     check_title, check_weight,
 };
-use crate::client::GroupClient;
 use crate::documents::adopting;
 use crate::error::{ContractError, LinkError, RoleError, SeatError};
-use crate::joint::trust::call_target;
 use crate::joint::{links, uplinks, upstream};
-use crate::json::binary;
-use crate::msg::{ExecuteMsg, MigrateMsg, ProposalId, ProposalSpec, SeatId, Warning};
+use crate::msg::{ProposalId, ProposalSpec, SeatId, Warning};
 use crate::proposals::book;
+use crate::proposals::calls::{call, upgrade};
 use crate::proposals::foresight::{Obstacle, Outlook, Seen};
 use crate::proposals::form::{check_together, checked_holder, cycle_end, not_itself};
 use crate::proposals::rescind::rescind;
@@ -30,8 +28,8 @@ use crate::recovery::{announcing, settling};
 use crate::reviews::{concerns, houses, linking, veto};
 use crate::roles::filling;
 use crate::seats::live::live;
-use crate::seats::membership;
-use crate::treasury::{funds, ledger, staking};
+use crate::seats::{batches, invitations, membership};
+use crate::treasury::{books, funds, ledger, staking};
 use crate::wallet::Holder;
 
 /// Rejects a proposed action that could never be executed. Conditions that may change are checked at execution.
@@ -59,6 +57,8 @@ pub(crate) fn check_action(deps: Deps, env: &Env, action: &Action) -> Result<(),
         | Action::SettleRecovery { seat, .. }
         | Action::Appoint { seat, .. }
         | Action::RemoveSeat { seat } => check_not_gone(deps.storage, *seat),
+        Action::Invite(spec) => Ok(live(deps.storage, spec.inviter).map(drop)?),
+        Action::CancelInvitations { batch } => batches::load(deps.storage, *batch).map(drop),
         Action::Leave { group }
         | Action::DismissHouse { group }
         | Action::EndReview { group }
@@ -70,6 +70,7 @@ pub(crate) fn check_action(deps: Deps, env: &Env, action: &Action) -> Result<(),
 /// Runs the checks that don't depend on any group's state. This lets a member group validate an action for its parent
 /// before voting to propose it. Charters are checked elsewhere, where the agreed periods are known.
 fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
+    books::check_action(action)?;
     let address = match action {
         Action::Spend { to, .. } => to,
         Action::Join { group, lead_time } => {
@@ -166,7 +167,9 @@ fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
         } => return Ok(wallet.clone().checked(place.api).map(drop)?),
         Action::AdoptDocument(document) => return Ok(document.check()?),
         Action::FoundSubgroup(subgroup) => return descent::check(place, subgroup),
+        Action::Invite(spec) => return Ok(invitations::check(spec)?),
         Action::AmendCharter { .. }
+        | Action::CancelInvitations { .. }
         | Action::RemoveSeat { .. }
         | Action::SettleRecovery { .. }
         | Action::Rescind { .. }
@@ -332,6 +335,8 @@ fn look(outlook: &Outlook<'_>, place: usize, action: &Action) -> Seen {
         Action::AdoptDocument(document) => outlook.document(document),
         // These are checked when the proposal opens. Only a lack of funds could stop them later.
         Action::FoundSubgroup(_)
+        | Action::Invite(_)
+        | Action::CancelInvitations { .. }
         | Action::Rescind { .. }
         | Action::Veto { .. }
         | Action::Leave { .. }
@@ -359,6 +364,16 @@ pub(crate) fn perform(
         } => funds::give(deps, env, response, &group, amount, cycle),
         Action::AdmitSeat { seat } => membership::admit(deps, env, response, seat),
         Action::RemoveSeat { seat } => membership::remove(deps, env, response, seat),
+        Action::Invite(spec) => invitations::approve(
+            deps.storage,
+            env,
+            response,
+            spec,
+            invitations::Approval::Decision,
+        ),
+        Action::CancelInvitations { batch } => {
+            invitations::cancel(deps.storage, env, response, batch)
+        }
         Action::ChangeSeat {
             seat,
             revision,
@@ -449,43 +464,4 @@ pub(crate) fn perform(
             ground,
         } => veto::deliver(deps, env, response, &group, proposal, ground),
     }
-}
-
-/// Migrates the group to other code, then sends it a group message as a check. Code that accepts the migration but
-/// isn't a group rejects the message, which reverts the upgrade.
-fn upgrade(env: &Env, response: Response, code_id: u64) -> Result<Response, ContractError> {
-    let own = env.contract.address.to_string();
-    let answer = ExecuteMsg::CheckFunds { denoms: vec![] };
-    let answer = GroupClient::new(own.as_str()).execute(&answer, vec![])?;
-    let migrate = WasmMsg::Migrate {
-        contract_addr: own,
-        new_code_id: code_id,
-        msg: binary(&MigrateMsg {}),
-    };
-    Ok(response.add_message(migrate).add_message(answer))
-}
-
-/// Calls a contract other than this group or a linked group. Those have dedicated actions.
-fn call(
-    deps: &mut DepsMut,
-    env: &Env,
-    response: Response,
-    contract: &str,
-    msg: Binary,
-    funds: Vec<Coin>,
-) -> Result<Response, ContractError> {
-    let contract = deps.api.addr_validate(contract)?;
-    if let Some(why) = call_target(deps.as_ref(), env, contract.as_str(), &msg)? {
-        return Err(ActionError::CallTarget {
-            contract: contract.into(),
-            why,
-        }
-        .into());
-    }
-    funds::draw(deps, env, None, &funds)?;
-    Ok(response.add_message(WasmMsg::Execute {
-        contract_addr: contract.into(),
-        msg,
-        funds,
-    }))
 }

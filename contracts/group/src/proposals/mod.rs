@@ -12,6 +12,7 @@
 pub(crate) mod actions;
 pub(crate) mod amend;
 pub(crate) mod book;
+mod calls;
 pub(crate) mod content;
 pub(crate) mod content_hash;
 pub(crate) mod cw3;

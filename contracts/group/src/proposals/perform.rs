@@ -1,6 +1,7 @@
 //! Executes a passed proposal at most once, and atomically.
 
 use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Response, SubMsg};
+use folkmoot_api::books::is_booked;
 use folkmoot_rules::{Ended, Outcome, Status};
 
 use crate::action::Action;
@@ -80,6 +81,9 @@ fn payment_alone<'a>(
     let [coin] = coins else {
         return None;
     };
+    if is_booked(coin) {
+        return None;
+    }
     let transfer = funds::transfer_alone(deps, env, to, coin).ok()?;
     let awaited = Awaited::Payment {
         proposal: id,

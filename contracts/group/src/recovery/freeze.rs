@@ -23,6 +23,10 @@ pub(crate) const fn blocks(msg: &ExecuteMsg) -> bool {
             | ExecuteMsg::DropWallet { .. }
             | ExecuteMsg::SetRecoveryPlan { .. }
             | ExecuteMsg::Resign { .. }
+            | ExecuteMsg::Invite(_)
+            | ExecuteMsg::IssueInvitations { .. }
+            | ExecuteMsg::RecordEntry(_)
+            | ExecuteMsg::ConfirmEntry(_)
             | ExecuteMsg::Delegate { to: Some(_), .. }
     )
 }

@@ -1,12 +1,15 @@
 //! Membership: seats, their wallets, their weights and their delegations.
 //!
-//! Only this module changes a [`seat`] or its [`own_wallets`]. [`registry`], [`delegations`] and [`keys`] hold the
-//! records, and [`live`] loads seats that have not ended. [`membership`], [`wallets`], [`weights`], [`delegating`] and
-//! [`pending`] handle messages and actions. [`queries`] and [`cw4`] answer queries.
+//! Only this module changes a [`seat`] or its [`own_wallets`]. [`registry`], [`delegations`], [`keys`] and
+//! [`batches`] hold the records, and [`live`] loads seats that have not ended. [`membership`], [`invitations`],
+//! [`wallets`], [`weights`], [`delegating`] and [`pending`] handle messages and actions. [`queries`] and [`cw4`] answer
+//! queries.
 
+pub(crate) mod batches;
 pub(crate) mod cw4;
 pub(crate) mod delegating;
 pub(crate) mod delegations;
+pub(crate) mod invitations;
 pub(crate) mod keys;
 pub(crate) mod live;
 pub(crate) mod membership;

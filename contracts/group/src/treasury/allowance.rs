@@ -4,13 +4,12 @@ use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Response, Uint256};
 
 use crate::cells::group::Group;
 use crate::charter::Allowance;
-use crate::error::{ContractError, PermissionError, RoleError};
+use crate::error::{ContractError, RoleError};
 use crate::events::RoleEvent;
-use crate::msg::SeatId;
-use crate::permission::Caller;
+use crate::permission::{Caller, check_role};
 use crate::roles::filling::role;
 use crate::roles::nominating::check_reason;
-use crate::roles::roster::{AllowanceSpend, AllowanceUse, Desk, Roster, save_spend};
+use crate::roles::roster::{AllowanceSpend, AllowanceUse, Desk, save_spend};
 use crate::treasury::funds;
 
 /// Message from a role holder: pays from the common fund, within the role's allowance.
@@ -32,7 +31,7 @@ pub fn spend(
     check_reason(&reason)?;
     let role = role(deps.storage, name)?;
     let now = env.block.time.seconds();
-    check_holds(&deps, name, seat, now)?;
+    check_role(deps.storage, env, name, seat)?;
     let Some(allowance) = role.allowance else {
         return Err(RoleError::NoAllowance { role: role.name }.into());
     };
@@ -69,17 +68,6 @@ pub fn spend(
         reason: &spend.reason,
     });
     funds::spend(&mut deps, env, response, to, vec![amount], None)
-}
-
-fn check_holds(deps: &DepsMut, name: &str, seat: SeatId, now: u64) -> Result<(), ContractError> {
-    if Roster::load(deps.storage, Some(name))?.is_held_by(seat, now) {
-        return Ok(());
-    }
-    Err(PermissionError::NotInRole {
-        seat,
-        role: name.into(),
-    }
-    .into())
 }
 
 /// Returns how much of an allowance is used in the current period. Periods run back to back from the first payment, so

@@ -4,6 +4,7 @@ use cosmwasm_std::{
     Addr, BankMsg, Coin, Deps, DepsMut, Env, MessageInfo, QuerierWrapper, Response, Storage,
     Uint256,
 };
+use folkmoot_api::books::{currency, is_booked};
 
 use crate::action::Action;
 use crate::cells::group::Group;
@@ -16,7 +17,7 @@ use crate::msg::{Claimant, ExecuteMsg};
 use crate::recovery::freeze;
 use crate::seats::registry::{self, find_seat};
 use crate::treasury::clock::clock;
-use crate::treasury::{ledger, payouts, stakes};
+use crate::treasury::{books, ledger, payouts, stakes};
 
 /// Message: accepts a gift to the common fund.
 ///
@@ -66,6 +67,9 @@ pub(crate) fn draw(
     coins: &[Coin],
 ) -> Result<(), ContractError> {
     for coin in coins {
+        if is_booked(coin) {
+            books::check_balance(deps.storage, coin)?;
+        }
         let querier = deps.querier;
         ledger::record_payment(deps.storage, coin, |reserved, _| match cycle {
             Some(_) => Ok(()),
@@ -106,10 +110,22 @@ fn check_common_fund(
 /// Returns the common fund's balance in a denomination.
 pub(crate) fn common_fund(deps: Deps, env: &Env, denom: &str) -> Result<Uint256, ContractError> {
     let reserved = ledger::reserved_total(deps.storage, denom)?;
-    Ok(balance(deps.querier, env, denom)?.saturating_sub(Uint256::from(reserved)))
+    Ok(held(deps, env, denom)?.saturating_sub(Uint256::from(reserved)))
 }
 
+/// Returns the group's whole balance in a denomination, in its books or in coins.
+pub(crate) fn held(deps: Deps, env: &Env, denom: &str) -> Result<Uint256, ContractError> {
+    match currency(denom) {
+        Some(_) => Ok(books::balance(deps.storage, denom)?),
+        None => balance(deps.querier, env, denom),
+    }
+}
+
+/// Returns the group's coins. The bank would reject a denomination of the books as malformed.
 fn balance(querier: QuerierWrapper, env: &Env, denom: &str) -> Result<Uint256, ContractError> {
+    if currency(denom).is_some() {
+        return Ok(Uint256::zero());
+    }
     let own = env.contract.address.as_str();
     Ok(querier.query_balance(own, denom)?.amount)
 }
@@ -178,17 +194,22 @@ pub(crate) fn spend(
     env: &Env,
     response: Response,
     to: &str,
-    amount: Vec<Coin>,
+    mut amount: Vec<Coin>,
     cycle: Option<u32>,
 ) -> Result<Response, ContractError> {
     let to = deps.api.addr_validate(to)?;
     not_itself(env, &to)?;
     draw(deps, env, cycle, &amount)?;
-    let event = Event::CoinsPaid {
+    let response = response.add_event(Event::CoinsPaid {
         to: to.as_str(),
         coins: &amount,
-    };
-    Ok(response.add_event(event).add_message(BankMsg::Send {
+    });
+    // The treasurer makes a payment from the books, outside the chain.
+    amount.retain(|coin| !is_booked(coin));
+    if amount.is_empty() {
+        return Ok(response);
+    }
+    Ok(response.add_message(BankMsg::Send {
         to_address: to.into_string(),
         amount,
     }))

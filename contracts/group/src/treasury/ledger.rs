@@ -7,16 +7,19 @@
 //! **shelved**: kept in a separate list, in order of arrival. Anybody can create thousands of denominations, and these
 //! must not crowd out the ones that the group relies on.
 
+mod claims;
+
 use cosmwasm_std::{Coin, Order, StdResult, Storage, Uint128, Uint256};
 use cw_storage_plus::{Bound, Map};
 use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
 
+pub(crate) use claims::{SEAT_TAG, claim, claims, hand_over, is_claimant, make_claim, take_claim};
+
 use crate::error::{ContractError, TreasuryError};
 use crate::msg::Claimant;
 use crate::storage::page;
 use crate::table::Table;
-use crate::wallet::compact;
 
 const SUMS: Table<&str, TreasurySums> = Table::new("y");
 /// The shelf position and totals of each shelved denomination.
@@ -25,7 +28,6 @@ const SHELF: Map<u32, String> = Map::new("G");
 /// The first shelf position for denominations that anybody can create (`factory/…`, `ibc/…`). Native ones sort before
 /// it.
 const MADE: u32 = 1 << 31;
-const CLAIMS: Table<(&[u8], &str), u128> = Table::new("L");
 
 /// The totals for one denomination.
 #[derive(Serialize, Encode, Deserialize, Decode, Clone, Copy, Debug, Default)]
@@ -185,6 +187,14 @@ pub(crate) fn record_gift(storage: &mut dyn Storage, coin: &Coin, stranger: bool
     if stranger {
         return row.put_by(storage, &coin.denom);
     }
+    row.save(storage, &coin.denom);
+    Ok(())
+}
+
+/// Reverses income in the books. The caller must check that their balance covers it.
+pub(crate) fn take_gift_back(storage: &mut dyn Storage, coin: &Coin) -> StdResult<()> {
+    let mut row = Row::load(storage, &coin.denom)?;
+    row.sums.given = row.sums.given.saturating_sub(coin.amount);
     row.save(storage, &coin.denom);
     Ok(())
 }
@@ -394,105 +404,4 @@ pub(crate) fn release_deposit(
         let amount = amount_of(coin)?;
         make_claim(storage, Some(Fund::Deposits), payer, &coin.denom, amount)
     })
-}
-
-/// Turns coins from the common fund into a claim. The caller must check that the fund has them.
-pub(crate) fn claim(
-    storage: &mut dyn Storage,
-    claimant: &Claimant,
-    coins: &[Coin],
-) -> Result<(), TreasuryError> {
-    coins.iter().try_for_each(|coin| {
-        let amount = amount_of(coin)?;
-        make_claim(storage, None, claimant, &coin.denom, amount)
-    })
-}
-
-/// Moves an amount from a fund into a claim.
-pub(crate) fn make_claim(
-    storage: &mut dyn Storage,
-    from: Option<Fund>,
-    claimant: &Claimant,
-    denom: &str,
-    amount: u128,
-) -> Result<(), TreasuryError> {
-    if amount == 0 {
-        return Ok(());
-    }
-    shift(storage, denom, from, Some(Fund::Claims), amount)?;
-    let key = claim_key(claimant);
-    let before = CLAIMS.may_load(storage, (&key, denom))?.unwrap_or_default();
-    let due = before.checked_add(amount).ok_or_else(|| books(denom))?;
-    CLAIMS.save(storage, (&key, denom), &due);
-    Ok(())
-}
-
-/// Removes a claim that is being paid, and returns its amount.
-pub(crate) fn take_claim(
-    storage: &mut dyn Storage,
-    claimant: &Claimant,
-    denom: &str,
-) -> Result<u128, TreasuryError> {
-    let key = claim_key(claimant);
-    let due = CLAIMS.may_load(storage, (&key, denom))?;
-    let due = due.ok_or_else(|| TreasuryError::NoClaim {
-        claimant: claimant.to_string(),
-        denom: denom.into(),
-    })?;
-    CLAIMS.remove(storage, (&key, denom));
-    shift(storage, denom, Some(Fund::Claims), None, due)?;
-    Ok(due)
-}
-
-/// Transfers all of one claimant's claims to another claimant, who must have none.
-pub(crate) fn hand_over(
-    storage: &mut dyn Storage,
-    from: &Claimant,
-    to: &Claimant,
-) -> StdResult<()> {
-    let (from, to) = (claim_key(from), claim_key(to));
-    let claims: Vec<(String, u128)> = CLAIMS
-        .under(storage, &from, None)
-        .collect::<StdResult<_>>()?;
-    for (denom, due) in claims {
-        CLAIMS.remove(storage, (&from, &denom));
-        CLAIMS.save(storage, (&to, &denom), &due);
-    }
-    Ok(())
-}
-
-/// Whether the claimant has any claims.
-pub(crate) fn is_claimant(storage: &dyn Storage, claimant: &Claimant) -> bool {
-    let key = claim_key(claimant);
-    CLAIMS.under::<String>(storage, &key, None).next().is_some()
-}
-
-/// A claim's claimant key, denomination and amount.
-pub(crate) type Due = ((Vec<u8>, String), u128);
-
-/// Returns a page of claims in key order.
-pub(crate) fn claims(
-    storage: &dyn Storage,
-    start_after: Option<(&Claimant, &str)>,
-    limit: Option<u32>,
-) -> StdResult<Vec<Due>> {
-    let key = start_after.map(|(claimant, denom)| (claim_key(claimant), denom));
-    let start = key
-        .as_ref()
-        .map(|(key, denom)| Bound::exclusive((key.as_slice(), *denom)));
-    CLAIMS
-        .range(storage, start, None, Order::Ascending)
-        .take(page(limit))
-        .collect()
-}
-
-/// The first byte of a seat's claimant key, which distinguishes it from an address.
-pub(crate) const SEAT_TAG: u8 = 3;
-
-/// Encodes a claimant as a compact storage key.
-fn claim_key(claimant: &Claimant) -> Vec<u8> {
-    match claimant {
-        Claimant::Seat(seat) => [SEAT_TAG].into_iter().chain(seat.0.to_be_bytes()).collect(),
-        Claimant::Address(address) => compact(address),
-    }
 }

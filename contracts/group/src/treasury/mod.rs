@@ -4,6 +4,7 @@
 //! [`allowance`] handle messages and actions. [`clock`] gives the time for cycles, and [`queries`] answers queries.
 
 pub(crate) mod allowance;
+pub(crate) mod books;
 pub(crate) mod clock;
 pub(crate) mod deposits;
 pub(crate) mod funds;

@@ -13,8 +13,8 @@ use crate::seats::registry;
 use crate::storage::page;
 use crate::treasury::clock::clock;
 use crate::treasury::ledger::{self, SEAT_TAG, TreasurySums};
-use crate::treasury::payouts;
 use crate::treasury::stakes::{self, Committed, Cycle, Stake};
+use crate::treasury::{funds, payouts};
 use crate::wallet::written;
 
 pub(crate) fn treasury(deps: Deps, env: &Env) -> Result<TreasuryView, ContractError> {
@@ -70,8 +70,7 @@ fn sum(
     denom: &str,
     sums: &TreasurySums,
 ) -> Result<TreasurySum, ContractError> {
-    let own = env.contract.address.as_str();
-    let balance = deps.querier.query_balance(own, denom)?;
+    let balance = Coin::new(funds::held(deps, env, denom)?, denom);
     let parts = sums.reserved.unwrap_or_default();
     let reserved = Uint256::from(parts.total().ok_or_else(|| ledger::books(denom))?);
     let coin = |amount: u128| Coin::new(amount, denom);

@@ -12,6 +12,7 @@
 mod world;
 
 mod bad_input;
+mod books;
 mod cells;
 mod consent;
 mod cost;
@@ -19,6 +20,7 @@ mod delegation;
 mod failures;
 mod governance;
 mod houses;
+mod invitations;
 mod joint_venture;
 mod keys;
 mod lives;

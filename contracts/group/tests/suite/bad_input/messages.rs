@@ -1,6 +1,8 @@
 //! Sends every message from a stranger, with coins, about unknown items, before the founding, and to an unsealed group.
 
 use cosmwasm_std::{Coin, HexBinary};
+use folkmoot_group::books::Entry;
+use folkmoot_group::invitation::{BatchSpec, Invitation, InvitationClaim};
 use folkmoot_group::msg::*;
 use folkmoot_rules::{Choice, ReviewMode, Seconds, Signal, UpstreamBallot};
 
@@ -61,7 +63,7 @@ fn every_message(world: &World, number: u64) -> Vec<ExecuteMsg> {
     };
     let coin = || cosmwasm_std::coin(1, DENOM);
     let elsewhere = || world.account("elsewhere").to_string();
-    vec![
+    [
         ExecuteMsg::AddSeats {
             seats: vec![stranger.seat()],
         },
@@ -250,6 +252,53 @@ fn every_message(world: &World, number: u64) -> Vec<ExecuteMsg> {
             reason: "soup".into(),
         },
     ]
+    .into_iter()
+    .chain(invitations_and_entries(world, seat))
+    .collect()
+}
+
+fn invitations_and_entries(world: &World, seat: SeatId) -> [ExecuteMsg; 7] {
+    let hash = || HexBinary::from([1; 32]);
+    let batch = || BatchSpec {
+        count: 1,
+        inviter: seat,
+        voting: true,
+        list: hash(),
+    };
+    let entry = || Entry {
+        amount: Coin::new(5_u128, "books~EUR"),
+        reference: "Dues".into(),
+        reversal: false,
+    };
+    let claim = InvitationClaim {
+        batch: 1,
+        invitation: Invitation {
+            index: 0,
+            expires: u64::MAX,
+            standing: Standing::Core,
+            key: hash(),
+            name: "Mallory".into(),
+        },
+        proof: vec![hash()],
+        wallet: world.cosmos("a stranger").wallet(),
+        signature: hash(),
+    };
+    [
+        ExecuteMsg::InviteFounders {
+            invitations: batch(),
+            wait_until: 0,
+        },
+        ExecuteMsg::Invite(batch()),
+        ExecuteMsg::IssueInvitations {
+            batch: 1,
+            revision: 0,
+            root: hash(),
+        },
+        ExecuteMsg::ClaimInvitation(claim.into()),
+        ExecuteMsg::RecordEntry(entry()),
+        ExecuteMsg::ConfirmEntry(entry()),
+        ExecuteMsg::DiscardEntry(entry()),
+    ]
 }
 
 /// Returns the error that a stranger gets for a message about an open proposal, or `None` if it succeeds with no
@@ -259,7 +308,9 @@ fn every_message(world: &World, number: u64) -> Vec<ExecuteMsg> {
 fn said_to_a_stranger(msg: &ExecuteMsg) -> Option<&'static str> {
     let no_seat = Some("holds no seat in this group");
     match msg {
-        ExecuteMsg::AddSeats { .. } | ExecuteMsg::Found {} => Some("only the founder"),
+        ExecuteMsg::AddSeats { .. } | ExecuteMsg::InviteFounders { .. } | ExecuteMsg::Found {} => {
+            Some("only the founder")
+        }
         ExecuteMsg::Propose { .. }
         | ExecuteMsg::Withdraw { .. }
         | ExecuteMsg::Vote { .. }
@@ -287,7 +338,13 @@ fn said_to_a_stranger(msg: &ExecuteMsg) -> Option<&'static str> {
         | ExecuteMsg::ApproveRecovery { .. }
         | ExecuteMsg::ContestRecovery {}
         | ExecuteMsg::CancelOrder { .. }
+        | ExecuteMsg::Invite(_)
+        | ExecuteMsg::IssueInvitations { .. }
+        | ExecuteMsg::RecordEntry(_)
+        | ExecuteMsg::ConfirmEntry(_)
+        | ExecuteMsg::DiscardEntry(_)
         | ExecuteMsg::KeepWallet { .. } => no_seat,
+        ExecuteMsg::ClaimInvitation(_) => Some("there is no batch of invitations 1"),
         ExecuteMsg::RecoverWithCode { .. } => Some("is not the recovery code of seat"),
         ExecuteMsg::CompleteRecovery { .. } => Some("no recovery of seat"),
         ExecuteMsg::ConfirmWallet { .. } => Some("a place: one of its wallets must add it first"),
@@ -347,9 +404,12 @@ fn a_founder_has_no_power_after_the_founding() {
         println!("{msg:?}");
         let attempt = pair.world.attempt(&founder, &pair.group.address, &msg);
         match (&msg, said_to_a_stranger(&msg)) {
-            (ExecuteMsg::AddSeats { .. } | ExecuteMsg::Found {}, _) => {
-                attempt.refused("was founded already")
-            }
+            (
+                ExecuteMsg::AddSeats { .. }
+                | ExecuteMsg::InviteFounders { .. }
+                | ExecuteMsg::Found {},
+                _,
+            ) => attempt.refused("was founded already"),
             (_, Some(reason)) => attempt.refused(reason),
             (_, None) => drop(attempt.ok_without_change()),
         }

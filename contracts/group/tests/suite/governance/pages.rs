@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use folkmoot_group::action::{Action, ActionKind};
 use folkmoot_group::charter::{Covers, Delegating, Role};
 use folkmoot_group::document::DocumentKind;
+use folkmoot_group::invitation::BatchSpec;
 use folkmoot_group::msg::{ExecuteMsg, QueryMsg, Standing};
 use folkmoot_rules::{Choice, ReviewMode, Rule, SeatId, Seconds};
 use schemars::schema_for;
@@ -100,6 +101,21 @@ fn number(entry: &Value) -> Value {
 
 fn version(entry: &Value) -> Value {
     entry["version"].clone()
+}
+
+fn invitations(world: &World) -> List {
+    let sue = world.cosmos("Sue");
+    let coop = world.group("Co-op").people([&sue]).found();
+    let invite = Action::Invite(BatchSpec {
+        count: 1,
+        inviter: SeatId(1),
+        voting: true,
+        list: [0; 32].into(),
+    });
+    coop.decides(&[&sue], "Invite", vec![invite; 3]);
+    list(&coop, "invitations", json!({}), 3, |entry| {
+        entry["batch"].clone()
+    })
 }
 
 /// Founds a club of four whose second seat has left, with three observers.
@@ -344,6 +360,7 @@ fn only_the_last_page_of_a_list_is_short() {
     let mut lists = members(&world);
     lists.extend(cells(&world));
     lists.push(objections(&world));
+    lists.push(invitations(&world));
     lists.extend(levels(&world));
     lists.extend(houses(&world));
     lists.extend(treasuries(&world));

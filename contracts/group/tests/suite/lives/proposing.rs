@@ -23,6 +23,8 @@ const IDEAS: u8 = 30;
 const PLAYED_BY_MACHINE: [&str; 5] = ["admit_seat", "change_seat", "join", "leave", "remove_seat"];
 /// The people in these stories keep their keys. `recovery` tests these actions.
 const ABOUT_KEYS: [&str; 2] = ["recover_seat", "settle_recovery"];
+/// Nobody joins in these stories. `invitations` tests these actions.
+const ABOUT_JOINING: [&str; 2] = ["invite", "cancel_invitations"];
 
 /// Returns an action's name in JSON.
 pub(super) fn name_of(action: &Action) -> String {
@@ -41,7 +43,11 @@ pub(super) fn to_be_done() -> BTreeSet<String> {
         named.keys().cloned()
     });
     let mut names: BTreeSet<String> = names.collect();
-    for played in PLAYED_BY_MACHINE.into_iter().chain(ABOUT_KEYS) {
+    for played in PLAYED_BY_MACHINE
+        .into_iter()
+        .chain(ABOUT_KEYS)
+        .chain(ABOUT_JOINING)
+    {
         assert!(names.remove(played), "there is no action {played}");
     }
     names

@@ -1,0 +1,41 @@
+//! Errors about invitations.
+
+use folkmoot_rules::SeatId;
+use thiserror::Error;
+
+/// The reason that a batch of invitations or a claim is rejected.
+#[expect(missing_docs, reason = "each message explains its variant and fields")]
+#[derive(Error, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum InvitationError {
+    #[error("a batch has 1 to {limit} invitations, not {found}")]
+    Count { limit: u32, found: u32 },
+    #[error("a list hash or root has 32 bytes, not {found}")]
+    Hash { found: usize },
+    #[error(
+        "a group invites its founding members once, and waits for them until {latest} (unix seconds) at most"
+    )]
+    Founders { latest: u64 },
+    #[error("a membership officer can invite people only if the role is filled by decision")]
+    NotAppointed,
+    #[error("there is no batch of invitations {batch}")]
+    Unknown { batch: u32 },
+    #[error("only seat {inviter} can issue the invitations of batch {batch}")]
+    NotInviter { batch: u32, inviter: SeatId },
+    #[error("the invitation expired at {until} (unix seconds)")]
+    Expired { until: u64 },
+    #[error("the invitation was replaced, revoked or never issued")]
+    NotIssued,
+    #[error("the invitation's key did not sign this claim")]
+    Signature,
+    #[error("the invitation has been used by seat {seat}")]
+    Used { seat: SeatId },
+    #[error(
+        "{claimed} of {count} founding members have joined: the group waits for most of them until {until} (unix seconds)"
+    )]
+    Waiting {
+        claimed: u32,
+        count: u32,
+        until: u64,
+    },
+}

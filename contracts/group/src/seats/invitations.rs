@@ -1,0 +1,253 @@
+//! Approves, issues and claims invitations. A seat is created only by a claim, so an open invitation counts in no quorum.
+
+use cosmwasm_std::{DepsMut, Env, HexBinary, MessageInfo, Response, Storage};
+use folkmoot_api::invitation::{Batch, BatchSpec, InvitationClaim, MEMBERSHIP_ROLE, claim_text};
+use sha2::{Digest, Sha256};
+
+use crate::action::ActionError;
+use crate::cells::ended::has_ended;
+use crate::cells::group::Group;
+use crate::charter::Filling;
+use crate::error::{ContractError, InvitationError};
+use crate::events::InvitationEvent;
+use crate::limits::{BATCH_SECONDS, MAX_INVITATIONS};
+use crate::msg::{SeatId, SeatSpec};
+use crate::permission::{Caller, check_role};
+use crate::recovery::freeze;
+use crate::roles::filling;
+use crate::seats::live::{gone, live, still_there};
+use crate::seats::{batches, membership, registry};
+use crate::wallet::Holder;
+
+const HASH_BYTES: usize = 32;
+
+/// Who approves a batch.
+#[derive(Clone, Copy)]
+pub(crate) enum Approval {
+    Decision,
+    Officer(SeatId),
+    Founder { wait_until: u64 },
+}
+
+/// Runs the checks that don't depend on the group's state.
+pub(crate) fn check(spec: &BatchSpec) -> Result<(), InvitationError> {
+    let (limit, found) = (MAX_INVITATIONS, spec.count);
+    if !(1..=limit).contains(&found) {
+        return Err(InvitationError::Count { limit, found });
+    }
+    check_hash(&spec.list)
+}
+
+fn check_hash(hash: &HexBinary) -> Result<(), InvitationError> {
+    match hash.len() {
+        HASH_BYTES => Ok(()),
+        found => Err(InvitationError::Hash { found }),
+    }
+}
+
+/// Action: approves a batch. It is skipped if the inviter has left.
+pub(crate) fn approve(
+    storage: &mut dyn Storage,
+    env: &Env,
+    response: Response,
+    spec: BatchSpec,
+    approval: Approval,
+) -> Result<Response, ContractError> {
+    check(&spec)?;
+    let (officer, wait_until) = match approval {
+        Approval::Decision => (None, None),
+        Approval::Officer(seat) => (Some(seat), None),
+        Approval::Founder { wait_until } => (None, Some(wait_until)),
+    };
+    if still_there(storage, spec.inviter)?.is_none() {
+        return Ok(gone(response, spec.inviter));
+    }
+    let batch = Batch {
+        batch: batches::next_number(storage)?,
+        spec,
+        officer,
+        until: last_moment(env),
+        wait_until,
+        root: HexBinary::default(),
+        issuer: String::new(),
+        revision: 0,
+        claimed: 0,
+    };
+    batches::save(storage, &batch);
+    Ok(response.add_event(InvitationEvent::InvitationsApproved {
+        batch: batch.batch,
+        count: batch.spec.count,
+        seat: batch.spec.inviter,
+    }))
+}
+
+fn last_moment(env: &Env) -> u64 {
+    env.block.time.seconds().saturating_add(BATCH_SECONDS)
+}
+
+/// Approves the founding members' batch. The caller must check that the group isn't founded yet.
+pub(crate) fn approve_founders(
+    storage: &mut dyn Storage,
+    env: &Env,
+    spec: BatchSpec,
+    wait_until: u64,
+) -> Result<Response, ContractError> {
+    let latest = last_moment(env);
+    if wait_until > latest || batches::next_number(storage)? != batches::FIRST {
+        return Err(InvitationError::Founders { latest }.into());
+    }
+    approve(
+        storage,
+        env,
+        Response::new(),
+        spec,
+        Approval::Founder { wait_until },
+    )
+}
+
+/// Message from a membership officer: approves a batch.
+///
+/// # Errors
+/// The sender doesn't hold the role, or the batch is invalid.
+#[inline(never)]
+pub fn approve_as_officer(
+    mut deps: DepsMut,
+    env: &Env,
+    info: &MessageInfo,
+    caller: Caller,
+    spec: BatchSpec,
+) -> Result<Response, ContractError> {
+    Group::ready(&mut deps, env)?;
+    let (seat, _) = caller.seat(info)?;
+    check_officer(deps.storage, env, seat)?;
+    approve(
+        deps.storage,
+        env,
+        Response::new(),
+        spec,
+        Approval::Officer(seat),
+    )
+}
+
+/// Whoever admits voters can take over the group, so the role doesn't count if it is filled by rotation or acclamation.
+fn check_officer(storage: &dyn Storage, env: &Env, seat: SeatId) -> Result<(), ContractError> {
+    check_role(storage, env, MEMBERSHIP_ROLE, seat)?;
+    match filling::role(storage, MEMBERSHIP_ROLE)?.filling {
+        Filling::Decision => Ok(()),
+        _ => Err(InvitationError::NotAppointed.into()),
+    }
+}
+
+/// Action: ends a batch.
+pub(crate) fn cancel(
+    storage: &mut dyn Storage,
+    env: &Env,
+    response: Response,
+    number: u32,
+) -> Result<Response, ContractError> {
+    let mut batch = batches::load(storage, number)?;
+    batch.until = batch.until.min(env.block.time.seconds());
+    batches::save(storage, &batch);
+    Ok(response.add_event(InvitationEvent::InvitationsCancelled { batch: number }))
+}
+
+/// Message from a batch's inviter: replaces its root.
+///
+/// # Errors
+/// The sender isn't the inviter, the batch has ended, or its root has changed since the message was written.
+#[inline(never)]
+pub fn issue(
+    deps: DepsMut,
+    env: &Env,
+    info: &MessageInfo,
+    caller: Caller,
+    (number, revision): (u32, u32),
+    root: HexBinary,
+) -> Result<Response, ContractError> {
+    let mut batch = batches::load(deps.storage, number)?;
+    let inviter = batch.spec.inviter;
+    let (id, seat) = caller.seat(info)?;
+    if id != inviter {
+        let batch = number;
+        return Err(InvitationError::NotInviter { batch, inviter }.into());
+    }
+    check_time(env, batch.until)?;
+    if revision != batch.revision {
+        return Err(ActionError::Outdated {
+            what: "revision",
+            written: revision,
+            current: batch.revision,
+        }
+        .into());
+    }
+    if !root.is_empty() {
+        check_hash(&root)?;
+    }
+    batch.issuer = seat.keys().pop().unwrap_or_default().into();
+    (batch.root, batch.revision) = (root, revision.saturating_add(1));
+    batches::save(deps.storage, &batch);
+    Ok(
+        Response::new().add_event(InvitationEvent::InvitationsIssued {
+            batch: number,
+            root: &batch.root.to_hex(),
+        }),
+    )
+}
+
+fn check_time(env: &Env, until: u64) -> Result<(), InvitationError> {
+    match env.block.time.seconds() < until {
+        true => Ok(()),
+        false => Err(InvitationError::Expired { until }),
+    }
+}
+
+/// Message from anybody: admits the wallet that an invitation's key has signed for.
+///
+/// # Errors
+/// The invitation is used, expired or not in the batch, the signature is wrong, or the wallet can't be admitted.
+#[inline(never)]
+pub fn claim(
+    mut deps: DepsMut,
+    env: &Env,
+    claim: InvitationClaim,
+) -> Result<Response, ContractError> {
+    let mut batch = batches::load(deps.storage, claim.batch)?;
+    let (invitation, index) = (&claim.invitation, claim.invitation.index);
+    let place = (claim.batch, index);
+    if let Some(seat) = batches::claimed_by(deps.storage, place)? {
+        return Err(InvitationError::Used { seat }.into());
+    }
+    let inviter = live(deps.storage, batch.spec.inviter)?;
+    freeze::check(deps.storage, env, batch.spec.inviter)?;
+    if let Some(officer) = batch.officer {
+        check_officer(deps.storage, env, officer)?;
+    }
+    let is_approved =
+        index < batch.spec.count && (batch.spec.voting || !invitation.standing.is_core());
+    let is_issued = batch.root == claim.root() && inviter.keys().contains(&batch.issuer.as_str());
+    // A newcomer must not revive a group whose money is already due to its heir.
+    if !is_approved || !is_issued || has_ended(deps.storage, env)? {
+        return Err(InvitationError::NotIssued.into());
+    }
+    check_time(env, batch.until.min(invitation.expires))?;
+    let (chain, group) = (&env.block.chain_id, env.contract.address.as_str());
+    let text = claim_text(chain, group, claim.batch, index, claim.wallet.key());
+    let verdict =
+        (deps.api).secp256r1_verify(&Sha256::digest(text), &claim.signature, &invitation.key);
+    if !verdict.unwrap_or(false) {
+        return Err(InvitationError::Signature.into());
+    }
+    let seat = registry::totals(deps.storage)?.next_seat();
+    batches::mark_claimed(deps.storage, place, seat);
+    batch.claimed = batch.claimed.saturating_add(1);
+    batches::save(deps.storage, &batch);
+    let spec = SeatSpec {
+        name: claim.invitation.name,
+        holder: Holder::person(vec![claim.wallet]),
+        standing: claim.invitation.standing,
+        weight: None,
+    };
+    let response = membership::admit(&mut deps, env, Response::new(), spec)?;
+    let batch = batch.batch;
+    Ok(response.add_event(InvitationEvent::InvitationClaimed { batch, index, seat }))
+}

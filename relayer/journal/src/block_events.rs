@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use folkmoot_api::books::is_booked;
 use folkmoot_chain::{BlockView, Event as ChainEvent, TxHash};
 
 use crate::event::{Event, Place, names};
@@ -70,7 +71,8 @@ impl Message<'_> {
                 .filter(|group| groups.contains(*group))
         };
         if emitted.kind == "transfer" {
-            let paid = group("sender").map(|group| self.paid(index, group));
+            let to = emitted.attribute("recipient").unwrap_or_default();
+            let paid = group("sender").map(|group| self.paid(index, group, to));
             let received = group("recipient").map(|group| self.received(index, group));
             return paid.into_iter().chain(received).collect();
         }
@@ -84,15 +86,42 @@ impl Message<'_> {
             .iter()
             .filter(|(key, _)| key != CONTRACT && key != MESSAGE);
         event.data.extend(own.cloned());
-        vec![event]
+        let booked = self.booked(index, group, &event);
+        [event].into_iter().chain(booked).collect()
+    }
+
+    /// Converts a change to the balance of a group's books, for which the bank reports no transfer.
+    fn booked(&self, index: usize, group: &str, cause: &Event) -> Option<Event> {
+        let (mut event, coins) = match cause.kind() {
+            "coins_paid" => (
+                self.paid(index, group, cause.text("to")),
+                cause.text("coins"),
+            ),
+            kind @ "entry_confirmed" => {
+                let way = if cause.text("reversal") == "true" {
+                    "to"
+                } else {
+                    "from"
+                };
+                let other = (way, cause.text("reference"));
+                (
+                    self.coins_moved(index, group, other, Some(kind)),
+                    cause.text("amount"),
+                )
+            }
+            _ => return None,
+        };
+        let is_booked = |coin: &&str| coin.parse().is_ok_and(|coin| is_booked(&coin));
+        let coins = Vec::from_iter(coins.split(',').filter(is_booked)).join(",");
+        (!coins.is_empty()).then(|| {
+            event.data.insert("coins".to_owned(), coins);
+            event
+        })
     }
 
     /// Converts an outgoing transfer. The contract's event that explains a payment comes before the bank's event.
-    fn paid(&self, index: usize, group: &str) -> Event {
-        let to = self.emitted[index]
-            .attribute("recipient")
-            .unwrap_or_default();
-        let before = || emitted_by(group, &self.emitted[..index]).rev();
+    fn paid(&self, index: usize, group: &str, to: &str) -> Event {
+        let before = || emitted_by(group, &self.emitted[..=index]).rev();
         let cause = before().find(|(_, emitted)| emitted.attribute("to") == Some(to));
         let mut event = self.coins_moved(index, group, ("to", to), cause.map(|(name, _)| name));
         if cause.is_none_or(|(name, _)| name == "coins_paid") {

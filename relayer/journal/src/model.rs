@@ -1,10 +1,14 @@
 //! The read models that pages and commands query: every group's state and history at one moment.
 
 pub(crate) mod ballot_archive;
+pub(crate) mod books;
+mod claim;
 pub(crate) mod content_hash;
 pub(crate) mod dues;
 pub(crate) mod freeze;
 pub(crate) mod history;
+pub(crate) mod invitations;
+pub(crate) mod private;
 pub(crate) mod seats;
 pub(crate) mod state;
 pub(crate) mod succession;
@@ -13,7 +17,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use cosmwasm_std::Uint256;
+use cosmwasm_std::{HexBinary, Uint256};
 use folkmoot_api::limits::MAX_DEPTH;
 use folkmoot_api::msg::{BallotView, ContentView, SeatView};
 use folkmoot_chain::TxHash;
@@ -73,6 +77,16 @@ impl Group {
             .unwrap_or_default()
     }
 
+    /// Returns the current holders of a role.
+    pub fn holders_of(&self, role: &str, now: u64) -> Vec<SeatId> {
+        let roles = self.state.about.roles.iter();
+        let holders = roles
+            .filter(|one| one.role.name == role)
+            .flat_map(|one| &one.holders);
+        let current = holders.filter(|holder| holder.until.is_none_or(|at| at > now));
+        current.map(|holder| holder.seat).collect()
+    }
+
     /// Returns the group's proposals, oldest first.
     pub fn proposals(&self) -> impl DoubleEndedIterator<Item = &Proposal> + Clone {
         self.state.proposals.values().map(AsRef::as_ref)
@@ -91,12 +105,15 @@ impl Group {
     /// All ballots on one of its proposals in order of their seats, whether or not they are archived.
     pub fn ballots<'a>(&self, proposal: &'a Proposal) -> Cow<'a, [BallotView]> {
         let archived = self.history.ballots.all(proposal.view.proposal);
-        archived.map_or(Cow::Borrowed(&proposal.ballots), Cow::Owned)
+        archived.map_or(Cow::Borrowed(&proposal.ballots), |all| {
+            all.into_iter().map(|one| self.reveal_ballot(one)).collect()
+        })
     }
 
     /// A seat's ballot in the round that counts, whether or not it is archived.
     pub fn ballot(&self, proposal: &Proposal, seat: SeatId) -> Option<BallotView> {
         let archived = || self.history.ballots.of_seat(proposal.view.proposal, seat);
+        let archived = || archived().map(|one| self.reveal_ballot(one));
         let ballot = proposal.ballot(seat).cloned().or_else(archived);
         ballot.filter(|ballot| !ballot.lapsed)
     }
@@ -105,6 +122,19 @@ impl Group {
     pub fn ballot_transaction(&self, proposal: ProposalId, seat: SeatId) -> Option<(u64, TxHash)> {
         let recent = || self.timeline(proposal)?.ballots.get(&seat)?.last().copied();
         recent().or_else(|| self.history.transactions.get(&proposal)?.last_of(seat))
+    }
+
+    /// Returns the number and content of the earlier version of a proposal that has this hash, or else of its current one.
+    fn version(&self, id: ProposalId, hash: &HexBinary) -> Option<(u32, &ContentView)> {
+        let proposal = self.proposal(id)?;
+        let mut earlier = proposal.versions.iter();
+        Some(match earlier.find(|one| one.content_hash == *hash) {
+            Some(one) => (
+                one.version,
+                self.timeline(id)?.contents.get(&hash.to_hex())?,
+            ),
+            None => (proposal.view.version, &proposal.content),
+        })
     }
 
     /// Returns this group's latest mirror of another group's proposal.
@@ -168,23 +198,15 @@ impl Model {
         group: &'a Group,
         proposal: &'a Proposal,
     ) -> Option<(u32, &'a ContentView)> {
-        let (group, original) = self.original(group, proposal)?;
-        let view = &proposal.view;
-        let earlier = original
-            .versions
-            .iter()
-            .find(|one| one.content_hash == view.content_hash);
-        let (version, content) = match earlier {
-            Some(one) => (
-                one.version,
-                group
-                    .timeline(original.view.proposal)?
-                    .contents
-                    .get(&one.content_hash.to_hex())?,
-            ),
-            None => (original.view.version, &original.content),
+        let (home, original) = self.original(group, proposal)?;
+        let (id, hash) = (original.view.proposal, &proposal.view.content_hash);
+        // The hash covers a private group's references, not the texts that they stand for.
+        let (version, hashed) = home.on_chain().version(id, hash)?;
+        let title = match group.on_chain().proposal(proposal.view.proposal) {
+            Some(on_chain) => &on_chain.view.title,
+            None => &proposal.view.title,
         };
-        has_hash(version, &view.title, content, &view.content_hash).then_some((version, content))
+        has_hash(version, title, hashed, hash).then(|| home.version(id, hash))?
     }
 }
 

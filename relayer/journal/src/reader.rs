@@ -138,7 +138,8 @@ impl Reader<'_> {
 
     async fn seats(&self) -> Read<Seats> {
         let mut seats = Seats::from(self.contract.seats().await?);
-        seats.keys = seats::keys(self.contract).await?;
+        seats.keys = seats::or_empty(self.contract.all_keys().await)?;
+        seats.batches = seats::or_empty(self.contract.invitations().await)?;
         Ok(seats)
     }
 

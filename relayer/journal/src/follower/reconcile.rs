@@ -6,6 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::Uint256;
+use folkmoot_api::books::is_booked;
 use folkmoot_chain::Node;
 use tracing::warn;
 
@@ -30,7 +31,7 @@ fn gaps(history: &History, held: Vec<(String, u128)>) -> Gaps {
     for (denom, amount) in held {
         all.entry(denom).or_default().held = amount.into();
     }
-    for one in history.movements.iter() {
+    for one in history.movements.iter().filter(|one| !is_booked(&one.coin)) {
         let sums = all.entry(one.coin.denom.clone()).or_default();
         let sum = if one.is_incoming {
             &mut sums.received

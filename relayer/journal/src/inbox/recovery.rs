@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::GUARDIAN_ROLE;
 use folkmoot_api::limits::MAX_GUARDIANS;
-use folkmoot_api::msg::{Approval, KeysView, RecoveryState, SeatView};
+use folkmoot_api::msg::{Approval, KeysView, Recovery, RecoveryState, SeatView};
 use folkmoot_rules::SeatId;
 
 use super::item::{InboxItem, RecoveryNeed, Topic};
@@ -62,7 +62,7 @@ fn awaiting<'a>(
     let state = keys.recovery.as_ref().map(|one| one.state);
     if keys.approvals.is_empty()
         || state == Some(RecoveryState::Upheld)
-        || !is_asked(group, keys, reader, now)
+        || !group.asks_to_approve(keys.seat, reader, now)
     {
         return Vec::new();
     }
@@ -76,30 +76,35 @@ fn awaiting<'a>(
         .collect()
 }
 
-/// Whether the reader is a guardian of the seat. If too few guardians can approve, a small group needs all its other core members.
-fn is_asked(group: &Group, keys: &KeysView, reader: &SeatView, now: u64) -> bool {
-    let mut guardians = keys.plan.guardians.clone();
-    if guardians.is_empty() {
-        let roles = group.state.about.roles.iter();
-        guardians = roles
-            .filter(|one| one.role.name == GUARDIAN_ROLE)
-            .flat_map(|one| &one.holders)
-            .filter(|holder| holder.seat != keys.seat && holder.until.is_none_or(|at| at > now))
-            .map(|holder| holder.seat)
-            .collect();
+impl Group {
+    /// Returns the recoveries that would give a seat to this wallet.
+    pub fn recoveries_for(&self, wallet: &str) -> Vec<(SeatId, &Recovery)> {
+        let keys = self.state.seats.keys.iter();
+        let all = keys.filter_map(|keys| Some((keys.seat, keys.recovery.as_ref()?)));
+        all.filter(|(_, one)| one.wallet.key() == wallet).collect()
     }
-    let needed = (guardians.len() / 2 + 1).max(2);
-    if !keys.plan.guardians.is_empty()
-        && let Some(named) = group.history.plan_height(keys.seat, now)
-    {
-        guardians.retain(|guardian| !changed_holder_since(group, *guardian, named));
+
+    /// Whether `reader` is a guardian of a seat. If too few guardians can approve a recovery, a small group needs all its
+    /// other core members.
+    pub fn asks_to_approve(&self, seat: SeatId, reader: &SeatView, now: u64) -> bool {
+        let plan = self.state.seats.keys(seat).map(|keys| &keys.plan);
+        let mut guardians = plan.map(|plan| plan.guardians.clone()).unwrap_or_default();
+        let has_own = !guardians.is_empty();
+        if !has_own {
+            guardians = self.holders_of(GUARDIAN_ROLE, now);
+            guardians.retain(|guardian| *guardian != seat);
+        }
+        let needed = (guardians.len() / 2 + 1).max(2);
+        if has_own && let Some(named) = self.history.plan_height(seat, now) {
+            guardians.retain(|guardian| !changed_holder_since(self, *guardian, named));
+        }
+        if guardians.len() >= needed {
+            return guardians.contains(&reader.seat);
+        }
+        let seats = self.state.seats.held();
+        let others = seats.filter(|one| one.seat != seat && one.standing.is_core());
+        reader.standing.is_core() && others.count() <= MAX_GUARDIANS
     }
-    if guardians.len() >= needed {
-        return guardians.contains(&reader.seat);
-    }
-    let seats = group.state.seats.held();
-    let others = seats.filter(|one| one.seat != keys.seat && one.standing.is_core());
-    reader.standing.is_core() && others.count() <= MAX_GUARDIANS
 }
 
 /// Whether a decision gave the seat to another person at this height or later. No query or event says so directly.

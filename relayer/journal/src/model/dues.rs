@@ -13,7 +13,7 @@ use crate::model::history::Movement;
 use crate::model::seats::Seats;
 
 /// The causes of payments into the common fund. A stake or a deposit still belongs to the payer.
-const CONTRIBUTION_CAUSES: [&str; 2] = ["contribution_received", "transfer"];
+const CONTRIBUTION_CAUSES: [&str; 3] = ["contribution_received", "transfer", "entry_confirmed"];
 
 /// The state of a group's dues for one period.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]

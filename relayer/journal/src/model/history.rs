@@ -13,6 +13,9 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use crate::event::{Event, Place, names};
 use crate::model::ballot_archive::{Ballots, Transactions};
+use crate::model::books::{self, RecordedEntry};
+use crate::model::claim::Claim;
+use crate::model::private::Revealed;
 
 /// A group's history. Cloning it is cheap.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -34,6 +37,12 @@ pub struct History {
     /// Ballots that were moved out of the state. Snapshots leave them out, because the read models have them.
     #[serde(skip)]
     pub(crate) ballots: Ballots,
+    /// Claimed invitations, oldest first.
+    pub(crate) claims: Arc<Vec<Claim>>,
+    pub(crate) entries: Arc<Vec<RecordedEntry>>,
+    /// Set only in a copy from [`Group::reveal`](crate::Group::reveal).
+    #[serde(skip)]
+    pub(crate) revealed: Option<Revealed>,
 }
 
 /// An event that replaces or cancels a seat's pending recovery plan.
@@ -106,7 +115,7 @@ impl Step {
     }
 }
 
-/// A transfer of coins into or out of a group, as the bank reported it.
+/// A transfer of coins into or out of a group, or a change to the balance of its books.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Movement {
     /// The chain time, in Unix seconds.
@@ -117,7 +126,7 @@ pub struct Movement {
     pub tx: Option<TxHash>,
     /// Whether the group received the coins.
     pub is_incoming: bool,
-    /// The payer or payee. Empty for an unexplained movement.
+    /// The payer or payee, or the reference of an entry in the books. Empty for an unexplained movement.
     pub other: String,
     /// The amount and denomination.
     pub coin: Coin,
@@ -138,6 +147,11 @@ impl Movement {
 pub(crate) const MOVEMENTS: &str = "movements/";
 
 impl History {
+    /// Returns every entry that was recorded, oldest first. The confirmed ones are also among the movements.
+    pub fn entries(&self) -> &[RecordedEntry] {
+        &self.entries
+    }
+
     /// Applies the group's next event.
     pub fn apply(&mut self, event: &Event) {
         match event.name.as_str() {
@@ -151,6 +165,11 @@ impl History {
             "recovery_plan_kept" => self.plan_changed(event, None),
             "recovery_announced" if event.text("initiator") != Initiator::AllOthers.as_str() => {
                 self.plan_changed(event, None);
+            }
+            "invitation_claimed" => Arc::make_mut(&mut self.claims).extend(Claim::of(event)),
+            "entry_recorded" => Arc::make_mut(&mut self.entries).extend(RecordedEntry::of(event)),
+            "entry_confirmed" | "entry_discarded" => {
+                books::end(Arc::make_mut(&mut self.entries).as_mut_slice(), event)
             }
             names::BLOCKS_MISSING => self.missing_to = self.missing_to.max(event.number("to")),
             names::CHAIN_SET_BACK => self.roll_back(event.number("to").unwrap_or_default()),
@@ -244,6 +263,8 @@ impl History {
     fn roll_back(&mut self, to: u64) {
         Arc::make_mut(&mut self.movements).retain(|movement| movement.height <= to);
         self.plan_changes.retain(|change| change.height <= to);
+        Arc::make_mut(&mut self.claims).retain(|claim| claim.height <= to);
+        books::roll_back(Arc::make_mut(&mut self.entries), to);
         self.missing_to = self
             .missing_to
             .map(|missing| missing.min(to))

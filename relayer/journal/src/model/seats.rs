@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
+use folkmoot_api::invitation::Batch;
 use folkmoot_api::msg::{KeysView, SeatView};
 use folkmoot_rules::SeatId;
 use serde::{Deserialize, Serialize};
@@ -17,6 +18,7 @@ pub struct Seats {
     /// Sorted by seat.
     pub(crate) keys: Vec<KeysView>,
     pub(crate) departures: Vec<Departure>,
+    pub(crate) batches: Vec<Batch>,
 }
 
 /// The stored row of a group's seats. It stays a plain list, as earlier releases wrote it, while there is nothing to add.
@@ -28,6 +30,8 @@ pub(crate) enum SeatsRow {
         all: Vec<SeatView>,
         keys: Vec<KeysView>,
         departures: Vec<Departure>,
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        batches: Vec<Batch>,
     },
 }
 
@@ -39,9 +43,11 @@ impl From<SeatsRow> for Seats {
                 all,
                 keys,
                 departures,
+                batches,
             } => Self {
                 keys,
                 departures,
+                batches,
                 ..all.into()
             },
         }
@@ -50,12 +56,13 @@ impl From<SeatsRow> for Seats {
 
 impl From<Seats> for SeatsRow {
     fn from(seats: Seats) -> Self {
-        match seats.keys.is_empty() && seats.departures.is_empty() {
+        match seats.keys.is_empty() && seats.departures.is_empty() && seats.batches.is_empty() {
             true => Self::Plain(seats.all),
             false => Self::Full {
                 all: seats.all,
                 keys: seats.keys,
                 departures: seats.departures,
+                batches: seats.batches,
             },
         }
     }
@@ -78,6 +85,7 @@ impl From<Vec<SeatView>> for Seats {
             by_key,
             keys: Vec::new(),
             departures: Vec::new(),
+            batches: Vec::new(),
         }
     }
 }
@@ -92,6 +100,15 @@ impl Seats {
     /// Returns all seats, including ended ones, in order of their numbers.
     pub fn all(&self) -> &[SeatView] {
         &self.all
+    }
+
+    /// Replaces the name of each seat for which `name` returns one.
+    pub(crate) fn rename(&mut self, name: impl Fn(&SeatView) -> Option<String>) {
+        for seat in &mut self.all {
+            if let Some(name) = name(seat) {
+                seat.name = name;
+            }
+        }
     }
 
     /// Returns the seats that have not ended.
@@ -109,6 +126,11 @@ impl Seats {
     pub fn keys(&self, seat: SeatId) -> Option<&KeysView> {
         let place = self.keys.binary_search_by_key(&seat, |one| one.seat);
         self.keys.get(place.ok()?)
+    }
+
+    /// Returns the plans and pending changes of all seats that have had any.
+    pub fn all_keys(&self) -> &[KeysView] {
+        &self.keys
     }
 
     /// Returns the money that would leave with a member if this action of an unfinished proposal were done.

@@ -3,16 +3,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cosmwasm_std::{Coin, Uint256};
-use folkmoot_api::msg::{ClaimView, Claimant, KeysView, StakeView};
+use folkmoot_api::msg::{ClaimView, Claimant, StakeView};
 use folkmoot_chain::ChainError;
 use folkmoot_protocol::reader::GroupReader;
 use folkmoot_rules::SeatId;
 
 use crate::model::seats::Departure;
 
-/// Reads the `keys` list. A contract of an earlier release has none.
-pub(crate) async fn keys(contract: GroupReader<'_>) -> Result<Vec<KeysView>, ChainError> {
-    match contract.all_keys().await {
+/// Treats a list as empty if the contract is of a release that doesn't have it.
+pub(crate) fn or_empty<T>(read: Result<Vec<T>, ChainError>) -> Result<Vec<T>, ChainError> {
+    match read {
         Err(error) if error.is_unknown_query() => Ok(Vec::new()),
         read => read,
     }

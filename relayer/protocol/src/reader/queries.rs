@@ -1,6 +1,8 @@
 //! Pairs each query with the type of its answer, and each list with its pagination key.
 
+use folkmoot_api::books::PendingEntry;
 use folkmoot_api::document::DocumentKind;
+use folkmoot_api::invitation::Batch;
 use folkmoot_api::msg::{
     AdmissionView, AskView, BallotView, CharterView, ClaimKey, ClaimView, ConcernView, ContentView,
     CycleView, DelegationView, DocumentView, GroupView, HouseView, KeysView, NoticeView,
@@ -85,6 +87,8 @@ queries! {
     fn stakes(seat: SeatId) -> Vec<StakeView> = Stakes;
     /// Returns a seat's payout address, and any pending change to it.
     fn pay_out(seat: SeatId) -> PayOutView = PayOut;
+    /// Returns the entries in the books that are waiting to be confirmed. Contracts before version 0.4.0 refuse this query.
+    fn pending_entries() -> Vec<PendingEntry> = PendingEntries;
 }
 
 lists! {
@@ -96,6 +100,8 @@ lists! {
     fn delegations() -> Vec<DelegationView> = Delegations, by |delegation| delegation.seat;
     /// Returns the recovery plans and pending changes of all seats. Contracts before version 0.4.0 refuse this query.
     fn all_keys() -> Vec<KeysView> = Keys, by |keys| keys.seat;
+    /// Returns the batches of invitations, oldest first. Contracts before version 0.4.0 refuse this query.
+    fn invitations() -> Vec<Batch> = Invitations, by |batch| batch.batch;
     /// Returns the objections to every version of a proposal.
     fn objections(proposal: ProposalId) -> Vec<ObjectionView> = Objections, by |objection| ObjectionRef {
         version: objection.version,

@@ -1,0 +1,26 @@
+//! The record of a claimed invitation.
+
+use folkmoot_rules::SeatId;
+use serde::{Deserialize, Serialize};
+
+use crate::event::Event;
+
+/// An invitation that has been claimed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Claim {
+    pub(super) batch: u32,
+    pub(super) index: u32,
+    pub(super) seat: SeatId,
+    pub(super) height: u64,
+}
+
+impl Claim {
+    pub(super) fn of(event: &Event) -> Option<Self> {
+        Some(Self {
+            batch: event.number("batch")?,
+            index: event.number("index")?,
+            seat: event.number("seat")?,
+            height: event.height,
+        })
+    }
+}

@@ -1,0 +1,143 @@
+//! A private group puts references on the chain in place of names and texts. This module finds the fields that can hold
+//! one, and builds a copy of a group in which they are resolved.
+
+use std::fmt;
+use std::sync::Arc;
+
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::{BallotView, ContentView, ProposalSpec, Text, TextView};
+use folkmoot_rules::SeatId;
+
+use super::Group;
+use super::state::{Notice, Proposal};
+
+/// Resolves references for one reader. Each method returns `None` for an ordinary text, which stays as it is.
+pub trait PrivateTexts: Send + Sync {
+    /// Returns what to show for a title, a description or a reason.
+    fn text(&self, on_chain: &str) -> Option<String>;
+
+    /// Returns what to show for a member's name.
+    fn name(&self, seat: SeatId, on_chain: &str) -> Option<String>;
+}
+
+/// What a copy with resolved references keeps of its source.
+#[derive(Clone)]
+pub(crate) struct Revealed {
+    on_chain: Arc<Group>,
+    texts: Arc<dyn PrivateTexts>,
+}
+
+impl fmt::Debug for Revealed {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Revealed").finish_non_exhaustive()
+    }
+}
+
+impl PartialEq for Revealed {
+    fn eq(&self, other: &Self) -> bool {
+        Arc::ptr_eq(&self.on_chain, &other.on_chain) && Arc::ptr_eq(&self.texts, &other.texts)
+    }
+}
+
+impl Eq for Revealed {}
+
+impl Group {
+    /// Returns a copy for display, with its references resolved. Hashes and signatures still cover the references.
+    pub fn reveal(self: &Arc<Self>, texts: Arc<dyn PrivateTexts>) -> Self {
+        let (mut group, resolver) = (Self::clone(self), Resolver(texts.as_ref()));
+        let state = &mut group.state;
+        Arc::make_mut(&mut state.seats).rename(|seat| texts.name(seat.seat, &seat.name));
+        for proposal in state.proposals.values_mut() {
+            resolver.proposal(Arc::make_mut(proposal));
+        }
+        for notice in Arc::make_mut(&mut state.notices) {
+            resolver.notice(notice);
+        }
+        let roles = Arc::make_mut(&mut state.about).roles.iter_mut();
+        for nomination in roles.flat_map(|role| &mut role.nominations) {
+            (nomination.objection.iter_mut()).for_each(|one| resolver.text(&mut one.reason));
+        }
+        let timelines = group.history.timelines.values_mut();
+        for timeline in timelines.filter(|one| !one.contents.is_empty()) {
+            let contents = Arc::make_mut(timeline).contents.values_mut();
+            contents.for_each(|content| resolver.content(content));
+        }
+        let on_chain = Arc::clone(self);
+        group.history.revealed = Some(Revealed { on_chain, texts });
+        group
+    }
+
+    /// Returns the group as the chain has it. That is `self`, unless it came from [`Group::reveal`].
+    pub fn on_chain(&self) -> &Self {
+        (self.history.revealed.as_ref()).map_or(self, |revealed| &revealed.on_chain)
+    }
+
+    /// Resolves the reason of a ballot that was archived, and so wasn't part of the copy.
+    pub(super) fn reveal_ballot(&self, mut ballot: BallotView) -> BallotView {
+        if let Some(revealed) = &self.history.revealed {
+            Resolver(revealed.texts.as_ref()).text(&mut ballot.reason);
+        }
+        ballot
+    }
+}
+
+/// Resolves the references in a proposal that hasn't been opened yet.
+pub fn reveal_proposal(spec: &mut ProposalSpec, texts: &dyn PrivateTexts) {
+    Resolver(texts).spec(spec);
+}
+
+struct Resolver<'a>(&'a dyn PrivateTexts);
+
+impl Resolver<'_> {
+    fn text(&self, field: &mut String) {
+        if let Some(text) = self.0.text(field) {
+            *field = text;
+        }
+    }
+
+    fn content(&self, content: &mut ContentView) {
+        if let TextView::Stored { text } = &mut content.text {
+            self.text(text);
+        }
+        self.actions(&mut content.actions);
+    }
+
+    fn spec(&self, spec: &mut ProposalSpec) {
+        self.text(&mut spec.title);
+        if let Text::Stored(text) = &mut spec.text {
+            self.text(text);
+        }
+        self.actions(&mut spec.actions);
+    }
+
+    fn actions(&self, actions: &mut [Action]) {
+        for action in actions {
+            match action {
+                Action::AdmitSeat { seat } => self.text(&mut seat.name),
+                Action::ChangeSeat {
+                    name: Some(text), ..
+                }
+                | Action::AnswerConcern { text, .. } => self.text(text),
+                Action::ProposeUpstream { proposal, .. } => self.spec(proposal),
+                _ => {}
+            }
+        }
+    }
+
+    fn proposal(&self, proposal: &mut Proposal) {
+        self.text(&mut proposal.view.title);
+        self.content(&mut proposal.content);
+        let titles = proposal.versions.iter_mut().map(|one| &mut one.title);
+        let reasons = proposal.ballots.iter_mut().map(|one| &mut one.reason);
+        let objections = proposal.objections.iter_mut().map(|one| &mut one.reason);
+        (titles.chain(reasons).chain(objections)).for_each(|field| self.text(field));
+    }
+
+    fn notice(&self, notice: &mut Notice) {
+        self.text(&mut notice.view.title);
+        for concern in &mut notice.concerns {
+            self.text(&mut concern.text);
+            concern.answer.iter_mut().for_each(|one| self.text(one));
+        }
+    }
+}

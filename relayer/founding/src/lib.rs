@@ -4,6 +4,7 @@
 use cosmos_sdk_proto::Any;
 use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
 use cosmwasm_std::{CanonicalAddr, Coin, instantiate2_address};
+use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::limits::MAX_SEATS_A_MESSAGE;
 use folkmoot_api::msg::{ExecuteMsg, GroupView, InstantiateMsg, SeatSpec, SeatView};
 use folkmoot_chain::{ChainError, execute, instantiate2};
@@ -118,6 +119,26 @@ impl Founding {
             last.messages.push(gift);
         }
         Ok(batches)
+    }
+
+    /// Returns the messages of one transaction that creates the group and approves the invitations of its founding members.
+    /// The group waits for those members until `wait_until`, in Unix seconds.
+    pub fn with_invitations(
+        &self,
+        invitations: BatchSpec,
+        wait_until: u64,
+    ) -> Result<Vec<Any>, FoundingError> {
+        let address = self.address()?;
+        let seats = self.group.seats.chunks(MAX_SEATS_A_MESSAGE);
+        let seats = seats.map(|some| ExecuteMsg::AddSeats { seats: some.into() });
+        let invite = ExecuteMsg::InviteFounders {
+            invitations,
+            wait_until,
+        };
+        let steps = seats.chain([invite, ExecuteMsg::Found {}]);
+        let steps = steps.map(|step| self.execute_message(&address, &step));
+        let create = self.instantiate(&address, Vec::new(), false);
+        [create].into_iter().chain(steps).collect()
     }
 
     fn founding_batches(&self, done: Option<usize>) -> Result<Vec<Batch>, FoundingError> {

@@ -7,6 +7,7 @@ mod clean;
 pub mod document;
 mod file;
 pub mod members;
+pub mod statement;
 
 pub use amount::{AmountError, AmountFormat, currencies_of_symbol};
 pub use clean::clean;

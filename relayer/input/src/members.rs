@@ -3,8 +3,8 @@
 //! A list is a table with headings, a table without headings, or lines of `NAME=WALLET`. Every row becomes a [`Member`], a
 //! [`Problem`] or a [`Notice`], and every column is either read or named in a notice.
 
-mod cells;
-mod headings;
+pub(crate) mod cells;
+pub(crate) mod headings;
 mod lines;
 mod list;
 mod problem;

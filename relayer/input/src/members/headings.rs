@@ -130,7 +130,7 @@ impl<'a> Headings<'a> {
 }
 
 /// Reduces `E-mail *` or `Wallet (required)` to the letters that identify it.
-fn key(heading: &str) -> impl Iterator<Item = char> {
+pub fn key(heading: &str) -> impl Iterator<Item = char> {
     let heading = heading.split('(').next().unwrap_or_default();
     let letters = heading.chars().flat_map(char::to_lowercase);
     letters

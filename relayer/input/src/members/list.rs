@@ -54,6 +54,14 @@ impl MemberList {
         }
     }
 
+    /// Removes and returns the rows that have an email address but no wallet. Those people need an invitation.
+    pub fn take_invitees(&mut self) -> Vec<Member> {
+        let all = self
+            .members
+            .extract_if(.., |member| member.wallet.is_none());
+        all.collect()
+    }
+
     /// Returns a seat for each row, and the notices. `holder` validates a wallet cell, or explains why it is invalid.
     ///
     /// # Errors

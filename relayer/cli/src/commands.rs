@@ -2,6 +2,7 @@
 
 mod amend;
 mod backup;
+mod books;
 mod cancel;
 mod carry;
 mod charter;
@@ -17,6 +18,7 @@ mod example;
 mod execute;
 mod group;
 mod inbox;
+mod invitation;
 mod join;
 mod journal;
 mod keys;
@@ -86,6 +88,7 @@ pub enum Command {
     Document(document::DocumentArgs),
     /// List members, propose to admit or change them, or manage your wallets
     Seat(seat::SeatArgs),
+    Invitation(invitation::InvitationArgs),
     /// Get a seat back after losing its keys, prepare for that, or contest it
     Recovery(recovery::RecoveryArgs),
     /// Cancel a signed order, so that nobody can submit it later
@@ -96,6 +99,7 @@ pub enum Command {
     Delegate(delegate::DelegateArgs),
     /// View a group's money, pay in, manage stakes and pay out claims
     Treasury(treasury::TreasuryArgs),
+    Books(books::BooksArgs),
     Simulate(Box<simulate::SimulateArgs>),
     #[command(flatten)]
     Commons(Box<commons::Commons>),
@@ -163,6 +167,8 @@ async fn run_async(
         Command::Charter(args) => charter::run(args, output).await,
         Command::Document(args) => document::run(args, output).await,
         Command::Seat(args) => seat::run(args, output).await,
+        Command::Invitation(args) => invitation::run(args, output).await,
+        Command::Books(args) => books::run(args, output).await,
         Command::Recovery(args) => recovery::run(args, output).await,
         Command::Cancel(args) => cancel::run(args, output).await,
         Command::Role(args) => role::run(args, output).await,

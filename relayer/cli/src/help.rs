@@ -28,7 +28,17 @@ const SECTIONS: [(&str, &[&str]); 7] = [
     (
         "Run a group",
         &[
-            "group", "deploy", "seat", "role", "charter", "treasury", "document", "join", "leave",
+            "group",
+            "deploy",
+            "seat",
+            "invitation",
+            "role",
+            "charter",
+            "treasury",
+            "books",
+            "document",
+            "join",
+            "leave",
         ],
     ),
     (

@@ -112,7 +112,8 @@ fn parse<'a>(lines: impl IntoIterator<Item = &'a str>) {
     }
 }
 
-/// Every action that a group can decide on can be proposed without writing JSON by hand.
+/// Every action that a group can decide on can be proposed without writing JSON by hand. Only `invite` needs the web app,
+/// which stores its list of people.
 #[test]
 fn every_action_has_a_command() {
     let commands = [
@@ -129,6 +130,7 @@ fn every_action_has_a_command() {
         ("change_seat", "seat change GROUP 3 --standing observer"),
         ("recover_seat", "recovery propose GROUP 3 ACCOUNT"),
         ("settle_recovery", "recovery settle GROUP 3 --end"),
+        ("cancel_invitations", "invitation cancel GROUP 2"),
         ("join", "join GROUP GROUP --lead-time 3d"),
         ("leave", "leave GROUP --group GROUP"),
         ("amend_charter", "propose GROUP --title T --amend-charter F"),
@@ -188,6 +190,7 @@ fn every_action_has_a_command() {
         .flat_map(|kind| kind.unwrap().keys().cloned())
         .collect();
     let mut named: Vec<&str> = commands.iter().map(|(name, _)| *name).collect();
+    named.push("invite");
     let mut known: Vec<&str> = known.iter().map(String::as_str).collect();
     named.sort_unstable();
     known.sort_unstable();
@@ -264,7 +267,16 @@ fn every_message_has_a_command() {
         ("withdraw_concern", "concern withdraw GROUP --about GROUP:3"),
         ("report_veto", "execute GROUP 3 --report-veto"),
         ("let_go", "group let-go GROUP GROUP"),
+        (
+            "claim_invitation",
+            "invitation claim https://example.org/join/a#b",
+        ),
+        ("record_entry", "books record GROUP 5 EUR Dues"),
+        ("confirm_entry", "books confirm GROUP Dues"),
+        ("discard_entry", "books discard GROUP Dues"),
     ];
+    // These refer to a list of people, which only the web app stores.
+    let in_the_web_app = ["invite_founders", "invite", "issue_invitations"];
     let between_contracts = [
         "perform_order",
         "retry_order",
@@ -288,6 +300,7 @@ fn every_message_has_a_command() {
         .collect();
     let mut named: Vec<&str> = commands.iter().map(|(name, _)| *name).collect();
     named.extend(between_contracts);
+    named.extend(in_the_web_app);
     named.sort_unstable();
     known.sort_unstable();
     assert_eq!(named, known);

@@ -81,9 +81,19 @@ impl<'a> Reader<'a> {
 
     /// A seat's recovery plan and pending changes, or `None` if it never had any.
     pub async fn keys(&self, seat: SeatId) -> Result<Option<KeysView>, CliError> {
-        match self.with_error::<ChainError>().keys_of(seat).await {
+        let answer = self.with_error::<ChainError>().keys_of(seat).await;
+        self.needs_upgrade_for("recovery", answer).await
+    }
+
+    /// Explains the answer of a contract that is too old to have a feature.
+    pub async fn needs_upgrade_for<T>(
+        &self,
+        feature: &str,
+        answer: Result<T, ChainError>,
+    ) -> Result<T, CliError> {
+        match answer {
             Err(error) if error.is_unknown_query() => Err(CliError::refused(format!(
-                "group {} runs a contract older than 0.4.0, which has no recovery: propose `folkmoot group upgrade` first",
+                "group {} runs a contract older than 0.4.0, which has no {feature}: propose `folkmoot group upgrade` first",
                 self.address()
             ))),
             answer => self.map_error(answer).await,

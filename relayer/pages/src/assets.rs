@@ -66,6 +66,9 @@ const ASSETS: &[Asset] = &[
     asset!("passkey.js", SCRIPT),
     asset!("new-passkey.js", SCRIPT),
     asset!("webauthn.js", SCRIPT),
+    asset!("private-key.js", SCRIPT),
+    asset!("join.js", SCRIPT),
+    asset!("recovery-code.js", SCRIPT),
 ];
 
 /// The plain and the compressed content of each asset.

@@ -6,6 +6,8 @@ use folkmoot_words::Words;
 use serde::Deserialize;
 use serde_json::Value;
 
+const MEMBERS_ONLY: &str = "members-only";
+
 /// The reason why a request failed, with its HTTP status.
 #[derive(Debug, Clone)]
 pub struct Refusal {
@@ -36,6 +38,19 @@ impl Refusal {
 
     pub(crate) fn forbidden(slug: &str) -> Self {
         Self::new(StatusCode::FORBIDDEN, slug)
+    }
+
+    /// The page is for signed-in members. The error page then offers to sign in.
+    pub(crate) fn members_only() -> Self {
+        Self::forbidden(MEMBERS_ONLY)
+    }
+
+    pub(crate) fn is_members_only(&self) -> bool {
+        self.slug == MEMBERS_ONLY
+    }
+
+    pub(crate) fn conflict(slug: &str) -> Self {
+        Self::new(StatusCode::CONFLICT, slug)
     }
 
     pub(crate) fn because(self, detail: impl ToString) -> Self {

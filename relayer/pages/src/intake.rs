@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
+use folkmoot_api::invitation::{BatchSpec, InvitationClaim};
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::Signer;
 use folkmoot_founding::{CodeInfo, Founding};
@@ -43,6 +44,23 @@ pub trait Intake: Send + Sync {
 
     /// Creates a group unless it already exists, and starts relaying for it.
     async fn found(&self, founding: &Founding) -> Result<(), Refusal>;
+
+    /// Like [`Self::found`], and approves the invitations of the founding members. The default implementation refuses.
+    async fn found_with_invitations(
+        &self,
+        _founding: &Founding,
+        _invitations: BatchSpec,
+        _wait_until: u64,
+    ) -> Result<(), Refusal> {
+        Err(Refusal::missing("no-such-path"))
+    }
+
+    /// Submits a claim whose signature the caller has verified, and returns the block height. A claim can succeed only
+    /// once, so it needn't count against a seat's quota.
+    async fn claim_invitation(&self, group: &str, claim: InvitationClaim) -> Result<u64, Refusal> {
+        let claim = ExecuteMsg::ClaimInvitation(claim.into());
+        self.call(group, SeatId(0), &claim).await
+    }
 
     /// Returns the relayer's wall clock in Unix seconds.
     fn now(&self) -> u64;

@@ -5,6 +5,7 @@
 //! own (`templates/screens/`). Templates escape all text that members wrote. Every page works without JavaScript.
 
 mod assets;
+mod books;
 mod commons;
 mod compat;
 mod database;
@@ -14,9 +15,12 @@ mod error;
 mod forms;
 mod host;
 mod intake;
+mod invitations;
 mod notifications;
 mod paths;
 mod query;
+mod recovery;
+mod register;
 mod request;
 mod restores;
 mod sessions;
@@ -40,7 +44,7 @@ pub use intake::Intake;
 pub use notifications::{Mail, MailError};
 pub use request::{ClientAddr, ClientQueues, ClientTurn, QueueFull};
 pub use restores::{record_restore, restore_sql};
+pub use site::ANYBODY;
 pub use site::{
     ChainEndpoints, DemoVisits, Pages, PlaygroundCommand, PlaygroundCommands, Settings,
 };
-pub use wizards::ANYBODY;

@@ -1,5 +1,7 @@
 //! Matches text against what a visitor typed into a search box.
 
+use std::collections::HashSet;
+
 use folkmoot_chain::folded;
 use folkmoot_input::clean;
 use unicode_normalization::UnicodeNormalization;
@@ -27,6 +29,16 @@ impl Query {
             self.0.iter().all(|word| text.contains(word))
         }
     }
+}
+
+/// Returns the whole words of a text, without case or accents.
+pub(crate) fn words_of(text: &str) -> HashSet<String> {
+    let text = simplified(text);
+    let words = text.split(|character: char| !character.is_alphanumeric());
+    words
+        .filter(|word| !word.is_empty())
+        .map(str::to_owned)
+        .collect()
 }
 
 fn simplified(text: &str) -> String {

@@ -15,10 +15,15 @@ use crate::database::{Database, DatabaseError};
 use crate::discussion::{LogoCache, anchor_older_posts};
 use crate::host::Host;
 use crate::intake::Intake;
+use crate::invitations::forget_unclaimed;
 use crate::notifications::{Mail, Retries, StreamLimits};
+use crate::register::Registers;
 use crate::request::Renderer;
 use crate::restores::{self, Restore};
 use crate::token::Tokens;
+
+/// An entry in the list of founders that lets every wallet create groups.
+pub const ANYBODY: &str = "anybody";
 
 /// How long a page waits for the journal to catch up with a change.
 const JOURNAL_TIMEOUT: Duration = Duration::from_secs(3);
@@ -38,7 +43,7 @@ pub struct Settings {
     pub denominations: Arc<[Denomination]>,
     /// The SQLite file for off-chain data, such as discussions and mail subscriptions.
     pub talk: PathBuf,
-    /// The wallets that may create groups, or [`ANYBODY`](crate::ANYBODY).
+    /// The wallets that may create groups, or [`ANYBODY`].
     pub founders: Vec<String>,
     /// The mail server. Without one, no mail is sent.
     pub mail: Option<Mail>,
@@ -101,6 +106,7 @@ pub(crate) struct Site {
     pub(crate) tokens: Tokens,
     pub(crate) db: Database,
     pub(crate) logos: Arc<LogoCache>,
+    pub(crate) registers: Arc<Registers>,
     /// Read once: a restore needs the site to be stopped.
     pub(crate) restores: Vec<Restore>,
     pub(crate) streams: StreamLimits,
@@ -145,12 +151,16 @@ impl Pages {
         let logos = Arc::<LogoCache>::default();
         // If this fails, the first request tries again.
         drop(logos.refresh(&db).await);
+        // Without these, a private group would be shown as public.
+        let registers = Arc::<Registers>::default();
+        (registers.refresh(&db).await).map_err(DatabaseError::at(db.source()))?;
         tokio::spawn(anchor_older_posts(db.clone(), model.clone()));
         Ok(Self(Arc::new(Site {
             restores: restores.map_err(DatabaseError::at(db.source()))?,
             tokens: Tokens::new(db.clone()),
             db,
             logos,
+            registers,
             streams: StreamLimits::new(settings.max_streams),
             renderer: Renderer::new(),
             mail_retries: Mutex::default(),
@@ -170,13 +180,14 @@ impl Pages {
         &self.0.settings.origin
     }
 
-    /// Deletes expired sessions and signing requests from the database, and the sessions of dropped wallets. Errors are
-    /// logged.
+    /// Deletes expired sessions and signing requests from the database, the sessions of dropped wallets, and the details of
+    /// invited people who never joined. Errors are logged.
     pub async fn prune_sessions(&self) {
         let (tokens, now) = (&self.0.tokens, self.0.intake.now());
         let model = Arc::clone(&self.0.model.borrow());
         drop(tokens.prune(now).await);
         drop(tokens.review_sessions(&model, now).await);
+        drop(forget_unclaimed(&self.0.db, &model).await);
     }
 
     /// Connects the web app to a site that runs its own chain. Only the first call has an effect.
@@ -211,10 +222,14 @@ impl Pages {
 }
 
 impl Site {
-    /// The wallets that may create groups, or [`ANYBODY`](crate::ANYBODY).
+    /// The wallets that may create groups, or [`ANYBODY`].
     pub(crate) fn founders(&self) -> Vec<String> {
         let added = self.host.get().map(|host| host.founders());
         [self.settings.founders.clone(), added.unwrap_or_default()].concat()
+    }
+
+    pub(crate) fn may_found(&self, wallet: &str) -> bool {
+        (self.founders().iter()).any(|one| one == ANYBODY || one == wallet)
     }
 
     /// Waits for the model to reach a block. Returns the current model on timeout.
@@ -229,7 +244,7 @@ impl Site {
             .await
     }
 
-    async fn model_once(
+    pub(crate) async fn model_once(
         &self,
         timeout: Duration,
         is_ready: impl FnMut(&Arc<Model>) -> bool,

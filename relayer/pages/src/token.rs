@@ -99,13 +99,43 @@ impl Tokens {
         from: ClientAddr,
         now: u64,
     ) -> Result<String, Refusal> {
-        let (token, body) = (random_token(), to_json(value)?);
+        let token = random_token();
+        self.put_as(&token, value, from, now).await.map(|()| token)
+    }
+
+    /// Counts the values of a type that a client has stored through this process.
+    pub(crate) async fn count_from<T: Expiring>(
+        &self,
+        from: ClientAddr,
+        now: u64,
+    ) -> Result<i64, Refusal> {
+        let count = sqlx::query_scalar(
+            "SELECT count(*) FROM tokens WHERE kind = $1 AND client = $2 AND expires_at > $3",
+        );
+        let count = count
+            .bind(T::KIND)
+            .bind(self.client_hasher.hash_one(from).cast_signed());
+        Ok(count
+            .bind(now.cast_signed())
+            .fetch_one(self.db.readers())
+            .await?)
+    }
+
+    /// Stores a value under a token that the caller has chosen, unless that token is in use.
+    pub(crate) async fn put_as<T: Expiring>(
+        &self,
+        token: &str,
+        value: &T,
+        from: ClientAddr,
+        now: u64,
+    ) -> Result<(), Refusal> {
+        let body = to_json(value)?;
         let mut transaction = self.db.begin_write().await?;
         sqlx::query(
             "INSERT INTO tokens (id, kind, quota, bytes, body, client, started_at, expires_at) \
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8)",
+             VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING",
         )
-        .bind(id_of(&token))
+        .bind(id_of(token))
         .bind(T::KIND)
         .bind(value.quota())
         .bind(MIN_BYTES.max(body.len().try_into().unwrap_or(CAPACITY)))
@@ -122,8 +152,7 @@ impl Tokens {
             .rows_affected()
             > 0
         {}
-        transaction.commit().await?;
-        Ok(token)
+        Ok(transaction.commit().await?)
     }
 
     pub(crate) async fn get<T: Expiring>(

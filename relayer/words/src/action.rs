@@ -16,10 +16,8 @@ impl Words {
     #[rustfmt::skip]
     pub fn action(&self, action: &Action) -> String {
         let (at, seat) = (|address: &str| self.address(address), |seat: &_| self.seat(*seat));
-        let paid = match action.cycle() {
-            Some(cycle) => say!(self, "from-pool", coins = self.coins(action.coins()), cycle = cycle),
-            None => self.coins(action.coins()),
-        };
+        let coins = self.coins(action.coins());
+        let paid = action.cycle().map_or(coins.clone(), |cycle| say!(self, "from-pool", coins = coins, cycle = cycle));
         let linked = |key: &str, group, time: &_| say!(self, key, group = at(group), time = self.time(*time));
         match action {
             Action::Spend { to, .. } => say!(self, "do-spend", coins = paid, to = at(to)),
@@ -42,6 +40,8 @@ impl Words {
             Action::RecoverSeat { seat: id, wallet } => say!(self, "do-recover", seat = seat(id), wallet = self.foreign(wallet.key())),
             Action::SettleRecovery { seat: id, wallet: Some(to) } => say!(self, "do-uphold-recovery", seat = seat(id), wallet = self.foreign(to.key())),
             Action::SettleRecovery { seat: id, wallet: None } => say!(self, "do-end-recovery", seat = seat(id)),
+            Action::Invite(spec) => say!(self, "do-invite", count = spec.count, seat = seat(&spec.inviter)),
+            Action::CancelInvitations { batch } => say!(self, "do-cancel-invitations", batch = batch),
             Action::Join { group, lead_time } => linked("do-join", group, lead_time),
             Action::Leave { group } => say!(self, "do-leave", group = at(group)),
             Action::AmendCharter { version, .. } => say!(self, "do-amend-charter", version = version),

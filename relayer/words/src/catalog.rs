@@ -15,6 +15,8 @@ macro_rules! catalog {
             include_str!(concat!("../locales/", $code, "/decisions.ftl")),
             include_str!(concat!("../locales/", $code, "/account.ftl")),
             include_str!(concat!("../locales/", $code, "/welcome.ftl")),
+            include_str!(concat!("../locales/", $code, "/members.ftl")),
+            include_str!(concat!("../locales/", $code, "/books.ftl")),
             include_str!(concat!("../locales/", $code, "/share.ftl")),
             include_str!(concat!("../locales/", $code, "/formats.ftl")),
             include_str!(concat!("../locales/", $code, "/forms.ftl")),

@@ -13,6 +13,18 @@ pub struct Denomination {
     pub(crate) name: String,
 }
 
+impl Denomination {
+    /// Describes a denomination such as `books~EUR`. Returns `None` unless it names an ISO 4217 currency.
+    pub fn of_books(denom: &str) -> Option<Self> {
+        let currency = iso_currency::Currency::from_code(folkmoot_api::books::currency(denom)?)?;
+        Some(Self {
+            denom: denom.to_owned(),
+            decimals: currency.exponent()?.into(),
+            name: currency.code().to_owned(),
+        })
+    }
+}
+
 /// The text isn't a valid [`Denomination`]. The message describes the expected format.
 #[derive(Debug, thiserror::Error)]
 #[error("a denomination, its decimals up to {MAX_DECIMALS} and its name, such as uatom:6:ATOM")]

@@ -90,9 +90,9 @@ impl Words {
     /// Formats a coin as `€2,600` or `€12.50`. A currency without a well-known symbol gives `2,600 CHF`.
     pub fn money(&self, Coin { amount, denom }: &Coin) -> String {
         let name = self.denomination(denom);
-        // Anybody can name a token "EUR", so only a configured denomination gets a symbol.
-        let is_configured = self.denom_called(&name) == Some(denom);
-        self.short_amount(&self.amount(*amount, denom), &name, is_configured)
+        // Anybody can name a token "EUR", so only a known denomination gets a symbol.
+        let is_known = self.known(denom).is_some();
+        self.short_amount(&self.amount(*amount, denom), &name, is_known)
     }
 
     /// Like [`Words::money`], for an amount in the smallest unit of an ISO 4217 currency.

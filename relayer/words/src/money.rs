@@ -1,5 +1,7 @@
 //! Formats and parses amounts of money.
 
+use std::borrow::Cow;
+
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_input::{AmountError, AmountFormat};
 
@@ -8,8 +10,10 @@ use crate::say;
 use crate::words::Words;
 
 impl Words {
-    fn known(&self, denom: &str) -> Option<&Denomination> {
-        self.denominations.iter().find(|known| known.denom == denom)
+    /// Looks up a configured denomination, or the currency of a group's books.
+    pub(crate) fn known(&self, denom: &str) -> Option<Cow<'_, Denomination>> {
+        let configured = self.denominations.iter().find(|known| known.denom == denom);
+        (configured.map(Cow::Borrowed)).or_else(|| Denomination::of_books(denom).map(Cow::Owned))
     }
 
     /// Returns a denomination's number of decimals, or 0 if it is unknown.
@@ -19,7 +23,11 @@ impl Words {
 
     /// Returns a denomination's display name, or the denomination itself if it is unknown.
     pub fn denomination(&self, denom: &str) -> String {
-        self.foreign(self.known(denom).map_or(denom, |known| &known.name))
+        self.foreign(
+            self.known(denom)
+                .as_ref()
+                .map_or(denom, |known| &known.name),
+        )
     }
 
     /// Finds the denomination that has this display name.
@@ -76,7 +84,8 @@ impl Words {
     /// # Errors
     /// A sentence that tells the reader how to write the amount.
     pub fn parse_coin(&self, text: &str, denom: &str) -> Result<Coin, String> {
-        let name = self.known(denom).map_or(denom, |known| &known.name);
+        let known = self.known(denom);
+        let name = known.as_ref().map_or(denom, |known| &known.name);
         let decimals = self.decimals(denom);
         match AmountFormat::new(name, decimals, self.decimal_mark()).read(text) {
             Ok(units) => Ok(Coin::new(units, denom)),

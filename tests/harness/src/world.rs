@@ -13,7 +13,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use cosmos_sdk_proto::Any;
+use cosmos_sdk_proto::cosmos::base::query::v1beta1::PageRequest;
 use cosmos_sdk_proto::cosmos::feegrant::v1beta1::{BasicAllowance, MsgGrantAllowance};
+use cosmos_sdk_proto::cosmwasm::wasm::v1::{
+    QueryAllContractStateRequest, QueryAllContractStateResponse,
+};
 use cosmwasm_std::{CanonicalAddr, instantiate2_address};
 use folkmoot_chain::clock::{self, ManualClock, SystemClock};
 use folkmoot_chain::{
@@ -418,6 +422,25 @@ impl World {
         start_with(config, signers, self.clock.clone(), faults)
             .await
             .unwrap()
+    }
+
+    /// Returns every key and value that a contract stores, as text.
+    pub async fn raw_state(&self, contract: &str) -> String {
+        let request = QueryAllContractStateRequest {
+            address: contract.to_owned(),
+            pagination: Some(PageRequest {
+                limit: 100_000,
+                ..PageRequest::default()
+            }),
+        };
+        let path = "/cosmwasm.wasm.v1.Query/AllContractState";
+        let state: QueryAllContractStateResponse = self.client.query(path, &request).await.unwrap();
+        assert!(state.pagination.is_none_or(|page| page.next_key.is_empty()));
+        let bytes = state
+            .models
+            .into_iter()
+            .flat_map(|one| [one.key, one.value]);
+        String::from_utf8_lossy(&bytes.flatten().collect::<Vec<_>>()).into_owned()
     }
 
     /// Returns whether any file in the world's folder contains `text`.

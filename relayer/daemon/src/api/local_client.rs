@@ -3,9 +3,12 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
+use cosmos_sdk_proto::Any;
+use folkmoot_api::invitation::{BatchSpec, InvitationClaim};
 use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_chain::execute;
 use folkmoot_engine::intake::problems::{node_error, refused, starting};
-use folkmoot_founding::{CodeInfo, Founding};
+use folkmoot_founding::{CodeInfo, Founding, FoundingError};
 use folkmoot_pages::{Call, Intake, Refusal};
 use folkmoot_protocol::intake::Service;
 use folkmoot_rules::SeatId;
@@ -27,6 +30,34 @@ pub(crate) struct LocalClient {
 impl LocalClient {
     pub(crate) fn new(state: AppState, code_id: Option<u64>) -> Self {
         Self { state, code_id }
+    }
+
+    /// Sends the messages that create a group, unless it exists, and starts relaying for it.
+    async fn create(
+        &self,
+        founding: &Founding,
+        messages: Result<Vec<Any>, FoundingError>,
+    ) -> Result<(), Refusal> {
+        let AppState {
+            context,
+            engine,
+            intake,
+            ..
+        } = &self.state;
+        let writer = intake.sponsor_of(FOUNDINGS)?;
+        let planned = founding
+            .address()
+            .and_then(|address| Ok((address, messages?)));
+        let (address, messages) = planned.map_err(|error| refused(&error.to_string()))?;
+        if engine.is_dropped(&address) {
+            let why = format!("whoever runs this site has dropped group {address}");
+            return Err(refused(&why).into());
+        }
+        let existing = context.client.contract_info(&address).await;
+        if existing.map_err(node_error)?.is_none() {
+            intake.sponsor(&writer, FOUNDINGS, messages).await?;
+        }
+        Ok(engine.host(&address).await.map_err(|_| starting())?)
     }
 }
 
@@ -71,27 +102,29 @@ impl Intake for LocalClient {
     }
 
     async fn found(&self, founding: &Founding) -> Result<(), Refusal> {
-        let AppState {
-            context,
-            engine,
-            intake,
-            ..
-        } = &self.state;
-        let writer = intake.sponsor_of(FOUNDINGS)?;
-        let planned = founding
-            .address()
-            .and_then(|address| Ok((address, founding.batches(None)?)));
-        let (address, batches) = planned.map_err(|error| refused(&error.to_string()))?;
-        if engine.is_dropped(&address) {
-            let why = format!("whoever runs this site has dropped group {address}");
-            return Err(refused(&why).into());
-        }
-        let existing = context.client.contract_info(&address).await;
-        if existing.map_err(node_error)?.is_none() {
-            let messages = batches.into_iter().flat_map(|one| one.messages).collect();
-            intake.sponsor(&writer, FOUNDINGS, messages).await?;
-        }
-        Ok(engine.host(&address).await.map_err(|_| starting())?)
+        let batches = founding.batches(None);
+        let messages = batches.map(|all| all.into_iter().flat_map(|one| one.messages).collect());
+        self.create(founding, messages).await
+    }
+
+    async fn found_with_invitations(
+        &self,
+        founding: &Founding,
+        invitations: BatchSpec,
+        wait_until: u64,
+    ) -> Result<(), Refusal> {
+        let messages = founding.with_invitations(invitations, wait_until);
+        self.create(founding, messages).await
+    }
+
+    async fn claim_invitation(&self, group: &str, claim: InvitationClaim) -> Result<u64, Refusal> {
+        let intake = &self.state.intake;
+        let (writer, claim) = (
+            intake.sponsor_of(group)?,
+            ExecuteMsg::ClaimInvitation(claim.into()),
+        );
+        let call = execute(writer.address(), group, &claim, Vec::new()).map_err(node_error)?;
+        Ok(intake.sponsor(&writer, group, vec![call]).await?)
     }
 
     fn now(&self) -> u64 {

@@ -19,7 +19,7 @@ use crate::ui::{Form, Link, Page};
 
 const MEGABYTE: u64 = 1_000_000;
 /// The largest file in bytes. The whole request is held in memory.
-const MAX_FILE: u64 = 2 * MEGABYTE;
+pub(crate) const MAX_FILE: u64 = 2 * MEGABYTE;
 /// An allowance for the rest of the multipart form, in bytes.
 const FORM_OVERHEAD: u64 = 64_000;
 /// The most files that one seat can attach to one proposal.
@@ -37,17 +37,22 @@ impl Upload {
     /// Returns the group's address if this request is posted to a page that takes files.
     pub(crate) fn group(head: &Parts) -> Option<&str> {
         let (group, page) = head.uri.path().strip_prefix("/groups/")?.split_once('/')?;
-        let takes_files =
-            page == "logo" || page.starts_with("proposals/") && page.ends_with("/talk");
+        let takes_files = ["logo", "invitations", "books", "payments/new"].contains(&page)
+            || page.starts_with("proposals/") && page.ends_with("/talk");
         (takes_files && head.method == Method::POST).then_some(group)
     }
 
     /// Decides from the headers, before the body is read, so that non-members keep the ordinary limit.
     pub(crate) async fn of(pages: &Pages, head: &Parts) -> Option<Self> {
-        let group = Self::group(head)?;
+        let creates_group = head.method == Method::POST && head.uri.path() == "/found/group";
+        let group = Self::group(head).or(creates_group.then_some(""))?;
         let mut req = RequestContext::new(pages, head);
         req.load_session().await;
-        req.model.group(group)?.state.seats.of(req.signed_in()?)?;
+        let wallet = req.signed_in()?;
+        match creates_group {
+            true => req.site.may_found(wallet).then_some(())?,
+            false => req.model.group(group)?.state.seats.of(wallet).map(drop)?,
+        }
         usize::try_from(MAX_FILE + FORM_OVERHEAD).ok().map(Self)
     }
 }

@@ -12,6 +12,7 @@ use folkmoot_words::say;
 use sha2::{Digest, Sha256};
 
 use super::{charter, rule};
+use crate::recovery::settlement;
 use crate::ui::{Control, Form};
 use crate::views::house::{concern_key, notice_key};
 
@@ -38,6 +39,8 @@ pub(super) const KINDS: [(&str, &[Kind]); 6] = [
         ("apprentice", |form, group| appoint(form, group, true)),
         ("representative", |form, group| form.seat(group, |seat| !seat.holder.is_group()).map(Action::appoint)),
         ("release", release),
+        ("cancel-invitations", cancel_invitations),
+        ("settle-recovery", settlement::read),
     ]),
     ("topic-rules", &[
         ("rule", rule::change),
@@ -168,6 +171,25 @@ fn give(form: &mut Form<'_>, own: &Group) -> Option<Action> {
         amount: vec![coin?],
         cycle,
     })
+}
+
+fn cancel_invitations(form: &mut Form<'_>, group: &Group) -> Option<Action> {
+    let (req, batches) = (form.req, group.batches().iter());
+    let options = batches
+        .filter(|one| group.is_open(one, req.now()))
+        .map(|one| {
+            let inviter = req.member_name(group, one.spec.inviter);
+            let label = say!(
+                req.words,
+                "batch-label",
+                batch = one.batch,
+                count = one.spec.count,
+                inviter = inviter
+            );
+            (one.batch, one.batch.to_string(), label)
+        });
+    let batch = form.choice("batch", options)?;
+    Some(Action::CancelInvitations { batch })
 }
 
 fn rescind(form: &mut Form<'_>, group: &Group) -> Option<Action> {

@@ -50,6 +50,9 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         let link = match kind {
             "poll" if amends.is_some() => return None,
             "poll" => req.link("menu-start-poll", paths::below(group.address(), "polls")),
+            "admit" if amends.is_none() => {
+                req.link("for-people", paths::below(group.address(), "invitations"))
+            }
             kind => link(kind),
         };
         Some((icon, link.noted(words.term("menu", kind))))
@@ -68,8 +71,10 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     let mut more = vec![(req.t("topic-templates"), templates.collect::<Vec<_>>())];
     for (topic, kinds) in KINDS {
         let kinds = kinds.iter().map(|(kind, _)| *kind);
-        let kinds = kinds
-            .filter(|kind| USUAL.iter().all(|(usual, _)| usual != kind) && applies(kind, group));
+        let kinds = kinds.filter(|kind| {
+            (*kind == "admit" || USUAL.iter().all(|(usual, _)| usual != kind))
+                && applies(kind, group)
+        });
         more.push((req.t(topic), kinds.map(link).collect()));
     }
     more.retain(|(_, links)| !links.is_empty());
@@ -92,6 +97,10 @@ fn applies(kind: &str, group: &Group) -> bool {
         |one: &Proposal| one.view.outcome == Outcome::Passed && !one.view.status.is_final();
     match kind {
         "rescind" => group.proposals().any(is_pending),
+        "cancel-invitations" => !group.batches().is_empty(),
+        "settle-recovery" => crate::recovery::settlement::contested(group)
+            .next()
+            .is_some(),
         "appoint" => !about.roles.is_empty(),
         "apprentice" => about.roles.iter().any(|role| role.role.apprentice),
         "release" => {

@@ -83,6 +83,9 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     if !words.knows(&format!("propose-{kind}")) {
         return Err(Refusal::missing("no-such-path"));
     }
+    if let Some(form) = request_form(req, group).filter(|_| kind == "spend") {
+        return Ok(form);
+    }
     let mut page = Page::new(req, words.term("propose", kind));
     let mut form = Form::new(req, "review").prefilled();
     if req
@@ -97,6 +100,9 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     }
     let spec = spec(&mut form, group, kind)?;
     let mut intro = Vec::from_iter(about(req, kind));
+    if kind == "subgroup" && req.profile(group).privacy.hides_names() {
+        intro.push(req.t("subgroup-is-public"));
+    }
     let Some(((own, seat), wallet)) = own_seat(req, group).zip(req.wallet.as_ref()) else {
         signing::ask_for_wallet(&mut page);
         return page.finish();
@@ -141,6 +147,23 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     }
     screen.show_on(&mut page);
     page.finish()
+}
+
+/// Sends a member of a group that keeps books to the form that pays by name. A link that names an address keeps its form.
+fn request_form(req: &RequestContext, group: &Group) -> Option<Answer> {
+    let is_blank = req.posted.is_empty()
+        && ["to", "amends"]
+            .iter()
+            .all(|name| req.query_param(name).is_empty());
+    req.books_denom(group)
+        .filter(|_| is_blank && req.seat_in(group).is_some())?;
+    let fields = [("title", "title"), ("text", "text"), ("pay-from", "role")];
+    let fields = fields.map(|(name, source)| (name, req.query_param(source)));
+    let fields = Vec::from_iter(fields.into_iter().filter(|(_, value)| !value.is_empty()));
+    Some(Answer::redirect(paths::with(
+        &paths::below(group.address(), "payments/new"),
+        &fields,
+    )))
 }
 
 /// Returns the visitor's seat in the group, or else their seat in one of its member groups.
@@ -245,7 +268,10 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
 /// Shows and handles the form for a direct action. The member signs an order, or the relayer sends a permissionless
 /// message.
 pub(crate) async fn act(req: &RequestContext) -> Reply {
-    let (group, kind) = (req.group()?, req.segment("kind"));
+    let (group, kind) = (group_to_act_in(req)?, req.segment("kind"));
+    if let Some(form) = request_form(req, group).filter(|_| kind == "spend-allowance") {
+        return Ok(form);
+    }
     match kind {
         "contribute" => return pay_in(req, group, kind, &ExecuteMsg::Contribute {}).await,
         "stake" => return pay_in(req, group, kind, &ExecuteMsg::Stake {}).await,
@@ -307,6 +333,19 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
     }
     screen.show_on(&mut page);
     page.finish()
+}
+
+/// A former member or a new device can't read a private group, but their forms need only what the chain shows anybody.
+fn group_to_act_in(req: &RequestContext) -> Result<&Group, Refusal> {
+    let is_for_outsiders = matches!(
+        req.segment("kind"),
+        "pay-out" | "pay-claim" | "confirm-wallet"
+    );
+    let public = req
+        .chain
+        .group(req.segment("group"))
+        .filter(|_| is_for_outsiders);
+    req.group().or_else(|refusal| public.ok_or(refusal))
 }
 
 /// Returns the group's page that shows the effect of a permissionless message.

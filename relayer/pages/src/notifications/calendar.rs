@@ -21,6 +21,7 @@ pub(crate) async fn of_member(req: &RequestContext) -> Reply {
         .fetch_optional(req.site.db.readers())
         .await?
         .ok_or_else(|| Refusal::missing("no-such-path"))?;
+    let req = &RequestContext::on_behalf_of(&req.site, &wallet, &req.words).await?;
     let mut all = Vec::new();
     for (group, _) in super::seats(&req.model, &wallet).collect::<Vec<_>>() {
         if !super::is_among(&groups, group) {

@@ -49,10 +49,12 @@ pub(crate) async fn of_member(req: &RequestContext) -> Reply {
             .await?;
     }
     let wallet = private.as_ref().map_or(&member, |(wallet, _)| wallet);
-    let mut reader = RequestContext::on_behalf_of(&req.site, wallet, &req.words);
-    reader.session = reader.session.filter(|_| private.is_some());
+    let reader = match private {
+        Some(_) => RequestContext::on_behalf_of(&req.site, wallet, &req.words).await?,
+        None => RequestContext::about_wallet(&req.site, wallet, &req.words),
+    };
     let (mut news, mut items) = (
-        super::news_for(&req.model, wallet),
+        super::news_for(&reader.model, wallet),
         inbox::all(&reader).await?,
     );
     // The news already has the votes.

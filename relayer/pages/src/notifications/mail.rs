@@ -4,8 +4,8 @@ use axum::http::StatusCode;
 use folkmoot_rules::Seconds;
 use folkmoot_words::{Language, TimeZone, Words, say};
 use lettre::Message;
-use lettre::message::SinglePart;
 use lettre::message::header::{HeaderName, HeaderValue};
+use lettre::message::{MessageBuilder, SinglePart};
 use sqlx::{AssertSqlSafe, FromRow};
 
 use super::smtp::{Failure, public_address};
@@ -45,7 +45,11 @@ impl Subscription {
 
 impl Site {
     /// Records keys as mailed to a wallet, and returns how many of them were new.
-    async fn record_mailed(&self, wallet: &str, keys: &[String]) -> Result<u64, Refusal> {
+    pub(crate) async fn record_mailed(
+        &self,
+        wallet: &str,
+        keys: &[String],
+    ) -> Result<u64, Refusal> {
         let now = self.model.borrow().now.at.cast_signed();
         let note = sqlx::query(AssertSqlSafe(format!(
             "INSERT INTO mailed (wallet, what, at) SELECT $1, value, $2 FROM {} WHERE true ON CONFLICT DO NOTHING",
@@ -111,6 +115,49 @@ impl Site {
         Ok(())
     }
 
+    /// Subscribes a wallet to one group without asking for confirmation, because the address has just received its
+    /// invitation. An existing subscription stays as it is.
+    pub(crate) async fn subscribe_invitee(
+        &self,
+        wallet: &str,
+        address: &str,
+        group: &str,
+        words: &Words,
+    ) -> Result<(), Refusal> {
+        let (now, zone) = (
+            self.model.borrow().now.at,
+            words.zone.iana_name().unwrap_or("UTC"),
+        );
+        let insert = sqlx::query(
+            "INSERT INTO subscriptions (token, wallet, address, language, zone, is_digest, groups, since) \
+             VALUES ($1, $2, $3, $4, $5, 0, $6, $7) ON CONFLICT DO NOTHING",
+        );
+        let insert = insert
+            .bind(random_token())
+            .bind(wallet)
+            .bind(address)
+            .bind(words.language.code());
+        let insert = insert.bind(zone).bind(group).bind(now.cast_signed());
+        insert.execute(self.db.writer()).await?;
+        Ok(())
+    }
+
+    /// Sends a single mail that belongs to no subscription.
+    pub(crate) async fn send_letter(
+        &self,
+        to: &str,
+        subject: String,
+        body: String,
+    ) -> Result<(), Failure> {
+        self.post(
+            to,
+            &random_token(),
+            Message::builder().subject(subject),
+            body,
+        )
+        .await
+    }
+
     /// Deletes the subscription, including its address.
     pub(super) async fn unsubscribe(&self, token: &str) -> Result<(), Refusal> {
         sqlx::query("DELETE FROM subscriptions WHERE token = $1")
@@ -128,9 +175,7 @@ impl Site {
         subject: String,
         lines: &[(String, String)],
     ) -> Result<(), Failure> {
-        let (origin, mail) = (self.settings.origin.clone(), self.settings.mail.clone());
-        let mail = mail.ok_or(Failure::Rejected)?;
-        let recipient = public_address(&to.address).ok_or(Failure::Rejected)?;
+        let origin = &self.settings.origin;
         let stop = (
             say!(words, "submit-stop-mail"),
             format!("/mail/{}/stop", to.token),
@@ -139,9 +184,6 @@ impl Site {
         let paragraphs = paragraphs.map(|(said, path)| format!("{said}\n{origin}{path}\n\n"));
         let header = |name, value| HeaderValue::new(HeaderName::new_from_ascii_str(name), value);
         let message = Message::builder()
-            .message_id(Some(format!("<{id}@{}>", mail.from.email.domain())))
-            .from(mail.from.clone())
-            .to(recipient.into())
             .subject(subject)
             .raw_header(header(
                 "List-Unsubscribe",
@@ -150,8 +192,25 @@ impl Site {
             .raw_header(header(
                 "List-Unsubscribe-Post",
                 "List-Unsubscribe=One-Click".to_owned(),
-            ))
-            .singlepart(SinglePart::plain(paragraphs.collect::<String>()))
+            ));
+        self.post(&to.address, id, message, paragraphs.collect())
+            .await
+    }
+
+    async fn post(
+        &self,
+        to: &str,
+        id: &str,
+        message: MessageBuilder,
+        body: String,
+    ) -> Result<(), Failure> {
+        let (origin, mail) = (self.settings.origin.clone(), self.settings.mail.clone());
+        let mail = mail.ok_or(Failure::Rejected)?;
+        let message = message
+            .message_id(Some(format!("<{id}@{}>", mail.from.email.domain())))
+            .from(mail.from.clone())
+            .to(public_address(to).ok_or(Failure::Rejected)?.into())
+            .singlepart(SinglePart::plain(body))
             .map_err(|_| Failure::Rejected)?;
         let sending = tokio::task::spawn_blocking(move || mail.send(&origin, &message));
         sending.await.unwrap_or(Err(Failure::Deferred))

@@ -22,6 +22,7 @@ pub(crate) use calendar::{of_group as group_calendar, of_member as member_calend
 pub(crate) use feed::{of_group as group_feed, of_member as member_feed};
 pub(crate) use icalendar::{CalendarEvent, EventStatus, calendar as calendar_of};
 pub(crate) use retries::Retries;
+pub(crate) use smtp::{Failure, public_address};
 pub use smtp::{Mail, MailError};
 pub(crate) use stream::stream;
 pub(crate) use stream_limits::StreamLimits;

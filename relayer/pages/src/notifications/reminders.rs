@@ -84,6 +84,7 @@ impl Site {
         if model.now.at == 0 || model.groups.is_empty() {
             return Ok(());
         }
+        crate::recovery::warn_by_mail(self, &model).await?;
         let all: Vec<Subscription> =
             sqlx::query_as("SELECT * FROM subscriptions WHERE since IS NOT NULL")
                 .fetch_all(db)
@@ -96,8 +97,8 @@ impl Site {
             if !retries.is_due(&to.wallet, self.intake.now()) {
                 continue;
             }
-            let inbox =
-                inbox::all(&RequestContext::on_behalf_of(self, &to.wallet, &to.words())).await?;
+            let reader = RequestContext::on_behalf_of(self, &to.wallet, &to.words()).await?;
+            let (model, inbox) = (&reader.model, inbox::all(&reader).await?);
             let noted = sqlx::query_as("SELECT what, at, under_way FROM mailed WHERE wallet = $1");
             let noted: Vec<(String, i64, Option<String>)> =
                 noted.bind(&to.wallet).fetch_all(db).await?;
@@ -114,7 +115,7 @@ impl Site {
                         .is_some_and(|(_, one)| one.as_ref() == Some(id))
                 };
                 if !self
-                    .deliver(&to, &model, &inbox, id, is_included, retries)
+                    .deliver(&to, model, &inbox, id, is_included, retries)
                     .await?
                 {
                     continue;
@@ -124,7 +125,7 @@ impl Site {
             // A record that is older than its news was about a proposal with the same number that was lost in a
             // rollback.
             let is_new = |key: &str, since| noted.get(key).is_none_or(|(at, _)| *at < since);
-            self.deliver(&to, &model, &inbox, &random_token(), is_new, retries)
+            self.deliver(&to, model, &inbox, &random_token(), is_new, retries)
                 .await?;
         }
         sqlx::query("DELETE FROM mailed WHERE at < $1")

@@ -57,7 +57,7 @@ pub enum MailError {
 
 /// Why a message was not sent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Failure {
+pub(crate) enum Failure {
     /// The connection or the login failed, so every other message would fail too.
     Server,
     /// This message may be accepted later.
@@ -143,7 +143,7 @@ fn with_ascii_domain(address: &Address) -> Option<Address> {
 }
 
 /// Parses a recipient into the form that is sent. Refuses IP addresses and names in private networks.
-pub(super) fn public_address(text: &str) -> Option<Address> {
+pub(crate) fn public_address(text: &str) -> Option<Address> {
     let address = with_ascii_domain(&text.parse().ok()?)?;
     let (_, top) = address.domain().rsplit_once('.')?;
     let is_a_name = top.starts_with(|first: char| first.is_ascii_alphabetic());

@@ -14,6 +14,7 @@ use folkmoot_words::{Language, TimeZone, Words};
 use super::client_addr::ClientAddr;
 use super::values::{Values, value};
 use crate::error::Refusal;
+use crate::register::Readable;
 use crate::sessions::Session;
 use crate::site::{Pages, Site};
 use crate::token::{id_of, random_token};
@@ -26,7 +27,12 @@ pub(crate) const FILE: &str = "file";
 
 pub(crate) struct RequestContext {
     pub(crate) site: Arc<Site>,
+    /// The groups that the visitor may read, with their private texts resolved.
     pub(crate) model: Arc<Model>,
+    /// Every group, as the chain has it. Use it only where a visitor who isn't a member has business with a group.
+    pub(crate) chain: Arc<Model>,
+    /// Set by [`Self::load_session`].
+    pub(crate) readable: Readable,
     pub(crate) words: Words,
     pub(crate) uri: Uri,
     pub(crate) headers: HeaderMap,
@@ -54,16 +60,18 @@ impl RequestContext {
             .headers
             .get(header::ACCEPT_LANGUAGE)
             .and_then(|tags| tags.to_str().ok());
-        let model = Arc::clone(&site.model.borrow());
+        let chain = Arc::clone(&site.model.borrow());
         let query: Values =
             serde_urlencoded::from_str(head.uri.query().unwrap_or_default()).unwrap_or_default();
         // Feed readers send no cookies, so preferences may also be in the query.
         let chosen = |name| cookies.get(name).or_else(|| query.get(name));
+        let language = chosen("language")
+            .and_then(|code| Language::among(code))
+            .or_else(|| Language::among(accepted?))
+            .unwrap_or(Language::English);
+        let model = site.registers.view(&chain, &Readable::new(), language);
         let words = Words {
-            language: chosen("language")
-                .and_then(|code| Language::among(code))
-                .or_else(|| Language::among(accepted?))
-                .unwrap_or(Language::English),
+            language,
             zone: chosen("zone")
                 .and_then(|zone| TimeZone::get(zone).ok())
                 .unwrap_or(TimeZone::UTC),
@@ -95,29 +103,62 @@ impl RequestContext {
             segments: Values::new(),
             site: Arc::clone(site),
             model,
+            chain,
+            readable: Readable::new(),
             words,
             uri,
             cookies,
         }
     }
 
-    /// Creates the context in which a member's mail or private feed is written. The caller must have checked that the
-    /// member asked for it while signed in.
-    pub(crate) fn on_behalf_of(site: &Arc<Site>, wallet: &str, like: &Words) -> Self {
+    /// Creates the context in which a feed shows what anybody can see of a wallet's inbox.
+    pub(crate) fn about_wallet(site: &Arc<Site>, wallet: &str, like: &Words) -> Self {
         let (head, ()) = axum::http::Request::new(()).into_parts();
         let mut req = Self::new(&Pages(Arc::clone(site)), &head);
         req.wallet = folkmoot_wallets::wallet_of(wallet).ok();
-        req.session = Some(Session::Wallet(wallet.to_owned()));
         req.words.language = like.language;
         req.words.zone = like.zone.clone();
         req
     }
 
+    /// Creates the context in which a member's mail or private feed is written. The caller must have checked that the
+    /// member asked for it while signed in.
+    pub(crate) async fn on_behalf_of(
+        site: &Arc<Site>,
+        wallet: &str,
+        like: &Words,
+    ) -> Result<Self, Refusal> {
+        let mut req = Self::about_wallet(site, wallet, like);
+        req.session = Some(Session::Wallet(wallet.to_owned()));
+        req.load_registers().await?;
+        Ok(req)
+    }
+
     /// Looks up the session cookie. If the database fails, the visitor counts as signed out, so public pages still work.
     pub(crate) async fn load_session(&mut self) {
         let tokens = &self.site.tokens;
-        let found = tokens.session(self.cookie("session"), &self.model, self.clock());
+        let found = tokens.session(self.cookie("session"), &self.chain, self.clock());
         self.session = found.await.unwrap_or_default();
+        if self.load_registers().await.is_err() {
+            self.session = None;
+        }
+    }
+
+    async fn load_registers(&mut self) -> Result<(), Refusal> {
+        let (registers, db) = (&self.site.registers, &self.site.db);
+        let Some(wallet) = self.signed_in() else {
+            registers.refresh_if_old(db, self.clock());
+            return Ok(());
+        };
+        self.readable = registers.readable_by(db, &self.chain, wallet).await?;
+        self.model = self.view_of(&self.chain);
+        self.words.names = Some(self.model.clone());
+        Ok(())
+    }
+
+    /// Returns what the visitor may see of a model, such as a later one than this request began with.
+    pub(crate) fn view_of(&self, chain: &Arc<Model>) -> Arc<Model> {
+        (self.site.registers).view(chain, &self.readable, self.words.language)
     }
 
     /// Identifies this browser by a hash of its CSRF token, which must not be stored.
@@ -170,6 +211,9 @@ impl RequestContext {
 
     pub(crate) fn group_at(&self, address: &str) -> Result<&Group, Refusal> {
         self.model.group(address).ok_or_else(|| {
+            if self.chain.group(address).is_some() {
+                return Refusal::members_only();
+            }
             match self.model.position == 0 || self.model.unread.contains_key(address) {
                 true => Refusal::new(StatusCode::SERVICE_UNAVAILABLE, "try-later"),
                 false => Refusal::missing("group-not-followed"),
@@ -193,6 +237,12 @@ impl RequestContext {
     /// Returns the seat that the visitor's wallet holds in a group.
     pub(crate) fn seat_in<'g>(&self, group: &'g Group) -> Option<&'g SeatView> {
         group.state.seats.of(self.wallet.as_ref()?.key())
+    }
+
+    /// Returns the visitor's seat in a group, if they are signed in.
+    pub(crate) fn member_of<'g>(&self, group: &'g Group) -> Result<&'g SeatView, Refusal> {
+        let seat = self.signed_in().and_then(|key| group.state.seats.of(key));
+        seat.ok_or_else(Refusal::members_only)
     }
 
     /// Returns the seats that the visitor's wallet holds now, by the names of their groups.

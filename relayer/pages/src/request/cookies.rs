@@ -31,6 +31,7 @@ impl Site {
         let age = match name {
             _ if value.is_empty() => Seconds::ZERO,
             "session" => SESSION_LIFETIME,
+            crate::invitations::SEED_COOKIE => Seconds::days(1),
             _ => PREFERENCE_LIFETIME,
         };
         Cookie::build((format!("{}{name}", self.cookie_prefix()), value))

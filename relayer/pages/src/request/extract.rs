@@ -32,6 +32,7 @@ impl FromRequest<Pages> for RequestContext {
             if is_foreign || req.posted.remove(CSRF).as_ref() != Some(&req.csrf) {
                 return Err(req.respond(Err(Refusal::forbidden("forged"))));
             }
+            req.paste_uploaded_list();
         }
         req.site.logos.refresh_if_old(&req.site.db, req.clock());
         req.load_session().await;

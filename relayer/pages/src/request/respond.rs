@@ -8,6 +8,7 @@ use super::answer::{Answer, Reply};
 use super::compression::{accepts_gzip, gzip};
 use super::context::{CSRF, RequestContext};
 use crate::paths;
+use crate::signing::ask_member_to_sign_in;
 use crate::ui::Page;
 
 const HEADERS: [(&str, &str); 5] = [
@@ -29,7 +30,10 @@ impl RequestContext {
     pub(crate) fn respond(&self, reply: Reply) -> Response {
         let answer = reply.or_else(|refusal| {
             let mut page = Page::new(self, say!(self.words, "page-problem"));
-            page.refusal(&refusal);
+            match refusal.is_members_only() {
+                true => ask_member_to_sign_in(&mut page, &refusal),
+                false => page.refusal(&refusal),
+            }
             page.html()
         });
         let mut cookies =

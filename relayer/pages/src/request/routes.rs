@@ -20,7 +20,10 @@ use crate::views::{
     charter, delegations, dues, gallery, group, groups, health, home, house, members, money,
     playground, preferences, proposal, proposals, roles, search, seats,
 };
-use crate::{assets, discussion, forms, notifications, setup, signing, wizards};
+use crate::{
+    assets, books, discussion, forms, invitations, notifications, recovery, register, setup,
+    signing, wizards,
+};
 
 /// The largest problem details body that is read, in bytes.
 const MAX_PROBLEM: usize = 4_096;
@@ -76,6 +79,13 @@ impl Pages {
             .route("/commons", page!(crate::commons::show, await))
             .route("/commons/{id}", page!(crate::commons::show, await))
             .route("/commons/{id}/{part}", page!(crate::commons::show, await))
+            .route("/join/{token}", page!(invitations::join::show, await))
+            .route(
+                "/ask-to-join/{token}",
+                page!(invitations::requests::ask, await),
+            )
+            .route("/recover", page!(recovery::lost::show, await))
+            .route("/my-data", page!(register::personal_data::show, await))
             .route("/my-words", page!(discussion::own, await))
             .route("/files/{id}", page!(discussion::files::download, await))
             .route("/logos/{id}", page!(discussion::logo::image, await))
@@ -112,7 +122,22 @@ fn group_routes() -> Router<Pages> {
         .route("/dues", page!(dues::show))
         .route("/delegations", page!(delegations::show))
         .route("/health", page!(health::show))
-        .route("/invitations", page!(wizards::invitations))
+        .route("/seats/{id}/restore", page!(recovery::restore::show, await))
+        .route("/backup", page!(recovery::backup::show, await))
+        .route("/privacy", page!(register::privacy::show, await))
+        .route("/books", page!(books::screen::show, await))
+        .route("/bank-details", page!(books::bank_details::show, await))
+        .route("/payments/new", page!(books::request::show, await))
+        .route(
+            "/payments/receipts/{id}",
+            page!(books::request::receipt, await),
+        )
+        .route("/invitations", page!(invitations::overview::show, await))
+        .route("/invitations/{id}", page!(invitations::batch::show, await))
+        .route(
+            "/invitations/{id}/print",
+            page!(invitations::print::show, await),
+        )
         .route("/feed.atom", page!(notifications::group_feed))
         .route("/calendar.ics", page!(notifications::group_calendar))
         .route("/events", get(notifications::stream))

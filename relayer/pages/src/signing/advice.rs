@@ -3,12 +3,10 @@
 use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_words::say;
 
+use super::session::UNSYNCED;
 use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::{Buttons, Notice, Page, Text};
-
-/// The form field and the cookie that mark a passkey without a backup. Only the browser can tell.
-pub(super) const UNSYNCED: &str = "unsynced";
 
 /// Links that open `path` in a wallet app, because a phone's own browser has no wallets. `wallets` are those that may
 /// sign, or empty if any wallet will do.
@@ -60,7 +58,9 @@ pub(crate) fn warn_if_unsynced(page: &mut Page<'_>) {
             Text::link(label, paths::below(group.address(), "do/add-wallet"))
         })
         .collect();
-    if !links.is_empty() {
+    if req.uri.path().ends_with("/backup") && !links.is_empty() {
+        page.warning(req.t("unsynced"));
+    } else if !links.is_empty() {
         page.notice(Notice::Warning(req.t("unsynced"), Buttons::new(links)));
     }
 }

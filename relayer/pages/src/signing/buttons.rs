@@ -31,17 +31,18 @@ const SENTENCES: [&str; 21] = [
     "failed",
 ];
 
-/// Returns buttons that fill in a form by calling a wallet.
+/// Returns buttons that fill in a form by calling a wallet. Sentences in `setup.say` replace the usual ones.
 pub(crate) fn wallet_buttons(
     req: &RequestContext,
     task: &str,
     form: &str,
     mut setup: Value,
 ) -> WalletButtons {
-    setup["say"] = SENTENCES
-        .into_iter()
-        .map(|key| (key, say!(req.words, format!("wallet-{key}"), name = "%")))
-        .collect();
+    for key in SENTENCES {
+        if setup["say"][key].is_null() {
+            setup["say"][key] = say!(req.words, format!("wallet-{key}"), name = "%").into();
+        }
+    }
     for (key, value) in [
         ("task", task),
         ("form", form),

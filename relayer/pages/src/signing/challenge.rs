@@ -131,9 +131,11 @@ pub(super) fn check_origin(req: &RequestContext, posted: &str) -> Result<Value, 
 /// Whether this key has appeared before. Both keys fit the signature, so this only has to rule out the accidental one.
 fn is_known(req: &RequestContext, wallet: &Wallet) -> bool {
     let key = wallet.key();
-    let has_seat = |group: &Group| group.state.seats.last_of(key).is_some();
+    let has_seat = |group: &Group| {
+        group.state.seats.last_of(key).is_some() || !group.recoveries_for(key).is_empty()
+    };
     req.wallet.as_ref() == Some(wallet)
         || req.form_value(CANDIDATES).split(' ').any(|one| one == key)
-        || req.model.groups.values().any(|group| has_seat(group))
+        || req.chain.groups.values().any(|group| has_seat(group))
         || req.site.founders().iter().any(|one| one == key)
 }

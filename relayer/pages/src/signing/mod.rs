@@ -1,6 +1,7 @@
 //! Signing with a wallet: a request is prepared, explained to the member, signed and submitted to the relayer.
 
 mod advice;
+mod browser_key;
 mod buttons;
 mod challenge;
 mod prepare;
@@ -15,11 +16,12 @@ mod transaction;
 mod wallet;
 
 pub(crate) use advice::warn_if_unsynced;
+pub(crate) use browser_key::public_point;
 pub(crate) use buttons::wallet_buttons;
-pub(crate) use prepare::{ballot, order};
+pub(crate) use prepare::{ballot, bank_details, order};
 pub(crate) use receipt::receipt;
-pub(crate) use require::{ask_for_wallet, require_sign_in};
+pub(crate) use require::{ask_for_wallet, ask_member_to_sign_in, require_sign_in};
 pub(crate) use session::{sign_out, start_session};
 pub(crate) use sign::sign;
 pub(crate) use transaction::transaction;
-pub(crate) use wallet::choose_wallet;
+pub(crate) use wallet::{NewPasskey, choose_wallet};

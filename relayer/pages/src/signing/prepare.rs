@@ -1,4 +1,4 @@
-//! Creates signing requests for ballots, orders and sign-ins.
+//! Creates signing requests for ballots, orders, bank details and sign-ins.
 
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_api::wallet::{Holder, Wallet};
@@ -8,9 +8,9 @@ use folkmoot_rules::{Choice, ProposalId, Seconds};
 
 use super::request::{SigningKind, SigningRequest};
 use crate::error::Refusal;
-use crate::paths;
 use crate::request::{Answer, Reply, RequestContext, Submission};
 use crate::token::random_token;
+use crate::{paths, register};
 
 /// How long a sign-in message is valid.
 pub(super) const SIGN_IN_LIFETIME: Seconds = Seconds::minutes(10);
@@ -27,10 +27,12 @@ pub(crate) async fn ballot(
         .wallet
         .as_ref()
         .ok_or_else(|| Refusal::forbidden("not-a-member"))?;
+    let mut reason = reason.to_owned();
+    register::seal_reason(req, group, &mut reason).await?;
     let request = BallotRequest {
         choice,
         wallet: wallet.key().to_owned(),
-        reason: reason.to_owned(),
+        reason,
         expires: None,
     };
     let service = req.site.intake.service();
@@ -58,10 +60,11 @@ pub(crate) async fn order(
     req: &RequestContext,
     group: &Group,
     wallet: &Wallet,
-    act: ExecuteMsg,
+    mut act: ExecuteMsg,
     name: String,
     summary: Vec<(&'static str, String)>,
 ) -> Reply {
+    register::seal(req, group, &mut act).await?;
     let request = OrderRequest {
         wallet: wallet.key().to_owned(),
         act: Box::new(act),
@@ -103,14 +106,43 @@ pub(super) async fn sign_in(req: &RequestContext, wallet: &Wallet) -> Reply {
         sign_in_text(req, wallet),
     );
     let kind = SigningKind::SignIn { expires };
-    // There is no typed data, so its digest must be unpredictable. Anyone who knows a wallet's public key can forge
-    // signatures for some digests, such as zero.
-    let message = Message {
+    store_and_redirect(req, kind, None, wallet, text_message(text), 1).await
+}
+
+/// Prepares a change of a member's bank details, and redirects to the page for signing it.
+pub(crate) async fn bank_details(
+    req: &RequestContext,
+    group: &Group,
+    wallet: &Wallet,
+    details: String,
+) -> Reply {
+    let seat = req.member_of(group)?;
+    let needed = match seat.holder {
+        Holder::Keys { signatures, .. } => signatures.into(),
+        _ => 1,
+    };
+    let text = format!(
+        "Folkmoot bank details\nSite: {}\nGroup: {}\nSeat: {}\nNonce: {}\n\n{details}",
+        req.site.settings.origin,
+        group.address(),
+        seat.seat,
+        random_token()
+    );
+    let kind = SigningKind::BankDetails {
+        seat: seat.seat,
+        details,
+    };
+    store_and_redirect(req, kind, Some(group), wallet, text_message(text), needed).await
+}
+
+/// There is no typed data, so its digest must be unpredictable. Anyone who knows a wallet's public key can forge
+/// signatures for some digests, such as zero.
+fn text_message(text: String) -> Message {
+    Message {
         text,
         digest: random_token() + &random_token(),
         ..Message::default()
-    };
-    store_and_redirect(req, kind, None, wallet, message, 1).await
+    }
 }
 
 async fn store_and_redirect(

@@ -18,6 +18,7 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     hex::decode(id).map_err(|_| Refusal::missing("receipt-unknown"))?;
     let receipt = req.site.intake.service().receipt(id).await?;
     let model = req.site.model_at(receipt.height.unwrap_or_default()).await;
+    let model = req.view_of(&model);
     let token = req.query_param("paper");
     let request = req.site.tokens.get(token, req.clock()).await;
     let request: Option<SigningRequest> = request.unwrap_or_default();
@@ -37,7 +38,7 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
                     say!(
                         words,
                         "receipt-proposed",
-                        title = words.quoted(&proposal.title)
+                        title = words.quoted(&req.resolver().shown(&proposal.title))
                     )
                 }
                 _ => req.t(name),
@@ -57,7 +58,10 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
                     paths::with(req.uri.path(), &[("paper", token)]),
                 )]
             }
-            State::Counted | State::Refused => links(req, &model, &receipt),
+            State::Counted | State::Refused => {
+                let next = request.as_ref().and_then(|request| next_step(req, request));
+                next.map_or_else(|| links(req, &model, &receipt), |link| vec![link])
+            }
         },
         download: (receipt.proof.as_ref()).map(|_| format!("/api/v1/receipts/{id}")),
         recorded: (state == State::Counted).then(|| match (receipt.height, receipt.proposal) {
@@ -109,6 +113,24 @@ fn links(req: &RequestContext, model: &Model, receipt: &Receipt) -> Vec<Link> {
         None => [proposal, next, home],
     };
     links.into_iter().flatten().collect()
+}
+
+/// Leads on from an order that is one step of a longer task.
+fn next_step(req: &RequestContext, request: &SigningRequest) -> Option<Link> {
+    let SigningKind::Order { order, .. } = &request.kind else {
+        return None;
+    };
+    let page = match order.act.as_ref() {
+        ExecuteMsg::Invite(_) => "invitations".to_owned(),
+        ExecuteMsg::IssueInvitations { batch, .. } => format!("invitations/{batch}"),
+        ExecuteMsg::RecordEntry(_) | ExecuteMsg::ConfirmEntry(_) | ExecuteMsg::DiscardEntry(_) => {
+            "books".to_owned()
+        }
+        ExecuteMsg::SetRecoveryPlan { .. } => "backup".to_owned(),
+        ExecuteMsg::AddWallet { .. } => format!("seats/{}", order.seat),
+        _ => return None,
+    };
+    Some(req.nav_link("wizard-continue", paths::below(&request.group, &page)))
 }
 
 fn seat_of(receipt: &Receipt) -> Option<SeatId> {

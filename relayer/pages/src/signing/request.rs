@@ -5,7 +5,7 @@ use cosmwasm_std::HexBinary;
 use folkmoot_api::msg::{SignedBallot, SignedOrder, WalletSignature};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_protocol::intake::{self, Message};
-use folkmoot_rules::{ProposalId, Seconds};
+use folkmoot_rules::{ProposalId, SeatId, Seconds};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -49,6 +49,10 @@ pub(super) enum SigningKind {
     SignIn {
         expires: u64,
     },
+    BankDetails {
+        seat: SeatId,
+        details: String,
+    },
 }
 
 impl Expiring for SigningRequest {
@@ -57,7 +61,7 @@ impl Expiring for SigningRequest {
 }
 
 impl SigningKind {
-    /// Returns the ballot or order without its signatures, or `None` for a sign-in.
+    /// Returns the ballot or order without its signatures, or `None` if the message stays on this site.
     pub(super) fn unsigned(&self) -> Option<intake::Submission> {
         match self {
             Self::Ballot {
@@ -67,7 +71,7 @@ impl SigningKind {
                 ballot: ballot.clone(),
             }),
             Self::Order { order, .. } => Some(intake::Submission::Order(order.clone())),
-            Self::SignIn { .. } => None,
+            Self::SignIn { .. } | Self::BankDetails { .. } => None,
         }
     }
 }

@@ -10,6 +10,18 @@ pub(crate) fn ask_for_wallet(page: &mut Page<'_>) {
     link_to_sign_in(page, page.req.local_url());
 }
 
+/// Turns an error page into a request to sign in as a member.
+pub(crate) fn ask_member_to_sign_in(page: &mut Page<'_>, refusal: &Refusal) {
+    let req = page.req;
+    let link = req.link("choose-wallet", paths::wallet(req.local_url()));
+    (page.status, page.title) = (refusal.status, req.t("page-members-only"));
+    let why = match req.signed_in() {
+        Some(_) => req.t("problem-not-a-member"),
+        None => refusal.sentence(&req.words),
+    };
+    page.notice(Notice::Prompt(why, Buttons::new([link]), None));
+}
+
 fn link_to_sign_in(page: &mut Page<'_>, back: &str) {
     let req = page.req;
     let why = req.t(match req.wallet {

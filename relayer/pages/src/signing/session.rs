@@ -3,11 +3,13 @@
 use axum::http::header;
 use folkmoot_api::wallet::Wallet;
 
-use super::advice::UNSYNCED;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::sessions::{Device, Session};
 use crate::user_agent::UserAgent;
+
+/// The form field and the cookie that mark a passkey without a backup. Only the browser can tell.
+pub(super) const UNSYNCED: &str = "unsynced";
 
 /// The names and values of cookies, for [`Answer::Redirect`].
 type Cookies = Vec<(&'static str, String)>;
@@ -20,7 +22,7 @@ pub(crate) async fn start_session(
     let agent = req.headers.get(header::USER_AGENT);
     let agent = agent.and_then(|agent| agent.to_str().ok());
     let agent = UserAgent::parse(agent.unwrap_or_default());
-    let device = Device::new(wallet.key(), agent, &req.model, req.clock());
+    let device = Device::new(wallet.key(), agent, &req.chain, req.clock());
     let (tokens, session) = (&req.site.tokens, Session::Device(device));
     let token = tokens.put(&session, req.from, req.clock()).await?;
     switch(req, Some(wallet), token).await

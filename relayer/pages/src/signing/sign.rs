@@ -14,9 +14,9 @@ use super::screens::{Manual, SignScreen};
 use super::session::{back, start_session};
 use super::summary::summarise;
 use crate::error::Refusal;
-use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Buttons, Control, Figure, Form, Page, Text};
+use crate::{books, paths};
 
 fn expired() -> Refusal {
     Refusal::missing("paper-gone")
@@ -57,6 +57,13 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
         None => {}
     }
     if request.missing() == 0 && request.receipt.is_none() && !req.posted.is_empty() {
+        if let SigningKind::BankDetails { seat, details } = &request.kind {
+            let signed = (request.message.text.as_str(), request.signatures.as_slice());
+            let next =
+                books::bank_details::save(req, &request.group, *seat, details, signed).await?;
+            tokens.take::<SigningRequest>(token, now).await?;
+            return Ok(next);
+        }
         match request.submit(req).await {
             Ok(receipt) => {
                 let remember = |kept: &mut SigningRequest| kept.receipt = Some(receipt.clone());

@@ -36,18 +36,26 @@ pub(super) fn summarise<'v>(
             let proposal = (group.proposal(*proposal))
                 .filter(|one| one.view.content_hash == *content_hash)
                 .ok_or_else(|| Refusal::missing("other-version"))?;
+            let note = if proposal.view.revoting {
+                "vote-may-change"
+            } else {
+                "vote-is-final"
+            };
             Summary {
                 subject: Some(words.foreign(&proposal.view.title)),
                 choice: Some(words.choice(ballot.choice, proposal.view.ballot_options)),
-                facts: req.facts([("reason", Text::quote(&ballot.reason))]),
+                facts: req.facts([("reason", Text::quote(&req.resolver().shown(&ballot.reason)))]),
                 effects: Some(Effects::of(req, group, proposal)),
-                note: req.t(match proposal.view.revoting {
-                    true => "vote-may-change",
-                    false => "vote-is-final",
-                }),
+                note: req.t(&req.key_for(&request.group, note)),
                 ..Summary::in_group(req, &request.group, "sign-vote")
             }
         }
+        SigningKind::BankDetails { details, .. } => Summary {
+            subject: Some(req.t("page-bank-details")),
+            facts: req.facts([("bank-details", Text::quote(details))]),
+            note: req.t("bank-details-private"),
+            ..Summary::in_group(req, &request.group, "sign-action")
+        },
         SigningKind::Order {
             order,
             name,

@@ -32,6 +32,31 @@ struct SignInScreen<'v> {
     address: Form<'v>,
 }
 
+/// Signs a visitor in from another screen, by default with a new passkey.
+#[derive(Template)]
+#[template(path = "components/new_passkey.html")]
+pub(crate) struct NewPasskey<'v> {
+    req: &'v RequestContext,
+    buttons: WalletButtons,
+    connect: Form<'v>,
+}
+
+impl askama::filters::HtmlSafe for NewPasskey<'_> {}
+
+impl<'v> NewPasskey<'v> {
+    /// `label` is the key of the main button's text, and `back` is where the visitor arrives afterwards.
+    pub(crate) fn new(req: &'v RequestContext, label: &str, back: &str) -> Self {
+        let say =
+            json!({ "passkey-create": req.t(label), "passkey-use": req.t("use-existing-passkey") });
+        let setup = json!({ "wallets": [], "isNewcomer": true, "say": say });
+        Self {
+            req,
+            buttons: wallet_buttons(req, "connect", "connect", setup),
+            connect: connect_form(req, &paths::wallet(back), &[]),
+        }
+    }
+}
+
 pub(crate) async fn choose_wallet(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "sign-in");
     let mut candidates = Vec::new();
@@ -69,7 +94,7 @@ pub(crate) async fn choose_wallet(req: &RequestContext) -> Reply {
         }),
         needs_confirmation: !candidates.is_empty(),
         buttons: wallet_buttons(req, "connect", "connect", setup),
-        connect: connect_form(req, &candidates),
+        connect: connect_form(req, req.local_url(), &candidates),
         apps: wallet_apps(req, &[], &paths::wallet(back)),
         address,
     };
@@ -84,10 +109,10 @@ fn invitation(req: &RequestContext) -> Option<&Group> {
     })
 }
 
-fn connect_form<'v>(req: &'v RequestContext, candidates: &[Wallet]) -> Form<'v> {
+fn connect_form<'v>(req: &'v RequestContext, action: &str, candidates: &[Wallet]) -> Form<'v> {
     let candidates: Vec<_> = candidates.iter().map(Wallet::key).collect();
     let submission = Submission {
-        action: req.local_url().to_owned(),
+        action: action.to_owned(),
         values: Values::from([
             ("form".to_owned(), "connect".to_owned()),
             (CANDIDATES.to_owned(), candidates.join(" ")),

@@ -210,22 +210,35 @@ impl Form<'_> {
 
     /// A choice among the [denominations](Self::denoms) of the group.
     pub(crate) fn denom(&mut self, group: &Group) -> Option<String> {
-        let (words, own) = (&self.req.words, &self.req.site.settings.denom);
-        let held = group.state.treasury.sums.first();
-        self.preset("denom", held.map_or(own, |sum| &sum.balance.denom));
+        let (words, books) = (&self.req.words, self.req.books_denom(group));
+        let held = group
+            .state
+            .treasury
+            .sums
+            .first()
+            .map(|sum| sum.balance.denom.clone());
+        self.preset(
+            "denom",
+            books
+                .or(held)
+                .unwrap_or_else(|| self.req.usual_denom(group)),
+        );
         let all = Self::denoms(self.req, group).into_iter();
         self.choice(
             "denom",
-            all.map(|denom| (denom.clone(), denom.clone(), words.denomination(denom))),
+            all.map(|denom| (denom.clone(), denom.clone(), words.denomination(&denom))),
         )
     }
 
-    /// Returns the chain's native denomination, and those that the group holds or has moved.
-    fn denoms<'a>(req: &'a RequestContext, group: &'a Group) -> BTreeSet<&'a String> {
+    /// Returns the group's usual denomination, and those that it holds or has moved.
+    fn denoms(req: &RequestContext, group: &Group) -> BTreeSet<String> {
         let held = group.state.treasury.sums.iter();
         let moved = group.history.movements.iter().map(|one| &one.coin.denom);
-        let all = held.map(|sum| &sum.balance.denom).chain(moved);
-        all.chain([&req.site.settings.denom]).collect()
+        let all: BTreeSet<_> = held.map(|sum| &sum.balance.denom).chain(moved).collect();
+        all.into_iter()
+            .cloned()
+            .chain([req.usual_denom(group)])
+            .collect()
     }
 
     pub(crate) fn coin(&mut self, group: &Group) -> Option<Coin> {
@@ -238,7 +251,7 @@ impl Form<'_> {
         let coin = self.field(name, Control::Number, |text| words.parse_coin(text, &denom));
         let is_only = Self::denoms(self.req, group).len() == 1;
         if is_only {
-            self.in_unit(words.denomination(&self.req.site.settings.denom));
+            self.in_unit(words.denomination(&self.req.usual_denom(group)));
         }
         let denom = self.denom(group);
         if is_only {
@@ -310,6 +323,16 @@ impl Form<'_> {
         group: &Group,
         may_be: impl Fn(&SeatView) -> bool,
     ) -> Option<SeatId> {
+        self.seat_in("seat", group, may_be)
+    }
+
+    /// Like [`Form::seat`], with another name for the field.
+    pub(crate) fn seat_in(
+        &mut self,
+        field: &'static str,
+        group: &Group,
+        may_be: impl Fn(&SeatView) -> bool,
+    ) -> Option<SeatId> {
         let (req, seats) = (self.req, group.state.seats.held());
         let mut namesakes = HashMap::<_, usize>::new();
         for seat in group.state.seats.held() {
@@ -322,7 +345,7 @@ impl Form<'_> {
             };
             (one.seat, one.seat.to_string(), name)
         });
-        let seat = self.choice("seat", options);
+        let seat = self.choice(field, options);
         self.lay_out(Layout::People);
         seat
     }

@@ -295,6 +295,7 @@ impl<'v> Form<'v> {
             value => read(value),
         };
         let (label, hint) = (words.term("field", name), format!("hint-{name}"));
+        let hint = self.req.key_for(self.req.segment("group"), &hint);
         self.fields.push(Field {
             name,
             label: if self.is_optional && !self.is_filter {
@@ -330,6 +331,21 @@ impl<'v> Form<'v> {
             .find(|field| is_sent && field.name == name && field.error.is_empty())
         {
             field.error = error;
+        }
+    }
+
+    /// Like [`Self::add_error`], for an error that explains the one that the field may have.
+    pub(crate) fn replace_error(&mut self, name: &str, error: String) {
+        let fields = self.fields.iter_mut();
+        (fields.filter(|field| field.name == name)).for_each(|field| field.error.clear());
+        self.add_error(name, error);
+    }
+
+    /// Replaces the label and the hint of the last field with the messages `field-{name}` and `hint-{name}`.
+    pub(crate) fn describe_as(&mut self, name: &str) {
+        let words = &self.req.words;
+        if let Some(field) = self.fields.last_mut() {
+            (field.label, field.hint) = (words.term("field", name), words.term("hint", name));
         }
     }
 

@@ -94,6 +94,16 @@ impl<'a> Layout<'a> {
         paths::with(path, &[("back", back)])
     }
 
+    /// Whether the current page has no tab of its own, and belongs under this one.
+    fn is_parent(&self, tab: &Link) -> bool {
+        let parent = match self.req.uri.path().split('/').nth(3) {
+            Some("seats" | "invitations" | "backup") => "/seats",
+            Some("books" | "payments" | "bank-details" | "ledger" | "dues") => "/treasury",
+            _ => return false,
+        };
+        tab.href.ends_with(parent)
+    }
+
     fn is_within(&self, link: &Link) -> bool {
         self.req.uri.path().starts_with(&link.href)
     }
@@ -130,6 +140,7 @@ impl Section {
             ("house", has_oversight),
             ("delegations", has_delegation),
             ("health", true),
+            ("privacy", true),
             ("logo", req.seat_in(group).is_some()),
         ];
         let mut tabs = vec![req.nav_link("page-overview", paths::group(group.address()))];

@@ -1,13 +1,18 @@
 //! The form field for a list of members that is pasted from a spreadsheet.
 
-use folkmoot_api::limits::{MAX_SEATS_A_MESSAGE, MAX_WALLETS};
+use std::collections::HashSet;
+
+use folkmoot_api::limits::{MAX_INVITATIONS, MAX_SEATS_A_MESSAGE, MAX_WALLETS};
 use folkmoot_api::msg::SeatSpec;
 use folkmoot_api::wallet::Holder;
 use folkmoot_input::members::{MemberList, split_wallets};
+use folkmoot_input::{DecodeError, decode};
 use folkmoot_words::{csv, say};
 use sha2::{Digest, Sha256};
 
 use super::{Form, Page};
+use crate::invitations::Person;
+use crate::notifications::public_address;
 use crate::request::{RequestContext, Submission};
 
 const FIELD: &str = "members";
@@ -15,6 +20,26 @@ const FIELD: &str = "members";
 const NOTICES_SEEN: &str = "members-notices";
 /// The most characters of a row that an error quotes.
 const MAX_QUOTED: usize = 200;
+/// The most rows of invitees that are reported at once.
+const MAX_ERRORS: usize = 20;
+
+/// A list of people, some of whom have to be invited.
+#[derive(Default)]
+pub(crate) struct People {
+    /// The rows with a wallet.
+    pub(crate) seats: Vec<SeatSpec>,
+    pub(crate) invitees: Vec<Person>,
+    pub(crate) notices: Vec<String>,
+}
+
+impl From<Vec<SeatSpec>> for People {
+    fn from(seats: Vec<SeatSpec>) -> Self {
+        Self {
+            seats,
+            ..Self::default()
+        }
+    }
+}
 
 impl Form<'_> {
     /// Adds the list of members. The next page must call [`Page::member_notices`].
@@ -24,12 +49,33 @@ impl Form<'_> {
             .map(|(seats, _)| seats)
     }
 
+    /// Adds a list in which rows may have an email address instead of a wallet. It can also be uploaded as a file.
+    pub(crate) fn people(&mut self) -> Option<People> {
+        let req = self.req;
+        let people = self.cells(FIELD, |text| read_people(req, text));
+        if let Err(error) = decode(&req.file) {
+            let key = match error {
+                DecodeError::NotText => "fault-not-text",
+                _ => "fault-encoding",
+            };
+            self.replace_error(FIELD, req.t(key));
+        }
+        people
+    }
+
     /// Adds the list of members to a form that redirects. If there are notices, the form shows them and must be sent again.
     pub(crate) fn confirmed_members(&mut self) -> Option<Vec<SeatSpec>> {
         let req = self.req;
         let (seats, notices) = self.cells(FIELD, |text| read(req, text))?;
+        self.confirm_notices(&notices);
+        Some(seats)
+    }
+
+    /// Shows the notices about a list as an error, until the form is sent again with the same notices.
+    pub(crate) fn confirm_notices(&mut self, notices: &[String]) {
+        let req = self.req;
         if notices.is_empty() || !self.is_sent() {
-            return Some(seats);
+            return;
         }
         let notices = notices.join("\n");
         let hash = format!("{:x}", Sha256::digest(&notices));
@@ -39,7 +85,18 @@ impl Form<'_> {
                 format!("{notices}\n{}", say!(req.words, "list-confirm")),
             );
         }
-        Some(seats)
+    }
+}
+
+impl RequestContext {
+    /// Treats a file that was uploaded with a list of members as if it had been pasted.
+    pub(crate) fn paste_uploaded_list(&mut self) {
+        if let Some(list) = self.posted.get_mut(FIELD)
+            && let Ok(file) = decode(&self.file)
+            && !file.text.is_empty()
+        {
+            *list = file.text;
+        }
     }
 }
 
@@ -47,7 +104,7 @@ impl Page<'_> {
     /// Warns of anything that was left out of the posted list of members, or assumed about it.
     pub(crate) fn member_notices(&mut self) {
         let text = self.req.form_value(FIELD).trim_start_matches(['\r', '\n']);
-        let (_, notices) = read(self.req, text).unwrap_or_default();
+        let notices = read_people(self.req, text).unwrap_or_default().notices;
         notices.into_iter().for_each(|notice| self.warning(notice));
     }
 }
@@ -71,40 +128,100 @@ fn public_columns(text: &str) -> String {
 
 /// Returns the seats and the notices, or an explanation for each row that has a problem.
 fn read(req: &RequestContext, text: &str) -> Result<(Vec<SeatSpec>, Vec<String>), String> {
-    let (words, list) = (&req.words, MemberList::parse(text));
+    match MemberList::parse(text) {
+        list if list.row_count() == 0 => Err(req.t("list-empty")),
+        list => seats(req, text, list),
+    }
+}
+
+fn read_people(req: &RequestContext, text: &str) -> Result<People, String> {
+    let (words, mut list) = (&req.words, MemberList::parse(text));
     match list.row_count() {
-        0 => return Err(say!(words, "list-empty")),
-        1..=MAX_SEATS_A_MESSAGE => {}
-        count => {
+        0 => return Err(req.t("list-empty")),
+        count if count > MAX_INVITATIONS as usize => {
             return Err(say!(
                 words,
                 "fault-rows",
-                limit = MAX_SEATS_A_MESSAGE,
+                limit = MAX_INVITATIONS,
                 count = count
             ));
         }
+        _ => {}
+    }
+    let rows = list.take_invitees();
+    let (seats, notices) = seats(req, text, list)?;
+    let (mut seen, mut invitees, mut errors) = (HashSet::new(), Vec::new(), Vec::new());
+    for row in rows {
+        let email = row
+            .email
+            .as_deref()
+            .and_then(public_address)
+            .map(|one| one.to_string());
+        let fault = match email {
+            None => "fault-invitee-email",
+            Some(_) if row.weight.is_some_and(|weight| weight != 1) => "fault-invitee-weight",
+            // People who share an address each get an invitation.
+            Some(ref email) if !seen.insert((row.name.to_lowercase(), email.to_lowercase())) => {
+                "fault-invitee-twice"
+            }
+            Some(email) => {
+                let (name, standing) = (row.name, row.standing);
+                invitees.push(Person {
+                    name,
+                    email,
+                    standing,
+                });
+                continue;
+            }
+        };
+        errors.extend(
+            (errors.len() < MAX_ERRORS).then(|| in_row(req, text, row.line, &req.t(fault))),
+        );
+    }
+    match errors.is_empty() {
+        true => Ok(People {
+            seats,
+            invitees,
+            notices,
+        }),
+        false => Err(errors.join("\n")),
+    }
+}
+
+fn seats(
+    req: &RequestContext,
+    text: &str,
+    list: MemberList,
+) -> Result<(Vec<SeatSpec>, Vec<String>), String> {
+    let (words, count) = (&req.words, list.row_count());
+    if count > MAX_SEATS_A_MESSAGE {
+        return Err(say!(
+            words,
+            "fault-rows",
+            limit = MAX_SEATS_A_MESSAGE,
+            count = count
+        ));
     }
     let (seats, notices) = list.seats(|cell| holder(req, cell)).map_err(|problems| {
         words.list_problems(&problems, |problem, error| {
-            let line = text.lines().nth(problem.line - 1).unwrap_or_default();
-            let line: String = line.trim().chars().take(MAX_QUOTED).collect();
-            let line = words.quoted(&line.replace('\t', " "));
-            say!(
-                words,
-                "fault-in-row",
-                row = problem.line,
-                line = line,
-                fault = error
-            )
+            in_row(req, text, problem.line, &error)
         })
     })?;
-    Ok((
-        seats,
-        notices
-            .iter()
-            .map(|notice| words.list_notice(notice))
-            .collect(),
-    ))
+    let notices = notices.iter().map(|notice| words.list_notice(notice));
+    Ok((seats, notices.collect()))
+}
+
+fn in_row(req: &RequestContext, text: &str, row: usize, fault: &str) -> String {
+    let line = text.lines().nth(row - 1).unwrap_or_default();
+    let line: String = line.trim().chars().take(MAX_QUOTED).collect();
+    let line = req.words.quoted(&line.replace('\t', " "));
+    say!(
+        req.words,
+        "fault-in-row",
+        row = row,
+        line = line,
+        fault = fault
+    )
 }
 
 fn holder(req: &RequestContext, cell: &str) -> Result<Holder, String> {

@@ -23,6 +23,7 @@ pub(crate) use components::{
 };
 pub(crate) use form::{Control, Form, IDEMPOTENCY_KEY, Layout};
 pub(crate) use form_screen::FormScreen;
+pub(crate) use members::People;
 pub(crate) use meter::Meter;
 pub(crate) use notice::{Alert, Notice};
 pub(crate) use page::{Live, Page};

@@ -43,7 +43,7 @@ pub(super) struct Export {
 
 pub(crate) struct Page<'v> {
     pub(crate) req: &'v RequestContext,
-    pub(super) title: String,
+    pub(crate) title: String,
     /// A sentence under the title, for a page that has notices but no screen.
     pub(crate) lead: Option<String>,
     /// The group whose navigation is shown.
@@ -61,7 +61,7 @@ pub(crate) struct Page<'v> {
     pub(super) is_live: bool,
     /// Whether tables show all their rows instead of being paginated.
     pub(crate) shows_all_rows: bool,
-    pub(super) status: StatusCode,
+    pub(crate) status: StatusCode,
     /// A response to send instead of the page, such as a redirect or an export.
     pub(super) replacement: Option<Answer>,
 }
@@ -87,6 +87,19 @@ impl<'v> Page<'v> {
         };
         if group.is_some_and(|group| req.model.unread.contains_key(group.address())) {
             page.warning(say!(req.words, "may-be-old"));
+        }
+        // Only the pages that lead to a proposal need to say why there can't be one yet.
+        let section = req.uri.path().split('/').nth(3).unwrap_or_default();
+        let deciding = group.filter(|_| {
+            matches!(
+                section,
+                "" | "proposals" | "propose" | "payments" | "invitations"
+            )
+        });
+        if let Some(text) =
+            deciding.and_then(|group| crate::invitations::waiting_notice(req, group))
+        {
+            page.warning(text);
         }
         if !req.unsent.is_empty() {
             page.warning(say!(req.words, "unsent-restored"));

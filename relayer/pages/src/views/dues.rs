@@ -2,9 +2,11 @@
 
 use askama::Template;
 use cosmwasm_std::Coin;
+use folkmoot_api::books::is_booked;
 use folkmoot_journal::{Dues, Group, dues};
 use folkmoot_words::say;
 
+use crate::books;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Bar, Control, Form, Page, Table};
 
@@ -27,11 +29,16 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     let (group, words) = (req.group()?, &req.words);
     let mut page = Page::named(req, "dues");
     let mut form = Form::filter(req);
-    let held = group.state.treasury.sums.first();
+    let held = group
+        .state
+        .treasury
+        .sums
+        .first()
+        .map(|sum| sum.balance.denom.clone());
     // A link may give an amount without a denomination.
     form.preset(
         "denom",
-        held.map_or(&req.site.settings.denom, |sum| &sum.balance.denom),
+        (req.books_denom(group).or(held)).unwrap_or_else(|| req.usual_denom(group)),
     );
     let amount = form.coin(group).filter(|coin| !coin.amount.is_zero());
     let from = form.field("first-day", Control::Date, |day| {
@@ -49,8 +56,13 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     match amount.zip(period.filter(|period| !period.is_empty())) {
         _ if form.has_errors() => {}
         Some((amount, period)) => {
-            let (seats, movements) = (&group.state.seats, &group.history.movements);
-            let found = dues(seats, movements, &amount, &period);
+            // Only the register says who paid what into the books.
+            if is_booked(&amount) {
+                req.member_of(group)?;
+            }
+            let lines = books::in_force(books::itemise(req, group)).into_iter();
+            let movements: Vec<_> = lines.map(|line| line.movement.into_owned()).collect();
+            let found = dues(&group.state.seats, &movements, &amount, &period);
             report = Some(self::report(&mut page, group, &amount, &found));
         }
         None if req.query.contains_key("amount") => page.warning(say!(words, "dues-ask")),
@@ -81,7 +93,7 @@ fn report(page: &mut Page<'_>, group: &Group, amount: &Coin, found: &Dues<'_>) -
     let columns = ["member", "dues-paid", "dues-short", "dues-last"];
     let members = page.table("dues", columns, &found.seats, |due| {
         [
-            req.seat_link(group, due.seat),
+            req.member_cell(group, due.seat),
             req.amount(&coin(due.paid)),
             req.amount(&coin(due.short)),
             due.last_paid_at

@@ -5,7 +5,9 @@ use std::collections::BTreeMap;
 use askama::Template;
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::action::Action;
+use folkmoot_api::books::is_booked;
 use folkmoot_api::document::DocumentKind;
+use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::msg::SeatSpec;
 use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_journal::{Group, Proposal};
@@ -14,9 +16,10 @@ use folkmoot_words::say;
 
 use super::description::Description;
 use super::diff::Changes;
-use crate::paths;
+use crate::register::Reference;
 use crate::request::RequestContext;
 use crate::ui::{Rules, Text};
+use crate::{books, paths, recovery};
 
 #[derive(Template)]
 #[template(path = "components/effects.html")]
@@ -120,6 +123,11 @@ impl<'a> Effect<'a> {
             summary: words.action(action),
             ..Self::default()
         });
+        let name_of = |seat| {
+            model
+                .group(group)
+                .map_or_else(|| words.seat(seat), |group| req.member_name(group, seat))
+        };
         match action {
             Action::AmendCharter { version, charter } => {
                 let about = model.group(group).map(|group| &group.state.about);
@@ -155,6 +163,34 @@ impl<'a> Effect<'a> {
             Action::AdmitSeat { seat } if is_ordinary(seat) => {
                 effect.shorten(say!(words, "admit-member", name = words.quoted(&seat.name)));
             }
+            Action::Invite(spec) => effect.describe_batch(req, group, spec, &name_of(spec.inviter)),
+            Action::RecoverSeat { seat, wallet } => {
+                let code = recovery::short_code(wallet);
+                effect.shorten(say!(
+                    words,
+                    "restore-summary",
+                    name = name_of(*seat),
+                    code = code
+                ));
+            }
+            Action::SettleRecovery { seat, wallet } => effect.shorten(
+                recovery::settlement::describe(&words, &name_of(*seat), wallet.as_ref()),
+            ),
+            Action::RemoveSeat { seat } => {
+                effect.shorten(say!(words, "remove-summary", name = name_of(*seat)))
+            }
+            Action::Appoint {
+                seat,
+                role: Some(role),
+                apprentice: false,
+            } => {
+                effect.shorten(say!(
+                    words,
+                    "appoint-summary",
+                    name = name_of(*seat),
+                    role = words.quoted(role)
+                ));
+            }
             Action::Veto {
                 group, proposal, ..
             } => {
@@ -164,6 +200,35 @@ impl<'a> Effect<'a> {
             _ => {}
         }
         effect
+    }
+
+    fn describe_batch(
+        &mut self,
+        req: &RequestContext,
+        group: &str,
+        spec: &BatchSpec,
+        inviter: &str,
+    ) {
+        let (words, resolver) = (&req.words, req.resolver());
+        self.summary = say!(
+            words,
+            "invite-summary",
+            count = spec.count,
+            inviter = inviter
+        );
+        let standing = if spec.voting {
+            "invitees-vote"
+        } else {
+            "invitees-do-not-vote"
+        };
+        self.details.push(req.t(standing).into());
+        let list = Reference::from_bytes(&spec.list);
+        if let Some(names) = list.and_then(|list| req.record::<Vec<String>>(group, list)) {
+            let names = names
+                .iter()
+                .map(|name| words.foreign(&resolver.shown(name)));
+            self.details.push(words.list(names).into());
+        }
     }
 
     fn shorten(&mut self, summary: String) {
@@ -178,8 +243,18 @@ impl<'a> Effect<'a> {
         };
         let (words, group) = (&req.words, req.model.group(group)?);
         let coins = words.list(amount.iter().map(|coin| words.money(coin)));
+        if let Some(payment) =
+            books::Payment::find(req, group, to).filter(|_| amount.iter().all(is_booked))
+        {
+            let name = payment.payee.name(req, group);
+            return Some(Self {
+                summary: say!(words, "pay-member", coins = coins, name = name),
+                details: Vec::from_iter(payment.receipt_link(req, group)),
+                ..Self::default()
+            });
+        }
         let seat = group.state.seats.of(to);
-        let (key, name) = match (seat, req.model.group(to)) {
+        let (key, name) = match (seat, req.chain.group(to)) {
             (Some(seat), _) => ("pay-member", req.member_name(group, seat.seat)),
             (None, Some(payee)) => ("pay-group", words.quoted(payee.name())),
             (None, None) => ("pay-outside", String::new()),

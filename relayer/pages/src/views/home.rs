@@ -11,9 +11,9 @@ use super::inbox::Kind;
 use super::{cards, groups, inbox, landing, proposals};
 use crate::discussion;
 use crate::error::Refusal;
-use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{EmptyState, Form, Icon, Link, Page, Pager, Progress, ProposalCard, Timeline};
+use crate::{paths, recovery};
 
 /// The most entries in each of the lists other than the inbox.
 const MAX_LISTED: usize = 6;
@@ -44,6 +44,11 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         return landing::show(req);
     };
     let (words, seats, items) = (&req.words, req.seats(), req.model.inbox(wallet.key()));
+    if seats.is_empty() && recovery::lost::is_under_way(req) {
+        return Ok(Answer::redirect(recovery::lost::PATH));
+    }
+    // A private group is missing from the model until its member has signed in.
+    let is_member = (req.chain.seats_of(wallet.key())).any(|(_, seat)| seat.left_at.is_none());
     let mut page = Page::named(req, "home");
     crate::signing::warn_if_unsynced(&mut page);
     for (group, _) in &seats {
@@ -79,9 +84,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             text: req.t("none-needs"),
             action: None,
         },
-        sign_in: (req.signed_in().is_none() && !seats.is_empty())
+        sign_in: (req.signed_in().is_none() && is_member)
             .then(|| req.nav_link("home-sign-in", paths::wallet("/"))),
-        key: seats.is_empty().then(|| wallet.key()),
+        key: (!is_member).then(|| wallet.key()),
         comments,
         bookings,
         decided,

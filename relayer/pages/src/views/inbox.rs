@@ -2,7 +2,7 @@
 
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::{LinkState, SeatView};
-use folkmoot_journal::{Group, InboxItem, Matter, Topic};
+use folkmoot_journal::{Group, InboxItem, Matter, RecoveryNeed, Topic};
 use folkmoot_words::{Words, say};
 
 use super::cards;
@@ -10,7 +10,7 @@ use crate::discussion::{mentions, polls};
 use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::ui::{Link, ProposalCard, Text};
-use crate::{commons, paths};
+use crate::{books, commons, invitations, paths, recovery};
 
 pub(crate) struct Item {
     pub(crate) kind: Kind,
@@ -43,10 +43,14 @@ pub(crate) async fn all(req: &RequestContext) -> Result<Vec<Item>, Refusal> {
     let on_chain = (req.wallet.iter()).flat_map(|wallet| req.model.inbox(wallet.key()));
     let mut all: Vec<_> = on_chain.map(|item| Item::on_chain(req, &item)).collect();
     for (group, seat) in req.seats() {
-        all.extend(invitations(req, group));
+        all.extend(offers(req, group));
         if req.signed_in().is_some() {
             all.extend(open_polls(req, group, seat).await?);
             all.extend(comments(req, group, seat).await?);
+            all.extend(admissions(req, group, seat).await?);
+            for (what, key, link) in books::tasks(req, group, seat).await? {
+                all.push(Item::chore(req, group, what, &key, link));
+            }
         }
     }
     for task in commons::todo(req).await {
@@ -99,6 +103,15 @@ impl Item {
         }
     }
 
+    /// Builds a task without a deadline. `key` tells it from others that link to the same page.
+    fn chore(req: &RequestContext, group: &Group, what: &str, key: &str, about: Link) -> Self {
+        let mut item = Self::task(req, group, what, about, None);
+        item.key = format!("{}/{key}", item.key);
+        let about = std::mem::replace(&mut item.card.title.label, req.words.term("need", what));
+        item.card.details.push(about);
+        item
+    }
+
     fn on_chain(req: &RequestContext, need: &InboxItem<'_>) -> Self {
         let (words, deadline) = (&req.words, need.deadline(req.now()));
         let Text { text, href, .. } = subject(words, need);
@@ -123,6 +136,52 @@ impl Item {
         }
         item
     }
+}
+
+/// Returns the batches that the member has yet to send. The latest inviter also gets requests to join, and the purpose
+/// that the group couldn't vote on while it waited for its founding members.
+async fn admissions(
+    req: &RequestContext,
+    group: &Group,
+    seat: &SeatView,
+) -> Result<Vec<Item>, Refusal> {
+    let people = |count: usize, href| Link {
+        label: say!(req.words, "count-people", count = count),
+        href,
+    };
+    let own = group
+        .batches()
+        .iter()
+        .filter(|batch| batch.spec.inviter == seat.seat);
+    let unsent = own.filter(|batch| batch.revision == 0 && group.is_open(batch, req.now()));
+    let mut all = Vec::from_iter(unsent.map(|batch| {
+        let link = people(
+            batch.spec.count as usize,
+            invitations::batch::path(group, batch),
+        );
+        Item::chore(req, group, "send-invitations", "", link)
+    }));
+    let inviter = group.batches().last().map(|batch| batch.spec.inviter);
+    if let Some(href) =
+        invitations::overview::purpose_form(req, group).filter(|_| inviter == Some(seat.seat))
+    {
+        let label = req.words.foreign(&req.profile(group).purpose);
+        all.push(Item::chore(req, group, "purpose", "", Link { label, href }));
+    }
+    let officers = group.membership_officers(req.now());
+    let is_asked = match officers.is_empty() {
+        true => inviter.is_none_or(|inviter| inviter == seat.seat) && seat.standing.is_core(),
+        false => officers.contains(&seat.seat),
+    };
+    if is_asked && !req.profile(group).request_token.is_empty() {
+        let waiting = invitations::requests::waiting(req, group).await?;
+        let link = people(waiting.len(), paths::below(group.address(), "invitations"));
+        all.extend(
+            (waiting.first())
+                .map(|first| Item::chore(req, group, "join-requests", &first.id, link)),
+        );
+    }
+    Ok(all)
 }
 
 async fn open_polls(
@@ -170,7 +229,7 @@ async fn comments(
 }
 
 /// Returns the offers of a place in a joint group, until somebody proposes to accept them.
-fn invitations<'a>(req: &'a RequestContext, group: &'a Group) -> impl Iterator<Item = Item> {
+fn offers<'a>(req: &'a RequestContext, group: &'a Group) -> impl Iterator<Item = Item> {
     let is_proposed = move |above: &Group| {
         let pending = group.proposals().filter(|one| !one.view.status.is_final());
         let mut actions = pending.flat_map(|one| &one.content.actions);
@@ -200,6 +259,7 @@ pub(crate) fn subject(words: &Words, need: &InboxItem<'_>) -> Text {
         (Some(one), _) => paths::proposal(group, one.view.proposal),
         (_, Topic::Matter(Matter::Notice(_))) => paths::below(group, "house"),
         (_, Topic::Matter(Matter::Nomination(_))) => paths::below(group, "roles"),
+        (_, Topic::Recovery(RecoveryNeed::Complete(_))) => recovery::lost::PATH.to_owned(),
         _ => paths::seat(group, need.seat),
     };
     Text::link(words.foreign(&need.subject()), path)

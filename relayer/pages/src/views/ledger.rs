@@ -7,6 +7,7 @@ use cosmwasm_std::{Coin, Uint256};
 use folkmoot_journal::{Group, Movement};
 use folkmoot_words::say;
 
+use crate::books::{self, Line};
 use crate::paths;
 use crate::query::Query;
 use crate::request::RequestContext;
@@ -16,7 +17,8 @@ use crate::ui::{Avatar, EmptyState, Icon, Page, Pager, StepChart, Text};
 #[template(path = "screens/money_ledger.html")]
 pub(super) struct Ledger<'a> {
     req: &'a RequestContext,
-    address: &'a str,
+    /// Explains how to send coins. `None` for a group that keeps books.
+    how_to_give: Option<String>,
     warnings: Vec<String>,
     is_searchable: bool,
     entries: Vec<Entry>,
@@ -43,7 +45,8 @@ struct Entry {
 impl<'a> Ledger<'a> {
     pub(super) fn new(page: &mut Page<'a>, group: &'a Group) -> Self {
         let (req, words, history) = (page.req, &page.req.words, &group.history);
-        export(page, group);
+        let lines = books::itemise(req, group);
+        export(page, group, &lines);
         let sought = Query::new(req.query_param("search"));
         // A group's whole history is searched, so names are looked up once, and amounts are formatted only for digits.
         let (mut parties, has_digit) = (
@@ -51,15 +54,19 @@ impl<'a> Ledger<'a> {
             req.query_param("search").contains(char::is_numeric),
         );
         let has = |text: &str| sought.matches(&[text]);
-        let mut matches = |one: &'a Movement| {
+        let mut matches = |line: &Line<'_>| {
+            let one = line.movement.as_ref();
             let is_party = || has(&party(req, group, &one.other).1) || has(&one.other);
             let proposal = one.proposal.and_then(|id| group.proposal(id));
-            *parties.entry(&one.other).or_insert_with(is_party)
+            [&line.party, &line.description]
+                .into_iter()
+                .flatten()
+                .any(|text| has(text))
+                || *parties.entry(one.other.clone()).or_insert_with(is_party)
                 || proposal.map_or_else(|| has(&cause(req, one).text), |it| has(&it.view.title))
                 || has_digit && (has(&words.coin(&one.coin)) || has(&words.money(&one.coin)))
         };
-        let found =
-            (history.movements.iter().rev()).filter(|one| sought.is_empty() || matches(one));
+        let found = (lines.iter().rev()).filter(|one| sought.is_empty() || matches(one));
         let (shown, pager) = page.paginate("movements", found.collect());
         let is_unexplained =
             (history.movements.iter()).any(|one| one.cause == Movement::UNEXPLAINED);
@@ -70,7 +77,8 @@ impl<'a> Ledger<'a> {
         let is_searchable = !history.movements.is_empty();
         Self {
             req,
-            address: group.address(),
+            how_to_give: (req.books_denom(group).is_none())
+                .then(|| say!(words, "how-to-give", address = group.address())),
             warnings: warnings.into_iter().flatten().collect(),
             is_searchable,
             entries: shown
@@ -89,22 +97,21 @@ impl<'a> Ledger<'a> {
             },
         }
     }
-
-    fn how_to_give(&self) -> String {
-        say!(self.req.words, "how-to-give", address = self.address)
-    }
 }
 
 impl Entry {
-    fn new(req: &RequestContext, group: &Group, one: &Movement) -> Self {
-        let words = &req.words;
-        let (avatar, name) = party(req, group, &one.other);
+    fn new(req: &RequestContext, group: &Group, line: &Line<'_>) -> Self {
+        let (words, one) = (&req.words, line.movement.as_ref());
+        let (avatar, name) = match &line.party {
+            Some(name) => (Avatar::person(name), name.clone()),
+            None => party(req, group, &one.other),
+        };
         let reason = match one.proposal.and_then(|id| group.proposal(id)) {
             Some(it) => Text::link(
                 words.foreign(&it.view.title),
                 paths::proposal(group.address(), it.view.proposal),
             ),
-            None => cause(req, one),
+            None => description(req, line),
         };
         let sign = if one.is_incoming { '+' } else { '−' };
         let balance = (one.balance).map(|amount| words.money(&Coin::new(amount, &one.coin.denom)));
@@ -145,16 +152,25 @@ pub(super) fn party(req: &RequestContext, group: &Group, address: &str) -> (Avat
     (Avatar::group(&name), name)
 }
 
+fn description(req: &RequestContext, line: &Line<'_>) -> Text {
+    let written = line
+        .description
+        .as_ref()
+        .map(|text| req.words.foreign(text).into());
+    written.unwrap_or_else(|| cause(req, &line.movement))
+}
+
 fn cause(req: &RequestContext, one: &Movement) -> Text {
     let is_known = req.words.knows(&format!("cause-{}", one.cause));
     let cause = if is_known { &one.cause } else { "transfer" };
     req.words.term("cause", cause).into()
 }
 
-fn export(page: &mut Page<'_>, group: &Group) {
-    let (req, movements) = (page.req, group.history.movements.iter().rev());
+fn export(page: &mut Page<'_>, group: &Group, lines: &[Line<'_>]) {
+    let req = page.req;
     let columns = ["when", "who", "why", "in", "out", "balance", "denomination"];
-    page.export("movements", columns, movements, |one| {
+    page.export("movements", columns, lines.iter().rev(), |line| {
+        let one = line.movement.as_ref();
         let proposal = one.proposal.and_then(|id| group.proposal(id));
         let amount = |is_it: bool| {
             if is_it {
@@ -166,8 +182,8 @@ fn export(page: &mut Page<'_>, group: &Group) {
         let balance = (one.balance).map(|amount| req.amount(&Coin::new(amount, &one.coin.denom)));
         [
             req.instant(one.at),
-            req.address_link(group, &one.other),
-            proposal.map_or_else(|| cause(req, one), |it| req.proposal_link(group, it)),
+            (line.party.clone()).map_or_else(|| req.address_link(group, &one.other), Text::from),
+            proposal.map_or_else(|| description(req, line), |it| req.proposal_link(group, it)),
             amount(one.is_incoming),
             amount(!one.is_incoming),
             balance.unwrap_or_default(),

@@ -25,7 +25,7 @@ struct Screen<'a> {
     request: Link,
     add: Link,
     other_actions: Vec<Text>,
-    /// The site's own currency comes first.
+    /// The group's usual currency comes first.
     balances: Vec<Balance>,
     other_balances: Vec<String>,
     pending: Vec<ProposalCard>,
@@ -55,7 +55,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     let (group, mut page) = (req.group()?, Page::named(req, "treasury"));
     page.warn_if_frozen(group);
     treasury::export(&mut page, group);
-    let (mut sums, own) = (treasury::sums(group), &req.site.settings.denom);
+    let (mut sums, own) = (treasury::sums(group), &req.usual_denom(group));
     sums.retain(|sum| sum.balance.denom == *own || !sum.balance.amount.is_zero());
     sums.sort_by_key(|sum| (sum.balance.amount.is_zero(), sum.balance.denom != *own));
     if sums.is_empty() {
@@ -72,13 +72,14 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         (Progress::Later, what.text, detail.join(" · "))
     });
     let (pending, pending_pager) = page.paginate("pending", pending(req, group));
+    let (request, add_label, add) = match req.books_denom(group) {
+        Some(_) => ("payments/new", "page-books", "books"),
+        None => ("propose/spend", "money-add", "do/contribute"),
+    };
     let screen = Screen {
         req,
-        request: req.nav_link(
-            "money-request",
-            paths::below(group.address(), "propose/spend"),
-        ),
-        add: req.nav_link("money-add", paths::below(group.address(), "do/contribute")),
+        request: req.nav_link("money-request", paths::below(group.address(), request)),
+        add: req.nav_link(add_label, paths::below(group.address(), add)),
         other_actions: other_actions(req, group),
         balances: (sums.iter().take(MAX_CARDS))
             .map(|sum| Balance::new(req, group, sum))
@@ -124,13 +125,22 @@ impl Balance {
 
 fn other_actions(req: &RequestContext, group: &Group) -> Vec<Text> {
     let stakes = &group.state.treasury.stakes;
+    let page = |name| {
+        Text::link(
+            req.words.term("page", name),
+            paths::below(group.address(), name),
+        )
+    };
+    if req.books_denom(group).is_some() && stakes.is_empty() {
+        return vec![page("bank-details"), page("dues")];
+    }
     let has_stake = (req.seat_in(group)).is_some_and(|own| stakes.contains_key(&own.seat));
     let own = ["pledge", "take-stake"].into_iter().filter(|_| has_stake);
     let direct = ["stake"].into_iter().chain(own);
     [req.propose_link(group, "spend-several", &[])]
         .into_iter()
         .chain(direct.map(|kind| req.action_link(group, kind, &[])))
-        .chain([req.link("page-dues", paths::below(group.address(), "dues"))])
+        .chain([page("dues")])
         .filter(|link| !link.text.is_empty())
         .collect()
 }

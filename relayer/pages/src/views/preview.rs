@@ -3,7 +3,7 @@
 use askama::Template;
 use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::msg::ProposalSpec;
-use folkmoot_journal::Group;
+use folkmoot_journal::{Group, reveal_proposal};
 
 use super::charter::seated;
 use super::description::Description;
@@ -24,6 +24,8 @@ impl askama::filters::HtmlSafe for Preview<'_> {}
 
 impl<'a> Preview<'a> {
     pub(crate) fn new(req: &'a RequestContext, group: &Group, spec: &ProposalSpec) -> Self {
+        let (resolver, mut spec) = (req.resolver(), spec.clone());
+        reveal_proposal(&mut spec, &resolver);
         let (charter, first) = (&group.state.about.charter.charter, spec.actions.first());
         let procedure = || {
             let bill = Bill::of(&spec.actions).ok()?;

@@ -5,11 +5,13 @@ use folkmoot_api::charter::Delegating;
 use folkmoot_api::msg::{KeysView, PendingChange, Recovery, RecoveryState, SeatView};
 use folkmoot_api::wallet::Holder;
 use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
 use super::holdings::holdings;
 use crate::error::Refusal;
 use crate::paths;
+use crate::recovery::short_code;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{
     Avatar, Buttons, Chip, EmptyState, Facts, Icon, Link, Page, Pager, ProposalCard, Text, Tone,
@@ -39,9 +41,8 @@ struct Screen<'a> {
 struct Pending {
     warnings: Vec<String>,
     actions: Buttons,
-    /// Introduces the commands.
+    /// Says how a recovery ends.
     help: Option<String>,
-    commands: Vec<String>,
 }
 
 impl Pending {
@@ -75,17 +76,6 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     );
     let mut page = Page::new(req, name.clone());
     let is_own = req.seat_in(group).is_some_and(|own| own.seat == seat.seat);
-    let may_act = is_own && !group.is_frozen(seat.seat, req.now());
-    let may_delegate = group.state.about.charter.charter.delegation != Delegating::Nowhere;
-    let actions = [
-        ("delegate", may_delegate),
-        ("add-wallet", true),
-        ("drop-wallet", seat.holder.keys().len() > 1),
-        ("pay-out", true),
-        ("leave", true),
-    ];
-    let actions =
-        (actions.into_iter()).filter_map(|(kind, applies)| (may_act && applies).then_some(kind));
     let holdings = holdings(req, group, seat);
     page.export("holds", ["what", "until"], &holdings, |(what, until)| {
         [
@@ -128,12 +118,48 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         holdings: Vec::from_iter(
             (holdings.into_iter().skip(1)).map(|(what, at)| (what, at.map(until))),
         ),
-        actions: Buttons::new(actions.map(|kind| req.action_link(group, kind, &[]))),
+        actions: actions(req, group, seat, is_own),
         recovery_plan: (keys.filter(|keys| !keys.plan.is_empty()))
             .map(|keys| words.recovery_plan(&keys.plan)),
         technical: req.facts([("wallet", words.holder(&seat.holder).into())]),
     });
     page.finish()
+}
+
+fn actions(req: &RequestContext, group: &Group, seat: &SeatView, is_own: bool) -> Buttons {
+    let may_act = is_own && !group.is_frozen(seat.seat, req.now());
+    let may_delegate = group.state.about.charter.charter.delegation != Delegating::Nowhere;
+    let actions = [
+        ("delegate", may_delegate),
+        ("add-wallet", true),
+        ("drop-wallet", seat.holder.keys().len() > 1),
+        ("pay-out", true),
+        ("leave", true),
+    ];
+    let actions =
+        (actions.into_iter()).filter_map(|(kind, applies)| (may_act && applies).then_some(kind));
+    let actions = actions.map(|kind| req.action_link(group, kind, &[]));
+    let own_pages = [
+        ("backup", true),
+        ("bank-details", req.books_denom(group).is_some()),
+    ]
+    .into_iter();
+    let own_pages = own_pages.filter(|(_, applies)| may_act && *applies);
+    let own_pages = own_pages.map(|(name, _)| {
+        Text::link(
+            req.words.term("page", name),
+            paths::below(group.address(), name),
+        )
+    });
+    let is_person = seat.left_at.is_none() && matches!(seat.holder, Holder::Keys { .. });
+    let restore = restore_link(req, group, seat.seat).filter(|_| is_person);
+    Buttons::new(own_pages.chain(actions).chain(restore))
+}
+
+/// Returns the link with which another member helps this one back in.
+fn restore_link(req: &RequestContext, group: &Group, seat: SeatId) -> Option<Text> {
+    let path = format!("{}/restore", paths::seat(group.address(), seat));
+    (req.seat_in(group)?.seat != seat).then(|| req.link("restore-access", path))
 }
 
 /// Lists the wallets that are being added or removed.
@@ -158,24 +184,18 @@ fn wallet_changes(req: &RequestContext, group: &Group, seat: &SeatView) -> Vec<P
 
 /// Lists a recovery, its approvals and other delayed changes. The member gets a button to stop each.
 fn key_changes(req: &RequestContext, group: &Group, keys: &KeysView, is_own: bool) -> Vec<Pending> {
-    let (address, seat, words) = (
-        group.address(),
-        keys.seat,
-        req.words.within(group.address()),
-    );
+    let (seat, words) = (keys.seat, req.words.within(group.address()));
     let approvals = keys.approvals.iter().map(|approval| {
-        let (seat, key) = (
-            words.seat(approval.seat),
-            words.foreign(approval.wallet.key()),
+        let (name, code) = (
+            req.member_name(group, approval.seat),
+            short_code(&approval.wallet),
         );
-        say!(words, "recovery-approved", seat = seat, wallet = key)
+        say!(words, "recovery-approved-by", name = name, code = code)
     });
-    let command = (!is_own).then(|| format!("folkmoot recovery approve {address} {seat} WALLET"));
     let approvals = (!keys.approvals.is_empty()).then(|| Pending {
         warnings: approvals.collect(),
-        actions: Buttons::default(),
-        help: command.as_ref().map(|_| req.t("recovery-how-to-approve")),
-        commands: Vec::from_iter(command),
+        actions: Buttons::new(restore_link(req, group, seat)),
+        ..Pending::default()
     });
     let changes = keys.pending.iter().map(|change| {
         let stop = is_own.then(|| match change {
@@ -202,21 +222,20 @@ fn recovery(
     let (address, is_frozen) = (group.address(), group.is_frozen(*seat, req.now()));
     let may_contest =
         is_own && !recovery.contested_by_seat && recovery.state != RecoveryState::Upheld;
-    let mut pending = Pending::new(
-        req.words.within(address).recovery(recovery),
-        may_contest.then(|| req.action_link(group, "contest-recovery", &[])),
-    );
+    let contest = may_contest.then(|| req.action_link(group, "contest-recovery", &[]));
+    let settle = (recovery.is_contested() && is_frozen)
+        .then(|| req.propose_link(group, "settle-recovery", &[]));
+    let mut pending = Pending {
+        warnings: vec![req.words.within(address).recovery(recovery)],
+        actions: Buttons::new(contest.into_iter().chain(settle)),
+        help: None,
+    };
     (pending.warnings).extend(is_frozen.then(|| req.t("seat-frozen")));
-    let command = |verb, rest| format!("folkmoot recovery {verb} {address} {seat} {rest}");
     if !recovery.is_contested() {
-        pending.help = Some(req.t("recovery-how-to-complete"));
-        pending.commands = vec![command("complete", "--key NEW_KEY")];
+        let code = short_code(&recovery.wallet);
+        pending.help = Some(say!(req.words, "recovery-completed-by", code = code));
     } else if is_frozen {
         pending.help = Some(req.t("recovery-how-to-settle"));
-        pending.commands = vec![
-            command("settle", "--end"),
-            command("settle", "--give-to WALLET"),
-        ];
     }
     pending
 }

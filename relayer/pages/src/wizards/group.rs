@@ -7,13 +7,15 @@ use askama::Template;
 use axum::http::StatusCode;
 use folkmoot_founding::Founding;
 use folkmoot_presets::Preset;
-use folkmoot_words::say;
+use folkmoot_words::{Words, say};
 
-use super::{group_fields, partner};
+use super::group_fields::{self, CURRENCIES};
+use super::new_group::{FOUNDING_WAIT, NewGroup};
+use super::partner;
 use crate::error::Refusal;
 use crate::forms::JOINT_PRESETS;
-use crate::paths;
-use crate::request::{Answer, Reply, RequestContext};
+use crate::register::Privacy;
+use crate::request::{Reply, RequestContext};
 use crate::ui::{Form, Page, Rules};
 
 /// The name and the fields of each step.
@@ -21,9 +23,11 @@ const STEPS: [(&str, &[&str]); 4] = [
     ("name", &["name", "purpose"]),
     (
         "type",
-        &["preset", "rule", "quorum", "period", "budget", "heir"],
+        &[
+            "preset", "rule", "quorum", "period", "budget", "heir", "currency",
+        ],
     ),
-    ("members", &["own-name", "members"]),
+    ("members", &["own-name", "members", "privacy"]),
     ("summary", &[]),
 ];
 const SUMMARY: usize = STEPS.len() - 1;
@@ -46,7 +50,7 @@ struct Screen<'a> {
 
 struct Summary {
     /// Labels and values.
-    lines: [(String, String); 5],
+    lines: Vec<(String, String)>,
     rules: Rules,
     addresses: Vec<String>,
 }
@@ -59,7 +63,7 @@ pub(crate) async fn group(req: &RequestContext) -> Reply {
     let is_partner = req.query_param("back").starts_with("/found/");
     let sent_step = req.form_value("step").parse::<usize>().ok();
     let mut form = Form::new(req, form_id(is_partner)).prefilled();
-    let group = group_fields::read(&mut form, is_partner && sent_step.is_none());
+    let group = group_fields::read(&mut form, is_partner, is_partner && sent_step.is_none());
     let (step, shows_errors) = next_step(&form, sent_step);
     if shows_errors {
         page.check(&form);
@@ -68,14 +72,16 @@ pub(crate) async fn group(req: &RequestContext) -> Reply {
     if step == SUMMARY {
         let group = group.ok_or_else(|| Refusal::new(StatusCode::UNPROCESSABLE_ENTITY, "form"))?;
         if is_partner && sent_step.is_none_or(|sent| sent == SUMMARY) {
-            return partner::add(req, wallet, group).await;
+            return partner::add(req, wallet, group.group).await;
         }
-        let founding = super::founding(req, wallet, group).await?;
+        let mut shown = Summary::of(&form, &group, wallet, is_partner);
+        let sealed = group.seal(req, wallet).await?;
         if !is_partner && super::is_confirmed(req) {
-            page.attempt(create(req, &founding, &form.text("purpose")).await);
+            page.attempt(sealed.create(req).await);
         }
         page.member_notices();
-        summary = Some(Summary::of(&form, &founding, wallet));
+        shown.add_plan(req, &sealed.founding);
+        summary = Some(shown);
     }
     page.screen(&Screen {
         req,
@@ -110,33 +116,28 @@ fn next_step(form: &Form<'_>, sent_step: Option<usize>) -> (usize, bool) {
     }
 }
 
-async fn create(req: &RequestContext, founding: &Founding, purpose: &str) -> Reply {
-    super::found(req, &[founding]).await?;
-    let next = paths::below(&super::address(founding)?, "invitations");
-    let query = [("founded", "yes"), ("purpose", purpose)];
-    let query: Vec<_> = query.into_iter().filter(|(_, it)| !it.is_empty()).collect();
-    Ok(Answer::redirect(paths::with(&next, &query)))
-}
-
 impl Summary {
-    fn of(form: &Form<'_>, founding: &Founding, wallet: &str) -> Self {
-        let (words, group) = (&form.req.words, &founding.group);
-        let name = [
-            words.foreign(&group.name),
-            words.foreign(&form.text("purpose")),
-        ];
-        let named = group.seats.iter().take(MAX_NAMED);
-        let named: Vec<_> = named.map(|seat| words.foreign(&seat.name)).collect();
-        let others = group.seats.len() - named.len();
-        let mut members = say!(
+    fn of(form: &Form<'_>, new: &NewGroup, wallet: &str, is_partner: bool) -> Self {
+        let (
             words,
-            "wizard-named",
-            names = named.join(", "),
-            others = others
-        );
-        if !(group.seats.iter()).any(|seat| seat.holder.keys().contains(&wallet)) {
+            NewGroup {
+                group,
+                invitees,
+                profile,
+            },
+        ) = (&form.req.words, new);
+        let name = [words.foreign(&group.name), words.foreign(&profile.purpose)];
+        let mut members = named(words, group.seats.iter().map(|seat| &seat.name));
+        if !group.seats.iter().any(|seat| seat.brings(wallet)) {
             members = format!("{members}\n{}", say!(words, "wizard-without-you"));
         }
+        let invited = (!invitees.is_empty()).then(|| {
+            let names = named(words, invitees.iter().map(|one| &one.name));
+            format!(
+                "{names}\n{}",
+                say!(words, "wizard-waits", time = words.time(FOUNDING_WAIT))
+            )
+        });
         let everyday = group
             .charter
             .procedures
@@ -146,27 +147,62 @@ impl Summary {
             let (rule, time) = (words.rule(&round.rule), words.time(round.period));
             say!(words, "wizard-voting", rule = rule, time = time)
         });
+        let lines = [
+            ("field-name", Some(name.join("\n").trim_end().to_owned())),
+            (
+                "field-preset",
+                Some(words.term("preset", form.raw("preset"))),
+            ),
+            ("field-members", Some(members)),
+            ("wizard-invited", invited),
+            (
+                "field-privacy",
+                (!is_partner).then(|| words.term("privacy", profile.privacy.as_str())),
+            ),
+            (
+                "books-currency",
+                Some(profile.currency.clone()).filter(|code| !code.is_empty()),
+            ),
+            ("wizard-everyday", voting),
+        ];
+        let lines = lines
+            .into_iter()
+            .filter_map(|(key, value)| Some((say!(words, key), value?)));
+        Self {
+            lines: lines.collect(),
+            rules: Rules(words.explain(&group.charter, None)),
+            addresses: Vec::new(),
+        }
+    }
+
+    fn add_plan(&mut self, req: &RequestContext, founding: &Founding) {
+        let words = &req.words;
         let heir = match super::named_heir(founding) {
             Some(heir) => {
-                let group = form.req.model.group(heir);
+                let group = req.model.group(heir);
                 let heir = group.map_or_else(|| heir.to_owned(), |one| words.quoted(one.name()));
                 say!(words, "wizard-heir", heir = heir)
             }
             None => say!(words, "no-heir"),
         };
-        let lines = [
-            ("field-name", name.join("\n").trim_end().to_owned()),
-            ("field-preset", words.term("preset", form.raw("preset"))),
-            ("field-members", members),
-            ("wizard-everyday", voting.unwrap_or_default()),
-            ("wizard-closing", heir),
-        ];
-        Self {
-            lines: lines.map(|(key, value)| (say!(words, key), value)),
-            rules: Rules(words.explain(&group.charter, None)),
-            addresses: founding.in_words(words),
-        }
+        self.lines.push((req.t("wizard-closing"), heir));
+        self.addresses = founding.in_words(words);
     }
+}
+
+/// Lists the first few names, and counts the others.
+fn named<'a>(words: &Words, names: impl ExactSizeIterator<Item = &'a String>) -> String {
+    let others = names.len().saturating_sub(MAX_NAMED);
+    let names: Vec<_> = names
+        .take(MAX_NAMED)
+        .map(|name| words.foreign(name))
+        .collect();
+    say!(
+        words,
+        "wizard-named",
+        names = names.join(", "),
+        others = others
+    )
 }
 
 impl Screen<'_> {
@@ -196,6 +232,21 @@ impl Screen<'_> {
             .filter(|(_, value)| !value.is_empty())
             .chain([id])
             .collect()
+    }
+
+    /// Whether an option is chosen. Private is the default, and so are books on a site whose own coins have no value.
+    fn is_chosen(&self, name: &str, option: &str) -> bool {
+        let default = match name {
+            "privacy" => Privacy::Members.as_str(),
+            _ if self.req.site.host.get().is_some() && !self.req.posted.contains_key("preset") => {
+                "EUR"
+            }
+            _ => "",
+        };
+        Some(self.value(name))
+            .filter(|value| !value.is_empty())
+            .unwrap_or(default)
+            == option
     }
 
     fn has_adjustments(&self) -> bool {

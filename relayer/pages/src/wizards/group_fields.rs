@@ -1,5 +1,6 @@
 //! Reads the fields of the wizard for a group of people.
 
+use folkmoot_api::books;
 use folkmoot_api::charter::{CharterSpec, Covers};
 use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
 use folkmoot_api::msg::{InstantiateMsg, SeatSpec, Standing};
@@ -9,32 +10,71 @@ use folkmoot_presets::{Adjustment, Setting, deciding};
 use folkmoot_rules::{Preset, Ratio};
 use folkmoot_words::{Language, Words, say};
 
+use super::new_group::NewGroup;
 use crate::forms::{JOINT_PRESETS, preset};
-use crate::ui::{Control, Form};
+use crate::register::{Privacy, Profile};
+use crate::ui::{Control, Form, People};
 
-/// Reads the fields of every step. With `skips_summary`, notices about the list of members count as errors until they are
-/// confirmed.
-pub(super) fn read(form: &mut Form<'_>, skips_summary: bool) -> Option<InstantiateMsg> {
+/// The currencies that the wizard offers. A group can record income in any other with the command line.
+pub(super) const CURRENCIES: [&str; 24] = [
+    "EUR", "USD", "GBP", "ARS", "AUD", "BRL", "CAD", "CHF", "CLP", "COP", "CZK", "DKK", "INR",
+    "JPY", "KES", "KRW", "MXN", "NOK", "NZD", "PEN", "PLN", "SEK", "UYU", "ZAR",
+];
+
+/// Reads the fields of every step. A partner in a joint venture is public, and all its members need a wallet. With
+/// `skips_summary`, notices about its list of members count as errors until they are confirmed.
+///
+/// A request without a privacy or a currency creates a public group without books, as programs expect.
+pub(super) fn read(form: &mut Form<'_>, is_partner: bool, skips_summary: bool) -> Option<NewGroup> {
     let name = form.line("name", MAX_NAME);
-    form.optional(|form| form.line("purpose", MAX_TITLE));
-    let (charter, seats) = (charter(form), seats(form, skips_summary));
-    Some(InstantiateMsg {
-        name: name?,
-        charter: charter?,
-        seats: seats?,
-        founded: false,
+    let purpose = form.optional(|form| form.line("purpose", MAX_TITLE));
+    let currency = form.optional(|form| form.name_among("currency", CURRENCIES));
+    let privacy = form.optional(|form| form.term("privacy", &Privacy::ALL, Privacy::as_str));
+    let denom = currency.as_deref().map(books::denom);
+    let charter = charter(
+        form,
+        denom.as_ref().unwrap_or(&form.req.site.settings.denom),
+    );
+    let people = form.optional(|form| match (is_partner, skips_summary) {
+        (false, _) => form.people(),
+        (true, true) => form.confirmed_members().map(People::from),
+        (true, false) => form.members().map(People::from),
+    });
+    let People {
+        seats, invitees, ..
+    } = people.unwrap_or_default();
+    let privacy = privacy.unwrap_or_default();
+    let seats = with_founder(
+        form,
+        seats,
+        !invitees.is_empty() || privacy == Privacy::Members,
+    );
+    Some(NewGroup {
+        group: InstantiateMsg {
+            name: name?,
+            charter: charter?,
+            seats: seats?,
+            founded: false,
+        },
+        invitees,
+        profile: Profile {
+            privacy,
+            currency: currency.unwrap_or_default(),
+            purpose: purpose.unwrap_or_default(),
+            ..Profile::default()
+        },
     })
 }
 
-/// Returns the listed members. The founder comes first if they gave a name and aren't in the list.
-fn seats(form: &mut Form<'_>, skips_summary: bool) -> Option<Vec<SeatSpec>> {
+/// Puts the founder first, if they gave a name and aren't in the list. They must be a member to invite people, or to read a
+/// private group.
+fn with_founder(
+    form: &mut Form<'_>,
+    mut seats: Vec<SeatSpec>,
+    is_needed: bool,
+) -> Option<Vec<SeatSpec>> {
     let (words, wallet) = (&form.req.words, form.req.wallet.as_ref()?);
     let own_name = form.optional(|form| form.line("own-name", MAX_NAME));
-    let listed = form.optional(|form| match skips_summary {
-        true => form.confirmed_members(),
-        false => form.members(),
-    });
-    let mut seats = listed.unwrap_or_default();
     if seats.iter().any(|seat| is_placeholder(&seat.name)) {
         form.add_error("members", say!(words, "fault-placeholder-name"));
     }
@@ -58,6 +98,9 @@ fn seats(form: &mut Form<'_>, skips_summary: bool) -> Option<Vec<SeatSpec>> {
         None if form.text("members").is_empty() => {
             form.add_error("own-name", say!(words, "fault-no-members"));
         }
+        None if is_needed && !is_listed => {
+            form.add_error("own-name", say!(words, "fault-founder-needed"))
+        }
         _ => {}
     }
     Some(seats)
@@ -74,8 +117,8 @@ fn is_placeholder(name: &str) -> bool {
     })
 }
 
-fn charter(form: &mut Form<'_>) -> Option<CharterSpec> {
-    let (words, denom) = (&form.req.words, &form.req.site.settings.denom);
+fn charter(form: &mut Form<'_>, denom: &str) -> Option<CharterSpec> {
+    let words = &form.req.words;
     let preset = preset(form, |name| !JOINT_PRESETS.contains(&name));
     form.optional(|form| {
         let rule = form

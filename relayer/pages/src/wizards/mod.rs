@@ -3,8 +3,8 @@
 
 mod group;
 mod group_fields;
-mod invitations;
 mod joint;
+mod new_group;
 mod partner;
 mod partnership;
 
@@ -20,12 +20,8 @@ use crate::signing::require_sign_in;
 use crate::ui::{Buttons, Facts, Form, Icon, Page, Rules};
 
 pub(crate) use group::group;
-pub(crate) use invitations::invitations;
 pub(crate) use joint::joint;
 pub(crate) use partnership::partnership;
-
-/// An entry in the list of founders that lets every wallet create groups.
-pub const ANYBODY: &str = "anybody";
 
 /// Confirms a plan and makes the site the default heir. No page has this button, but programs may send it.
 const FOUND_FOR_SITE: &str = "found-for-site";
@@ -88,11 +84,8 @@ pub(crate) fn menu(req: &RequestContext) -> Reply {
 /// Returns the signed-in wallet if it may create groups. Without a session, it adds the sign-in form and returns
 /// `None`.
 async fn founder<'v>(page: &mut Page<'v>) -> Result<Option<&'v str>, Refusal> {
-    let (founders, wallet) = (page.req.site.founders(), require_sign_in(page).await);
-    match founders
-        .iter()
-        .any(|one| one == ANYBODY || wallet.is_none_or(|wallet| one == wallet))
-    {
+    let wallet = require_sign_in(page).await;
+    match wallet.is_none_or(|wallet| page.req.site.may_found(wallet)) {
         true => Ok(wallet),
         false => Err(Refusal::forbidden("not-a-founder")),
     }

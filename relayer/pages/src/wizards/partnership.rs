@@ -10,9 +10,9 @@ use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
 use folkmoot_words::say;
 
-use super::invitations::pending_proposal;
 use super::partner::Partner;
 use super::{GroupChooser, Plan};
+use crate::invitations::overview::pending_proposal;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Buttons, Facts, Page, Text};

@@ -38,7 +38,7 @@ async fn a_member_sees_their_own_devices_and_signs_them_out() {
         .shows(200, "<h1>Eve</h1>")
         .shows(200, "Firefox on Linux")
         .shows(200, "Safari on iPhone")
-        .shows(200, &club.at("do/add-wallet"));
+        .shows(200, &club.at("backup"));
     assert!(!unfolded_text(&laptop.html).contains(&ethereum("Eve").address()));
     let id = between(&laptop.html, "name=\"device\" value=\"", "\"").to_owned();
     let phone_only = [("device", id.as_str())];

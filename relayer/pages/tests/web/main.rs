@@ -4,17 +4,21 @@
 #![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
 mod account;
+mod books;
 mod calendars;
 mod charters;
+mod coop;
 mod discussions;
 mod escaping;
 mod files;
 mod founding;
 mod inbox;
 mod input;
+mod invitations;
 mod joint;
 mod landing;
 mod logos;
+mod lost_devices;
 mod mail;
 mod names;
 mod new_group;
@@ -23,6 +27,7 @@ mod outages;
 mod payments;
 mod polls;
 mod postgres;
+mod privacy;
 mod recovery;
 mod restores;
 mod rollbacks;
@@ -186,7 +191,8 @@ impl Club {
         };
         let query = sqlx::query_scalar(
             "SELECT count(*) > 0 FROM (SELECT t::text FROM posts t UNION ALL SELECT t::text FROM subscriptions t \
-             UNION ALL SELECT encode(content, 'escape') FROM files) AS stored (line) WHERE strpos(line, $1) > 0",
+             UNION ALL SELECT t::text FROM private_texts t UNION ALL SELECT t::text FROM invitees t \
+             UNION ALL SELECT t::text FROM bank_details t UNION ALL SELECT encode(content, 'escape') FROM files) AS stored (line) WHERE strpos(line, $1) > 0",
         );
         let db = sqlx::PgPool::connect(url).await.unwrap();
         query.bind(text).fetch_one(&db).await.unwrap()

@@ -70,13 +70,13 @@ async fn a_frozen_seat_says_what_settles_it_and_offers_nothing_that_is_refused()
     eve.open(&club.at("seats/2"))
         .await
         .shows(200, "This account is frozen")
-        .shows(200, &format!("recovery complete {} 2", club.group));
+        .shows(200, "completes the recovery under “Get back in”");
     eve_contests(&club).await;
     eve.open(&club.at("seats/2"))
         .await
         .shows(200, "This account is frozen")
         .shows(200, "The group votes to settle")
-        .shows(200, &format!("recovery settle {} 2 --end", club.group));
+        .shows(200, "/propose/settle-recovery");
     assert_eq!(eve.html.matches("frozen").count(), 1);
     let mut fay = Browser::of(&club.relay, "Fay").await;
     fay.open(&club.at("seats/3")).await;
@@ -86,26 +86,34 @@ async fn a_frozen_seat_says_what_settles_it_and_offers_nothing_that_is_refused()
         assert!(!eve.html.contains(&link), "{act}");
         fay.shows(200, &link);
     }
+    let fields = [("title", "It was a mistake"), ("settlement", "2-end")];
+    (fay.open(&club.at("propose/settle-recovery")).await)
+        .shows(
+            200,
+            "Move the account of Eve to the passkey with the short code C851",
+        )
+        .send("review", &fields)
+        .await
+        .shows(200, "Cancel the recovery, so that Eve keeps");
 }
 
 #[tokio::test]
 async fn the_page_of_a_seat_shows_who_approved_which_wallet() {
     let club = Club::open().await;
     ann_approves(&club).await;
-    let wallet = ethereum(NEW).address();
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open(&club.at("seats/2"))
         .await
         .shows(
             200,
-            &format!("Member 1 (Ann) has approved passkey or wallet {wallet}"),
+            "Ann has approved a new passkey with the short code C851-RYGW-KQQD",
         )
         .shows(200, "/do/add-wallet");
     assert!(!eve.html.contains("frozen"));
-    let command = format!("recovery approve {} 2", club.group);
-    assert!(!eve.html.contains(&command));
+    let help = club.at("seats/2/restore");
+    eve.lacks(&help);
     let mut fay = Browser::of(&club.relay, "Fay").await;
-    fay.open(&club.at("seats/2")).await.shows(200, &command);
+    fay.open(&club.at("seats/2")).await.shows(200, &help);
 }
 
 #[tokio::test]

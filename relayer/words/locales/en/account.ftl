@@ -8,7 +8,7 @@ sign-in-no-script = Passkeys need JavaScript. Without it, enter your address und
 sign-in-crypto = I have a crypto wallet
 sign-in-lost = Lost your device?
 sign-in-lost-backup = If your passkey is synced, or you added a backup passkey, sign in with it on another device.
-sign-in-lost-recovery = Otherwise, create a new passkey. Send its key, from your account page, to another member, and ask them to restore your access.
+sign-in-lost-recovery = Otherwise, use your recovery code, or ask other members to let you back in.
 sign-in-trust = Who can use my passkey?
 sign-in-continue = Continue
 sign-in-other = Sign in with another passkey or wallet
@@ -34,7 +34,7 @@ account-keys = { $count ->
         [one] 1 key
        *[other] { $count } keys
     }
-account-add-backup = Add a backup passkey
+account-add-backup = Add a second passkey
 account-settings = Settings
 account-technical = Technical details
 account-key-about = This is your public key or wallet address. It isn't secret. A group needs it to add you, or to restore your access.

@@ -174,8 +174,7 @@ search-members = Search members
 member-joined = Joined { $day }
 member-left = Left { $day }
 add-members = Add members
-add-members-how = Send newcomers the invitation link. The group then votes on admitting them.
-get-invitation-link = Get the invitation link
+add-members-how = Paste names and email addresses. The group decides once on the whole list, and each person gets a link.
 
 ## New proposal
 

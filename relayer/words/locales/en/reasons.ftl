@@ -758,3 +758,24 @@ why-stopped = the account's writer has stopped
 ## Gas prices
 
 why-too-dear = a unit of gas costs { $price }, and max_gas_price is { $most }: raise it, or wait
+
+## Invitations
+
+why-invitation-count = a batch has 1 to { $limit } invitations, not { $found }
+why-invitation-hash = a list hash or root has 32 bytes, not { $found }
+why-invitation-founders = a group invites its founding members once, and waits for them until { $latest_at } (unix seconds) at most
+why-invitation-unknown = there is no batch of invitations { $batch }
+why-invitation-inviter = only seat { $inviter } can issue the invitations of batch { $batch }
+why-invitation-expired = the invitation expired at { $until_at } (unix seconds)
+why-invitation-not-issued = the invitation was replaced, revoked or never issued
+why-invitation-signature = the invitation's key did not sign this claim
+why-invitation-used = the invitation has been used by seat { $seat }
+why-invitation-waiting = { $claimed } of { $count } founding members have joined: the group waits for most of them until { $until_at } (unix seconds)
+
+## The books
+
+why-books-denom = the books are kept in a denomination such as books~EUR, not { $denom }
+why-books-not-coins = { $denom } exists only in this group's books, and can only be spent from the common fund
+why-books-full = this entry is already waiting to be confirmed, or { $limit } others are
+why-books-not-pending = no such entry is waiting to be confirmed
+why-books-own-entry = another member must confirm the entry

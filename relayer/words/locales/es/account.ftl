@@ -8,7 +8,7 @@ sign-in-no-script = Las llaves de acceso necesitan JavaScript. Sin él, escribe 
 sign-in-crypto = Tengo una cartera de criptomonedas
 sign-in-lost = ¿Has perdido tu dispositivo?
 sign-in-lost-backup = Si tu llave de acceso está sincronizada, o añadiste una de respaldo, inicia sesión con ella en otro dispositivo.
-sign-in-lost-recovery = Si no, crea una llave de acceso nueva. Envía su clave, que está en la página de tu cuenta, a otro miembro y pídele que restablezca tu acceso.
+sign-in-lost-recovery = Si no, usa tu código de recuperación o pide a otros miembros que te dejen volver a entrar.
 sign-in-trust = ¿Quién puede usar mi llave de acceso?
 sign-in-continue = Continuar
 sign-in-other = Iniciar sesión con otra llave de acceso o cartera
@@ -34,7 +34,7 @@ account-keys = { $count ->
         [one] 1 clave
        *[other] { $count } claves
     }
-account-add-backup = Añadir llave de respaldo
+account-add-backup = Añadir una segunda llave
 account-settings = Ajustes
 account-technical = Detalles técnicos
 account-key-about = Esta es tu clave pública o la dirección de tu cartera. No es secreta. Un grupo la necesita para añadirte o para restablecer tu acceso.

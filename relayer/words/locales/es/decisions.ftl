@@ -174,8 +174,7 @@ search-members = Buscar miembros
 member-joined = Alta: { $day }
 member-left = Baja: { $day }
 add-members = Añadir miembros
-add-members-how = Envía el enlace de invitación a quien quiera entrar. Después el grupo vota su admisión.
-get-invitation-link = Obtener el enlace de invitación
+add-members-how = Pega nombres y direcciones de correo. El grupo decide una sola vez sobre toda la lista, y cada persona recibe un enlace.
 
 ## New proposal
 

@@ -758,3 +758,24 @@ why-stopped = el proceso que envía las transacciones de la cuenta se ha detenid
 ## Gas prices
 
 why-too-dear = una unidad de gas cuesta { $price }, y max_gas_price es { $most }: hay que subirlo o esperar
+
+## Invitations
+
+why-invitation-count = un lote tiene de 1 a { $limit } invitaciones, no { $found }
+why-invitation-hash = el hash de una lista o una raíz tiene 32 bytes, no { $found }
+why-invitation-founders = un grupo invita a sus miembros fundadores una sola vez, y los espera como mucho hasta el { $latest_at }
+why-invitation-unknown = no existe el lote de invitaciones { $batch }
+why-invitation-inviter = solo el miembro { $inviter } puede enviar las invitaciones del lote { $batch }
+why-invitation-expired = la invitación caducó el { $until_at }
+why-invitation-not-issued = la invitación se sustituyó, se revocó o nunca se envió
+why-invitation-signature = la clave de la invitación no firmó esta solicitud
+why-invitation-used = el miembro { $seat } ya ha usado la invitación
+why-invitation-waiting = se han unido { $claimed } de { $count } miembros fundadores: el grupo espera a la mayoría hasta el { $until_at }
+
+## The books
+
+why-books-denom = las cuentas se llevan en una denominación como books~EUR, no en { $denom }
+why-books-not-coins = { $denom } solo existe en las cuentas de este grupo, y solo se puede gastar del fondo común
+why-books-full = este apunte ya está pendiente de confirmación, o lo están otros { $limit }
+why-books-not-pending = ese apunte no está pendiente de confirmación
+why-books-own-entry = el apunte debe confirmarlo otro miembro

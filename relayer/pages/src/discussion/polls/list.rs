@@ -195,7 +195,13 @@ fn candidate(words: &Words, group: &Group, line: &str) -> Result<Choice, String>
         .collect();
     match found[..] {
         [only] => Ok(Choice {
-            label: format!("{} ({})", only.name, only.seat),
+            // A private name is looked up when the poll is read, so that erasing it leaves no copy.
+            label: match group.on_chain().state.seats.get(only.seat) {
+                Some(public) if public.name == only.name => {
+                    format!("{} ({})", only.name, only.seat)
+                }
+                _ => String::new(),
+            },
             seat: Some(only.seat),
             seat_since: Some(anchors::seat_since(group, only.seat)),
         }),

@@ -13,6 +13,7 @@ use folkmoot_words::{Words, say};
 use self::poll::{Details, POLLS, Poll, path_of};
 use super::posts::require_seat;
 use crate::error::Refusal;
+use crate::register::Privacy;
 use crate::request::RequestContext;
 use crate::ui::{Form, Link, Page};
 
@@ -64,7 +65,12 @@ pub(crate) async fn fill_in(
     if require_seat(page, group).await?.is_none() {
         return Ok(false);
     }
-    let poll = Poll::read(req, group, req.query_param("poll")).await?;
+    let mut poll = Poll::read(req, group, req.query_param("poll")).await?;
+    if req.profile(group).privacy == Privacy::Names {
+        // The proposal's text will be public.
+        let number = |seat: SeatId| say!(req.words, "member-number", seat = seat.to_string());
+        poll.details.name_candidates(number);
+    }
     if poll.is_open(req) {
         return Err(Refusal::new(StatusCode::CONFLICT, "poll-open"));
     }

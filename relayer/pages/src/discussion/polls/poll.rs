@@ -49,6 +49,15 @@ impl Details {
         serde_json::from_str(&post.details).ok()
     }
 
+    /// Relabels the candidates of an election.
+    pub(super) fn name_candidates(&mut self, name: impl Fn(SeatId) -> String) {
+        for choice in &mut self.choices {
+            if let Some(seat) = choice.seat {
+                choice.label = name(seat);
+            }
+        }
+    }
+
     /// Whether the member stayed until the poll closed, or is still there.
     pub(super) fn counts(&self, seat: &SeatView) -> bool {
         seat.left_at.is_none_or(|at| at >= self.closes_at)
@@ -72,10 +81,13 @@ impl Poll {
         let post = req.site.db.get(id.parse().map_err(|_| missing())?).await?;
         let details =
             Details::of(&post).filter(|_| post.belongs_to(group) && post.kind == Kind::Poll);
-        let (details, mut answers) = (
+        let (mut details, mut answers) = (
             details.ok_or_else(missing)?,
             req.site.db.answers(group, post.id).await?,
         );
+        if req.profile(group).privacy.hides_names() {
+            details.name_candidates(|seat| req.member_name(group, seat));
+        }
         // A member who leaves before the poll closes no longer counts.
         answers.retain(|(seat, ..)| {
             (group.state.seats.get(SeatId(*seat))).is_some_and(|seat| details.counts(seat))

@@ -11,6 +11,7 @@ use folkmoot_words::say;
 
 use super::joint;
 use crate::error::Refusal;
+use crate::register::Privacy;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Form, Icon, Link, Notice, Page, Text};
 use crate::{assets, paths, signing};
@@ -45,7 +46,8 @@ struct Ballot {
     reason: String,
     errors: Vec<String>,
     is_change: bool,
-    is_final: bool,
+    /// Says who sees the vote, and whether it can be changed.
+    note: String,
     offers_transaction: bool,
 }
 
@@ -183,10 +185,22 @@ impl Ballot {
             reason: form.raw("reason").to_owned(),
             errors: form.errors(),
             is_change: !proposal.waits_for(seat) && !form.is_sent(),
-            is_final: !view.revoting,
-            offers_transaction: matches!(req.wallet, Some(Wallet::Cosmos(_))),
+            note: req.t(&req.key_for(
+                group.address(),
+                if view.revoting {
+                    "vote-public-changeable"
+                } else {
+                    "vote-public-final"
+                },
+            )),
+            offers_transaction: can_transact(req, group),
         }
     }
+}
+
+/// A wallet builds a transaction without this site's register, so it would publish a private reason.
+fn can_transact(req: &RequestContext, group: &Group) -> bool {
+    matches!(req.wallet, Some(Wallet::Cosmos(_))) && req.profile(group).privacy != Privacy::Members
 }
 
 async fn cast(
@@ -197,7 +211,7 @@ async fn cast(
     reason: &str,
 ) -> Reply {
     let view = &proposal.view;
-    if req.form_value("button") != "transact" {
+    if req.form_value("button") != "transact" || !can_transact(req, group) {
         return signing::ballot(req, group, view.proposal, choice, reason).await;
     }
     let facts = vec![

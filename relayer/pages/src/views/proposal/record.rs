@@ -103,7 +103,9 @@ fn origin(req: &RequestContext, group: &Group, proposal: &Proposal) -> [(&'stati
 /// The signature is added only on request, because released readers of a record refuse unknown fields.
 pub(crate) async fn download(req: &RequestContext) -> Reply {
     let (group, proposal) = req.proposal()?;
-    let record = Record::of(&req.model, group, proposal);
+    // A record must hash to its receipt, so it has a private group's references in place of its texts.
+    let on_chain = group.on_chain().proposal(proposal.view.proposal);
+    let record = on_chain.and_then(|one| Record::of(&req.chain, group.on_chain(), one));
     let record = record.ok_or_else(|| Refusal::missing("undecided"))?;
     let mut file = serde_json::json!(record);
     let signer = req.site.intake.group_signer(group.address());

@@ -1,16 +1,21 @@
-//! The page with a group's invitation links, which also shows who has accepted.
+//! The page from which a group invites people and groups, and sees who has accepted.
 
 use askama::Template;
 use folkmoot_api::action::Action;
+use folkmoot_api::document::DocumentKind;
+use folkmoot_api::invitation::Batch;
 use folkmoot_api::msg::{LinkState, SeatView};
 use folkmoot_api::wallet::Holder;
 use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
 use folkmoot_words::say;
 
+use super::batch;
+use super::propose::Invite;
 use crate::paths;
+use crate::register::Privacy;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Avatar, Figure, Page, Text};
+use crate::ui::{Avatar, Bar, Chip, Figure, Link, Page, ProposalCard, Text, Tone};
 
 #[derive(Template)]
 #[template(path = "screens/invitations.html")]
@@ -18,6 +23,9 @@ struct Screen<'a> {
     req: &'a RequestContext,
     path: String,
     is_member: bool,
+    batches: Vec<ProposalCard>,
+    /// Shown to signed-in members.
+    invite: Option<Invite<'a>>,
     /// The form that proposes the purpose which the founder typed. Only a decision can adopt it.
     purpose: Option<String>,
     /// The link that a newcomer sends to a member, who can then propose admitting them.
@@ -26,11 +34,11 @@ struct Screen<'a> {
     admission: Option<Text>,
     /// Each invited group, and the state of its invitation.
     groups: Vec<(Avatar, String, Text)>,
-    /// The link for newcomers, and its QR code.
+    /// The link for newcomers who bring their own key, and its QR code. Only members can read a private group's pages.
     invitation: Option<(String, Option<Figure>)>,
 }
 
-pub(crate) fn invitations(req: &RequestContext) -> Reply {
+pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, words, origin) = (req.group()?, &req.words, &req.site.settings.origin);
     let (mut page, own) = (Page::named(req, "invitations"), req.seat_in(group));
     if !req.query_param("founded").is_empty() {
@@ -62,17 +70,46 @@ pub(crate) fn invitations(req: &RequestContext) -> Reply {
         .map(|(seat, state)| (Avatar::group(&seat.name), words.foreign(&seat.name), state));
     let link = format!("{origin}{}", paths::wallet(req.uri.path()));
     let code = || Figure::qr_code(req.t("invitation-code"), &link);
+    let member = req.member_of(group).ok();
+    let invite = match member.filter(|seat| seat.standing.is_core()) {
+        Some(seat) => Some(Invite::new(&mut page, group, seat.seat).await?),
+        None => None,
+    };
+    let batches = group.batches().iter().rev().filter(|_| member.is_some());
+    let is_readable = req.profile(group).privacy != Privacy::Members;
     page.screen(&Screen {
+        batches: batches.map(|batch| batch_card(req, group, batch)).collect(),
+        invite,
         req,
         path: paths::group(group.address()),
         is_member: own.is_some(),
         purpose: purpose_form(req, group).filter(|_| own.is_some()),
         groups: groups.collect(),
-        invitation: request.is_none().then(|| (link.clone(), code())),
+        invitation: (is_readable && request.is_none()).then(|| (link.clone(), code())),
         request,
         admission,
     });
     page.finish()
+}
+
+fn batch_card(req: &RequestContext, group: &Group, batch: &Batch) -> ProposalCard {
+    let is_open = group.is_open(batch, req.now());
+    ProposalCard {
+        details: vec![req.member_name(group, batch.spec.inviter)],
+        bar: Some(Bar::new(
+            &[("yes", batch.claimed.into())],
+            batch.spec.count.into(),
+        )),
+        chip: match (is_open, batch.revision) {
+            (false, _) => Some(Chip::new(req.t("invitation-expired"), Tone::Neutral)),
+            (true, 0) => Some(Chip::new(req.t("invitation-not-sent"), Tone::Warn)),
+            (true, _) => None,
+        },
+        ..ProposalCard::new(Link {
+            label: batch::progress(req, batch),
+            href: batch::path(group, batch),
+        })
+    }
 }
 
 /// Says how far the invitation of a member group has come. Returns `None` for a person.
@@ -104,8 +141,17 @@ fn state(req: &RequestContext, group: &Group, seat: &SeatView) -> Option<Text> {
     Some(proposal.unwrap_or_else(|| invitation.noted(req.t("send-this-link"))))
 }
 
-fn purpose_form(req: &RequestContext, group: &Group) -> Option<String> {
-    let purpose = Some(req.query_param("purpose")).filter(|it| !it.is_empty())?;
+/// Returns the form that proposes the purpose which the founder typed, until somebody has proposed one.
+pub(crate) fn purpose_form(req: &RequestContext, group: &Group) -> Option<String> {
+    let profile = req.profile(group);
+    let purpose = Some(profile.purpose.as_str()).filter(|it| !it.is_empty())?;
+    let adopts = |action: &Action| matches!(action, Action::AdoptDocument(one) if one.kind == DocumentKind::Purpose);
+    let is_proposed = group
+        .proposals()
+        .any(|one| one.content.actions.iter().any(adopts));
+    if is_proposed || super::waiting_notice(req, group).is_some() {
+        return None;
+    }
     let title = req.t("purpose-title");
     let fields = [
         ("title", title.as_str()),
@@ -117,7 +163,7 @@ fn purpose_form(req: &RequestContext, group: &Group) -> Option<String> {
 }
 
 /// Returns a link to the group's latest pending proposal with a matching action.
-pub(super) fn pending_proposal(
+pub(crate) fn pending_proposal(
     req: &RequestContext,
     group: &Group,
     is_it: impl Fn(&Action) -> bool,

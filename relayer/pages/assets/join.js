@@ -1,0 +1,30 @@
+// Claims an invitation with the secret in this page's fragment.
+
+import { signWith } from './private-key.js';
+
+/** The length of 32 bytes in base64url. */
+const SECRET_LENGTH = 43;
+
+const card = /** @type {HTMLElement} */ (document.getElementById('join'));
+const setup = JSON.parse(card.dataset.setup ?? '{}');
+// A mail program may add punctuation to the link.
+const secret = location.hash.slice(1, 1 + SECRET_LENGTH);
+
+// A browser keeps the fragment across redirects, so the secret survives signing in without being stored or sent.
+for (const form of card.querySelectorAll('form')) form.action += `#${secret}`;
+
+const signature = await signWith(setup.key, secret, new TextEncoder().encode(setup.text ?? ''));
+const claim = /** @type {HTMLFormElement | null} */ (document.getElementById('form-claim'));
+if (!signature) {
+  const problem = /** @type {HTMLElement} */ (document.getElementById('join-problem'));
+  problem.textContent = secret.length < SECRET_LENGTH ? setup.incomplete : setup.replaced;
+  problem.hidden = false;
+  card.hidden = true;
+  // The notes about joining follow the card.
+  card.nextElementSibling?.remove();
+} else if (claim) {
+  /** @type {HTMLInputElement} */ (claim.elements.namedItem('signature')).value = signature;
+  if (setup.isAutomatic) claim.requestSubmit();
+}
+// Opening a newer link to the same invitation changes only the fragment.
+addEventListener('hashchange', () => location.reload());

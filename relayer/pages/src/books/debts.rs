@@ -1,0 +1,105 @@
+//! Payments between groups. Each is a debt until the payee's books have an entry that refers to it.
+
+use folkmoot_api::books::{Entry, is_booked};
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_journal::{Group, Movement};
+use folkmoot_words::say;
+
+use super::records::describe;
+use super::{income, payments};
+use crate::request::RequestContext;
+use crate::signing;
+use crate::ui::{Form, Page};
+
+pub(super) struct Debt<'a> {
+    pub(super) text: String,
+    /// Lets the payee's treasurer record it.
+    pub(super) form: Option<Form<'a>>,
+}
+
+/// Returns the entry with which the payee confirms a payment.
+fn receipt(payer: &Group, payment: &Movement) -> Entry {
+    let proposal = payment.proposal.map_or(0, |id| id.0);
+    Entry {
+        amount: payment.coin.clone(),
+        reference: format!("{}/{}/{proposal}", payer.address(), payment.height),
+        reversal: false,
+    }
+}
+
+/// Returns a group's payments that their payees haven't confirmed, each with its payee.
+fn unconfirmed<'a>(
+    req: &'a RequestContext,
+    payer: &'a Group,
+) -> impl Iterator<Item = (&'a Movement, &'a Group)> {
+    let all = payer.history.movements.iter();
+    all.filter(|one| payments::is_payment(one))
+        .filter_map(move |payment| {
+            let payee = req.chain.group(&payment.other)?;
+            let Entry {
+                amount, reference, ..
+            } = receipt(payer, payment);
+            let mut received = payee.history.movements.iter().filter(|one| one.is_incoming);
+            let is_confirmed = received.any(|one| one.other == reference && one.coin == amount);
+            (!is_confirmed && req.books_denom(payee)? == amount.denom).then_some((payment, payee))
+        })
+}
+
+/// Lists what a group owes and is owed, and handles the forms.
+pub(super) async fn list<'a>(page: &mut Page<'a>, group: &Group, is_keeper: bool) -> Vec<Debt<'a>> {
+    let (req, words, mut all) = (page.req, &page.req.words, Vec::new());
+    let text = |key, payment: &Movement, other: &Group| {
+        let (amount, day) = (words.money(&payment.coin), words.day(payment.at, req.now()));
+        say!(
+            words,
+            key,
+            amount = amount,
+            group = words.quoted(other.name()),
+            day = day
+        )
+    };
+    for (payment, payee) in unconfirmed(req, group) {
+        all.push(Debt {
+            text: text("debt-owed", payment, payee),
+            form: None,
+        });
+    }
+    let mut due = Vec::new();
+    for payer in req.chain.groups.values() {
+        if payer
+            .state
+            .treasury
+            .sums
+            .iter()
+            .any(|sum| is_booked(&sum.balance))
+        {
+            let own =
+                unconfirmed(req, payer).filter(|(_, payee)| payee.address() == group.address());
+            due.extend(
+                own.map(|(payment, _)| (text("debt-due", payment, payer), receipt(payer, payment))),
+            );
+        }
+    }
+    for (text, entry) in due {
+        let is_recorded = income::pending(group).any(|one| one.entry == entry);
+        let id = crate::token::id_of(&format!("{} {}", entry.reference, entry.amount));
+        let form = (is_keeper && !is_recorded).then(|| Form::about(req, "record-received", id));
+        if let Some(wallet) = req
+            .wallet
+            .as_ref()
+            .filter(|_| form.as_ref().is_some_and(Form::is_sent))
+        {
+            let summary = vec![
+                ("amount", words.money(&entry.amount)),
+                ("entries", describe(req, &entry.reference)),
+            ];
+            let (act, name) = (
+                ExecuteMsg::RecordEntry(entry),
+                "submit-record-income".to_owned(),
+            );
+            page.attempt(signing::order(req, group, wallet, act, name, summary).await);
+        }
+        all.push(Debt { text, form });
+    }
+    all
+}

@@ -1,0 +1,153 @@
+//! Starts a recovery with a printed recovery code.
+//!
+//! The code is a P-256 private key, which the contract knows as a passkey. `assets/recovery-code.js` signs with it, so it
+//! never reaches the server. The server supplies the rest of a `WebAuthn` assertion.
+
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use folkmoot_api::msg::{ExecuteMsg, PendingChange, RecoveryPlan, SignedOrder};
+use folkmoot_api::wallet::Wallet;
+use folkmoot_protocol::intake::{OrderRequest, Submission};
+use folkmoot_rules::Seconds;
+use folkmoot_words::say;
+use p256::ecdsa::Signature;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use sha2::{Digest, Sha256};
+
+use crate::error::Refusal;
+use crate::request::{Answer, Reply, RequestContext};
+use crate::signing::public_point;
+use crate::token::Expiring;
+
+/// A code begins with this many hex digits of its public key's x coordinate, by which its seat is found.
+const PREFIX_DIGITS: usize = 10;
+/// The most seats that are tried for one prefix.
+const MAX_CANDIDATES: usize = 5;
+/// The flags "user present" and "user verified", and a counter of zero.
+const FLAGS_AND_COUNTER: [u8; 5] = [0x05, 0, 0, 0, 0];
+
+#[derive(Serialize, Deserialize)]
+struct Unsigned {
+    group: String,
+    code: Wallet,
+    order: SignedOrder,
+    text: String,
+}
+
+impl Expiring for Unsigned {
+    const KIND: &'static str = "recovery-code";
+    const LIFETIME: Seconds = Seconds::minutes(10);
+}
+
+/// Returns the authenticator data and the client data with which a passkey of this site would sign a text.
+fn assertion(req: &RequestContext, text: &str) -> (Vec<u8>, String) {
+    let (origin, challenge) = (
+        &req.site.settings.origin,
+        BASE64_URL_SAFE_NO_PAD.encode(Sha256::digest(text)),
+    );
+    let client = format!(
+        r#"{{"type":"webauthn.get","challenge":"{challenge}","origin":{}}}"#,
+        json!(origin)
+    );
+    (
+        [&Sha256::digest(origin)[..], &FLAGS_AND_COUNTER].concat(),
+        client,
+    )
+}
+
+/// Responds with what to sign for each seat whose code has the posted prefix, or with a problem.
+pub(super) async fn prepare(req: &RequestContext, wallet: &Wallet) -> Reply {
+    let prefix = req.form_value("prefix");
+    let code_of = |plan: &RecoveryPlan| {
+        let has_prefix = |code: &Wallet| matches!(code, Wallet::Passkey(key) if key.get(2..2 + PREFIX_DIGITS) == Some(prefix));
+        plan.code.clone().filter(has_prefix)
+    };
+    let (mut candidates, mut problem) = (Vec::new(), req.t("recovery-code-wrong"));
+    for group in req.chain.groups.values() {
+        for keys in group.state.seats.all_keys() {
+            if let Some(code) = code_of(&keys.plan).filter(|_| candidates.len() < MAX_CANDIDATES) {
+                let (seat, wallet) = (keys.seat, wallet.clone());
+                let act = ExecuteMsg::RecoverWithCode { seat, wallet };
+                candidates.push(candidate(req, group.address(), code, act).await?);
+            }
+            for change in &keys.pending {
+                if let PendingChange::Plan { plan, from } = change
+                    && code_of(plan).is_some()
+                {
+                    problem = say!(
+                        req.words,
+                        "recovery-code-early",
+                        at = req.words.moment(*from, req.now())
+                    );
+                }
+            }
+        }
+    }
+    let body = json!({ "candidates": candidates, "problem": problem });
+    Ok(Answer::Document("application/json", body.to_string()))
+}
+
+async fn candidate(
+    req: &RequestContext,
+    group: &str,
+    code: Wallet,
+    act: ExecuteMsg,
+) -> Result<Value, Refusal> {
+    let request = OrderRequest {
+        wallet: code.key().to_owned(),
+        act: Box::new(act),
+        expires: None,
+        number: None,
+    };
+    let form = req
+        .site
+        .intake
+        .service()
+        .order_form(group, &request)
+        .await?;
+    let (order, text) = (form.unsigned(request), form.message.text);
+    let (authenticator, client) = assertion(req, &text);
+    let message = [&authenticator[..], &Sha256::digest(client)].concat();
+    let key = public_point(&hex::decode(code.key()).unwrap_or_default());
+    let unsigned = Unsigned {
+        group: group.to_owned(),
+        code,
+        order,
+        text,
+    };
+    let token = req
+        .site
+        .tokens
+        .put(&unsigned, req.from, req.clock())
+        .await?;
+    Ok(json!({ "token": token, "key": key, "message": message }))
+}
+
+/// Submits the order that the posted signature is for, and redirects to its receipt.
+pub(super) async fn submit(req: &RequestContext) -> Reply {
+    let unsigned = req
+        .site
+        .tokens
+        .get(req.form_value("token"), req.clock())
+        .await?;
+    let Unsigned {
+        group,
+        code,
+        order,
+        text,
+    } = unsigned.ok_or_else(|| Refusal::missing("paper-gone"))?;
+    let wrong = || Refusal::forbidden("signature-foreign");
+    let signature = hex::decode(req.form_value("signature")).map_err(|_| wrong())?;
+    let signature = Signature::from_slice(&signature).map_err(|_| wrong())?;
+    let (authenticator, client) = assertion(req, &text);
+    let answer = json!({
+        "authenticatorData": hex::encode(authenticator),
+        "clientDataJSON": hex::encode(client),
+        "signature": hex::encode(signature.to_der()),
+    });
+    let signature = folkmoot_wallets::normalize_signature(&code, &answer, &rand::random(), &text);
+    let signed = Submission::Order(order).with_signatures(vec![signature.map_err(|_| wrong())?]);
+    let receipt = req.site.intake.service().submit(&group, signed).await?;
+    Ok(Answer::redirect(format!("/receipts/{receipt}")))
+}

@@ -1,0 +1,101 @@
+//! The page for a member who has lost their device. It asks for no name, so it reveals nobody's membership.
+
+use askama::Template;
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_api::wallet::Wallet;
+use folkmoot_words::say;
+
+use super::{code, short_code};
+use crate::request::{Answer, Reply, RequestContext};
+use crate::signing::{self, NewPasskey};
+use crate::ui::{Form, Icon, Page};
+
+pub(crate) const PATH: &str = "/recover";
+
+#[derive(Template)]
+#[template(path = "screens/recover.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    /// Creates the new passkey. `None` once the visitor is signed in.
+    sign_in: Option<NewPasskey<'a>>,
+    /// The recoveries that are under way for this passkey, each with the form that completes it once it can.
+    recoveries: Vec<(String, Option<Form<'a>>)>,
+    /// The code for the guardians, once the visitor has asked for it.
+    short_code: Option<String>,
+    ask: Form<'a>,
+}
+
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let (mut page, ask) = (Page::named(req, "recover"), Form::new(req, "ask-guardians"));
+    let wallet = req.wallet.as_ref().filter(|_| req.signed_in().is_some());
+    let (mut recoveries, mut shown) = (Vec::new(), None);
+    if let Some(wallet) = wallet {
+        match req.form_value("form") {
+            "find-code" => return code::prepare(req, wallet).await,
+            "use-code" => page.attempt(code::submit(req).await),
+            _ if ask.is_sent() => page.attempt(
+                short_code::publish(req, wallet)
+                    .await
+                    .map(|()| Answer::redirect(PATH)),
+            ),
+            _ => {}
+        }
+        recoveries = under_way(&mut page, wallet).await;
+        shown = short_code::find(req, &short_code(wallet)).await?;
+    }
+    page.screen(&Screen {
+        req,
+        sign_in: wallet
+            .is_none()
+            .then(|| NewPasskey::new(req, "create-new-passkey", PATH)),
+        recoveries,
+        short_code: shown.as_ref().map(short_code),
+        ask,
+    });
+    page.finish()
+}
+
+async fn under_way<'a>(page: &mut Page<'a>, wallet: &Wallet) -> Vec<(String, Option<Form<'a>>)> {
+    let (req, mut all) = (page.req, Vec::new());
+    for group in req.chain.groups.values() {
+        for (seat, recovery) in group.recoveries_for(wallet.key()) {
+            let form = Form::about(
+                req,
+                "complete-recovery",
+                format!("{}{seat}", group.address()),
+            );
+            let key = match recovery.from <= req.now() {
+                _ if recovery.is_contested() => "recovery-is-contested",
+                true => "recovery-is-ready",
+                false => "recovery-is-waiting",
+            };
+            let form = (key == "recovery-is-ready").then_some(form);
+            if form.as_ref().is_some_and(Form::is_sent) {
+                let (act, name) = (
+                    ExecuteMsg::CompleteRecovery { seat },
+                    "submit-complete-recovery",
+                );
+                page.attempt(
+                    signing::order(req, group, wallet, act, name.to_owned(), Vec::new()).await,
+                );
+            }
+            let (name, at) = (
+                req.words.foreign(group.name()),
+                req.words.moment(recovery.from, req.now()),
+            );
+            all.push((say!(req.words, key, group = name, at = at), form));
+        }
+    }
+    all
+}
+
+/// Whether a recovery is under way that would give the visitor's key a seat.
+pub(crate) fn is_under_way(req: &RequestContext) -> bool {
+    let has_one = |wallet: &str| {
+        req.chain
+            .groups
+            .values()
+            .any(|group| !group.recoveries_for(wallet).is_empty())
+    };
+    req.signed_in().is_some_and(has_one)
+}

@@ -1,0 +1,85 @@
+//! The page that says who can read what in a group, and offers the register for download.
+
+use askama::Template;
+use folkmoot_api::invitation::MEMBERSHIP_ROLE;
+use folkmoot_api::msg::SeatView;
+use folkmoot_journal::Group;
+use serde_json::json;
+
+use super::Privacy;
+use crate::invitations;
+use crate::request::{Answer, Reply, RequestContext};
+use crate::ui::{Page, Text};
+
+/// The preset role that keeps the register.
+const SECRETARY_ROLE: &str = "secretary";
+
+#[derive(Template)]
+#[template(path = "screens/privacy.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    privacy: Privacy,
+    is_member: bool,
+    keeps_register: bool,
+}
+
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let (group, mut page) = (req.group()?, Page::named(req, "privacy"));
+    let own = req.seat_in(group).filter(|_| req.signed_in().is_some());
+    let keeps_register = own.is_some_and(|own| keeps_register(group, own, req.now()));
+    if own.is_some() && req.query_param("download") == "texts" {
+        return texts(req, group).await;
+    }
+    if keeps_register {
+        let emails = invitations::emails(&req.site.db, group).await?;
+        let columns = ["number", "name", "email", "standing", "joined", "left"];
+        page.export("register", columns, group.state.seats.all(), |seat| {
+            [
+                Text::of(seat.seat),
+                req.words.foreign(&seat.name).into(),
+                emails.get(&seat.seat).cloned().unwrap_or_default().into(),
+                Text::of(seat.standing.as_str()),
+                req.instant(seat.since),
+                seat.left_at.map(|at| req.instant(at)).unwrap_or_default(),
+            ]
+        });
+    }
+    page.screen(&Screen {
+        req,
+        privacy: req.profile(group).privacy,
+        is_member: own.is_some(),
+        keeps_register,
+    });
+    page.finish()
+}
+
+/// Whether a member may see all email addresses: a secretary or a membership officer, or the latest inviter while the group
+/// has neither.
+fn keeps_register(group: &Group, own: &SeatView, now: u64) -> bool {
+    let mut keepers = [SECRETARY_ROLE, MEMBERSHIP_ROLE]
+        .map(|role| group.holders_of(role, now))
+        .concat();
+    if keepers.is_empty() {
+        keepers.extend(group.batches().last().map(|batch| batch.spec.inviter));
+    }
+    keepers.contains(&own.seat)
+}
+
+/// Returns every name, text and reason with its salt, with which a member can check the references on the chain.
+async fn texts(req: &RequestContext, group: &Group) -> Reply {
+    let rows = sqlx::query_as(
+        "SELECT hash, salt, body FROM private_texts WHERE grp = $1 AND kind IN ('name', 'reason', 'text') ORDER BY at, hash",
+    );
+    let rows: Vec<(String, String, String)> = rows
+        .bind(group.address())
+        .fetch_all(req.site.db.readers())
+        .await?;
+    let texts = rows
+        .into_iter()
+        .map(|(hash, salt, text)| json!({ "sha256": hash, "salt": salt, "text": text }));
+    let file = json!({ "group": group.address(), "texts": Vec::from_iter(texts) });
+    Ok(Answer::File(
+        "private-texts.json".to_owned(),
+        format!("{file:#}").into(),
+    ))
+}

@@ -1,0 +1,53 @@
+//! What a request can read from the registers, and add to them.
+
+use folkmoot_journal::Group;
+use serde::de::DeserializeOwned;
+
+use super::{Privacy, PrivateText, Profile, Reference, Resolver, TextKind, add_texts};
+use crate::error::Refusal;
+use crate::request::RequestContext;
+
+impl RequestContext {
+    pub(crate) fn profile(&self, group: &Group) -> Profile {
+        self.site.registers.profile(group.address())
+    }
+
+    /// Returns the key of a message's variant for a group that only members can see, if it has one and the group is such.
+    pub(crate) fn key_for(&self, group: &str, key: &str) -> String {
+        let private = format!("{key}-private");
+        match self.site.registers.profile(group).privacy {
+            Privacy::Members if self.words.knows(&private) => private,
+            _ => key.to_owned(),
+        }
+    }
+
+    /// Returns a private record of a group, if the visitor may read it.
+    pub(crate) fn record<T: DeserializeOwned>(
+        &self,
+        group: &str,
+        reference: Reference,
+    ) -> Option<T> {
+        match self.readable.get(group)?.texts.get(&reference)? {
+            (TextKind::Record, body) => serde_json::from_str(body).ok(),
+            _ => None,
+        }
+    }
+
+    /// Resolves references that aren't part of the model yet, such as those in a message to sign.
+    pub(crate) fn resolver(&self) -> Resolver {
+        Resolver::new(
+            self.readable.values().cloned().collect(),
+            self.words.language,
+        )
+    }
+
+    pub(crate) async fn keep_private(
+        &self,
+        group: &str,
+        texts: &[PrivateText],
+    ) -> Result<(), Refusal> {
+        let mut transaction = self.site.db.begin_write().await?;
+        add_texts(transaction.connection(), group, texts, self.now()).await?;
+        Ok(transaction.commit().await?)
+    }
+}

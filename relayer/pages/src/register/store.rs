@@ -1,0 +1,90 @@
+//! Reads and writes the registers in the database. Every write raises the group's version.
+
+use sqlx::{AnyConnection, FromRow};
+
+use super::{Privacy, PrivateText, Reference, Register, TextKind};
+use crate::database::Database;
+
+/// A group's settings on this site.
+#[derive(Debug, Clone, Default, FromRow)]
+pub(crate) struct Profile {
+    #[sqlx(rename = "grp")]
+    pub(crate) group: String,
+    #[sqlx(try_from = "String")]
+    pub(crate) privacy: Privacy,
+    /// The currency of its books. Empty if it chose none.
+    pub(crate) currency: String,
+    /// The purpose that its founder typed. Only a decision can adopt it.
+    pub(crate) purpose: String,
+    /// The token of its link for asking to join. Empty while that is turned off.
+    pub(crate) request_token: String,
+    pub(crate) version: i64,
+}
+
+/// Stores texts, and raises the group's version even if there are none. A text that is already stored is skipped.
+pub(crate) async fn add_texts(
+    db: &mut AnyConnection,
+    group: &str,
+    texts: &[PrivateText],
+    now: u64,
+) -> Result<(), sqlx::Error> {
+    let raise = "INSERT INTO registers (grp) VALUES ($1) ON CONFLICT (grp) DO UPDATE SET version = registers.version + 1";
+    sqlx::query(raise).bind(group).execute(&mut *db).await?;
+    for text in texts {
+        let insert = sqlx::query(
+            "INSERT INTO private_texts (grp, hash, kind, salt, body, seat, at) VALUES ($1, $2, $3, $4, $5, $6, $7) \
+             ON CONFLICT DO NOTHING",
+        );
+        let insert = insert.bind(group).bind(text.reference().hex());
+        let insert = insert
+            .bind(text.kind.as_str())
+            .bind(&text.salt)
+            .bind(&text.body);
+        let insert = insert.bind(i64::from(text.seat)).bind(now.cast_signed());
+        insert.execute(&mut *db).await?;
+    }
+    Ok(())
+}
+
+impl Profile {
+    /// Stores the settings of a new group. A group that already has settings keeps them.
+    pub(crate) async fn create(&self, db: &mut AnyConnection) -> Result<(), sqlx::Error> {
+        let insert = sqlx::query(
+            "INSERT INTO registers (grp, privacy, currency, purpose) VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING",
+        );
+        let insert = insert.bind(&self.group).bind(self.privacy.as_str());
+        let insert = insert.bind(&self.currency).bind(&self.purpose);
+        insert.execute(db).await.map(drop)
+    }
+}
+
+impl Database {
+    /// Returns a number that changes whenever any register does.
+    pub(super) async fn sum_of_versions(&self) -> Result<i64, sqlx::Error> {
+        let sum =
+            sqlx::query_scalar("SELECT CAST(coalesce(sum(version), 0) AS BIGINT) FROM registers");
+        sum.fetch_one(self.readers()).await
+    }
+
+    pub(super) async fn profiles(&self) -> Result<Vec<Profile>, sqlx::Error> {
+        let all = sqlx::query_as("SELECT * FROM registers");
+        all.fetch_all(self.readers()).await
+    }
+
+    pub(super) async fn register(
+        &self,
+        group: &str,
+        version: i64,
+    ) -> Result<Register, sqlx::Error> {
+        let rows = sqlx::query_as(
+            "SELECT hash, kind, body FROM private_texts WHERE grp = $1 AND kind != 'file'",
+        );
+        let rows: Vec<(String, String, String)> =
+            rows.bind(group).fetch_all(self.readers()).await?;
+        let texts = rows.into_iter().filter_map(|(hash, kind, body)| {
+            Some((Reference::from_hex(&hash)?, (TextKind::parse(&kind), body)))
+        });
+        let texts = texts.collect();
+        Ok(Register { version, texts })
+    }
+}

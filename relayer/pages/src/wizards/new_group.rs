@@ -1,0 +1,104 @@
+//! Creates a group of people, with its private register and the invitations of its founding members.
+
+use folkmoot_api::msg::InstantiateMsg;
+use folkmoot_founding::Founding;
+use folkmoot_rules::{SeatId, Seconds};
+
+use crate::error::Refusal;
+use crate::invitations::{NewList, Person};
+use crate::paths;
+use crate::register::{PrivateText, Profile, TextKind, add_texts};
+use crate::request::{Answer, Reply, RequestContext};
+
+/// How long a new group waits for most of its founding members.
+pub(super) const FOUNDING_WAIT: Seconds = Seconds::days(14);
+
+/// The answers to the wizard.
+pub(super) struct NewGroup {
+    pub(super) group: InstantiateMsg,
+    pub(super) invitees: Vec<Person>,
+    /// Without the group's address, which depends on the rest.
+    pub(super) profile: Profile,
+}
+
+/// A group whose private names have been replaced with references.
+pub(super) struct Sealed {
+    pub(super) founding: Founding,
+    profile: Profile,
+    names: Vec<PrivateText>,
+    /// The list of invitees, and the founder's seat.
+    list: Option<(NewList, SeatId)>,
+}
+
+impl NewGroup {
+    /// The salts come from this browser's CSRF token, so that sending the form twice creates one group.
+    pub(super) async fn seal(
+        mut self,
+        req: &RequestContext,
+        wallet: &str,
+    ) -> Result<Sealed, Refusal> {
+        let (privacy, secret) = (
+            self.profile.privacy,
+            format!("{} {}", req.csrf, self.group.name),
+        );
+        let (mut names, mut own) = (Vec::new(), None);
+        for (number, seat) in (1..).zip(&mut self.group.seats) {
+            own = own.or(seat.brings(wallet).then_some(SeatId(number)));
+            if privacy.hides_names() {
+                let name = PrivateText::new(TextKind::Name, std::mem::take(&mut seat.name));
+                let name = name
+                    .salted_by(&format!("{secret} seat {number}"))
+                    .of_seat(number);
+                seat.name = name.reference().to_string();
+                names.push(name);
+            }
+        }
+        let inviter = own.filter(|_| !self.invitees.is_empty());
+        let list = inviter.map(|inviter| (NewList::new(self.invitees, privacy, &secret), inviter));
+        let mut founding = super::founding(req, wallet, self.group).await?;
+        if let Some((list, inviter)) = &list {
+            founding.salt.push_str(&list.spec(*inviter).list.to_hex());
+        }
+        let group = super::address(&founding)?;
+        let profile = Profile {
+            group,
+            ..self.profile
+        };
+        Ok(Sealed {
+            founding,
+            profile,
+            names,
+            list,
+        })
+    }
+}
+
+impl Sealed {
+    /// Stores the register first, so that the group is never shown as public.
+    pub(super) async fn create(&self, req: &RequestContext) -> Reply {
+        let (site, address, now) = (&req.site, &self.profile.group, req.now());
+        let mut transaction = site.db.begin_write().await?;
+        self.profile.create(transaction.connection()).await?;
+        add_texts(transaction.connection(), address, &self.names, now).await?;
+        if let Some((list, _)) = &self.list {
+            list.store(transaction.connection(), address, now).await?;
+        }
+        transaction.commit().await?;
+        site.registers.refresh(&site.db).await?;
+        let next = match &self.list {
+            Some((list, inviter)) => {
+                let (spec, wait_until) = (list.spec(*inviter), FOUNDING_WAIT.after(now));
+                site.intake
+                    .found_with_invitations(&self.founding, spec, wait_until)
+                    .await?;
+                "invitations/1?founded=yes"
+            }
+            None => {
+                site.intake.found(&self.founding).await?;
+                "invitations?founded=yes"
+            }
+        };
+        site.model_with(address).await;
+        Ok(Answer::redirect(paths::below(address, next)))
+    }
+}

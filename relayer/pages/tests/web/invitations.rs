@@ -1,0 +1,209 @@
+//! Invitations, from a pasted list to a seat.
+
+use super::coop::{Coop, LIST};
+use super::{Browser, DAY, between};
+
+#[tokio::test]
+async fn a_link_admits_one_person_once_and_its_secret_is_never_stored() {
+    let mut coop = Coop::create("members", LIST).await;
+    coop.eve
+        .shows(200, "3 people need an invitation")
+        .shows(200, "0 of 3 founding members");
+    let links = coop.mail_invitations(1, &[], 3).await;
+    let (path, secret) = links[0].split_once('#').unwrap();
+    assert!(!coop.club.stores(secret).await);
+
+    let mut scanner = Browser::of(&coop.club.relay, "A mail scanner").await;
+    scanner
+        .open(path)
+        .await
+        .shows(200, "Evelyn Oakes invites you to join Corner Shop");
+    scanner
+        .send("claim", &[])
+        .await
+        .shows(403, "join as Ada Quill");
+    let wrong = format!("{path}#{}", links[1].split_once('#').unwrap().1);
+    coop.try_to_join(&wrong, "Mallory")
+        .await
+        .shows(403, "has been replaced");
+    assert_eq!(coop.view().await.electorate.seats, 1);
+
+    let mut ada = coop.join(&links[0], "Ada").await;
+    assert!(coop.club.mails(1).await[0].contains("To: ada@example.org"));
+    coop.try_to_join(&links[0], "Mallory")
+        .await
+        .shows(200, "tell Evelyn Oakes and another member");
+    coop.try_to_join(&links[1], "Ada")
+        .await
+        .shows(200, "member of this group already");
+    coop.act(
+        &mut ada,
+        "propose/statement",
+        "review",
+        &[("title", "Too soon")],
+    )
+    .await;
+    assert_eq!(coop.view().await.proposals, 0);
+    coop.join(&links[1], "Bo").await.lacks("founding members");
+    ada.open(&coop.at("invitations/1"))
+        .await
+        .shows(200, "2 of 3 joined")
+        .lacks("cy@example.org");
+    ada.send("issue", &[("button", "print"), ("place", "2")])
+        .await
+        .lacks("id=\"form-sign\"");
+}
+
+#[tokio::test]
+async fn a_link_ends_when_it_is_resent_revoked_or_too_old() {
+    let mut coop = Coop::create("names", LIST).await;
+    let (old, page) = (
+        coop.mail_invitations(1, &[], 3).await,
+        coop.at("invitations/1"),
+    );
+    let new = coop
+        .mail_invitations(1, &[("place", "0"), ("email", "ada@example.net")], 1)
+        .await;
+    coop.try_to_join(&old[0], "Ada")
+        .await
+        .shows(403, "has been replaced");
+    coop.eve
+        .open(&page)
+        .await
+        .send("issue", &[("button", "revoke"), ("place", "1")])
+        .await;
+    coop.club.while_polling(coop.eve.sign()).await;
+    coop.try_to_join(&old[1], "Bo")
+        .await
+        .shows(200, "Ask Evelyn Oakes for a new one");
+    coop.join(&new[0], "Ada").await;
+    coop.wait(14 * DAY).await;
+    coop.try_to_join(&old[2], "Cy")
+        .await
+        .shows(200, "has expired");
+
+    // Only Cy needs a new link, and this one is on paper.
+    coop.eve
+        .open(&page)
+        .await
+        .shows(200, "1 person needs")
+        .send("issue", &[("button", "print")])
+        .await;
+    coop.club.while_polling(coop.eve.sign()).await;
+    coop.eve
+        .open(&format!("{page}/print"))
+        .await
+        .shows(200, "Cy Núñez")
+        .lacks("Bo Marsh");
+    let link = format!("/join/{}", between(&coop.eve.html, "/join/", "<"));
+    coop.join(&link, "Cy")
+        .await
+        .open(&format!("{page}/print"))
+        .await
+        .shows(404, "no invitations to print");
+
+    coop.wait(181 * DAY).await;
+    // A request to sign names the invitee too, and lasts a day by the server's clock.
+    coop.club
+        .world
+        .clock
+        .advance(std::time::Duration::from_secs(2 * DAY));
+    coop.club.relay.pages().unwrap().prune_sessions().await;
+    let stored = ["Bo Marsh", "bo@example.org", "Cy Núñez", "cy@example.org"]
+        .map(|text| coop.club.stores(text));
+    assert_eq!(
+        futures::future::join_all(stored).await,
+        [false, false, true, true]
+    );
+}
+
+#[tokio::test]
+async fn a_later_list_and_requests_to_join_each_take_one_decision() {
+    let (mut coop, mut members) = Coop::with_members("members").await;
+    let page = coop.at("invitations");
+    let bad = "Di Park,di@example.org\nEd Roy,ed@printer.local\ndi park,DI@example.org";
+    (coop
+        .eve
+        .open(&page)
+        .await
+        .send("invite", &[("members", bad)])
+        .await)
+        .shows(422, "Enter a full email address")
+        .shows(422, "in the list twice");
+    let list = format!("{LIST}\nDi Park\tdi@example.org");
+    coop.eve
+        .send("invite", &[("members", &list)])
+        .await
+        .shows(422, "3 people are members");
+    let seen = between(&coop.eve.html, "name=\"members-notices\" value=\"", "\"").to_owned();
+    coop.eve
+        .send("invite", &[("members", &list), ("members-notices", &seen)])
+        .await;
+    coop.club
+        .while_polling(coop.eve.shows(200, "Di Park").sign())
+        .await;
+    coop.passes(&mut members, "").await;
+    coop.eve.open("/").await.shows(200, "Send the invitations");
+    let links = coop.mail_invitations(2, &[], 1).await;
+    coop.join(&links[0], "Di").await;
+
+    coop.eve
+        .open(&page)
+        .await
+        .send("request-link", &[("button", "on")])
+        .await;
+    let link = format!(
+        "/ask-to-join/{}",
+        between(&coop.eve.html, "/ask-to-join/", "<")
+    );
+    let mut stranger = Browser::of(&coop.club.relay, "Flo").await;
+    for (name, email) in [("Flo <b>", "flo@example.org"), ("Guess", "ada@example.org")] {
+        let fields = [("name", name), ("email", email)];
+        stranger
+            .open(&link)
+            .await
+            .send("ask-to-join", &fields)
+            .await
+            .shows(200, "Thank you");
+    }
+    coop.eve
+        .open("/")
+        .await
+        .shows(200, "People have asked to join");
+    coop.eve
+        .open(&page)
+        .await
+        .shows(200, "Flo &#60;b&#62;")
+        .lacks("Guess");
+    let request = between(&coop.eve.html, "type=\"checkbox\" name=\"", "\"").to_owned();
+    coop.eve
+        .send("requests", &[(&request, "yes")])
+        .await
+        .shows(200, "invites 1 person");
+    coop.club.while_polling(coop.eve.sign()).await;
+    coop.eve
+        .open(&page)
+        .await
+        .lacks("flo@example.org")
+        .send("request-link", &[("button", "off")])
+        .await;
+    stranger.open(&link).await.shows(404, "doesn&#39;t work");
+}
+
+#[tokio::test]
+async fn five_thousand_rows_take_the_same_steps_as_three() {
+    let rows = (0..5_000).map(|row| format!("Person Number{row},person{row}@example.org\n"));
+    let mut coop = Coop::create("members", &rows.collect::<String>()).await;
+    coop.eve
+        .shows(200, "5000 people need")
+        .send("issue", &[("button", "mail")])
+        .await;
+    coop.club.while_polling(coop.eve.sign()).await;
+    let link = format!(
+        "/join/{}",
+        between(&coop.club.mails(1).await[0], "/join/", "\n")
+    );
+    coop.join(&link, "Ada")
+        .await
+        .shows(200, "1 of 5000 founding members");
+}

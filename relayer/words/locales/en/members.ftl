@@ -1,0 +1,262 @@
+## Privacy
+
+private-text = (private or erased)
+member-number = Member { $seat }
+page-members-only = For members only
+problem-members-only = Only members of this group can see this page. Sign in to continue.
+page-privacy = Privacy
+field-privacy = Who can see the group?
+privacy-members = Members only
+privacy-names = Anybody, without names
+privacy-public = Anybody, with names
+privacy-about-members = Only members can read the group's pages. Names, proposals and reasons stay on this site.
+privacy-about-names = Anybody can read the proposals, permanently. Only members see names; others see member numbers.
+privacy-about-public = Anybody can read the proposals and the members' names, permanently.
+privacy-on-chain = Public permanently
+privacy-on-chain-lead = Decisions are kept in a public record, the chain, so that nobody can change them afterwards. Anybody can read this from it, or through this site's API:
+privacy-chain-names = Members' names
+privacy-chain-texts = The titles and descriptions of proposals, and the reasons for votes
+privacy-chain-group = The group's name, its rules, and the names of its roles and documents, including its purpose
+privacy-chain-votes = Each member number with its keys, dates and roles, and how it voted. A key that is used in two groups shows that both members are one person
+privacy-chain-money = The amount and time of every payment and of all income
+privacy-chain-others = Whatever the group proposes in a public joint group, its subgroups, its decisions about shared resources, and anything sent from the command line or through this site's API
+privacy-on-site = Kept on this site
+privacy-on-site-about = Discussion, receipts and payees' names are for members. Email addresses are for the secretary and the person who invited you, but every voting member sees the address in a request to join. Bank details are for the treasurer. Members of this group's member groups, and of groups that it oversees or is overseen by, can read the pages too. Anybody with its link can see the logo.
+privacy-host = Whoever runs this site can read all of it, and it stays in their backups for a while after it is erased.
+download-register = Download the member register
+download-private-texts = Download the private texts, to verify them
+table-register = Member register
+page-my-data = Your data
+my-data-lead = Download or erase what this site holds about you. You can do this after leaving a group too.
+download-my-data = Download your data
+erase-open = Erase your data from this group
+erase-what = This erases your name, email address, bank details, comments and reasons for votes. It can't be undone. Others will see only your member number.
+erase-what-stays = Your votes, your proposals and the group's books stay, and so does what others wrote about you. If you are a member, you remain one.
+erase-name-is-public = This group put your name on the public chain, where it can't be erased.
+submit-erase-data = Erase permanently
+data-erased = Your data has been erased.
+
+## Inviting
+
+do-invite = Let member { $seat } invite people, { $count } at most
+do-cancel-invitations = Cancel the unused invitations of batch { $batch }
+propose-cancel-invitations = Cancel unused invitations
+field-batch = Invitations
+batch-label = Batch { $batch }: { $count } from { $inviter }
+count-people = { $count ->
+        [one] { $count } person
+       *[other] { $count } people
+    }
+invite-title = { $count ->
+        [one] Invite { $count } new member
+       *[other] Invite { $count } new members
+    }
+invite-summary = { $count ->
+        [one] { $inviter } invites { $count } person, who joins without another vote
+       *[other] { $inviter } invites { $count } people, who join without another vote
+    }
+remove-summary = Remove { $name } from the group
+appoint-summary = Give { $name } the role { $role }
+field-invitees = People to invite
+hint-invitees = One person per line: their name and email address. You can paste cells straight from a spreadsheet.
+or-upload-list = Or upload the list as a CSV file
+submit-invite = Review the list
+invite-by-vote = The group votes once on the whole list. You then send everybody a link.
+invite-as-officer = As the membership officer, you approve the list yourself. You then send everybody a link.
+act-invite = Approve invitations
+admit-one-by-one = Admit people one at a time
+already-invited = { $count ->
+        [one] { $count } person is a member or has been invited already, and will be left out.
+       *[other] { $count } people are members or have been invited already, and will be left out.
+    }
+fault-all-invited = Everybody on this list is a member or has been invited already.
+fault-invitee-email = Enter a full email address, such as ann@example.org.
+fault-invitee-weight = An invited member has one vote. The group can change that after they have joined.
+fault-invitee-twice = This person is in the list twice.
+fault-invitee-wallet = Some rows have a wallet. Leave that column out, or use “Admit a member” for them.
+fault-not-text = This file isn't plain text. Save the spreadsheet as CSV, and upload that.
+fault-encoding = This file's characters can't be read. Save it as “CSV UTF-8”, and upload it again.
+fault-founder-needed = Enter your name. You must be a member to invite people or to read a private group.
+wizard-invited = Invited
+wizard-waits = Proposals can start once more than half of them have joined, or after { $time }.
+waiting-for-founders = { $joined } of { $count } founding members have joined. Proposals can start once more than half have, or on { $day }.
+need-send-invitations = Send the invitations
+need-join-requests = People have asked to join
+need-purpose = Propose the group's purpose
+
+## A batch of invitations
+
+batch-progress = { $joined } of { $count } joined
+batch-open = { $inviter } can send these invitations until { $day }. Each link works once, for 14 days.
+batch-ended = These invitations have ended. To invite the others, make a new list.
+waiting-for-link = { $count ->
+        [one] { $count } person needs an invitation
+       *[other] { $count } people need an invitation
+    }
+send-about = Each person gets a link of their own. You confirm once for all of them.
+send-without-mail = This site sends no mail, so print the invitations or copy their links. Each person gets a QR code of their own.
+mail-invitations = { $count ->
+        [one] Email { $count } invitation
+       *[other] Email { $count } invitations
+    }
+act-mail-invitations = Email invitations
+act-print-invitations = Print invitations
+act-revoke-invitations = Revoke an invitation
+print-ready = Your invitations are ready. This browser can show them for a day, or until you print others.
+open-to-print = { $count ->
+        [one] Open { $count } invitation to print
+       *[other] Open { $count } invitations to print
+    }
+print-how = Print this page from your browser's menu and cut it up, or copy each link into a private message. Whoever has a link can join with it.
+scan-to-join = Scan with your phone's camera to join
+problem-nothing-to-print = This browser has no invitations to print. Go back, and print new ones.
+problem-already-joined = This person has already joined.
+invitation-joined = Joined
+invitation-not-sent = Not sent
+invitation-sending = Sending
+invitation-sent = Sent
+invitation-printed = Printed
+invitation-failed = Mail failed
+invitation-expired = Expired
+invitation-revoked = Revoked
+resend-or-revoke = Resend or revoke
+send-new-link = Email a new link
+print-new-link = Print a new link
+revoke = Revoke
+wrong-person = Wrong person?
+wrong-person-about = If somebody else used this invitation, the group can remove that membership and invite the right person again.
+undo-invitation = Undo an invitation that the wrong person used
+who-could-claim = Who could use an invitation in somebody's place?
+who-could-claim-about = Anybody who can read that person's mail or printed code; the member who sends the invitations; and whoever runs this site, if they have altered it. Links aren't stored, so a copy of the site's data isn't enough. The invited person would find their link used or replaced, and the group can undo it.
+
+## Joining
+
+page-join = Join
+invitation-heading = { $inviter } invites you to join { $group }
+mail-greeting = Hello { $name },
+mail-invitation = { $inviter } invites you to join { $group } on Folkmoot, where its members discuss and vote. Open this link on the phone or computer that you want to use:
+invitation-is-personal = This link is for you alone, so don't pass it on. It works once, until { $day }.
+mail-invitation-unknown = If you don't want to join, ignore this mail.
+join-as = You will join as { $name }.
+join-with-passkey = Join with a passkey
+use-existing-passkey = I already have a passkey here
+crypto-wallet-appears = If this browser has a wallet, such as MetaMask or Keplr, its button appears here.
+join-name-private = Only members see your name. How your member number votes is public.
+join-name-public = This group is public: your name and your votes will be public permanently.
+join-mail = We'll email you when there is a vote. Every mail has a link to stop that.
+join-no-script = Joining needs JavaScript, which keeps your link's secret in this browser.
+joined-group = You have joined { $group }.
+invitation-used = This invitation has been used. If that was you, sign in.
+invitation-used-by-another = If it wasn't you, tell { $inviter } and another member now. The group can remove whoever used it, and invite you again.
+invitation-closed = This invitation has expired or was withdrawn. Ask { $inviter } for a new one.
+invitation-for-another = You are signed in as a member of this group already. If this invitation is for somebody else, sign out first, or open it on their own device.
+invitation-link-incomplete = This link is incomplete. Open it again from your mail, or copy all of it, including the part after #.
+invitation-link-replaced = This link has been replaced. Use the newest invitation that you received. If you got no other, tell the person who invited you and another member.
+problem-invitation-signature = This link is incomplete or has been replaced. Open the newest invitation that you received.
+problem-invitation-unknown = This link doesn't work. Ask the person who gave it to you for a new one.
+
+## Asking to join
+
+request-link = Let people ask to join
+request-link-about = Put one link on your website or a poster. Requests appear on this page, and you invite them in batches.
+request-link-on = Create the link
+request-link-off = Turn the link off
+scan-to-ask = Scan to ask to join
+join-requests = Requests to join
+invite-selected = Invite selected
+decline-selected = Decline selected
+ask-to-join-heading = Ask to join { $group }
+submit-ask-to-join = Send request
+ask-to-join-about = The group's members will see your name and email address.
+ask-to-join-sent = Thank you. If the group agrees, you will get an invitation.
+problem-too-many-join-requests = There have been too many requests. Try again tomorrow, or contact the group directly.
+no-group-yet = You aren't a member of any group on this site yet. If you have been invited, open the link in your invitation.
+
+## Preparing for a lost device
+
+page-backup = In case you lose your device
+set-up-backup = Set up
+backup-lead = Your passkey is on this device. Set up one of these now, so that you can get back in without it.
+backup-later = Not now, go to the group
+backup-in-force = This is set up.
+backup-from = Takes effect { $at }.
+recovery-code = Recovery code
+recovery-code-about = A code that you print or write down. It can get you back into this group, and can't vote or pay. It starts working after a week.
+create-recovery-code = Create a recovery code
+replace-recovery-code = Replace the code
+recovery-sheet = Recovery code of { $name } for { $group }
+recovery-code-keep = Keep this somewhere safe, away from your device. It is shown only once. To use it, go to
+recovery-code-saved = I have saved it: activate it
+act-save-code = Activate your recovery code
+print = Print
+recovery-code-no-script = Recovery codes need JavaScript, which keeps the code in this browser.
+second-passkey = A second passkey
+second-passkey-about = Add a passkey on another device or on a security key. It gets you back in without waiting.
+guardians = Guardians
+guardians-about = Two or three members who know your voice. Two of them together can let you back in. Without guardians, the group votes on it.
+choose-guardians = Choose guardians
+field-guardian-1 = First guardian
+field-guardian-2 = Second guardian
+field-guardian-3 = Third guardian
+submit-name-guardians = Save guardians
+fault-guardians = Choose at least two different members, or none.
+
+## Getting back in
+
+page-recover = Get back in
+recover-lead = Your membership, roles and money stay yours. Getting back in takes at least a week, so that you can stop anybody who pretends to be you.
+recover-first = First, create a new passkey on this device.
+create-new-passkey = Create a new passkey
+recover-by-members = Ask other members
+recover-by-members-about = You get a short code, and read it to your guardians. If you have none, read it to any member, who can ask the group.
+submit-ask-guardians = Get a short code
+recover-read-code = Call or meet your guardians, and read them this code. Each opens Members, chooses your name, and then “Restore access”. The code works for a week. Come back to this page afterwards.
+problem-too-many-recovery-requests = Too many codes have been requested from this network this week. Try from another, such as your phone's data connection.
+recover-by-code = Use your recovery code
+use-recovery-code = Use the code
+recovery-code-malformed = A recovery code has 12 groups of 5 letters and digits. Check that you typed all of it.
+recovery-code-wrong = This code doesn't work. Check it for typing mistakes. A code stops working once it has been replaced or used.
+recovery-code-early = This code is too new. It starts working { $at }.
+recovery-is-waiting = Your recovery in { $group } has started. Come back to this page, on this device, after { $at }.
+recovery-is-ready = The waiting period in { $group } is over.
+recovery-is-contested = Somebody has contested your recovery in { $group }. The group will vote on it.
+submit-complete-recovery = Complete the recovery
+restore-access = Restore access
+restore-heading = Restore access for { $name }
+restore-about = Do this only if you have heard the code from { $name } in person or on a call. Never take it from a message, because whoever gave you the code gets the membership.
+restore-as-guardian = At least two members must approve the same code. You can also ask the group to vote, which is quicker than approvals if this member has no guardians.
+restore-by-vote = You aren't one of this member's guardians, so the group votes on it.
+field-short-code = Short code
+fault-short-code = No request has this code. It has 12 letters and digits, and works for a week.
+submit-approve-recovery = Approve the new passkey
+submit-propose-recovery = Ask the group to vote
+restore-title = Restore access for member { $seat }
+restore-summary = After a waiting period, replace the passkeys of { $name } with the one whose short code is { $code }
+recovery-approved-by = { $name } has approved a new passkey with the short code { $code }.
+recovery-completed-by = The new passkey has the short code { $code }. After the waiting period, its owner completes the recovery under “Get back in”.
+mail-recovery-subject = Somebody is recovering your membership of { $group }
+mail-recovery = The new passkey has the short code { $code }. If that is yours, you don't need to do anything yet. If not, sign in and contest the recovery, and tell the other members:
+invitees-vote = They can join as members with a vote.
+invitees-do-not-vote = They join without a vote.
+subgroup-is-public = A subgroup is public. The names that you enter here can be read by anybody, permanently, and show who is who in this group.
+problem-erase-during-recovery = Your data can't be erased while your membership is being recovered. Try again when that has ended.
+
+## Used instead of the message without “-private” in a group that only members can see
+
+hint-text-private = Only members can read this.
+vote-public-final-private = Members see your vote, and the public record has it under your member number. You can't change it.
+vote-public-changeable-private = Members see your vote, and the public record has it under your member number. You can change it until voting closes.
+vote-may-change-private = Only members see your name and your reason. You can change your vote until voting closes.
+vote-is-final-private = Only members see your name and your reason. You can't change your vote afterwards.
+
+## Settling a recovery
+
+propose-settle-recovery = Settle a contested recovery
+field-settlement = What should happen?
+settle-by-ending = Cancel the recovery, so that { $name } keeps the current passkeys
+settle-by-giving = Move the account of { $name } to the passkey with the short code { $code }
+
+## The progress of invitations
+
+invitations-on-their-way = The invitations are being sent. You can leave this page.
+send-or-revoke = Send or revoke

@@ -1,0 +1,106 @@
+## The books
+
+page-books = Contabilidad
+table-books = Cuentas
+problem-no-books = Este grupo no lleva sus cuentas aquí.
+books-currency = Moneda de vuestras cuentas
+wizard-hint-currency = Vuestro dinero se queda en el banco. Folkmoot lleva las cuentas y aprueba los pagos.
+wizard-no-books = Sin cuentas: tenemos monedas en la cadena
+books-lead = El dinero está en la cuenta bancaria del grupo. Un ingreso cuenta cuando lo confirma un segundo miembro.
+only-treasurer = La tesorería registra los ingresos y hace los pagos.
+download-books = Descargar para la gestoría
+
+## Income
+
+income = Ingreso
+reversal = Corrección
+opening-balance = Saldo inicial
+submit-record-income = Registrar un ingreso
+field-income-for = ¿De qué es?
+field-payer = Miembro que pagó
+hint-payer = Así cuenta para sus cuotas.
+field-date = Fecha
+field-entries = Detalle
+field-reversed = Ingreso que se anula
+fault-past-day = Escribe la fecha de hoy o una anterior.
+correct-entry = Corregir un error
+correct-entry-about = Los apuntes nunca se borran. Anula el incorrecto y registra después el correcto.
+submit-reverse = Anular un apunte
+to-confirm = Por confirmar
+to-confirm-about = Un segundo miembro comprueba cada apunte con la cuenta bancaria.
+pending-income = { $name } registró un ingreso de { $amount }
+pending-reversal = { $name } anuló un ingreso de { $amount }
+submit-confirm-entry = Confirmar el apunte
+submit-discard-entry = Descartar el apunte
+need-confirm-entry = Confirma un apunte de las cuentas
+
+## Payments
+
+request-about = Una vez aprobado, la tesorería lo paga desde la cuenta bancaria del grupo.
+payee-me = Reembolsarme
+payee-member = Pagar a otro miembro
+payee-supplier = Pagar a un proveedor
+field-payment-for = ¿Para qué es?
+hint-payment-for = Es el título que votan los miembros.
+field-supplier = Nombre del proveedor
+field-supplier-bank = Datos bancarios del proveedor
+field-receipt = Recibo o factura (opcional)
+hint-receipt = Una foto o un PDF de hasta 2 MB. Solo los miembros pueden abrirlo.
+field-pay-from = Pagar sin votación
+from-allowance = De la asignación de { $role }: quedan { $left }
+receipt-file = Recibo: { $name }
+problem-receipts-of-group = Este grupo no tiene espacio para más recibos. Envía la solicitud sin él.
+to-pay = Por pagar
+nothing-to-pay = No hay pagos aprobados pendientes.
+field-bank-reference = Referencia de la transferencia
+submit-mark-paid = Marcar como pagado
+marked-paid = Marcado como pagado.
+need-pay = Haz un pago aprobado
+payee-is-frozen = Se está recuperando la cuenta de este miembro. No pagues hasta que se resuelva.
+
+## Bank details
+
+page-bank-details = Tus datos bancarios
+col-bank-details = Datos bancarios
+field-bank-details = Titular y número de cuenta
+add-bank-details = Añadir datos bancarios
+bank-details-missing = La tesorería necesita tus datos bancarios para reembolsarte. Puedes añadirlos ahora o más tarde.
+bank-details-private = La tesorería los ve cuando tiene que pagarte. Mientras el grupo no tenga tesorería, los ven todos los miembros con voto.
+bank-details-notice = Un cambio posterior entra en vigor pasados { $time }, para que puedas cancelar uno que no hayas hecho tú.
+bank-details-saved = Tus datos bancarios se han guardado.
+bank-details-announced = Tus datos bancarios cambian a { $details }: { $at }. Si no has sido tú, cancela el cambio y avisa a la tesorería.
+bank-details-changing = Los datos bancarios de este miembro cambian: { $at }. Pregúntale antes de pagar.
+submit-keep-bank-details = Cancelar el cambio
+no-bank-details = No se han indicado datos bancarios.
+need-bank-details = Tus datos bancarios van a cambiar
+problem-frozen = No puedes cambiar esto mientras se recupera tu cuenta.
+
+## The bank's statement
+
+bank-statement = Extracto bancario
+no-statement = Importa un extracto para registrar sus ingresos y comprobar que las cuentas coinciden con el banco.
+field-statement = Extracto
+hint-statement = Un archivo CSV de la web de tu banco. Importarlo todavía no cambia nada en las cuentas.
+submit-import-statement = Importar el extracto
+bank-agrees = Las cuentas coinciden con el banco: { $amount } a fecha de { $day }.
+bank-differs = A fecha de { $day }, el banco muestra { $bank } y las cuentas muestran { $books }.
+bank-all-found = Todos los movimientos hasta { $day } están en las cuentas. El extracto no indica un saldo que comparar.
+bank-some-missing = Algunos movimientos hasta { $day } no están en las cuentas.
+bank-missing = Ingresos que no están en las cuentas
+submit-record-missing = Registrar estos ingresos
+bank-unexplained = Pagos que no están en las cuentas
+bank-unexplained-about = Cada uno de ellos, incluidas las comisiones, necesita una solicitud aprobada y marcada como pagada.
+fault-statement-headings = Ninguna fila tiene encabezados de fecha e importe. Llama a las columnas «Fecha», «Concepto» e «Importe» y vuelve a importar el archivo.
+fault-statement-empty = El extracto no tiene movimientos.
+fault-statement-cells = La línea { $line } tiene unas comillas rotas o más celdas que encabezados.
+fault-statement-date = Línea { $line }: { $cell } no es una fecha.
+fault-statement-amount = Línea { $line }: { $cell } no es un importe en { $currency }.
+bank-absent = En las cuentas, pero no en el extracto
+payee-group = Pagar a otro grupo
+fault-payee-books = Elige otro grupo de este sitio que lleve sus cuentas en { $currency }. A cualquier otro grupo, págale como a un proveedor.
+debts = Entre grupos
+debts-about = Un pago a otro grupo es una deuda hasta que ese grupo lo registra y lo confirma.
+debt-owed = Debemos { $amount } a { $group }, aprobado { $day }
+debt-due = { $group } nos debe { $amount }, aprobado { $day }
+submit-record-received = Ha llegado: registrarlo
+payment-from-group = Pago de { $group }

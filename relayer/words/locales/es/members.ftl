@@ -1,0 +1,262 @@
+## Privacy
+
+private-text = (privado o borrado)
+member-number = Miembro { $seat }
+page-members-only = Solo para miembros
+problem-members-only = Solo los miembros de este grupo pueden ver esta página. Inicia sesión para continuar.
+page-privacy = Privacidad
+field-privacy = ¿Quién puede ver el grupo?
+privacy-members = Solo los miembros
+privacy-names = Cualquiera, sin nombres
+privacy-public = Cualquiera, con nombres
+privacy-about-members = Solo los miembros pueden leer las páginas del grupo. Los nombres, las propuestas y los motivos se quedan en este sitio.
+privacy-about-names = Cualquiera puede leer las propuestas, de forma permanente. Solo los miembros ven los nombres; los demás ven números de miembro.
+privacy-about-public = Cualquiera puede leer las propuestas y los nombres de los miembros, de forma permanente.
+privacy-on-chain = Público de forma permanente
+privacy-on-chain-lead = Las decisiones se guardan en un registro público, la cadena, para que nadie pueda cambiarlas después. Cualquiera puede leer lo siguiente en ella, o mediante la API de este sitio:
+privacy-chain-names = Los nombres de los miembros
+privacy-chain-texts = Los títulos y las descripciones de las propuestas, y los motivos de los votos
+privacy-chain-group = El nombre del grupo, sus reglas y los nombres de sus cargos y documentos, incluido su propósito
+privacy-chain-votes = Cada número de miembro con sus claves, fechas y cargos, y cómo votó. Una clave que se usa en dos grupos muestra que ambos miembros son la misma persona
+privacy-chain-money = El importe y el momento de cada pago y de cada ingreso
+privacy-chain-others = Lo que el grupo proponga en un grupo conjunto público, sus subgrupos, sus decisiones sobre recursos compartidos y todo lo que se envíe desde la línea de comandos o mediante la API de este sitio
+privacy-on-site = Guardado en este sitio
+privacy-on-site-about = Los debates, los recibos y los nombres de los beneficiarios son para los miembros. Las direcciones de correo son para la secretaría y para quien te invitó, pero todo miembro con voto ve la dirección de una solicitud de ingreso. Los datos bancarios son para la tesorería. Los miembros de sus grupos miembros, y de los grupos que supervisa o que lo supervisan, también pueden leer las páginas. Cualquiera que tenga su enlace puede ver el logotipo.
+privacy-host = Quien gestiona este sitio puede leerlo todo, y permanece un tiempo en sus copias de seguridad después de borrarse.
+download-register = Descargar el registro de miembros
+download-private-texts = Descargar los textos privados, para verificarlos
+table-register = Registro de miembros
+page-my-data = Tus datos
+my-data-lead = Descarga o borra lo que este sitio guarda sobre ti. También puedes hacerlo después de dejar un grupo.
+download-my-data = Descargar tus datos
+erase-open = Borrar tus datos de este grupo
+erase-what = Esto borra tu nombre, tu correo, tus datos bancarios, tus comentarios y los motivos de tus votos. No se puede deshacer. Los demás solo verán tu número de miembro.
+erase-what-stays = Tus votos, tus propuestas y las cuentas del grupo se conservan, igual que lo que otros escribieron sobre ti. Si eres miembro, lo sigues siendo.
+erase-name-is-public = Este grupo puso tu nombre en la cadena pública, de donde no se puede borrar.
+submit-erase-data = Borrar definitivamente
+data-erased = Tus datos se han borrado.
+
+## Inviting
+
+do-invite = Permitir que el miembro { $seat } invite a personas, { $count } como máximo
+do-cancel-invitations = Cancelar las invitaciones sin usar del lote { $batch }
+propose-cancel-invitations = Cancelar las invitaciones sin usar
+field-batch = Invitaciones
+batch-label = Lote { $batch }: { $count } de { $inviter }
+count-people = { $count ->
+        [one] { $count } persona
+       *[other] { $count } personas
+    }
+invite-title = { $count ->
+        [one] Invitar a { $count } nuevo miembro
+       *[other] Invitar a { $count } nuevos miembros
+    }
+invite-summary = { $count ->
+        [one] { $inviter } invita a { $count } persona, que se une sin otra votación
+       *[other] { $inviter } invita a { $count } personas, que se unen sin otra votación
+    }
+remove-summary = Dar de baja a { $name }
+appoint-summary = Dar a { $name } el cargo { $role }
+field-invitees = Personas a invitar
+hint-invitees = Una persona por línea: su nombre y su correo. Puedes pegar celdas directamente desde una hoja de cálculo.
+or-upload-list = O sube la lista como archivo CSV
+submit-invite = Revisar la lista
+invite-by-vote = El grupo vota una sola vez sobre toda la lista. Después envías un enlace a cada persona.
+invite-as-officer = Como responsable de admisiones, apruebas tú la lista. Después envías un enlace a cada persona.
+act-invite = Aprobar invitaciones
+admit-one-by-one = Admitir a personas de una en una
+already-invited = { $count ->
+        [one] { $count } persona ya es miembro o ya ha sido invitada, y se omitirá.
+       *[other] { $count } personas ya son miembros o ya han sido invitadas, y se omitirán.
+    }
+fault-all-invited = Todas las personas de la lista ya son miembros o ya han sido invitadas.
+fault-invitee-email = Escribe una dirección de correo completa, como ana@example.org.
+fault-invitee-weight = Un miembro invitado tiene un voto. El grupo puede cambiarlo cuando se haya unido.
+fault-invitee-twice = Esta persona aparece dos veces en la lista.
+fault-invitee-wallet = Algunas filas tienen una cartera. Quita esa columna, o usa «Admitir a un miembro» para ellas.
+fault-not-text = Este archivo no es de texto. Guarda la hoja de cálculo como CSV y súbela.
+fault-encoding = No se pueden leer los caracteres de este archivo. Guárdalo como «CSV UTF-8» y vuelve a subirlo.
+fault-founder-needed = Escribe tu nombre. Tienes que ser miembro para invitar a personas o leer un grupo privado.
+wizard-invited = Personas invitadas
+wizard-waits = Las propuestas pueden empezar cuando se haya unido más de la mitad, o pasados { $time }.
+waiting-for-founders = Se han unido { $joined } de { $count } miembros fundadores. Las propuestas pueden empezar cuando lo haya hecho más de la mitad, o el { $day }.
+need-send-invitations = Envía las invitaciones
+need-join-requests = Hay solicitudes para unirse
+need-purpose = Propón el propósito del grupo
+
+## A batch of invitations
+
+batch-progress = Se han unido { $joined } de { $count }
+batch-open = { $inviter } puede enviar estas invitaciones hasta el { $day }. Cada enlace sirve una vez, durante 14 días.
+batch-ended = Estas invitaciones han terminado. Para invitar a los demás, haz una lista nueva.
+waiting-for-link = { $count ->
+        [one] { $count } persona necesita una invitación
+       *[other] { $count } personas necesitan una invitación
+    }
+send-about = Cada persona recibe su propio enlace. Confirmas una sola vez para todas.
+send-without-mail = Este sitio no envía correo, así que imprime las invitaciones o copia sus enlaces. Cada persona recibe su propio código QR.
+mail-invitations = { $count ->
+        [one] Enviar { $count } invitación
+       *[other] Enviar { $count } invitaciones
+    }
+act-mail-invitations = Enviar invitaciones por correo
+act-print-invitations = Imprimir invitaciones
+act-revoke-invitations = Revocar una invitación
+print-ready = Tus invitaciones están listas. Este navegador puede mostrarlas durante un día, o hasta que imprimas otras.
+open-to-print = { $count ->
+        [one] Abrir { $count } invitación para imprimir
+       *[other] Abrir { $count } invitaciones para imprimir
+    }
+print-how = Imprime esta página desde el menú del navegador y recórtala, o copia cada enlace en un mensaje privado. Quien tenga un enlace puede unirse con él.
+scan-to-join = Escanea con la cámara del móvil para unirte
+problem-nothing-to-print = Este navegador no tiene invitaciones que imprimir. Vuelve atrás e imprime otras nuevas.
+problem-already-joined = Esta persona ya se ha unido.
+invitation-joined = Se ha unido
+invitation-not-sent = Sin enviar
+invitation-sending = Enviando
+invitation-sent = Enviada
+invitation-printed = Impresa
+invitation-failed = El envío falló
+invitation-expired = Caducada
+invitation-revoked = Revocada
+resend-or-revoke = Reenviar o revocar
+send-new-link = Enviar un enlace nuevo
+print-new-link = Imprimir un enlace nuevo
+revoke = Revocar
+wrong-person = ¿Es otra persona?
+wrong-person-about = Si otra persona usó esta invitación, el grupo puede dar de baja a ese miembro e invitar de nuevo a la persona correcta.
+undo-invitation = Anular una invitación que usó otra persona
+who-could-claim = ¿Quién podría usar una invitación en lugar de otra persona?
+who-could-claim-about = Cualquiera que pueda leer el correo o el código impreso de esa persona; el miembro que envía las invitaciones; y quien gestiona este sitio, si lo ha manipulado. Los enlaces no se guardan, así que no basta con una copia de los datos del sitio. La persona invitada vería que su enlace se ha usado o sustituido, y el grupo puede anularlo.
+
+## Joining
+
+page-join = Unirme
+invitation-heading = { $inviter } te invita a unirte a { $group }
+mail-greeting = Hola, { $name }:
+mail-invitation = { $inviter } te invita a unirte a { $group } en Folkmoot, donde sus miembros debaten y votan. Abre este enlace en el móvil o el ordenador que quieras usar:
+invitation-is-personal = Este enlace es solo para ti, así que no lo compartas. Sirve una vez, hasta el { $day }.
+mail-invitation-unknown = Si no quieres unirte, ignora este correo.
+join-as = Te unirás como { $name }.
+join-with-passkey = Unirme con una llave de acceso
+use-existing-passkey = Ya tengo una llave de acceso aquí
+crypto-wallet-appears = Si este navegador tiene una cartera, como MetaMask o Keplr, su botón aparece aquí.
+join-name-private = Solo los miembros ven tu nombre. Lo que vota tu número de miembro es público.
+join-name-public = Este grupo es público: tu nombre y tus votos serán públicos de forma permanente.
+join-mail = Te escribiremos cuando haya una votación. Cada correo tiene un enlace para darte de baja.
+join-no-script = Para unirte hace falta JavaScript, que mantiene el secreto de tu enlace en este navegador.
+joined-group = Te has unido a { $group }.
+invitation-used = Esta invitación ya se ha usado. Si fuiste tú, inicia sesión.
+invitation-used-by-another = Si no fuiste tú, avisa ya a { $inviter } y a otro miembro. El grupo puede dar de baja a quien la usó e invitarte de nuevo.
+invitation-closed = Esta invitación ha caducado o se ha retirado. Pide otra a { $inviter }.
+invitation-for-another = Ya has iniciado sesión como miembro de este grupo. Si esta invitación es para otra persona, cierra la sesión o ábrela en su dispositivo.
+invitation-link-incomplete = Este enlace está incompleto. Ábrelo de nuevo desde tu correo, o cópialo entero, incluida la parte que sigue a #.
+invitation-link-replaced = Este enlace se ha sustituido. Usa la invitación más reciente que hayas recibido. Si no has recibido otra, avisa a quien te invitó y a otro miembro.
+problem-invitation-signature = Este enlace está incompleto o se ha sustituido. Abre la invitación más reciente que hayas recibido.
+problem-invitation-unknown = Este enlace no funciona. Pide otro a quien te lo dio.
+
+## Asking to join
+
+request-link = Permitir solicitudes para unirse
+request-link-about = Pon un enlace en vuestra web o en un cartel. Las solicitudes aparecen en esta página y se invitan por lotes.
+request-link-on = Crear el enlace
+request-link-off = Desactivar el enlace
+scan-to-ask = Escanea para solicitar unirte
+join-requests = Solicitudes para unirse
+invite-selected = Invitar a las seleccionadas
+decline-selected = Rechazar las seleccionadas
+ask-to-join-heading = Solicita unirte a { $group }
+submit-ask-to-join = Enviar solicitud
+ask-to-join-about = Los miembros del grupo verán tu nombre y tu correo.
+ask-to-join-sent = Gracias. Si el grupo está de acuerdo, recibirás una invitación.
+problem-too-many-join-requests = Ha habido demasiadas solicitudes. Inténtalo mañana o contacta directamente con el grupo.
+no-group-yet = Todavía no eres miembro de ningún grupo de este sitio. Si te han invitado, abre el enlace de tu invitación.
+
+## Preparing for a lost device
+
+page-backup = Por si pierdes tu dispositivo
+set-up-backup = Configurar
+backup-lead = Tu llave de acceso está en este dispositivo. Configura ahora una de estas opciones para poder volver a entrar sin él.
+backup-later = Ahora no, ir al grupo
+backup-in-force = Ya está configurado.
+backup-from = Entra en vigor: { $at }.
+recovery-code = Código de recuperación
+recovery-code-about = Un código que imprimes o apuntas. Sirve para volver a entrar en este grupo, y no puede votar ni pagar. Empieza a funcionar al cabo de una semana.
+create-recovery-code = Crear un código de recuperación
+replace-recovery-code = Sustituir el código
+recovery-sheet = Código de recuperación de { $name } para { $group }
+recovery-code-keep = Guárdalo en un lugar seguro, lejos de tu dispositivo. Solo se muestra una vez. Para usarlo, ve a
+recovery-code-saved = Ya lo he guardado: activarlo
+act-save-code = Activar tu código de recuperación
+print = Imprimir
+recovery-code-no-script = Los códigos de recuperación necesitan JavaScript, que mantiene el código en este navegador.
+second-passkey = Una segunda llave de acceso
+second-passkey-about = Añade una llave de acceso en otro dispositivo o en una llave de seguridad. Te permite volver a entrar sin esperar.
+guardians = Personas de confianza
+guardians-about = Dos o tres miembros que conozcan tu voz. Dos de ellos juntos pueden dejarte volver a entrar. Sin personas de confianza, lo vota el grupo.
+choose-guardians = Elegir personas de confianza
+field-guardian-1 = Primera persona
+field-guardian-2 = Segunda persona
+field-guardian-3 = Tercera persona
+submit-name-guardians = Guardar personas de confianza
+fault-guardians = Elige al menos a dos miembros distintos, o a ninguno.
+
+## Getting back in
+
+page-recover = Recuperar el acceso
+recover-lead = Sigues siendo miembro y conservas tus cargos y tu dinero. Recuperar el acceso tarda al menos una semana, para que puedas detener a quien se haga pasar por ti.
+recover-first = Primero, crea una nueva llave de acceso en este dispositivo.
+create-new-passkey = Crear una nueva llave de acceso
+recover-by-members = Pide ayuda a otros miembros
+recover-by-members-about = Recibes un código corto y se lo lees a tus personas de confianza. Si no tienes, léeselo a cualquier miembro, que puede consultarlo al grupo.
+submit-ask-guardians = Obtener un código corto
+recover-read-code = Llama o visita a tus personas de confianza y léeles este código. Cada una abre Miembros, elige tu nombre y después «Restablecer el acceso». El código sirve durante una semana. Vuelve después a esta página.
+problem-too-many-recovery-requests = Esta semana se han pedido demasiados códigos desde esta red. Prueba desde otra, como la conexión de datos de tu móvil.
+recover-by-code = Usa tu código de recuperación
+use-recovery-code = Usar el código
+recovery-code-malformed = Un código de recuperación tiene 12 grupos de 5 letras y cifras. Comprueba que lo has escrito entero.
+recovery-code-wrong = Este código no funciona. Comprueba que lo has escrito bien. Un código deja de funcionar cuando se sustituye o se usa.
+recovery-code-early = Este código es demasiado reciente. Empieza a funcionar: { $at }.
+recovery-is-waiting = Tu recuperación en { $group } ha empezado. Vuelve a esta página, en este dispositivo, a partir de: { $at }.
+recovery-is-ready = El periodo de espera en { $group } ha terminado.
+recovery-is-contested = Alguien ha impugnado tu recuperación en { $group }. El grupo lo votará.
+submit-complete-recovery = Completar la recuperación
+restore-access = Restablecer el acceso
+restore-heading = Restablecer el acceso de { $name }
+restore-about = Hazlo solo si { $name } te ha dicho el código en persona o en una llamada. No lo aceptes nunca de un mensaje, porque quien te dio el código pasará a ser ese miembro.
+restore-as-guardian = Al menos dos miembros deben aprobar el mismo código. También puedes pedir al grupo que vote, lo que es más rápido que las aprobaciones si este miembro no tiene personas de confianza.
+restore-by-vote = No eres una de las personas de confianza de este miembro, así que lo vota el grupo.
+field-short-code = Código corto
+fault-short-code = Ninguna solicitud tiene este código. Tiene 12 letras y cifras, y sirve durante una semana.
+submit-approve-recovery = Aprobar la nueva llave de acceso
+submit-propose-recovery = Pedir al grupo que vote
+restore-title = Restablecer el acceso del miembro { $seat }
+restore-summary = Tras un periodo de espera, sustituir las llaves de acceso de { $name } por la del código corto { $code }
+recovery-approved-by = { $name } ha aprobado una nueva llave de acceso con el código corto { $code }.
+recovery-completed-by = La nueva llave de acceso tiene el código corto { $code }. Tras el periodo de espera, su titular completa la recuperación en «Recuperar el acceso».
+mail-recovery-subject = Alguien está recuperando tu acceso a { $group }
+mail-recovery = La nueva llave de acceso tiene el código corto { $code }. Si es tuya, no tienes que hacer nada todavía. Si no, inicia sesión, impugna la recuperación y avisa a los demás miembros:
+invitees-vote = Pueden unirse como miembros con voto.
+invitees-do-not-vote = Se unen sin derecho a voto.
+subgroup-is-public = Un subgrupo es público. Cualquiera podrá leer para siempre los nombres que escribas aquí, y revelan quién es quién en este grupo.
+problem-erase-during-recovery = No se pueden borrar tus datos mientras se recupera tu membresía. Vuelve a intentarlo cuando termine.
+
+## Used instead of the message without “-private” in a group that only members can see
+
+hint-text-private = Solo los miembros pueden leerlo.
+vote-public-final-private = Los miembros ven tu voto, y el registro público lo guarda con tu número de miembro. No podrás cambiarlo.
+vote-public-changeable-private = Los miembros ven tu voto, y el registro público lo guarda con tu número de miembro. Puedes cambiarlo hasta el cierre.
+vote-may-change-private = Solo los miembros ven tu nombre y tu motivo. Puedes cambiar tu voto hasta que se cierre la votación.
+vote-is-final-private = Solo los miembros ven tu nombre y tu motivo. Después no podrás cambiar tu voto.
+
+## Settling a recovery
+
+propose-settle-recovery = Resolver una recuperación impugnada
+field-settlement = ¿Qué debe ocurrir?
+settle-by-ending = Cancelar la recuperación, y que { $name } conserve sus llaves actuales
+settle-by-giving = Pasar la cuenta de { $name } a la llave de acceso con el código corto { $code }
+
+## The progress of invitations
+
+invitations-on-their-way = Se están enviando las invitaciones. Puedes salir de esta página.
+send-or-revoke = Enviar o revocar

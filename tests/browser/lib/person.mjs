@@ -5,7 +5,8 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { chromium } from 'playwright-core';
 import { onScreen } from './screen.mjs';
 
-const PATIENCE = 90_000;
+/** How long to wait for anything, in milliseconds. Lower it to see failures sooner. */
+export const PATIENCE = Number(process.env.PATIENCE ?? 90_000);
 export const VOTE = /^\s*Vote\s*$/;
 export const browser = await chromium.launch({ executablePath: process.env.CHROMIUM, args: ['--disable-gpu', '--disable-quic'] });
 
@@ -30,10 +31,17 @@ export class Person {
   /** Links followed, fields filled in and buttons pressed. */
   steps = 0;
 
-  static async with(wallet, site, device = {}) {
+  /** Somebody who hasn't opened the site yet. */
+  static async new(wallet, site, device = {}) {
     const context = await browser.newContext({ baseURL: site, timezoneId: 'Europe/Madrid', reducedMotion: 'reduce', ...device });
     const person = Object.assign(new Person(), { wallet, site, context, page: await watched(context, site) });
     await wallet.install(context, person.page);
+    return person;
+  }
+
+  /** Somebody who has signed in. */
+  static async with(wallet, site, device = {}) {
+    const person = await Person.new(wallet, site, device);
     await person.open('/wallet');
     await person.press(wallet.address ? `Use ${wallet.label}` : 'Create a passkey');
     wallet.address ??= await person.key();
@@ -56,7 +64,7 @@ export class Person {
 
   async open(path) {
     this.steps += 1;
-    await this.page.goto(path);
+    return this.page.goto(path);
   }
 
   /** Moves the focus to the first visible match. If there is none, opens the folds around the first match. */
@@ -212,8 +220,8 @@ export class Person {
   }
 
   /** From the first step of creating a group of people to its summary. */
-  async describes(name, preset, members) {
-    for (const step of [{ name }, { preset }, { members: members.map((one) => `${one.name}\t${one.address}`).join('\n') }]) {
+  async describes(name, preset, members, more = {}) {
+    for (const step of [{ name }, { preset }, { members: members.map((one) => `${one.name}\t${one.address}`).join('\n'), ...more }]) {
       await this.fill(step);
       await this.press('Continue');
     }
@@ -225,8 +233,9 @@ export class Person {
     await this.press('Add group');
   }
 
-  async founds(name, preset, members) {
-    await this.describes(name, preset, members);
+  /** Creates a group of members who have wallets. `othersVote` doesn't sign in, so it needs a public group. */
+  async founds(name, preset, members, privacy = 'public') {
+    await this.describes(name, preset, members, { privacy });
     await this.sees('pays the fees', members.at(-1).address);
     await this.press('Create group');
   }

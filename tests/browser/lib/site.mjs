@@ -1,5 +1,6 @@
 // The real binary: a demo, or a relayer as an operator runs it.
 import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -33,6 +34,35 @@ export const demo = async (story, ...more) => (await start('url', 'demo', '--sto
  * @param {number} days
  */
 export const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10);
+
+/** Where Debian's package puts libfaketime. The dynamic linker expands `$LIB`. */
+const FAKETIME = process.env.LIBFAKETIME ?? '/usr/$LIB/faketime/libfaketimeMT.so.1';
+
+/**
+ * Starts `folkmoot serve` in a new folder. A hosted site has no way to skip time, so `skip` stops the site and starts it again
+ * with a later system clock, as if it had been switched off for those days.
+ */
+export async function hosted() {
+  const folder = mkdtempSync(join(home, 'site-'));
+  let [child, ahead] = [undefined, 0];
+  async function serve(port, clock = {}) {
+    const args = ['serve', '--json', '--home', folder, '--listen', `127.0.0.1:${port}`, '--admin-listen', '127.0.0.1:0'];
+    child = spawn(process.env.FOLKMOOT, args, { env: { FOLKMOOT_LOG: 'warn', ...clock }, stdio: ['ignore', 'pipe', 'inherit'] });
+    children.push(child);
+    for await (const line of createInterface(child.stdout)) return JSON.parse(line);
+    throw new Error('folkmoot serve has ended');
+  }
+  const stop = () => Promise.all([once(child, 'exit'), child.kill()]);
+  const { url: site, setup_link_file: linkFile } = await serve(0);
+  async function skip(days) {
+    await stop();
+    ahead += days;
+    await serve(new URL(site).port, { LD_PRELOAD: FAKETIME, FAKETIME: `+${ahead}d`, FAKETIME_DONT_FAKE_MONOTONIC: '1' });
+    const date = (await fetch(site)).headers.get('date');
+    if (Date.parse(date) < Date.parse(inDays(ahead - 1))) throw new Error(`the site's clock says ${date}. Install libfaketime, or set LIBFAKETIME to its path`);
+  }
+  return { site, folder, setupLink: readFileSync(linkFile, 'utf8').trim(), skip, stop };
+}
 
 /** A relayer on whose pages anybody may found, on wasmd if a network is named. */
 export async function relayer() {

@@ -66,13 +66,14 @@ export async function cosmos(name, label = 'Keplr') {
 
 /** Chromium's virtual authenticator. It has an address once a page has created the passkey. */
 export function passkey(name) {
-  const wallet = { name, label: 'my passkey', prompts: 0 };
+  const wallet = { name, label: 'my passkey', prompts: 0, created: 0 };
   wallet.install = async (context, page) => {
     const devtools = await context.newCDPSession(page);
     const options = { protocol: 'ctap2', transport: 'internal', hasResidentKey: true, hasUserVerification: true, isUserVerified: true };
     await devtools.send('WebAuthn.enable');
     const id = await devtools.send('WebAuthn.addVirtualAuthenticator', { options });
     devtools.on('WebAuthn.credentialAsserted', () => (wallet.prompts += 1));
+    devtools.on('WebAuthn.credentialAdded', () => (wallet.created += 1));
     // Browsers report a failed verification and a cancelled prompt with the same error.
     wallet.confirms = (isUserVerified) => devtools.send('WebAuthn.setUserVerified', { ...id, isUserVerified });
   };

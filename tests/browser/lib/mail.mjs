@@ -1,0 +1,35 @@
+// An SMTP server that keeps the mail that it receives.
+import assert from 'node:assert/strict';
+import { EventEmitter, once } from 'node:events';
+import { buffer } from 'node:stream/consumers';
+import PostalMime from 'postal-mime';
+import { SMTPServer } from 'smtp-server';
+import { PATIENCE } from './person.mjs';
+
+export async function mailServer() {
+  const [received, arrivals] = [[], new EventEmitter().setMaxListeners(0)];
+  const server = new SMTPServer({
+    disabledCommands: ['AUTH', 'STARTTLS'],
+    disableReverseLookup: true,
+    async onData(stream, { envelope }, done) {
+      const { subject, text } = await PostalMime.parse(await buffer(stream));
+      received.push(...envelope.rcptTo.map(({ address }) => ({ to: address, subject, text })));
+      arrivals.emit('mail');
+      done();
+    },
+  });
+  // A site that stops while it is sending resets its connection.
+  server.on('error', (error) => assert.match(error.code, /ECONNRESET|EPIPE/));
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+
+  /** Waits for the first mail to an address whose subject matches. */
+  async function mailTo(address, subject) {
+    const signal = AbortSignal.timeout(PATIENCE);
+    for (;;) {
+      const mail = received.find((one) => one.to === address && subject.test(one.subject));
+      if (mail) return mail;
+      await once(arrivals, 'mail', { signal }).catch(() => assert.fail(`no mail to ${address} about ${subject}`));
+    }
+  }
+  return { url: `smtp://127.0.0.1:${server.server.address().port}`, received, mailTo, close: () => server.close() };
+}

@@ -265,7 +265,7 @@ step('two members lose their phones, and come back through guardians and with a 
     await eleonorsPhone.sees(problem);
   }
   await eleonorsPhone.page.getByLabel('Recovery code').fill(recoveryCode.toLowerCase());
-  await eleonorsPhone.signs('Use the code');
+  await eleonorsPhone.press('Use the code');
 
   for (const phone of [adaezesPhone, eleonorsPhone]) {
     await phone.finds('/', 'has started');

@@ -10,6 +10,8 @@ const island = document.getElementById('wallets');
 const [buttons, status] = island.children;
 const setup = JSON.parse(island.dataset.setup);
 const form = document.getElementById(`form-${setup.form}`);
+// A fragment, such as an invitation's secret, survives signing in.
+if (setup.task === 'connect' && !form.action.includes('#')) form.action += location.hash;
 
 const sentence = (key, name = '') => (setup.say[key] ?? setup.say.failed).replace('%', () => name);
 

@@ -43,6 +43,29 @@ pub fn schema() -> Schema {
     .with_migrations_table("pages_migrations")
 }
 
+/// The most rows in one `INSERT`. Both databases limit the number of parameters.
+pub(crate) const ROWS_PER_INSERT: usize = 200;
+
+/// Returns a statement that inserts several rows, and skips those that exist.
+pub(crate) fn insert_rows(
+    table: &'static str,
+    columns: &[&'static str],
+    rows: usize,
+) -> sqlx::AssertSqlSafe<String> {
+    let row = |row: usize| {
+        let parameters =
+            (1..=columns.len()).map(|column| format!("${}", row * columns.len() + column));
+        format!("({})", Vec::from_iter(parameters).join(", "))
+    };
+    let (columns, values) = (
+        columns.join(", "),
+        Vec::from_iter((0..rows).map(row)).join(", "),
+    );
+    sqlx::AssertSqlSafe(format!(
+        "INSERT INTO {table} ({columns}) VALUES {values} ON CONFLICT DO NOTHING"
+    ))
+}
+
 /// Holds sessions, pending signatures, discussions, mail subscriptions, calendar tokens and the record of restores.
 #[derive(Clone)]
 pub(crate) struct Database(folkmoot_database::Database);

@@ -10,7 +10,7 @@ use folkmoot_journal::{Group, Model};
 use folkmoot_rules::SeatId;
 use sqlx::{AnyConnection, FromRow};
 
-use crate::database::Database;
+use crate::database::{Database, ROWS_PER_INSERT, insert_rows};
 use crate::register::{Privacy, PrivateText, Reference, TextKind, add_texts};
 use crate::token::random_token;
 
@@ -73,24 +73,31 @@ impl NewList {
         now: u64,
     ) -> Result<(), sqlx::Error> {
         add_texts(db, group, &self.texts, now).await?;
-        for (place, person) in (0_i64..).zip(&self.people) {
-            let insert = sqlx::query(
-                "INSERT INTO invitees (grp, list, place, token, name, standing, email, keep_until) \
-                 VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING",
-            );
-            let insert = insert
-                .bind(group)
-                .bind(self.reference.hex())
-                .bind(place)
-                .bind(random_token());
-            let insert = insert
-                .bind(&person.name)
-                .bind(person.standing.as_str())
-                .bind(&person.email);
-            insert
-                .bind((now + RETENTION).cast_signed())
-                .execute(&mut *db)
-                .await?;
+        let columns = [
+            "grp",
+            "list",
+            "place",
+            "token",
+            "name",
+            "standing",
+            "email",
+            "keep_until",
+        ];
+        let people = Vec::from_iter((0_i64..).zip(&self.people));
+        for chunk in people.chunks(ROWS_PER_INSERT) {
+            let mut insert = sqlx::query(insert_rows("invitees", &columns, chunk.len()));
+            for (place, person) in chunk {
+                insert = insert
+                    .bind(group)
+                    .bind(self.reference.hex())
+                    .bind(place)
+                    .bind(random_token())
+                    .bind(&person.name)
+                    .bind(person.standing.as_str())
+                    .bind(&person.email)
+                    .bind((now + RETENTION).cast_signed());
+            }
+            insert.execute(&mut *db).await?;
         }
         Ok(())
     }

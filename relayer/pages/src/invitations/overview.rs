@@ -47,7 +47,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             "is-founded",
             group = words.quoted(group.name())
         ));
-    } else if let Some(seat) = own {
+    } else if let Some(seat) = own.filter(|seat| req.now() < Seconds::days(1).after(seat.since)) {
         page.success(say!(words, "is-seated", name = words.foreign(&seat.name)));
     }
     crate::signing::warn_if_unsynced(&mut page);

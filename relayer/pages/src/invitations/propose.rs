@@ -84,6 +84,7 @@ async fn read(form: &mut Form<'_>, group: &Group) -> Result<Option<Vec<Person>>,
     let (req, people) = (form.req, form.people());
     form.describe_as("invitees");
     form.optional(|form| form.file(MAX_TITLE));
+    form.describe_as("invitee-file");
     let Some(mut people) = people.filter(|_| form.is_sent()) else {
         return Ok(None);
     };

@@ -149,5 +149,8 @@ pub(super) async fn submit(req: &RequestContext) -> Reply {
     let signature = folkmoot_wallets::normalize_signature(&code, &answer, &rand::random(), &text);
     let signed = Submission::Order(order).with_signatures(vec![signature.map_err(|_| wrong())?]);
     let receipt = req.site.intake.service().submit(&group, signed).await?;
-    Ok(Answer::redirect(format!("/receipts/{receipt}")))
+    Ok(Answer::redirect(format!(
+        "/receipts/{receipt}?paper={}",
+        crate::signing::USED_RECOVERY_CODE
+    )))
 }

@@ -20,6 +20,8 @@ struct Screen<'a> {
     sign_in: Option<NewPasskey<'a>>,
     /// The recoveries that are under way for this passkey, each with the form that completes it once it can.
     recoveries: Vec<(String, Option<Form<'a>>)>,
+    /// False while a recovery is running its course. A contested one can still be backed by guardians or the code.
+    offers_ways: bool,
     /// The code for the guardians, once the visitor has asked for it.
     short_code: Option<String>,
     ask: Form<'a>,
@@ -48,11 +50,19 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         sign_in: wallet
             .is_none()
             .then(|| NewPasskey::new(req, "create-new-passkey", PATH)),
+        offers_ways: recoveries.is_empty() || wallet.is_some_and(|wallet| needs_more(req, wallet)),
         recoveries,
         short_code: shown.as_ref().map(short_code),
         ask,
     });
     page.finish()
+}
+
+/// Whether one of the visitor's recoveries is contested.
+fn needs_more(req: &RequestContext, wallet: &Wallet) -> bool {
+    let groups = req.chain.groups.values();
+    let mut own = groups.flat_map(|group| group.recoveries_for(wallet.key()));
+    own.any(|(_, recovery)| recovery.is_contested())
 }
 
 async fn under_way<'a>(page: &mut Page<'a>, wallet: &Wallet) -> Vec<(String, Option<Form<'a>>)> {

@@ -30,6 +30,7 @@ struct Membership<'a> {
     about: String,
     /// Warns that the chain has the member's name.
     is_public: bool,
+    is_erased: bool,
     erase: Form<'a>,
 }
 
@@ -68,7 +69,13 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         if req.query_param("format") == "json" {
             exported.push(Owner::new(req, group, seat).await?.export().await?);
         }
+        let register = req
+            .site
+            .registers
+            .load(&req.site.db, group.address())
+            .await?;
         groups.push(Membership {
+            is_erased: register.name(&seat.name).is_empty(),
             group: words.foreign(group.name()),
             about: match seat.left_at {
                 Some(at) => say!(words, "member-left", day = words.day(at, req.now())),

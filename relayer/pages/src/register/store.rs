@@ -3,7 +3,7 @@
 use sqlx::{AnyConnection, FromRow};
 
 use super::{Privacy, PrivateText, Reference, Register, TextKind};
-use crate::database::Database;
+use crate::database::{Database, ROWS_PER_INSERT, insert_rows};
 
 /// A group's settings on this site.
 #[derive(Debug, Clone, Default, FromRow)]
@@ -30,17 +30,19 @@ pub(crate) async fn add_texts(
 ) -> Result<(), sqlx::Error> {
     let raise = "INSERT INTO registers (grp) VALUES ($1) ON CONFLICT (grp) DO UPDATE SET version = registers.version + 1";
     sqlx::query(raise).bind(group).execute(&mut *db).await?;
-    for text in texts {
-        let insert = sqlx::query(
-            "INSERT INTO private_texts (grp, hash, kind, salt, body, seat, at) VALUES ($1, $2, $3, $4, $5, $6, $7) \
-             ON CONFLICT DO NOTHING",
-        );
-        let insert = insert.bind(group).bind(text.reference().hex());
-        let insert = insert
-            .bind(text.kind.as_str())
-            .bind(&text.salt)
-            .bind(&text.body);
-        let insert = insert.bind(i64::from(text.seat)).bind(now.cast_signed());
+    let columns = ["grp", "hash", "kind", "salt", "body", "seat", "at"];
+    for chunk in texts.chunks(ROWS_PER_INSERT) {
+        let mut insert = sqlx::query(insert_rows("private_texts", &columns, chunk.len()));
+        for text in chunk {
+            insert = insert
+                .bind(group)
+                .bind(text.reference().hex())
+                .bind(text.kind.as_str())
+                .bind(&text.salt)
+                .bind(&text.body)
+                .bind(i64::from(text.seat))
+                .bind(now.cast_signed());
+        }
         insert.execute(&mut *db).await?;
     }
     Ok(())

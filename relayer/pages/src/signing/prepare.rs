@@ -64,6 +64,12 @@ pub(crate) async fn order(
     name: String,
     summary: Vec<(&'static str, String)>,
 ) -> Reply {
+    let founders = group.batches().first();
+    if matches!(act, ExecuteMsg::Propose { .. })
+        && founders.is_some_and(|batch| batch.waits_until(req.now()).is_some())
+    {
+        return Err(Refusal::conflict("founders-awaited"));
+    }
     register::seal(req, group, &mut act).await?;
     let request = OrderRequest {
         wallet: wallet.key().to_owned(),

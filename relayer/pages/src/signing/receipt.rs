@@ -10,8 +10,11 @@ use super::request::{SigningKind, SigningRequest};
 use super::screens::{ReceiptScreen, State};
 use crate::error::Refusal;
 use crate::paths;
-use crate::request::{Reply, RequestContext};
+use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Alert, Facts, Link, Page, Text};
+
+/// Stands in for the token of a signing request, which an order signed with a recovery code doesn't have.
+pub(crate) const USED_RECOVERY_CODE: &str = "recovery-code";
 
 pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     let (words, id) = (&req.words, req.segment("id"));
@@ -27,6 +30,9 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
         ReceiptState::Carried => State::Counted,
         ReceiptState::Refused | ReceiptState::Other(_) => State::Refused,
     };
+    if state == State::Counted && token == USED_RECOVERY_CODE {
+        return Ok(Answer::redirect("/recover"));
+    }
     let mut page = Page::named(req, "receipt");
     let screen = ReceiptScreen {
         req,
@@ -41,6 +47,7 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
                         title = words.quoted(&req.resolver().shown(&proposal.title))
                     )
                 }
+                act if state == State::Counted => req.t(outcome(act).unwrap_or(name)),
                 _ => req.t(name),
             }),
             _ => vote(req, &model, &receipt),
@@ -73,6 +80,16 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     };
     screen.show_on(&mut page);
     page.finish()
+}
+
+/// Returns the message for an order whose name alone would leave the member wondering what happens next.
+fn outcome(act: &ExecuteMsg) -> Option<&'static str> {
+    match act {
+        ExecuteMsg::ApproveRecovery { .. } => Some("receipt-approved-recovery"),
+        ExecuteMsg::CompleteRecovery { .. } => Some("receipt-recovered"),
+        ExecuteMsg::SetRecoveryPlan { .. } => Some("receipt-recovery-plan"),
+        _ => None,
+    }
 }
 
 fn facts(req: &RequestContext, receipt: &Receipt) -> Facts {

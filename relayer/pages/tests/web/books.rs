@@ -213,21 +213,23 @@ async fn a_payment_to_another_group_is_a_debt_until_that_group_confirms_it() {
         coop.club.member("Fay").await,
         Browser::of(&coop.club.relay, "Gus").await,
     );
-    let list = format!("Gus,{}", ethereum("Gus").address());
+    let list = ["Fay", "Gus"]
+        .map(|name| format!("{name},{}", ethereum(name).address()))
+        .join("\n");
     let fields = [
         ("name", "The Mill"),
         ("preset", "consumer-cooperative"),
         ("budget", "100"),
         ("currency", "EUR"),
         ("privacy", "members"),
-        ("own-name", "Fay"),
+        ("own-name", "Eve"),
         ("members", &list),
         ("button", "found"),
     ];
     coop.club
-        .while_polling(fay.open("/found/group").await.send("plan", &fields))
+        .while_polling(coop.eve.open("/found/group").await.send("plan", &fields))
         .await;
-    let mill = between(&fay.shows(200, "The Mill").path, "/groups/", "/").to_owned();
+    let mill = between(&coop.eve.shows(200, "The Mill").path, "/groups/", "/").to_owned();
     let (form_page, theirs) = ("payments/new?payee=group", format!("/groups/{mill}/books"));
     let request = |group| [("title", "Flour"), ("amount", "80"), ("group", group)];
     (members[0].open(&coop.at(form_page)).await)

@@ -36,15 +36,16 @@ async fn a_link_admits_one_person_once_and_its_secret_is_never_stored() {
     coop.try_to_join(&links[1], "Ada")
         .await
         .shows(200, "member of this group already");
-    coop.act(
-        &mut ada,
-        "propose/statement",
-        "review",
-        &[("title", "Too soon")],
-    )
-    .await;
+    (ada.open(&coop.at("propose/statement")).await)
+        .send("review", &[("title", "Too soon")])
+        .await
+        .shows(409, "waiting for its founding members");
     assert_eq!(coop.view().await.proposals, 0);
-    coop.join(&links[1], "Bo").await.lacks("founding members");
+    coop.join(&links[1], "Bo")
+        .await
+        .open(&coop.at("proposals"))
+        .await
+        .lacks("founding members");
     ada.open(&coop.at("invitations/1"))
         .await
         .shows(200, "2 of 3 joined")
@@ -204,6 +205,8 @@ async fn five_thousand_rows_take_the_same_steps_as_three() {
         between(&coop.club.mails(1).await[0], "/join/", "\n")
     );
     coop.join(&link, "Ada")
+        .await
+        .open(&coop.at("proposals"))
         .await
         .shows(200, "1 of 5000 founding members");
 }

@@ -21,7 +21,7 @@ privacy-chain-votes = Each member number with its keys, dates and roles, and how
 privacy-chain-money = The amount and time of every payment and of all income
 privacy-chain-others = Whatever the group proposes in a public joint group, its subgroups, its decisions about shared resources, and anything sent from the command line or through this site's API
 privacy-on-site = Kept on this site
-privacy-on-site-about = Discussion, receipts and payees' names are for members. Email addresses are for the secretary and the person who invited you, but every voting member sees the address in a request to join. Bank details are for the treasurer. Members of this group's member groups, and of groups that it oversees or is overseen by, can read the pages too. Anybody with its link can see the logo.
+privacy-on-site-about = Discussion, receipts and payees' names are for members. Email addresses are for the secretary and the person who invited you, but every voting member sees the address in a request to join. Bank details are for the treasurer. Members of this group's member groups, and of groups that it oversees or is overseen by, can read the pages, receipts and payees' names too. Anybody with its link can see the logo.
 privacy-host = Whoever runs this site can read all of it, and it stays in their backups for a while after it is erased.
 download-register = Download the member register
 download-private-texts = Download the private texts, to verify them
@@ -224,7 +224,7 @@ submit-complete-recovery = Complete the recovery
 restore-access = Restore access
 restore-heading = Restore access for { $name }
 restore-about = Do this only if you have heard the code from { $name } in person or on a call. Never take it from a message, because whoever gave you the code gets the membership.
-restore-as-guardian = At least two members must approve the same code. You can also ask the group to vote, which is quicker than approvals if this member has no guardians.
+restore-as-guardian = At least two members must approve the same code. If nobody else can, ask the group to vote instead.
 restore-by-vote = You aren't one of this member's guardians, so the group votes on it.
 field-short-code = Short code
 fault-short-code = No request has this code. It has 12 letters and digits, and works for a week.
@@ -260,3 +260,14 @@ settle-by-giving = Move the account of { $name } to the passkey with the short c
 
 invitations-on-their-way = The invitations are being sent. You can leave this page.
 send-or-revoke = Send or revoke
+
+## Receipts in a recovery
+
+receipt-approved-recovery = Your approval is recorded. The week of waiting starts once enough members have approved the same code.
+receipt-recovered = You are back in, with your roles and your money.
+receipt-recovery-plan = Saved. The next page says when it takes effect.
+data-is-erased = Your name has been erased.
+recover-another = Get back into another group
+field-invitee-file = Or upload the list as a CSV file
+hint-invitee-file = With a column of names and a column of email addresses.
+problem-founders-awaited = The group can't vote yet, because it is waiting for its founding members to join.

@@ -764,6 +764,7 @@ why-too-dear = a unit of gas costs { $price }, and max_gas_price is { $most }: r
 why-invitation-count = a batch has 1 to { $limit } invitations, not { $found }
 why-invitation-hash = a list hash or root has 32 bytes, not { $found }
 why-invitation-founders = a group invites its founding members once, and waits for them until { $latest_at } (unix seconds) at most
+why-invitation-not-appointed = a membership officer can invite people only if the role is filled by decision
 why-invitation-unknown = there is no batch of invitations { $batch }
 why-invitation-inviter = only seat { $inviter } can issue the invitations of batch { $batch }
 why-invitation-expired = the invitation expired at { $until_at } (unix seconds)

@@ -21,7 +21,7 @@ privacy-chain-votes = Cada número de miembro con sus claves, fechas y cargos, y
 privacy-chain-money = El importe y el momento de cada pago y de cada ingreso
 privacy-chain-others = Lo que el grupo proponga en un grupo conjunto público, sus subgrupos, sus decisiones sobre recursos compartidos y todo lo que se envíe desde la línea de comandos o mediante la API de este sitio
 privacy-on-site = Guardado en este sitio
-privacy-on-site-about = Los debates, los recibos y los nombres de los beneficiarios son para los miembros. Las direcciones de correo son para la secretaría y para quien te invitó, pero todo miembro con voto ve la dirección de una solicitud de ingreso. Los datos bancarios son para la tesorería. Los miembros de sus grupos miembros, y de los grupos que supervisa o que lo supervisan, también pueden leer las páginas. Cualquiera que tenga su enlace puede ver el logotipo.
+privacy-on-site-about = Los debates, los recibos y los nombres de los beneficiarios son para los miembros. Las direcciones de correo son para la secretaría y para quien te invitó, pero todo miembro con voto ve la dirección de una solicitud de ingreso. Los datos bancarios son para la tesorería. Los miembros de sus grupos miembros, y de los grupos que supervisa o que lo supervisan, también pueden leer las páginas, los recibos y los nombres de los beneficiarios. Cualquiera que tenga su enlace puede ver el logotipo.
 privacy-host = Quien gestiona este sitio puede leerlo todo, y permanece un tiempo en sus copias de seguridad después de borrarse.
 download-register = Descargar el registro de miembros
 download-private-texts = Descargar los textos privados, para verificarlos
@@ -224,7 +224,7 @@ submit-complete-recovery = Completar la recuperación
 restore-access = Restablecer el acceso
 restore-heading = Restablecer el acceso de { $name }
 restore-about = Hazlo solo si { $name } te ha dicho el código en persona o en una llamada. No lo aceptes nunca de un mensaje, porque quien te dio el código pasará a ser ese miembro.
-restore-as-guardian = Al menos dos miembros deben aprobar el mismo código. También puedes pedir al grupo que vote, lo que es más rápido que las aprobaciones si este miembro no tiene personas de confianza.
+restore-as-guardian = Al menos dos miembros deben aprobar el mismo código. Si nadie más puede hacerlo, pide al grupo que vote.
 restore-by-vote = No eres una de las personas de confianza de este miembro, así que lo vota el grupo.
 field-short-code = Código corto
 fault-short-code = Ninguna solicitud tiene este código. Tiene 12 letras y cifras, y sirve durante una semana.
@@ -260,3 +260,14 @@ settle-by-giving = Pasar la cuenta de { $name } a la llave de acceso con el cód
 
 invitations-on-their-way = Se están enviando las invitaciones. Puedes salir de esta página.
 send-or-revoke = Enviar o revocar
+
+## Receipts in a recovery
+
+receipt-approved-recovery = Tu aprobación ha quedado registrada. La semana de espera empieza cuando suficientes miembros hayan aprobado el mismo código.
+receipt-recovered = Has vuelto a entrar, con tus cargos y tu dinero.
+receipt-recovery-plan = Guardado. La página siguiente dice cuándo entra en vigor.
+data-is-erased = Tu nombre se ha borrado.
+recover-another = Volver a entrar en otro grupo
+field-invitee-file = O sube la lista como archivo CSV
+hint-invitee-file = Con una columna de nombres y otra de direcciones de correo.
+problem-founders-awaited = El grupo aún no puede votar, porque espera a que se unan sus miembros fundadores.

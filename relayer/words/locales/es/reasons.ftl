@@ -764,6 +764,7 @@ why-too-dear = una unidad de gas cuesta { $price }, y max_gas_price es { $most }
 why-invitation-count = un lote tiene de 1 a { $limit } invitaciones, no { $found }
 why-invitation-hash = el hash de una lista o una raíz tiene 32 bytes, no { $found }
 why-invitation-founders = un grupo invita a sus miembros fundadores una sola vez, y los espera como mucho hasta el { $latest_at }
+why-invitation-not-appointed = quien se encarga de las altas solo puede invitar si el cargo se cubre por decisión
 why-invitation-unknown = no existe el lote de invitaciones { $batch }
 why-invitation-inviter = solo el miembro { $inviter } puede enviar las invitaciones del lote { $batch }
 why-invitation-expired = la invitación caducó el { $until_at }

@@ -117,7 +117,7 @@ async fn a_snapshot_of_another_journal_or_a_damaged_one_is_not_used() {
     club.assert_complete(&mut resumed).await;
 
     let whole = std::fs::read_to_string(club.snapshot_file()).unwrap();
-    let newer = whole.replacen(r#""version":2"#, r#""version":999"#, 1);
+    let newer = whole.replacen(r#""version":"#, r#""version":99"#, 1);
     let header = whole.lines().next().unwrap();
     for damaged in [&newer, header, &whole[..whole.len() - 9], ""] {
         std::fs::write(club.snapshot_file(), damaged).unwrap();

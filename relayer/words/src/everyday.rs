@@ -78,6 +78,11 @@ impl Words {
         }
     }
 
+    /// Formats a day with its year, for a text that may be read much later.
+    pub fn full_date(&self, at: u64) -> String {
+        self.day(at, 0)
+    }
+
     /// Formats the time until a deadline in its largest unit, rounded down, such as `2 days left`.
     pub fn time_left(&self, until: u64, now: u64) -> String {
         say!(

@@ -144,7 +144,7 @@ impl Mailing {
             say!(
                 words,
                 "invitation-is-personal",
-                day = words.instant(self.expires)
+                day = words.full_date(self.expires)
             ),
             say!(words, "mail-invitation-unknown"),
         ];

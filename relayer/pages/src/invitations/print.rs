@@ -37,7 +37,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             note: say!(
                 words,
                 "invitation-is-personal",
-                day = words.instant(expires)
+                day = words.full_date(expires)
             ),
         }
     });

@@ -33,6 +33,14 @@ const ROWS: &str = r#"
     INSERT INTO mailed VALUES ('w', 'key', 1);
     INSERT INTO calendars VALUES ('token', 'w');
     INSERT INTO tokens VALUES ('hash', 'session', 'session', '{}', 1, 1, 1, 2);
+    INSERT INTO registers (grp, privacy) VALUES ('g', 'members');
+    INSERT INTO private_texts VALUES ('g', 'hash', 'name', 'salt', 'Zoë', 1, 1);
+    INSERT INTO invitees VALUES ('g', 'list', 0, 'token', 'Ann', 'core', 'a@example.org', '', '', 0);
+    INSERT INTO invitation_keys VALUES ('g', 'root', 'list', '{}', 1);
+    INSERT INTO join_requests VALUES ('g', 'id', 'Ben', 'b@example.org', 1);
+    INSERT INTO bank_details VALUES ('g', 1, 1, 'DE89', 'w', '{}');
+    INSERT INTO payments_made VALUES ('g', 'payment', 'TX-1', 1, 1);
+    INSERT INTO bank_statements VALUES ('g', '[]');
     INSERT INTO bookmarks VALUES ('checkpoints', '[]');
     INSERT INTO member_keys VALUES ('member', 'private', 'secret', NULL);
     INSERT INTO identities VALUES ('account', 'private', 'member', 'wallet');

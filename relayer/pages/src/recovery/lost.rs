@@ -1,8 +1,10 @@
 //! The page for a member who has lost their device. It asks for no name, so it reveals nobody's membership.
 
 use askama::Template;
-use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_api::msg::{ExecuteMsg, Recovery};
 use folkmoot_api::wallet::Wallet;
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
 use super::{code, short_code};
@@ -30,6 +32,7 @@ struct Screen<'a> {
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (mut page, ask) = (Page::named(req, "recover"), Form::new(req, "ask-guardians"));
     let wallet = req.wallet.as_ref().filter(|_| req.signed_in().is_some());
+    let found = wallet.map_or_else(Vec::new, |wallet| recoveries_for(req, wallet.key()));
     let (mut recoveries, mut shown) = (Vec::new(), None);
     if let Some(wallet) = wallet {
         match req.form_value("form") {
@@ -42,7 +45,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             ),
             _ => {}
         }
-        recoveries = under_way(&mut page, wallet).await;
+        recoveries = under_way(&mut page, wallet, &found).await;
         shown = short_code::find(req, &short_code(wallet)).await?;
     }
     page.screen(&Screen {
@@ -50,7 +53,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         sign_in: wallet
             .is_none()
             .then(|| NewPasskey::new(req, "create-new-passkey", PATH)),
-        offers_ways: recoveries.is_empty() || wallet.is_some_and(|wallet| needs_more(req, wallet)),
+        offers_ways: found.is_empty() || found.iter().any(|(.., one)| one.is_contested()),
         recoveries,
         short_code: shown.as_ref().map(short_code),
         ask,
@@ -58,54 +61,57 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-/// Whether one of the visitor's recoveries is contested.
-fn needs_more(req: &RequestContext, wallet: &Wallet) -> bool {
-    let groups = req.chain.groups.values();
-    let mut own = groups.flat_map(|group| group.recoveries_for(wallet.key()));
-    own.any(|(_, recovery)| recovery.is_contested())
+/// Returns the recoveries, in every group, that would give this key a seat.
+fn recoveries_for<'a>(
+    req: &'a RequestContext,
+    key: &str,
+) -> Vec<(&'a Group, SeatId, &'a Recovery)> {
+    let mut all = Vec::new();
+    for group in req.chain.groups.values() {
+        let own = group.recoveries_for(key).into_iter();
+        all.extend(own.map(|(seat, recovery)| (group.as_ref(), seat, recovery)));
+    }
+    all
 }
 
-async fn under_way<'a>(page: &mut Page<'a>, wallet: &Wallet) -> Vec<(String, Option<Form<'a>>)> {
+async fn under_way<'a>(
+    page: &mut Page<'a>,
+    wallet: &Wallet,
+    found: &[(&Group, SeatId, &Recovery)],
+) -> Vec<(String, Option<Form<'a>>)> {
     let (req, mut all) = (page.req, Vec::new());
-    for group in req.chain.groups.values() {
-        for (seat, recovery) in group.recoveries_for(wallet.key()) {
-            let form = Form::about(
-                req,
-                "complete-recovery",
-                format!("{}{seat}", group.address()),
+    for &(group, seat, recovery) in found {
+        let form = Form::about(
+            req,
+            "complete-recovery",
+            format!("{}{seat}", group.address()),
+        );
+        let key = match recovery.from <= req.now() {
+            _ if recovery.is_contested() => "recovery-is-contested",
+            true => "recovery-is-ready",
+            false => "recovery-is-waiting",
+        };
+        let form = (key == "recovery-is-ready").then_some(form);
+        if form.as_ref().is_some_and(Form::is_sent) {
+            let (act, name) = (
+                ExecuteMsg::CompleteRecovery { seat },
+                "submit-complete-recovery",
             );
-            let key = match recovery.from <= req.now() {
-                _ if recovery.is_contested() => "recovery-is-contested",
-                true => "recovery-is-ready",
-                false => "recovery-is-waiting",
-            };
-            let form = (key == "recovery-is-ready").then_some(form);
-            if form.as_ref().is_some_and(Form::is_sent) {
-                let (act, name) = (
-                    ExecuteMsg::CompleteRecovery { seat },
-                    "submit-complete-recovery",
-                );
-                page.attempt(
-                    signing::order(req, group, wallet, act, name.to_owned(), Vec::new()).await,
-                );
-            }
-            let (name, at) = (
-                req.words.foreign(group.name()),
-                req.words.moment(recovery.from, req.now()),
+            page.attempt(
+                signing::order(req, group, wallet, act, name.to_owned(), Vec::new()).await,
             );
-            all.push((say!(req.words, key, group = name, at = at), form));
         }
+        let (name, at) = (
+            req.words.foreign(group.name()),
+            req.words.moment(recovery.from, req.now()),
+        );
+        all.push((say!(req.words, key, group = name, at = at), form));
     }
     all
 }
 
 /// Whether a recovery is under way that would give the visitor's key a seat.
 pub(crate) fn is_under_way(req: &RequestContext) -> bool {
-    let has_one = |wallet: &str| {
-        req.chain
-            .groups
-            .values()
-            .any(|group| !group.recoveries_for(wallet).is_empty())
-    };
-    req.signed_in().is_some_and(has_one)
+    req.signed_in()
+        .is_some_and(|key| !recoveries_for(req, key).is_empty())
 }

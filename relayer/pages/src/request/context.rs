@@ -209,6 +209,11 @@ impl RequestContext {
         self.group_at(self.segment("group"))
     }
 
+    /// Returns the path segment after a group's address, such as `proposals`. It is empty on the group's overview.
+    pub(crate) fn section(&self) -> &str {
+        self.uri.path().split('/').nth(3).unwrap_or_default()
+    }
+
     pub(crate) fn group_at(&self, address: &str) -> Result<&Group, Refusal> {
         self.model.group(address).ok_or_else(|| {
             if self.chain.group(address).is_some() {

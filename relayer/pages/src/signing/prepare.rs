@@ -8,6 +8,7 @@ use folkmoot_rules::{Choice, ProposalId, Seconds};
 
 use super::request::{SigningKind, SigningRequest};
 use crate::error::Refusal;
+use crate::invitations::waiting_notice;
 use crate::request::{Answer, Reply, RequestContext, Submission};
 use crate::token::random_token;
 use crate::{paths, register};
@@ -64,10 +65,7 @@ pub(crate) async fn order(
     name: String,
     summary: Vec<(&'static str, String)>,
 ) -> Reply {
-    let founders = group.batches().first();
-    if matches!(act, ExecuteMsg::Propose { .. })
-        && founders.is_some_and(|batch| batch.waits_until(req.now()).is_some())
-    {
+    if matches!(act, ExecuteMsg::Propose { .. }) && waiting_notice(req, group).is_some() {
         return Err(Refusal::conflict("founders-awaited"));
     }
     register::seal(req, group, &mut act).await?;

@@ -96,9 +96,9 @@ impl<'a> Layout<'a> {
 
     /// Whether the current page has no tab of its own, and belongs under this one.
     fn is_parent(&self, tab: &Link) -> bool {
-        let parent = match self.req.uri.path().split('/').nth(3) {
-            Some("seats" | "invitations" | "backup") => "/seats",
-            Some("books" | "payments" | "bank-details" | "ledger" | "dues") => "/treasury",
+        let parent = match self.req.section() {
+            "seats" | "invitations" | "backup" => "/seats",
+            "books" | "payments" | "bank-details" | "ledger" | "dues" => "/treasury",
             _ => return false,
         };
         tab.href.ends_with(parent)

@@ -89,10 +89,9 @@ impl<'v> Page<'v> {
             page.warning(say!(req.words, "may-be-old"));
         }
         // Only the pages that lead to a proposal need to say why there can't be one yet.
-        let section = req.uri.path().split('/').nth(3).unwrap_or_default();
         let deciding = group.filter(|_| {
             matches!(
-                section,
+                req.section(),
                 "" | "proposals" | "propose" | "payments" | "invitations"
             )
         });

@@ -1,0 +1,8 @@
+//! Worked examples and properties of both methods.
+#![expect(clippy::unwrap_used, reason = "test helpers fail by panicking")]
+
+mod counting {
+    mod approval;
+    mod stv;
+    mod stv_properties;
+}

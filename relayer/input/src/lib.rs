@@ -3,6 +3,7 @@
 //! Each reader accepts every spelling that has one meaning. It refuses ambiguous input, and says where the problem is.
 
 mod amount;
+pub mod blt;
 mod clean;
 pub mod document;
 mod file;

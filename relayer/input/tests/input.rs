@@ -2,6 +2,7 @@
 
 mod input {
     mod amounts;
+    mod blt;
     mod documents;
     mod members;
     mod text;

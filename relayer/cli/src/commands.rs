@@ -9,6 +9,7 @@ mod charter;
 mod commons;
 mod completions;
 mod concern;
+mod count;
 mod delegate;
 pub mod demo;
 mod deploy;
@@ -101,6 +102,7 @@ pub enum Command {
     Treasury(treasury::TreasuryArgs),
     Books(books::BooksArgs),
     Simulate(Box<simulate::SimulateArgs>),
+    Count(count::CountArgs),
     #[command(flatten)]
     Commons(Box<commons::Commons>),
     /// Run, inspect or control the relayer, which submits votes and executes proposals
@@ -130,6 +132,7 @@ pub fn run(
         Command::Keys(args) if !args.needs_chain() => keys::run(args, output),
         Command::Completions(args) => completions::run(&args, program(), output),
         Command::Verify(args) => verify::run(args, output),
+        Command::Count(args) => count::run(&args, output),
         Command::Relay(args) => runtime::build()?.block_on(relay::run(args, output)),
         Command::Serve(args) => runtime::build()?.block_on(serve::run(args, output)),
         other => {
@@ -159,6 +162,7 @@ async fn run_async(
         Command::Vote(args) => vote::run(args, output).await,
         Command::Sign(args) => sign::run(args, output).await,
         Command::Verify(args) => verify::run(args, output),
+        Command::Count(args) => count::run(&args, output),
         Command::Carry(args) => carry::run(args, output).await,
         Command::Execute(args) => execute::run(args, output).await,
         Command::Join(args) => join::run(args, output).await,

@@ -51,7 +51,7 @@ const SECTIONS: [(&str, &[&str]); 7] = [
         "Keys and signatures",
         &["keys", "recovery", "sign", "carry", "cancel", "verify"],
     ),
-    ("Tools", &["names", "doctor", "completions"]),
+    ("Tools", &["count", "names", "doctor", "completions"]),
 ];
 
 /// Returns the program with its commands grouped in its help.

@@ -9,6 +9,7 @@ mod cli {
     mod backup;
     mod charters;
     mod commons;
+    mod count;
     mod demo;
     mod demo_site;
     mod deploy;

@@ -11,6 +11,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("folkmoot-wire-derive", &[]),
     ("folkmoot-wire", &["folkmoot-wire-derive"]),
     ("folkmoot-rules", &["folkmoot-wire"]),
+    ("folkmoot-counting", &[]),
     ("folkmoot-api", &["folkmoot-rules", "folkmoot-wire"]),
     (
         "folkmoot-group",
@@ -186,6 +187,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot",
         &[
+            "folkmoot-counting",
             "folkmoot-backup",
             "folkmoot-client",
             "folkmoot-commons",
@@ -254,6 +256,7 @@ const KEPT_OUT: &[(&str, &[&str])] = &[
             "reqwest",
         ],
     ),
+    ("folkmoot-counting", &["cosmwasm-std", "tokio", "rand"]),
     ("folkmoot-input", &["tokio", "sqlx", "axum", "reqwest"]),
     ("folkmoot-words", &["tokio", "sqlx", "axum", "reqwest"]),
     (
@@ -396,6 +399,7 @@ fn pure_crates_have_no_storage_clock_or_network() {
         "contracts/wire/src",
         "contracts/rules/src",
         "contracts/api/src",
+        "contracts/counting/src",
         "contracts/group/src",
         "relayer/plan/src",
         "relayer/commons/src",

@@ -9,6 +9,7 @@ use folkmoot_wire::{Decode, Encode};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::bylaws::{Bylaws, Election, Tellers};
 use crate::charter::CharterSpec;
 use crate::document::DocumentSpec;
 use crate::invitation::BatchSpec;
@@ -243,6 +244,12 @@ pub enum Action {
         /// The number of the batch.
         batch: u32,
     },
+    /// Replaces the group's bylaws. Open proposals keep theirs. Without other actions, it is decided by an open vote.
+    AdoptBylaws(Box<Bylaws>),
+    /// Replaces the tellers, who then hold a key ceremony. Without other actions, it is decided by an open vote.
+    AppointTellers(Tellers),
+    /// Makes the proposal an election, whose winners take office. Must be the only action, and needs bylaws.
+    Elect(Box<Election>),
 }
 
 /// The reason for a veto. Only these three are allowed.
@@ -289,11 +296,11 @@ pub enum ActionKind {
     /// `spend`, `contribute`, `stake` and `pledge`, and any `call` or `found_subgroup` that sends coins.
     Spend,
     /// `admit_seat`, `remove_seat`, `change_seat`, `recover_seat`, `settle_recovery`, `appoint`, `release`,
-    /// `invite` and `cancel_invitations`.
+    /// `invite`, `cancel_invitations`, `appoint_tellers` and `elect`.
     Seats,
     /// `join`, `leave`, `appoint_house`, `dismiss_house`, `become_house` and `end_review`.
     Links,
-    /// `amend_charter`, which replaces the group's rules.
+    /// `amend_charter` and `adopt_bylaws`, which replace the group's rules.
     AmendCharter,
     /// `propose_upstream` and `withdraw_upstream`.
     ProposeUpstream,
@@ -377,6 +384,8 @@ impl Action {
             | Self::Appoint { .. }
             | Self::Release { .. }
             | Self::Invite(_)
+            | Self::AppointTellers(_)
+            | Self::Elect(_)
             | Self::CancelInvitations { .. } => ActionKind::Seats,
             Self::Join { .. }
             | Self::Leave { .. }
@@ -386,7 +395,7 @@ impl Action {
             | Self::EndReview { .. } => ActionKind::Links,
             Self::AnswerConcern { .. } => ActionKind::Concerns,
             Self::Veto { .. } => ActionKind::Veto,
-            Self::AmendCharter { .. } => ActionKind::AmendCharter,
+            Self::AmendCharter { .. } | Self::AdoptBylaws(_) => ActionKind::AmendCharter,
             Self::ProposeUpstream { .. } | Self::WithdrawUpstream { .. } => {
                 ActionKind::ProposeUpstream
             }
@@ -409,10 +418,13 @@ impl Action {
         }
     }
 
-    /// Returns true if the action changes the charter or the code, which every oversight group must review.
+    /// Returns true if the action changes the charter, the bylaws or the code, which every oversight group must review.
     #[must_use]
     pub const fn touches_rules(&self) -> bool {
-        matches!(self, Self::AmendCharter { .. } | Self::Upgrade { .. })
+        matches!(
+            self,
+            Self::AmendCharter { .. } | Self::AdoptBylaws(_) | Self::Upgrade { .. }
+        )
     }
 
     /// Returns the funding cycle that pays for the action, if it names one.

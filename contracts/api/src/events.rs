@@ -3,6 +3,7 @@
 //! Everything that needs someone's attention is reported as `attention_needed`, whose `what` attribute gives the cause.
 
 mod books;
+mod bylaws;
 mod houses;
 mod invitations;
 mod recovery;
@@ -15,6 +16,7 @@ use folkmoot_rules::{Outcome, UpstreamBallot};
 use crate::msg::{Claimant, Hindrance, Initiator, ProposalId, Resolution, SeatId, Verdict};
 
 pub use books::BooksEvent;
+pub use bylaws::BylawsEvent;
 pub use houses::HouseEvent;
 pub use invitations::InvitationEvent;
 pub use recovery::RecoveryEvent;
@@ -46,7 +48,8 @@ listed!(
     TreasuryEvent,
     RecoveryEvent,
     InvitationEvent,
-    BooksEvent
+    BooksEvent,
+    BylawsEvent
 );
 
 /// A value that can be formatted as an event attribute.

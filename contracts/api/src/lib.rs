@@ -4,7 +4,9 @@
 #![deny(clippy::arithmetic_side_effects, clippy::cast_possible_truncation)]
 
 pub mod action;
+pub mod ballot_box;
 pub mod books;
+pub mod bylaws;
 pub mod charter;
 pub mod client;
 pub mod document;

@@ -132,3 +132,13 @@ pub const MAX_INVITATIONS: u32 = 10_000;
 pub const BATCH_SECONDS: u64 = 90 * 24 * 60 * 60;
 /// Entries in the books that are waiting to be confirmed. They share one record.
 pub const MAX_PENDING_ENTRIES: usize = 20;
+/// The fewest voters, and the fewest ballots, with which a secret ballot is held or counted.
+pub const MIN_SECRET_BALLOTS: u32 = 5;
+/// The most tellers that can share a key.
+pub const MAX_TELLERS: usize = 9;
+/// The most candidates in one election.
+pub const MAX_CANDIDATES: usize = 40;
+/// The most bytes in a candidate's statement.
+pub const MAX_STATEMENT: usize = 1_000;
+/// The most voters in an election by single transferable vote, whose count reads every ballot in one call.
+pub const MAX_STV_VOTERS: u32 = 2_000;

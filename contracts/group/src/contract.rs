@@ -12,9 +12,11 @@ use cosmwasm_std::{
     Binary, Deps, DepsMut, Env, MessageInfo, MsgResponse, Reply, Response, StdError, StdResult,
     SubMsg, SubMsgResult,
 };
+use folkmoot_api::ballot_box::Forwarded;
 use folkmoot_wire::Decode;
 
 use crate::ballots::vote;
+use crate::bylaws::forwarding;
 use crate::cells::{founding, winding};
 use crate::error::{ContractError, LinkError};
 use crate::events::Event;
@@ -217,6 +219,20 @@ pub(crate) fn dispatch(
         ExecuteMsg::RecordEntry(entry) => books::record(deps, env, info, caller, entry),
         ExecuteMsg::ConfirmEntry(entry) => books::confirm(deps, info, caller, &entry),
         ExecuteMsg::DiscardEntry(entry) => books::discard(deps, info, caller, &entry),
+        ExecuteMsg::SetBylaws(bylaws) => founding::set_bylaws(deps, bylaws),
+        ExecuteMsg::BallotBox { proposal, request } => {
+            let (sender, order) = (caller.seat(info)?.0, None);
+            forwarding::forward(
+                deps.storage,
+                env,
+                Forwarded {
+                    proposal,
+                    sender,
+                    request,
+                    order,
+                },
+            )
+        }
     }
 }
 
@@ -277,6 +293,10 @@ pub fn reply(deps: DepsMut, env: Env, reply: Reply) -> Result<Response, Contract
                 reason: &reason,
             }))
         }
+        (Awaited::BallotBox(requests), SubMsgResult::Ok(answer)) => {
+            let answers: Vec<_> = parse(raw_data(&answer.msg_responses).unwrap_or_default())?;
+            forwarding::answered(deps.storage, &env, &requests, &answers)
+        }
         (Awaited::DroppedNotice {}, SubMsgResult::Err(_)) => Ok(Response::new()),
         (Awaited::Farewell { group, side }, SubMsgResult::Err(_)) => {
             farewells::failed(deps, &group, side)
@@ -323,12 +343,15 @@ fn data<T: Decode>(group: &str, responses: &[MsgResponse]) -> Result<T, LinkErro
     let none = || LinkError::Answer {
         group: group.into(),
     };
-    let wrapped = responses.first().ok_or_else(none)?;
-    let bytes = first_field(&wrapped.value).ok_or_else(none)?;
+    let bytes = raw_data(responses).ok_or_else(none)?;
     if bytes.len() > MAX_ANSWER {
         return Err(none());
     }
     parse(bytes).map_err(|_| none())
+}
+
+fn raw_data(responses: &[MsgResponse]) -> Option<&[u8]> {
+    first_field(&responses.first()?.value)
 }
 
 /// Extracts the first field of a protobuf message, which is how the chain wraps response data: a tag, a varint length,

@@ -5,6 +5,7 @@
 #![deny(clippy::arithmetic_side_effects, clippy::cast_possible_truncation)]
 
 mod ballots;
+mod bylaws;
 mod cells;
 pub mod charter;
 mod checks;

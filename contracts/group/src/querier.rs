@@ -1,6 +1,6 @@
 //! Queries to the chain and to other groups. Each decodes only the fields that it needs.
 
-use cosmwasm_std::{Addr, HexBinary, QuerierWrapper, StdResult, WasmQuery};
+use cosmwasm_std::{Addr, Binary, HexBinary, QuerierWrapper, StdResult, WasmQuery};
 use folkmoot_rules::{Seconds, Status};
 use folkmoot_wire::Tree;
 
@@ -83,10 +83,26 @@ pub(crate) fn status(
     Ok(ask(querier, group, &QueryMsg::ProposalView { proposal })?.field("status")?)
 }
 
+/// Returns an election's result from the ballot box. The query is written out, to keep the encoder of all the box's queries
+/// out of the wasm. An address needs no escaping.
+pub(crate) fn winners(
+    querier: &QuerierWrapper,
+    ballot_box: &str,
+    group: &str,
+    proposal: ProposalId,
+) -> StdResult<Tree> {
+    let msg = format!(r#"{{"winners":{{"group":"{group}","proposal":{proposal}}}}}"#);
+    smart(querier, ballot_box, msg.into_bytes().into())
+}
+
 fn ask(querier: &QuerierWrapper, group: &str, msg: &QueryMsg) -> StdResult<Tree> {
+    smart(querier, group, binary(msg))
+}
+
+fn smart(querier: &QuerierWrapper, contract: &str, msg: Binary) -> StdResult<Tree> {
     let query = WasmQuery::Smart {
-        contract_addr: group.into(),
-        msg: binary(msg),
+        contract_addr: contract.into(),
+        msg,
     };
     querier.query(&query.into())
 }

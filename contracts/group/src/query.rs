@@ -11,7 +11,7 @@ use crate::json::binary;
 use crate::msg::QueryMsg;
 use crate::msg::cw3::VoterListResponse;
 use crate::msg::cw4::{HooksResponse, MemberListResponse};
-use crate::{ballots, cells, documents, joint, proposals, reviews, roles, seats, treasury};
+use crate::{ballots, bylaws, cells, documents, joint, proposals, reviews, roles, seats, treasury};
 
 /// Routes a query to its handler and serialises the answer.
 pub(crate) fn answer(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, ContractError> {
@@ -67,6 +67,10 @@ pub(crate) fn answer(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, Con
             binary(&seats::batches::list(deps.storage, start_after, limit)?)
         }
         QueryMsg::PendingEntries {} => binary(&treasury::books::pending(deps.storage)?),
+        QueryMsg::Bylaws {} => binary(&bylaws::settings::load(deps.storage)?),
+        QueryMsg::Formalities { proposal } => {
+            binary(&proposals::book::load(deps.storage, proposal)?.formalities())
+        }
         QueryMsg::Roles {} => binary(&roles::queries::roles(deps, env)?),
         QueryMsg::AllowanceSpends {
             role,

@@ -26,6 +26,7 @@
 //! | [`seats::keys`](crate::seats::keys) | `I` recovery plans, recoveries, and which wallet began a pending change |
 //! | [`seats::batches`](crate::seats::batches) | `M` batches of invitations, `1` claimed invitations |
 //! | [`treasury::books`](crate::treasury::books) | `2` entries that are waiting to be confirmed |
+//! | [`bylaws::settings`](crate::bylaws::settings) | `3` the bylaws and the tellers |
 //! | [`crate::migrations`] | `contract_info`, as cw2 names it |
 
 use cw_storage_plus::Bound;

@@ -42,16 +42,19 @@ impl Words {
             Action::SettleRecovery { seat: id, wallet: None } => say!(self, "do-end-recovery", seat = seat(id)),
             Action::Invite(spec) => say!(self, "do-invite", count = spec.count, seat = seat(&spec.inviter)),
             Action::CancelInvitations { batch } => say!(self, "do-cancel-invitations", batch = batch),
+            Action::AdoptBylaws(bylaws) => say!(self, "do-adopt-bylaws", bylaws = self.bylaws(bylaws).join(" ")),
+            Action::AppointTellers(tellers) => self.tellers(tellers),
+            Action::Elect(election) => self.election(election),
             Action::Join { group, lead_time } => linked("do-join", group, lead_time),
             Action::Leave { group } => say!(self, "do-leave", group = at(group)),
             Action::AmendCharter { version, .. } => say!(self, "do-amend-charter", version = version),
             Action::Appoint { seat: id, role: None, .. } => say!(self, "do-appoint-representative", seat = seat(id)),
             Action::Appoint { seat: id, role: Some(role), apprentice } => {
                 let key = if *apprentice { "do-apprentice" } else { "do-appoint" };
-                say!(self, key, seat = seat(id), role = self.foreign(role))
+                say!(self, key, seat = seat(id), role = self.foreign(&self.preset_text(role)))
             }
             Action::Release { seat: id, role: None } => say!(self, "do-release-representative", seat = seat(id)),
-            Action::Release { seat: id, role: Some(role) } => say!(self, "do-release", seat = seat(id), role = self.foreign(role)),
+            Action::Release { seat: id, role: Some(role) } => say!(self, "do-release", seat = seat(id), role = self.foreign(&self.preset_text(role))),
             Action::ProposeUpstream { group, proposal } => {
                 say!(self, "do-propose-upstream", title = self.foreign(&proposal.title), group = at(group))
             }

@@ -244,7 +244,7 @@ impl CharterSpec {
     /// Returns true if the action could remove, shorten or bypass a review. An upgrade always could.
     fn is_weakened_by(&self, action: &Action) -> bool {
         match action {
-            Action::Upgrade { .. } => true,
+            Action::Upgrade { .. } | Action::AdoptBylaws(_) => true,
             Action::AmendCharter { charter, .. } => !self.is_kept_by(charter),
             _ => false,
         }

@@ -1,6 +1,7 @@
 //! The contract's errors. Each topic has an enum, [`Refusal`] wraps them all, and handlers return [`ContractError`].
 
 mod books;
+mod bylaws;
 mod cells;
 mod deciding;
 mod delegation;
@@ -22,6 +23,7 @@ use crate::charter::CharterError;
 use crate::wallet::WalletError;
 
 pub use books::BooksError;
+pub use bylaws::BylawsError;
 pub use cells::whose;
 pub use cells::{DocumentError, PartyError, SubgroupError, WindingError};
 pub use deciding::{BallotError, ProposalError};
@@ -141,6 +143,9 @@ pub enum Refusal {
     /// An entry in the books was rejected.
     #[error(transparent)]
     Books(#[from] BooksError),
+    /// Bylaws are invalid or forbid the message, or the ballot box rejected a request.
+    #[error(transparent)]
+    Bylaws(#[from] BylawsError),
 }
 
 /// The reason that a sender can't send a message, or can't attach these coins.

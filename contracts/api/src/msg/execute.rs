@@ -10,7 +10,9 @@ use super::{
     Claimant, Handshake, HouseSays, LinkSide, MirrorSpec, NoticeSpec, ProposalId, ProposalSpec,
     RecoveryPlan, Resolution, SeatId, SeatSpec, SignalSpec, SignedBallot, SignedOrder,
 };
+use crate::ballot_box::Request;
 use crate::books::Entry;
+use crate::bylaws::Bylaws;
 use crate::invitation::{BatchSpec, InvitationClaim};
 use crate::wallet::Wallet;
 
@@ -496,4 +498,15 @@ pub enum ExecuteMsg {
     /// Removes a recorded entry that hasn't been confirmed. Any core seat can send it.
     #[permission(CoreSeat)]
     DiscardEntry(Entry),
+    /// Sets the group's first bylaws. Only the founder can send it, and only before the group is founded.
+    #[permission(Founder)]
+    SetBylaws(Box<Bylaws>),
+    /// Forwards a voter's or teller's request to the ballot box.
+    #[permission(VotingSeat)]
+    BallotBox {
+        /// The number of the election or secret ballot, or of the proposal that appointed the tellers.
+        proposal: ProposalId,
+        /// The step that the member takes.
+        request: Request,
+    },
 }

@@ -49,7 +49,7 @@ pub use query::{MemberPage, NoDetails, QueryMsg};
 pub use recovery::{
     Approval, Initiator, KeysView, PendingChange, Recovery, RecoveryPlan, RecoveryState,
 };
-pub use reply::{Awaited, CarriedVote, SignalAnswer};
+pub use reply::{Awaited, AwaitedRequest, CarriedVote, SignalAnswer};
 pub use roles::{
     AllowanceLeft, AllowanceSpendView, NominationObjection, NominationView, RoleHolder, RoleView,
 };

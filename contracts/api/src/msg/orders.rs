@@ -140,6 +140,9 @@ impl ExecuteMsg {
                 "withdraw a proposal in a group above",
                 Subject::Above(group, *proposal),
             ),
+            Self::BallotBox { proposal, request } => {
+                (request.words(), Subject::Proposal(*proposal))
+            }
             other => (other.words()?, Subject::None),
         };
         Some(Ordered { words, subject })

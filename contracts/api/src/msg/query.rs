@@ -13,6 +13,7 @@ use super::{
     TreasuryView, UplinkView, VersionView, WeightView, cw3, cw4,
 };
 use crate::books::PendingEntry;
+use crate::bylaws::{BylawsView, Formalities};
 use crate::document::DocumentKind;
 use crate::invitation::Batch;
 
@@ -458,6 +459,15 @@ pub enum QueryMsg {
     /// Lists the entries in the books that are waiting to be confirmed: `Vec<PendingEntry>`.
     #[answer(Vec<PendingEntry>)]
     PendingEntries {},
+    /// Returns the bylaws and the tellers: [`BylawsView`].
+    #[answer(BylawsView)]
+    Bylaws {},
+    /// Returns what the bylaws require of a proposal, or null if it opened without bylaws: `Option<Formalities>`.
+    #[answer(Option<Formalities>)]
+    Formalities {
+        /// The proposal's number.
+        proposal: ProposalId,
+    },
 }
 
 /// The empty object, for a query with no parameters.

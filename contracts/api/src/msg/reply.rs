@@ -122,6 +122,24 @@ pub enum Awaited {
         /// The order's expiry, in Unix seconds.
         expires: u64,
     },
+    /// The ballot box's answers to these requests.
+    BallotBox(Vec<AwaitedRequest>),
+}
+
+/// A request that was forwarded to the ballot box.
+#[derive(Serialize, Encode, Deserialize, Decode, Clone, Copy, Debug, PartialEq, Eq)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub struct AwaitedRequest {
+    /// The proposal that the request is about.
+    pub proposal: ProposalId,
+    /// The sender.
+    pub seat: SeatId,
+    /// The order's index in its batch.
+    pub index: u32,
+    /// The order's nonce.
+    pub number: u64,
+    /// The order's expiry in Unix seconds, or 0 if the request was a transaction.
+    pub expires: u64,
 }
 
 impl Awaited {

@@ -12,7 +12,7 @@ use folkmoot_rules::{
 use crate::ballots::objections::{self, StoredObjection};
 use crate::ballots::signatures::Signers;
 use crate::cells::group::Group;
-use crate::error::{BallotError, ContractError};
+use crate::error::{BallotError, BylawsError, ContractError, ProposalError};
 use crate::events::Event;
 use crate::json::binary;
 use crate::limits::{MAX_BATCH, MAX_REASON};
@@ -200,6 +200,7 @@ impl OpenProposal {
         let (seat_id, id) = (*seat_id, self.id);
         check_reason(&ballot.reason)?;
         let proposal = &self.proposal;
+        self.check_formalities()?;
         let weight = proposal.weight_of(storage, seat_id, seat)?;
         if weight == 0 {
             return Err(BallotError::NotInElectorate {
@@ -253,6 +254,17 @@ impl OpenProposal {
             .flatten()
             .map(Into::into)
             .collect())
+    }
+
+    fn check_formalities(&self) -> Result<(), ContractError> {
+        if self.proposal.uses_box() {
+            return Err(BylawsError::UsesBox.into());
+        }
+        if self.proposal.is_in_notice(self.now) {
+            let (proposal, status) = (self.id, "in its notice period");
+            return Err(ProposalError::NotOpen { proposal, status }.into());
+        }
+        Ok(())
     }
 
     /// Returns the seat's next revision, after checking that a signed ballot names it and that the seat may vote again.

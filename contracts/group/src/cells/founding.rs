@@ -1,8 +1,10 @@
 //! Founds a group with a name, a charter and its first seats, in one message or several.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
+use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::invitation::BatchSpec;
 
+use crate::bylaws::settings;
 use crate::cells::group::Group;
 use crate::charter::Charter;
 use crate::charter::agreed::agreed;
@@ -74,6 +76,15 @@ pub fn invite(
 ) -> Result<Response, ContractError> {
     unfounded(&deps)?;
     invitations::approve_founders(deps.storage, env, spec, wait_until)
+}
+
+/// Message: sets the first bylaws.
+///
+/// # Errors
+/// The founding is complete, or the bylaws are invalid.
+pub fn set_bylaws(mut deps: DepsMut, bylaws: Box<Bylaws>) -> Result<Response, ContractError> {
+    unfounded(&deps)?;
+    settings::adopt(&mut deps, Response::new(), bylaws)
 }
 
 /// Message: completes the founding.

@@ -1,7 +1,7 @@
 //! Decides which contracts this group may link with or call.
 
 use cosmwasm_std::{Deps, Env, StdResult, Storage};
-use folkmoot_wire::from_json;
+use folkmoot_wire::{Tree, from_json};
 
 use crate::charter::charters::charter_in_force;
 use crate::error::{ContractError, LinkError};
@@ -76,9 +76,16 @@ pub(crate) fn call_target(
         Some("which is this group")
     } else if sits_here || is_linked(deps.storage, contract)? {
         Some("which is linked with this group")
-    } else if word.is_ok_and(|word| word.permission() == Permission::OtherGroup) {
+    } else if is_for_a_ballot_box(msg)
+        || word.is_ok_and(|word| word.permission() == Permission::OtherGroup)
+    {
         Some("in words that only a group's own code says")
     } else {
         None
     })
+}
+
+/// A ballot box believes what the group forwards, so a decision that could send this message could forge ballots.
+fn is_for_a_ballot_box(msg: &[u8]) -> bool {
+    matches!(&Tree::parse(msg), Ok(Tree::Object(fields)) if fields.iter().any(|(name, _)| name == "forward_requests"))
 }

@@ -5,12 +5,14 @@
 //! Each order runs inline and is rolled back if it fails. This preserves the contract's own error text, which the chain
 //! hides from a calling contract, even one that calls itself. The exception is an order that sends messages, since the
 //! bank or another group may reject those after the writes. It runs in a submessage to the contract itself, and so do
-//! all later orders in the batch, to keep them in sequence.
+//! all later orders in the batch, to keep them in sequence. Requests to the ballot box are collected, and sent last.
 
 use cosmwasm_std::{Addr, Deps, DepsMut, Env, MessageInfo, Response, StdError, SubMsg};
+use folkmoot_api::ballot_box::{Forwarded, OrderSignatures};
 use folkmoot_wire::from_json;
 
 use crate::ballots::signatures::Signers;
+use crate::bylaws::forwarding::Outbox;
 use crate::cells::group::Group;
 use crate::client::GroupClient;
 use crate::error::{ContractError, OrderError, SeatError};
@@ -78,11 +80,14 @@ fn carry_from(
 ) -> Result<Response, ContractError> {
     let group = Group::load(deps.storage)?;
     let client = GroupClient::new(env.contract.address.as_str());
-    let mut response = Response::new();
+    let (mut response, mut outbox) = (Response::new(), Outbox::default());
     for (index, order) in (first..).zip(orders) {
         let (seat, expires, number) = (order.seat, order.expires, order.number);
         let (pays, must_wait) = (order.act.pays(), !response.messages.is_empty());
         let tried = match check(deps.as_ref(), env, &group.name, &order) {
+            Ok(_) if matches!(*order.act, ExecuteMsg::BallotBox { .. }) => forwarded(order)
+                .and_then(|request| outbox.push(deps.storage, env, &mut response, index, request))
+                .map(|()| Tried::Done(Vec::new())),
             Ok(_) if must_wait => Ok(Tried::Sends(order)),
             Ok(checked) => {
                 let tried = try_now(&mut deps, env, checked, order, dispatch);
@@ -114,7 +119,30 @@ fn carry_from(
             }),
         };
     }
+    outbox.send(&mut response);
     Ok(response)
+}
+
+fn forwarded(order: SignedOrder) -> Result<Forwarded, ContractError> {
+    let ExecuteMsg::BallotBox { proposal, request } = *order.act else {
+        return Err(OrderError::NotAnAct.into());
+    };
+    let SignedOrder {
+        number,
+        expires,
+        signatures,
+        ..
+    } = order;
+    Ok(Forwarded {
+        proposal,
+        sender: order.seat,
+        request,
+        order: Some(OrderSignatures {
+            number,
+            expires,
+            signatures,
+        }),
+    })
 }
 
 fn awaited(index: u32, order: &SignedOrder) -> Awaited {

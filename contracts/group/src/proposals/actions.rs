@@ -6,6 +6,7 @@ use folkmoot_rules::check_line;
 use folkmoot_wire::Tree;
 
 use crate::action::{Action, ActionError, Bill};
+use crate::bylaws::{elections, settings};
 use crate::cells::descent;
 use crate::charter::AgreedFigures;
 use crate::charter::agreed::{agreed, check_version};
@@ -57,6 +58,9 @@ pub(crate) fn check_action(deps: Deps, env: &Env, action: &Action) -> Result<(),
         | Action::SettleRecovery { seat, .. }
         | Action::Appoint { seat, .. }
         | Action::RemoveSeat { seat } => check_not_gone(deps.storage, *seat),
+        Action::AdoptBylaws(bylaws) => settings::check(deps, bylaws),
+        Action::AppointTellers(tellers) => settings::check_tellers(deps.storage, tellers),
+        Action::Elect(election) => elections::check(deps.storage, place.now, election),
         Action::Invite(spec) => Ok(live(deps.storage, spec.inviter).map(drop)?),
         Action::CancelInvitations { batch } => batches::load(deps.storage, *batch).map(drop),
         Action::Leave { group }
@@ -168,7 +172,10 @@ fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
         Action::AdoptDocument(document) => return Ok(document.check()?),
         Action::FoundSubgroup(subgroup) => return descent::check(place, subgroup),
         Action::Invite(spec) => return Ok(invitations::check(spec)?),
+        Action::Elect(election) => return Ok(check_line("role", &election.role)?),
         Action::AmendCharter { .. }
+        | Action::AdoptBylaws(_)
+        | Action::AppointTellers(_)
         | Action::CancelInvitations { .. }
         | Action::RemoveSeat { .. }
         | Action::SettleRecovery { .. }
@@ -336,6 +343,9 @@ fn look(outlook: &Outlook<'_>, place: usize, action: &Action) -> Seen {
         // These are checked when the proposal opens. Only a lack of funds could stop them later.
         Action::FoundSubgroup(_)
         | Action::Invite(_)
+        | Action::AdoptBylaws(_)
+        | Action::AppointTellers(_)
+        | Action::Elect(_)
         | Action::CancelInvitations { .. }
         | Action::Rescind { .. }
         | Action::Veto { .. }
@@ -423,6 +433,11 @@ pub(crate) fn perform(
             let msg = upstream::withdraw_by_decision(deps, &group, proposal)?;
             Ok(response.add_submessages(msg))
         }
+        Action::AdoptBylaws(bylaws) => settings::adopt(deps, response, bylaws),
+        Action::AppointTellers(tellers) => {
+            settings::appoint_tellers(deps.storage, response, place.0, tellers)
+        }
+        Action::Elect(election) => elections::perform(deps, env, response, place.0, election),
         Action::AdoptDocument(spec) => adopting::adopt(deps, env, response, place.0, *spec),
         Action::FoundSubgroup(spec) => descent::found(deps, env, response, place, *spec),
         Action::Rescind { proposal } => rescind(deps, env, response, proposal),

@@ -18,7 +18,7 @@ use crate::proposals::proposal::{Contested, Proposal, StoredOrigin};
 use crate::proposals::propose::{amended_path, concerned, procedure_of};
 use crate::proposals::proposer::{check_is_proposer, check_may_amend};
 use crate::proposals::versions::{self, PastVersion};
-use crate::proposals::{actions, book, foresight, newcomers};
+use crate::proposals::{actions, book, foresight, formalities, newcomers};
 use crate::reviews::veto;
 
 /// Message: replaces a blocked proposal with a new version during the resolving phase. All ballots lapse, group seats
@@ -71,6 +71,7 @@ pub fn amend(
         // A veto's target and the length of its hold were fixed when it opened.
         return Err(HouseError::VetoStands { proposal: id }.into());
     }
+    formalities::check_amendment(deps.storage, id, &spec.actions)?;
     proposal.path = amended_path(deps.storage, &found, &spec.actions, &bill)?;
     keep_past(deps.storage, id, &proposal, &now)?;
     let text = stored_text(spec.text)?;

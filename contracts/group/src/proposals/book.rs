@@ -29,10 +29,14 @@ pub(crate) fn open(storage: &mut dyn Storage, proposal: &Proposal) -> StdResult<
     Ok(id)
 }
 
-/// Stores a proposal's next version, which is the only time that its fixed record changes. The caller must then store
-/// the new content.
-pub(crate) fn amend(storage: &mut dyn Storage, id: ProposalId, proposal: &Proposal) {
+/// Rewrites the fixed record, which changes only with a new version or a demand for a secret ballot.
+pub(crate) fn save_record(storage: &mut dyn Storage, id: ProposalId, proposal: &Proposal) {
     PROPOSALS.save(storage, id.0, proposal);
+}
+
+/// Stores a proposal's next version. The caller must then store the new content.
+pub(crate) fn amend(storage: &mut dyn Storage, id: ProposalId, proposal: &Proposal) {
+    save_record(storage, id, proposal);
     TEXTS.remove(storage, id.0);
     ACTIONS.remove(storage, id.0);
     save(storage, id, proposal);
@@ -72,7 +76,7 @@ fn with_state(storage: &dyn Storage, id: ProposalId, mut record: Proposal) -> St
     Ok(record)
 }
 
-/// Stores a proposal's changing state. The rest changes only with a new version.
+/// Stores a proposal's changing state.
 pub(crate) fn save(storage: &mut dyn Storage, id: ProposalId, proposal: &Proposal) {
     STATES.save(storage, id.0, &ProposalState::of(proposal));
 }

@@ -124,7 +124,7 @@ pub(crate) fn terms(storage: &dyn Storage, proposal: &Proposal) -> Result<Terms,
         }
         StoredOrigin::Mirror { .. } | StoredOrigin::Review { .. } => None,
     };
-    Ok(match procedure {
+    let mut terms = match procedure {
         Some((procedure, round)) => Terms {
             name: procedure.name.clone(),
             round: match proposal.parties.as_slice() {
@@ -153,7 +153,9 @@ pub(crate) fn terms(storage: &dyn Storage, proposal: &Proposal) -> Result<Terms,
             // A mirror belongs to the parent group's decision, so its vote is rolled up even after this group's sunset.
             sunset: None,
         },
-    })
+    };
+    terms.round.early_finish &= !proposal.uses_box();
+    Ok(terms)
 }
 
 /// Returns the round for a proposal between parties: every party must vote yes, within the last procedure's period.

@@ -2,7 +2,7 @@
 
 use crate::action::{Action, ActionError};
 use crate::checks::Place;
-use crate::error::{ContractError, LinkError, TreasuryError};
+use crate::error::{BylawsError, ContractError, LinkError, TreasuryError};
 use crate::limits::MAX_CYCLE_SECONDS;
 use crate::reviews::veto;
 use crate::wallet::Holder;
@@ -40,13 +40,20 @@ pub(crate) fn not_itself(action: &Action) -> Result<(), ContractError> {
     }
 }
 
-/// Checks that a rescission or a veto is the only action in its proposal.
-pub(crate) fn check_together(actions: &[Action]) -> Result<(), ActionError> {
+/// Checks that a rescission, a veto or an election is the only action in its proposal.
+pub(crate) fn check_together(actions: &[Action]) -> Result<(), ContractError> {
     if actions.len() > 1 && actions.iter().any(|action| action.kind().is_none()) {
-        return Err(ActionError::RescindAlone);
+        return Err(ActionError::RescindAlone.into());
     }
     if actions.len() > 1 && veto::is_among(actions) {
-        return Err(ActionError::VetoAlone);
+        return Err(ActionError::VetoAlone.into());
+    }
+    if actions.len() > 1
+        && actions
+            .iter()
+            .any(|action| matches!(action, Action::Elect(_)))
+    {
+        return Err(BylawsError::ElectionAlone.into());
     }
     Ok(())
 }

@@ -9,9 +9,9 @@ use crate::charter::charters::charter_at;
 use crate::error::{ContractError, LinkError, ProposalError};
 use crate::json::binary;
 use crate::msg::{Height, ProposalId, SignalAnswer, Verdict};
-use crate::proposals::book;
 use crate::proposals::content_hash::ContentHash;
 use crate::proposals::proposal::{Contested, Progress, Proposal, StoredOrigin};
+use crate::proposals::{book, formalities};
 use crate::seats::registry;
 
 /// A request to open a mirror.
@@ -59,7 +59,7 @@ pub(crate) fn open(
         }
         .into());
     }
-    let mirror = Proposal {
+    let mut mirror = Proposal {
         title: asked.title,
         version: asked.version,
         content_hash: asked.content_hash,
@@ -79,10 +79,12 @@ pub(crate) fn open(
         path: None,
         voters: Vec::new(),
         newcomers_from: None,
+        formalities: None,
         progress: Progress::default(),
         tally: Tally::default(),
         contested: Contested::default(),
     };
+    formalities::apply(storage, &mut mirror, &[])?;
     Ok((book::open(storage, &mirror)?, deadline))
 }
 

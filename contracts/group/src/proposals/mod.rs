@@ -7,6 +7,7 @@
 //! - Actions: [`actions`] validates and executes them. [`rescind`] cancels a decision, and [`newcomers`] resolves
 //!   references to seats that the same proposal admits.
 //! - Checks: [`form`], [`content`] and [`proposer`] validate a proposal, and [`foresight`] predicts obstacles.
+//! - Bylaws: [`formalities`] applies them, and [`runoff`] repeats a tied election.
 //! - Status: [`decision`] computes it, and [`queries`] and [`cw3`] report it.
 
 pub(crate) mod actions;
@@ -20,6 +21,7 @@ pub(crate) mod decide;
 pub(crate) mod decision;
 pub(crate) mod foresight;
 pub(crate) mod form;
+pub(crate) mod formalities;
 pub(crate) mod mirrors;
 pub(crate) mod newcomers;
 pub(crate) mod perform;
@@ -28,6 +30,7 @@ pub(crate) mod propose;
 pub(crate) mod proposer;
 pub(crate) mod queries;
 pub(crate) mod rescind;
+pub(crate) mod runoff;
 pub(crate) mod state;
 mod verbs;
 pub(crate) mod versions;

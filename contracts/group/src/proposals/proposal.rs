@@ -1,6 +1,7 @@
 //! The proposal type and the records stored with it.
 
 use cosmwasm_std::{Binary, StdResult, Storage};
+use folkmoot_api::bylaws::Formalities;
 use folkmoot_rules::{
     BallotOptions, Counted, Electorate, Ended, Moved, Phase, ReviewFacts, Tally, UpstreamBallot,
     Voter,
@@ -62,6 +63,9 @@ pub struct Proposal {
     /// ones refer to the [new seats](super::newcomers).
     #[serde(default)]
     pub(super) newcomers_from: Option<SeatId>,
+    /// Set if the group had bylaws when the proposal opened. Records omit trailing zeros, so older ones read as `None`.
+    #[serde(default)]
+    pub(super) formalities: Option<Box<Formalities>>,
     #[serde(skip)]
     pub(super) progress: Progress,
     #[serde(skip)]
@@ -226,7 +230,8 @@ impl Proposal {
     /// # Errors
     /// Fails only if storage is corrupt.
     pub fn weight_of(&self, storage: &dyn Storage, id: SeatId, seat: &Seat) -> StdResult<u64> {
-        if !self.parties.is_empty() && !self.parties.contains(&id) {
+        let is_recused = matches!(&self.formalities, Some(found) if found.recused == Some(id));
+        if is_recused || (!self.parties.is_empty() && !self.parties.contains(&id)) {
             return Ok(0);
         }
         match &self.kind {

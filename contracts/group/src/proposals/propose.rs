@@ -9,7 +9,7 @@ use crate::charter::agreed::agreed;
 use crate::charter::charters::{Version, charter_at, charter_in_force, charter_version};
 use crate::charter::{Charter, CharterError, LaterStage, Procedure, Round, reviewed_by};
 use crate::checks::check_title;
-use crate::error::{ContractError, HouseError, ProposalError};
+use crate::error::{BylawsError, ContractError, HouseError, ProposalError};
 use crate::events::Event;
 use crate::joint::parties;
 use crate::msg::{Height, ProposalId, ProposalSpec, SeatId};
@@ -21,7 +21,7 @@ use crate::proposals::form::check_together;
 use crate::proposals::proposal::{Contested, Progress, Proposal, StoredOrigin, Title};
 use crate::proposals::proposer::{Electors, Proposer, check_is_proposer, electors, proposer};
 use crate::proposals::rescind::check_rescindable;
-use crate::proposals::{actions, book, foresight, newcomers};
+use crate::proposals::{actions, book, foresight, formalities, newcomers};
 use crate::reviews::veto;
 use crate::treasury::deposits;
 use crate::wallet::compact;
@@ -71,6 +71,7 @@ pub fn propose(
     if !proposal.parties.is_empty() {
         proposal.is_between(&found.charter)?;
     }
+    formalities::apply(deps.storage, &mut proposal, &spec.actions)?;
     proposal.deadline = group.ends_before(proposal.deadline);
     let id = book::open(deps.storage, &proposal)?;
     let response = veto::opened(&mut deps, env, id, &proposal, &spec.actions)?;
@@ -132,6 +133,7 @@ fn record(
         path: path_of(storage, found, actions)?,
         voters: electors.voters,
         newcomers_from: newcomers::numbered_from(storage, actions)?,
+        formalities: None,
         progress: Progress::default(),
         tally: Tally::default(),
         contested: Contested::default(),
@@ -327,6 +329,10 @@ pub fn withdraw(
             outcome: now.outcome.as_str(),
         }
         .into());
+    }
+    // Otherwise the proposer could call off an election that they are losing, or a count that they have seen as a teller.
+    if proposal.uses_box() && !proposal.is_in_notice(env.block.time.seconds()) {
+        return Err(BylawsError::VotingStarted.into());
     }
     if veto::is_veto(deps.storage, id)? {
         return Err(HouseError::VetoStands { proposal: id }.into());

@@ -1,5 +1,6 @@
 //! The methods through which other modules read and update a proposal.
 
+use folkmoot_api::bylaws::Formalities;
 use folkmoot_rules::{Electorate, Ended, Height, HouseWord, Moment, Moved, ReviewFacts};
 
 use crate::charter::ElectorateKind;
@@ -69,6 +70,24 @@ impl Proposal {
     #[must_use]
     pub const fn acts(&self) -> bool {
         self.acts
+    }
+
+    /// Returns what the bylaws require of the proposal, if the group had any when it opened.
+    #[must_use]
+    pub fn formalities(&self) -> Option<&Formalities> {
+        self.formalities.as_deref()
+    }
+
+    /// Whether the ballot box holds the ballots.
+    #[must_use]
+    pub fn uses_box(&self) -> bool {
+        self.formalities().is_some_and(Formalities::uses_box)
+    }
+
+    /// Whether the notice period is still running at `now`, in Unix seconds.
+    #[must_use]
+    pub fn is_in_notice(&self, now: u64) -> bool {
+        self.formalities().is_some_and(|found| now < found.opens_at)
     }
 
     /// Whether voters may change their ballots.

@@ -216,7 +216,7 @@ fn left_office(response: Response, name: Option<&str>, seat: SeatId) -> Response
     }
 }
 
-fn not_held(seat: SeatId, role: Option<&str>) -> RoleError {
+pub(crate) fn not_held(seat: SeatId, role: Option<&str>) -> RoleError {
     RoleError::NotHeld {
         seat,
         office: role.map_or_else(

@@ -6,6 +6,7 @@ use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, StdResult, Storage};
 use folkmoot_rules::{BallotOptions, Choice, Counted, Phase, next_revision};
 
 use crate::ballots::vote::OpenProposal;
+use crate::bylaws::settings;
 use crate::charter::charters::charter_in_force;
 use crate::charter::{CharterSpec, Delegating, UPSTREAM};
 use crate::error::{ContractError, DelegationError};
@@ -89,12 +90,12 @@ fn give(
         }
         .into());
     }
-    if !delegations::give(storage, now, seat, &given)? {
-        return Err(DelegationError::Full {
-            seat: to,
-            limit: MAX_DELEGATORS,
-        }
-        .into());
+    let limit = match &settings::load(storage)?.bylaws {
+        Some(bylaws) => bylaws.max_proxies as usize,
+        None => MAX_DELEGATORS,
+    };
+    if !delegations::give(storage, now, seat, &given, limit)? {
+        return Err(DelegationError::Full { seat: to, limit }.into());
     }
     registry::make_delegate(storage, to, &mut delegate);
     Ok(())
@@ -164,10 +165,19 @@ impl OpenProposal {
             Delegating::InVotes if by_consent => return Ok(seats),
             Delegating::InVotes | Delegating::Everywhere => {}
         }
+        let mut given = Vec::new();
         for (seat, _) in delegations::delegators(storage, delegate)? {
             if self.was_given(storage, (delegate, &terms.name), seat)? {
-                seats.extend(self.silent(storage, seat)?);
+                given.push(seat);
             }
+        }
+        if let Some(formalities) = self.proposal.formalities() {
+            // Delegations from before the bylaws can exceed their cap. The longest-standing members come first.
+            given.sort_unstable();
+            given.truncate(formalities.max_proxies as usize);
+        }
+        for seat in &given {
+            seats.extend(self.silent(storage, *seat)?);
         }
         Ok(seats)
     }

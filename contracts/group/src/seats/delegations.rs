@@ -95,12 +95,13 @@ pub(crate) fn end(storage: &mut dyn Storage, now: Moment, seat: SeatId) -> StdRe
     Ok(true)
 }
 
-/// Replaces a seat's delegation. Returns `false` if the new delegate has no room for it.
+/// Replaces a seat's delegation. Returns `false` if the new delegate already has `limit` delegators.
 pub(crate) fn give(
     storage: &mut dyn Storage,
     now: u64,
     seat: SeatId,
     given: &Delegation,
+    limit: usize,
 ) -> StdResult<bool> {
     let given_at = Moment {
         at: now,
@@ -109,7 +110,7 @@ pub(crate) fn give(
     end(storage, given_at, seat)?;
     let mut list = delegators(storage, given.to)?;
     list.retain(|(other, _)| *other != seat);
-    let fits = list.len() < MAX_DELEGATORS || living(storage, now, &list)? < MAX_DELEGATORS;
+    let fits = list.len() < limit || living(storage, now, &list)? < limit;
     if fits {
         if list.len() >= MAX_DELEGATORS {
             forget_ended(&mut list, now);

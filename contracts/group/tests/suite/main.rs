@@ -13,6 +13,7 @@ mod world;
 
 mod bad_input;
 mod books;
+mod bylaws;
 mod cells;
 mod consent;
 mod cost;

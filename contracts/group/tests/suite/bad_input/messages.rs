@@ -253,11 +253,11 @@ fn every_message(world: &World, number: u64) -> Vec<ExecuteMsg> {
         },
     ]
     .into_iter()
-    .chain(invitations_and_entries(world, seat))
+    .chain(invitations_books_and_bylaws(world, seat))
     .collect()
 }
 
-fn invitations_and_entries(world: &World, seat: SeatId) -> [ExecuteMsg; 7] {
+fn invitations_books_and_bylaws(world: &World, seat: SeatId) -> [ExecuteMsg; 9] {
     let hash = || HexBinary::from([1; 32]);
     let batch = || BatchSpec {
         count: 1,
@@ -298,6 +298,11 @@ fn invitations_and_entries(world: &World, seat: SeatId) -> [ExecuteMsg; 7] {
         ExecuteMsg::RecordEntry(entry()),
         ExecuteMsg::ConfirmEntry(entry()),
         ExecuteMsg::DiscardEntry(entry()),
+        ExecuteMsg::SetBylaws(crate::bylaws::bylaws(&cosmwasm_std::Addr::unchecked("box")).into()),
+        ExecuteMsg::BallotBox {
+            proposal: ProposalId(1),
+            request: folkmoot_api::ballot_box::Request::Decline,
+        },
     ]
 }
 
@@ -308,9 +313,10 @@ fn invitations_and_entries(world: &World, seat: SeatId) -> [ExecuteMsg; 7] {
 fn said_to_a_stranger(msg: &ExecuteMsg) -> Option<&'static str> {
     let no_seat = Some("holds no seat in this group");
     match msg {
-        ExecuteMsg::AddSeats { .. } | ExecuteMsg::InviteFounders { .. } | ExecuteMsg::Found {} => {
-            Some("only the founder")
-        }
+        ExecuteMsg::AddSeats { .. }
+        | ExecuteMsg::InviteFounders { .. }
+        | ExecuteMsg::SetBylaws(_)
+        | ExecuteMsg::Found {} => Some("only the founder"),
         ExecuteMsg::Propose { .. }
         | ExecuteMsg::Withdraw { .. }
         | ExecuteMsg::Vote { .. }
@@ -343,6 +349,7 @@ fn said_to_a_stranger(msg: &ExecuteMsg) -> Option<&'static str> {
         | ExecuteMsg::RecordEntry(_)
         | ExecuteMsg::ConfirmEntry(_)
         | ExecuteMsg::DiscardEntry(_)
+        | ExecuteMsg::BallotBox { .. }
         | ExecuteMsg::KeepWallet { .. } => no_seat,
         ExecuteMsg::ClaimInvitation(_) => Some("there is no batch of invitations 1"),
         ExecuteMsg::RecoverWithCode { .. } => Some("is not the recovery code of seat"),
@@ -407,6 +414,7 @@ fn a_founder_has_no_power_after_the_founding() {
             (
                 ExecuteMsg::AddSeats { .. }
                 | ExecuteMsg::InviteFounders { .. }
+                | ExecuteMsg::SetBylaws(_)
                 | ExecuteMsg::Found {},
                 _,
             ) => attempt.refused("was founded already"),

@@ -1,0 +1,41 @@
+//! Errors about bylaws, elections and secret ballots.
+
+use thiserror::Error;
+
+/// The reason that bylaws are invalid, or forbid something.
+#[expect(missing_docs, reason = "each message explains its variant and fields")]
+#[derive(Error, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum BylawsError {
+    #[error("{what} must be from {min} to {max}, not {found}")]
+    Range {
+        what: &'static str,
+        min: u64,
+        max: u64,
+        found: u64,
+    },
+    #[error("a member is listed twice")]
+    ListedTwice,
+    #[error("the group must adopt bylaws first")]
+    Missing,
+    #[error("the ballot box must have no admin")]
+    BoxHasAdmin,
+    #[error("an election must be the only action of a new proposal")]
+    ElectionAlone,
+    #[error("elections and secret ballots need one vote per person, and no member groups")]
+    Unequal,
+    #[error("the vote must be secret, which needs {0}")]
+    NoSecrecy(&'static str),
+    #[error("the new version needs notice or a secret ballot, so it must be a new proposal")]
+    Amendment,
+    #[error("this proposal's ballots go to the ballot box")]
+    UsesBox,
+    #[error("the ballot box takes no such request for this proposal")]
+    NotInBox,
+    #[error("a holder of the role can stand only if their place is up for election")]
+    InOffice,
+    #[error("voting has started")]
+    VotingStarted,
+    #[error("{0}")]
+    Refused(String),
+}

@@ -1,0 +1,183 @@
+//! Forwards members' requests to the ballot box, and applies its answers.
+//!
+//! The group checks who may send a request, and the box checks its timing and content. A batch of orders shares one call,
+//! because entering a contract costs as much gas as checking a ballot.
+
+use cosmwasm_std::{Env, Response, Storage, SubMsg, WasmMsg};
+use folkmoot_api::ballot_box::{Answer, BoxMsg, Forwarded, Request};
+
+use crate::ballots::vote::OpenProposal;
+use crate::bylaws::{elections, settings};
+use crate::error::{BallotError, BylawsError, ContractError};
+use crate::events::{BylawsEvent, Event};
+use crate::json::binary;
+use crate::msg::{Awaited, AwaitedRequest, SeatId};
+use crate::orders::carried;
+use crate::proposals::formalities;
+use crate::seats::live::live;
+
+/// Authorised requests that are waiting to be sent to one ballot box.
+#[derive(Default)]
+pub(crate) struct Outbox {
+    ballot_box: String,
+    requests: Vec<Forwarded>,
+    awaited: Vec<AwaitedRequest>,
+}
+
+impl Outbox {
+    /// Authorises a request and queues it. `index` is an order's position in its batch.
+    #[inline(never)]
+    pub(crate) fn push(
+        &mut self,
+        storage: &dyn Storage,
+        env: &Env,
+        response: &mut Response,
+        index: u32,
+        request: Forwarded,
+    ) -> Result<(), ContractError> {
+        let ballot_box = authorise(storage, env, &request)?;
+        if ballot_box != self.ballot_box {
+            self.send(response);
+            self.ballot_box = ballot_box;
+        }
+        let order = request.order.as_ref();
+        let (number, expires) = order.map_or((0, 0), |order| (order.number, order.expires));
+        self.awaited.push(AwaitedRequest {
+            proposal: request.proposal,
+            seat: request.sender,
+            index,
+            number,
+            expires,
+        });
+        self.requests.push(request);
+        Ok(())
+    }
+
+    /// Adds the call to the response, if any requests are waiting.
+    #[inline(never)]
+    pub(crate) fn send(&mut self, response: &mut Response) {
+        if self.requests.is_empty() {
+            return;
+        }
+        let queued = std::mem::take(self);
+        let call = WasmMsg::Execute {
+            contract_addr: queued.ballot_box,
+            msg: binary(&BoxMsg::ForwardRequests(queued.requests)),
+            funds: Vec::new(),
+        };
+        let payload = Awaited::BallotBox(queued.awaited).payload();
+        response
+            .messages
+            .push(SubMsg::reply_on_success(call, 0).with_payload(payload));
+    }
+}
+
+/// Message: forwards a request that came in a transaction.
+pub(crate) fn forward(
+    storage: &dyn Storage,
+    env: &Env,
+    request: Forwarded,
+) -> Result<Response, ContractError> {
+    let (mut outbox, mut response) = (Outbox::default(), Response::new());
+    outbox.push(storage, env, &mut response, 0, request)?;
+    outbox.send(&mut response);
+    Ok(response)
+}
+
+/// Checks that the proposal is open and that the request concerns its voters. Returns the box's address.
+fn authorise(
+    storage: &dyn Storage,
+    env: &Env,
+    forwarded: &Forwarded,
+) -> Result<String, ContractError> {
+    let (proposal, sender) = (forwarded.proposal, forwarded.sender);
+    if let Request::KeyStep { .. } = forwarded.request {
+        let state = settings::load(storage)?;
+        return match &state.bylaws {
+            Some(bylaws) if state.appointed_by == proposal => Ok(bylaws.ballot_box.clone()),
+            Some(_) => Err(BylawsError::NotInBox.into()),
+            None => Err(BylawsError::Missing.into()),
+        };
+    }
+    let open = OpenProposal::open(storage, env, proposal)?;
+    let formalities = open.proposal.formalities();
+    let Some(formalities) = formalities.filter(|found| !found.ballot_box.is_empty()) else {
+        return Err(BylawsError::NotInBox.into());
+    };
+    let no_vote = |seat| Err(BallotError::NotInElectorate { seat, proposal }.into());
+    let check_voter = |seat: SeatId| -> Result<(), ContractError> {
+        match open
+            .proposal
+            .weight_of(storage, seat, &live(storage, seat)?)?
+        {
+            0 => no_vote(seat),
+            _ => Ok(()),
+        }
+    };
+    // A teller needn't be a voter.
+    if !matches!(forwarded.request, Request::Share(_)) {
+        check_voter(sender)?;
+    }
+    match forwarded.request {
+        Request::Stand(_) => {
+            if let Some(election) = &formalities.election {
+                elections::check_candidate(storage, open.now, election, sender)?;
+            }
+        }
+        Request::Nominate(seat) => check_voter(seat)?,
+        Request::Vote { seat, .. } | Request::SecretVote { seat, .. } if seat != sender => {
+            let proxies = open.spoken_for(storage, sender)?;
+            if proxies.iter().all(|proxy| proxy.seat != seat) {
+                no_vote(seat)?;
+            }
+        }
+        _ => {}
+    }
+    Ok(formalities.ballot_box.clone())
+}
+
+/// Reply: applies the box's answers. A refusal fails a transaction, and leaves an order unused.
+#[inline(never)]
+pub(crate) fn answered(
+    storage: &mut dyn Storage,
+    env: &Env,
+    awaited: &[AwaitedRequest],
+    answers: &[Answer],
+) -> Result<Response, ContractError> {
+    let mut response = Response::new();
+    for (request, answer) in awaited.iter().zip(answers) {
+        let AwaitedRequest {
+            proposal,
+            seat,
+            index,
+            number,
+            expires,
+        } = *request;
+        let is_order = expires > 0;
+        match answer {
+            Answer::Refused(reason) if is_order => {
+                response = response.add_event(Event::OrderRefused {
+                    index,
+                    seat,
+                    number,
+                    reason,
+                });
+                continue;
+            }
+            Answer::Refused(reason) => return Err(BylawsError::Refused(reason.clone()).into()),
+            Answer::Accepted => {}
+            Answer::KeyReady => response = settings::key_ready(storage, response, proposal)?,
+            Answer::SecrecyDemanded => formalities::make_secret(storage, proposal)?,
+            Answer::Counted(yes, no, abstain) => {
+                let votes = [*yes, *no, *abstain];
+                response = formalities::set_tally(storage, env, response, proposal, votes)?;
+            }
+        }
+        response = response.add_event(BylawsEvent::BallotBoxUsed { proposal, seat });
+        if is_order {
+            carried::remember(storage, env.block.time.seconds(), (seat, expires, number))?;
+            response = response.add_event(Event::OrderCarried { seat, number });
+        }
+    }
+    Ok(response)
+}

@@ -1,0 +1,135 @@
+//! Validates and stores the bylaws and the tellers.
+
+use cosmwasm_std::{Deps, DepsMut, Response, StdResult, Storage};
+use folkmoot_api::bylaws::{Bylaws, BylawsView, Tellers};
+
+use crate::error::{BylawsError, ContractError};
+use crate::events::BylawsEvent;
+use crate::joint::trust::contract_info;
+use crate::limits::{MAX_DELEGATORS, MAX_KINDS, MAX_TELLERS};
+use crate::msg::{ProposalId, SeatId};
+use crate::roles::filling::persons_seat;
+use crate::table::Single;
+
+const BYLAWS: Single<BylawsView> = Single::new("3");
+
+/// The longest notice or counting period: 90 days.
+const MAX_SECONDS: u64 = 90 * 24 * 60 * 60;
+
+pub(crate) fn load(storage: &dyn Storage) -> StdResult<BylawsView> {
+    Ok(BYLAWS.may_load(storage)?.unwrap_or_default())
+}
+
+fn save(storage: &mut dyn Storage, response: Response, state: BylawsView, what: &str) -> Response {
+    BYLAWS.save(storage, &state);
+    response.add_event(BylawsEvent::BylawsChanged { what })
+}
+
+pub(crate) fn check_range(
+    what: &'static str,
+    found: u64,
+    min: u64,
+    max: u64,
+) -> Result<(), ContractError> {
+    if (min..=max).contains(&found) {
+        return Ok(());
+    }
+    Err(BylawsError::Range {
+        what,
+        min,
+        max,
+        found,
+    }
+    .into())
+}
+
+/// Checks that the seats are held by people who haven't left, and that none is listed twice.
+pub(crate) fn check_people(
+    storage: &dyn Storage,
+    mut seats: &[SeatId],
+) -> Result<(), ContractError> {
+    while let [seat, rest @ ..] = seats {
+        persons_seat(storage, *seat)?;
+        if rest.contains(seat) {
+            return Err(BylawsError::ListedTwice.into());
+        }
+        seats = rest;
+    }
+    Ok(())
+}
+
+/// A contract without an admin can't change, so the box's address identifies its code permanently.
+pub(crate) fn check(deps: Deps, bylaws: &Bylaws) -> Result<(), ContractError> {
+    check_range("the seconds of notice", bylaws.notice.0, 1, MAX_SECONDS)?;
+    check_range(
+        "the seconds for counting",
+        bylaws.counting.0,
+        1,
+        MAX_SECONDS,
+    )?;
+    check_range(
+        "max_proxies",
+        bylaws.max_proxies.into(),
+        0,
+        MAX_DELEGATORS as u64,
+    )?;
+    let kinds = bylaws.notice_for.len().max(bylaws.secret_for.len());
+    check_range("the number of kinds", kinds as u64, 0, MAX_KINDS as u64)?;
+    deps.api.addr_validate(&bylaws.ballot_box)?;
+    match contract_info(deps, &bylaws.ballot_box)?.admin {
+        Some(_) => Err(BylawsError::BoxHasAdmin.into()),
+        None => Ok(()),
+    }
+}
+
+/// Replaces the bylaws. With another ballot box, the tellers must repeat their key ceremony.
+pub(crate) fn adopt(
+    deps: &mut DepsMut,
+    response: Response,
+    bylaws: Box<Bylaws>,
+) -> Result<Response, ContractError> {
+    check(deps.as_ref(), &bylaws)?;
+    let mut state = load(deps.storage)?;
+    state.key_ready &= matches!(&state.bylaws, Some(old) if old.ballot_box == bylaws.ballot_box);
+    state.bylaws = Some(*bylaws);
+    Ok(save(deps.storage, response, state, "bylaws"))
+}
+
+/// No minority of the tellers may read ballots, and no single teller may prevent a count.
+pub(crate) fn check_tellers(storage: &dyn Storage, tellers: &Tellers) -> Result<(), ContractError> {
+    let count = tellers.seats.len() as u64;
+    check_range("the number of tellers", count, 3, MAX_TELLERS as u64)?;
+    let (majority, all_but_one) = ((count / 2).saturating_add(1), count.saturating_sub(1));
+    check_range(
+        "the threshold",
+        tellers.threshold.into(),
+        majority,
+        all_but_one,
+    )?;
+    check_people(storage, &tellers.seats)
+}
+
+/// Replaces the tellers. The former tellers still count the votes that opened under their key.
+pub(crate) fn appoint_tellers(
+    storage: &mut dyn Storage,
+    response: Response,
+    proposal: ProposalId,
+    tellers: Tellers,
+) -> Result<Response, ContractError> {
+    let mut state = load(storage)?;
+    state.tellers = Some(tellers);
+    state.appointed_by = proposal;
+    state.key_ready = false;
+    Ok(save(storage, response, state, "tellers"))
+}
+
+/// Records that the tellers whom a proposal appointed have completed their key ceremony.
+pub(crate) fn key_ready(
+    storage: &mut dyn Storage,
+    response: Response,
+    proposal: ProposalId,
+) -> Result<Response, ContractError> {
+    let mut state = load(storage)?;
+    state.key_ready |= state.appointed_by == proposal;
+    Ok(save(storage, response, state, "key"))
+}

@@ -1,0 +1,50 @@
+//! Opens the run-off between the tied candidates of an election.
+
+use cosmwasm_std::{Env, Response, Storage};
+use folkmoot_api::bylaws::{Election, Method};
+
+use crate::action::Action;
+use crate::error::ContractError;
+use crate::events::Event;
+use crate::msg::ProposalId;
+use crate::proposals::book;
+use crate::proposals::content::hash;
+use crate::proposals::proposal::Proposal;
+
+/// Repeats an election for its remaining places. The run-off has the same voters, rules, tellers and periods, but no
+/// notice. It inherits `opened_height`, which fixes the electorate.
+pub(crate) fn open(
+    storage: &mut dyn Storage,
+    env: &Env,
+    response: Response,
+    (tied, mut proposal): (ProposalId, Proposal),
+    mut election: Box<Election>,
+) -> Result<Response, ContractError> {
+    let now = env.block.time.seconds();
+    // Voters who could approve every tied candidate again would repeat the tie.
+    election.method = match election.method {
+        Method::Approval => Method::UpTo(election.places),
+        Method::UpTo(marks) => Method::UpTo(marks.min(election.places)),
+        Method::ScottishStv => Method::ScottishStv,
+    };
+    if let Some(formalities) = &mut proposal.formalities {
+        let later = now.saturating_sub(formalities.opens_at);
+        proposal.deadline = proposal.deadline.saturating_add(later);
+        formalities.closes_at = formalities.closes_at.saturating_add(later);
+        formalities.opens_at = now;
+        formalities.election = Some((*election).clone());
+        formalities.runoff_of = Some(tied);
+    }
+    let actions = vec![Action::Elect(election)];
+    proposal.content_hash = hash(1, &proposal.title, None, &actions)?;
+    proposal.opened_at = now;
+    // This stores only the fixed record, so the run-off starts without a tally or progress.
+    let id = book::open(storage, &proposal)?;
+    book::save_content(storage, id, None, &actions);
+    Ok(response.add_event(Event::ProposalOpened {
+        proposal: id,
+        seat: proposal.proposer(),
+        deadline: proposal.deadline,
+        content_hash: &proposal.content_hash.to_string(),
+    }))
+}

@@ -1,0 +1,16 @@
+do-adopt-bylaws = adopt these bylaws: { $bylaws }
+do-appoint-tellers = appoint { $seats } as tellers, any { $count } of whom can count a secret ballot
+do-elect = elect { $count } to the role { $role } ({ $method })
+do-elect-replacing = elect { $count } to the role { $role }, to succeed { $seats } ({ $method })
+method-approval = choose any number of candidates
+method-up-to = choose up to { $count }
+method-stv = rank the candidates
+bylaws-elections = elections
+bylaws-joint-decisions = joint decisions
+bylaws-notice = Voting on { $kinds } starts after a notice period of { $time }.
+bylaws-secret = Ballots are secret for { $kinds }.
+bylaws-demand = During the notice period, { $share } of the voters can demand a secret ballot.
+bylaws-counting = Tellers have { $time } to count a secret ballot.
+bylaws-min-support = A candidate needs the support of { $share } of the ballots to win.
+bylaws-proxies = A delegate can vote for at most { $count } of the other members.
+bylaws-recusal = Members have no vote on a proposal about themselves.

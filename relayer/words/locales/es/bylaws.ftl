@@ -1,0 +1,16 @@
+do-adopt-bylaws = adoptar este reglamento: { $bylaws }
+do-appoint-tellers = nombrar escrutadores a { $seats }; bastan { $count } para el recuento de una votación secreta
+do-elect = elegir a { $count } para el cargo { $role } ({ $method })
+do-elect-replacing = elegir a { $count } para el cargo { $role }, en sustitución de { $seats } ({ $method })
+method-approval = marca cuantas candidaturas quieras
+method-up-to = marca { $count } como máximo
+method-stv = ordena las candidaturas
+bylaws-elections = elecciones
+bylaws-joint-decisions = decisiones conjuntas
+bylaws-notice = La votación sobre { $kinds } empieza tras un preaviso de { $time }.
+bylaws-secret = El voto es secreto en { $kinds }.
+bylaws-demand = Durante el preaviso, { $share } de los votantes puede exigir el voto secreto.
+bylaws-counting = Los escrutadores tienen { $time } para el recuento de una votación secreta.
+bylaws-min-support = Una candidatura necesita el apoyo de { $share } de las papeletas para ganar.
+bylaws-proxies = Un delegado puede votar por { $count } de los demás miembros como máximo.
+bylaws-recusal = Los miembros no votan en las propuestas sobre sí mismos.

@@ -72,6 +72,8 @@ pub struct Options {
     pub upgrade: Option<Upgrade>,
     /// Makes the chain safe to expose to the internet.
     pub hosted: Option<Hosted>,
+    /// Native contracts that aren't stored at genesis, but run once their wasm is uploaded. Adding one changes no code id.
+    pub uploadable: Vec<NativeCode>,
 }
 
 impl Options {

@@ -13,7 +13,7 @@ use super::tx::{Admission, ChainParams};
 use super::wasm::Native;
 use super::{address, auth, bank, gas};
 use crate::accounts::DevAccount;
-use crate::config::{BlockMode, Config, Hosted};
+use crate::config::{BlockMode, Config, Hosted, Options};
 
 /// The module that receives fees.
 pub const FEE_COLLECTOR: &str = "fee_collector";
@@ -38,15 +38,16 @@ fn params(config: &Config, hosted: Option<&Hosted>) -> Result<ChainParams, AbciE
 /// Builds the application on the state in `database`.
 pub fn machine(
     config: &Config,
-    hosted: Option<&Hosted>,
+    options: &Options,
     database: Rc<Database>,
 ) -> Result<Machine, AbciError> {
-    let natives = config.codes.iter().map(|code| Native {
+    let codes = config.codes.iter().chain(&options.uploadable);
+    let natives = codes.map(|code| Native {
         name: code.name.clone(),
         version: code.version.clone(),
         contract: (code.contract)(),
     });
-    let params = params(config, hosted)?;
+    let params = params(config, options.hosted.as_ref())?;
     Ok(Machine::new(
         params,
         natives.collect(),

@@ -1,21 +1,28 @@
-//! The group contract as the embedded chain runs it: natively, in this process. The embedded chain itself knows no
-//! group, and the contract no chain; here they meet.
+//! Plugs the group contract and the ballot box into the embedded chain as native code, and holds their wasm.
 //!
-//! Give a chain [`group_code`] and [`upgrade_state`]. [`innermost`] extracts the contract's own message from an error.
+//! Give a chain [`group_code`], [`chain_options`] and [`upgrade_state`].
+//! [`innermost`] extracts the contract's own message from an error.
 
 use cosmwasm_std::{DepsMut, Empty, Env, MigrateInfo, Response, Storage};
 use cw_multi_test::{Contract, ContractWrapper};
+use folkmoot_ballot_box::contract as ballot_box;
 use folkmoot_group::ContractError;
 use folkmoot_group::contract::{
     CONTRACT_NAME, CONTRACT_VERSION, execute, instantiate, migrate, query, reply,
 };
 use folkmoot_group::json::Json;
 use folkmoot_group::msg::MigrateMsg;
-use folkmoot_localnet::NativeCode;
+use folkmoot_localnet::{NativeCode, Options};
 use sha2::{Digest, Sha256};
 
 /// The group contract for real chains. `scripts/embed-wasm` builds it reproducibly, and CI checks it against the sources.
 pub const GROUP_WASM: &[u8] = include_bytes!("../wasm/folkmoot_group.wasm");
+
+/// The ballot box, built like [`GROUP_WASM`]. It is uploaded when a group first needs it, on the embedded chain too.
+pub const BALLOT_BOX_WASM: &[u8] = include_bytes!("../wasm/folkmoot_ballot_box.wasm");
+
+/// The ballot box's name in its wasm file.
+pub const BALLOT_BOX_NAME: &str = ballot_box::CONTRACT_NAME;
 
 /// The group contract, to be stored at genesis. It also runs the codes that earlier releases stored.
 ///
@@ -30,6 +37,31 @@ pub fn group_code() -> NativeCode {
         checksum: checksum.into(),
         contract: group_contract,
     }
+}
+
+/// The native code that runs in place of [`BALLOT_BOX_WASM`].
+#[must_use]
+pub fn ballot_box_code() -> NativeCode {
+    NativeCode {
+        name: BALLOT_BOX_NAME.to_owned(),
+        version: ballot_box::CONTRACT_VERSION.to_owned(),
+        checksum: Sha256::digest(BALLOT_BOX_WASM).into(),
+        contract: || {
+            Box::new(ContractWrapper::new(
+                ballot_box::execute,
+                ballot_box::instantiate,
+                ballot_box::query,
+            ))
+        },
+    }
+}
+
+/// Returns the options with which a chain accepts the upload of [`BALLOT_BOX_WASM`].
+#[must_use]
+pub fn chain_options() -> Options {
+    let mut options = Options::default();
+    options.uploadable = vec![ballot_box_code()];
+    options
 }
 
 /// Converts one contract's storage if it is a group of release 26a1be1, and returns whether it did. Pass it as

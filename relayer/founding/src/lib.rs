@@ -1,28 +1,27 @@
 //! Plans the transactions that create a group. The group gets a predictable address and is its own admin, and its seats
 //! are added in as many transactions as they need. If the process is interrupted, running it again resumes it.
+//!
+//! [`StandardBox`] provides the ballot box that a group's bylaws name.
+
+mod address;
+mod ballot_box;
+mod error;
 
 use cosmos_sdk_proto::Any;
 use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
-use cosmwasm_std::{CanonicalAddr, Coin, instantiate2_address};
+use cosmwasm_std::Coin;
+use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::limits::MAX_SEATS_A_MESSAGE;
 use folkmoot_api::msg::{ExecuteMsg, GroupView, InstantiateMsg, SeatSpec, SeatView};
-use folkmoot_chain::{ChainError, execute, instantiate2};
+use folkmoot_chain::{execute, instantiate2};
 use folkmoot_words::{Words, say};
 use sha2::{Digest, Sha256};
 
 pub use folkmoot_chain::CodeInfo;
 
-/// Why a group can't be created as requested.
-#[derive(Debug, thiserror::Error)]
-pub enum FoundingError {
-    /// The request is invalid, or conflicts with a group on chain. The message is written for the founder.
-    #[error("{0}")]
-    Refused(String),
-    /// A message can't be encoded.
-    #[error(transparent)]
-    Chain(#[from] ChainError),
-}
+pub use self::ballot_box::{StandardBox, all_groups, is_ballot_box};
+pub use self::error::FoundingError;
 
 /// The longest contract label that wasmd accepts, in bytes.
 const MAX_LABEL: usize = 128;
@@ -93,22 +92,22 @@ impl Founding {
 
     /// Computes the group's future address from its code, founder, name and salt.
     pub fn address(&self) -> Result<String, FoundingError> {
-        let unusable = |reason: String| {
-            FoundingError::Refused(format!("the group's address can't be computed: {reason}"))
-        };
-        let (prefix, founder) =
-            bech32::decode(&self.founder).map_err(|error| unusable(error.to_string()))?;
-        let founder = CanonicalAddr::from(founder);
-        let address = instantiate2_address(&self.code.checksum.0, &founder, &self.salt())
-            .map_err(|error| unusable(error.to_string()))?;
-        bech32::encode::<bech32::Bech32>(prefix, address.as_slice())
-            .map_err(|error| unusable(error.to_string()))
+        address::predict("group", self.code.checksum, &self.founder, &self.salt())
     }
 
     /// Returns the transactions that remain when `done` seats already exist. Pass `None` if the contract doesn't exist
     /// yet.
     pub fn batches(&self, done: Option<usize>) -> Result<Vec<Batch>, FoundingError> {
-        let mut batches = self.founding_batches(done)?;
+        self.batches_with_bylaws(done, None)
+    }
+
+    /// Like [`Self::batches`], and sets the group's first bylaws in the last transaction. Their ballot box must exist.
+    pub fn batches_with_bylaws(
+        &self,
+        done: Option<usize>,
+        bylaws: Option<&Bylaws>,
+    ) -> Result<Vec<Batch>, FoundingError> {
+        let mut batches = self.founding_batches(done, bylaws)?;
         if let (Some(last), false) = (batches.last_mut(), self.deposit.is_empty()) {
             let coins = self.deposit.iter();
             let coins = coins
@@ -128,6 +127,16 @@ impl Founding {
         invitations: BatchSpec,
         wait_until: u64,
     ) -> Result<Vec<Any>, FoundingError> {
+        self.with_invitations_and_bylaws(invitations, wait_until, None)
+    }
+
+    /// Like [`Self::with_invitations`], and sets the group's first bylaws. Their ballot box must exist.
+    pub fn with_invitations_and_bylaws(
+        &self,
+        invitations: BatchSpec,
+        wait_until: u64,
+        bylaws: Option<&Bylaws>,
+    ) -> Result<Vec<Any>, FoundingError> {
         let address = self.address()?;
         let seats = self.group.seats.chunks(MAX_SEATS_A_MESSAGE);
         let seats = seats.map(|some| ExecuteMsg::AddSeats { seats: some.into() });
@@ -135,13 +144,17 @@ impl Founding {
             invitations,
             wait_until,
         };
-        let steps = seats.chain([invite, ExecuteMsg::Found {}]);
+        let steps = seats.chain([invite]).chain(last_steps(bylaws));
         let steps = steps.map(|step| self.execute_message(&address, &step));
         let create = self.instantiate(&address, Vec::new(), false);
         [create].into_iter().chain(steps).collect()
     }
 
-    fn founding_batches(&self, done: Option<usize>) -> Result<Vec<Batch>, FoundingError> {
+    fn founding_batches(
+        &self,
+        done: Option<usize>,
+        bylaws: Option<&Bylaws>,
+    ) -> Result<Vec<Batch>, FoundingError> {
         let address = self.address()?;
         let all = &self.group.seats;
         let mut batches = Vec::new();
@@ -150,11 +163,12 @@ impl Founding {
         if done.is_none() {
             let first: Vec<SeatSpec> = next(0).collect();
             seats = first.len();
+            let founded = seats == all.len() && bylaws.is_none();
             batches.push(Batch {
-                messages: vec![self.instantiate(&address, first, seats == all.len())?],
+                messages: vec![self.instantiate(&address, first, founded)?],
                 seats,
             });
-            if seats == all.len() {
+            if founded {
                 return Ok(batches);
             }
         }
@@ -168,7 +182,9 @@ impl Founding {
             }
             let last = seats == all.len();
             if last {
-                messages.push(self.execute_message(&address, &ExecuteMsg::Found {})?);
+                for step in last_steps(bylaws) {
+                    messages.push(self.execute_message(&address, &step)?);
+                }
             }
             batches.push(Batch { messages, seats });
             if last {
@@ -237,6 +253,11 @@ impl Founding {
         }
         Ok(seats.len())
     }
+}
+
+fn last_steps(bylaws: Option<&Bylaws>) -> impl Iterator<Item = ExecuteMsg> {
+    let set = bylaws.map(|bylaws| ExecuteMsg::SetBylaws(Box::new(bylaws.clone())));
+    set.into_iter().chain([ExecuteMsg::Found {}])
 }
 
 fn coin(amount: &str, denom: &str) -> ProtoCoin {

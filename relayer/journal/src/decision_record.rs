@@ -1,6 +1,8 @@
 //! The verifiable record of a decision: its receipt, and the data needed to recompute the receipt.
 
 use cosmwasm_std::HexBinary;
+use folkmoot_api::action::Action;
+use folkmoot_api::limits::MIN_SECRET_BALLOTS;
 use folkmoot_api::msg::{BallotView, Cast, ContentView, Receipt};
 use folkmoot_rules::{
     Measure, Outcome, Rule, SeatId, Tally, TallyError, UpstreamBallot, Voter, outcome,
@@ -74,20 +76,14 @@ impl Record {
     }
 
     /// Recomputes the content hash, the tally and the outcome. Only a node can confirm that the receipt, rule and
-    /// ballots are those on chain.
+    /// ballots are those on chain. For a record that [is from a ballot box](Self::is_from_ballot_box), use
+    /// [`Self::check_result`].
     ///
     /// # Errors
     /// The first value that doesn't match the receipt.
     pub fn check(&self) -> Result<(), RecordError> {
         let receipt = &self.receipt;
-        if !has_hash(
-            self.version,
-            &self.title,
-            &self.content,
-            &receipt.content_hash,
-        ) {
-            return Err(RecordError::Content(receipt.content_hash.clone()));
-        }
+        self.check_content()?;
         if let Some(pair) = self
             .ballots
             .windows(2)
@@ -105,6 +101,44 @@ impl Record {
         if cast(&self.count()?) != cast(&receipt.tally) {
             return Err(RecordError::Tally);
         }
+        self.check_outcome()
+    }
+
+    /// Whether the record has the form of an election or a secret ballot: a tally, with the ballots left in the box. Only a
+    /// node can confirm that it was one.
+    pub fn is_from_ballot_box(&self) -> bool {
+        let (votes, electorate) = (self.receipt.tally.seats, self.receipt.electorate);
+        let cast = votes
+            .yes
+            .saturating_add(votes.no)
+            .saturating_add(votes.abstain);
+        let can_be_secret =
+            matches!(self.rule, Rule::Threshold(_)) && cast >= u128::from(MIN_SECRET_BALLOTS);
+        let is_election = matches!(self.content.actions.as_slice(), [Action::Elect(_)]);
+        self.ballots.is_empty()
+            && electorate.weight == u64::from(electorate.seats)
+            && (can_be_secret || is_election)
+    }
+
+    /// Like [`Self::check`], but takes the tally on trust.
+    ///
+    /// # Errors
+    /// The content hash or the outcome doesn't match the receipt.
+    pub fn check_result(&self) -> Result<(), RecordError> {
+        self.check_content()?;
+        self.check_outcome()
+    }
+
+    fn check_content(&self) -> Result<(), RecordError> {
+        let hash = &self.receipt.content_hash;
+        match has_hash(self.version, &self.title, &self.content, hash) {
+            true => Ok(()),
+            false => Err(RecordError::Content(hash.clone())),
+        }
+    }
+
+    fn check_outcome(&self) -> Result<(), RecordError> {
+        let receipt = &self.receipt;
         match outcome(&self.rule, &receipt.electorate, &receipt.tally) {
             computed if computed == receipt.outcome => Ok(()),
             computed => Err(RecordError::Outcome {

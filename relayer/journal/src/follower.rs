@@ -278,6 +278,7 @@ impl Follower {
     fn reader<'a>(&'a self, group: &'a str) -> Reader<'a> {
         Reader {
             contract: GroupReader::new(&self.client, group),
+            now: self.cursor.now().at,
             concurrency: self.concurrency,
         }
     }

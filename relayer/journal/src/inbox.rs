@@ -1,5 +1,6 @@
 //! Everything that needs a member's attention.
 
+mod ballot_box;
 pub(crate) mod item;
 pub(crate) mod need;
 mod recovery;
@@ -23,6 +24,7 @@ impl Model {
         {
             let topics = matters(group, own, now)
                 .map(|(matter, until)| (Topic::Matter(matter), until))
+                .chain(ballot_box::tasks(group, own.seat, now))
                 .chain(seat_proposals(group, own, now))
                 .chain(key_changes(group, own, now));
             all.extend(topics.map(|(topic, until)| InboxItem {
@@ -63,7 +65,7 @@ fn matters<'a>(
     let proposals = group
         .proposals()
         .filter_map(move |one| match one.view.status {
-            _ if one.waits_for(seat) => Some((Matter::Vote(one), one.view.deadline)),
+            _ if one.waits_for(seat) => Some((Matter::Vote(one), one.closes_at())),
             Status::Resolving { until } if one.view.origin == (Origin::Own { seat }) => {
                 Some((Matter::Amend(one), until))
             }

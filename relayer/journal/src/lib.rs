@@ -33,6 +33,7 @@ pub use follower::{Follower, Snapshot};
 pub use inbox::item::{InboxItem, RecoveryNeed, SeatEffect, Topic};
 pub use inbox::need::{Matter, Need};
 pub use model::books::RecordedEntry;
+pub use model::bylaws::BoxBallotSummary;
 pub use model::content_hash::hash_of;
 pub use model::dues::{Due, Dues, dues};
 pub use model::freeze::freezes_seat;

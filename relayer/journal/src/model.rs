@@ -2,6 +2,7 @@
 
 pub(crate) mod ballot_archive;
 pub(crate) mod books;
+pub(crate) mod bylaws;
 mod claim;
 pub(crate) mod content_hash;
 pub(crate) mod dues;
@@ -18,6 +19,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use cosmwasm_std::{HexBinary, Uint256};
+use folkmoot_api::ballot_box::CeremonyView;
+use folkmoot_api::bylaws::BylawsView;
 use folkmoot_api::limits::MAX_DEPTH;
 use folkmoot_api::msg::{BallotView, ContentView, SeatView};
 use folkmoot_chain::TxHash;
@@ -60,6 +63,16 @@ impl Group {
     /// Returns the group's current name.
     pub fn name(&self) -> &str {
         &self.state.about.group.name
+    }
+
+    /// Returns the bylaws and the tellers, or `None` if the group has neither.
+    pub fn bylaws(&self) -> Option<&BylawsView> {
+        Some(&self.state.seats.bylaws.as_ref()?.view)
+    }
+
+    /// Returns the key ceremony of the current tellers.
+    pub fn ceremony(&self) -> Option<&CeremonyView> {
+        self.state.seats.bylaws.as_ref()?.ceremony.as_ref()
     }
 
     /// Returns the amount that proposals may spend. It falls back on the history, because a contract doesn't list a

@@ -24,7 +24,7 @@ pub struct News<'a> {
 /// The kinds of [`News`].
 #[derive(Debug, Clone, Copy)]
 pub enum NewsKind<'a> {
-    /// A proposal, or a new version of it, is open for voting.
+    /// A proposal, or a new version of it, was published. Voting may start after a notice period.
     Opened(&'a Proposal),
     /// Voting closes soon, and the seat has not voted.
     Closing(&'a Proposal),
@@ -71,12 +71,15 @@ impl Group {
                 )
             };
             let opened = last("proposal_amended").unwrap_or(view.opened_at);
+            let voting_from = one
+                .formalities()
+                .map_or(opened, |found| found.opens_at.max(opened));
             let decided = one.receipt.as_ref().map(|receipt| receipt.decided_at);
             all.push((NewsKind::Opened(one), opened));
             all.extend(seat.filter(|seat| one.waits_for(*seat)).map(|_| {
                 (
                     NewsKind::Closing(one),
-                    before(opened, view.deadline, VOTE_REMINDER_LEAD),
+                    before(voting_from, one.closes_at(), VOTE_REMINDER_LEAD),
                 )
             }));
             all.extend(decided.map(|at| (NewsKind::Decided(one), at)));

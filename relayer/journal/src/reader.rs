@@ -1,19 +1,24 @@
 //! Reads a group's state from its contract.
 
+mod bylaws;
 mod seats;
 pub(crate) mod stale;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use folkmoot_api::bylaws::Formalities;
 use folkmoot_api::charter::ElectorateKind;
-use folkmoot_api::msg::{BallotView, NoticeView, ProposalView, Receipt, SeatView, StakeView};
+use folkmoot_api::msg::{
+    BallotView, NoticeView, ProposalView, Receipt, SeatView, StakeView, VersionView,
+};
 use folkmoot_chain::{ChainError, Client, Node};
 use folkmoot_protocol::reader::GroupReader;
 use folkmoot_rules::{Height, Moment, Phase, ProposalId, SeatId, Status, Tally};
 use futures::{StreamExt, TryStreamExt, stream};
 use tracing::warn;
 
+use self::bylaws::VoteReader;
 use self::stale::Stale;
 use crate::model::history::History;
 use crate::model::seats::{SeatSet, Seats};
@@ -38,6 +43,7 @@ impl Model {
         let state = Reader {
             contract: GroupReader::new(client, group),
             concurrency: 4,
+            now: status.time,
         }
         .state(
             None,
@@ -65,6 +71,8 @@ pub(crate) struct Reader<'a> {
     pub(crate) contract: GroupReader<'a>,
     /// The most concurrent requests.
     pub(crate) concurrency: usize,
+    /// The time of the last block that was read, in Unix seconds.
+    pub(crate) now: u64,
 }
 
 impl Reader<'_> {
@@ -87,10 +95,11 @@ impl Reader<'_> {
             }),
             None => Arc::new(self.about(before).await?),
         };
-        let seats = match fresh(stale.seats) {
+        let mut seats = match fresh(stale.seats) {
             Some(state) => Arc::clone(&state.seats),
             None => Arc::new(self.seats().await?),
         };
+        bylaws::refresh(self.contract, &mut seats, before, stale).await?;
         let treasury = match fresh(stale.treasury) {
             Some(state) if stale.sums => {
                 let sums = self.contract.treasury_view().await?.sums;
@@ -127,7 +136,9 @@ impl Reader<'_> {
                 .unwrap_or_default(),
         };
         let read = self
-            .map_concurrently(wanted.clone(), |id| self.proposal_if_known(id, &state))
+            .map_concurrently(wanted.clone(), |id| {
+                self.proposal_if_known(id, &state, stale)
+            })
             .await?;
         for (id, read) in wanted.into_iter().zip(read) {
             state.put(id, read);
@@ -235,8 +246,13 @@ impl Reader<'_> {
     }
 
     /// Returns `None` for a proposal that is too new for this program to decode, so that it doesn't block the others.
-    async fn proposal_if_known(&self, id: ProposalId, state: &State) -> Read<Option<Proposal>> {
-        match self.proposal(id, state).await {
+    async fn proposal_if_known(
+        &self,
+        id: ProposalId,
+        state: &State,
+        stale: &Stale,
+    ) -> Read<Option<Proposal>> {
+        match self.proposal(id, state, stale).await {
             Err(error @ ChainError::Decode { .. }) => {
                 warn!(group = self.contract.address(), proposal = id.0, %error, "a proposal can't be decoded, and is shown as unreadable");
                 Ok(None)
@@ -245,7 +261,7 @@ impl Reader<'_> {
         }
     }
 
-    async fn proposal(&self, id: ProposalId, state: &State) -> Read<Proposal> {
+    async fn proposal(&self, id: ProposalId, state: &State, stale: &Stale) -> Read<Proposal> {
         let mut view = self.contract.proposal(id).await?;
         if view
             .consent
@@ -265,24 +281,24 @@ impl Reader<'_> {
             ),
         };
         let ballots = self.contract.ballots(id).await?;
-        let electorate = match before {
+        let vote = VoteReader {
+            contract: self.contract,
+            proposal: &view,
+            state,
+            stale,
+        };
+        let vote = Box::pin(vote.read(self.now)).await?;
+        let mut electorate = match before {
             Some(before) => before.electorate.clone(),
             None => {
-                // Every version has the electorate of the first.
-                let opened_at = versions
-                    .first()
-                    .map_or(view.opened_at, |first| first.opened_at);
-                self.electorate(
-                    &ProposalView {
-                        opened_at,
-                        ..view.clone()
-                    },
-                    &ballots,
-                    &state.seats,
-                )
-                .await?
+                let formalities = vote.as_ref().map(|vote| &vote.formalities);
+                let first = self.first_opening(&view, &versions, formalities).await?;
+                let recused = formalities.and_then(|found| found.recused);
+                self.electorate(&first, &ballots, &state.seats, recused)
+                    .await?
             }
         };
+        electorate.vote = vote;
         let objections = match view.consent {
             Some(_) => self.contract.objections(id).await?,
             None => Vec::new(),
@@ -301,6 +317,23 @@ impl Reader<'_> {
             objections,
             asks,
             receipt,
+        })
+    }
+
+    /// Returns the proposal as of when its electorate was fixed: that of its first version, or of the election before a run-off.
+    async fn first_opening(
+        &self,
+        view: &ProposalView,
+        versions: &[VersionView],
+        formalities: Option<&Formalities>,
+    ) -> Read<ProposalView> {
+        if let Some(election) = formalities.and_then(|found| found.runoff_of) {
+            return self.contract.proposal(election).await;
+        }
+        let opened_at = versions.first().map_or(view.opened_at, |one| one.opened_at);
+        Ok(ProposalView {
+            opened_at,
+            ..view.clone()
         })
     }
 
@@ -326,12 +359,14 @@ impl Reader<'_> {
         view: &ProposalView,
         ballots: &[BallotView],
         seats: &Seats,
+        recused: Option<SeatId>,
     ) -> Read<SeatSet> {
         if !view.parties.is_empty() {
             return Ok(view.parties.clone().into());
         }
         let mut confirmed: Vec<SeatId> = ballots.iter().map(|ballot| ballot.seat).collect();
         let mut unconfirmed = candidates(view, seats, &confirmed);
+        unconfirmed.retain(|seat| Some(*seat) != recused);
         let size = view.electorate.seats as usize;
         while confirmed.len() < size && confirmed.len() + unconfirmed.len() > size {
             let asked = unconfirmed.split_off(unconfirmed.len().saturating_sub(self.concurrency));

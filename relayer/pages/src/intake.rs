@@ -3,9 +3,10 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
+use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::invitation::{BatchSpec, InvitationClaim};
 use folkmoot_api::msg::ExecuteMsg;
-use folkmoot_chain::Signer;
+use folkmoot_chain::{Client, Signer};
 use folkmoot_founding::{CodeInfo, Founding};
 use folkmoot_protocol::intake::{JsonTransport, Problem, Service};
 use folkmoot_rules::SeatId;
@@ -53,6 +54,33 @@ pub trait Intake: Send + Sync {
         _wait_until: u64,
     ) -> Result<(), Refusal> {
         Err(Refusal::missing("no-such-path"))
+    }
+
+    /// Like [`Self::found`], and sets the group's first bylaws. `invitations` has the last two arguments of
+    /// [`Self::found_with_invitations`]. The default implementation refuses.
+    async fn found_with_bylaws(
+        &self,
+        _founding: &Founding,
+        _bylaws: &Bylaws,
+        _invitations: Option<(BatchSpec, u64)>,
+    ) -> Result<(), Refusal> {
+        Err(Refusal::missing("no-such-path"))
+    }
+
+    /// Returns the address of the standard ballot box, and deploys it at the host's expense if the chain has none. The
+    /// default implementation refuses.
+    async fn ballot_box(&self) -> Result<String, Refusal> {
+        Err(Refusal::missing("no-such-path"))
+    }
+
+    /// Whether a contract is the standard ballot box, which nobody can alter. The default implementation refuses.
+    async fn is_standard_box(&self, _address: &str) -> Result<bool, Refusal> {
+        Err(Refusal::missing("no-such-path"))
+    }
+
+    /// Returns a client for records that the journal doesn't keep, such as encrypted ballots. By default there is none.
+    fn chain(&self) -> Option<&Client> {
+        None
     }
 
     /// Submits a claim whose signature the caller has verified, and returns the block height. A claim can succeed only

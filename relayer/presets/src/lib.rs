@@ -6,6 +6,7 @@
 
 mod association;
 mod blueprint;
+mod bylaws;
 mod cell;
 mod consensus_community;
 mod consumer_cooperative;
@@ -22,11 +23,13 @@ mod worker_cooperative;
 use std::fmt;
 use std::str::FromStr;
 
+use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_rules as rules;
 use thiserror::Error;
 
 pub use blueprint::Blueprint;
+pub use bylaws::default_bylaws;
 pub use setting::{Adjustment, BUDGET, House, Setting, decide_by, deciding, round};
 
 /// All templates, in the order in which they are offered.
@@ -43,6 +46,14 @@ static BLUEPRINTS: [&Blueprint; 12] = [
     &cell::BLUEPRINT,
     &stakeholder_group::BLUEPRINT,
     &federation::BLUEPRINT,
+];
+
+/// The templates for groups that elect officers, with one vote for each member.
+static WITH_BYLAWS: [&Blueprint; 4] = [
+    &worker_cooperative::BLUEPRINT,
+    &consumer_cooperative::BLUEPRINT,
+    &housing_cooperative::BLUEPRINT,
+    &association::BLUEPRINT,
 ];
 
 /// A named, ready-made charter.
@@ -88,6 +99,19 @@ impl Preset {
                 format!("For whoever wants one plain rule for everything: {rule}.")
             }
         }
+    }
+
+    /// Whether the preset comes with bylaws, and so needs a ballot box.
+    #[must_use]
+    pub fn has_bylaws(self) -> bool {
+        WITH_BYLAWS.iter().any(|one| one.name == self.name())
+    }
+
+    /// Builds the bylaws that go with [`Self::charter`], if the preset has any.
+    #[must_use]
+    pub fn bylaws(self, setting: &Setting, ballot_box: &str) -> Option<Bylaws> {
+        self.has_bylaws()
+            .then(|| default_bylaws(&self.charter(setting), ballot_box))
     }
 
     /// Builds the charter for a group in this setting.

@@ -1,8 +1,9 @@
 //! Typed queries to a group's contract.
 //!
 //! [`GroupReader`] has a method for each query, and returns paginated lists in full. Its methods fail with a
-//! [`ChainError`], or with any other type that implements [`QueryError`].
+//! [`ChainError`], or with any other type that implements [`QueryError`]. [`BoxReader`] queries a ballot box.
 
+mod ballot_box;
 mod other_releases;
 mod queries;
 mod version;
@@ -14,6 +15,7 @@ use folkmoot_api::msg::QueryMsg;
 use folkmoot_chain::{ChainError, Client};
 use serde::de::DeserializeOwned;
 
+pub use ballot_box::BoxReader;
 pub use version::{Listed, Mismatch};
 
 /// An error that a [`GroupReader`] can return.

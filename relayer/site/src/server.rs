@@ -217,16 +217,14 @@ impl Parts {
         Ok((relay, running, setup_link))
     }
 
-    /// Only the site's own keys and its groups can create a contract, so every one is a group of the site.
+    /// Only the site's own keys and its groups can create a contract, so every group on the chain is the site's.
     async fn new_groups(&mut self) -> Result<Vec<String>, SiteError> {
         let mut groups = Vec::new();
-        for code in self.client.codes().await? {
-            for group in self.client.contracts_by_code(code.id).await? {
-                if self.known_groups.len() >= MAX_GROUPS && !self.known_groups.contains(&group) {
-                    tracing::warn!(%group, "not served: a site has at most {MAX_GROUPS} groups");
-                } else if self.known_groups.insert(group.clone()) {
-                    groups.push(group);
-                }
+        for group in folkmoot_founding::all_groups(&self.client).await? {
+            if self.known_groups.len() >= MAX_GROUPS && !self.known_groups.contains(&group) {
+                tracing::warn!(%group, "not served: a site has at most {MAX_GROUPS} groups");
+            } else if self.known_groups.insert(group.clone()) {
+                groups.push(group);
             }
         }
         Ok(groups)
@@ -270,7 +268,7 @@ pub(crate) fn chain_setup(
         state: Some(home.chain_file()),
         ..Default::default()
     };
-    let mut options = Options::default();
+    let mut options = folkmoot_embedded::chain_options();
     options.idle_blocks = Some(Options::USUAL_BLOCK_TIME);
     options.hosted = Some(Hosted { operators });
     (config, options)

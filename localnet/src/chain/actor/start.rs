@@ -127,7 +127,7 @@ pub(crate) fn actor(
 ) -> Result<Actor, AbciError> {
     let database = Rc::new(database);
     let parts = Parts {
-        machine: genesis::machine(config, options.hosted.as_ref(), Rc::clone(&database))?,
+        machine: genesis::machine(config, &options, Rc::clone(&database))?,
         clock: ChainClock::new(config.clock),
         mode: config.block,
         options,

@@ -149,6 +149,11 @@ impl ChainFile {
         wasm::codes(&self.store)
     }
 
+    /// The name of the native contract that runs a code.
+    pub fn code_name(&self, id: u64) -> Option<String> {
+        wasm::native_of(&self.store, id).ok().map(|(name, _)| name)
+    }
+
     /// All contracts, by address.
     pub fn contracts(&self) -> Vec<(String, ContractInfo)> {
         let with_info = |address: String| {

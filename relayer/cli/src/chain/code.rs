@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use folkmoot_chain::{Checksum, Client, CodeInfo, attribute, gzipped, store_code};
+use folkmoot_founding::StandardBox;
 use sha2::{Digest, Sha256};
 
 use super::session::Session;
@@ -82,7 +83,8 @@ pub async fn group_code(client: &Client, args: &CodeArgs) -> Result<CodeInfo, Cl
 pub async fn code_to_search(client: &Client, args: &CodeArgs) -> Result<CodeInfo, CliError> {
     let code = group_code(client, args).await?;
     if args.code.is_none() {
-        let ids: Vec<u64> = client.codes().await?.iter().map(|one| one.id).collect();
+        let codes = possible_codes(client).await?;
+        let ids: Vec<u64> = codes.iter().map(|one| one.id).collect();
         if let Some(note) = other_codes_note(code.id, &ids) {
             print_stderr(&note);
         }
@@ -112,11 +114,19 @@ pub async fn find(client: &Client, args: &CodeArgs) -> Result<Code, CliError> {
     if let Some(id) = args.code {
         return by_id(client, id).await.map(Code::Stored);
     }
-    let codes = client.codes().await?;
+    let codes = possible_codes(client).await?;
     if let Some(code) = codes.iter().find(|code| is_native(code)) {
         return Ok(Code::Stored(code.clone()));
     }
     choose(codes, args.wasm.as_deref())
+}
+
+/// Lists the chain's codes, except for the ballot box's.
+async fn possible_codes(client: &Client) -> Result<Vec<CodeInfo>, CliError> {
+    let ballot_box = StandardBox::new(folkmoot_embedded::BALLOT_BOX_WASM);
+    let mut codes = client.codes().await?;
+    codes.retain(|code| !ballot_box.is_code(code));
+    Ok(codes)
 }
 
 /// Picks among a real chain's codes.

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
-use folkmoot_embedded::{group_code, upgrade_state};
+use folkmoot_embedded::{chain_options, group_code, upgrade_state};
 use folkmoot_localnet::{BlockMode, Config, Handle, Options};
 use serde::Serialize;
 
@@ -78,7 +78,7 @@ pub async fn run(args: LocalnetArgs, output: &mut Output) -> Result<(), CliError
     let block = args
         .block_time
         .map_or(BlockMode::PerTransaction, BlockMode::Interval);
-    let mut options = Options::default();
+    let mut options = chain_options();
     options.idle_blocks = args.state.as_ref().map(|_| Options::USUAL_BLOCK_TIME);
     options.upgrade = Some(upgrade_state);
     let config = Config {

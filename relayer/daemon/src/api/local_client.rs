@@ -4,17 +4,19 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use cosmos_sdk_proto::Any;
+use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::invitation::{BatchSpec, InvitationClaim};
 use folkmoot_api::msg::ExecuteMsg;
-use folkmoot_chain::execute;
+use folkmoot_chain::{Client, execute};
 use folkmoot_engine::intake::problems::{node_error, refused, starting};
-use folkmoot_founding::{CodeInfo, Founding, FoundingError};
+use folkmoot_founding::{Batch, CodeInfo, Founding, FoundingError};
 use folkmoot_pages::{Call, Intake, Refusal};
 use folkmoot_protocol::intake::Service;
 use folkmoot_rules::SeatId;
 use serde_json::Value;
 
 use super::AppState;
+use super::ballot_boxes::BallotBoxes;
 use crate::config::MAX_HOSTED;
 
 /// The creation of all groups shares one group's daily budget, under this name.
@@ -25,11 +27,16 @@ pub(crate) struct LocalClient {
     state: AppState,
     /// The contract code for new groups.
     code_id: Option<u64>,
+    boxes: BallotBoxes,
 }
 
 impl LocalClient {
     pub(crate) fn new(state: AppState, code_id: Option<u64>) -> Self {
-        Self { state, code_id }
+        Self {
+            state,
+            code_id,
+            boxes: BallotBoxes::default(),
+        }
     }
 
     /// Sends the messages that create a group, unless it exists, and starts relaying for it.
@@ -59,6 +66,10 @@ impl LocalClient {
         }
         Ok(engine.host(&address).await.map_err(|_| starting())?)
     }
+}
+
+fn flatten(batches: Vec<Batch>) -> Vec<Any> {
+    batches.into_iter().flat_map(|one| one.messages).collect()
 }
 
 #[async_trait]
@@ -102,8 +113,7 @@ impl Intake for LocalClient {
     }
 
     async fn found(&self, founding: &Founding) -> Result<(), Refusal> {
-        let batches = founding.batches(None);
-        let messages = batches.map(|all| all.into_iter().flat_map(|one| one.messages).collect());
+        let messages = founding.batches(None).map(flatten);
         self.create(founding, messages).await
     }
 
@@ -115,6 +125,34 @@ impl Intake for LocalClient {
     ) -> Result<(), Refusal> {
         let messages = founding.with_invitations(invitations, wait_until);
         self.create(founding, messages).await
+    }
+
+    async fn found_with_bylaws(
+        &self,
+        founding: &Founding,
+        bylaws: &Bylaws,
+        invitations: Option<(BatchSpec, u64)>,
+    ) -> Result<(), Refusal> {
+        let bylaws = Some(bylaws);
+        let messages = match invitations {
+            Some((batch, until)) => founding.with_invitations_and_bylaws(batch, until, bylaws),
+            None => founding.batches_with_bylaws(None, bylaws).map(flatten),
+        };
+        self.create(founding, messages).await
+    }
+
+    async fn ballot_box(&self) -> Result<String, Refusal> {
+        let (client, intake) = (&self.state.context.client, &self.state.intake);
+        Ok(self.boxes.ensure(client, intake, FOUNDINGS).await?)
+    }
+
+    async fn is_standard_box(&self, address: &str) -> Result<bool, Refusal> {
+        let client = &self.state.context.client;
+        Ok(self.boxes.is_standard(client, address).await?)
+    }
+
+    fn chain(&self) -> Option<&Client> {
+        Some(&self.state.context.client)
     }
 
     async fn claim_invitation(&self, group: &str, claim: InvitationClaim) -> Result<u64, Refusal> {

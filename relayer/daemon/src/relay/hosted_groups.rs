@@ -1,6 +1,7 @@
 //! Serves the groups that were created in this relayer's web app. The chain lists them as contracts that the carrier
 //! created.
 
+use std::collections::BTreeMap;
 use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
@@ -8,6 +9,7 @@ use std::time::Duration;
 use folkmoot_api::action::Action;
 use folkmoot_chain::clock::Backoff;
 use folkmoot_engine::Handle;
+use folkmoot_founding::is_ballot_box;
 use folkmoot_journal::{Group, Model};
 use tokio::sync::watch;
 use tracing::warn;
@@ -32,8 +34,9 @@ pub(super) async fn watch(engine: Handle) -> Result<(), Infallible> {
             INTERVAL
         };
         let mut backoff = Backoff::new(Duration::from_secs(1), INTERVAL);
+        let mut is_group = BTreeMap::new();
         loop {
-            let found = host_all(&engine).await.inspect_err(
+            let found = host_all(&engine, &mut is_group).await.inspect_err(
                 |error| warn!(%error, "the groups that were founded here are not known"),
             );
             context
@@ -46,16 +49,24 @@ pub(super) async fn watch(engine: Handle) -> Result<(), Infallible> {
     Ok(())
 }
 
-async fn host_all(engine: &Handle) -> Result<(), RelayError> {
-    let context = engine.context();
-    if let Some(carrier) = context.accounts.carrier() {
-        for group in context
-            .client
-            .contracts_by_creator(carrier.address())
-            .await?
-        {
-            engine.host(&group).await?;
+/// The carrier creates the ballot box too. `is_group` caches which contracts are groups.
+async fn host_all(
+    engine: &Handle,
+    is_group: &mut BTreeMap<String, bool>,
+) -> Result<(), RelayError> {
+    let client = &engine.context().client;
+    let Some(carrier) = engine.context().accounts.carrier() else {
+        return Ok(());
+    };
+    for address in client.contracts_by_creator(carrier.address()).await? {
+        let should_host = match is_group.get(&address) {
+            Some(known) => *known,
+            None => !is_ballot_box(client, &address).await?,
+        };
+        if should_host {
+            engine.host(&address).await?;
         }
+        is_group.insert(address, should_host);
     }
     Ok(())
 }

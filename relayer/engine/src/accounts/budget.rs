@@ -1,5 +1,7 @@
 //! Enforces each group's daily budget for fees, and records what was spent.
 
+use folkmoot_api::ballot_box::Request;
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::PendingTx;
 use folkmoot_plan::Kind;
 use folkmoot_store::{Payment, Repository, StoreError};
@@ -9,6 +11,20 @@ use crate::context::Context;
 
 /// The kind under which orders appear in budgets and metrics, alongside the kinds of job.
 pub const CARRY_ORDERS: &str = "carry_orders";
+
+/// Returns the kind that an order is charged to. A seat's first ballot in the box and a teller's count can each succeed
+/// only once, so they may use the reserve for ballots. A member who keeps changing their vote can't spend it.
+pub(crate) fn budget_kind(act: &ExecuteMsg) -> &'static str {
+    let ExecuteMsg::BallotBox { request, .. } = act else {
+        return CARRY_ORDERS;
+    };
+    match request {
+        Request::Vote { revision: 1, .. }
+        | Request::SecretVote { revision: 1, .. }
+        | Request::Share(_) => Kind::CarryBallots.as_str(),
+        _ => CARRY_ORDERS,
+    }
+}
 
 impl Context {
     /// Records the fee of a transaction that is about to be broadcast for a group. If the fee exceeds the group's

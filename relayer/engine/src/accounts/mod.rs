@@ -14,6 +14,7 @@ use folkmoot_chain::{BlockFeed, Client, Prices, Signer, SignerError, Writer, Wri
 
 use crate::settings::{Fees, SigningKeys};
 pub use budget::CARRY_ORDERS;
+pub(crate) use budget::budget_kind;
 pub use fee_payers::FeePayers;
 
 /// One transaction writer for each account, even if the account signs for several groups. Clones share the writers.

@@ -1,15 +1,20 @@
 //! Checks that a ballot or an order can be submitted and paid for before its deadline. We issue a receipt only if it
 //! can.
 
+use folkmoot_api::ballot_box::Request;
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::Node;
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_store::{DAY, StoreError};
 
 use super::{Intake, problems};
 use crate::Context;
+use crate::accounts::budget_kind;
 
 /// The most gas that submitting one ballot or order costs.
 const GAS: u64 = 400_000;
+/// An estimate of the further gas for each byte of a secret ballot, whose proofs the chain checks.
+const GAS_PER_BALLOT_BYTE: u64 = 100;
 /// The blocks that must remain before the deadline: one to notice the message, one to submit it, and one to spare.
 const MIN_BLOCKS: u64 = 3;
 /// Seconds into a new day within which messages that waited for its budget are submitted.
@@ -22,6 +27,34 @@ pub(super) async fn check_payer(
     kind: &str,
     until: u64,
 ) -> Result<(), Problem> {
+    check_gas(intake, group, kind, GAS, until).await
+}
+
+/// Like [`check_payer`], for an order.
+pub(super) async fn check_order_payer(
+    intake: &Intake,
+    group: &str,
+    act: &ExecuteMsg,
+    until: u64,
+) -> Result<(), Problem> {
+    let bytes = match act {
+        ExecuteMsg::BallotBox {
+            request: Request::SecretVote { ballot, .. },
+            ..
+        } => ballot.len() as u64,
+        _ => 0,
+    };
+    let gas = GAS.saturating_add(bytes.saturating_mul(GAS_PER_BALLOT_BYTE));
+    check_gas(intake, group, budget_kind(act), gas, until).await
+}
+
+async fn check_gas(
+    intake: &Intake,
+    group: &str,
+    kind: &str,
+    gas: u64,
+    until: u64,
+) -> Result<(), Problem> {
     let context = &intake.context;
     let Ok(writer) = context.any_writer(group) else {
         let detail = format!(
@@ -31,7 +64,7 @@ pub(super) async fn check_payer(
     };
     let price = context.accounts.prices().current();
     let price = price.map_err(|too_dear| cannot_pay(too_dear.to_string()))?;
-    let fee = price.fee(GAS);
+    let fee = price.fee(gas);
     let payer = payer_of(intake, writer.address()).await?;
     check_balance(intake, group, payer, fee).await?;
     check_budget(intake, group, kind, fee, until).await

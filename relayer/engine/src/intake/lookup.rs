@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use folkmoot_api::bylaws::Formalities;
 use folkmoot_api::msg::ProposalView;
 use folkmoot_chain::ChainError;
 use folkmoot_protocol::intake::{Code, Problem};
@@ -66,6 +67,22 @@ pub(super) async fn proposal(
             .ok_or_else(unknown)?;
     }
     view(intake, group, proposal).await?.ok_or_else(unknown)
+}
+
+/// Returns what the bylaws require of a proposal that exists.
+pub(super) async fn formalities(
+    intake: &Intake,
+    group: &str,
+    proposal: ProposalId,
+) -> Result<Option<Formalities>, Problem> {
+    let answer = async {
+        match intake.context.contract(group).formalities(proposal).await {
+            Err(error) if error.is_unknown_query() => Ok(None),
+            answer => answer,
+        }
+    };
+    let cache_key = format!("formalities {group}/{proposal}");
+    intake.cached(cache_key, answer).await
 }
 
 async fn view(

@@ -7,6 +7,7 @@
 mod admission;
 mod ballots;
 mod batch;
+mod formalities;
 mod json;
 mod lookup;
 mod member_transactions;

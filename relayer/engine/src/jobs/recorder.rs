@@ -6,7 +6,6 @@ use folkmoot_plan::Key;
 use folkmoot_store::{ReceiptId, SignedTx, StoreError};
 use tracing::warn;
 
-use crate::accounts::CARRY_ORDERS;
 use crate::context::Context;
 use crate::faults::FaultPoint;
 
@@ -21,7 +20,7 @@ pub(crate) struct TxRecorder {
 /// What a transaction is sent for.
 pub(crate) enum Purpose {
     Job(Key),
-    Orders { group: String },
+    Orders { group: String, kind: &'static str },
 }
 
 #[async_trait]
@@ -48,7 +47,7 @@ impl TxRecorder {
     async fn write(&self, pending: &PendingTx) -> Result<Result<(), String>, StoreError> {
         let (group, kind) = match &self.purpose {
             Purpose::Job(key) => (key.group.as_str(), key.kind.as_str()),
-            Purpose::Orders { group } => (group.as_str(), CARRY_ORDERS),
+            Purpose::Orders { group, kind } => (group.as_str(), *kind),
         };
         let tx = SignedTx {
             hash: pending.hash.to_string(),

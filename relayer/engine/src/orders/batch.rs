@@ -13,9 +13,11 @@ use folkmoot_chain::{
 };
 use folkmoot_rules::SeatId;
 use folkmoot_store::{BallotState, ReceiptId, SignedOrder as StoredOrder};
+use serde::Deserialize;
 use tracing::warn;
 
 use super::outcome::{OrderOutcome, opened_proposal, order_events};
+use crate::accounts::{CARRY_ORDERS, budget_kind};
 use crate::context::Context;
 use crate::jobs::{JobError, Purpose, Reason, ReceiptResult, TxRecorder};
 use crate::settings::ProposalIdFn;
@@ -35,7 +37,7 @@ pub(super) async fn submit_all(
         let now = context.client.status().await?.time;
         let orders = resolve_sent(&context, &group, orders, now, proposal_id).await?;
         let orders = reject_expired(&context, orders, now).await?;
-        submit_in_batches(&context, &group, &orders, &mut wasted, proposal_id).await
+        submit_in_batches(&context, &group, orders, &mut wasted, proposal_id).await
     };
     if let Err(error) = submitting.await {
         warn!(group, %error, "orders wait to be carried");
@@ -72,11 +74,18 @@ async fn reject_expired(
 async fn submit_in_batches(
     context: &Context,
     group: &str,
-    orders: &[StoredOrder],
+    orders: Vec<StoredOrder>,
     wasted: &mut Vec<ReceiptId>,
     proposal_id: ProposalIdFn,
 ) -> Result<(), JobError> {
-    let mut batches: Vec<&[StoredOrder]> = orders.chunks(MAX_BATCH_SIZE).rev().collect();
+    // Ballots go first, because the budget may have room for nothing else.
+    let (others, ballots): (Vec<_>, Vec<_>) = orders
+        .into_iter()
+        .partition(|order| kind_of(order) == CARRY_ORDERS);
+    let batches = ballots
+        .chunks(MAX_BATCH_SIZE)
+        .chain(others.chunks(MAX_BATCH_SIZE));
+    let mut batches: Vec<&[StoredOrder]> = batches.rev().collect();
     let mut held = BTreeSet::new();
     while let Some(batch) = batches.pop() {
         let free = batch.iter().filter(|order| !held.contains(&order.seat));
@@ -107,6 +116,10 @@ async fn submit_in_batches(
         }
     }
     Ok(())
+}
+
+fn kind_of(order: &StoredOrder) -> &'static str {
+    ExecuteMsg::deserialize(&order.payload["act"]).map_or(CARRY_ORDERS, |act| budget_kind(&act))
 }
 
 /// Whether the message itself is at fault, so that a retry can't succeed.
@@ -187,6 +200,7 @@ async fn submit(
         context: context.clone(),
         purpose: Purpose::Orders {
             group: group.to_owned(),
+            kind: orders.first().map_or(CARRY_ORDERS, kind_of),
         },
         receipts: orders.iter().map(|one| one.receipt.clone()).collect(),
     };

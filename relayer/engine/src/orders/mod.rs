@@ -1,5 +1,5 @@
 //! Submits signed orders. Each group has its own task, so that groups don't wait for each other. A seat's orders are
-//! submitted in the order they arrived.
+//! submitted in the order they arrived, except that first ballots and tellers' counts go ahead.
 
 mod batch;
 mod outcome;

@@ -36,7 +36,15 @@ impl<'a> InboxItem<'a> {
         let name = seat.map_or("", |seat| seat.name.as_str());
         match self.topic {
             Topic::Matter(matter) => self.need(matter).subject(),
-            Topic::SeatProposal(one, _) => format!("#{} {}", one.view.proposal, one.view.title),
+            Topic::KeyStep(step) => {
+                let appointment = self.group.bylaws().map(|view| view.appointed_by);
+                let id = appointment.unwrap_or_default();
+                let title = self.group.proposal(id).map_or("", |one| &one.view.title);
+                format!("#{id} {title} ({step}/3)")
+            }
+            Topic::Candidacy(one) | Topic::Count(one) | Topic::SeatProposal(one, _) => {
+                format!("#{} {}", one.view.proposal, one.view.title)
+            }
             Topic::Offer(key) | Topic::PayOut(key) => key.to_owned(),
             Topic::Recovery(RecoveryNeed::Own(one)) => one.wallet.key().to_owned(),
             Topic::Approval(one) => one.wallet.key().to_owned(),
@@ -51,6 +59,8 @@ impl<'a> InboxItem<'a> {
     pub const fn proposal(&self) -> Option<&'a Proposal> {
         match self.topic {
             Topic::Matter(Matter::Vote(one) | Matter::Amend(one) | Matter::Objection(one))
+            | Topic::Candidacy(one)
+            | Topic::Count(one)
             | Topic::SeatProposal(one, _) => Some(one),
             _ => None,
         }
@@ -86,6 +96,12 @@ pub enum Topic<'a> {
     Recovery(RecoveryNeed<'a>),
     /// Another member has approved a new wallet for the seat. Enough approvals start a recovery.
     Approval(&'a Approval),
+    /// The reader was nominated in this election, and hasn't accepted or declined.
+    Candidacy(&'a Proposal),
+    /// The reader is a teller, and this step of the key ceremony is due, from 1 to 3.
+    KeyStep(u8),
+    /// The reader is a teller, and hasn't counted this secret ballot.
+    Count(&'a Proposal),
 }
 
 impl Topic<'_> {
@@ -100,6 +116,9 @@ impl Topic<'_> {
             Self::RecoveryPlan => "recovery-plan",
             Self::Recovery(one) => one.as_str(),
             Self::Approval(_) => "recovery-approval",
+            Self::Candidacy(_) => "candidacy",
+            Self::KeyStep(_) => "key-step",
+            Self::Count(_) => "count",
         }
     }
 }

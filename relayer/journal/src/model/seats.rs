@@ -9,6 +9,8 @@ use folkmoot_api::msg::{KeysView, SeatView};
 use folkmoot_rules::SeatId;
 use serde::{Deserialize, Serialize};
 
+use super::bylaws::{FormalVote, GroupBylaws};
+
 /// All seats, including ended ones, indexed by number and by wallet.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(from = "SeatsRow", into = "SeatsRow")]
@@ -19,6 +21,8 @@ pub struct Seats {
     pub(crate) keys: Vec<KeysView>,
     pub(crate) departures: Vec<Departure>,
     pub(crate) batches: Vec<Batch>,
+    /// Kept here because `State` and `About` are released with public fields only, and so can't gain one.
+    pub(crate) bylaws: Option<Box<GroupBylaws>>,
 }
 
 /// The stored row of a group's seats. It stays a plain list, as earlier releases wrote it, while there is nothing to add.
@@ -32,6 +36,8 @@ pub(crate) enum SeatsRow {
         departures: Vec<Departure>,
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         batches: Vec<Batch>,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        bylaws: Option<Box<GroupBylaws>>,
     },
 }
 
@@ -44,10 +50,12 @@ impl From<SeatsRow> for Seats {
                 keys,
                 departures,
                 batches,
+                bylaws,
             } => Self {
                 keys,
                 departures,
                 batches,
+                bylaws,
                 ..all.into()
             },
         }
@@ -56,13 +64,16 @@ impl From<SeatsRow> for Seats {
 
 impl From<Seats> for SeatsRow {
     fn from(seats: Seats) -> Self {
-        match seats.keys.is_empty() && seats.departures.is_empty() && seats.batches.is_empty() {
+        let has_no_lists =
+            seats.keys.is_empty() && seats.departures.is_empty() && seats.batches.is_empty();
+        match has_no_lists && seats.bylaws.is_none() {
             true => Self::Plain(seats.all),
             false => Self::Full {
                 all: seats.all,
                 keys: seats.keys,
                 departures: seats.departures,
                 batches: seats.batches,
+                bylaws: seats.bylaws,
             },
         }
     }
@@ -86,6 +97,7 @@ impl From<Vec<SeatView>> for Seats {
             keys: Vec::new(),
             departures: Vec::new(),
             batches: Vec::new(),
+            bylaws: None,
         }
     }
 }
@@ -178,19 +190,56 @@ pub(crate) const fn departing_seat(action: &Action) -> Option<SeatId> {
 
 /// A set of seats, stored as ranges of numbers. An electorate of thousands is usually a single range.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct SeatSet(Vec<(u32, u32)>);
+#[serde(from = "SeatSetRow", into = "SeatSetRow")]
+pub struct SeatSet {
+    ranges: Vec<(u32, u32)>,
+    /// How an electorate votes under bylaws. Kept here because `Proposal` is released with public fields only.
+    pub(crate) vote: Option<Box<FormalVote>>,
+}
+
+/// The stored form of a set. Without bylaws it is a plain list, as earlier releases wrote it.
+#[derive(Serialize, Deserialize)]
+#[serde(untagged)]
+enum SeatSetRow {
+    Plain(Vec<(u32, u32)>),
+    Full {
+        ranges: Vec<(u32, u32)>,
+        vote: Box<FormalVote>,
+    },
+}
+
+impl From<SeatSetRow> for SeatSet {
+    fn from(row: SeatSetRow) -> Self {
+        match row {
+            SeatSetRow::Plain(ranges) => Self { ranges, vote: None },
+            SeatSetRow::Full { ranges, vote } => Self {
+                ranges,
+                vote: Some(vote),
+            },
+        }
+    }
+}
+
+impl From<SeatSet> for SeatSetRow {
+    fn from(SeatSet { ranges, vote }: SeatSet) -> Self {
+        match vote {
+            None => Self::Plain(ranges),
+            Some(vote) => Self::Full { ranges, vote },
+        }
+    }
+}
 
 impl SeatSet {
     /// Whether the seat is in the set.
     pub fn contains(&self, seat: SeatId) -> bool {
-        self.0
+        self.ranges
             .iter()
             .any(|(first, last)| (first..=last).contains(&&seat.0))
     }
 
     /// Iterates over the seats in ascending order.
     pub fn iter(&self) -> impl Iterator<Item = SeatId> {
-        self.0
+        self.ranges
             .iter()
             .flat_map(|(first, last)| *first..=*last)
             .map(SeatId)
@@ -201,9 +250,11 @@ impl From<Vec<SeatId>> for SeatSet {
     fn from(mut seats: Vec<SeatId>) -> Self {
         seats.sort_unstable();
         let runs = seats.chunk_by(|one, next| one.next() == *next);
-        Self(
-            runs.filter_map(|run| Some((run.first()?.0, run.last()?.0)))
+        Self {
+            ranges: runs
+                .filter_map(|run| Some((run.first()?.0, run.last()?.0)))
                 .collect(),
-        )
+            vote: None,
+        }
     }
 }

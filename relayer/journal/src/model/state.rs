@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use cosmwasm_std::Coin;
+use folkmoot_api::ballot_box::{ElectionResult, VoteView};
+use folkmoot_api::bylaws::{Formalities, Tellers};
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::{
     AskView, BallotView, CharterView, ClaimView, ConcernView, ContentView, CycleView,
@@ -14,6 +16,7 @@ use folkmoot_api::msg::{
 use folkmoot_rules::{ProposalId, SeatId, Status};
 use serde::{Deserialize, Serialize};
 
+use super::bylaws::{BoxBallotSummary, BoxVote, Period};
 use super::seats::{SeatSet, Seats, departing_seat};
 
 /// The state of a group's contract. Cloning it is cheap.
@@ -162,16 +165,19 @@ impl Proposal {
 
     /// Returns the seats in the electorate that have no ballot in the round that counts.
     pub fn silent(&self) -> impl Iterator<Item = SeatId> {
-        self.electorate
-            .iter()
-            .filter(|seat| self.ballot(*seat).is_none())
+        self.electorate.iter().filter(|seat| !self.has_voted(*seat))
+    }
+
+    fn has_voted(&self, seat: SeatId) -> bool {
+        self.ballot(seat).is_some() || self.box_ballot(seat).is_some()
     }
 
     /// Whether voting is open, and this seat can vote but hasn't.
     pub fn waits_for(&self, seat: SeatId) -> bool {
         self.view.status == Status::Open
+            && self.period() == Period::Voting
             && self.electorate.contains(seat)
-            && self.ballot(seat).is_none()
+            && !self.has_voted(seat)
     }
 
     /// Whether this seat has an unresolved objection.
@@ -189,7 +195,8 @@ impl Proposal {
     /// Returns the end of the current stage, in Unix seconds, or `None` once no timed stage remains.
     pub fn until(&self) -> Option<u64> {
         match self.view.status {
-            Status::Open => Some(self.view.deadline),
+            Status::Open if self.period() == Period::Closed => Some(self.view.deadline),
+            Status::Open => Some(self.closes_at()),
             Status::Resolving { until }
             | Status::Delayed { until }
             | Status::Referred { until } => Some(until),
@@ -208,6 +215,65 @@ impl Proposal {
             } => Some((group, *proposal)),
             Origin::Own { .. } | Origin::Outside { .. } => None,
         }
+    }
+}
+
+/// Bylaws and the ballot box.
+impl Proposal {
+    /// Returns what the bylaws require of the proposal, if the group had any when it opened.
+    pub fn formalities(&self) -> Option<&Formalities> {
+        Some(&self.electorate.vote.as_ref()?.formalities)
+    }
+
+    /// Whether it is an election or a secret ballot. Its ballots are then in [`Self::box_ballots`].
+    pub fn uses_box(&self) -> bool {
+        self.formalities().is_some_and(Formalities::uses_box)
+    }
+
+    /// Whether the proposal is open, but voting hasn't started.
+    pub fn is_in_notice(&self) -> bool {
+        self.view.status == Status::Open && self.period() == Period::Notice
+    }
+
+    /// Returns when voting ends, in Unix seconds. A secret ballot's deadline is later, because it includes the count.
+    pub fn closes_at(&self) -> u64 {
+        let in_box = self.formalities().filter(|found| found.uses_box());
+        in_box.map_or(self.view.deadline, |found| found.closes_at)
+    }
+
+    /// Returns the state of an election, a secret ballot or a possible demand for one, unless the box can't be read.
+    pub fn box_vote(&self) -> Option<&VoteView> {
+        Some(&self.in_box()?.view)
+    }
+
+    /// Returns each seat's latest ballot in the box, in seat order.
+    pub fn box_ballots(&self) -> &[BoxBallotSummary] {
+        self.in_box().map_or(&[], |vote| &vote.ballots)
+    }
+
+    /// Returns a seat's latest ballot in the box, which its delegate may have cast.
+    pub fn box_ballot(&self, seat: SeatId) -> Option<&BoxBallotSummary> {
+        let all = self.box_ballots();
+        all.get(all.binary_search_by_key(&seat, |one| one.seat).ok()?)
+    }
+
+    /// Returns the count of an election. It takes effect only if the proposal passes.
+    pub fn election_result(&self) -> Option<&ElectionResult> {
+        self.in_box()?.result.as_ref()
+    }
+
+    /// Returns the tellers who count this secret ballot. The group may have appointed others since.
+    pub fn tellers(&self) -> Option<&Tellers> {
+        self.in_box()?.tellers.as_ref()
+    }
+
+    pub(crate) fn in_box(&self) -> Option<&BoxVote> {
+        self.electorate.vote.as_ref()?.in_box.as_ref()
+    }
+
+    fn period(&self) -> Period {
+        let vote = self.electorate.vote.as_ref();
+        vote.map_or(Period::Voting, |vote| vote.period)
     }
 }
 

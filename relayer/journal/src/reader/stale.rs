@@ -1,6 +1,6 @@
 //! Tracks which parts of a group's state must be read again, because of events or the passing of time.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use folkmoot_rules::{Moment, ProposalId, SeatId};
 use serde::{Deserialize, Serialize};
@@ -52,6 +52,11 @@ pub(crate) struct Stale {
     pub(crate) proposals: BTreeSet<ProposalId>,
     /// Seats that may have gained a stake.
     pub(crate) stakers: BTreeSet<SeatId>,
+    #[serde(default)]
+    pub(crate) bylaws: bool,
+    /// The seats that have sent a request to the ballot box, by proposal.
+    #[serde(default)]
+    pub(crate) box_senders: BTreeMap<ProposalId, BTreeSet<SeatId>>,
 }
 
 impl Stale {
@@ -69,6 +74,8 @@ impl Stale {
             notices,
             proposals,
             stakers,
+            bylaws,
+            box_senders,
         } = other;
         self.all |= all;
         self.about |= about;
@@ -78,6 +85,10 @@ impl Stale {
         self.notices |= notices;
         self.proposals.extend(proposals);
         self.stakers.extend(stakers);
+        self.bylaws |= bylaws;
+        for (proposal, seats) in box_senders {
+            self.box_senders.entry(proposal).or_default().extend(seats);
+        }
     }
 
     /// Marks the parts that an event may have changed. An unknown event marks everything except other proposals.
@@ -90,6 +101,12 @@ impl Stale {
         self.proposals.extend(event.proposal());
         match kind {
             _ if BALLOT_EVENTS.contains(&kind) => {}
+            "bylaws_changed" => self.bylaws = true,
+            "ballot_box_used" => {
+                if let Some((proposal, seat)) = event.proposal().zip(event.number("seat")) {
+                    self.box_senders.entry(proposal).or_default().insert(seat);
+                }
+            }
             names::COINS_MOVED | "contribution_received" => self.sums = true,
             "proposal_opened" | "mirror_opened" | "proposal_decided" | "rolled_up" => {
                 self.notices = true
@@ -140,9 +157,12 @@ impl Stale {
         let mut notices = state.notices.iter().map(|notice| &notice.view);
         self.notices |=
             notices.any(|one| one.runs && one.ends.at <= now.at && one.ends.height <= now.height);
-        let has_changed = |Proposal { view, asks, .. }: &Proposal| {
+        let has_changed = |proposal: &Proposal| {
+            let Proposal { view, asks, .. } = proposal;
+            let vote = proposal.electorate.vote.as_ref();
             (!asks.is_empty() && has_passed(view.ask_until))
                 || has_passed(view.deadline)
+                || vote.is_some_and(|vote| vote.is_outdated(view, now.at))
                 || (!view.status.is_final() && view.at(now).course.status != view.status)
         };
         let changed = state

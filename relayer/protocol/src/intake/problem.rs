@@ -146,6 +146,8 @@ codes! {
     NoSuchMethod, "no-such-method", 405, "No such method";
     TooSlow, "too-slow", 408, "The request came too slowly";
     AlreadyVoted, "already-voted", 409, "The seat has voted";
+    BallotBoxVote, "ballot-box-vote", 409, "The proposal takes ballots through the ballot box";
+    NoticePeriod, "notice-period", 409, "Voting has not started";
     ProposalNotOpen, "proposal-not-open", 409, "The proposal takes no ballots";
     Refused, "refused", 409, "The chain refuses it";
     WrongRevision, "revision", 409, "Another revision is next";

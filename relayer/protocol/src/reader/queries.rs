@@ -1,6 +1,7 @@
 //! Pairs each query with the type of its answer, and each list with its pagination key.
 
 use folkmoot_api::books::PendingEntry;
+use folkmoot_api::bylaws::{BylawsView, Formalities};
 use folkmoot_api::document::DocumentKind;
 use folkmoot_api::invitation::Batch;
 use folkmoot_api::msg::{
@@ -89,6 +90,10 @@ queries! {
     fn pay_out(seat: SeatId) -> PayOutView = PayOut;
     /// Returns the entries in the books that are waiting to be confirmed. Contracts before version 0.4.0 refuse this query.
     fn pending_entries() -> Vec<PendingEntry> = PendingEntries;
+    /// Returns the bylaws and the tellers. Contracts before version 0.4.0 refuse this query.
+    fn bylaws() -> BylawsView = Bylaws;
+    /// Returns what the bylaws require of a proposal. Contracts before version 0.4.0 refuse this query.
+    fn formalities(proposal: ProposalId) -> Option<Formalities> = Formalities;
 }
 
 lists! {

@@ -3,9 +3,9 @@
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use cosmos_sdk_proto::cosmwasm::wasm::v1::{
-    AbsoluteTxPosition, CodeInfo, ContractCodeHistoryEntry, ContractInfo,
+    AbsoluteTxPosition, ContractCodeHistoryEntry, ContractInfo,
 };
-use folkmoot_embedded::GROUP_WASM;
+use folkmoot_embedded::{BALLOT_BOX_NAME, BALLOT_BOX_WASM, GROUP_WASM};
 use folkmoot_localnet::ChainFile;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
@@ -14,17 +14,28 @@ use super::GenesisError;
 use super::template::Template;
 use super::validators::Validator;
 
-/// Writes every code and contract, and returns the number of contracts.
+/// Returns the addresses of all contracts except ballot boxes.
+pub(super) fn groups(chain: &ChainFile) -> impl Iterator<Item = String> {
+    let contracts = chain.contracts().into_iter();
+    contracts
+        .filter(|(_, info)| !is_ballot_box(chain, info.code_id))
+        .map(|(address, _)| address)
+}
+
+fn is_ballot_box(chain: &ChainFile, code: u64) -> bool {
+    chain.code_name(code).as_deref() == Some(BALLOT_BOX_NAME)
+}
+
+/// Writes every code and contract, and returns the number of groups.
 pub(super) fn write(
     template: &mut Template,
     chain: &ChainFile,
     validators: &[Validator],
 ) -> Result<usize, GenesisError> {
-    let (codes, contracts) = (chain.codes(), chain.contracts());
-    let last_code = codes.last().map_or(0, |(id, _)| *id);
+    let (codes, contracts) = (codes(chain), chain.contracts());
     // Contracts are never deleted, so no address was derived from a higher instance number than their count.
     let sequences = json!([
-        sequence("lastCodeId", last_code + 1),
+        sequence("lastCodeId", codes.len() as u64 + 1),
         sequence("lastContractId", contracts.len() as u64 + 1),
     ]);
     let accounts: Vec<&str> = validators.iter().map(|one| one.account.as_str()).collect();
@@ -32,28 +43,43 @@ pub(super) fn write(
     let records = contracts.iter().map(|one| contract(chain, one));
     template.set_all([
         ("wasm/params/code_upload_access", uploaders),
-        ("wasm/codes", codes.iter().map(code).collect()),
+        ("wasm/codes", codes.into()),
         ("wasm/contracts", records.collect()),
         ("wasm/sequences", sequences),
     ])?;
-    Ok(contracts.len())
+    Ok(groups(chain).count())
 }
 
 fn sequence(name: &str, next: u64) -> Value {
     json!({"id_key": BASE64_STANDARD.encode(format!("\x04{name}")), "value": next.to_string()})
 }
 
-/// A site runs the current group contract under every code id, so each id gets the current wasm.
-fn code((id, info): &(u64, CodeInfo)) -> Value {
+/// A site runs the current release of a contract under every code id, so each id gets the current wasm. The ballot box is
+/// added if the site never needed it, because only validators can upload code to the network.
+fn codes(chain: &ChainFile) -> Vec<Value> {
+    let stored = chain.codes();
+    let codes = stored
+        .iter()
+        .map(|(id, info)| match is_ballot_box(chain, *id) {
+            true => code(*id, &info.creator, BALLOT_BOX_WASM),
+            false => code(*id, &info.creator, GROUP_WASM),
+        });
+    let has_box = stored.iter().any(|(id, _)| is_ballot_box(chain, *id));
+    let last = stored.last().filter(|_| !has_box);
+    let added = last.map(|(id, info)| code(id + 1, &info.creator, BALLOT_BOX_WASM));
+    codes.chain(added).collect()
+}
+
+fn code(id: u64, creator: &str, wasm: &[u8]) -> Value {
     json!({
         "code_id": id.to_string(),
         "code_info": {
-            "code_hash": BASE64_STANDARD.encode(Sha256::digest(GROUP_WASM)),
-            "creator": info.creator,
+            "code_hash": BASE64_STANDARD.encode(Sha256::digest(wasm)),
+            "creator": creator,
             // A list of addresses would stop groups that are founded later from founding subgroups.
             "instantiate_config": {"permission": "Everybody", "addresses": []},
         },
-        "code_bytes": BASE64_STANDARD.encode(GROUP_WASM),
+        "code_bytes": BASE64_STANDARD.encode(wasm),
         "pinned": true,
     })
 }

@@ -8,7 +8,7 @@ use folkmoot_daemon::relay::effective_storage;
 use folkmoot_journal::{Follower, Model};
 use folkmoot_localnet::ChainFile;
 
-use super::GenesisError;
+use super::{GenesisError, contracts};
 use crate::server::chain_setup;
 use crate::{Settings, SiteError, SiteHome};
 
@@ -22,8 +22,7 @@ pub(super) async fn complete(
 ) -> Result<Model, GenesisError> {
     let path = home.chain_file();
     let file = ChainFile::open(&path).map_err(SiteError::file(&path))?;
-    let groups = file.contracts().into_iter().map(|(address, _)| address);
-    let groups: BTreeSet<String> = groups.collect();
+    let groups: BTreeSet<String> = contracts::groups(&file).collect();
     drop(file);
 
     let (chain_config, mut options) = chain_setup(home, settings, Vec::new());

@@ -99,7 +99,7 @@ pub async fn export(
     write_network(&mut template, &chain, &validators)?;
     let accounts = accounts::write(&mut template, &chain, &validators)?;
     let groups = contracts::write(&mut template, &chain, &validators)?;
-    let addresses = chain.contracts().into_iter().map(|(address, _)| address);
+    let addresses = contracts::groups(&chain);
     let relay_text = relay_config::text(home, &settings, &config, &nodes, addresses)?;
     chain.check()?;
     let (staged, sha256) = stage(&template, file).map_err(SiteError::file(file))?;

@@ -47,7 +47,7 @@ impl ConfigArgs {
         })
     }
 
-    /// Like [`ConfigArgs::read`], but a site's groups are filled in. A site works for every contract on its chain.
+    /// Like [`ConfigArgs::read`], but a site's groups are filled in. A site works for every group on its chain.
     pub async fn read_with_site_groups(&self) -> Result<Config, CliError> {
         let mut config = self.read()?;
         let site = self.home.site().filter(|_| self.config.is_none());
@@ -61,15 +61,13 @@ impl ConfigArgs {
                 .iter()
                 .flat_map(|pages| pages.dropped.clone())
                 .collect();
-            for code in client.codes().await? {
-                let addresses = client.contracts_by_code(code.id).await?.into_iter();
-                let served = addresses.filter(|address| !dropped.contains(address));
-                config.groups.extend(served.map(|address| GroupAccount {
-                    address,
-                    key: key.clone(),
-                    account: None,
-                }));
-            }
+            let addresses = folkmoot_founding::all_groups(&client).await?.into_iter();
+            let served = addresses.filter(|address| !dropped.contains(address));
+            config.groups.extend(served.map(|address| GroupAccount {
+                address,
+                key: key.clone(),
+                account: None,
+            }));
         }
         Ok(config)
     }

@@ -71,7 +71,11 @@ pub fn replay_for(export: &Path, files: &[impl AsRef<Path>]) -> Result<Replay, C
     let receipts = receipts.filter_map(|file| read_receipt(file.as_ref())?.ok());
     let heights: BTreeSet<u64> = receipts.map(|receipt| receipt.height).collect();
     let file = std::fs::File::open(export).map_err(CliError::file(export))?;
-    replay(file, &[folkmoot_embedded::group_code()], &heights)
+    let codes = [
+        folkmoot_embedded::group_code(),
+        folkmoot_embedded::ballot_box_code(),
+    ];
+    replay(file, &codes, &heights)
         .map_err(|error| CliError::Failed(format!("{}: {error}", export.display())))
 }
 

@@ -4,6 +4,7 @@ use std::future::Future;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
+use folkmoot_api::bylaws::Formalities;
 use folkmoot_api::limits::MAX_REASON;
 use folkmoot_api::msg::{
     Cast, ProposalView, SeatView, SeatVoteView, SignedBallot, WalletSignature,
@@ -17,6 +18,7 @@ use folkmoot_wallets::{SignatureError, check_and_mark_signature};
 
 use super::voter::Voter;
 use crate::contract::{Contract, Roster};
+use crate::intake::formalities::check_open_ballot;
 use crate::intake::{Intake, admission, lookup, problems};
 use crate::next_ballot;
 use crate::status::ChainPosition;
@@ -29,6 +31,7 @@ pub(super) struct BallotValidator<'a> {
     group: &'a str,
     roster: Arc<Roster>,
     pub proposal: ProposalView,
+    formalities: Option<Formalities>,
     now: ChainPosition,
 }
 
@@ -49,6 +52,7 @@ impl<'a> BallotValidator<'a> {
             chain: intake.context.client.chain_id(),
             group,
             proposal: view,
+            formalities: lookup::formalities(intake, group, proposal).await?,
             now,
         })
     }
@@ -129,7 +133,8 @@ impl<'a> BallotValidator<'a> {
         // While a proposal is resolving, members may withdraw their blocks.
         let takes = matches!(status, Status::Open | Status::Resolving { .. });
         if takes && self.now.time < deadline {
-            return Ok(());
+            let check = |found| check_open_ballot(&self.proposal, found, self.now.time);
+            return self.formalities.as_ref().map_or(Ok(()), check);
         }
         let word = match status {
             Status::Open | Status::Resolving { .. } => "past its deadline",

@@ -28,7 +28,7 @@ pub(in crate::intake) async fn fill(
     let expires = request
         .expires
         .unwrap_or(now.saturating_add(DEFAULT_LIFETIME));
-    validator.check_time(expires)?;
+    validator.check_time(&request.act, expires).await?;
     let (_, content_hash) = validator.subject(&request.act).await?;
     let number = request
         .number

@@ -12,7 +12,6 @@ use serde_json::{Value, json};
 
 use super::body::{Written, unreadable};
 use super::validator::{OrderValidator, ToSign};
-use crate::accounts::CARRY_ORDERS;
 use crate::intake::ballots::{WrittenWallet, wallet_of};
 use crate::intake::batch::{Results, accepted, single_result};
 use crate::intake::problems::{self, store_error};
@@ -104,11 +103,11 @@ async fn accept(
         signatures: Vec::new(),
     };
     check_signers(validator, &order, &wallets).await?;
-    validator.check_time(order.expires)?;
+    let until = validator.check_time(&order.act, order.expires).await?;
     let to_sign = validator.to_sign(&order).await?;
     let receipt = ReceiptId::of(&to_sign.plain.digest, &wallets.join(","));
     order.signatures = check_all(intake, answers, to_sign).await?;
-    admission::check_payer(intake, group, CARRY_ORDERS, order.expires).await?;
+    admission::check_order_payer(intake, group, &order.act, until).await?;
     save(intake, group, &order, &wallets, &receipt).await?;
     intake.engine.orders_stored();
     Ok(receipt)

@@ -10,6 +10,7 @@ use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_rules::{ProposalId, SeatId};
 
 use crate::contract::Roster;
+use crate::intake::formalities::request_deadline;
 use crate::intake::signable::Signable;
 use crate::intake::{Intake, admission, lookup};
 
@@ -176,8 +177,32 @@ impl<'a> OrderValidator<'a> {
         self.intake.cached(cache_key, answer).await
     }
 
-    /// Checks that the order can be submitted in time, and doesn't outlast the contract's memory of it.
-    pub(super) fn check_time(&self, expires: u64) -> Result<(), Problem> {
+    /// Checks that the order can be submitted in time, and returns the time by which it must be.
+    pub(super) async fn check_time(&self, act: &ExecuteMsg, expires: u64) -> Result<u64, Problem> {
+        self.check_expiry(expires)?;
+        let until = self
+            .box_deadline(act)
+            .await?
+            .unwrap_or(expires)
+            .min(expires);
+        admission::check_margin(self.intake, until)?;
+        Ok(until)
+    }
+
+    async fn box_deadline(&self, act: &ExecuteMsg) -> Result<Option<u64>, Problem> {
+        let ExecuteMsg::BallotBox { proposal, request } = act else {
+            return Ok(None);
+        };
+        let view = lookup::proposal(self.intake, &self.roster, self.group, *proposal).await?;
+        let formalities = lookup::formalities(self.intake, self.group, *proposal).await?;
+        let now = self.intake.context.pulse.moment().time;
+        formalities.map_or(Ok(None), |found| {
+            request_deadline(request, &view, &found, now)
+        })
+    }
+
+    /// Checks that the order hasn't expired, and doesn't outlast the contract's memory of it.
+    fn check_expiry(&self, expires: u64) -> Result<(), Problem> {
         let now = self.intake.context.pulse.moment().time;
         if expires <= now {
             let detail = format!("the order expired at {expires}, the chain's time is {now}");
@@ -190,7 +215,7 @@ impl<'a> OrderValidator<'a> {
             let detail = format!("an order expires by {latest}, not at {expires}");
             return Err(Problem::new(Code::OrderTooLong, detail).with("latest", latest));
         }
-        admission::check_margin(self.intake, expires)
+        Ok(())
     }
 }
 

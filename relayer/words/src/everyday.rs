@@ -100,6 +100,14 @@ impl Words {
         self.short_amount(&self.amount(*amount, denom), &name, is_known)
     }
 
+    /// Formats a currency like [`Words::money`]. An unknown denomination stays as a charter file has it: `1000 ustake`.
+    pub(crate) fn rule_amount(&self, coin: &Coin) -> String {
+        match self.known(&coin.denom) {
+            Some(_) => self.money(coin),
+            None => self.coin(coin),
+        }
+    }
+
     /// Like [`Words::money`], for an amount in the smallest unit of an ISO 4217 currency.
     pub fn price(&self, units: i64, decimals: usize, currency: &str) -> String {
         let exact = self.decimal(&units.unsigned_abs().to_string(), decimals, decimals);

@@ -4,6 +4,7 @@
 
 mod action;
 mod argument;
+mod bylaws;
 mod catalog;
 mod denomination;
 mod diff;
@@ -14,6 +15,7 @@ mod heir;
 mod member_list;
 mod money;
 mod number;
+mod preset_text;
 mod requirements;
 mod rule;
 mod spreadsheet;

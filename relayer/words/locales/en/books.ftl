@@ -104,3 +104,9 @@ debt-owed = We owe { $amount } to { $group }, approved { $day }
 debt-due = { $group } owes us { $amount }, approved { $day }
 submit-record-received = It has arrived: record it
 payment-from-group = Payment from { $group }
+
+# Paying in coins from another account
+field-paying-account = Pay from
+hint-paying-account = The address of the Keplr account that has the money. It approves this payment, and gets no vote.
+pay-in-dues = This counts towards your dues only if the paying account is one of the wallets on your member page.
+pay-in-payout = Before your first stake, give the address to which it should be paid back. You can stake once that address takes effect, usually after 7 days.

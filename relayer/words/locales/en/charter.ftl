@@ -181,3 +181,27 @@ follows-never-alone = No member can decide alone, however many votes they have. 
 follows-large-alone = A member with enough votes can decide { $names } alone, however the others vote.
 follows-silence = Silence alone never moves money. A payment always needs at least one Yes.
 follows-anybody = The group never has to wait for one person. Anyone can trigger the routine steps.
+
+# Texts that presets write into a charter. Each key is made from the English text, which must match the preset exactly.
+preset-text-ordinary = ordinary
+preset-text-budget = budget
+preset-text-foundations = foundations
+preset-text-membership = membership
+preset-text-own-matters = own matters
+preset-text-veto = veto
+preset-text-chair = chair
+preset-text-secretary = secretary
+preset-text-treasurer = treasurer
+preset-text-caretaker = caretaker
+preset-text-facilitator = facilitator
+preset-text-calls-and-leads-the-meetings = calls and leads the meetings
+preset-text-calls-and-leads-the-members-meetings = calls and leads the members' meetings
+preset-text-keeps-what-was-decided = keeps what was decided
+preset-text-keeps-what-was-decided-and-calls-the-meetings = keeps what was decided, and calls the meetings
+preset-text-keeps-the-accounts = keeps the accounts
+preset-text-keeps-the-accounts-and-proposes-the-budget = keeps the accounts, and proposes the budget
+preset-text-sees-to-repairs = sees to repairs
+preset-text-leads-the-rounds-so-that-everybody-is-heard = leads the rounds, so that everybody is heard
+preset-text-some-hours-a-month = some hours a month
+preset-text-a-few-hours-a-month = a few hours a month
+preset-text-some-hours-a-week = some hours a week

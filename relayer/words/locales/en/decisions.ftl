@@ -262,3 +262,10 @@ logo-uploaded-by = Uploaded by { $name }, { $day }
 submit-remove-logo = Remove logo
 fault-not-an-image = This file isn't a PNG, JPEG or WebP image.
 problem-logo-changed = Another member has just changed the logo. To replace theirs, choose your file again.
+
+# Addresses and hashes that are folded out of a sentence
+folded-address = the address below
+folded-hash = shown below
+verify-sentence = Verify
+verify-addresses = Verify the payees' addresses
+text-checksum = a text with the checksum { $hash }

@@ -104,3 +104,9 @@ debt-owed = Debemos { $amount } a { $group }, aprobado { $day }
 debt-due = { $group } nos debe { $amount }, aprobado { $day }
 submit-record-received = Ha llegado: registrarlo
 payment-from-group = Pago de { $group }
+
+# Paying in coins from another account
+field-paying-account = Pagar desde
+hint-paying-account = La dirección de la cuenta de Keplr que tiene el dinero. Autoriza este pago y no obtiene voto.
+pay-in-dues = Solo cuenta para tus cuotas si la cuenta que paga es una de las carteras de tu página de miembro.
+pay-in-payout = Antes de tu primera aportación, indica la dirección a la que se te debe devolver. Podrás aportar cuando esa dirección entre en vigor, normalmente a los 7 días.

@@ -181,3 +181,27 @@ follows-never-alone = Ningún miembro puede decidir solo, por muchos votos que t
 follows-large-alone = Un miembro con votos suficientes puede decidir { $names } por sí solo, voten lo que voten los demás.
 follows-silence = El silencio por sí solo no mueve dinero: un pago necesita al menos un sí.
 follows-anybody = El grupo nunca tiene que esperar a una sola persona. Cualquiera puede poner en marcha los pasos rutinarios.
+
+# Texts that presets write into a charter. Each key is made from the English text, which must match the preset exactly.
+preset-text-ordinary = ordinario
+preset-text-budget = presupuesto
+preset-text-foundations = fundamentos
+preset-text-membership = membresía
+preset-text-own-matters = asuntos propios
+preset-text-veto = veto
+preset-text-chair = presidencia
+preset-text-secretary = secretaría
+preset-text-treasurer = tesorería
+preset-text-caretaker = mantenimiento
+preset-text-facilitator = facilitación
+preset-text-calls-and-leads-the-meetings = convoca y dirige las reuniones
+preset-text-calls-and-leads-the-members-meetings = convoca y dirige las asambleas
+preset-text-keeps-what-was-decided = lleva las actas
+preset-text-keeps-what-was-decided-and-calls-the-meetings = lleva las actas y convoca las reuniones
+preset-text-keeps-the-accounts = lleva las cuentas
+preset-text-keeps-the-accounts-and-proposes-the-budget = lleva las cuentas y propone el presupuesto
+preset-text-sees-to-repairs = se ocupa de las reparaciones
+preset-text-leads-the-rounds-so-that-everybody-is-heard = dirige las rondas para que se escuche a todo el mundo
+preset-text-some-hours-a-month = algunas horas al mes
+preset-text-a-few-hours-a-month = unas pocas horas al mes
+preset-text-some-hours-a-week = algunas horas a la semana

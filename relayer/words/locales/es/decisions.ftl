@@ -262,3 +262,10 @@ logo-uploaded-by = Subido por { $name }, { $day }
 submit-remove-logo = Quitar el logotipo
 fault-not-an-image = Este archivo no es una imagen PNG, JPEG ni WebP.
 problem-logo-changed = Otro miembro acaba de cambiar el logotipo. Para sustituirlo, elige tu archivo de nuevo.
+
+# Addresses and hashes that are folded out of a sentence
+folded-address = la dirección indicada abajo
+folded-hash = (ver abajo)
+verify-sentence = Verificar
+verify-addresses = Verificar las direcciones de los beneficiarios
+text-checksum = un texto con la suma de comprobación { $hash }

@@ -17,7 +17,7 @@ impl Words {
                 .find(|procedure| may_cover(&procedure.covers, kind));
             found.map_or_else(
                 || say!(self, "nobody"),
-                |procedure| self.quoted(&procedure.name),
+                |procedure| self.quoted_name(&procedure.name),
             )
         };
         let mut lines = vec![
@@ -39,7 +39,7 @@ impl Words {
             .iter()
             .filter(|one| may_cover(&one.covers, ActionKind::Spend))
         {
-            ways.push(self.quoted(&procedure.name));
+            ways.push(self.quoted_name(&procedure.name));
             if !matches!(procedure.covers, Covers::SpendsAbove(_)) {
                 break;
             }
@@ -101,7 +101,7 @@ impl Words {
             .procedures
             .iter()
             .filter(by_weight)
-            .map(|procedure| self.quoted(&procedure.name));
+            .map(|procedure| self.quoted_name(&procedure.name));
         match names.reduce(|first, last| self.list([first, last])) {
             Some(names) => say!(self, "follows-large-alone", names = names),
             None => say!(self, "follows-never-alone"),

@@ -74,7 +74,7 @@ impl Words {
             apprentice,
             allowance,
         } = role;
-        let name = self.quoted(name);
+        let name = self.quoted_name(name);
         let term = term.map_or_else(
             || say!(self, "term-without-end"),
             |term| say!(self, "term-for", time = self.time(term)),
@@ -95,14 +95,20 @@ impl Words {
                 term = term,
                 filling = filling
             )),
-            (!duties.is_empty())
-                .then(|| say!(self, "role-duties", name = name, text = self.aside(duties))),
+            (!duties.is_empty()).then(|| {
+                say!(
+                    self,
+                    "role-duties",
+                    name = name,
+                    text = self.aside(&self.preset_text(duties))
+                )
+            }),
             (!commitment.is_empty()).then(|| {
                 say!(
                     self,
                     "role-commitment",
                     name = name,
-                    text = self.foreign(commitment)
+                    text = self.foreign(&self.preset_text(commitment))
                 )
             }),
             apprentice.then(|| say!(self, "role-apprentices", name = name)),
@@ -111,7 +117,7 @@ impl Words {
                     self,
                     "role-allowance",
                     name = name,
-                    coins = self.coin(amount),
+                    coins = self.rule_amount(amount),
                     time = self.time(*period)
                 )
             }),

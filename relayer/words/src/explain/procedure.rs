@@ -41,7 +41,7 @@ impl Words {
             ),
             ElectorateKind::Representatives => (say!(self, "electorate-representatives"), None),
             ElectorateKind::Role(role) => (
-                say!(self, "electorate-role", role = self.quoted(role)),
+                say!(self, "electorate-role", role = self.quoted_name(role)),
                 None,
             ),
         };
@@ -53,9 +53,12 @@ impl Words {
             }
             Stage::Refer(refer) => self.refer(refer),
         }));
-        let covered = self.coverage(number, covers, Self::coin);
+        let covered = self.coverage(number, covers, Self::rule_amount);
         Section {
-            title: format!("{number}. {}: {covered}", self.foreign(name)),
+            title: format!(
+                "{number}. {}: {covered}",
+                self.foreign(&self.preset_text(name))
+            ),
             lines,
         }
     }
@@ -103,9 +106,9 @@ impl Words {
                 standing = self.term("standing", standing.as_str())
             ),
             Proposers::Representatives => say!(self, "proposers-representatives"),
-            Proposers::Role(role) => say!(self, "proposers-role", role = self.quoted(role)),
+            Proposers::Role(role) => say!(self, "proposers-role", role = self.quoted_name(role)),
             Proposers::Anybody { deposit } => {
-                say!(self, "proposers-anybody", coins = self.coin(deposit))
+                say!(self, "proposers-anybody", coins = self.rule_amount(deposit))
             }
         };
         match may_cover(covers, ActionKind::AmendCharter) || may_cover(covers, ActionKind::Seats) {

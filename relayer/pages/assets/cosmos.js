@@ -34,13 +34,14 @@ export default function ({ task, wallets, text, transaction, chain, suggest }, o
     await provider.enable(chain).catch(trouble);
     const { bech32Address: wallet } = await provider.getKey(chain).catch(trouble);
     if (task === 'connect') return signIn(provider, wallet);
+    if (task === 'pay') return { 'paying-account': wallet };
     if (!wallets.includes(wallet)) throw new Error('account', { cause: wallets.join(', ') });
     if (transaction) return { signed: JSON.stringify(await provider.signAmino(chain, wallet, transaction).catch(trouble)) };
     return { signature: JSON.stringify(await provider.signArbitrary(chain, wallet, text).catch(trouble)) };
   }
 
   function look() {
-    if (window.keplr) offer(task, 'Keplr', () => act(window.keplr));
+    if (window.keplr) offer(task === 'pay' ? 'connect' : task, 'Keplr', () => act(window.keplr));
   }
 
   // an extension is sure to be there only once the page has loaded

@@ -1,6 +1,6 @@
 // Buttons that fill a form in by asking a wallet. The form works without them.
 //
-// The server says what is wanted (`task`: connect, create or sign) and has all sentences. Each kind of wallet offers its
+// The server says what is wanted (`task`: connect, create, pay or sign) and has all sentences. Each kind of wallet offers its
 // buttons; a button's action gives the values of fields, or throws an error whose message is the key of a sentence.
 import cosmos from './cosmos.js';
 import ethereum from './ethereum.js';
@@ -44,6 +44,7 @@ function offer(key, name, act) {
       return tell(error.message in setup.say ? error.message : 'failed', error.cause ?? error.message);
     }
     if (setup.task === 'create') tell('created');
+    else if (setup.task === 'pay') tell();
     else send();
   });
   // the sign-in screen keeps crypto wallets in a fold, which opens if the browser has one
@@ -56,6 +57,6 @@ function offer(key, name, act) {
 tell('none');
 for (const [kind, offers] of Object.entries({ ethereum, cosmos, passkey })) {
   const wallets = setup.wallets.flatMap((wallet) => wallet[kind] ?? []);
-  const isWanted = { connect: true, create: kind === 'passkey', sign: wallets.length > 0 };
+  const isWanted = { connect: true, create: kind === 'passkey', pay: kind === 'cosmos', sign: wallets.length > 0 };
   if (isWanted[setup.task]) offers({ ...setup, wallets }, offer);
 }

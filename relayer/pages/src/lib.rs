@@ -28,6 +28,7 @@ mod setup;
 mod signing;
 mod site;
 mod token;
+mod transfer;
 mod ui;
 mod user_agent;
 mod views;

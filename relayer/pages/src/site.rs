@@ -110,6 +110,8 @@ pub(crate) struct Site {
     /// Read once: a restore needs the site to be stopped.
     pub(crate) restores: Vec<Restore>,
     pub(crate) streams: StreamLimits,
+    /// Set when the server is stopping, to end the event streams.
+    pub(crate) is_stopping: watch::Sender<bool>,
     pub(crate) renderer: Renderer,
     /// Locked for a whole round of mail, so that rounds never overlap.
     pub(crate) mail_retries: Mutex<Retries>,
@@ -162,6 +164,7 @@ impl Pages {
             logos,
             registers,
             streams: StreamLimits::new(settings.max_streams),
+            is_stopping: watch::Sender::new(false),
             renderer: Renderer::new(),
             mail_retries: Mutex::default(),
             settings,
@@ -188,6 +191,11 @@ impl Pages {
         drop(tokens.prune(now).await);
         drop(tokens.review_sessions(&model, now).await);
         drop(forget_unclaimed(&self.0.db, &model).await);
+    }
+
+    /// Ends the event streams of open pages, and any that open later. A server that is stopping would otherwise wait for them.
+    pub fn close_streams(&self) {
+        self.0.is_stopping.send_replace(true);
     }
 
     /// Connects the web app to a site that runs its own chain. Only the first call has an effect.
@@ -230,6 +238,11 @@ impl Site {
 
     pub(crate) fn may_found(&self, wallet: &str) -> bool {
         (self.founders().iter()).any(|one| one == ANYBODY || one == wallet)
+    }
+
+    /// Whether the host lets this wallet upload a group's archive. An archive can be large, so [`ANYBODY`] isn't enough.
+    pub(crate) fn may_import(&self, wallet: &str) -> bool {
+        self.founders().iter().any(|one| one == wallet)
     }
 
     /// Waits for the model to reach a block. Returns the current model on timeout.

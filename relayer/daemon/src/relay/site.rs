@@ -87,7 +87,14 @@ pub(super) fn spawn(
     }
     let stop = engine.stop_token();
     tasks.spawn("journal", indexer.watch(stop.clone()));
+    tasks.spawn("streams", close_streams(pages.clone(), stop.clone()));
     tasks.spawn("mail", mail(engine.clone(), pages, stop));
+}
+
+async fn close_streams(pages: Pages, stop: CancellationToken) -> Result<(), Infallible> {
+    stop.cancelled().await;
+    pages.close_streams();
+    Ok(())
 }
 
 /// Sends the web app's queued email and deletes its expired sessions, until `stop` is cancelled.

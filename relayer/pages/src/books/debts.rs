@@ -5,6 +5,7 @@ use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::{Group, Movement};
 use folkmoot_words::say;
 
+use super::lines::with_repeats;
 use super::records::describe;
 use super::{income, payments};
 use crate::request::RequestContext;
@@ -18,31 +19,34 @@ pub(super) struct Debt<'a> {
 }
 
 /// Returns the entry with which the payee confirms a payment.
-fn receipt(payer: &Group, payment: &Movement) -> Entry {
+fn receipt(payer: &Group, payment: &Movement, repeat: usize) -> Entry {
     let proposal = payment.proposal.map_or(0, |id| id.0);
+    let first = format!("{}/{}/{proposal}", payer.address(), payment.height);
     Entry {
         amount: payment.coin.clone(),
-        reference: format!("{}/{}/{proposal}", payer.address(), payment.height),
+        reference: match repeat {
+            0 => first,
+            _ => format!("{first}/{repeat}"),
+        },
         reversal: false,
     }
 }
 
-/// Returns a group's payments that their payees haven't confirmed, each with its payee.
+/// Returns a group's payments that their payees haven't confirmed, each with its payee and the entry that would.
 fn unconfirmed<'a>(
     req: &'a RequestContext,
     payer: &'a Group,
-) -> impl Iterator<Item = (&'a Movement, &'a Group)> {
-    let all = payer.history.movements.iter();
-    all.filter(|one| payments::is_payment(one))
-        .filter_map(move |payment| {
-            let payee = req.chain.group(&payment.other)?;
-            let Entry {
-                amount, reference, ..
-            } = receipt(payer, payment);
-            let mut received = payee.history.movements.iter().filter(|one| one.is_incoming);
-            let is_confirmed = received.any(|one| one.other == reference && one.coin == amount);
-            (!is_confirmed && req.books_denom(payee)? == amount.denom).then_some((payment, payee))
-        })
+) -> impl Iterator<Item = (&'a Movement, &'a Group, Entry)> {
+    let all = with_repeats(payer).filter(|(one, _)| payments::is_payment(one));
+    all.filter_map(move |(payment, repeat)| {
+        let payee = req.chain.group(&payment.other)?;
+        let entry = receipt(payer, payment, repeat);
+        let mut received = payee.history.movements.iter().filter(|one| one.is_incoming);
+        let is_confirmed =
+            received.any(|one| one.other == entry.reference && one.coin == entry.amount);
+        (!is_confirmed && req.books_denom(payee)? == entry.amount.denom)
+            .then_some((payment, payee, entry))
+    })
 }
 
 /// Lists what a group owes and is owed, and handles the forms.
@@ -58,7 +62,7 @@ pub(super) async fn list<'a>(page: &mut Page<'a>, group: &Group, is_keeper: bool
             day = day
         )
     };
-    for (payment, payee) in unconfirmed(req, group) {
+    for (payment, payee, _) in unconfirmed(req, group) {
         all.push(Debt {
             text: text("debt-owed", payment, payee),
             form: None,
@@ -74,10 +78,8 @@ pub(super) async fn list<'a>(page: &mut Page<'a>, group: &Group, is_keeper: bool
             .any(|sum| is_booked(&sum.balance))
         {
             let own =
-                unconfirmed(req, payer).filter(|(_, payee)| payee.address() == group.address());
-            due.extend(
-                own.map(|(payment, _)| (text("debt-due", payment, payer), receipt(payer, payment))),
-            );
+                unconfirmed(req, payer).filter(|(_, payee, _)| payee.address() == group.address());
+            due.extend(own.map(|(payment, _, entry)| (text("debt-due", payment, payer), entry)));
         }
     }
     for (text, entry) in due {

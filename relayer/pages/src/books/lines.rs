@@ -1,7 +1,7 @@
 //! Turns a group's movements into the lines of its ledger, with the details from its private records.
 
 use std::borrow::Cow;
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::is_booked;
@@ -21,6 +21,8 @@ pub(crate) struct Line<'a> {
     pub(crate) party: Option<String>,
     pub(crate) description: Option<String>,
     pub(super) source: Source,
+    /// See [`with_repeats`].
+    pub(super) repeat: usize,
 }
 
 pub(super) enum Source {
@@ -34,15 +36,40 @@ pub(super) enum Source {
     },
 }
 
+/// Returns a group's movements, each with the number of identical payments before it in the same block and proposal.
+pub(super) fn with_repeats(group: &Group) -> impl Iterator<Item = (&Movement, usize)> {
+    let mut seen = HashMap::new();
+    group.history.movements.iter().map(move |one| {
+        if one.is_incoming || !is_booked(&one.coin) {
+            return (one, 0);
+        }
+        let proposal = one.proposal.map(|id| id.0);
+        let same = (
+            one.height,
+            proposal,
+            &one.other,
+            one.coin.amount.to_be_bytes(),
+        );
+        (
+            one,
+            *seen
+                .entry(same)
+                .and_modify(|count| *count += 1)
+                .or_insert(0),
+        )
+    })
+}
+
 /// Returns the ledger, oldest first.
 pub(crate) fn itemise<'a>(req: &RequestContext, group: &'a Group) -> Vec<Line<'a>> {
     let mut lines = Vec::with_capacity(group.history.movements.len());
-    for movement in group.history.movements.iter() {
+    for (movement, repeat) in with_repeats(group) {
         let plain = Line {
             movement: Cow::Borrowed(movement),
             party: None,
             description: None,
             source: Source::Other,
+            repeat,
         };
         if !is_booked(&movement.coin) {
             lines.push(plain);
@@ -101,6 +128,7 @@ fn items<'a>(req: &RequestContext, group: &Group, whole: &Movement) -> Option<Ve
         };
         Line {
             movement: Cow::Owned(movement),
+            repeat: 0,
             party: Some(party),
             description: Some(item.description.clone()),
             source: Source::Item {

@@ -92,15 +92,12 @@ pub(crate) async fn tasks(
     }
     if is_keeper(req, group, seat) {
         let made = payments::made(req, group).await?;
-        let due = group
-            .history
-            .movements
-            .iter()
-            .filter(|one| payments::is_due(one, &made));
-        all.extend(due.map(|one| {
+        let due = lines::with_repeats(group)
+            .filter(|(one, repeat)| payments::is_due(one, *repeat, &made));
+        all.extend(due.map(|(one, repeat)| {
             (
                 "pay",
-                payments::key(one),
+                payments::key(one, repeat),
                 link(words.money(&one.coin), "books"),
             )
         }));

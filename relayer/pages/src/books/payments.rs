@@ -38,18 +38,22 @@ pub(super) struct Due<'a> {
 }
 
 /// Identifies a payment. One request could be approved twice, so its record alone isn't enough.
-pub(super) fn key(payment: &Movement) -> String {
+pub(super) fn key(payment: &Movement, repeat: usize) -> String {
     let proposal = payment.proposal.map_or(0, |id| id.0);
     let (payee, amount) = (&payment.other, payment.coin.amount);
-    format!("{payee}-{}-{proposal}-{amount}", payment.height)
+    let first = format!("{payee}-{}-{proposal}-{amount}", payment.height);
+    match repeat {
+        0 => first,
+        _ => format!("{first}-{repeat}"),
+    }
 }
 
 pub(super) fn is_payment(movement: &Movement) -> bool {
     !movement.is_incoming && is_booked(&movement.coin) && movement.cause != ENTRY
 }
 
-pub(super) fn is_due(movement: &Movement, made: &HashMap<String, Made>) -> bool {
-    is_payment(movement) && !made.contains_key(&key(movement))
+pub(super) fn is_due(movement: &Movement, repeat: usize, made: &HashMap<String, Made>) -> bool {
+    is_payment(movement) && !made.contains_key(&key(movement, repeat))
 }
 
 /// Returns the payments that have been made, by [`key`].
@@ -128,10 +132,11 @@ pub(super) async fn due<'a>(
         });
     }
     if is_keeper {
-        let mut form = Form::about(req, "mark-paid", key(movement));
+        let key = key(movement, line.repeat);
+        let mut form = Form::about(req, "mark-paid", &key);
         let reference = form.line("bank-reference", MAX_NAME);
         if let Some(reference) = form.submitted(reference) {
-            page.attempt(mark_paid(req, group, own, movement, &reference).await);
+            page.attempt(mark_paid(req, group, own, &key, &reference).await);
         }
         page.check(&form);
         due.form = Some(form);
@@ -143,16 +148,13 @@ async fn mark_paid(
     req: &RequestContext,
     group: &Group,
     own: &SeatView,
-    payment: &Movement,
+    key: &str,
     reference: &str,
 ) -> Reply {
     let insert = sqlx::query(
         "INSERT INTO payments_made (grp, payment, reference, seat, at) VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING",
     );
-    let insert = insert
-        .bind(group.address())
-        .bind(key(payment))
-        .bind(reference);
+    let insert = insert.bind(group.address()).bind(key).bind(reference);
     let insert = insert
         .bind(i64::from(own.seat.0))
         .bind(req.now().cast_signed());

@@ -37,7 +37,7 @@ pub(crate) struct Payment {
     /// Where to pay somebody who isn't a member. A member signs their own.
     pub(super) bank_details: String,
     /// The receipt's file name, and its content.
-    pub(super) receipt: Option<(String, Reference)>,
+    pub(crate) receipt: Option<(String, Reference)>,
 }
 
 impl Payment {

@@ -171,7 +171,7 @@ fn read_allowance(
             let label = say!(
                 words,
                 "from-allowance",
-                role = words.quoted(role),
+                role = words.quoted_name(role),
                 left = words.money(left)
             );
             ((role, left), role.clone(), label)

@@ -55,7 +55,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     );
     for line in lines
         .iter()
-        .filter(|line| payments::is_due(&line.movement, &made))
+        .filter(|line| payments::is_due(&line.movement, line.repeat, &made))
     {
         due.push(payments::due(&mut page, group, own, line).await?);
     }
@@ -139,6 +139,7 @@ fn export(
              movement,
              party,
              description,
+             repeat,
              ..
          }| {
             let amount = |is_it: bool| {
@@ -151,7 +152,7 @@ fn export(
                 (false, true) => "reversal",
                 (false, false) => "payment",
             };
-            let made = made.get(&payments::key(movement));
+            let made = made.get(&payments::key(movement, *repeat));
             let who = party
                 .clone()
                 .unwrap_or_else(|| req.address_link(group, &movement.other).text);

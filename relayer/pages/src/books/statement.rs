@@ -294,7 +294,9 @@ impl<'a> Expected<'a> {
             Source::Item { item, .. } if movement.is_incoming => {
                 return Some(Self::of_item(item, true));
             }
-            _ if payments::is_payment(movement) => made.get(&payments::key(movement))?.at,
+            _ if payments::is_payment(movement) => {
+                made.get(&payments::key(movement, line.repeat))?.at
+            }
             _ => movement.at,
         };
         let sign = if movement.is_incoming { 1 } else { -1 };

@@ -20,6 +20,8 @@ use crate::ui::{Form, Link, Page};
 const MEGABYTE: u64 = 1_000_000;
 /// The largest file in bytes. The whole request is held in memory.
 pub(crate) const MAX_FILE: u64 = 2 * MEGABYTE;
+/// The largest archive of a group in bytes. It is held in memory.
+pub(crate) const MAX_ARCHIVE: u64 = 300 * MEGABYTE;
 /// An allowance for the rest of the multipart form, in bytes.
 const FORM_OVERHEAD: u64 = 64_000;
 /// The most files that one seat can attach to one proposal.
@@ -37,7 +39,7 @@ impl Upload {
     /// Returns the group's address if this request is posted to a page that takes files.
     pub(crate) fn group(head: &Parts) -> Option<&str> {
         let (group, page) = head.uri.path().strip_prefix("/groups/")?.split_once('/')?;
-        let takes_files = ["logo", "invitations", "books", "payments/new"].contains(&page)
+        let takes_files = ["logo", "invitations", "books", "payments/new", "move"].contains(&page)
             || page.starts_with("proposals/") && page.ends_with("/talk");
         (takes_files && head.method == Method::POST).then_some(group)
     }
@@ -53,7 +55,9 @@ impl Upload {
             true => req.site.may_found(wallet).then_some(())?,
             false => req.model.group(group)?.state.seats.of(wallet).map(drop)?,
         }
-        usize::try_from(MAX_FILE + FORM_OVERHEAD).ok().map(Self)
+        let is_archive = head.uri.path().ends_with("/move") && req.site.may_import(wallet);
+        let limit = if is_archive { MAX_ARCHIVE } else { MAX_FILE };
+        usize::try_from(limit + FORM_OVERHEAD).ok().map(Self)
     }
 }
 
@@ -61,6 +65,12 @@ impl Upload {
 struct Details {
     bytes: u64,
     sha256: String,
+}
+
+/// Whether a file has the hash that its post shows.
+pub(super) fn is_content_of(file: &Post, content: &[u8]) -> bool {
+    let details = serde_json::from_str::<Details>(&file.details);
+    details.is_ok_and(|details| details.sha256 == hex::encode(Sha256::digest(content)))
 }
 
 pub(super) fn path_of(file: &Post) -> String {

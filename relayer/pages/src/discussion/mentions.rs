@@ -23,8 +23,8 @@ const RECENT: Seconds = Seconds::days(14);
 const MAX_RECENT: i64 = 500;
 /// The most discussions that a group's discussion page lists.
 const MAX_LATEST: usize = 10;
-/// The most comments of one group that a search reads.
-const MAX_SEARCHED: i64 = 5_000;
+/// The most comments of one group that a search returns.
+const MAX_FOUND: usize = 5_000;
 /// The most characters of a comment that a list shows.
 const MAX_EXCERPT: usize = 140;
 
@@ -77,8 +77,11 @@ pub(crate) async fn matching<'g>(
     group: &'g Group,
     sought: &Query,
 ) -> Result<Vec<Found<'g>>, Refusal> {
-    let mut posts = req.site.db.comments(group, 0, MAX_SEARCHED).await?;
-    posts.retain(|post| sought.matches(&[&post.text]));
+    let posts = req
+        .site
+        .db
+        .search_comments(group, sought, MAX_FOUND)
+        .await?;
     Ok(with_proposals(group, posts))
 }
 

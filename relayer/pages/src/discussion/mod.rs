@@ -2,6 +2,7 @@
 //! they are never written to the chain or to a log. Groups' logos are stored with them, but are public.
 
 mod anchors;
+mod archive;
 mod comments;
 mod demo_comments;
 pub(crate) mod files;
@@ -17,6 +18,7 @@ mod thread;
 mod topics;
 
 pub(crate) use anchors::anchor_older_posts;
+pub(crate) use archive::ArchivedDiscussion;
 pub(crate) use logo_cache::LogoCache;
 pub(crate) use meetings::meetings;
 pub(crate) use my_posts::own;

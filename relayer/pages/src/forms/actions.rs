@@ -147,7 +147,7 @@ pub(super) fn pool(form: &mut Form<'_>, group: &Group) -> Option<u32> {
             say!(
                 words,
                 "from-pool",
-                coins = words.coin(&one.pool),
+                coins = words.money(&one.pool),
                 cycle = one.cycle
             ),
         )

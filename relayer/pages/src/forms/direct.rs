@@ -123,8 +123,8 @@ fn spend_allowance(form: &mut Form<'_>, group: &Group) -> Option<Act> {
         let error = say!(
             words,
             "fault-overspent",
-            left = words.coin(&left.left),
-            needed = words.coin(amount)
+            left = words.money(&left.left),
+            needed = words.money(amount)
         );
         form.add_error("amount", error);
     }
@@ -179,7 +179,7 @@ fn pay_claim(form: &mut Form<'_>, group: &Group) -> Option<Act> {
             format!(
                 "{} · {}",
                 claimant(req, group, &whose).text,
-                req.words.coin(&claim.amount)
+                req.words.money(&claim.amount)
             ),
         );
         (

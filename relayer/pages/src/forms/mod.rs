@@ -4,6 +4,7 @@ mod actions;
 mod charter;
 mod direct;
 mod menu;
+mod pay_in;
 mod payments;
 mod rule;
 
@@ -272,10 +273,8 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
     if let Some(form) = request_form(req, group).filter(|_| kind == "spend-allowance") {
         return Ok(form);
     }
-    match kind {
-        "contribute" => return pay_in(req, group, kind, &ExecuteMsg::Contribute {}).await,
-        "stake" => return pay_in(req, group, kind, &ExecuteMsg::Stake {}).await,
-        _ => {}
+    if matches!(kind, "contribute" | "stake") {
+        return pay_in::show(req, group, kind).await;
     }
     let find = |all: &'static [direct::Kind]| all.iter().find(|(name, _)| *name == kind);
     let (_, read) = find(direct::ORDERS)
@@ -354,23 +353,6 @@ fn page_after(message: &ExecuteMsg) -> &'static str {
         ExecuteMsg::Rotate { .. } | ExecuteMsg::Acclaim { .. } => "roles",
         _ => "treasury",
     }
-}
-
-/// Handles a contribution or a stake. Coins can only be sent in their owner's own transaction.
-async fn pay_in(req: &RequestContext, group: &Group, kind: &str, message: &ExecuteMsg) -> Reply {
-    let name = req.words.term("act", kind);
-    let (mut page, mut form) = (Page::new(req, name.clone()), Form::new(req, "review"));
-    let coin = form.coin(group);
-    if let Some(coin) = form.submitted(coin) {
-        let facts = vec![
-            ("what", name.into()),
-            ("amount", req.words.coin(&coin).into()),
-        ];
-        page.attempt(signing::transaction(req, group, message, &[coin], facts).await);
-    }
-    let screen = FormScreen::new(form).intro(about(req, kind));
-    (screen.intro([req.t("problem-needs-cosmos")])).show_on(&mut page);
-    page.finish()
 }
 
 /// Returns the form's help text `about-{kind}`, if there is one.

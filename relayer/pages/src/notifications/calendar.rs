@@ -103,7 +103,7 @@ fn dates(req: &RequestContext, group: &Group) -> Vec<CalendarEvent> {
             let what = say!(
                 words,
                 "date-term",
-                role = words.quoted(&role.role.name),
+                role = words.quoted_name(&role.role.name),
                 seat = words.seat(seat)
             );
             add(

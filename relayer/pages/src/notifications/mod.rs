@@ -73,7 +73,7 @@ fn headline(words: &Words, news: &News<'_>) -> (String, String) {
                     words,
                     "news-office",
                     group = group,
-                    role = words.quoted(role),
+                    role = words.quoted_name(role),
                     at = words.instant(until)
                 ),
                 paths::below(address, "roles"),

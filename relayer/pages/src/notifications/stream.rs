@@ -8,6 +8,7 @@ use axum::http::StatusCode;
 use axum::response::sse::{Event, KeepAlive, Sse};
 use axum::response::{IntoResponse, Response};
 use folkmoot_journal::Model;
+use futures::StreamExt;
 
 use crate::request::ClientAddr;
 use crate::site::Pages;
@@ -46,6 +47,8 @@ pub(crate) async fn stream(
             (model, group, last_sent, slot),
         ))
     });
+    let mut is_stopping = site.is_stopping.subscribe();
+    let events = events.take_until(async move { is_stopping.wait_for(|is| *is).await.is_ok() });
     (
         [("x-accel-buffering", "no")],
         Sse::new(events).keep_alive(KeepAlive::default()),

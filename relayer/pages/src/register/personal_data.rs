@@ -69,13 +69,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         if req.query_param("format") == "json" {
             exported.push(Owner::new(req, group, seat).await?.export().await?);
         }
-        let register = req
-            .site
-            .registers
-            .load(&req.site.db, group.address())
-            .await?;
         groups.push(Membership {
-            is_erased: register.name(&seat.name).is_empty(),
+            is_erased: req.site.db.is_erased(group.address(), &seat.name).await?,
             group: words.foreign(group.name()),
             about: match seat.left_at {
                 Some(at) => say!(words, "member-left", day = words.day(at, req.now())),

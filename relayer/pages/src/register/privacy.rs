@@ -4,6 +4,7 @@ use askama::Template;
 use folkmoot_api::invitation::MEMBERSHIP_ROLE;
 use folkmoot_api::msg::SeatView;
 use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
 use serde_json::json;
 
 use super::Privacy;
@@ -21,12 +22,13 @@ struct Screen<'a> {
     privacy: Privacy,
     is_member: bool,
     keeps_register: bool,
+    may_move: bool,
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, mut page) = (req.group()?, Page::named(req, "privacy"));
     let own = req.seat_in(group).filter(|_| req.signed_in().is_some());
-    let keeps_register = own.is_some_and(|own| keeps_register(group, own, req.now()));
+    let keeps_register = own.is_some_and(|own| keepers(group, req.now()).contains(&own.seat));
     if own.is_some() && req.query_param("download") == "texts" {
         return texts(req, group).await;
     }
@@ -49,20 +51,29 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         privacy: req.profile(group).privacy,
         is_member: own.is_some(),
         keeps_register,
+        may_move: own.is_some_and(|own| may_move(group, own, req.now())),
     });
     page.finish()
 }
 
-/// Whether a member may see all email addresses: a secretary or a membership officer, or the latest inviter while the group
+/// Returns who may see all email addresses: the secretaries and membership officers, or the latest inviter while the group
 /// has neither.
-fn keeps_register(group: &Group, own: &SeatView, now: u64) -> bool {
+fn keepers(group: &Group, now: u64) -> Vec<SeatId> {
     let mut keepers = [SECRETARY_ROLE, MEMBERSHIP_ROLE]
         .map(|role| group.holders_of(role, now))
         .concat();
     if keepers.is_empty() {
         keepers.extend(group.batches().last().map(|batch| batch.spec.inviter));
     }
-    keepers.contains(&own.seat)
+    keepers
+}
+
+/// Whether a member may export and import the group's archive: a keeper of the register, or any core member while it
+/// has none.
+pub(crate) fn may_move(group: &Group, own: &SeatView, now: u64) -> bool {
+    let keepers = keepers(group, now);
+    let is_entitled = keepers.contains(&own.seat) || keepers.is_empty() && own.standing.is_core();
+    is_entitled && !group.is_frozen(own.seat, now)
 }
 
 /// Returns every name, text and reason with its salt, with which a member can check the references on the chain.

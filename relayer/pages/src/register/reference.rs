@@ -16,6 +16,11 @@ const PREFIX: &str = "private:";
 pub(crate) struct Reference(pub(crate) [u8; 32]);
 
 impl Reference {
+    pub(crate) fn of(salt: &str, text: &str) -> Self {
+        let hash = Sha256::new().chain_update(salt).chain_update(text);
+        Self(hash.finalize().into())
+    }
+
     /// Returns `None` for an ordinary text.
     pub(crate) fn parse(text: &str) -> Option<Self> {
         Self::from_hex(text.strip_prefix(PREFIX)?)
@@ -87,7 +92,7 @@ impl TextKind {
         Self::File,
     ];
 
-    pub(super) const fn as_str(self) -> &'static str {
+    pub(crate) const fn as_str(self) -> &'static str {
         match self {
             Self::Name => "name",
             Self::Reason => "reason",
@@ -98,7 +103,7 @@ impl TextKind {
     }
 
     /// An unknown kind counts as a record, which is never shown as text.
-    pub(super) fn parse(name: &str) -> Self {
+    pub(crate) fn parse(name: &str) -> Self {
         let mut all = Self::ALL.into_iter();
         all.find(|kind| kind.as_str() == name)
             .unwrap_or(Self::Record)
@@ -141,9 +146,6 @@ impl PrivateText {
     }
 
     pub(crate) fn reference(&self) -> Reference {
-        let hash = Sha256::new()
-            .chain_update(&self.salt)
-            .chain_update(&self.body);
-        Reference(hash.finalize().into())
+        Reference::of(&self.salt, &self.body)
     }
 }

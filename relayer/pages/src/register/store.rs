@@ -68,6 +68,16 @@ impl Database {
         sum.fetch_one(self.readers()).await
     }
 
+    /// Whether a name on the chain is a reference whose text is gone.
+    pub(super) async fn is_erased(&self, group: &str, name: &str) -> Result<bool, sqlx::Error> {
+        let Some(reference) = Reference::parse(name) else {
+            return Ok(false);
+        };
+        let row = sqlx::query("SELECT hash FROM private_texts WHERE grp = $1 AND hash = $2");
+        let row = row.bind(group).bind(reference.hex());
+        Ok(row.fetch_optional(self.readers()).await?.is_none())
+    }
+
     pub(super) async fn profiles(&self) -> Result<Vec<Profile>, sqlx::Error> {
         let all = sqlx::query_as("SELECT * FROM registers");
         all.fetch_all(self.readers()).await

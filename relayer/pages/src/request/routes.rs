@@ -21,8 +21,8 @@ use crate::views::{
     playground, preferences, proposal, proposals, roles, search, seats,
 };
 use crate::{
-    assets, books, discussion, forms, invitations, notifications, recovery, register, setup,
-    signing, wizards,
+    assets, books, discussion, forms, invitations, notifications, paths, recovery, register, setup,
+    signing, transfer, wizards,
 };
 
 /// The largest problem details body that is read, in bytes.
@@ -85,6 +85,10 @@ impl Pages {
                 page!(invitations::requests::ask, await),
             )
             .route("/recover", page!(recovery::lost::show, await))
+            .route(
+                paths::NEW_ADDRESS,
+                page!(recovery::new_address::show, await),
+            )
             .route("/my-data", page!(register::personal_data::show, await))
             .route("/my-words", page!(discussion::own, await))
             .route("/files/{id}", page!(discussion::files::download, await))
@@ -125,6 +129,7 @@ fn group_routes() -> Router<Pages> {
         .route("/seats/{id}/restore", page!(recovery::restore::show, await))
         .route("/backup", page!(recovery::backup::show, await))
         .route("/privacy", page!(register::privacy::show, await))
+        .route("/move", page!(transfer::show, await))
         .route("/books", page!(books::screen::show, await))
         .route("/bank-details", page!(books::bank_details::show, await))
         .route("/payments/new", page!(books::request::show, await))

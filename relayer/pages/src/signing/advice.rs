@@ -35,8 +35,15 @@ pub(super) fn wallet_apps(req: &RequestContext, wallets: &[Wallet], path: &str) 
     Buttons::new(links)
 }
 
+/// Whether a warning links to the form for adding a passkey.
+#[derive(Clone, Copy)]
+pub(crate) enum BackupButton {
+    Shown,
+    Hidden,
+}
+
 /// Warns of a passkey without a backup, until each of its seats has a spare wallet.
-pub(crate) fn warn_if_unsynced(page: &mut Page<'_>) {
+pub(crate) fn warn_if_unsynced(page: &mut Page<'_>, button: BackupButton) {
     let req = page.req;
     let is_unsynced = !req.cookie(UNSYNCED).is_empty();
     let Some(wallet) = req.wallet.as_ref().filter(|_| is_unsynced) else {
@@ -58,9 +65,11 @@ pub(crate) fn warn_if_unsynced(page: &mut Page<'_>) {
             Text::link(label, paths::below(group.address(), "do/add-wallet"))
         })
         .collect();
-    if req.uri.path().ends_with("/backup") && !links.is_empty() {
-        page.warning(req.t("unsynced"));
-    } else if !links.is_empty() {
-        page.notice(Notice::Warning(req.t("unsynced"), Buttons::new(links)));
+    if !links.is_empty() {
+        let buttons = match button {
+            BackupButton::Shown => Buttons::new(links),
+            BackupButton::Hidden => Buttons::default(),
+        };
+        page.notice(Notice::Warning(req.t("unsynced"), buttons));
     }
 }

@@ -15,7 +15,7 @@ mod summary;
 mod transaction;
 mod wallet;
 
-pub(crate) use advice::warn_if_unsynced;
+pub(crate) use advice::{BackupButton, warn_if_unsynced};
 pub(crate) use browser_key::public_point;
 pub(crate) use buttons::wallet_buttons;
 pub(crate) use prepare::{ballot, bank_details, order};
@@ -23,5 +23,5 @@ pub(crate) use receipt::{USED_RECOVERY_CODE, receipt};
 pub(crate) use require::{ask_for_wallet, ask_member_to_sign_in, require_sign_in};
 pub(crate) use session::{sign_out, start_session};
 pub(crate) use sign::sign;
-pub(crate) use transaction::transaction;
+pub(crate) use transaction::{transaction, transaction_from};
 pub(crate) use wallet::{NewPasskey, choose_wallet};

@@ -137,6 +137,10 @@ fn next_step(req: &RequestContext, request: &SigningRequest) -> Option<Link> {
     let SigningKind::Order { order, .. } = &request.kind else {
         return None;
     };
+    let form = &request.submission.action;
+    if form.starts_with(paths::NEW_ADDRESS) {
+        return Some(req.nav_link("wizard-continue", form));
+    }
     let page = match order.act.as_ref() {
         ExecuteMsg::Invite(_) => "invitations".to_owned(),
         ExecuteMsg::IssueInvitations { batch, .. } => format!("invitations/{batch}"),

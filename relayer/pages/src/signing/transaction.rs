@@ -16,7 +16,7 @@ use crate::paths;
 use crate::request::{Reply, RequestContext, Submission};
 use crate::ui::{Page, Text};
 
-/// Shows the transaction and its fee, and broadcasts it when the form comes back signed.
+/// Like [`transaction_from`], with the visitor's own wallet as the sender.
 pub(crate) async fn transaction(
     req: &RequestContext,
     group: &Group,
@@ -24,9 +24,22 @@ pub(crate) async fn transaction(
     funds: &[Coin],
     facts: Vec<(&'static str, Text)>,
 ) -> Reply {
-    let Some(wallet @ Wallet::Cosmos(sender)) = &req.wallet else {
+    let Some(Wallet::Cosmos(sender)) = &req.wallet else {
         return Err(Refusal::forbidden("needs-cosmos"));
     };
+    transaction_from(req, sender, group, message, funds, facts).await
+}
+
+/// Shows the transaction and its fee, and broadcasts it when the form comes back signed.
+pub(crate) async fn transaction_from(
+    req: &RequestContext,
+    sender: &str,
+    group: &Group,
+    message: &ExecuteMsg,
+    funds: &[Coin],
+    facts: Vec<(&'static str, Text)>,
+) -> Reply {
+    let wallet = &Wallet::Cosmos(sender.to_owned());
     let (words, intake, call) = (
         &req.words,
         &req.site.intake,

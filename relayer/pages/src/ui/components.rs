@@ -5,7 +5,6 @@ use std::fmt;
 
 use askama::Template;
 use askama::filters::HtmlSafe;
-use folkmoot_words::Section;
 
 /// The number of avatar colours in the stylesheet.
 const COLOURS: usize = 6;
@@ -254,14 +253,8 @@ pub(crate) struct PersonPicker<'a> {
     pub(crate) search_label: String,
 }
 
-/// A charter in plain language.
-#[derive(Template)]
-#[template(path = "components/rules.html")]
-pub(crate) struct Rules(pub(crate) Vec<Section>);
-
 impl HtmlSafe for WalletButtons {}
 impl HtmlSafe for PersonPicker<'_> {}
-impl HtmlSafe for Rules {}
 impl HtmlSafe for Icon {}
 impl HtmlSafe for Avatar {}
 impl HtmlSafe for Chip {}

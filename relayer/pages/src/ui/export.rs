@@ -43,6 +43,13 @@ impl Page<'_> {
     }
 }
 
+impl Text {
+    /// Shows a plainer label, without a note. Exports keep the full text.
+    pub(crate) fn shown_as(self, label: String) -> Self {
+        Self::link(label, self.href.clone()).valued(exported(self))
+    }
+}
+
 fn exported(
     Text {
         text, note, value, ..

@@ -150,7 +150,7 @@ impl Form<'_> {
         )
     }
 
-    /// A choice among names that members wrote.
+    /// A choice among names that members or presets wrote.
     pub(crate) fn name_among<'a>(
         &mut self,
         name: &'static str,
@@ -159,8 +159,13 @@ impl Form<'_> {
         let words = &self.req.words;
         self.choice(
             name,
-            all.into_iter()
-                .map(|one| (one.to_owned(), one.to_owned(), words.foreign(one))),
+            all.into_iter().map(|one| {
+                (
+                    one.to_owned(),
+                    one.to_owned(),
+                    words.foreign(&words.preset_text(one)),
+                )
+            }),
         )
     }
 

@@ -13,13 +13,14 @@ mod notice;
 mod page;
 mod pagination;
 mod prose;
+mod sentence;
 mod table;
 mod text;
 
 pub(crate) use chart::{Figure, StepChart};
 pub(crate) use components::{
-    Avatar, Bar, Chip, EmptyState, Icon, Link, PersonPicker, Progress, ProposalCard, Rules,
-    Timeline, Tone, WalletButtons,
+    Avatar, Bar, Chip, EmptyState, Icon, Link, PersonPicker, Progress, ProposalCard, Timeline,
+    Tone, WalletButtons,
 };
 pub(crate) use form::{Control, Form, IDEMPOTENCY_KEY, Layout};
 pub(crate) use form_screen::FormScreen;
@@ -28,5 +29,6 @@ pub(crate) use meter::Meter;
 pub(crate) use notice::{Alert, Notice};
 pub(crate) use page::{Live, Page};
 pub(crate) use prose::Prose;
+pub(crate) use sentence::{RuleSection, Rules, Sentence};
 pub(crate) use table::{Pager, Table};
 pub(crate) use text::{Buttons, Facts, Text, rfc3339, tone};

@@ -25,7 +25,7 @@ pub(super) fn current(page: &mut Page<'_>, group: &Group) -> Vec<Budget> {
         let name = say!(
             words,
             "budget-of-role",
-            role = words.quoted(&one.role.name),
+            role = words.quoted_name(&one.role.name),
             time = words.time(whole.period)
         );
         let name = Text::link(name, paths::below(group.address(), "roles"));

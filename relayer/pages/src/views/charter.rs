@@ -3,11 +3,11 @@
 use askama::Template;
 use folkmoot_api::charter::UPSTREAM;
 use folkmoot_journal::Group;
-use folkmoot_words::{Seated, Section, say};
+use folkmoot_words::{Seated, say};
 
 use super::diff::Changes;
 use crate::request::{Reply, RequestContext};
-use crate::ui::Page;
+use crate::ui::{Page, RuleSection, Sentence};
 
 #[derive(Template)]
 #[template(path = "screens/rules.html")]
@@ -15,7 +15,7 @@ struct Screen<'a> {
     req: &'a RequestContext,
     version: String,
     voting: Vec<VotingRule>,
-    others: Vec<Section>,
+    others: Vec<RuleSection>,
     last_change: Option<Changes>,
 }
 
@@ -23,7 +23,7 @@ struct VotingRule {
     heading: String,
     /// Gives the name by which other rules refer to this one.
     name: Option<String>,
-    lines: Vec<String>,
+    lines: Vec<Sentence>,
     /// The address of the form that changes it.
     form: String,
 }
@@ -45,11 +45,12 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     let editable: Vec<_> = editable.chain([upstream]).collect();
     let (mut voting, mut others) = (Vec::new(), Vec::new());
     for section in words.explain(charter, Some(seated(group))) {
+        let section = RuleSection::new(words, section);
         match editable.iter().find(|(title, ..)| *title == section.title) {
             Some((_, heading, name)) => voting.push(VotingRule {
                 heading: heading.clone(),
                 name: (*name != UPSTREAM)
-                    .then(|| say!(words, "procedure-name", name = words.quoted(name))),
+                    .then(|| say!(words, "procedure-name", name = words.quoted_name(name))),
                 form: req.propose_link(group, "rule", &[("procedure", name)]).href,
                 lines: section.lines,
             }),

@@ -49,7 +49,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         |one| {
             let procedures = match one.procedures.is_empty() {
                 true => say!(words, "all-procedures"),
-                false => words.list(one.procedures.iter().map(|name| words.quoted(name))),
+                false => words.list(one.procedures.iter().map(|name| words.quoted_name(name))),
             };
             [
                 name(one.seat),

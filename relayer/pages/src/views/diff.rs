@@ -1,10 +1,13 @@
 //! Shows the differences between versions of a proposal or a charter.
 
 use askama::Template;
+use cosmwasm_std::HexBinary;
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::{ContentView, TextView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_words::{Change, Words, changes, say};
+
+use crate::ui::Sentence;
 
 /// A longer text is compared as a single line, because the cost of a diff is quadratic in the number of lines.
 const MAX_COMPARED: usize = 300;
@@ -12,19 +15,31 @@ const MAX_COMPARED: usize = 300;
 /// The lines that differ, each with its CSS class.
 #[derive(Template)]
 #[template(path = "components/changes.html")]
-pub(super) struct Changes(Vec<(&'static str, String)>);
+pub(super) struct Changes(Vec<(&'static str, Sentence)>);
 
 impl askama::filters::HtmlSafe for Changes {}
 
 impl Changes {
     fn new(words: &Words, changes: Vec<Change>) -> Self {
         if changes.is_empty() {
-            return Self(vec![("muted", say!(words, "no-change"))]);
+            return Self(vec![(
+                "muted",
+                Sentence::verbatim(say!(words, "no-change")),
+            )]);
         }
+        // A proposal's title and text are quoted, and stay as their author wrote them.
+        let quotation_mark = words.quoted("").chars().next();
+        let sentence = |key: &str, line: String| {
+            let text = say!(words, key, line = line);
+            match line.chars().next() == quotation_mark {
+                true => Sentence::verbatim(text),
+                false => Sentence::folded(words, text),
+            }
+        };
         let lines = changes.into_iter().map(|change| match change {
-            Change::Within(title) => ("lead", title),
-            Change::Removed(line) => ("removed", say!(words, "line-removed", line = line)),
-            Change::Added(line) => ("added", say!(words, "line-added", line = line)),
+            Change::Within(title) => ("lead", Sentence::verbatim(title)),
+            Change::Removed(line) => ("removed", sentence("line-removed", line)),
+            Change::Added(line) => ("added", sentence("line-added", line)),
         });
         Self(lines.collect())
     }
@@ -71,14 +86,15 @@ fn lines(words: &Words, title: &str, content: Option<&ContentView>) -> Vec<Strin
     let Some(ContentView { text, actions }) = content else {
         return lines;
     };
+    let checksum = |hash: &HexBinary| say!(words, "text-checksum", hash = hash.to_hex());
     match text {
         TextView::None {} => {}
         TextView::Stored { text } if text.lines().count() > MAX_COMPARED => {
             lines.push(words.quoted(text))
         }
         TextView::Stored { text } => lines.extend(text.lines().map(|line| words.quoted(line))),
-        TextView::Carried { sha256 } => lines.push(sha256.to_hex()),
-        TextView::Linked { uri, sha256 } => lines.extend([words.foreign(uri), sha256.to_hex()]),
+        TextView::Carried { sha256 } => lines.push(checksum(sha256)),
+        TextView::Linked { uri, sha256 } => lines.extend([words.foreign(uri), checksum(sha256)]),
     }
     lines.extend(
         actions

@@ -133,7 +133,7 @@ impl<'a> Effect<'a> {
                 let about = model.group(group).map(|group| &group.state.about);
                 let before = about.and_then(|about| about.charter_of(*version));
                 effect.changes = before.map(|old| Changes::of_charter(&req.words, old, charter));
-                effect.rules = Some(Rules(req.words.explain(charter, None)));
+                effect.rules = Some(Rules::new(&req.words, charter));
             }
             Action::ProposeUpstream { group, proposal } => {
                 let effects = Effects::listing(req, group, &proposal.actions);
@@ -142,7 +142,7 @@ impl<'a> Effect<'a> {
             Action::FoundSubgroup(subgroup) => {
                 let seats = subgroup.seats.iter();
                 effect.details = seats.map(|seat| words.new_seat(seat).into()).collect();
-                effect.rules = Some(Rules(req.words.explain(&subgroup.charter, None)));
+                effect.rules = Some(Rules::new(&req.words, &subgroup.charter));
             }
             Action::AdoptDocument(document) => {
                 let answers = document.answers.iter();
@@ -188,7 +188,7 @@ impl<'a> Effect<'a> {
                     words,
                     "appoint-summary",
                     name = name_of(*seat),
-                    role = words.quoted(role)
+                    role = words.quoted_name(role)
                 ));
             }
             Action::Veto {

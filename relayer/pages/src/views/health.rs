@@ -12,9 +12,10 @@ use folkmoot_rules::{
 };
 use folkmoot_words::{Words, say};
 
-use super::{proposals, treasury};
+use super::{ledger, proposals, treasury};
+use crate::books::Payment;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Page, Table, Text};
+use crate::ui::{Facts, Page, Table, Text};
 
 #[derive(Template)]
 #[template(path = "screens/health.html")]
@@ -22,12 +23,15 @@ struct Screen<'a> {
     req: &'a RequestContext,
     participation: [Table; 3],
     power: [Table; 2],
+    /// The addresses of the largest payees.
+    payees: Facts,
     money: [Table; 2],
 }
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
     let (group, mut page) = (req.group()?, Page::named(req, "health"));
     let at_risk = (group.proposals()).filter(|one| is_near_deadlock(one, req.now()));
+    let mut payees = Facts::default();
     let screen = Screen {
         req,
         participation: [
@@ -37,8 +41,9 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         ],
         power: [
             majorities(&mut page, group),
-            concentration(&mut page, group),
+            concentration(&mut page, group, &mut payees),
         ],
+        payees,
         money: [
             treasury::liquidity(&mut page, group),
             treasury::calendar(&mut page, group),
@@ -99,7 +104,8 @@ fn majorities(page: &mut Page<'_>, group: &Group) -> Table {
             let [quorum, pass] = fewest(&round.rule, weights.clone())
                 .map(|count| count.map(Text::of).unwrap_or_default());
             [
-                words.foreign(&procedure.name).into(),
+                Text::from(words.foreign(&procedure.name))
+                    .shown_as(words.foreign(&words.preset_text(&procedure.name))),
                 Text::of(weights.len()),
                 quorum,
                 pass,
@@ -209,7 +215,7 @@ fn fewest(rule: &Rule, mut weights: Vec<u64>) -> [Option<u32>; 2] {
 }
 
 /// Shows who has the largest share of the weight, roles, stakes and payments.
-fn concentration(page: &mut Page<'_>, group: &Group) -> Table {
+fn concentration(page: &mut Page<'_>, group: &Group, payees: &mut Facts) -> Table {
     let (req, words, state) = (page.req, &page.req.words, &group.state);
     let of_seats = |what: String, parts: Vec<(SeatId, u128)>| {
         largest(parts).map(|(seat, part, all)| (what, req.member_cell(group, seat), part, all))
@@ -256,12 +262,9 @@ fn concentration(page: &mut Page<'_>, group: &Group) -> Table {
                 Some((&one.other, Uint128::try_from(one.coin.amount).ok()?.u128()))
             }));
         rows.push(paid.map(|(to, part, all)| {
-            (
-                say!(words, "payments-in", denom = words.denomination(denom)),
-                req.address_link(group, to),
-                part,
-                all,
-            )
+            let what = say!(words, "payments-in", denom = words.denomination(denom));
+            payees.0.push((what.clone(), Text::code(to)));
+            (what, payee(req, group, to), part, all)
         }));
     }
     page.table(
@@ -270,6 +273,14 @@ fn concentration(page: &mut Page<'_>, group: &Group) -> Table {
         rows.into_iter().flatten(),
         |(what, who, part, all)| [what.into(), who, share(words, part, all)],
     )
+}
+
+fn payee(req: &RequestContext, group: &Group, address: &str) -> Text {
+    let name = match Payment::find(req, group, address) {
+        Some(payment) => payment.payee.name(req, group),
+        None => ledger::party(req, group, address).1,
+    };
+    req.address_link(group, address).shown_as(name)
 }
 
 fn share(words: &Words, part: u128, whole: u128) -> Text {

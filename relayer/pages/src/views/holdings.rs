@@ -32,7 +32,7 @@ pub(super) fn holdings(
     for role in &about.roles {
         for holder in role.holders.iter().filter(|holder| holder.seat == id) {
             add(
-                say!(words, "has-role", role = words.quoted(&role.role.name)),
+                say!(words, "has-role", role = words.quoted_name(&role.role.name)),
                 "roles",
                 holder.until,
             );

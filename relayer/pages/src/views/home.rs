@@ -50,7 +50,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     // A private group is missing from the model until its member has signed in.
     let is_member = (req.chain.seats_of(wallet.key())).any(|(_, seat)| seat.left_at.is_none());
     let mut page = Page::named(req, "home");
-    crate::signing::warn_if_unsynced(&mut page);
+    crate::signing::warn_if_unsynced(&mut page, crate::signing::BackupButton::Shown);
     for (group, _) in &seats {
         proposals::unreadable(&mut page, group);
     }

@@ -69,7 +69,9 @@ fn card(req: &RequestContext, group: &Group, seat: &SeatView) -> ProposalCard {
         .roles
         .iter()
         .filter(|role| role.holders.iter().any(|holder| holder.seat == seat.seat));
-    let mut roles: Vec<_> = roles.map(|role| words.foreign(&role.role.name)).collect();
+    let mut roles: Vec<_> = roles
+        .map(|role| words.foreign(&words.preset_text(&role.role.name)))
+        .collect();
     roles.extend(
         about
             .representatives

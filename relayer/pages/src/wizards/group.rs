@@ -170,7 +170,7 @@ impl Summary {
             .filter_map(|(key, value)| Some((say!(words, key), value?)));
         Self {
             lines: lines.collect(),
-            rules: Rules(words.explain(&group.charter, None)),
+            rules: Rules::new(words, &group.charter),
             addresses: Vec::new(),
         }
     }

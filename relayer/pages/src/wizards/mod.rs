@@ -143,7 +143,7 @@ impl<'a> Plan<'a> {
         let groups = all.iter().map(|one| PlannedGroup {
             name: words.foreign(&one.group.name),
             members: words.list(one.group.seats.iter().map(|seat| words.foreign(&seat.name))),
-            rules: Rules(words.explain(&one.group.charter, None)),
+            rules: Rules::new(words, &one.group.charter),
             details: one.in_words(words),
         });
         let without_heir = all.iter().filter(|one| named_heir(one).is_none());

@@ -4,19 +4,19 @@ use super::coop::Coop;
 use super::{Browser, DAY, between, ethereum};
 
 /// Returns the ID of the first form on the page whose ID starts with this.
-fn form(browser: &Browser, kind: &str) -> String {
+pub(super) fn form(browser: &Browser, kind: &str) -> String {
     format!(
         "{kind}{}",
         between(&browser.html, &format!("id=\"form-{kind}"), "\"")
     )
 }
 
-async fn confirm(coop: &Coop, member: &mut Browser) {
+pub(super) async fn confirm(coop: &Coop, member: &mut Browser) {
     let id = form(member.open(&coop.at("books")).await, "confirm-entry");
     coop.act(member, "books", &id, &[]).await;
 }
 
-async fn upload<'b>(
+pub(super) async fn upload<'b>(
     browser: &'b mut Browser,
     fields: &[(&str, &str)],
     content: &str,
@@ -31,7 +31,7 @@ async fn upload<'b>(
         .await
 }
 
-const DUES: [(&str, &str); 4] = [
+pub(super) const DUES: [(&str, &str); 4] = [
     ("amount", "300"),
     ("income-for", "=Dues"),
     ("payer", "3"),
@@ -319,4 +319,30 @@ async fn erasing_bank_details_does_not_skip_the_notice_for_new_ones() {
     ada.open(&coop.at("bank-details"))
         .await
         .shows(200, "form-keep-bank-details");
+}
+
+#[tokio::test]
+async fn identical_payments_in_one_proposal_are_marked_paid_one_by_one() {
+    let (mut coop, mut members) = Coop::with_members("members").await;
+    coop.act(&mut members[0], "books", "record-income", &DUES)
+        .await;
+    confirm(&coop, &mut members[1]).await;
+    let rows = format!("{} 40\n", coop.club.world.address("Ann")).repeat(2);
+    let denom = folkmoot_api::books::denom("EUR");
+    let fields = [("title", "Rent"), ("payments", &rows), ("denom", &denom)];
+    coop.act(&mut members[0], "propose/spend-several", "review", &fields)
+        .await;
+    coop.passes(&mut members, "").await;
+    let books = coop.at("books");
+    let eve = coop.eve.open(&books).await;
+    for (due, reference) in [(2, "TX-1"), (1, "TX-2")] {
+        assert_eq!(eve.html.matches("id=\"form-mark-paid").count(), due);
+        eve.send(&form(eve, "mark-paid"), &[("bank-reference", reference)])
+            .await;
+    }
+    eve.shows(200, "No approved payment is waiting");
+    eve.open(&format!("{books}?table=books&format=csv"))
+        .await
+        .shows(200, "TX-1")
+        .shows(200, "TX-2");
 }

@@ -59,3 +59,26 @@ async fn only_signed_in_members_find_comments() {
         }
     }
 }
+
+#[tokio::test]
+async fn a_search_finds_a_comment_that_thousands_have_followed() {
+    let club = Club::on_files().await;
+    let mut eve = club.member("Eve").await;
+    eve.open(&club.at("proposals/1/talk"))
+        .await
+        .send("post", &[("words", "Ask José first")])
+        .await;
+    let file = club.config.database.with_extension("pages.sqlite");
+    let db = sqlx::SqlitePool::connect(file.to_str().unwrap())
+        .await
+        .unwrap();
+    let more = sqlx::query(
+        "WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 6000) \
+         INSERT INTO posts (grp, thread, seat, wallet, at, text, details, kind, seat_since, opening) \
+         SELECT grp, thread, seat, wallet, at + i / 1500, 'Agreed', details, kind, seat_since, opening FROM posts, n",
+    );
+    assert_eq!(more.execute(&db).await.unwrap().rows_affected(), 6_000);
+    eve.open("/search?search=jose")
+        .await
+        .shows(200, "Ask José first");
+}

@@ -34,6 +34,7 @@ mod rollbacks;
 mod rules;
 mod sessions;
 mod sign_in;
+mod transfer;
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;

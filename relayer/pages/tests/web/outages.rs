@@ -82,3 +82,14 @@ async fn a_mail_that_a_stop_cuts_short_is_sent_again_under_the_same_id() {
     assert!(again.contains("A boat") && !again.contains("An oar") && next.contains("An oar"));
     assert!(club.mail().await.is_empty());
 }
+
+#[tokio::test]
+async fn a_server_that_stops_ends_its_event_streams_instead_of_cutting_them_off() {
+    let club = Club::open().await;
+    let url = format!("{}{}", club.relay.api_url(), club.at("events"));
+    let mut stream = club.world.http.get(url).send().await.unwrap();
+    assert!(stream.chunk().await.unwrap().is_some());
+    club.relay.stop().await.unwrap();
+    let rest = stream.bytes().await;
+    assert!(rest.is_ok(), "{rest:?}");
+}

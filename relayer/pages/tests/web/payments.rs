@@ -123,7 +123,7 @@ async fn an_allowance_is_given_by_a_form_shows_what_is_left_and_is_not_overspent
         .await
         .send("review", &paid)
         .await
-        .shows(422, "8.00 EUR left, and this payment needs 12.00 EUR");
+        .shows(422, "€8 left, and this payment needs €12");
 
     let role = |days| {
         [
@@ -144,5 +144,5 @@ async fn an_allowance_is_given_by_a_form_shows_what_is_left_and_is_not_overspent
         .shows(422, "This field is required");
     eve.send("review", &role("7"))
         .await
-        .shows(200, "can spend up to 50.00 EUR every 7 days");
+        .shows(200, "can spend up to €50 every 7 days");
 }

@@ -132,14 +132,14 @@ async fn an_election_leads_by_one_link_to_the_proposal_that_appoints_its_winner(
     let link = club.at("propose/appoint?poll=1");
     eve.open(&poll)
         .await
-        .shows(200, "“Fay (3)” got the most answers")
+        .shows(200, "“Fay” got the most answers")
         .shows(200, &link);
     eve.open(&link)
         .await
         .shows(200, "value=\"3\" required checked")
         .shows(200, "value=\"treasurer\" selected");
     let text = between(&eve.html, "dir=\"auto\">The members", "<").to_owned();
-    assert!(text.contains("Fay (3): 1\nAnn (1): 0"), "{text}");
+    assert!(text.contains("Fay: 1\nAnn: 0"), "{text}");
     let filled = [
         ("title", "Election"),
         ("seat", "3"),

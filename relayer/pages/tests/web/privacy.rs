@@ -157,3 +157,23 @@ async fn a_member_who_has_left_exports_and_erases_their_data_and_decisions_still
         .check()
         .unwrap();
 }
+
+#[tokio::test]
+async fn closing_a_poll_early_keeps_no_copy_of_a_candidates_name() {
+    let (coop, [mut ada, mut bo, _]) = Coop::with_members("members").await;
+    let fields = [("role", "chair"), ("candidates", "2\n3"), ("period", "7")];
+    ada.open(&coop.at("polls"))
+        .await
+        .send("election", &fields)
+        .await;
+    ada.send("close-poll", &[])
+        .await
+        .shows(200, "Bo Marsh")
+        .lacks("form-close-poll");
+    bo.open("/my-data")
+        .await
+        .send(&format!("erase-data{}-3", coop.group), &[])
+        .await
+        .shows(200, "Your name has been erased");
+    assert!(!coop.club.stores("Bo Marsh").await);
+}

@@ -1,10 +1,12 @@
 //! The rules screen, the form that edits a rule as sentences, and the menu of proposals.
 
 use folkmoot_group::action::Action;
-use folkmoot_presets::deciding;
+use folkmoot_presets::{Preset, Setting, deciding};
 use folkmoot_rules::{Ratio, Rule, Seconds};
+use folkmoot_words::{Language, Words};
 
-use super::{Browser, Club, between, charter};
+use super::coop::{Coop, LIST};
+use super::{Browser, CharterSpec, Club, between, charter, spend};
 
 #[tokio::test]
 async fn the_form_shows_the_saved_rule_and_changes_only_what_was_edited() {
@@ -62,5 +64,90 @@ async fn the_menu_offers_only_the_proposals_that_apply() {
             .lacks("propose/veto")
             .lacks("propose/leave-group");
         assert_eq!(eve.html.contains("propose/appoint\""), has_roles);
+    }
+}
+
+/// Returns the page's text without the folds that verify something.
+fn unfolded_text(browser: &Browser) -> String {
+    let mut parts = between(&browser.html, "<main", "</main>").split("<summary>Verify");
+    let mut html = parts.next().unwrap().to_owned();
+    html.extend(parts.map(|part| part.split_once("</details>").unwrap().1));
+    html.split('<')
+        .filter_map(|tag| Some(tag.split_once('>')?.1))
+        .collect()
+}
+
+#[tokio::test]
+async fn rules_health_and_diffs_fold_their_addresses() {
+    let club = Club::open().await;
+    let outsider = club.world.address("founder");
+    let rules = CharterSpec {
+        heir: Some(outsider.clone()),
+        ..charter(3)
+    };
+    let actions = vec![
+        spend(&outsider, 500),
+        Action::AmendCharter {
+            version: 1,
+            charter: rules.into(),
+        },
+    ];
+    club.decides(actions).await;
+    let mut eve = club.member("Eve").await;
+    for (page, text) in [
+        ("charter", "paid to the address below."),
+        ("proposals/2", "paid to the address below."),
+        ("health", "utside account"),
+    ] {
+        let shown = unfolded_text(eve.open(&club.at(page)).await.shows(200, &outsider));
+        assert!(shown.contains(text), "{page}: {shown}");
+        // A proposal's page has further addresses in nested folds.
+        assert!(
+            page == "proposals/2" || !shown.contains("wasm1"),
+            "{page}: {shown}"
+        );
+    }
+    let export = club.at("health?table=concentration&format=json");
+    eve.open(&export).await.shows(200, &outsider);
+}
+
+#[tokio::test]
+async fn a_presets_rules_follow_the_readers_language() {
+    let mut coop = Coop::create("members", LIST).await;
+    let (rules, roles) = (coop.at("charter"), coop.at("roles"));
+    let eve = &mut coop.eve;
+    eve.open(&rules)
+        .await
+        .shows(200, "€100")
+        .lacks("100.00 EUR");
+    eve.cookies
+        .insert("folkmoot-language".to_owned(), "es".to_owned());
+    for page in [rules, roles] {
+        let shown = unfolded_text(eve.open(&page).await.shows(200, "tesorería"));
+        for english in ["treasurer", "budget", "ordinary", "hours"] {
+            assert!(!shown.contains(english), "{english}: {shown}");
+        }
+    }
+}
+
+#[test]
+fn every_presets_texts_are_translated_and_no_others() {
+    let spanish = Words {
+        language: Language::Spanish,
+        ..Words::default()
+    };
+    for preset in Preset::all() {
+        let charter = preset.charter(&Setting::default());
+        let roles = charter
+            .roles
+            .iter()
+            .flat_map(|role| [&role.name, &role.duties, &role.commitment]);
+        let texts = roles.chain(charter.procedures.iter().map(|one| &one.name));
+        for text in texts.filter(|text| !["", "veto"].contains(&text.as_str())) {
+            assert_ne!(&spanish.preset_text(text), text, "{preset}");
+        }
+    }
+    for own in ["Chair", "own-matters", "baker"] {
+        assert_eq!(spanish.preset_text(own), own);
     }
 }

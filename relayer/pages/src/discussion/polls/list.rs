@@ -144,6 +144,7 @@ async fn open(
         is_election: choices.iter().all(|choice| choice.seat.is_some()),
         closes_at,
         choices,
+        imported_answers: Vec::new(),
     };
     let details = serde_json::json!(details).to_string();
     let added = match twin {

@@ -23,6 +23,9 @@ pub(super) struct Details {
     pub(super) closes_at: u64,
     /// In an election, the question is the name of a role.
     pub(super) is_election: bool,
+    /// The index of each answer's choice, for a poll that was held on another host. Who answered isn't known.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) imported_answers: Vec<u32>,
 }
 
 #[derive(Serialize, Deserialize, PartialEq)]
@@ -58,6 +61,18 @@ impl Details {
         }
     }
 
+    /// Shortens the stored label "Ben (2)" to "Ben", unless there is another Ben or member 2 has another name now.
+    fn drop_member_numbers(&mut self, req: &RequestContext, group: &Group) {
+        for choice in &mut self.choices {
+            if let Some(seat) = choice.seat
+                && let Some(name) = choice.label.strip_suffix(&format!(" ({seat})"))
+                && req.member_name(group, seat) == req.words.foreign(name)
+            {
+                choice.label = name.to_owned();
+            }
+        }
+    }
+
     /// Whether the member stayed until the poll closed, or is still there.
     pub(super) fn counts(&self, seat: &SeatView) -> bool {
         seat.left_at.is_none_or(|at| at >= self.closes_at)
@@ -65,13 +80,34 @@ impl Details {
 
     pub(super) fn title(&self, words: &Words, post: &Post) -> String {
         match self.is_election {
-            true => say!(words, "election-of", role = words.foreign(&post.text)),
+            true => say!(
+                words,
+                "election-of",
+                role = words.foreign(&words.preset_text(&post.text))
+            ),
             false => words.foreign(&post.text),
         }
     }
 }
 
 impl Poll {
+    /// Returns the details to store if the poll closes now. They have the stored labels, and so no private names.
+    pub(super) fn closed_details(&self, now: u64) -> Result<Details, Refusal> {
+        let mut stored = Details::of(&self.post).ok_or_else(|| Refusal::missing("no-such-path"))?;
+        stored.closes_at = stored.closes_at.min(now);
+        Ok(stored)
+    }
+
+    /// Returns a choice's label for exports, in which a public candidate keeps their member number.
+    pub(super) fn exported_label(&self, choice: &Choice) -> String {
+        let mut stored = Details::of(&self.post)
+            .into_iter()
+            .flat_map(|one| one.choices);
+        let candidate = stored
+            .find(|one| one.seat.is_some() && one.seat == choice.seat && !one.label.is_empty());
+        candidate.map_or_else(|| choice.label.clone(), |one| one.label)
+    }
+
     pub(super) async fn read(
         req: &RequestContext,
         group: &Group,
@@ -87,11 +123,15 @@ impl Poll {
         );
         if req.profile(group).privacy.hides_names() {
             details.name_candidates(|seat| req.member_name(group, seat));
+        } else {
+            details.drop_member_numbers(req, group);
         }
         // A member who leaves before the poll closes no longer counts.
         answers.retain(|(seat, ..)| {
             (group.state.seats.get(SeatId(*seat))).is_some_and(|seat| details.counts(seat))
         });
+        let imported = details.imported_answers.iter();
+        answers.extend(imported.map(|choice| (0, *choice, String::new())));
         Ok(Self {
             post,
             details,

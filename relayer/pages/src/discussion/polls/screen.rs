@@ -59,7 +59,12 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         id,
         ["choice", "answers"],
         poll.result(),
-        |(choice, count)| [words.foreign(&choice.label).into(), Text::of(count)],
+        |(choice, count)| {
+            [
+                words.foreign(&poll.exported_label(choice)).into(),
+                Text::of(count),
+            ]
+        },
     );
     let (answers, asked) = (poll.answers.len(), poll.electorate(group));
     let results = poll.result().into_iter().map(|(choice, count)| {
@@ -99,7 +104,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 }
 
 /// Closes a poll now or deletes it, which only its author may do.
-async fn end(req: &RequestContext, group: &Group, mut poll: Poll, deletes: bool) -> Reply {
+async fn end(req: &RequestContext, group: &Group, poll: Poll, deletes: bool) -> Reply {
     if !is_own(req, &poll.post) {
         return Err(Refusal::forbidden("not-yours"));
     }
@@ -107,8 +112,7 @@ async fn end(req: &RequestContext, group: &Group, mut poll: Poll, deletes: bool)
         req.site.db.erase(poll.post.id).await?;
         return Ok(Answer::redirect(paths::below(group.address(), "polls")));
     }
-    poll.details.closes_at = poll.details.closes_at.min(req.now());
-    let details = serde_json::json!(poll.details).to_string();
+    let details = serde_json::json!(poll.closed_details(req.now())?).to_string();
     req.site.db.set_details(poll.post.id, &details).await?;
     Ok(Answer::redirect(req.local_url()))
 }

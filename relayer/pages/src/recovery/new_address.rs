@@ -1,0 +1,172 @@
+//! Gives a member a passkey for a new host name while the old one still works.
+//!
+//! The member creates the passkey at the new name, approves it at the old name with their old passkey, and confirms it
+//! at the new name. The steps at the new name need no sign-in, so they work before the site's own address changes.
+
+use askama::Template;
+use axum::http::header;
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_api::wallet::Wallet;
+use folkmoot_words::say;
+use serde_json::json;
+use url::Url;
+
+use super::short_code;
+use crate::paths::{self, NEW_ADDRESS};
+use crate::request::{Answer, Reply, RequestContext};
+use crate::signing;
+use crate::ui::{Control, Form, FormScreen, Link, Page};
+
+#[derive(Template)]
+#[template(path = "screens/new_address.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    /// Lets the member check that both tabs are about the same passkey.
+    code: String,
+    /// Leads to the old address. `None` on the page at the old address.
+    approve: Option<Link>,
+    groups: Vec<(String, Step<'a>)>,
+}
+
+/// What is left to do in one group.
+enum Step<'a> {
+    Sign(Box<Form<'a>>),
+    /// Nothing on this page. It has the key of a message that says why.
+    Done(&'static str),
+}
+
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let mut page = Page::named(req, "new-address");
+    let key = |name| req.read_wallet(req.query_param(name)).ok();
+    if let Some(new) = key("approve") {
+        approve(&mut page, &new).await;
+    } else if let Some((new, old)) = key("passkey").zip(site_url(req.query_param("old-address"))) {
+        confirm(&mut page, &new, &old).await;
+    } else {
+        create(&mut page);
+    }
+    page.finish()
+}
+
+/// Reads a site's address. A bare host name means HTTPS.
+fn site_url(typed: &str) -> Option<Url> {
+    let scheme = if typed.contains("://") {
+        ""
+    } else {
+        "https://"
+    };
+    let url = Url::parse(&format!("{scheme}{typed}")).ok()?;
+    matches!(url.scheme(), "http" | "https").then_some(url)
+}
+
+fn create(page: &mut Page<'_>) {
+    let req = page.req;
+    let mut form = Form::new(req, "new-address").prefilled();
+    form.preset("old-address", &req.site.settings.origin);
+    let here = (req.headers.get(header::HOST)).and_then(|host| site_url(host.to_str().ok()?));
+    let old = form.field("old-address", Control::Line(Vec::new()), |typed| {
+        let old = site_url(typed).ok_or_else(|| req.t("fault-old-address"))?;
+        match here.is_some_and(|here| here.host() == old.host()) {
+            true => Err(req.t("fault-same-address")),
+            false => Ok(old.origin().ascii_serialization()),
+        }
+    });
+    let new = form.wallet();
+    form.hide(&["wallet"]);
+    if new.is_none() {
+        form.replace_error("wallet", req.t("fault-no-new-passkey"));
+    }
+    if let Some((old, new)) = form.submitted(old.zip(new)) {
+        let query = [("passkey", new.key()), ("old-address", &old)];
+        page.attempt(Ok(Answer::redirect(paths::with(NEW_ADDRESS, &query))));
+    }
+    let setup = json!({ "wallets": [], "say": { "created": req.t("new-address-created") } });
+    let mut screen = FormScreen::new(form).intro([req.t("new-address-lead")]);
+    screen.wallets = Some(signing::wallet_buttons(req, "create", "new-address", setup));
+    screen.show_on(page);
+}
+
+/// The step at the old address, which offers the new passkey each of the member's seats.
+async fn approve(page: &mut Page<'_>, new: &Wallet) {
+    let req = page.req;
+    let Some(wallet) = signing::require_sign_in(page)
+        .await
+        .and(req.wallet.as_ref())
+    else {
+        return;
+    };
+    let (code, mut groups) = (short_code(new), Vec::new());
+    for (group, seat) in req.seats() {
+        let form = Form::about(req, "approve-passkey", group.address());
+        if form.is_sent() {
+            let act = ExecuteMsg::AddWallet {
+                wallet: new.clone(),
+            };
+            let (name, summary) = (
+                "submit-approve-passkey".to_owned(),
+                vec![("short-code", code.clone())],
+            );
+            page.attempt(signing::order(req, group, wallet, act, name, summary).await);
+        }
+        let step = match seat.offered.contains(new) {
+            _ if seat.holder.keys().contains(&new.key()) => Step::Done("new-address-ready"),
+            true => Step::Done("new-address-approved"),
+            false => Step::Sign(form.into()),
+        };
+        groups.push((req.words.foreign(group.name()), step));
+    }
+    if groups.is_empty() {
+        return signing::ask_for_wallet(page);
+    }
+    page.screen(&Screen {
+        req,
+        code,
+        approve: None,
+        groups,
+    });
+}
+
+/// The step at the new address. It shows only what the chain shows anybody.
+async fn confirm(page: &mut Page<'_>, new: &Wallet, old: &Url) {
+    let (req, mut groups) = (page.req, Vec::new());
+    for group in req.chain.groups.values() {
+        let (seats, name) = (&group.state.seats, req.words.foreign(group.name()));
+        if seats.of(new.key()).is_some() {
+            groups.push((name, Step::Done("new-address-ready")));
+            continue;
+        }
+        // Another member could offer the same key, so each offer names its seat.
+        for seat in seats.held().filter(|seat| seat.offered.contains(new)) {
+            let seat = seat.seat;
+            let form = Form::about(
+                req,
+                "confirm-passkey",
+                format!("{}-{seat}", group.address()),
+            );
+            if form.is_sent() {
+                let (act, label) = (
+                    ExecuteMsg::ConfirmWallet { seat },
+                    "submit-confirm-passkey".to_owned(),
+                );
+                page.attempt(signing::order(req, group, new, act, label, Vec::new()).await);
+            }
+            let member = say!(req.words, "member-number", seat = seat.to_string());
+            groups.push((format!("{name} · {member}"), Step::Sign(form.into())));
+        }
+    }
+    let origin = old.origin().ascii_serialization();
+    let approve = Some(Link {
+        label: say!(
+            req.words,
+            "new-address-open-old",
+            host = old.host_str().unwrap_or_default()
+        ),
+        href: origin + &paths::with(NEW_ADDRESS, &[("approve", new.key())]),
+    });
+    page.screen(&Screen {
+        req,
+        code: short_code(new),
+        approve,
+        groups,
+    });
+}

@@ -1,0 +1,81 @@
+//! Sentences about rules and actions, with their addresses and hashes folded away.
+
+use askama::Template;
+use askama::filters::HtmlSafe;
+use folkmoot_api::charter::CharterSpec;
+use folkmoot_words::{Section, Words, say};
+
+/// The length of a SHA-256 hash in hexadecimal.
+const HASH_DIGITS: usize = 64;
+/// No address or key is shorter than this.
+const MIN_ADDRESS: usize = 38;
+
+#[derive(Template)]
+#[template(path = "components/sentence.html")]
+pub(crate) struct Sentence {
+    text: String,
+    /// The fold's label and the exact sentence, if `text` leaves something out.
+    exact: Option<(String, String)>,
+}
+
+/// A section of a charter's explanation.
+pub(crate) struct RuleSection {
+    pub(crate) title: String,
+    pub(crate) lines: Vec<Sentence>,
+}
+
+/// A charter in plain language.
+#[derive(Template)]
+#[template(path = "components/rules.html")]
+pub(crate) struct Rules(Vec<RuleSection>);
+
+impl HtmlSafe for Sentence {}
+impl HtmlSafe for Rules {}
+
+impl Sentence {
+    pub(crate) fn verbatim(text: String) -> Self {
+        Self { text, exact: None }
+    }
+
+    pub(crate) fn folded(words: &Words, exact: String) -> Self {
+        let mut text = String::new();
+        for word in exact.split_inclusive(' ') {
+            let code = word.trim_matches(['(', ')', '.', ',', ':', ';', ' ']);
+            match (placeholder(code), word.split_once(')')) {
+                (None, _) => text.push_str(word),
+                // An address in brackets follows its owner's name.
+                (Some(_), Some((_, rest))) if word.starts_with('(') => {
+                    text.truncate(text.trim_end().len());
+                    text.push_str(rest);
+                }
+                (Some(key), _) => text.push_str(&word.replace(code, &say!(words, key))),
+            }
+        }
+        let exact = (text != exact).then(|| (say!(words, "verify-sentence"), exact));
+        Self { text, exact }
+    }
+}
+
+/// Returns the message that stands in for a hash, an address or a key.
+fn placeholder(word: &str) -> Option<&'static str> {
+    if word.len() == HASH_DIGITS && word.bytes().all(|byte| byte.is_ascii_hexdigit()) {
+        return Some("folded-hash");
+    }
+    let is_address = word.len() >= MIN_ADDRESS
+        && (bech32::decode(word).is_ok() || folkmoot_wallets::wallet_of(word).is_ok());
+    is_address.then_some("folded-address")
+}
+
+impl RuleSection {
+    pub(crate) fn new(words: &Words, Section { title, lines }: Section) -> Self {
+        let lines = Vec::from_iter(lines.into_iter().map(|line| Sentence::folded(words, line)));
+        Self { title, lines }
+    }
+}
+
+impl Rules {
+    pub(crate) fn new(words: &Words, charter: &CharterSpec) -> Self {
+        let sections = words.explain(charter, None).into_iter();
+        Self(sections.map(|one| RuleSection::new(words, one)).collect())
+    }
+}

@@ -1,0 +1,203 @@
+//! A group takes its register and discussion to another host.
+
+use serde_json::Value;
+use sha2::{Digest, Sha256};
+
+use super::books::{DUES, confirm, form, upload};
+use super::coop::Coop;
+use super::{Browser, Config, Relay, Secret, between, ethereum};
+
+const IMPORT: [(&str, &str); 1] = [("form", "import-group")];
+
+/// Returns a group that has paid for flour and discussed it, with its archive.
+async fn exported() -> (Coop, String) {
+    let (mut coop, mut members) = Coop::with_members("members").await;
+    coop.act(&mut members[0], "books", "record-income", &DUES)
+        .await;
+    confirm(&coop, &mut members[1]).await;
+    let ada = &mut members[0];
+    coop.act(
+        ada,
+        "bank-details",
+        "review",
+        &[("bank-details", "DE89 3704")],
+    )
+    .await;
+    let request = [("form", "review"), ("title", "Flour"), ("amount", "42.80")];
+    upload(
+        ada.open(&coop.at("payments/new")).await,
+        &request,
+        "the receipt",
+    )
+    .await;
+    coop.club.while_polling(ada.sign()).await;
+    coop.passes(&mut members, "We need it").await;
+
+    let [ada, bo, _] = &mut members;
+    ada.open(&coop.at("books")).await;
+    ada.send(&form(ada, "mark-paid"), &[("bank-reference", "TX-17")])
+        .await;
+    let talk = coop.at("proposals/1/talk");
+    ada.open(&talk)
+        .await
+        .send("post", &[("words", "Rye or wheat?")])
+        .await;
+    bo.open(&talk)
+        .await
+        .send("post", &[("words", "Spelt"), ("reply-to", "1")])
+        .await;
+    // In base64, this makes the archive larger than any other upload may be.
+    bo.open(&talk)
+        .await
+        .attach("quote.txt", &"quote ".repeat(300_000))
+        .await;
+    let poll = [
+        ("poll-question", "When?"),
+        ("choices", "May\nJune"),
+        ("period", "7"),
+    ];
+    bo.open(&coop.at("polls")).await.send("poll", &poll).await;
+    bo.send("answer", &[("poll-answer", "1")])
+        .await
+        .shows(200, "You answered");
+    bo.send("post", &[("words", "Not too early")]).await;
+    let download = coop.at("move?download=archive");
+    bo.open(&download).await.shows(403, "usually the secretary");
+    let archive = coop.eve.open(&download).await.html.clone();
+    (coop, archive)
+}
+
+/// Starts a second host, on which another group has the first post. Returns it with Eve on the page for importing.
+async fn new_host(coop: &Coop, founder: &str) -> (Relay, Browser) {
+    let club = &coop.club;
+    let mut config = Config {
+        pages: club.config.pages.clone(),
+        postgres: faults::new_postgres_database().await.map(Secret),
+        ..club.world.config("other.db")
+    };
+    config.pages.as_mut().unwrap().founders = vec![founder.to_owned()];
+    let groups = [("club", club.group.as_str()), ("cell", &coop.group)];
+    let relay = club.world.relay_from(&config, &groups).await;
+    relay.settle().await.unwrap();
+    relay.refresh_pages().await.unwrap();
+    let mut eve = Browser::of(&relay, "Eve").await;
+    eve.sign_in(&club.at("talk"))
+        .await
+        .send("round", &[("question", "Who?")])
+        .await;
+    eve.open(&coop.at("move"))
+        .await
+        .shows(200, "Import to this site");
+    (relay, eve)
+}
+
+#[tokio::test]
+async fn a_group_arrives_with_its_register_books_and_discussion_and_stays_private() {
+    let (coop, archive) = exported().await;
+    assert!(!archive.contains("DE89 3704"));
+    let (relay, mut eve) = new_host(&coop, &ethereum("Eve").address()).await;
+    upload(&mut eve, &IMPORT, &archive)
+        .await
+        .shows(200, "have been imported");
+    upload(&mut eve, &IMPORT, &archive)
+        .await
+        .shows(409, "nothing was imported");
+    for (page, texts) in [
+        ("proposals/1", ["Pay €42.80 to Ada Quill", "We need it"]),
+        ("proposals/1/talk", ["Rye or wheat?", "Spelt"]),
+        ("polls/5", ["“June” got the most answers", "Not too early"]),
+        ("books?table=books&format=csv", ["=Dues", "TX-17"]),
+        (
+            "privacy?table=register&format=csv",
+            ["Bo Marsh", "bo@example.org"],
+        ),
+        ("move?download=archive", [r#"reply_to\":2"#, "Cy Núñez"]),
+    ] {
+        eve.open(&coop.at(page))
+            .await
+            .shows(200, texts[0])
+            .shows(200, texts[1]);
+    }
+    eve.open(&coop.at("proposals/1")).await;
+    let receipt = coop.at(&format!(
+        "payments/{}",
+        between(&eve.html, "/payments/", "\"")
+    ));
+    eve.open(&receipt).await.shows(200, "the receipt");
+    assert_eq!(eve.open("/files/4").await.html.len(), 1_800_000);
+
+    let mut bo = Browser::of(&relay, "Bo").await;
+    bo.open(&coop.at("seats"))
+        .await
+        .shows(403, "For members only");
+    bo.sign_in("/my-data")
+        .await
+        .send(&format!("erase-data{}-3", coop.group), &[])
+        .await;
+    eve.open(&coop.at("proposals/1"))
+        .await
+        .shows(200, "Member 3")
+        .lacks("Spelt");
+}
+
+#[tokio::test]
+async fn a_changed_archive_is_refused_and_a_rehashed_text_never_appears() {
+    let (coop, archive) = exported().await;
+    let (_relay, mut eve) = new_host(&coop, &ethereum("Eve").address()).await;
+    upload(&mut eve, &IMPORT, "{")
+        .await
+        .shows(422, "a complete archive");
+    let archive: Value = serde_json::from_str(&archive).unwrap();
+    let texts = archive["texts"].as_array().unwrap();
+    let title = texts
+        .iter()
+        .position(|text| text["body"] == "Flour")
+        .unwrap();
+    let [body, salt, hash] =
+        ["body", "salt", "hash"].map(|field| format!("/texts/{title}/{field}"));
+    let old_salt = texts[title]["salt"].as_str().unwrap();
+    let (longer_salt, new_hash) = (
+        format!("{old_salt}Fl"),
+        hex::encode(Sha256::digest(format!("{old_salt}Caviar"))),
+    );
+    let cases: [(&[(&str, &str)], &str); 9] = [
+        (&[("/chain_id", "other")], "for another group"),
+        (&[("/privacy", "names")], "privacy setting"),
+        (&[("/currency", "USD")], "or currency"),
+        (&[("/invitees/0/name", "Mal")], "list of invited"),
+        (&[("/discussion/posts/0/opening", "1/00")], "Post 1 in"),
+        (&[("/discussion/files/3", "AAAA")], "Post 3 in"),
+        (&[(&body, "Caviar")], "match its hash"),
+        (&[(&body, "our"), (&salt, &longer_salt)], "match its hash"),
+        (&[(&body, "Caviar"), (&hash, &new_hash)], "lacks 1 of the"),
+    ];
+    let mut changed = Value::Null;
+    for (changes, error) in cases {
+        changed.clone_from(&archive);
+        for (path, value) in changes {
+            *changed.pointer_mut(path).unwrap() = (*value).into();
+        }
+        upload(&mut eve, &IMPORT, &changed.to_string())
+            .await
+            .shows(422, error);
+    }
+    let anyway = [IMPORT[0], ("button", "import-anyway")];
+    upload(&mut eve, &anyway, &changed.to_string())
+        .await
+        .shows(200, "have been imported");
+    eve.open(&coop.at("proposals/1"))
+        .await
+        .shows(200, "Ada Quill")
+        .lacks("Caviar");
+}
+
+#[tokio::test]
+async fn an_import_needs_the_new_hosts_permission() {
+    let (mut coop, _) = Coop::with_members("members").await;
+    let (_relay, mut eve) = new_host(&coop, folkmoot_pages::ANYBODY).await;
+    let download = coop.at("move?download=archive");
+    upload(&mut eve, &IMPORT, &coop.eve.open(&download).await.html)
+        .await
+        .shows(200, "must allow the import");
+    eve.open(&coop.at("seats")).await.lacks("Ada Quill");
+}

@@ -17,8 +17,8 @@ use std::time::Duration;
 
 use folkmoot_chain::clock::{self, ManualClock, SystemClock};
 use folkmoot_chain::{Client, Prices, Signer, Writer, WriterConfig};
-use folkmoot_embedded::group_code;
-use folkmoot_localnet::{BlockMode, Clock, Config as ChainConfig, Handle, spawn};
+use folkmoot_embedded::{chain_options, group_code};
+use folkmoot_localnet::{BlockMode, Clock, Config as ChainConfig, Handle, spawn_with};
 use tempfile::TempDir;
 
 use super::builders::account;
@@ -54,7 +54,9 @@ impl StoppedWorld {
             chain_config,
             writers,
         } = self;
-        let chain = spawn(chain_config.clone()).await.unwrap();
+        let chain = spawn_with(chain_config.clone(), chain_options())
+            .await
+            .unwrap();
         World {
             client: Client::connect(&chain.rpc_url()).await.unwrap(),
             clock: Arc::new(ManualClock::at(GENESIS)),
@@ -108,7 +110,9 @@ impl World {
             extra_balances: names.iter().map(|name| (address(name), FUNDS)).collect(),
             ..ChainConfig::default()
         };
-        let chain = spawn(chain_config.clone()).await.unwrap();
+        let chain = spawn_with(chain_config.clone(), chain_options())
+            .await
+            .unwrap();
         let client = Client::connect(&chain.rpc_url()).await.unwrap();
         let clock = Arc::new(ManualClock::at(GENESIS));
         let mut writer_config = WriterConfig::new("wasm", format!("0{DENOM}").parse().unwrap());

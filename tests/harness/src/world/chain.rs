@@ -100,6 +100,11 @@ impl World {
         address
     }
 
+    /// Sends messages in one transaction, which must succeed.
+    pub async fn transact(&self, by: &str, messages: Vec<Any>) {
+        self.writers[by].write(Job::of(messages)).await.unwrap();
+    }
+
     /// Sends a message to a group's contract, in a transaction signed by `by`.
     pub async fn call(
         &self,

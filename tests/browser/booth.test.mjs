@@ -76,7 +76,7 @@ test('a voter encrypts a ballot, and finds it in the count', async () => {
 
   const trackingCode = await page.locator('code').innerText();
   await check(page, record, trackingCode);
-  await sees(page, 'Your ballot was counted, for Ana');
+  await sees(page, 'Your ballot was counted. Voter: Ana');
   assert.match(await page.locator('.totals').innerText(), /Dev \(member 4\)\s+Wins a place\s+5/);
   await inspect(page, 'result');
   await check(page, sample('secret-vote'), trackingCode);

@@ -156,8 +156,8 @@ const PROBLEMS = {
     'Hay papeletas emitidas por alguien que ahora no representa al miembro. Comprueba que había delegado su voto. Números de miembro: {seats}.',
   ],
   few_known_voters: [
-    'This device recognises only {known} of the voters. If the other ballots are fake, counting may reveal how they voted.',
-    'Este dispositivo solo reconoce a {known} de los votantes. Si las demás papeletas son falsas, el recuento puede revelar su voto.',
+    'This device recognises only {known} of the people who cast ballots, counting each delegate once. With so few, the result may reveal how they voted.',
+    'Este dispositivo solo reconoce a {known} de las personas que emitieron papeletas, contando una vez a cada representante. Con tan pocas, el resultado puede revelar su voto.',
   ],
   clock_behind: [
     'By this device’s clock, voting is still open. Check that it has really ended.',

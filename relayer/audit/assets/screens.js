@@ -49,7 +49,7 @@ export async function showCeremony(booth, ceremony) {
   const progress = note(say('step', { group: ceremony.group_name, step }));
   const tellers = choices(say('whoAreYou'), 'radio', view.tellers.seats.map((seat) => [`${seat}`, nameOf(members, seat)]));
   const askForCode = () => show(say('setUp'), progress, form([tellers, codeField(say('code'))], say('next'), async (data) => {
-    showPrepared(await booth.keyStep(ceremony, Number(data.get('choice')), `${data.get('code')}`), members);
+    showPrepared(await booth.keyStep(ceremony, Number(data.get('choice')), `${data.get('code')}`), members, say('publishFingerprint'));
   }));
   if (step > 1) return askForCode();
   const buttons = element('div', { class: 'row' }, button(say('print'), () => print()), button(say('kept'), askForCode, 'primary'));
@@ -59,7 +59,7 @@ export async function showCeremony(booth, ceremony) {
 /** @param {Booth} booth @param {VoteRecord} record */
 export function showRecord(booth, record) {
   const count = form([codeField(say('code'))], say('count'), async (data) => {
-    showPrepared(await booth.share(record, `${data.get('code')}`), record.electorate);
+    showPrepared(await booth.share(record, `${data.get('code')}`), record.electorate, say('sumFingerprint'));
   });
   const check = form([codeField(say('tracking'))], say('verify'), async (data) => {
     const code = `${data.get('code')}`.trim();
@@ -69,9 +69,9 @@ export function showRecord(booth, record) {
   show(record.display_title ?? record.title, about, turnout(record), record.vote.stage === 'counting' ? count : '', check);
 }
 
-/** @param {Prepared} prepared @param {Member[]} members */
-function showPrepared(prepared, members) {
-  const finish = () => showRequest(prepared.confirm(), codeBox(say('tellerFingerprint'), prepared.fingerprint));
+/** @param {Prepared} prepared @param {Member[]} members @param {string} label Explains the fingerprint. */
+function showPrepared(prepared, members, label) {
+  const finish = () => showRequest(prepared.confirm(), codeBox(label, prepared.fingerprint));
   if (!prepared.warnings.length) return finish();
   const names = element('ul', {}, ...members.map((member) => element('li', {}, say('member', member))));
   const list = element('details', {}, element('summary', {}, say('members', { count: members.length })), names);

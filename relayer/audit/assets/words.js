@@ -21,7 +21,14 @@ const WORDS = {
   abstain: ['Abstain', 'Abstención'],
   encrypt: ['Encrypt my vote', 'Cifrar mi voto'],
   keyFingerprint: ['Key fingerprint. It must match the one that the tellers gave you.', 'Huella de la clave. Debe coincidir con la que te dieron los escrutadores.'],
-  tellerFingerprint: ['Fingerprint. Every teller must see the same one.', 'Huella. Todos los escrutadores deben ver la misma.'],
+  publishFingerprint: [
+    'Key fingerprint. Write it down, and give it to the members without using the site.',
+    'Huella de la clave. Anótala y dásela a los miembros sin usar el sitio.',
+  ],
+  sumFingerprint: [
+    'Fingerprint of the ballots. Before you send, check that the other tellers see the same one.',
+    'Huella de las papeletas. Antes de enviar, comprueba que los demás escrutadores ven la misma.',
+  ],
   keepTracking: [
     'Your tracking code. Keep it to check that your ballot was counted.',
     'Tu código de seguimiento. Guárdalo para comprobar que tu papeleta se contó.',
@@ -51,8 +58,8 @@ const WORDS = {
   verify: ['Check this vote', 'Comprobar esta votación'],
   correct: ['The count matches the ballots', 'El recuento coincide con las papeletas'],
   uncounted: ['The ballots are valid, but haven’t been counted', 'Las papeletas son válidas, pero no se han contado'],
-  inBox: ['Your ballot is in the box, for {member}.', 'Tu papeleta está en la urna, a nombre de {member}.'],
-  counted: ['Your ballot was counted, for {member}.', 'Tu papeleta se contó, a nombre de {member}.'],
+  inBox: ['Your ballot is in the box. Voter: {member}.', 'Tu papeleta está en la urna. Votante: {member}.'],
+  counted: ['Your ballot was counted. Voter: {member}.', 'Tu papeleta se contó. Votante: {member}.'],
   missing: [
     'No ballot here has that tracking code. If you voted again, use your latest code. Otherwise, tell the tellers.',
     'Ninguna papeleta tiene ese código. Si volviste a votar, usa el último. Si no, avisa a los escrutadores.',

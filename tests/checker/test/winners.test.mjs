@@ -1,0 +1,25 @@
+// The manual's rules for winners, in cases that the records lack.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { winners } from '../src/winners.mjs';
+
+/** Nine voters fill two places. The candidates' seats start at 1. @param {number[]} totals @param {any} settings */
+function elect(totals, { outgoing = [], min_support = null } = {}) {
+  const candidates = totals.map((_, i) => ({ seat: i + 1 }));
+  return winners({ stage: 'counted', turnout: 9, totals, candidates, formalities: { min_support, election: { places: 2, outgoing } } });
+}
+
+test('winners are in order of support, and a tie below them is ignored', () => {
+  const { elected, tied } = elect([4, 6, 2, 2]);
+  assert.deepEqual([elected, tied], [[2, 1], []]);
+});
+
+test('the minimum support is rounded up, and is at least one', () => {
+  assert.deepEqual(elect([2, 3], { min_support: { numerator: 1, denominator: 4 } }).elected, [2]);
+  assert.deepEqual(elect([0, 1], { min_support: { numerator: 0, denominator: 1 } }).elected, [2]);
+});
+
+test('a tied holder is the first to stay in an unfilled place', () => {
+  const support = [6, 3, 3, 1];
+  assert.deepEqual(elect(support, { outgoing: [4, 1, 3] }), { elected: [1], tied: [2, 3], staying: [3], leaving: [4], support });
+});

@@ -2,7 +2,7 @@
 //!
 //! - [`Client`] queries nodes, with failover and rate limiting.
 //! - [`Writer`] signs, broadcasts and retries the transactions of one account.
-//! - [`BlockReader`] reads blocks in order.
+//! - [`BlockReader`] reads blocks in order, and [`KnownBlocks`] detects rollbacks.
 //! - [`keystore`] stores encrypted keys.
 //!
 //! The reader and the writer are generic over [`Node`], so tests can run them against a node that misreports, stalls
@@ -24,7 +24,7 @@ mod tx;
 mod types;
 mod writer;
 
-pub use blocks::{BlockFeed, BlockReader, BlockSubscription, PollConfig};
+pub use blocks::{BlockFeed, BlockReader, BlockSubscription, KnownBlocks, LagTimer, PollConfig};
 #[doc(hidden)]
 pub use compat::*;
 pub use error::{ChainError, Refusal};

@@ -32,6 +32,11 @@ impl Status {
     pub fn is_starting(&self) -> bool {
         self.catching_up || self.height == 0
     }
+
+    /// Whether the node has finished starting and still lacks the block at `height`.
+    pub fn is_below(&self, height: u64) -> bool {
+        !self.is_starting() && self.height < height
+    }
 }
 
 /// An account's number and sequence, both of which a signature covers.

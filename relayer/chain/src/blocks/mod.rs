@@ -1,11 +1,13 @@
-//! Reads blocks in order, and shares them with the writers.
+//! Reads blocks in order, detects rollbacks, and shares the blocks with the writers.
 
 mod feed;
 mod intervals;
 mod reader;
+mod rollback;
 mod subscription;
 
 pub use feed::BlockFeed;
 pub(crate) use feed::{FeedOutcome, FeedReceiver};
 pub use reader::{BlockReader, PollConfig};
+pub use rollback::{KnownBlocks, LagTimer};
 pub use subscription::BlockSubscription;

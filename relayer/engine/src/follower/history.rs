@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use folkmoot_chain::{BlockView, Status};
+use folkmoot_chain::{BlockView, KnownBlocks, Status};
 
 const CAPACITY: usize = 100;
 /// This many consecutive empty blocks show that a chain makes blocks even when idle.
@@ -28,6 +28,12 @@ struct Entry {
     is_empty: bool,
     /// The local time of reading, or `None` if only the hash is known.
     read_at: Option<u64>,
+}
+
+impl KnownBlocks for BlockHistory {
+    fn hash(&self, height: u64) -> Option<&str> {
+        self.entries.get(&height).map(|entry| entry.hash.as_str())
+    }
 }
 
 impl BlockHistory {
@@ -65,22 +71,9 @@ impl BlockHistory {
         self.entries.keys().next_back().copied()
     }
 
-    /// Returns the hash of a recent block.
-    pub(super) fn hash(&self, height: u64) -> Option<&str> {
-        self.entries.get(&height).map(|entry| entry.hash.as_str())
-    }
-
-    /// Whether a block is consistent with the blocks read so far.
-    pub(super) fn accepts(&self, block: &BlockView) -> bool {
-        let before = self.hash(block.height.saturating_sub(1));
-        let same = self.hash(block.height);
-        before.is_none_or(|hash| block.follows(hash)) && same.is_none_or(|hash| hash == block.hash)
-    }
-
     /// Whether a node's latest block is consistent with the blocks read so far.
     pub(crate) fn agrees(&self, status: &Status) -> bool {
-        let hash = self.hash(status.height);
-        hash.is_none_or(|hash| hash == status.hash)
+        !self.contradicts_head(status)
     }
 
     /// Returns the seconds since the last block and the usual interval, if a chain that makes blocks regularly has
@@ -175,25 +168,14 @@ mod tests {
     fn another_chain_is_known_by_its_hashes_at_any_height() {
         let mut history = BlockHistory::default();
         history.insert_hash(9, "a9".to_owned());
-        assert!(history.accepts(&block(10, "a", true)) && !history.accepts(&block(10, "b", true)));
+        assert!(!history.contradicts_block(&block(10, "a", true)));
+        assert!(history.contradicts_block(&block(10, "b", true)));
         history.insert(&block(10, "a", true), 0);
         for height in [9, 10] {
             assert!(history.agrees(&status(height, "a")) && !history.agrees(&status(height, "b")));
         }
         // Nothing is known about heights that weren't read.
         assert!(history.agrees(&status(8, "b")) && history.agrees(&status(11, "b")));
-    }
-
-    #[test]
-    fn a_chain_that_starts_from_exported_state_is_no_rollback_unless_it_replaces_a_block() {
-        let first = |height| BlockView {
-            parent: String::new(),
-            ..block(height, "b", false)
-        };
-        let mut history = BlockHistory::default();
-        history.insert_hash(9, "a9".to_owned());
-        assert!(history.accepts(&first(10)));
-        assert!(!history.accepts(&first(9)));
     }
 
     #[test]

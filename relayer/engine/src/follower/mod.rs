@@ -8,7 +8,9 @@ mod rollback;
 use std::time::Duration;
 
 use folkmoot_chain::clock::Backoff;
-use folkmoot_chain::{BlockReader, BlockView, ChainError, Client, Node, Status};
+use folkmoot_chain::{
+    BlockReader, BlockView, ChainError, Client, KnownBlocks, LagTimer, Node, Status,
+};
 use folkmoot_rules::{Height, Moment};
 use tracing::{info, warn};
 
@@ -39,7 +41,7 @@ pub(crate) struct BlockFollower {
     /// Failed attempts to read the next block, and the delay before another.
     attempts: (u32, Backoff),
     checked_at: Option<u64>,
-    below_since: Option<u64>,
+    lag: LagTimer,
     rollback: Option<Rollback>,
     /// The next height as last saved in the database.
     saved: u64,
@@ -66,7 +68,7 @@ impl BlockFollower {
             missed: MissedBlocks::default(),
             attempts: (0, Backoff::new(BACKOFF.0, BACKOFF.1)),
             checked_at: None,
-            below_since: None,
+            lag: LagTimer::default(),
             rollback: None,
             rolled_back: false,
         }
@@ -217,7 +219,7 @@ impl BlockFollower {
         }
         let mut next = Some(first);
         while let Some(block) = next.take() {
-            if !self.history.accepts(&block) {
+            if self.history.contradicts_block(&block) {
                 self.record_rollback(block.height);
             }
             self.record_block(&block);
@@ -299,7 +301,7 @@ impl BlockFollower {
             .client
             .block(next.saturating_sub(1).max(1))
             .await
-            && !self.history.accepts(&block)
+            && self.history.contradicts_block(&block)
         {
             self.record_rollback(status.height);
         }

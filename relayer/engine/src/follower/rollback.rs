@@ -1,8 +1,6 @@
-//! Detects that the chain was rolled back or replaced.
-//!
-//! There are two signs: a block hash differs from the one that was read, or all nodes stay below the height that was read.
+//! Checks for a rollback with [`KnownBlocks`] and [`LagTimer`], and then discards what the engine has read.
 
-use folkmoot_chain::{ChainError, Node, Status};
+use folkmoot_chain::{ChainError, KnownBlocks, LagTimer, Node, Status};
 use tracing::warn;
 
 use super::BlockFollower;
@@ -18,23 +16,15 @@ impl BlockFollower {
     pub(crate) async fn check(&mut self) -> Result<(), ChainError> {
         let now = self.context.clock.now();
         let is_early = |at: u64| (at..at.saturating_add(CHECK_INTERVAL)).contains(&now);
-        if self.below_since.is_none() && self.checked_at.is_some_and(is_early) {
+        if !self.lag.is_running() && self.checked_at.is_some_and(is_early) {
             return Ok(());
         }
         self.checked_at = Some(now);
         let status = self.context.client.status().await?;
         self.observe_status(&status);
-        if !self.history.agrees(&status) {
-            self.roll_back_to(&status);
-            return Ok(());
-        }
-        if status.is_starting() || status.height.saturating_add(1) >= self.reader.next_height() {
-            self.below_since = None;
-            return Ok(());
-        }
-        let since = self.below_since.get_or_insert(now);
-        *since = (*since).min(now);
-        if now.saturating_sub(*since) >= LAG_TOLERANCE {
+        let read = self.reader.next_height().saturating_sub(1);
+        self.lag.observe(status.is_below(read), now);
+        if self.history.contradicts_head(&status) || self.lag.has_expired(LAG_TOLERANCE, now) {
             self.roll_back_to(&status);
         }
         Ok(())
@@ -59,7 +49,7 @@ impl BlockFollower {
         );
         self.history = BlockHistory::default();
         self.time = ChainTime::default();
-        self.below_since = None;
+        self.lag = LagTimer::default();
         self.rolled_back = true;
         self.rollback = Some(Rollback {
             from,

@@ -1,5 +1,6 @@
 //! The follower's position in the chain, with enough checkpoints to find the fork after a rollback.
 
+use folkmoot_chain::KnownBlocks;
 use folkmoot_rules::{Height, Moment};
 use serde::{Deserialize, Serialize};
 
@@ -17,6 +18,13 @@ pub(crate) struct Checkpoint {
     pub(crate) height: u64,
     pub(crate) hash: String,
     pub(crate) at: u64,
+}
+
+impl KnownBlocks for Cursor {
+    fn hash(&self, height: u64) -> Option<&str> {
+        let checkpoint = self.marks.iter().rfind(|one| one.height == height)?;
+        Some(&checkpoint.hash)
+    }
 }
 
 impl Cursor {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use folkmoot_chain::{BlockView, ChainError, Node};
+use folkmoot_chain::{BlockView, ChainError, KnownBlocks, Node};
 use folkmoot_protocol::reader::GroupReader;
 use futures::future::try_join_all;
 
@@ -33,7 +33,7 @@ impl Follower {
     /// Reads blocks up to the node's height, and rewinds first if the chain has forked.
     pub(super) async fn read_blocks(&mut self) -> Result<(), JournalError> {
         let head = self.client.status().await?;
-        self.is_ahead = !head.is_starting() && head.height < self.cursor.now().height.0;
+        self.is_ahead = head.is_below(self.cursor.now().height.0);
         if !self.is_same_chain(&head).await? {
             self.rewind(&head).await?;
             self.is_ahead = false;
@@ -66,9 +66,7 @@ impl Follower {
             }
             let mut cursor = self.cursor.clone();
             for block in &blocks {
-                if cursor.marks.last().is_some_and(|last| {
-                    last.height + 1 == block.height && !block.follows(&last.hash)
-                }) {
+                if cursor.contradicts_block(block) {
                     self.rewind(&head).await?;
                     return Err(JournalError::NoBlock {
                         height: block.height,

@@ -1,9 +1,9 @@
-//! Detects that the chain was rolled back, and rewinds the journal to the fork.
+//! Checks for a rollback with [`KnownBlocks`], and rewinds the journal to the fork.
 //!
 //! The follower compares its checkpoints with the node's blocks. It never deletes events: it appends one that cancels
 //! those above the fork.
 
-use folkmoot_chain::{Node, Status};
+use folkmoot_chain::{KnownBlocks, Node, Status};
 use tracing::warn;
 
 use super::Follower;
@@ -49,7 +49,7 @@ impl Follower {
             .rfind(|checkpoint| checkpoint.height <= head.height)
         {
             Some(checkpoint) if checkpoint.height == head.height => {
-                Ok(checkpoint.hash == head.hash)
+                Ok(!self.cursor.contradicts_head(head))
             }
             Some(checkpoint) => self.is_on_chain(checkpoint).await,
             // The node is below every checkpoint, so there is nothing to compare or to read.
@@ -66,7 +66,7 @@ impl Follower {
         Ok(self
             .block(checkpoint.height)
             .await?
-            .is_none_or(|block| block.hash == checkpoint.hash))
+            .is_none_or(|block| !self.cursor.contradicts_block(&block)))
     }
 
     /// Moves the cursor back to the last checkpoint that is still on the node's chain, and records the rollback as an

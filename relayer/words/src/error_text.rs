@@ -60,15 +60,30 @@ impl Template {
         let [first, between @ .., last] = &self.words[..] else {
             return (self.words == [text]).then(Vec::new);
         };
-        let (mut values, mut rest) = (Vec::new(), text.strip_prefix(first)?.strip_suffix(last)?);
-        for words in between {
-            let (value, after) = rest.split_once(words)?;
-            values.push(value);
-            rest = after;
+        let rest = text.strip_prefix(first)?.strip_suffix(last)?;
+        match (&self.variables[..], between) {
+            // A member's title can contain the words that follow it, so the longest possible title wins.
+            (["title", ..], [next, later @ ..]) => {
+                rest.rmatch_indices(*next).find_map(|(at, _)| {
+                    let others = split_by(&rest[at + next.len()..], later)?;
+                    Some([vec![&rest[..at]], others].concat())
+                })
+            }
+            _ => split_by(rest, between),
         }
-        values.push(rest);
-        Some(values)
     }
+}
+
+/// Splits a text at the first occurrence of each separator in turn.
+fn split_by<'t>(mut text: &'t str, separators: &[&str]) -> Option<Vec<&'t str>> {
+    let mut values = Vec::new();
+    for separator in separators {
+        let (value, after) = text.split_once(separator)?;
+        values.push(value);
+        text = after;
+    }
+    values.push(text);
+    Some(values)
 }
 
 impl Words {

@@ -13,6 +13,7 @@ mod doubles;
 mod relay {
     mod api;
     mod backup;
+    mod ballot_box;
     mod ballots;
     mod decisions;
     mod disk;

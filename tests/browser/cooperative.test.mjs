@@ -3,10 +3,11 @@ import assert from 'node:assert/strict';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
+import { setTimeout as pause } from 'node:timers/promises';
 import { gunzipSync } from 'node:zlib';
 import { audit } from './lib/audit.mjs';
 import { mailServer } from './lib/mail.mjs';
-import { Person, browser } from './lib/person.mjs';
+import { PATIENCE, Person } from './lib/person.mjs';
 import { PHONE } from './lib/screen.mjs';
 import { folkmoot, home, hosted } from './lib/site.mjs';
 import { passkey } from './lib/wallets.mjs';
@@ -68,14 +69,8 @@ async function invite(secretary, rows) {
 
 const linkFor = async ({ email }) => (await mail.mailTo(email, INVITATION)).text.match(/http\S+\/join\/\S+/)[0];
 
-/** A site that stops waits for the connections of open pages. */
-const leavePages = () => Promise.all(browser.contexts().flatMap((context) => context.pages().map((page) => page.goto('about:blank'))));
-
 /** Votes and the notice periods of recovery last 7 days. */
-async function waitOverAWeek() {
-  await leavePages();
-  await host.skip(8);
-}
+const waitOverAWeek = () => host.skip(8);
 
 async function openMember(person, { name }) {
   await person.open(`${group}/seats`);
@@ -331,7 +326,6 @@ function encodings(text) {
 
 step("the chain's data has no name and no email address", async () => {
   const exported = gunzipSync(await (await fetch(`${site}/chain/export`)).arrayBuffer());
-  await leavePages();
   await host.stop();
   const files = (prefix) => readdirSync(host.folder).filter((name) => name.startsWith(prefix));
   const read = (prefix) => Buffer.concat(files(prefix).map((name) => readFileSync(join(host.folder, name))));
@@ -360,6 +354,79 @@ test('5,000 rows take no more clicks than 30', async (t) => {
   await member.sees(`You have joined ${GROUP}`);
   await member.open(`${member.group}/invitations/1`);
   await member.sees(/1 of 5,?000 joined/);
-  await leavePages();
   await large.stop();
+});
+
+test('after a change of host name, members are back with a passkey that they added before, or with a recovery code', async () => {
+  const rows = ['Nia Early', 'Omar Late'].map((name, row) => ({ name, email: `mover${row}@example.net` }));
+  const moving = await hosted();
+  const renamed = moving.site.replace('localhost', 'new.localhost');
+  await invite(await setUp(moving), rows);
+  const members = [];
+  for (const row of rows) {
+    const member = await Person.new(passkey(row.name), moving.site, { ...PHONE, otherSites: [renamed] });
+    await member.open(await linkFor(row));
+    await member.press('Join with a passkey');
+    await member.sees(`You have joined ${GROUP}`);
+    members.push(member);
+  }
+  const [nia, omar] = members;
+  const [memberList, backup] = [`${renamed}${nia.group}/seats`, `${nia.group}/backup`];
+  await omar.push('Create a recovery code');
+  await omar.sees(/(\w{5} ){11}\w{5}/);
+  const code = await omar.page.locator('#new-code').innerText();
+  await omar.press('I have saved it');
+  await omar.signs();
+
+  await nia.open('/new-address');
+  await nia.press('Continue');
+  await nia.sees('This is the address that you are on', 'Create a passkey first');
+  await nia.open(`${renamed}/new-address`);
+  await nia.push('Create a passkey');
+  await nia.sees('Your passkey has been created');
+  await nia.press('Continue');
+  const [newTab, shortCode] = [nia.page.url(), await nia.page.locator('#short-code').innerText()];
+  assert.equal(await nia.control('Confirm my new passkey').count(), 0);
+  // The virtual authenticator belongs to one tab, so the link opens in this one.
+  await nia.open(await nia.control('Approve at localhost').getAttribute('href'));
+  await nia.sees(shortCode, GROUP);
+  await audit(nia, { 'new-address': '/new-address', 'new-address-approve': nia.path });
+  await nia.press('Approve my new passkey');
+  await nia.signs();
+  await nia.press('Continue');
+  await nia.sees('Approved. Go back');
+  await audit(nia, { 'new-address-confirm': newTab.slice(renamed.length) });
+  await nia.open(newTab);
+  await nia.press('Confirm my new passkey');
+  await nia.signs();
+  await nia.press('Continue');
+  await nia.sees('Your new passkey is ready');
+
+  moving.rename(renamed);
+  await moving.skip(8);
+  await omar.finds(backup, 'This is set up.');
+  assert.equal((await nia.open(memberList)).status(), 403);
+  await nia.press(/^Sign in$/, 'Sign in with a passkey');
+  await nia.open(memberList);
+  await nia.sees(SECRETARY, 'Omar Late');
+
+  await omar.open(`${renamed}/recover`);
+  await omar.press('Create a new passkey');
+  await omar.page.getByLabel('Recovery code').fill(code);
+  await omar.press('Use the code');
+  // Only Chromium resolves the new name, so `finds` can't be used.
+  async function waitForRecovery(text) {
+    const until = Date.now() + PATIENCE;
+    do await pause(300).then(() => omar.open(`${renamed}/recover`));
+    while (Date.now() < until && !(await omar.text()).includes(text));
+    await omar.sees(text);
+  }
+  await waitForRecovery('has started');
+  await moving.skip(8);
+  await waitForRecovery('Complete the recovery');
+  await omar.press('Complete the recovery');
+  await omar.signs();
+  await omar.open(memberList);
+  await omar.sees(SECRETARY, 'Nia Early');
+  await moving.stop();
 });

@@ -1,10 +1,10 @@
-// A member with a passkey votes on a phone, without leaving the proposal.
+// A member with a passkey votes on a phone, without leaving the proposal. They also pay in, and move the group.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { audit } from './lib/audit.mjs';
 import { Person, VOTE, othersVote } from './lib/person.mjs';
 import { PHONE, onScreen, visibleCodes } from './lib/screen.mjs';
-import { folkmoot, relayer } from './lib/site.mjs';
+import { folkmoot, relayer, secondRelayer } from './lib/site.mjs';
 import { cosmos, ethereum, passkey } from './lib/wallets.mjs';
 
 const { site } = await relayer();
@@ -104,3 +104,67 @@ for (const [payee, title, to] of [['a member', 'Repay Joe for the shelves', joe.
     assert.deepEqual(seen, []);
   });
 }
+
+test('the rules and the health page show no address until it is unfolded', async () => {
+  for (const page of ['charter', 'health']) {
+    await pat.open(`${group}/${page}`);
+    await pat.page.locator('details.topic').evaluateAll((all) => all.forEach((one) => (one.open = true)));
+    assert.deepEqual(await visibleCodes(pat.page), []);
+    await pat.push('Verify');
+    assert.notDeepEqual(await visibleCodes(pat.page), []);
+  }
+  await audit(pat, { 'folded-rules': `${group}/charter`, 'folded-health': `${group}/health` });
+});
+
+test('a private group takes its names and discussion to another host', async () => {
+  await joe.open('/found/group');
+  await joe.founds('Night Bakery', 'worker-cooperative', [joe.wallet, tony], 'members');
+  const bakery = joe.group;
+  await joe.open(`${bakery}/propose/statement`);
+  const proposal = await joe.proposes({ title: 'Open on Sundays' });
+  await joe.fill({ words: 'Mornings only' });
+  await joe.press(/^\s*Post\s*$/);
+  await joe.open(`${bakery}/privacy`);
+  await joe.press('Move to another host');
+  await audit(joe, { 'move-export': joe.path });
+  const [download] = await Promise.all([joe.page.waitForEvent('download'), joe.push('Download the archive')]);
+
+  const moved = await Person.with(joe.wallet, await secondRelayer(joe.wallet.address));
+  await moved.finds(`${bakery}/move`, 'Check and import');
+  await audit(moved, { 'move-import': moved.path });
+  await moved.page.locator('[type=file]').setInputFiles(await download.path());
+  await moved.press('Check and import');
+  await moved.sees('have been imported');
+  await moved.open(proposal);
+  await moved.sees('Open on Sundays', 'Mornings only', 'Joe');
+  assert.equal((await fetch(moved.site + proposal)).status, 403);
+});
+
+test('a passkey member pays in from an account outside the group', async () => {
+  const savings = await cosmos("Pat's savings");
+  folkmoot('keys', 'fund', savings.address, '1000000ustake');
+  await savings.install(pat.context);
+  async function review(kind, amount) {
+    await pat.open(`${group}/do/${kind}`);
+    await pat.push('Use Keplr');
+    await pat.page.waitForFunction(() => document.querySelector('[name=paying-account]').value);
+    await pat.fill({ amount });
+    await pat.press('Review and sign');
+  }
+  await review('contribute', '77');
+  await pat.sees('€77', savings.address);
+  await pat.signs('Sign with Keplr');
+  await pat.finds(`${group}/treasury`, '+€77');
+
+  await review('stake', '55');
+  await pat.sees(/pay-?out address/);
+  await audit(pat, { 'pay-in': `${group}/do/stake` });
+  await pat.press('Payment details');
+  await pat.sends({ to: savings.address });
+  folkmoot('localnet', 'time', 'forward', '8d');
+  await review('stake', '55');
+  await pat.signs('Sign with Keplr');
+  await pat.finds(`${group}/treasury`, '+€55');
+  const stakes = await pat.context.request.get(`${group}/treasury?table=stakes&format=csv`);
+  assert.match(await stakes.text(), /Pat \(2\).*55\.00/);
+});

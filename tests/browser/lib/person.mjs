@@ -17,10 +17,11 @@ after(async () => {
   assert.deepEqual(offences, []);
 });
 
-export async function watched(context, site) {
+export async function watched(context, site, otherSites = []) {
   context.setDefaultTimeout(PATIENCE);
   const page = await context.newPage();
-  page.on('request', (request) => /^http/.test(request.url()) && !request.url().startsWith(`${site}/`) && offences.push(request.url()));
+  const isOwn = (request) => [site, ...otherSites].some((one) => request.url().startsWith(`${one}/`));
+  page.on('request', (request) => /^http/.test(request.url()) && !isOwn(request) && offences.push(request.url()));
   page.on('console', (message) => /Content Security Policy/.test(message.text()) && offences.push(message.text()));
   page.on('pageerror', (error) => offences.push(String(error)));
   page.on('dialog', (dialog) => offences.push(dialog.message()));
@@ -31,10 +32,10 @@ export class Person {
   /** Links followed, fields filled in and buttons pressed. */
   steps = 0;
 
-  /** Somebody who hasn't opened the site yet. */
-  static async new(wallet, site, device = {}) {
+  /** Somebody who hasn't opened the site yet. `otherSites` are further origins that they will visit. */
+  static async new(wallet, site, { otherSites, ...device } = {}) {
     const context = await browser.newContext({ baseURL: site, timezoneId: 'Europe/Madrid', reducedMotion: 'reduce', ...device });
-    const person = Object.assign(new Person(), { wallet, site, context, page: await watched(context, site) });
+    const person = Object.assign(new Person(), { wallet, site, context, page: await watched(context, site, otherSites) });
     await wallet.install(context, person.page);
     return person;
   }

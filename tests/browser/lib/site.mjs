@@ -61,7 +61,12 @@ export async function hosted() {
     const date = (await fetch(site)).headers.get('date');
     if (Date.parse(date) < Date.parse(inDays(ahead - 1))) throw new Error(`the site's clock says ${date}. Install libfaketime, or set LIBFAKETIME to its path`);
   }
-  return { site, folder, setupLink: readFileSync(linkFile, 'utf8').trim(), skip, stop };
+  /** Changes the site's address as the manual says. It applies from the next `skip`. */
+  function rename(url) {
+    const file = join(folder, 'site.toml');
+    writeFileSync(file, readFileSync(file, 'utf8').replace(/^public_url = .*/m, `public_url = "${url}"`));
+  }
+  return { site, folder, setupLink: readFileSync(linkFile, 'utf8').trim(), skip, stop, rename };
 }
 
 /** A relayer on whose pages anybody may found, on wasmd if a network is named. */
@@ -81,4 +86,14 @@ export async function relayer() {
   const settings = { nodes: [rpc], listen: '127.0.0.1:0', admin_listen: '127.0.0.1:0', carrier: 'carrier', log: 'warn', pages: true, founders: ['anybody'], code_id: 1, denominations: ['ustake:2:EUR'] };
   writeFileSync(join(home, 'relay.toml'), Object.entries(settings).map(([key, value]) => `${key} = ${JSON.stringify(value)}\n`).join(''));
   return { site: (await start('pages', 'relay')).pages, rpc };
+}
+
+/**
+ * Starts another host on the chain of `relayer()`, with an empty database, and returns its address.
+ * @param {string} founder The key that may import a group.
+ */
+export async function secondRelayer(founder) {
+  const settings = readFileSync(join(home, 'relay.toml'), 'utf8').replace('anybody', founder);
+  writeFileSync(join(home, 'second.toml'), `${settings}database = "second.sqlite"\n`);
+  return (await start('pages', 'relay', '--config', 'second.toml')).pages;
 }

@@ -4,7 +4,9 @@ mod content;
 mod events;
 mod motions;
 mod proofs;
+mod proposal_index;
 mod proposals;
+mod titles;
 mod voting;
 
 use std::sync::Arc;

@@ -13,12 +13,15 @@ use folkmoot_rules::{Outcome, Status};
 use uuid::Uuid;
 
 use super::content::{adopted_motion, linked_hash};
+use super::proposal_index::ProposalIndex;
 use super::proposals::proposal_id;
-use crate::chain::ChainReader;
+use super::titles::proposal_title;
+use crate::chain::{ChainReader, GroupCache};
 use crate::event_store::EventStore;
 
 pub(crate) struct Motions {
     origin: String,
+    indexes: GroupCache<ProposalIndex>,
     chain: Arc<ChainReader>,
     store: Arc<EventStore>,
 }
@@ -27,6 +30,7 @@ impl Motions {
     pub fn new(origin: &str, chain: &Arc<ChainReader>, store: &Arc<EventStore>) -> Self {
         Self {
             origin: origin.to_owned(),
+            indexes: GroupCache::default(),
             chain: Arc::clone(chain),
             store: Arc::clone(store),
         }
@@ -57,8 +61,11 @@ impl Motions {
                 "proposal {proposal} is about this already, and is {status}"
             )));
         }
+        let title = self
+            .store
+            .read(|state| Some(proposal_title(state.get(head.id)?, motion, cooperative)));
         let (title, uri, sha256) = (
-            motion.title.clone(),
+            title.unwrap_or_else(|| motion.title.clone()),
             format!("{}/commons/{}", self.origin, head.id),
             HexBinary::from_hex(&motion.sha256).unwrap_or_default(),
         );
@@ -100,7 +107,7 @@ impl Motions {
     /// Prefers an executed proposal, then one that can still be executed, then the latest.
     pub fn deciding(&self, motion: &Motion, cooperative: Uuid) -> Option<Arc<Proposal>> {
         let model = self.chain.model();
-        let group = model.group(&self.store.group_of(cooperative).ok()?)?;
+        let group = model.groups.get(&self.store.group_of(cooperative).ok()?)?;
         let fits = |one: &Proposal| {
             model.original(group, one).is_some_and(|(above, original)| {
                 // A mirror is executed whatever its outcome, so it counts only while its original can bind the
@@ -113,12 +120,26 @@ impl Motions {
                     && self.fulfils(motion, cooperative, &original.content)
             })
         };
-        group
-            .state
-            .proposals
-            .values()
+        let index = self.indexes.get(group, ProposalIndex::of);
+        let network = model.groups.get(&self.chain.network);
+        let is_joint = network.is_some_and(|network| {
+            let index = self.indexes.get(network, ProposalIndex::of);
+            !index.citing(motion).is_empty()
+        });
+        let mirrors = is_joint.then_some(&index.mirrors).into_iter().flatten();
+        index
+            .citing(motion)
+            .iter()
+            .chain(mirrors)
+            .filter_map(|id| group.state.proposals.get(id))
             .filter(|one| fits(one))
-            .max_by_key(|one| (one.view.status == Status::Executed, is_alive(one)))
+            .max_by_key(|one| {
+                (
+                    one.view.status == Status::Executed,
+                    is_alive(one),
+                    one.view.proposal,
+                )
+            })
             .cloned()
     }
 

@@ -377,3 +377,19 @@ async fn nothing_is_booked_under_a_mandate_that_the_chain_has_lost() {
     decide_again(&cluster).await;
     cluster.book(0, van, 1).await.unwrap();
 }
+
+#[tokio::test]
+async fn a_proposals_title_says_what_it_does_and_reveals_no_terms() {
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let id = cluster.exchange(0, 1).await;
+    let reference = &id.to_string()[..8];
+    let title = || cluster.proposal(0, id).unwrap().title;
+    assert_eq!(title(), format!("Approve an exchange (ref. {reference})"));
+    futures::join!(cluster.adopt(0, id), cluster.adopt(1, id));
+    cluster.settle().await;
+    cluster.execute(id).await;
+    assert_eq!(
+        title(),
+        format!("Pay 30.00 EUR for an exchange (ref. {reference})")
+    );
+}

@@ -1,18 +1,21 @@
 //! All aggregates that a server knows, with their indexes and queries.
 
 pub(crate) mod aggregates;
+mod eviction;
+mod index_keys;
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 
 use chrono_tz::Tz;
 use uuid::Uuid;
 
 use self::aggregates::{Aggregates, Archive};
+use self::index_keys::{IndexKey, index_keys};
 use crate::error::not_found;
 use crate::search::{Index, Listing, ReservedPeriod};
 use crate::{
-    Aggregate, Body, BookingRequest, Cooperative, Head, Kind, Period, Refusal, Resource, Status,
+    Aggregate, BookingRequest, Cooperative, Head, Kind, Period, Refusal, Resource, Status,
 };
 
 /// All aggregates that a server knows, in the order in which it first saw them.
@@ -24,65 +27,11 @@ pub struct State {
     aggregates: Aggregates,
     /// Indexes the aggregates that are in memory.
     indexes: HashMap<IndexKey, BTreeSet<usize>>,
+    /// The aggregates in memory that were [retired](Self::retire) and haven't changed since.
+    retired: HashSet<Uuid>,
+    /// The kinds of which any aggregate has been evicted.
+    evicted_kinds: BTreeSet<Kind>,
     pub(crate) search_index: Index,
-}
-
-/// The key of a secondary index over the aggregates.
-#[derive(Debug, PartialEq, Eq, Hash)]
-enum IndexKey {
-    Kind(Kind),
-    /// Bookings and exchanges that reserve this resource.
-    Calendar(Uuid),
-    /// Bookings on this resource's waiting list.
-    Waiting(Uuid),
-    /// Disputes about this aggregate.
-    Disputes(Uuid),
-    /// Aggregates that a server may have to advance by itself.
-    Pending,
-}
-
-fn index_keys(aggregate: &Aggregate) -> impl Iterator<Item = IndexKey> + use<> {
-    let head = &aggregate.head;
-    let (own, is_pending) = match &aggregate.body {
-        Body::Booking(booking) if head.status == Status::Waiting => {
-            (Some(IndexKey::Waiting(booking.request.resource_id)), false)
-        }
-        Body::Booking(booking) if aggregate.slot().is_some() => {
-            (Some(IndexKey::Calendar(booking.request.resource_id)), false)
-        }
-        Body::Dispute(dispute) => (
-            Some(IndexKey::Disputes(dispute.complaint.about)),
-            head.status == Status::Resolved,
-        ),
-        Body::Exchange(_) => (
-            aggregate.held_days().map(|(id, _)| IndexKey::Calendar(id)),
-            matches!(head.status, Status::Approved | Status::Executed),
-        ),
-        _ => (None, false),
-    };
-    let is_pending = is_pending || head.motion.is_some() || head.lapses_at.is_some();
-    [
-        Some(IndexKey::Kind(aggregate.kind())),
-        own,
-        is_pending.then_some(IndexKey::Pending),
-    ]
-    .into_iter()
-    .flatten()
-}
-
-/// Whether an aggregate can leave memory: nobody is waiting for it, and it holds no time.
-fn is_idle(aggregate: &Aggregate) -> bool {
-    let head = &aggregate.head;
-    can_be_idle(aggregate.kind())
-        && head.awaiting.is_empty()
-        // Its dispute stays pending, and looks at it in every round.
-        && head.status != Status::Annulled
-        && index_keys(aggregate).all(|key| matches!(key, IndexKey::Kind(_)))
-}
-
-/// Cooperatives, members and disputes always stay in memory.
-fn can_be_idle(kind: Kind) -> bool {
-    kind.is_dealing() || kind == Kind::Resource
 }
 
 fn reserved_resource(aggregate: &Aggregate) -> Option<Uuid> {
@@ -135,6 +84,7 @@ impl State {
     }
 
     fn replace(&mut self, place: usize, aggregate: Aggregate) -> Option<Aggregate> {
+        self.retired.remove(&aggregate.head.id);
         self.remove_from_indexes(place);
         for key in index_keys(&aggregate) {
             self.indexes.entry(key).or_default().insert(place);
@@ -156,17 +106,6 @@ impl State {
         }
     }
 
-    /// Drops idle aggregates from memory, except about the newest `keep`, and forgets what was fetched. The archive must
-    /// already have every change.
-    pub fn evict(&mut self, keep: usize) {
-        for (place, aggregate) in self.aggregates.evict(keep, is_idle) {
-            self.unindex(IndexKey::Kind(aggregate.kind()), place);
-            if self.search_index.get(place).is_none() {
-                self.aggregates.forget_place(aggregate.head.id);
-            }
-        }
-    }
-
     /// Fetches evicted aggregates in one query, ahead of their lookups.
     pub fn prefetch(&self, ids: impl IntoIterator<Item = Uuid>) {
         self.aggregates.fetch(ids);
@@ -184,7 +123,7 @@ impl State {
 
     /// Whether all aggregates of a kind are in memory, so that [`State::of`] is cheap.
     pub fn has_all_in_memory(&self, kind: Kind) -> bool {
-        !(can_be_idle(kind) && self.aggregates.has_evicted())
+        !self.evicted_kinds.contains(&kind)
     }
 
     fn add_to_search_index(&mut self, place: usize, aggregate: &Aggregate) {
@@ -271,6 +210,17 @@ impl State {
     /// or a deadline, and all that reserve a resource.
     pub fn in_memory(&self) -> impl DoubleEndedIterator<Item = &Aggregate> {
         self.aggregates.in_memory()
+    }
+
+    /// Returns the aggregates of a kind that are in memory, oldest first. They include all open disputes, and all
+    /// members who haven't been [retired](Self::retire).
+    pub fn in_memory_of(&self, kind: Kind) -> impl DoubleEndedIterator<Item = &Aggregate> {
+        self.indexed(IndexKey::Kind(kind))
+    }
+
+    /// Like [`State::get`], but never reads the archive.
+    pub fn get_in_memory(&self, id: Uuid) -> Option<&Aggregate> {
+        Some(self.aggregates.find_in_memory(id)?.1)
     }
 
     pub(crate) fn in_memory_at(&self, place: usize) -> Option<&Aggregate> {
@@ -431,12 +381,20 @@ impl State {
 
     /// Returns all disputes about an aggregate, including those that have ended.
     pub fn disputes(&self, about: Uuid) -> impl Iterator<Item = &Aggregate> {
-        self.indexed(IndexKey::Disputes(about))
+        let places = self.indexes.get(&IndexKey::Disputes(about));
+        let mut all: Vec<_> = (places.into_iter().flatten())
+            .filter_map(|place| Some((*place, self.in_memory_at(*place)?)))
+            .collect();
+        if !self.has_all_in_memory(Kind::Dispute) {
+            all.extend(self.aggregates.evicted_disputes(about));
+            all.sort_unstable_by_key(|(place, _)| *place);
+        }
+        all.into_iter().map(|(_, one)| one)
     }
 
     /// Returns the dispute that suspends an agreement: an unresolved one that a participant raised.
     pub fn held_by(&self, agreement: &Aggregate) -> Option<Uuid> {
-        self.disputes(agreement.head.id)
+        self.indexed(IndexKey::Disputes(agreement.head.id))
             .find(|one| {
                 one.is_open_dispute() && agreement.head.participants.contains(&one.head.home)
             })

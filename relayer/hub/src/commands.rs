@@ -154,9 +154,10 @@ impl Commands {
             self.store.aggregate(caller, complaint.about)?,
             caller.acting()?.event_id(key),
         );
-        let first = self
-            .store
-            .read(|state| Some(state.get(id)?.dispute()?.complaint.clone()));
+        let first = self.store.try_read(|state| {
+            let dispute = state.get(id).and_then(|one| one.dispute());
+            Ok(dispute.map(|one| one.complaint.clone()))
+        })?;
         (complaint.public, complaint.against) = match first {
             Some(first) => (first.public, first.against),
             None => (about.mutual_aid().is_some(), about.head.participants),

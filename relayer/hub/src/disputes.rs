@@ -66,7 +66,7 @@ impl Disputes {
         );
         if self
             .store
-            .read(|state| state.get(command.event_id).is_none())
+            .try_read(|state| Ok(state.get(command.event_id).is_none()))?
         {
             warn!(dispute = %command.event_id, %about, "a difference was found");
             self.store.append(vec![command]).await?;

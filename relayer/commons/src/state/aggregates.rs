@@ -27,6 +27,16 @@ pub trait Archive: Send + Sync {
     /// # Errors
     /// The storage is unavailable.
     fn all(&self) -> Result<Vec<(usize, Aggregate)>, Refusal>;
+
+    /// Returns the disputes about an aggregate. The default implementation reads the whole archive.
+    ///
+    /// # Errors
+    /// The storage is unavailable.
+    fn disputes(&self, about: Uuid) -> Result<Vec<(usize, Aggregate)>, Refusal> {
+        let mut all = self.all()?;
+        all.retain(|(_, one)| one.dispute().is_some_and(|it| it.complaint.about == about));
+        Ok(all)
+    }
 }
 
 #[derive(Default)]
@@ -43,6 +53,8 @@ pub(super) struct Aggregates {
     archive: Option<Arc<dyn Archive>>,
     /// The archive's answers since the last eviction. `None` means that there is no such aggregate.
     fetched: FrozenMap<Uuid, Box<Option<(usize, Aggregate)>>>,
+    /// Like `fetched`, for the disputes about an aggregate.
+    fetched_disputes: FrozenMap<Uuid, Vec<(usize, Aggregate)>>,
     /// A copy of all aggregates, if somebody has asked for one since the last change.
     everything: OnceLock<Vec<Aggregate>>,
     failures: AtomicU64,
@@ -92,7 +104,7 @@ impl Aggregates {
         self.places.get(&id).copied()
     }
 
-    fn find_in_memory(&self, id: Uuid) -> Option<(usize, &Aggregate)> {
+    pub(super) fn find_in_memory(&self, id: Uuid) -> Option<(usize, &Aggregate)> {
         let place = self.known_place(id)?;
         Some((place, self.at(place)?))
     }
@@ -129,6 +141,23 @@ impl Aggregates {
             }
             self.assume_absent(ids);
         }
+    }
+
+    /// Returns the disputes about an aggregate that are only in the archive.
+    pub(super) fn evicted_disputes(&self, about: Uuid) -> Vec<(usize, &Aggregate)> {
+        let stored = self.fetched_disputes.get(&about).or_else(|| {
+            let found = self.ask(|archive| archive.disputes(about))?;
+            Some(self.fetched_disputes.insert(about, found))
+        });
+        (stored.into_iter().flatten())
+            .filter(|(place, _)| *place < self.base && self.at(*place).is_none())
+            .map(|(place, one)| (*place, one))
+            .collect()
+    }
+
+    /// Makes the next eviction look at a place again.
+    pub(super) fn reconsider(&mut self, place: usize) {
+        self.changed.push(place);
     }
 
     /// Has no effect on an aggregate that is in memory or has been fetched.
@@ -181,7 +210,7 @@ impl Aggregates {
         keep: usize,
         is_idle: impl Fn(&Aggregate) -> bool,
     ) -> Vec<(usize, Aggregate)> {
-        (self.fetched, self.everything) = Default::default();
+        (self.fetched, self.fetched_disputes, self.everything) = Default::default();
         let mut evicted = Vec::new();
         for place in std::mem::take(&mut self.changed) {
             if self.older.get(&place).is_some_and(&is_idle) {

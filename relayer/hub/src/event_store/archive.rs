@@ -171,6 +171,28 @@ impl Snapshots {
         Ok(found.unwrap_or_else(timed_out)?)
     }
 
+    /// Runs a query for a caller that holds the state's lock.
+    fn look_up<Q>(&self, query: impl FnOnce(Database) -> Q) -> Result<Found, Refusal>
+    where
+        Q: Future<Output = Result<Rows, DatabaseError>> + Send + 'static,
+    {
+        let timed_out_at = || {
+            self.timed_out_at
+                .lock()
+                .unwrap_or_else(PoisonError::into_inner)
+        };
+        // During an outage, a batch then waits for one timeout and not for one in each lookup.
+        if timed_out_at().is_some_and(|at| at.elapsed() < LOOKUP_TIMEOUT) {
+            return Ok(timed_out()?);
+        }
+        let worker = self.worker()?;
+        let found = worker.run(LOOKUP_TIMEOUT, query(worker.lookups.clone()));
+        Ok(found.unwrap_or_else(|| {
+            *timed_out_at() = Some(Instant::now());
+            timed_out()
+        })?)
+    }
+
     fn worker(&self) -> Result<&Worker, DatabaseError> {
         if let Some(worker) = self.worker.get() {
             return Ok(worker);
@@ -191,24 +213,17 @@ impl Drop for Snapshots {
 
 impl Archive for Snapshots {
     fn find(&self, ids: &[Uuid]) -> Result<Found, Refusal> {
-        let timed_out_at = || {
-            self.timed_out_at
-                .lock()
-                .unwrap_or_else(PoisonError::into_inner)
-        };
-        // During an outage, a batch then waits for one timeout and not for one in each lookup.
-        if timed_out_at().is_some_and(|at| at.elapsed() < LOOKUP_TIMEOUT) {
-            return Ok(timed_out()?);
-        }
-        let worker = self.worker()?;
-        let query = snapshots_of(worker.lookups.clone(), self.index.clone(), ids.to_vec());
-        let mut found = worker.run(LOOKUP_TIMEOUT, query).unwrap_or_else(|| {
-            *timed_out_at() = Some(Instant::now());
-            timed_out()
-        })?;
+        let mut found =
+            self.look_up(|database| snapshots_of(database, self.index.clone(), ids.to_vec()))?;
         let wanted: HashSet<_> = ids.iter().collect();
         found.retain(|(_, one)| wanted.contains(&one.head.id));
         Ok(found)
+    }
+
+    fn disputes(&self, about: Uuid) -> Result<Found, Refusal> {
+        self.look_up(move |database| async move {
+            select(&database, "disputed_id = $1", &[about.to_string()]).await
+        })
     }
 
     fn all(&self) -> Result<Found, Refusal> {
@@ -220,16 +235,16 @@ fn timed_out() -> Result<Found, DatabaseError> {
     Err(sqlx::Error::PoolTimedOut.into())
 }
 
-/// A stream has the id of its first event, and its snapshot has the position of its last.
+/// A stream has the id of its first event, unless it is a member's. Its snapshot has the position of its last.
 async fn snapshots_of(
     database: Database,
     index: Index,
     ids: Vec<Uuid>,
 ) -> Result<Rows, DatabaseError> {
-    let (firsts, _) = index.find(&database, &ids).await?;
-    if firsts.is_empty() {
+    if !ids.iter().any(|id| index.may_exist(*id)) {
         return Ok(Vec::new());
     }
+    let (firsts, _) = index.find(&database, &ids).await?;
     let condition = format!(
         "position IN (SELECT position FROM log WHERE position {} UNION ALL \
          SELECT position FROM log WHERE aggregate_id <> id AND aggregate_id {})",

@@ -24,7 +24,7 @@ struct Recent {
     positions: HashMap<Uuid, u64>,
     start: u64,
     end: u64,
-    /// Every id up to `end`, including those in the table.
+    /// Every id up to `end`, including those in the table, and the ids of retired aggregates.
     all: IdFilter,
 }
 
@@ -45,6 +45,16 @@ impl Index {
             recent.all.insert(id);
             recent.end = position;
         }
+    }
+
+    /// Makes [`Self::may_exist`] true for an aggregate. A member needs this, because its id is not that of an event.
+    pub fn add_aggregate(&self, id: Uuid) {
+        self.write().all.insert(id);
+    }
+
+    /// False means that no indexed event and no evicted aggregate has this id.
+    pub fn may_exist(&self, id: Uuid) -> bool {
+        self.read().all.may_contain(id)
     }
 
     /// Indexes the events up to a position that another process, or an earlier run, has appended.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use folkmoot_commons::wire::EventQuery;
-use folkmoot_commons::{Aggregate, Decided};
+use folkmoot_commons::{Aggregate, Decided, Head};
 use futures::TryStreamExt;
 use serde_json::json;
 use sqlx::any::AnyArguments;
@@ -32,7 +32,7 @@ const LOG: [(&str, ColumnType); 8] = [
     ("hash", ColumnType::Text),
 ];
 
-const SNAPSHOTS: [(&str, ColumnType); 10] = [
+const SNAPSHOTS: [(&str, ColumnType); 11] = [
     ("id", ColumnType::Integer),
     ("position", ColumnType::Integer),
     ("readers", ColumnType::Text),
@@ -43,6 +43,7 @@ const SNAPSHOTS: [(&str, ColumnType); 10] = [
     ("kind", ColumnType::Text),
     ("status", ColumnType::Text),
     ("payments", ColumnType::Integer),
+    ("disputed_id", ColumnType::Text),
 ];
 
 /// The log's tables and the index of its event ids. Clones share both.
@@ -107,6 +108,9 @@ impl Log {
                             time.end.timestamp().to_string(),
                         ]
                     });
+            let disputed = aggregate
+                .dispute()
+                .map(|one| one.complaint.about.to_string());
             snapshots.push([
                 index,
                 &position,
@@ -118,6 +122,7 @@ impl Log {
                 &aggregate.kind(),
                 &aggregate.head.status,
                 &aggregate.head.paid.len(),
+                &disputed.unwrap_or_default(),
             ]);
         }
         let append = PreparedAppend::new(self.database.is_postgres(), previous, log, snapshots);
@@ -149,6 +154,27 @@ impl Log {
         batch.sort_unstable_by_key(|(place, _)| *place);
         take(batch);
         Ok(position)
+    }
+
+    /// Returns the places and heads of the aggregates that have proofs, and last changed between two positions.
+    pub async fn heads_with_proofs(
+        &self,
+        after: u64,
+        until: u64,
+    ) -> Result<Vec<(usize, Head)>, DatabaseError> {
+        let query = sqlx::query_as::<_, (i64, String)>(
+            "SELECT id, body FROM snapshots WHERE position > $1 AND position <= $2 AND body LIKE $3",
+        );
+        let query = query
+            .bind(to_i64(after))
+            .bind(to_i64(until))
+            .bind(r#"%"proofs":[{%"#);
+        let rows = query
+            .fetch_all(self.database.read_pool(Service::Events))
+            .await?;
+        rows.into_iter()
+            .map(|(place, body)| Ok((place as usize, serde_json::from_str(&body)?)))
+            .collect()
     }
 
     /// Returns the tip at a position, or at the end of the log if that comes first.

@@ -26,6 +26,5 @@ pub use entry::Entry;
 pub(crate) use entry::Tip;
 pub(crate) use limits::{check_batch_size, check_idempotency_key};
 pub(crate) use log::PAGE_SIZE;
-pub(crate) use memory::Citations;
 pub(crate) use store::EventStore;
 pub use verify::{Verified, VerifyError, verify};

@@ -15,7 +15,6 @@ use super::draft::Item;
 use super::eligibility::Eligibility;
 use super::entry::Tip;
 use super::log::Log;
-use super::memory::Citations;
 use super::writer::Writer;
 use crate::chain::ChainReader;
 use crate::database::{Database, DatabaseError};
@@ -88,10 +87,20 @@ impl EventStore {
         }
     }
 
-    /// Like [`Self::read`], with the decisions that the aggregates rely on.
-    pub fn read_citations<T>(&self, look: impl FnOnce(&State, &Citations) -> T) -> T {
-        let memory = self.writer.memory();
-        look(&memory.state, &memory.citations)
+    /// Allows the members or disputes that `select` returns to [leave memory](State::retire).
+    pub fn retire(&self, select: impl FnOnce(&State) -> Vec<&Aggregate>) {
+        let closed: Vec<_> = self.read(|state| {
+            let selected = select(state).into_iter();
+            selected
+                .map(|one| (one.head.id, one.head.version))
+                .collect()
+        });
+        for (id, _) in &closed {
+            self.log.index().add_aggregate(*id);
+        }
+        if !closed.is_empty() {
+            self.writer.retire(&closed);
+        }
     }
 
     /// Returns up to `limit` aggregates that the caller may read.
@@ -109,7 +118,9 @@ impl EventStore {
                     Box::new(state.of_after(kind, place))
                 }
                 (Filter::Kind(kind, _), Start::Newest) => Box::new(state.of(kind).rev()),
-                (_, Start::Newest) if state.has_all_in_memory(Kind::Booking) => {
+                (_, Start::Newest)
+                    if Kind::ALL.iter().all(|kind| state.has_all_in_memory(*kind)) =>
+                {
                     Box::new(state.in_memory().rev())
                 }
                 _ => return None,

@@ -78,6 +78,14 @@ impl Writer {
         lock_for_writing(&self.memory).cache_size = size;
     }
 
+    /// Allows the next batch to evict aggregates, given as ids and versions.
+    pub fn retire(&self, closed: &[(Uuid, u32)]) {
+        let mut memory = lock_for_writing(&self.memory);
+        for &(id, version) in closed {
+            memory.state.retire(id, version);
+        }
+    }
+
     pub async fn write(&self, items: Vec<Item>) -> Outcome {
         let cost = estimate_cost(&items.iter().map(Item::fact).collect::<Vec<_>>())?;
         let (reply, response) = oneshot::channel();

@@ -6,9 +6,9 @@ use std::sync::Arc;
 use folkmoot_commons::wire::Personal;
 use folkmoot_commons::{
     Actor, Aggregate, Caller, Command, Enrolment, Event, Fact, Head, Kind, Member, Nothing,
-    Permission, Profile, Refusal, Role, Roles, Rule, ensure,
+    Permission, Profile, Refusal, Role, Roles, Rule, State, ensure,
 };
-use folkmoot_journal::{Group, Succession};
+use folkmoot_journal::{Group, Model, Succession};
 use folkmoot_rules::{SeatId, Seconds};
 use serde_json::json;
 use tokio::sync::Mutex;
@@ -181,8 +181,9 @@ impl Members {
     /// The caller must hold `key_lock`.
     async fn reset_if_transferred(&self, home: Uuid, seat: u32) -> Result<(), Refusal> {
         let (model, group) = (self.chain.model(), self.store.group_of(home)?);
-        let successions = model.group(&group).map(Group::successions);
-        match successions.and_then(|mut all| all.remove(&SeatId(seat))) {
+        let successions =
+            (model.groups.get(&group)).map(|group| self.successions.get(group, Group::successions));
+        match successions.and_then(|all| all.get(&SeatId(seat)).copied()) {
             Some(since) => self.reset_seat(home, seat, since).await,
             None => Ok(()),
         }
@@ -211,7 +212,7 @@ impl Members {
         }
         if let Some(before) = self
             .store
-            .read(|state| state.get(id).map(|one| one.head.clone()))
+            .try_read(|state| Ok(state.get(id).map(|one| one.head.clone())))?
         {
             self.shred(&before).await?;
         }
@@ -266,8 +267,15 @@ impl Members {
             };
             let successions = self.successions.get(group, Group::successions);
             for (&SeatId(seat), &since) in successions.iter() {
+                let holder = group.state.seats.get(SeatId(seat));
+                let has_left = holder.is_some_and(|one| one.left_at.is_some());
                 if self.store.read(|state| {
-                    state.get(Member::id(home, seat)).is_some() && self.accounts.serves(state, home)
+                    // An evicted former member has no profile, so don't fetch them every second.
+                    let member = match has_left {
+                        true => state.get_in_memory(Member::id(home, seat)),
+                        false => state.get(Member::id(home, seat)),
+                    };
+                    member.is_some() && self.accounts.serves(state, home)
                 }) {
                     self.reset_seat(home, seat, since).await?;
                 }
@@ -276,31 +284,30 @@ impl Members {
         Ok(())
     }
 
-    /// Erases the profiles of members who left more than [`PROFILE_RETENTION`] ago.
+    /// Erases the profiles of members who left more than [`PROFILE_RETENTION`] ago. Former members without a profile
+    /// then leave memory.
     pub async fn erase_departed(&self) -> Result<(), Refusal> {
         let (model, _guard) = (self.chain.model(), self.key_lock.lock().await);
-        let departed: Vec<Head> = self.store.read(|state| {
-            let left_at = |one: &Aggregate| {
-                let member = one.member().filter(|member| member.profile.is_some())?;
-                model
-                    .group(state.group_of(one.head.home)?)?
-                    .state
-                    .seats
-                    .get(SeatId(member.seat))?
-                    .left_at
-            };
+        let has_profile = |one: &Aggregate| one.member().is_some_and(|it| it.profile.is_some());
+        let is_expired = |at: u64| PROFILE_RETENTION.after(at) <= model.now.at;
+        let expired: Vec<Head> = self.store.read(|state| {
             state
-                .of(Kind::Member)
+                .in_memory_of(Kind::Member)
                 .filter(|one| {
-                    left_at(one).is_some_and(|at| PROFILE_RETENTION.after(at) <= model.now.at)
+                    has_profile(one) && left_at(&model, state, one).is_some_and(is_expired)
                 })
                 .map(|one| one.head.clone())
                 .collect()
         });
-        for member in &departed {
+        for member in &expired {
             self.shred(member).await?;
         }
-
+        self.store.retire(|state| {
+            state
+                .in_memory_of(Kind::Member)
+                .filter(|one| !has_profile(one) && left_at(&model, state, one).is_some())
+                .collect()
+        });
         Ok(())
     }
 
@@ -318,6 +325,16 @@ impl Members {
             .and_then(|text| serde_json::from_str(&text).ok())
             .unwrap_or_default())
     }
+}
+
+/// Returns when a member's seat ended, in Unix seconds.
+fn left_at(model: &Model, state: &State, member: &Aggregate) -> Option<u64> {
+    let group = model.group(state.group_of(member.head.home)?)?;
+    group
+        .state
+        .seats
+        .get(SeatId(member.member()?.seat))?
+        .left_at
 }
 
 /// Builds the idempotent command that registers a seat's member.

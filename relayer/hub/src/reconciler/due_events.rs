@@ -1,6 +1,6 @@
 //! Records the events that follow from decisions and deadlines.
 
-use folkmoot_commons::{Command, Kind, Motion, Refusal, Rule, adoption_command, due};
+use folkmoot_commons::{Command, Kind, Motion, Refusal, Rule, State, adoption_command, due};
 use tracing::debug;
 use uuid::Uuid;
 
@@ -10,6 +10,7 @@ impl Reconciler {
     /// Records the events that are due because a group has decided or a deadline has passed.
     pub async fn conclude(&self) -> Result<(), Refusal> {
         self.store.catch_up().await?;
+        self.store.retire(State::finished_disputes);
         self.update_metrics()?;
         self.members.reset_transferred_seats().await?;
         // Record decisions before deadlines, so that nothing lapses that was decided while the server was down.
@@ -101,7 +102,8 @@ impl Reconciler {
     fn update_metrics(&self) -> Result<(), Refusal> {
         let now = self.chain.now()?;
         self.store.read(|state| {
-            let open = state.of(Kind::Dispute).filter(|one| one.is_open_dispute());
+            let disputes = state.in_memory_of(Kind::Dispute);
+            let open = disputes.filter(|one| one.is_open_dispute());
             self.disputes_open.set(open.count() as i64);
             let first = state
                 .pending()

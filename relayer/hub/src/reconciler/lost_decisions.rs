@@ -3,16 +3,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use folkmoot_commons::{Head, Kind, Proof, Refusal};
-use folkmoot_rules::ProposalId;
 use uuid::Uuid;
 
 use super::Reconciler;
+use super::citations::is_confirmed;
 
 impl Reconciler {
     /// Checks the recorded proofs against the chain. Each lost one raises a dispute and blocks new agreements that rely on it.
     pub async fn check_proofs(&self) -> Result<(), Refusal> {
         let mut lost = BTreeSet::new();
-        for (proof, about) in self.unconfirmed_proofs() {
+        for (proof, about) in self.unconfirmed_proofs().await? {
             if self.proofs.verify(&proof, None).await? {
                 continue;
             }
@@ -37,19 +37,12 @@ impl Reconciler {
 
     /// Returns the proofs that the journal doesn't confirm, each with the first dependent aggregate that involves this
     /// server's cooperatives. Another cooperative's mandate may have no such aggregate yet.
-    fn unconfirmed_proofs(&self) -> BTreeMap<Proof, Option<Uuid>> {
+    async fn unconfirmed_proofs(&self) -> Result<BTreeMap<Proof, Option<Uuid>>, Refusal> {
+        let mut citations = self.citations.lock().await;
         let model = self.chain.model();
-        let is_confirmed = |proof: &Proof| {
-            let proposal = model
-                .group(&proof.group)
-                .and_then(|group| group.proposal(ProposalId(proof.proposal)));
-            proposal.is_some_and(|one| {
-                one.view.status == folkmoot_rules::Status::Executed
-                    && one.view.content_hash.to_hex() == proof.content_hash
-            })
-        };
-        self.store.read_citations(|state, citations| {
-            let own = citations.iter().filter_map(|(proof, firsts)| {
+        citations.update(&model, &self.store).await?;
+        Ok(self.store.read(|state| {
+            let own = citations.unconfirmed.iter().filter_map(|(proof, firsts)| {
                 let own = firsts
                     .iter()
                     .filter(|(cooperative, _)| self.accounts.serves(state, **cooperative));
@@ -62,9 +55,9 @@ impl Reconciler {
             let mut all: BTreeMap<&Proof, _> = mandates.map(|proof| (proof, None)).collect();
             all.extend(own);
             all.into_iter()
-                .filter(|(proof, _)| !is_confirmed(proof))
+                .filter(|(proof, _)| !is_confirmed(&model, proof))
                 .map(|(proof, about)| (proof.clone(), about))
                 .collect()
-        })
+        }))
     }
 }

@@ -1,19 +1,22 @@
 //! Detects payments that cite an agreement but weren't owed under it.
 
+use std::collections::HashSet;
+
 use folkmoot_api::action::Action;
-use folkmoot_commons::{Head, Proof, Refusal};
-use folkmoot_journal::Proposal;
+use folkmoot_commons::{Head, Refusal};
+use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 use uuid::Uuid;
 
 use super::Reconciler;
-use crate::event_store::Citations;
+use super::citations::fingerprint;
 use crate::governance::{adopted_motion, cited};
 
 impl Reconciler {
     /// Raises a dispute for each payment that wasn't owed: a duplicate, a wrong amount, or one for an agreement that
     /// was annulled during the vote. The contract can't detect these, and the audit trail must account for the money.
     pub async fn dispute_unmatched_payments(&self) -> Result<(), Refusal> {
+        let mut recorded = self.recorded_payments.lock().await;
         let model = self.chain.model();
         for group in model.groups.values() {
             let Some(payer) = self.store.cooperative_of(group.address()) else {
@@ -22,7 +25,7 @@ impl Reconciler {
             for one in group.proposals() {
                 if let Some(Head {
                     id, participants, ..
-                }) = self.overpaid(payer, one)
+                }) = self.overpaid(payer, group, one, &mut recorded)
                 {
                     let (group, proposal) = (group.address(), one.view.proposal);
                     let reason =
@@ -39,7 +42,14 @@ impl Reconciler {
 
     /// Returns the agreement that a proposal has overpaid. Only the agreement's home server knows for certain what is
     /// owed.
-    fn overpaid(&self, payer: Uuid, Proposal { view, content, .. }: &Proposal) -> Option<Head> {
+    fn overpaid(
+        &self,
+        payer: Uuid,
+        group: &Group,
+        proposal: &Proposal,
+        recorded: &mut HashSet<u64>,
+    ) -> Option<Head> {
+        let Proposal { view, content, .. } = proposal;
         // A proposal that adopts a motion may also make unrelated payments.
         let is_paid = view.status == Status::Executed
             && !content
@@ -47,15 +57,11 @@ impl Reconciler {
                 .iter()
                 .any(|one| adopted_motion(one).is_some());
         let (id, _) = is_paid.then(|| cited(content))??;
-        self.store.read_citations(|state, citations| {
-            // Most payments were recorded as this agreement's, which is known without fetching it.
-            if is_cited(
-                citations,
-                (payer, state.group_of(payer)?, view.proposal.0),
-                id,
-            ) {
-                return None;
-            }
+        let payment = fingerprint(recorded.hasher(), group, proposal);
+        if recorded.contains(&payment) {
+            return None;
+        }
+        self.store.read(|state| {
             let head = &state.get(id).filter(|one| one.kind().is_dealing())?.head;
             let payees = head
                 .participants
@@ -68,6 +74,7 @@ impl Reconciler {
             let is_recorded = head.proofs.iter().any(|proof| {
                 proof.proposal == view.proposal.0 && state.group_of(payer) == Some(&proof.group)
             });
+            recorded.extend(is_recorded.then_some(payment));
             // While the payer still owes something, this payment may be about to be recorded.
             let is_unmatched = !is_recorded && head.owed().iter().all(|owed| owed.from != payer);
             (is_unmatched
@@ -76,23 +83,4 @@ impl Reconciler {
             .then(|| head.clone())
         })
     }
-}
-
-/// Whether a cooperative's proposal in its own group is among the proofs of the aggregate `about`.
-fn is_cited(
-    citations: &Citations,
-    (cooperative, group, proposal): (Uuid, &str, u64),
-    about: Uuid,
-) -> bool {
-    let least = Proof {
-        cooperative,
-        group: group.to_owned(),
-        proposal,
-        ..Proof::default()
-    };
-    (citations.range(least..))
-        .take_while(|(proof, _)| {
-            (proof.cooperative, &*proof.group, proof.proposal) == (cooperative, group, proposal)
-        })
-        .any(|(_, firsts)| firsts.values().any(|(_, id)| *id == about))
 }

@@ -5,14 +5,15 @@ use std::str::FromStr;
 use thiserror::Error;
 
 use crate::story::Story;
-use crate::{commons, fellowship, joint_venture, two_houses};
+use crate::{commons, election, fellowship, joint_venture, two_houses};
 
 /// All stories in display order. The first is the default.
-static STORIES: [&Story; 4] = [
+static STORIES: [&Story; 5] = [
     &joint_venture::STORY,
     &two_houses::STORY,
     &fellowship::STORY,
     &commons::STORY,
+    &election::STORY,
 ];
 
 /// No story has the given name.

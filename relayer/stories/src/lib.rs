@@ -14,6 +14,7 @@ mod charters;
 mod client;
 pub mod commons;
 mod compat;
+pub mod election;
 mod error;
 pub mod fellowship;
 pub mod food_coop;

@@ -1,9 +1,12 @@
 //! The people in the stories. Their keys are derived from their names, and their signatures are real.
 
-use folkmoot_api::msg::{SeatSpec, SignedBallot, Standing, WalletSignature};
+use folkmoot_api::msg::{
+    OrderPlace, SeatSpec, SignedBallot, SignedOrder, Standing, WalletSignature,
+};
 use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_chain::keystore::EthereumSigner;
 use folkmoot_rules::{BallotFields, Choice, ProposalId};
+use folkmoot_wallets::{sign_adr036, sign_eip712};
 
 use crate::error::{Context, HostError, StoryError, StoryResult, broken};
 use crate::host::account::{Account, derive_key};
@@ -96,6 +99,25 @@ impl Person {
             standing,
             weight: None,
         }
+    }
+
+    /// Adds this person's signature to an order.
+    pub(crate) async fn sign_order(
+        &self,
+        mut order: SignedOrder,
+        place: &OrderPlace<'_>,
+        prefix: &str,
+    ) -> Result<SignedOrder, HostError> {
+        let json = order.act_json().map_err(broken)?;
+        let fields = order
+            .fields(&json, place)
+            .ok_or_else(|| broken("this message can't be an order"))?;
+        let signature = match &self.keys {
+            Keys::Cosmos(account) => sign_adr036(account.signer(), prefix, &fields.text()).await,
+            Keys::Ethereum(signer) => sign_eip712(signer, &fields.eip712_digest()),
+        };
+        order.signatures.push(signature.map_err(broken)?);
+        Ok(order)
     }
 
     /// Signs a ballot for someone else to submit. Returns `None` for a person with an account, who votes by

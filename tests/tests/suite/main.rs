@@ -1,6 +1,7 @@
 //! Runs every story on every host. The tests share one binary, so that they are linked only once.
 
 mod architecture;
+mod election;
 mod fellowship;
 mod four_nodes;
 mod joint_venture;

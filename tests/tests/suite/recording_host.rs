@@ -4,6 +4,7 @@
 use std::cell::RefCell;
 
 use async_trait::async_trait;
+use folkmoot_api::ballot_box::BoxQuery;
 use folkmoot_chain::Event;
 use folkmoot_group::msg::{ExecuteMsg, QueryMsg, SignedBallot};
 use folkmoot_rules::{ProposalId, Seconds};
@@ -65,6 +66,14 @@ impl<H: Host> Host for RecordingHost<H> {
 
     async fn query(&self, group: &str, query: &QueryMsg) -> Result<Value, HostError> {
         self.host.query(group, query).await
+    }
+
+    async fn ballot_box(&self) -> Result<String, HostError> {
+        self.host.ballot_box().await
+    }
+
+    async fn query_box(&self, address: &str, query: &BoxQuery) -> Result<Value, HostError> {
+        self.host.query_box(address, query).await
     }
 
     async fn balance(&self, address: &str) -> Result<u128, HostError> {
@@ -179,6 +188,8 @@ fn event(event: &Event) -> String {
         .map(|(key, value)| match key.as_str() {
             // The reason for a failed call is worded by the chain, or redacted.
             REASON => format!("{key} is told: {}", !value.is_empty()),
+            // A secret ballot is encrypted with fresh randomness.
+            "request" => key.clone(),
             _ => format!("{key}={}", normalize(value)),
         })
         .collect();

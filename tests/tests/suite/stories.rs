@@ -7,7 +7,7 @@ use folkmoot_stories::{Host, HostError, InProcess, Rpc, Story, StoryResult};
 
 use crate::recording_host::RecordingHost;
 use crate::wasmd;
-use crate::{fellowship, joint_venture, two_houses};
+use crate::{election, fellowship, joint_venture, two_houses};
 
 /// Defines a test on each host for every `name(host) => story;` line.
 macro_rules! stories {
@@ -86,6 +86,7 @@ stories! {
         => a_group_that_leaves_mid_vote_counts_as_not_cast(host);
     m_strangers_can_neither_ask_a_group_nor_seat_it(host)
         => strangers_can_neither_ask_a_group_nor_seat_it(host);
+    election_is_secret_and_binding(host) => election::run_and_check(host);
     fellowship_serves_and_never_governs(host) => fellowship::run_and_check(host);
 }
 

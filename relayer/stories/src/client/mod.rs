@@ -1,5 +1,6 @@
 //! A typed client for the group contract, which the stories use to act and to check results.
 
+pub mod ballot_box;
 pub mod group;
 mod oversight;
 pub mod proposal;

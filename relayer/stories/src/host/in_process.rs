@@ -1,25 +1,26 @@
 //! The fastest host: an in-memory chain without RPC. It runs the real contract, which verifies signed ballots, but it
 //! does not verify transaction signatures.
 
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell, OnceCell, RefCell};
 
 use async_trait::async_trait;
 use cosmos_sdk_proto::cosmwasm::wasm::v1::MsgExecuteContractResponse;
 use cosmwasm_std::testing::MockApi;
 use cosmwasm_std::{
-    Addr, BankMsg, BlockInfo, CosmosMsg, Timestamp, Uint128, WasmMsg, coins, to_json_binary,
+    Addr, BankMsg, BlockInfo, CosmosMsg, Empty, Timestamp, Uint128, WasmMsg, coins, to_json_binary,
 };
-use cw_multi_test::{App, AppBuilder, AppResponse, BankSudo, SudoMsg, no_init};
+use cw_multi_test::{App, AppBuilder, AppResponse, BankSudo, Executor, SudoMsg, no_init};
+use folkmoot_api::ballot_box::BoxQuery;
 use folkmoot_api::msg::{QueryMsg, SignedBallot};
 use folkmoot_chain::{Checksum, Event};
-use folkmoot_embedded::{group_code, innermost};
+use folkmoot_embedded::{ballot_box_code, group_code, innermost};
 use folkmoot_rules::{ProposalId, Seconds};
 use prost::Message as _;
 use serde_json::Value;
 
 use super::setting::{BLOCK_INTERVAL, GENESIS};
 use super::{Account, BallotOutcome, Host, Message, Outcome, Setting};
-use crate::error::HostError;
+use crate::error::{HostError, broken};
 use crate::time_scale::TimeScale;
 
 const PREFIX: &str = "wasm";
@@ -34,6 +35,7 @@ pub struct InProcess {
     purse: Account,
     served: RefCell<Vec<(String, Account)>>,
     relaying: Cell<bool>,
+    ballot_box: OnceCell<String>,
 }
 
 impl InProcess {
@@ -75,15 +77,16 @@ impl InProcess {
             purse,
             served: RefCell::default(),
             relaying: Cell::new(true),
+            ballot_box: OnceCell::new(),
         })
     }
 
     fn query_as<T: serde::de::DeserializeOwned>(
         &self,
-        group: &str,
-        query: &QueryMsg,
+        contract: &str,
+        query: &impl serde::Serialize,
     ) -> Result<T, HostError> {
-        let answer = self.app.borrow().wrap().query_wasm_smart(group, query);
+        let answer = self.app.borrow().wrap().query_wasm_smart(contract, query);
         answer.map_err(|error| HostError::Refused(innermost(&error.to_string())))
     }
 
@@ -162,6 +165,22 @@ impl Host for InProcess {
 
     async fn query(&self, group: &str, query: &QueryMsg) -> Result<Value, HostError> {
         self.query_as(group, query)
+    }
+
+    async fn ballot_box(&self) -> Result<String, HostError> {
+        if let Some(address) = self.ballot_box.get() {
+            return Ok(address.clone());
+        }
+        let (mut app, sender) = (self.app.borrow_mut(), Addr::unchecked(&self.purse.address));
+        let code = app.store_code((ballot_box_code().contract)());
+        let address = app
+            .instantiate_contract(code, sender, &Empty {}, &[], "ballot box", None)
+            .map_err(broken)?;
+        Ok(self.ballot_box.get_or_init(|| address.into()).clone())
+    }
+
+    async fn query_box(&self, address: &str, query: &BoxQuery) -> Result<Value, HostError> {
+        self.query_as(address, query)
     }
 
     async fn balance(&self, address: &str) -> Result<u128, HostError> {

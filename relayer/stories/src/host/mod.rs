@@ -10,6 +10,7 @@ pub mod rpc;
 mod setting;
 
 use async_trait::async_trait;
+use folkmoot_api::ballot_box::BoxQuery;
 use folkmoot_api::limits::MAX_BATCH;
 use folkmoot_api::msg::{BallotResult, ExecuteMsg, InstantiateMsg, QueryMsg, SignedBallot};
 use folkmoot_chain::{Event, attribute};
@@ -18,7 +19,7 @@ use serde_json::Value;
 
 pub use self::account::Account;
 pub use self::setting::Setting;
-use crate::error::{Context, HostError, StoryResult};
+use crate::error::{Context, HostError, StoryResult, broken};
 
 /// One message of a transaction.
 #[derive(Debug, Clone)]
@@ -144,6 +145,16 @@ pub trait Host {
         Err(HostError::Broken(
             "this story needs a server for shared resources".to_owned(),
         ))
+    }
+
+    /// Returns the address of the chain's ballot box, after deploying it if necessary.
+    async fn ballot_box(&self) -> Result<String, HostError> {
+        Err(broken("this story needs a ballot box"))
+    }
+
+    /// Queries the ballot box at an address.
+    async fn query_box(&self, _address: &str, _query: &BoxQuery) -> Result<Value, HostError> {
+        Err(broken("this story needs a ballot box"))
     }
 
     /// Submits signed ballots through the relayer, or directly while the relayer is stopped.

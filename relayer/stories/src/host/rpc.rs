@@ -10,13 +10,16 @@ use std::time::Duration;
 use async_trait::async_trait;
 use cosmos_sdk_proto::Any;
 use cosmos_sdk_proto::cosmwasm::wasm::v1::MsgExecuteContractResponse;
+use folkmoot_api::ballot_box::BoxQuery;
 use folkmoot_api::msg::{QueryMsg, SignedBallot};
 use folkmoot_chain::clock::SystemClock;
 use folkmoot_chain::{
     ChainError, Client, Included, Job, Node, WriteError, Writer, WriterConfig, coin, execute,
     instantiate2, send,
 };
-use folkmoot_localnet::{Handle, spawn};
+use folkmoot_embedded::{BALLOT_BOX_WASM, chain_options};
+use folkmoot_founding::StandardBox;
+use folkmoot_localnet::{Handle, spawn_with};
 use folkmoot_rules::{ProposalId, Seconds};
 use prost::{Message as _, Name};
 use serde_json::Value;
@@ -53,7 +56,9 @@ pub struct Rpc {
 impl Rpc {
     /// Starts an embedded chain on a free port. Its clock advances only with each block or on request.
     pub async fn embedded() -> Result<Self, HostError> {
-        let chain = spawn(embedded_config()).await.map_err(broken)?;
+        let chain = spawn_with(embedded_config(), chain_options())
+            .await
+            .map_err(broken)?;
         let host = Self::connect(ChainConfig::embedded(&chain)?).await?;
         Ok(Self {
             chain: Some(chain),
@@ -237,6 +242,23 @@ impl Host for Rpc {
 
     async fn query(&self, group: &str, query: &QueryMsg) -> Result<Value, HostError> {
         self.with_retries(|| self.client.smart(group, query)).await
+    }
+
+    async fn ballot_box(&self) -> Result<String, HostError> {
+        let writer = &self.writer(&self.purse)?;
+        let send = |message| async move {
+            writer.write(Job::of(vec![message])).await?;
+            Ok::<(), Box<dyn std::error::Error>>(())
+        };
+        StandardBox::new(BALLOT_BOX_WASM)
+            .ensure(&self.client, &self.purse.address, send)
+            .await
+            .map_err(broken)
+    }
+
+    async fn query_box(&self, address: &str, query: &BoxQuery) -> Result<Value, HostError> {
+        self.with_retries(|| self.client.smart(address, query))
+            .await
     }
 
     async fn balance(&self, address: &str) -> Result<u128, HostError> {

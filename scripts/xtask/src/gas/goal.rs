@@ -1,6 +1,6 @@
 //! The gas goal for each operation, and its cost in cw3 and DAO DAO for comparison.
 
-use super::operation::{Batching, Operation, Size, Step};
+use super::operation::{Batching, Operation, Question, Size, Step};
 use crate::key::SignatureFormat;
 
 /// Gas with the code unpinned, then pinned.
@@ -27,6 +27,8 @@ impl Operation {
             Self::Propose(Size { text: 0, .. }) => unpinned_only(160_000),
             Self::ProposeCarried(Size { text: 25, .. }) => unpinned_only(450_000),
             Self::Execute(_) | Self::Joint(Step::Execute) => unpinned_only(158_260),
+            Self::SecretBallot(Question::YesNo, 10) => unpinned_only(110_000),
+            Self::SecretBallot(Question::ThreeOfTen, 10) => unpinned_only(300_000),
             Self::Instantiate(50) => unpinned_only(1_000_000),
             Self::Decision(Batching::Votes) => unpinned_only(1_400_000),
             Self::Decision(Batching::Ballots) => unpinned_only(700_000),

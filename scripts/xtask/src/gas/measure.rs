@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use folkmoot_api::msg::SeatSpec;
-use folkmoot_chain::{attribute, coin, send, store_code};
+use folkmoot_chain::{TxResult, attribute, coin, send, store_code};
 
 use super::chain::{Chain, Sender};
 use super::federation::{self, Federation};
@@ -18,7 +18,7 @@ use super::network::Network;
 use super::operation::{Batching, Operation};
 use super::rows::Rows;
 use super::vote_order::turn;
-use super::{accounts, orders, pin};
+use super::{accounts, orders, pin, secret};
 
 /// The sizes of the groups whose own proposals are measured.
 const MEMBERS: [usize; 3] = [3, 50, 1_000];
@@ -44,17 +44,20 @@ struct People {
     openers: Vec<Sender>,
 }
 
-/// Stores `wasm` on the network and measures every operation.
-pub async fn measure(network: &Network, wasm: &Path) -> Result<Rows> {
+/// Stores both contracts on the network and measures every operation.
+pub async fn measure(network: &Network, wasm: &Path, box_wasm: &Path) -> Result<Rows> {
     let mut rows = Rows::default();
     let chain = Chain::connect(network).await?;
     let people = People::set_up(&chain, network).await?;
     send_coins(&chain, &people, &mut rows).await?;
-    let code = store(&chain, &people.funder, wasm, &mut rows).await?;
-    round(&chain, &code, &people, &mut rows).await?;
+    let (code, stored) = store(&chain, &people.funder, wasm).await?;
+    rows.record(Operation::Store, &stored);
+    let (box_code, _) = store(&chain, &people.funder, box_wasm).await?;
+    round(&chain, &code, &box_code, &people, &mut rows).await?;
     pin::pin(&chain, &people.validator, code.id).await?;
+    pin::pin(&chain, &people.validator, box_code.id).await?;
     rows.pinned = true;
-    round(&chain, &code, &people, &mut rows).await?;
+    round(&chain, &code, &box_code, &people, &mut rows).await?;
     Ok(rows)
 }
 
@@ -165,7 +168,7 @@ async fn send_coins(chain: &Chain, people: &People, rows: &mut Rows) -> Result<(
     Ok(())
 }
 
-async fn store(chain: &Chain, by: &Sender, wasm: &Path, rows: &mut Rows) -> Result<Code> {
+async fn store(chain: &Chain, by: &Sender, wasm: &Path) -> Result<(Code, TxResult)> {
     let bytes = std::fs::read(wasm)
         .with_context(|| format!("{}; build it with scripts/build-wasm", wasm.display()))?;
     let mut packed = GzEncoder::new(vec![], Compression::best());
@@ -175,7 +178,6 @@ async fn store(chain: &Chain, by: &Sender, wasm: &Path, rows: &mut Rows) -> Resu
         .send_large(by, "storing the code", vec![store_code])
         .await?;
     let result = chain.included(&sent).await?;
-    rows.record(Operation::Store, &result);
     let id = attribute(&result.events, "store_code", "code_id");
     let id = id.context("the event has no code id")?.parse()?;
     let info = chain.client.code_info(id).await?;
@@ -183,11 +185,17 @@ async fn store(chain: &Chain, by: &Sender, wasm: &Path, rows: &mut Rows) -> Resu
         .context("the code that was stored is not there")?
         .checksum
         .0;
-    Ok(Code { id, checksum })
+    Ok((Code { id, checksum }, result))
 }
 
 /// Measures every operation once, in new groups.
-async fn round(chain: &Chain, code: &Code, people: &People, rows: &mut Rows) -> Result<()> {
+async fn round(
+    chain: &Chain,
+    code: &Code,
+    box_code: &Code,
+    people: &People,
+    rows: &mut Rows,
+) -> Result<()> {
     let founder = Founder {
         chain,
         code,
@@ -215,7 +223,8 @@ async fn round(chain: &Chain, code: &Code, people: &People, rows: &mut Rows) -> 
     signers.decide(Batching::Ballots, &fixture, rows).await?;
     let rights = OverseenGroup::create(&founder, &fixture, &people.houses).await?;
     rights.measure(rows).await?;
-    orders::measure(&founder, &fixture, &people.openers, rows).await
+    orders::measure(&founder, &fixture, &people.openers, rows).await?;
+    secret::measure(&founder, box_code, rows).await
 }
 
 /// Creates and funds a group with these members.

@@ -17,6 +17,7 @@ mod orders;
 mod pin;
 mod profile;
 mod rows;
+mod secret;
 mod table;
 mod vote_order;
 
@@ -53,6 +54,9 @@ pub struct Options {
     /// Measure this build of the contract instead of artifacts/folkmoot_group.wasm.
     #[arg(long, value_name = "FILE")]
     wasm: Option<PathBuf>,
+    /// Measure this build of the ballot box instead of the one in relayer/embedded/wasm.
+    #[arg(long, value_name = "FILE")]
+    box_wasm: Option<PathBuf>,
 }
 
 /// Runs the benchmark, prints the results and optionally checks them.
@@ -64,10 +68,12 @@ pub fn run(root: &Path, options: &Options) -> Result<()> {
     let network = Network::of(options.network.as_deref())?;
     let artifact = || root.join("artifacts/folkmoot_group.wasm");
     let wasm = options.wasm.clone().unwrap_or_else(artifact);
+    let embedded = || root.join("relayer/embedded/wasm/folkmoot_ballot_box.wasm");
+    let box_wasm = options.box_wasm.clone().unwrap_or_else(embedded);
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build()?;
-    let rows = runtime.block_on(measure::measure(&network, &wasm))?;
+    let rows = runtime.block_on(measure::measure(&network, &wasm, &box_wasm))?;
     if let Some(name) = &options.profile {
         print!("{}", profile::profile(&rows, name)?);
         return Ok(());

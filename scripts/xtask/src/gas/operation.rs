@@ -36,6 +36,17 @@ pub enum Operation {
     Decision(Batching),
     /// An action by a member or an oversight group, other than voting.
     MemberAction(MemberAction),
+    /// An encrypted and signed ballot in a batch of this many.
+    SecretBallot(Question, usize),
+    /// The share with which the third of five tellers completes a count of ten ballots.
+    LastShare(Question),
+}
+
+/// What a secret ballot asks.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Question {
+    YesNo,
+    ThreeOfTen,
 }
 
 /// The size of a proposal and of its group.
@@ -161,6 +172,10 @@ impl fmt::Display for Operation {
                 let count = batching.transactions();
                 write!(f, "joint decision, whole, {batching}, {count} transactions")
             }
+            Self::SecretBallot(question, count) => {
+                write!(f, "secret ballot in a batch of {count}, {question}")
+            }
+            Self::LastShare(question) => write!(f, "last teller's share, {question}"),
             Self::MemberAction(right) => write!(f, "{right}"),
         }
     }
@@ -214,6 +229,15 @@ impl fmt::Display for Batching {
             Self::StepByStep => "step by step",
             Self::Votes => "votes by transaction",
             Self::Ballots => "batched ballots",
+        })
+    }
+}
+
+impl fmt::Display for Question {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::YesNo => "yes/no/abstain",
+            Self::ThreeOfTen => "up to 3 of 10",
         })
     }
 }

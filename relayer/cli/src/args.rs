@@ -9,6 +9,7 @@ use folkmoot_chain::keystore::{
 };
 use folkmoot_chain::{COSMOS_PATH, LocalSigner};
 use folkmoot_daemon::config::{Config, HOME_VARIABLE, Home};
+use folkmoot_rules::ProposalId;
 use folkmoot_site::{OPERATOR_KEY, SiteHome};
 use secrecy::SecretString;
 
@@ -35,6 +36,16 @@ pub struct ChainArgs {
     /// The chain's address prefix
     #[arg(long, env = "FOLKMOOT_PREFIX", default_value = "wasm", hide = true)]
     pub prefix: String,
+}
+
+/// The arguments that select a proposal.
+#[derive(Args, Debug)]
+pub struct ProposalArgs {
+    /// The group's address or name
+    #[arg(value_parser = parse::address)]
+    pub group: String,
+    /// The proposal's number
+    pub proposal: ProposalId,
 }
 
 /// The option that sets the home folder.

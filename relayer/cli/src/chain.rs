@@ -5,5 +5,6 @@ pub mod errors;
 pub mod events;
 mod fees;
 pub mod reader;
+pub mod secrecy;
 pub mod session;
 pub mod transaction;

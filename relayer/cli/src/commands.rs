@@ -3,6 +3,8 @@
 mod amend;
 mod backup;
 mod books;
+mod booth;
+mod bylaws;
 mod cancel;
 mod carry;
 mod charter;
@@ -11,10 +13,12 @@ mod completions;
 mod concern;
 mod count;
 mod delegate;
+mod demand_secrecy;
 pub mod demo;
 mod deploy;
 mod doctor;
 mod document;
+mod election;
 mod example;
 mod execute;
 mod group;
@@ -37,6 +41,7 @@ mod serve;
 mod sign;
 mod simulate;
 mod site;
+mod teller;
 mod treasury;
 mod verify;
 mod vote;
@@ -69,9 +74,14 @@ pub enum Command {
     Objection(objection::ObjectionArgs),
     /// Vote on a proposal
     Vote(vote::VoteArgs),
+    Bylaws(bylaws::BylawsArgs),
+    Election(election::ElectionArgs),
+    DemandSecrecy(demand_secrecy::DemandArgs),
+    Teller(teller::TellerArgs),
+    Booth(booth::BoothArgs),
     /// Sign a vote or another action for someone else to submit
     Sign(sign::SignArgs),
-    /// Check signed votes, receipts and decision records offline, and replay a site's chain
+    /// Check signed votes, receipts and records, repeat a count, or replay a site's chain
     Verify(verify::VerifyArgs),
     /// Submit votes and actions that others signed
     Carry(carry::CarryArgs),
@@ -85,7 +95,7 @@ pub enum Command {
     Concern(concern::ConcernArgs),
     /// Show, explain or change a group's rules (its charter)
     Charter(charter::CharterArgs),
-    /// List, check or propose a group's documents, such as its bylaws
+    /// List, check or propose a group's documents, such as its purpose
     Document(document::DocumentArgs),
     /// List members, propose to admit or change them, or manage your wallets
     Seat(seat::SeatArgs),
@@ -160,6 +170,11 @@ async fn run_async(
         Command::Withdraw(args) => withdraw::run(args, output).await,
         Command::Objection(args) => objection::run(args, output).await,
         Command::Vote(args) => vote::run(args, output).await,
+        Command::Bylaws(args) => bylaws::run(args, output).await,
+        Command::Election(args) => election::run(args, output).await,
+        Command::DemandSecrecy(args) => demand_secrecy::run(args, output).await,
+        Command::Teller(args) => teller::run(args, output).await,
+        Command::Booth(args) => booth::run(args, output).await,
         Command::Sign(args) => sign::run(args, output).await,
         Command::Verify(args) => verify::run(args, output),
         Command::Count(args) => count::run(&args, output),

@@ -13,7 +13,7 @@ mod tests;
 
 #[cfg(test)]
 pub use action::action;
-pub use action::{action_in, adopted_document};
+pub use action::{action_in, adopted_document, bylaws};
 pub use charter::{charter, procedure};
 pub use locale::{denominations, locale, use_site_denominations};
 pub use numbers::{coins, count, instant, sums, treasury, until};

@@ -115,6 +115,21 @@ impl From<folkmoot_site::SiteError> for CliError {
     }
 }
 
+impl From<folkmoot_booth::BoothError> for CliError {
+    fn from(error: folkmoot_booth::BoothError) -> Self {
+        Self::refused(error.to_string())
+    }
+}
+
+impl From<folkmoot_audit::AuditError> for CliError {
+    fn from(error: folkmoot_audit::AuditError) -> Self {
+        match error {
+            folkmoot_audit::AuditError::Chain(error) => Self::Chain(error),
+            other => Self::refused(other.to_string()),
+        }
+    }
+}
+
 impl CliError {
     /// Creates a [`CliError::Refused`] with this message.
     pub fn refused(text: impl Into<String>) -> Self {

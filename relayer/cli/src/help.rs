@@ -5,7 +5,7 @@ use std::fmt::Write;
 use clap::Command;
 
 /// Every command is under exactly one heading.
-const SECTIONS: [(&str, &[&str]); 7] = [
+const SECTIONS: [(&str, &[&str]); 8] = [
     ("Try it", &["demo", "example", "localnet", "simulate"]),
     (
         "Host a site",
@@ -24,6 +24,10 @@ const SECTIONS: [(&str, &[&str]); 7] = [
             "execute",
             "concern",
         ],
+    ),
+    (
+        "Elections and secret ballots",
+        &["bylaws", "election", "demand-secrecy", "teller", "booth"],
     ),
     (
         "Run a group",
@@ -67,7 +71,7 @@ pub fn with_sections(program: Command) -> Command {
             .filter_map(|name| program.find_subcommand(name))
         {
             let (name, about) = (command.get_name(), command.get_about().unwrap_or_default());
-            let _ = writeln!(template, "  {literal}{name:12}{literal:#} {about}");
+            let _ = writeln!(template, "  {literal}{name:15}{literal:#} {about}");
         }
     }
     let _ = write!(

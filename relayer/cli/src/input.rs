@@ -1,5 +1,6 @@
 //! Reads the text, JSON and TOML that people give to commands.
 
+use std::io::{IsTerminal, stdin};
 use std::path::Path;
 
 use folkmoot_api::charter::CharterSpec;
@@ -82,4 +83,15 @@ pub fn read_charter(path: &Path) -> Result<CharterSpec, CliError> {
     read_document(path, Format::Json, "charter", |file| {
         file.read_nested("charter")
     })
+}
+
+/// Asks a yes-or-no question. Without a terminal, the answer is no.
+pub fn confirm(question: &str) -> Result<bool, CliError> {
+    let mut answer = String::new();
+    if stdin().is_terminal() {
+        output::print_stderr(&format!("{question} [y/N]"));
+        let read = stdin().read_line(&mut answer);
+        read.map_err(|error| CliError::other("can't read your answer", error))?;
+    }
+    Ok(matches!(answer.trim().to_lowercase().as_str(), "y" | "yes"))
 }

@@ -6,6 +6,7 @@
 
 mod args;
 mod argv;
+mod ballot_box;
 mod chain;
 mod commands;
 mod display;

@@ -1,7 +1,9 @@
 //! Writes a command's results to stdout, as text for people or as one JSON object per line for scripts.
 
 use std::fmt;
+use std::fs::File;
 use std::io::{self, Write};
+use std::path::Path;
 
 use anstyle::{AnsiColor, Style};
 use folkmoot_rules::visible;
@@ -75,6 +77,13 @@ pub fn write_error(error: io::Error) -> CliError {
         io::ErrorKind::BrokenPipe => CliError::Closed,
         _ => CliError::Stdout(error),
     }
+}
+
+/// Writes a file, unless it already exists.
+pub fn save_new(path: &Path, text: &str) -> Result<(), CliError> {
+    File::create_new(path)
+        .and_then(|mut file| file.write_all(text.as_bytes()))
+        .map_err(CliError::file(path))
 }
 
 /// Prints a line on stderr, apart from the command's results.

@@ -117,6 +117,19 @@ impl RelayerApi {
         self.send(|| self.http.post(&url).json(body)).await
     }
 
+    /// Like [`Self::post`], but returns only the problem that the relayer reports, if any.
+    pub async fn problem_with(
+        &self,
+        path: &str,
+        body: &(impl Serialize + Sync),
+    ) -> Option<Problem> {
+        let url = format!("{}/api/v1/{path}", self.url);
+        let (status, body) = self.fetch(|| self.http.post(&url).json(body)).await.ok()?;
+        serde_json::from_str(&body)
+            .ok()
+            .filter(|_| !status.is_success())
+    }
+
     /// Submits a ballot or an order, and returns the receipt's ID.
     pub async fn submit(&self, group: &str, submission: &Submission) -> Result<String, CliError> {
         let submitted: Submitted = self.post(&submission.path(group), submission).await?;
@@ -149,11 +162,19 @@ impl RelayerApi {
         }
     }
 
-    /// Sends a request, and retries it if it is rate-limited for a short time.
     async fn send<R: DeserializeOwned>(
         &self,
         request: impl Fn() -> reqwest::RequestBuilder,
     ) -> Result<R, CliError> {
+        let (status, body) = self.fetch(request).await?;
+        self.read(status, &body)
+    }
+
+    /// Sends a request, and retries it if it is rate-limited for a short time.
+    async fn fetch(
+        &self,
+        request: impl Fn() -> reqwest::RequestBuilder,
+    ) -> Result<(StatusCode, String), CliError> {
         let failed = |error| unreachable(&self.url, &error);
         let mut retries = 0;
         loop {
@@ -172,7 +193,7 @@ impl RelayerApi {
                 SystemClock.sleep(pause).await;
                 continue;
             }
-            return self.read(status, &body);
+            return Ok((status, body));
         }
     }
 

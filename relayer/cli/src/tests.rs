@@ -88,6 +88,17 @@ fn every_command_that_sends_can_say_what_would_happen() {
         "recovery settle GROUP 3 --end",
         "recovery complete GROUP 3",
         "cancel order.json",
+        "bylaws propose GROUP",
+        "election call GROUP board",
+        "election nominate GROUP 1 2",
+        "election stand GROUP 1",
+        "election decline GROUP 1",
+        "election vote GROUP 1 Ann",
+        "demand-secrecy GROUP 1",
+        "teller appoint GROUP 1 2 3",
+        "teller step GROUP",
+        "teller count GROUP 1",
+        "booth submit GROUP 1 F",
         "seat drop-wallet GROUP 0x2c7536e3605d9c16a7a3d7b1898e529396a65c23",
         "seat keep-wallet GROUP 0x2c7536e3605d9c16a7a3d7b1898e529396a65c23",
     ];
@@ -149,6 +160,9 @@ fn every_action_has_a_command() {
             "open_cycle",
             "propose GROUP --title T --open-cycle ustake@2027-03-31",
         ),
+        ("adopt_bylaws", "bylaws propose GROUP"),
+        ("appoint_tellers", "teller appoint GROUP 1 2 3"),
+        ("elect", "election call GROUP board"),
         ("upgrade", "group upgrade GROUP 3"),
         ("call", "propose GROUP --title T --call F"),
         (
@@ -208,6 +222,7 @@ fn every_message_has_a_command() {
         ("amend", "amend GROUP 3 --title T"),
         ("resolve_objection", "objection withdraw GROUP 3"),
         ("vote", "vote GROUP 3 yes"),
+        ("ballot_box", "election stand GROUP 3"),
         ("cast_ballots", "carry F"),
         ("carry_orders", "carry F"),
         ("fan_out", "execute GROUP 3 --fan-out"),
@@ -275,8 +290,13 @@ fn every_message_has_a_command() {
         ("confirm_entry", "books confirm GROUP Dues"),
         ("discard_entry", "books discard GROUP Dues"),
     ];
-    // These refer to a list of people, which only the web app stores.
-    let in_the_web_app = ["invite_founders", "invite", "issue_invitations"];
+    // Only the web app stores lists of people, and founds groups with bylaws.
+    let in_the_web_app = [
+        "invite_founders",
+        "invite",
+        "issue_invitations",
+        "set_bylaws",
+    ];
     let between_contracts = [
         "perform_order",
         "retry_order",

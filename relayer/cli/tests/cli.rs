@@ -13,6 +13,7 @@ mod cli {
     mod demo;
     mod demo_site;
     mod deploy;
+    mod elections;
     mod ethereum_keys;
     mod example;
     mod founding;

@@ -4,12 +4,13 @@ use std::ops::Deref;
 
 use async_trait::async_trait;
 use cosmwasm_std::Coin;
+use folkmoot_api::bylaws::{BylawsView, Formalities};
 use folkmoot_api::msg::{
-    GroupView, KeysView, Origin, ProposalView, SeatId, SeatView, TreasuryView,
+    GroupView, KeysView, Origin, ProposalId, ProposalView, SeatId, SeatView, TreasuryView,
 };
 use folkmoot_chain::{ChainError, Client, Node};
 use folkmoot_journal::{Treasury, freezes_seat};
-use folkmoot_protocol::reader::{GroupReader, QueryError};
+use folkmoot_protocol::reader::{BoxReader, GroupReader, QueryError};
 
 use super::errors;
 use crate::CliError;
@@ -83,6 +84,32 @@ impl<'a> Reader<'a> {
     pub async fn keys(&self, seat: SeatId) -> Result<Option<KeysView>, CliError> {
         let answer = self.with_error::<ChainError>().keys_of(seat).await;
         self.needs_upgrade_for("recovery", answer).await
+    }
+
+    /// Like [`GroupReader::bylaws`], with advice for a contract that is too old.
+    pub async fn bylaws(&self) -> Result<BylawsView, CliError> {
+        let answer = self.with_error::<ChainError>().bylaws().await;
+        self.needs_upgrade_for("bylaws", answer).await
+    }
+
+    pub async fn require_bylaws(&self) -> Result<(), CliError> {
+        let found = self.bylaws().await?.bylaws.map(drop);
+        found.ok_or_else(|| {
+            CliError::refused("the group has no bylaws: adopt some with `folkmoot bylaws propose`")
+        })
+    }
+
+    /// Like [`GroupReader::formalities`], but `None` for a contract that is too old to have any.
+    pub async fn formalities(&self, proposal: ProposalId) -> Result<Option<Formalities>, CliError> {
+        match self.with_error::<ChainError>().formalities(proposal).await {
+            Err(error) if error.is_unknown_query() => Ok(None),
+            answer => self.map_error(answer).await,
+        }
+    }
+
+    /// Returns a reader for this group's votes in a ballot box.
+    pub fn ballot_box<'b>(&'b self, address: &'b str) -> BoxReader<'b> {
+        BoxReader::new(self.client(), address, self.address())
     }
 
     /// Explains the answer of a contract that is too old to have a feature.

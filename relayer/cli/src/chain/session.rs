@@ -5,19 +5,22 @@ use std::time::Duration;
 
 use cosmos_sdk_proto::Any;
 use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
+use folkmoot_api::ballot_box::Request;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::clock::SystemClock;
 use folkmoot_chain::{
     Account, Client, Draft, GasPrice, Job, LocalSigner, Node, Signer, Simulation, Writer,
     WriterConfig, execute,
 };
+use folkmoot_wallets::sign_adr036;
 
-use super::errors;
 use super::reader::Reader;
 use super::transaction::{Cost, DryRunResult, Sent};
+use super::{errors, events, secrecy};
 use crate::args::{ActingArgs, SignArgs};
-use crate::signing::relayed::RelayedSigner;
-use crate::{CliError, keystore};
+use crate::signing::draft::draft_order;
+use crate::signing::relayed::{ORDER_LIFETIME, RelayedSigner};
+use crate::{CliError, display, keystore};
 
 /// The interval at which a transaction is polled. It is short because a user is waiting.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -119,13 +122,29 @@ impl Session {
 
     /// Sends a message without funds to a group, by transaction or through the relayer, and waits for the result.
     pub async fn act(&self, group: &str, message: ExecuteMsg) -> Result<Sent, CliError> {
-        match &self.route {
-            Route::Own(_) => {
+        let reader = Reader::new(&self.client, group);
+        let request = match &message {
+            ExecuteMsg::BallotBox { request, .. } => Some(request),
+            _ => None,
+        };
+        match (&self.route, request) {
+            // A simulation would show the node a teller's data, or a signed order that it could submit.
+            (_, Some(Request::SecretVote { .. } | Request::KeyStep { .. } | Request::Share(_)))
+                if self.dry_run =>
+            {
+                Ok(Sent::Unsigned)
+            }
+            (Route::Own(payer), Some(Request::SecretVote { .. })) => {
+                self.send_as_order(payer, &reader, message).await
+            }
+            (Route::Own(_), _) => {
+                if let Some(proposal) = secrecy::open_vote_in(&message) {
+                    secrecy::check_public(&reader, proposal).await?;
+                }
                 let call = execute(&self.address, group, &message, Vec::new())?;
                 self.send(vec![call]).await
             }
-            Route::Relayer(relayer) => {
-                let reader = Reader::new(&self.client, group);
+            (Route::Relayer(relayer), _) => {
                 let file = relayer.draft(&reader, &self.address, message).await?;
                 match self.dry_run {
                     true => Ok(Sent::Unsigned),
@@ -135,12 +154,52 @@ impl Session {
         }
     }
 
+    /// Signs an order and submits it from the same account. Tellers can check an order's signature without trusting a node.
+    async fn send_as_order(
+        &self,
+        payer: &Payer,
+        reader: &Reader<'_>,
+        message: ExecuteMsg,
+    ) -> Result<Sent, CliError> {
+        let group = reader.address();
+        let seat = reader
+            .require_seat(&self.address, &format!("group {group}"))
+            .await?
+            .seat;
+        let file = draft_order(reader, seat, message, None, ORDER_LIFETIME).await?;
+        let signable = file
+            .signable()
+            .map_err(|error| CliError::refused(error.to_string()))?;
+        let signature = sign_adr036(&*payer.signer, &payer.config.prefix, &signable.text).await?;
+        let orders = Vec::from_iter(file.order.map(|order| order.signed(vec![signature])));
+        let call = execute(
+            &self.address,
+            group,
+            &ExecuteMsg::CarryOrders { orders },
+            Vec::new(),
+        )?;
+        let sent = self.send(vec![call]).await?;
+        match events::attribute(sent.events(), group, "order_refused", "reason") {
+            Some(reason) => Err(CliError::refused(display::locale().reason(reason))),
+            None => Ok(sent),
+        }
+    }
+
+    /// Fails for a key that can only act through a relayer.
+    pub fn check_can_send(&self) -> Result<(), CliError> {
+        self.payer().map(drop)
+    }
+
+    fn payer(&self) -> Result<&Payer, CliError> {
+        match &self.route {
+            Route::Own(payer) => Ok(payer),
+            Route::Relayer(relayer) => Err(relayer.no_transactions()),
+        }
+    }
+
     /// Sends messages in one transaction, and waits until it is in a block. A dry run only simulates them.
     pub async fn send(&self, messages: Vec<Any>) -> Result<Sent, CliError> {
-        let payer = match &self.route {
-            Route::Own(payer) => payer,
-            Route::Relayer(relayer) => return Err(relayer.no_transactions()),
-        };
+        let payer = self.payer()?;
         if self.dry_run {
             return Ok(Sent::DryRun(self.simulate(payer, messages).await?));
         }

@@ -3,7 +3,7 @@
 mod outcome;
 mod via_relayer;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -18,6 +18,7 @@ use self::via_relayer::submit_all;
 use crate::args::SignArgs;
 use crate::chain::events::{is_cancelled, refusals};
 use crate::chain::reader::Reader;
+use crate::chain::secrecy::check_public;
 use crate::chain::session::Session;
 use crate::chain::transaction::{Sent, Transaction};
 use crate::output::{Report, bad, good, warn};
@@ -152,7 +153,8 @@ fn read(paths: Vec<PathBuf>) -> (Vec<FileOutcome>, Vec<ValidFile>) {
     (outcomes, valid)
 }
 
-/// Groups the files into messages. Rejects those that were signed for another chain, or with the wrong group name.
+/// Groups the files into messages. Rejects those that were signed for another chain, or with the wrong group name,
+/// and those that would reveal a choice in a secret vote.
 async fn batches(
     session: &Session,
     valid: Vec<ValidFile>,
@@ -161,6 +163,7 @@ async fn batches(
     let chain = session.client.chain_id();
     let mut batches = Batches::new();
     let mut names: BTreeMap<String, String> = BTreeMap::new();
+    let mut public = BTreeSet::new();
     for found in valid {
         let (index, file) = (found.index, &found.file);
         if file.chain != chain {
@@ -187,6 +190,16 @@ async fn batches(
             );
             refuse(files, index, reason);
             continue;
+        }
+        if let Some(id) = found
+            .open_vote()
+            .filter(|id| !public.contains(&(file.group.clone(), *id)))
+        {
+            if let Err(error) = check_public(&Reader::new(&session.client, &file.group), id).await {
+                fail_all(files, &[index], &error);
+                continue;
+            }
+            public.insert((file.group.clone(), id));
         }
         let proposal = file.ballot.as_ref().map(|ballot| ballot.proposal);
         let batch = batches.entry((file.group.clone(), proposal)).or_default();

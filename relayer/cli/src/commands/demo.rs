@@ -29,7 +29,7 @@ const WIDTH: usize = 92;
     after_help = "Example:\n  folkmoot demo --story two-houses --once\n  folkmoot demo --node http://127.0.0.1:26657 --key NAME"
 )]
 pub struct Args {
-    /// The story to play: two clubs' barbecue, oversight by stakeholders, groups without leaders, or shared resources
+    /// The story to play: two clubs' barbecue, oversight by stakeholders, groups without leaders, shared resources, or a secret election
     #[arg(long, value_name = "NAME", default_value = "joint-venture", value_parser = story_parser())]
     pub story: &'static Story,
     /// Exit when the story ends, instead of serving the web app

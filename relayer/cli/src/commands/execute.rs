@@ -10,6 +10,7 @@ use folkmoot_rules::{Outcome, Status};
 use serde::Serialize;
 
 use crate::args::SignArgs;
+use crate::ballot_box::progress::Progress;
 use crate::chain::events::{Attention, attention};
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
@@ -110,6 +111,7 @@ pub async fn run(args: ExecuteArgs, output: &mut Output) -> Result<(), CliError>
             )
         }
         _ => {
+            check_counted(&reader, &view).await?;
             check_executable(&args.group, &view, reader.now().await?)?;
             (Step::Execute, ExecuteMsg::Execute { proposal })
         }
@@ -121,10 +123,11 @@ pub async fn run(args: ExecuteArgs, output: &mut Output) -> Result<(), CliError>
     };
     let mut called = NameCache::for_actions(&reader, &actions).await;
     called.read_groups(&reader, &view.origin).await;
-    let described = actions
+    let mut described: Vec<String> = actions
         .iter()
         .map(|one| called.action(&args.group, one))
         .collect();
+    described.extend(winners(&reader, &view, &actions).await?);
     let sent = match session.act(&args.group, message).await {
         Err(CliError::Refused(why)) if why.contains("under review by a house") => {
             return Err(under_review(&reader, &view).await?);
@@ -224,6 +227,35 @@ fn needs_referral(proposal: ProposalId) -> CliError {
         "proposal {proposal} must first go to an oversight group, which has not been notified yet: send it with \
          --refer"
     ))
+}
+
+/// Names the members whom the actions put in office, if they are an election.
+async fn winners(
+    reader: &Reader<'_>,
+    view: &ProposalView,
+    actions: &[Action],
+) -> Result<Vec<String>, CliError> {
+    let [Action::Elect(_)] = actions else {
+        return Ok(Vec::new());
+    };
+    let progress = Progress::read(reader, view.proposal).await?;
+    Ok(progress
+        .map(|found| found.winners(view))
+        .unwrap_or_default())
+}
+
+/// Explains a notice period or a missing count, which the proposal's own status doesn't show.
+async fn check_counted(reader: &Reader<'_>, view: &ProposalView) -> Result<(), CliError> {
+    if matches!(view.status, Status::Open | Status::NoQuorum)
+        && let Some(progress) = Progress::read(reader, view.proposal).await?
+        && progress.replaces_tally()
+    {
+        let (number, status) = (view.proposal, progress.status(view));
+        return Err(CliError::refused(format!(
+            "proposal {number} can't be executed: {status}"
+        )));
+    }
+    Ok(())
 }
 
 /// Explains why a proposal can't be executed. The contract's error is less helpful, as it doesn't know the caller's

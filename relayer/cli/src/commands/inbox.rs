@@ -40,7 +40,7 @@ struct Item {
     until: u64,
     #[serde(skip)]
     has_deadline: bool,
-    /// The command that shows the item.
+    /// The command that shows the item, or does a teller's task.
     command: String,
     /// The command that cancels the pending change.
     #[serde(skip)]
@@ -67,7 +67,12 @@ pub async fn run(args: InboxArgs, output: &mut Output) -> Result<(), CliError> {
                 .await?
                 .into_iter()
                 .map(|view| view.proposal);
-            model.read(&client, &group, open.collect()).await?;
+            // A step of the key ceremony is shown with the title of the proposal that appointed the tellers.
+            let bylaws = reader.bylaws().await.unwrap_or_default();
+            let appointment = bylaws.tellers.map(|_| bylaws.appointed_by);
+            model
+                .read(&client, &group, open.chain(appointment).collect())
+                .await?;
         }
     }
     output.tell(&Inbox {
@@ -84,6 +89,15 @@ pub async fn run(args: InboxArgs, output: &mut Output) -> Result<(), CliError> {
 fn item(need: &InboxItem<'_>, now: u64) -> Item {
     let group = need.group.address();
     let command = match (need.proposal(), need.topic) {
+        (_, Topic::KeyStep(_)) => format!("teller step {group}"),
+        (_, Topic::Count(one)) => format!("teller count {group} {}", one.view.proposal),
+        (Some(one), _)
+            if one
+                .formalities()
+                .is_some_and(|found| found.election.is_some()) =>
+        {
+            format!("election show {group} {}", one.view.proposal)
+        }
         (Some(one), _) => format!("group show {group} --proposal {}", one.view.proposal),
         (_, Topic::Matter(Matter::Notice(one))) => format!(
             "group show {} --proposal {}",

@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use cosmwasm_std::Coin;
 use folkmoot_api::action::{Action, Bill};
+use folkmoot_api::bylaws::Formalities;
 use folkmoot_api::charter::Procedure;
 use folkmoot_api::msg::{ExecuteMsg, GroupView, ProposalSpec, SeatId, SeatSpec, Standing, Text};
 use folkmoot_api::wallet::Holder;
@@ -18,6 +19,7 @@ use serde::{Deserialize, Serialize};
 use self::oversight::HouseArgs;
 use self::payees::{Payee, aside, payees};
 use crate::args::ActingArgs;
+use crate::ballot_box::progress::Progress;
 use crate::chain::events;
 use crate::chain::events::ProposalWarning;
 use crate::chain::reader::Reader;
@@ -264,8 +266,12 @@ pub struct Opened {
     group_name: String,
     pub proposal: ProposalId,
     title: String,
-    /// When voting ends, in Unix seconds.
+    /// When voting and any secret count end, in Unix seconds.
     deadline: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    formalities: Option<Formalities>,
+    #[serde(skip)]
+    schedule: Vec<String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     payees: Vec<Payee>,
     /// Actions that would fail if the proposal were executed today.
@@ -333,12 +339,15 @@ pub async fn open(
     };
     let (number, deadline) = number_and_deadline(&sent, &view)?;
     let payees = payees(&reader, &actions).await?;
+    let (formalities, schedule) = schedule(&reader, number, deadline).await;
     Ok(Opened {
         group: target.to_owned(),
         group_name: view.name,
         proposal: number,
         title,
         deadline,
+        formalities,
+        schedule,
         warnings: events::warnings(sent.events(), target),
         transaction: Transaction::from(&sent),
         actions: actions
@@ -348,6 +357,47 @@ pub async fn open(
         payees,
         procedure: procedure.map(|one| display::procedure(&called.words(target), &one)),
     })
+}
+
+/// Says when members can vote. The proposal is already open, so a failed query doesn't fail the command.
+async fn schedule(
+    reader: &Reader<'_>,
+    proposal: ProposalId,
+    deadline: Option<u64>,
+) -> (Option<Formalities>, Vec<String>) {
+    let Some(deadline) = deadline else {
+        return (None, Vec::new());
+    };
+    let progress = Progress::read(reader, proposal).await.ok().flatten();
+    let is_in_notice = progress.as_ref().is_some_and(Progress::is_in_notice);
+    let formalities = progress.map(|progress| progress.formalities);
+    let end = display::instant(
+        formalities
+            .as_ref()
+            .map_or(deadline, |found| found.closes_at),
+    );
+    let mut lines = vec![match &formalities {
+        Some(found) if is_in_notice => format!(
+            "Its notice period lasts until {}. Voting then runs until {end}.",
+            display::instant(found.opens_at)
+        ),
+        _ => format!("Voting is open until {end}."),
+    }];
+    if let Some(found) = &formalities {
+        lines.extend(found.secret.then(|| {
+            format!(
+                "Ballots are secret, and the tellers can count until {}.",
+                display::instant(deadline)
+            )
+        }));
+        lines.extend(found.election.iter().map(|_| {
+            format!(
+                "To stand: folkmoot election stand {} {proposal}",
+                reader.address()
+            )
+        }));
+    }
+    (formalities, lines)
 }
 
 fn number_and_deadline(
@@ -398,12 +448,7 @@ impl Report for Opened {
             "{title} {head} in {}.",
             display::line(&self.group_name)
         )];
-        if let Some(deadline) = self.deadline {
-            lines.push(format!(
-                "Voting is open until {}.",
-                display::instant(deadline)
-            ));
-        }
+        lines.extend_from_slice(&self.schedule);
         lines.push("If it passes, it will:".to_owned());
         match self.actions.as_slice() {
             [] => lines.push("  do nothing: it is a statement".to_owned()),

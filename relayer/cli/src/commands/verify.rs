@@ -2,6 +2,7 @@
 
 mod download;
 mod receipt;
+mod recount;
 
 use std::path::PathBuf;
 
@@ -13,18 +14,19 @@ use serde::Serialize;
 
 use self::download::Trusted;
 use self::receipt::Replayed;
+use self::recount::{Recount, RecountArgs};
 use crate::output::{Report, bad, good, indent};
 use crate::signing::file::SignedFile;
-use crate::{CliError, Output, display};
+use crate::{CliError, Output, display, runtime};
 
 /// Check signed orders, ballots, receipts, decision records, results and audit trails offline, and replay a site's chain
 #[derive(Args, Debug)]
 #[command(
-    after_help = "This works offline, so it can't check that the wallets that signed an order belong to the member.\n\nExample:\n  folkmoot verify order.json ballot.json\n  folkmoot verify --chain chain.jsonl.gz receipt.json"
+    after_help = "Files are checked offline, so this can't check that the wallets that signed an order belong to the member.\n\nExample:\n  folkmoot verify order.json ballot.json\n  folkmoot verify --chain chain.jsonl.gz receipt.json\n  folkmoot verify --group wasm1… --proposal 4 --save record.json"
 )]
 pub struct VerifyArgs {
     /// The files to check
-    #[arg(required_unless_present = "chain", value_name = "FILE")]
+    #[arg(required_unless_present_any = ["chain", "group"], value_name = "FILE")]
     files: Vec<PathBuf>,
     /// Replay this export of a site's chain, and check receipts against it
     #[arg(long, value_name = "FILE")]
@@ -32,6 +34,8 @@ pub struct VerifyArgs {
     /// The group account that must have signed each record, result and audit trail
     #[arg(long, value_name = "ADDRESS")]
     signed_by: Option<String>,
+    #[command(flatten)]
+    vote: RecountArgs,
 }
 
 #[derive(Debug, Serialize)]
@@ -53,6 +57,8 @@ struct Verdict {
     signed_by: Vec<Signed>,
     #[serde(skip_serializing_if = "Option::is_none")]
     reason: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    count: Option<Recount>,
 }
 
 #[derive(Debug, Serialize)]
@@ -66,7 +72,12 @@ pub fn run(args: VerifyArgs, output: &mut Output) -> Result<(), CliError> {
         mut files,
         chain,
         signed_by,
+        vote,
     } = args;
+    if let (Some(group), Some(proposal)) = (&vote.group, vote.proposal) {
+        let count = runtime::build()?.block_on(recount::from_chain(&vote, group, proposal))?;
+        return output.tell(&count);
+    }
     let export = chain.or_else(|| {
         let index = files.iter().position(|file| receipt::is_export(file))?;
         Some(files.remove(index))
@@ -77,7 +88,7 @@ pub fn run(args: VerifyArgs, output: &mut Output) -> Result<(), CliError> {
         account: signed_by.as_deref(),
         chain: replay.as_ref(),
     };
-    let verdict = |file| verdict(file, trusted);
+    let verdict = |file| verdict(file, trusted, vote.tracking_code.as_deref());
     let files: Vec<Verdict> = files.into_iter().map(verdict).collect();
     let bad = files.iter().filter(|file| !file.good).count();
     let all = files.len();
@@ -91,7 +102,7 @@ pub fn run(args: VerifyArgs, output: &mut Output) -> Result<(), CliError> {
     }
 }
 
-fn verdict(path: PathBuf, trusted: Trusted<'_>) -> Verdict {
+fn verdict(path: PathBuf, trusted: Trusted<'_>, tracking_code: Option<&str>) -> Verdict {
     let mut verdict = Verdict {
         file: path,
         good: false,
@@ -99,7 +110,26 @@ fn verdict(path: PathBuf, trusted: Trusted<'_>) -> Verdict {
         expires: None,
         signed_by: Vec::new(),
         reason: None,
+        count: None,
     };
+    let count = match recount::from_file(&verdict.file, tracking_code) {
+        Some(_) if trusted.account.is_some() => Some(Err(CliError::refused(
+            "no account signs a vote's record: leave out --signed-by",
+        ))),
+        None => tracking_code.map(|_| {
+            Err(CliError::refused(
+                "--tracking-code needs the record of a secret vote",
+            ))
+        }),
+        count => count,
+    };
+    if let Some(count) = count {
+        verdict.good = count.is_ok();
+        verdict.text = count.as_ref().ok().map(Recount::words);
+        verdict.reason = count.as_ref().err().map(CliError::chain);
+        verdict.count = count.ok();
+        return verdict;
+    }
     let receipt = receipt::read_receipt(&verdict.file);
     let receipt = receipt.map(|receipt| receipt::check(&receipt?, trusted.chain));
     if let Some(checked) = receipt.or_else(|| download::check(&verdict.file, trusted)) {

@@ -1,14 +1,19 @@
 //! `folkmoot vote`.
 
 use clap::Args;
-use folkmoot_api::msg::{ConsentView, ExecuteMsg, ProposalId, ProposalView, SeatView, WeightView};
+use folkmoot_api::bylaws::Formalities;
+use folkmoot_api::msg::{ConsentView, ExecuteMsg, ProposalView, SeatView, WeightView};
+use folkmoot_booth::Selection;
 use folkmoot_daemon::relay::proposal_of;
 use folkmoot_plan::{Ballot, DelegatedSeat, assess_with};
 use folkmoot_rules::{Choice, Counted, SeatId, Status};
 use serde::Serialize;
 
-use crate::args::ActingArgs;
+use crate::args::ProposalArgs;
+use crate::ballot_box::ballot::{BoxBallot, VoterArgs};
+use crate::ballot_box::sender::Sender;
 use crate::chain::reader::Reader;
+use crate::chain::secrecy::after_notice;
 use crate::chain::session::Session;
 use crate::chain::transaction::Transaction;
 use crate::commands::group::warn_voter;
@@ -19,15 +24,12 @@ use crate::{CliError, Output, display, parse};
 /// Vote on a proposal. A Cosmos key sends a transaction, and an Ethereum key signs a vote for a relayer to submit
 #[derive(Args, Debug)]
 #[command(
-    after_help = "Example:\n  folkmoot vote wasm1… 3 yes --reason 'It will be fun'\n  folkmoot vote wasm1… 4 object --reason 'The pool is closed that day'
+    after_help = "In a secret vote, your choice is encrypted on this device, and you get a tracking code.\n\nExample:\n  folkmoot vote wasm1… 3 yes --reason 'It will be fun'\n  folkmoot vote wasm1… 4 object --reason 'The pool is closed that day'
   folkmoot vote wasm1… 3 no --key bob --relayer http://127.0.0.1:8080"
 )]
 pub struct VoteArgs {
-    /// The group's address or name
-    #[arg(value_parser = parse::address)]
-    group: String,
-    /// The proposal's number
-    proposal: ProposalId,
+    #[command(flatten)]
+    on: ProposalArgs,
     /// yes, no, abstain, stand_aside or block, as the voting rule allows. In a sociocratic circle, consent or object
     #[arg(value_parser = parse::choice)]
     choice: Choice,
@@ -35,7 +37,7 @@ pub struct VoteArgs {
     #[arg(long, value_name = "TEXT")]
     reason: Option<String>,
     #[command(flatten)]
-    sign: ActingArgs,
+    voter: VoterArgs,
 }
 
 /// The report for a ballot.
@@ -58,26 +60,74 @@ struct Voted {
 }
 
 pub async fn run(args: VoteArgs, output: &mut Output) -> Result<(), CliError> {
-    let session = Session::acting(&args.sign).await?;
-    let reader = Reader::new(&session.client, &args.group);
-    let before = reader.proposal(args.proposal).await?;
-    let group = format!("group {}", args.group);
+    let sender = Sender::open(&args.voter.sender).await?;
+    let (reader, proposal) = (sender.reader(&args.on.group), args.on.proposal);
+    let before = reader.proposal(proposal).await?;
+    let formalities = match before.status {
+        Status::Open => after_notice(&reader, proposal).await?,
+        _ => reader.formalities(proposal).await?,
+    };
+    match (formalities.filter(Formalities::uses_box), &sender) {
+        (Some(formalities), _) => {
+            let ballot = BoxBallot {
+                on: &args.on,
+                selection: secret_selection(&args, &formalities)?,
+                formalities: &formalities,
+                proxy_for: args.voter.proxy_for,
+            };
+            warn_voter(&reader, &before).await;
+            ballot.cast(&sender, output).await
+        }
+        (None, Sender::Signing(session)) if args.voter.proxy_for.is_none() => {
+            vote_openly(args, session, before, output).await
+        }
+        (None, _) => Err(CliError::refused(format!(
+            "the vote on proposal {proposal} is not secret, so --for and --print-request don't apply"
+        ))),
+    }
+}
+
+fn secret_selection(args: &VoteArgs, formalities: &Formalities) -> Result<Selection, CliError> {
+    let problem = match args.choice {
+        _ if formalities.election.is_some() => "is an election: use `folkmoot election vote`",
+        _ if args.reason.is_some() => {
+            "has a secret ballot, which can't have a reason: leave out --reason"
+        }
+        Choice::Yes => return Ok(Selection::Yes),
+        Choice::No => return Ok(Selection::No),
+        Choice::Abstain => return Ok(Selection::Abstain),
+        _ => "has a secret ballot: choose yes, no or abstain",
+    };
+    Err(CliError::refused(format!(
+        "proposal {} {problem}",
+        args.on.proposal
+    )))
+}
+
+async fn vote_openly(
+    args: VoteArgs,
+    session: &Session,
+    before: ProposalView,
+    output: &mut Output,
+) -> Result<(), CliError> {
+    let reader = Reader::new(&session.client, &args.on.group);
+    let group = format!("group {}", args.on.group);
     let seat = reader.require_seat(&session.address, &group).await?;
     let would = with_ballot(&reader, &before, &seat, args.choice).await?;
     warn_voter(&reader, &before).await;
     let message = ExecuteMsg::Vote {
-        proposal: args.proposal,
+        proposal: args.on.proposal,
         choice: args.choice,
         reason: args.reason,
     };
-    let sent = session.act(&args.group, message).await?;
+    let sent = session.act(&args.on.group, message).await?;
     let proposal = match session.dry_run {
         true => would,
-        false => reader.proposal(args.proposal).await?,
+        false => reader.proposal(args.on.proposal).await?,
     };
     output.tell(&Voted {
         named: NameCache::groups_in(&reader, &proposal.origin).await,
-        group: args.group.clone(),
+        group: args.on.group.clone(),
         group_name: reader.group().await?.name,
         seat: seat.seat,
         name: seat.name,

@@ -1,6 +1,7 @@
 //! Describes actions and adopted documents.
 
 use folkmoot_api::action::Action;
+use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::msg::DocumentView;
 use folkmoot_words::{Words, say};
 
@@ -28,6 +29,9 @@ pub fn action_in(words: &Words, action: &Action) -> String {
             });
             return lines.join(" ");
         }
+        Action::AdoptBylaws(next) => {
+            return format!("adopt these bylaws:\n{}", indent(&bylaws(next).join("\n")));
+        }
         Action::AdoptDocument(document) => {
             let answers = document.answers.iter();
             lines.extend(answers.map(|one| indent(&words.answer(one))));
@@ -41,6 +45,16 @@ pub fn action_in(words: &Words, action: &Action) -> String {
         _ => {}
     }
     lines.join("\n")
+}
+
+/// Describes bylaws, with a line for each rule and one for the ballot box.
+pub fn bylaws(bylaws: &Bylaws) -> Vec<String> {
+    let mut lines = locale().bylaws(bylaws);
+    lines.push(format!(
+        "The ballot box is {}.",
+        sanitize::line(&bylaws.ballot_box)
+    ));
+    lines
 }
 
 /// Describes a version of a document, and the decision that adopted it.

@@ -171,7 +171,7 @@ fn matching<'a, T>(
 }
 
 /// Finds the only seat with this name. Current seats take priority over those that have ended.
-fn find_seat<'a>(seats: &'a [SeatView], name: &str) -> Result<Option<&'a SeatView>, CliError> {
+pub fn find_seat<'a>(seats: &'a [SeatView], name: &str) -> Result<Option<&'a SeatView>, CliError> {
     let (mut exact, _) = matching(seats, name, |seat| &seat.name);
     if exact.iter().any(|seat| seat.left_at.is_none()) {
         exact.retain(|seat| seat.left_at.is_none());

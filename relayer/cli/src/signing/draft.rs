@@ -10,6 +10,7 @@ use rand::rngs::OsRng;
 use super::file::{Ballot, Content, Order, SignedFile};
 use crate::CliError;
 use crate::chain::reader::Reader;
+use crate::chain::secrecy::{check_public, open_vote_in};
 
 /// Drafts a seat's order. Its number is random unless `number` is given.
 ///
@@ -22,6 +23,9 @@ pub async fn draft_order(
     number: Option<u64>,
     good_for: Seconds,
 ) -> Result<SignedFile, CliError> {
+    if let Some(proposal) = open_vote_in(&act) {
+        check_public(reader, proposal).await?;
+    }
     let (title, content_hash) = subject(reader, &act).await?;
     let payment_format = !act.payments().is_empty() && reader.takes_payment_format().await?;
     let order = Order {
@@ -40,7 +44,7 @@ pub async fn draft_order(
 /// Drafts a seat's next ballot. Without `good_for`, it is valid for as long as the proposal accepts ballots.
 ///
 /// # Errors
-/// Fails if a query fails, or the proposal's rule doesn't allow the choice.
+/// Fails if a query fails, the vote is or may become secret, or the proposal's rule doesn't allow the choice.
 pub async fn draft_ballot(
     reader: &Reader<'_>,
     seat: SeatId,
@@ -49,6 +53,7 @@ pub async fn draft_ballot(
     good_for: Option<Seconds>,
 ) -> Result<SignedFile, CliError> {
     let proposal = view.proposal;
+    check_public(reader, proposal).await?;
     if !view.ballot_options.knows(choice) {
         return Err(CliError::refused(format!(
             "{choice} is not a choice on proposal {proposal}: its rule allows {}",

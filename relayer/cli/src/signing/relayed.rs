@@ -23,7 +23,7 @@ use crate::relayer_api::{Receipt, RelayerApi};
 use crate::{CliError, display};
 
 /// How long an order stays valid. It is short, so that an order reported as failed can't take effect a week later.
-const ORDER_LIFETIME: Seconds = Seconds(3_600);
+pub const ORDER_LIFETIME: Seconds = Seconds(3_600);
 /// The number of attempts to fetch the relayer's block from a lagging node, and the interval between them.
 const BLOCK_POLLS: (usize, Duration) = (50, Duration::from_millis(100));
 

@@ -2,13 +2,17 @@
 
 use folkmoot_api::msg::{ExecuteMsg, ProposalId};
 use folkmoot_protocol::intake::{
-    BallotForm, BallotRequest, Message, OrderForm, OrderRequest, paths,
+    BallotForm, BallotRequest, Code, Message, OrderForm, OrderRequest, paths,
 };
 use folkmoot_rules::Choice;
 
 use super::file::{Ballot, Content, Order, SignedFile};
 use crate::CliError;
+use crate::chain::secrecy::open_vote_in;
 use crate::relayer_api::RelayerApi;
+
+/// The refusal of an election ballot on a route that has only a relayer.
+pub const NEEDS_NODE: &str = "the ballot was not sent, because only a node can tell whether the election is secret: use `folkmoot election vote`";
 
 /// The parameters of a request for a signing form.
 #[derive(Debug, Clone, Copy)]
@@ -30,29 +34,49 @@ impl FormRequest<'_> {
         reason: String,
     ) -> Result<SignedFile, CliError> {
         let path = paths::ballot_form(self.group, proposal);
-        let request = BallotRequest {
-            choice,
-            wallet: self.wallet.to_owned(),
-            reason,
-            expires: self.expires,
-        };
+        let request = self.placeholder();
         let form: BallotForm = self.api.post(&path, &request).await?;
         let ballot = Ballot {
             proposal,
             content_hash: form.content_hash,
-            choice,
+            choice: request.choice,
             reason: request.reason,
             revision: form.revision,
             expires: form.expires,
         };
         let place = (self.group, form.group_name);
-        let file = SignedFile::new(&form.chain, place, form.title, Content::Ballot(ballot));
+        let mut file = SignedFile::new(&form.chain, place, form.title, Content::Ballot(ballot));
         check_digest(&file, &form.message)?;
+        file.ballot = file.ballot.map(|ballot| Ballot {
+            choice,
+            reason,
+            ..ballot
+        });
         Ok(file)
+    }
+
+    /// Returns the relayer's explanation if the proposal is in its notice period or uses the ballot box.
+    pub async fn objection_to_open_ballot(self, proposal: ProposalId) -> Option<String> {
+        let path = paths::ballot_form(self.group, proposal);
+        let problem = self.api.problem_with(&path, &self.placeholder()).await?;
+        matches!(problem.code, Code::BallotBoxVote | Code::NoticePeriod).then_some(problem.detail)
+    }
+
+    /// Asks for a form with a fixed choice, so that the relayer learns nothing if the vote turns out to be secret.
+    fn placeholder(self) -> BallotRequest {
+        BallotRequest {
+            choice: Choice::Yes,
+            wallet: self.wallet.to_owned(),
+            reason: String::new(),
+            expires: self.expires,
+        }
     }
 
     /// Drafts an order. Fails in the same cases as [`Self::ballot`].
     pub async fn order(self, act: ExecuteMsg, number: Option<u64>) -> Result<SignedFile, CliError> {
+        if open_vote_in(&act).is_some() {
+            return Err(CliError::refused(NEEDS_NODE));
+        }
         let path = paths::order_form(self.group);
         let request = OrderRequest {
             wallet: self.wallet.to_owned(),

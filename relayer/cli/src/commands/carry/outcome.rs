@@ -2,9 +2,10 @@
 
 use std::path::PathBuf;
 
-use folkmoot_api::msg::WalletSignature;
+use folkmoot_api::msg::{ProposalId, WalletSignature};
 use serde::Serialize;
 
+use crate::chain::secrecy::open_vote_in;
 use crate::signing::file::SignedFile;
 
 /// The outcome for one file.
@@ -41,4 +42,12 @@ pub(super) struct ValidFile {
     pub index: usize,
     pub file: SignedFile,
     pub signed: Vec<WalletSignature>,
+}
+
+impl ValidFile {
+    /// Returns the proposal on which the file votes without encryption.
+    pub fn open_vote(&self) -> Option<ProposalId> {
+        let ballot = self.file.ballot.as_ref().map(|ballot| ballot.proposal);
+        ballot.or_else(|| open_vote_in(&self.file.order.as_ref()?.act))
+    }
 }

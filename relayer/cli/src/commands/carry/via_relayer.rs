@@ -1,13 +1,15 @@
 //! `folkmoot carry --relayer`: submits files through a relayer, which pays the fees.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
+use folkmoot_api::msg::ProposalId;
 use folkmoot_protocol::intake::ReceiptState;
 
 use super::outcome::{Detail, FileOutcome, ValidFile};
 use crate::CliError;
 use crate::relayer_api::{self, RelayerApi};
-use crate::signing::relayer_draft::FormRequest;
+use crate::signing::relayer_draft::{FormRequest, NEEDS_NODE};
 use crate::signing::submit::submit_file;
 
 /// How long to spend, in total, on finding out which ballots were replaced.
@@ -24,10 +26,15 @@ pub async fn submit_all(
     files: &mut [FileOutcome],
 ) -> Result<(), CliError> {
     let api = RelayerApi::at(relayer)?;
+    let mut public = BTreeSet::new();
     for found in &valid {
         let Some(outcome) = files.get_mut(found.index) else {
             continue;
         };
+        outcome.reason = reason_to_withhold(&api, found, &mut public).await;
+        if outcome.reason.is_some() {
+            continue;
+        }
         match submit_file(&api, &found.file, found.signed.clone()).await {
             Ok(receipt) => outcome.receipt = Some(receipt),
             Err(error) => {
@@ -63,6 +70,31 @@ pub async fn submit_all(
     drop(tokio::time::timeout(wait, polling).await);
     drop(tokio::time::timeout(REVISIONS_TIMEOUT, mark_replaced(&api, &valid, files)).await);
     Ok(())
+}
+
+/// Holds back a choice that may be secret. `folkmoot sign` writes no such file, but other tools can. `public` has the
+/// proposals that have already passed this check.
+async fn reason_to_withhold<'a>(
+    api: &RelayerApi,
+    found: &'a ValidFile,
+    public: &mut BTreeSet<(&'a str, ProposalId)>,
+) -> Option<String> {
+    let (group, proposal) = (found.file.group.as_str(), found.open_vote()?);
+    if found.file.order.is_some() {
+        return Some(NEEDS_NODE.to_owned());
+    }
+    if public.contains(&(group, proposal)) {
+        return None;
+    }
+    let request = FormRequest {
+        api,
+        group,
+        wallet: found.signed.first()?.wallet.key(),
+        expires: None,
+    };
+    let objection = request.objection_to_open_ballot(proposal).await;
+    public.extend(objection.is_none().then_some((group, proposal)));
+    objection.map(|reason| format!("it was not sent, because {reason}"))
 }
 
 /// Marks the ballots whose seats have voted again. Their receipts still say `carried`.

@@ -1,7 +1,5 @@
 //! Prepares an existing chain for the demo.
 
-use std::io::{IsTerminal, stdin};
-
 use clap::Args;
 use folkmoot_chain::{Client, Node};
 use folkmoot_stories::{ChainConfig, Story, TimeScale};
@@ -11,8 +9,7 @@ use rand::rngs::OsRng;
 use crate::args::SignerArgs;
 use crate::chain::code::{CodeArgs, ensure_stored, find};
 use crate::chain::session::Session;
-use crate::output::print_stderr;
-use crate::{CliError, display};
+use crate::{CliError, display, input};
 
 /// The number of random bytes that distinguish two runs on the same chain.
 const RUN_ID_BYTES: usize = 8;
@@ -71,10 +68,7 @@ impl ChainChoiceArgs {
 
 /// The story moves an embedded chain's time forward by weeks, which ends every open vote on it.
 async fn confirm_time_travel(client: &Client) -> Result<(), CliError> {
-    let mut groups = 0;
-    for code in client.codes().await? {
-        groups += client.contracts_by_code(code.id).await?.len();
-    }
+    let groups = folkmoot_founding::all_groups(client).await?.len();
     if groups == 0 {
         return Ok(());
     }
@@ -83,15 +77,9 @@ async fn confirm_time_travel(client: &Client) -> Result<(), CliError> {
         client.chain_id(),
         display::count(groups as u128, "group")
     );
-    let mut answer = String::new();
-    if stdin().is_terminal() {
-        print_stderr(&format!("Warning: {warning}. Continue? [y/N]"));
-        let read = stdin().read_line(&mut answer);
-        read.map_err(|error| CliError::other("can't read your answer", error))?;
-    }
-    match answer.trim().to_lowercase().as_str() {
-        "y" | "yes" => Ok(()),
-        _ => Err(CliError::refused(format!(
+    match input::confirm(&format!("Warning: {warning}. Continue?"))? {
+        true => Ok(()),
+        false => Err(CliError::refused(format!(
             "{warning}: use another chain, or add --yes"
         ))),
     }

@@ -16,6 +16,7 @@ use folkmoot_rules::{Choice, Outcome, Status};
 use super::federation::Federation;
 use super::reports::DecisionState;
 use crate::CliError;
+use crate::ballot_box::progress;
 use crate::chain::events::attribute;
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
@@ -198,6 +199,13 @@ impl Decision {
         let view = reader.proposal(proposal).await?;
         let has_not_voted = reader.ballot(proposal, seat.seat).await?.is_none();
         if view.status != Status::Open || view.outcome != Outcome::Undecided || !has_not_voted {
+            return Ok(());
+        }
+        // The deployer can't vote during a notice period, and must not vote openly in a secret ballot.
+        if progress::Progress::read(reader, proposal)
+            .await?
+            .is_some_and(|vote| vote.replaces_tally())
+        {
             return Ok(());
         }
         let msg = ExecuteMsg::Vote {

@@ -5,26 +5,31 @@ use std::collections::BTreeMap;
 use folkmoot_api::msg::{
     AskState, AskView, BallotView, ContentView, ProposalId, ProposalView, SeatView, TextView,
 };
-use folkmoot_journal::Notice;
+use folkmoot_journal::{BoxBallotSummary, Notice};
 use folkmoot_rules::{SeatId, Status, visible};
 use folkmoot_words::{Names, Words, csv};
 use serde::Serialize;
 
 use super::context::GroupContext;
-use super::viewer::VoterStatus;
+use super::viewer::{VoterStatus, box_choice};
+use crate::ballot_box::progress::Progress;
 use crate::chain::reader::Reader;
 use crate::names::Named;
 use crate::output::{Report, bold, indent};
 use crate::{CliError, display};
 
 /// A proposal with its content, ballots and reviews.
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 pub struct ProposalReport {
     now: u64,
     #[serde(serialize_with = "crate::former_names::add")]
     proposal: ProposalView,
     content: ContentView,
     ballots: Vec<Named<BallotView>>,
+    #[serde(flatten)]
+    progress: Option<Progress>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    box_ballots: Vec<BoxBallotSummary>,
     asks: Vec<Named<AskView>>,
     /// The seats in the electorate that haven't voted.
     not_voted: Vec<Named<NonVoter>>,
@@ -53,8 +58,9 @@ pub async fn read(
     viewer: Option<&SeatView>,
 ) -> Result<ProposalReport, CliError> {
     let proposal = reader.proposal(number).await?;
+    let progress = Progress::read(reader, number).await?;
     let you = match viewer {
-        Some(seat) => Some(VoterStatus::of(reader, &proposal, seat).await?),
+        Some(seat) => Some(VoterStatus::of(reader, &proposal, progress.as_ref(), seat).await?),
         None => None,
     };
     let address = reader.address();
@@ -77,6 +83,8 @@ pub async fn read(
             .iter()
             .map(|one| Named::new(&named, one.seat, one.clone()))
             .collect(),
+        progress,
+        box_ballots: read.box_ballots().to_vec(),
         asks: read
             .asks
             .iter()
@@ -129,23 +137,20 @@ impl ProposalReport {
                     folkmoot_words::spreadsheet_time(one.at),
                 ]
             });
-        let silent = self.not_voted.iter().map(|one| {
-            [
-                &one.of.seat.to_string(),
-                &name(one.of.seat),
-                "",
-                "",
-                "",
-                "",
-                "",
-            ]
-            .map(str::to_owned)
-        });
+        let row = |seat: SeatId, vote: &str, weight: &str| {
+            [&seat.to_string(), &name(seat), vote, weight, "", "", ""].map(str::to_owned)
+        };
+        let named = self.around.words(&self.group);
+        let in_box = self
+            .box_ballots
+            .iter()
+            .map(|one| row(one.seat, &box_choice(&named, one), "1"));
+        let silent = self.not_voted.iter().map(|one| row(one.of.seat, "", ""));
         csv(
             [
                 "seat", "name", "vote", "weight", "reason", "when", "when_utc",
             ],
-            cast.chain(silent),
+            cast.chain(in_box).chain(silent),
         )
     }
 
@@ -190,15 +195,38 @@ impl ProposalReport {
 }
 
 /// Summarises a proposal: its status, its tally and the votes that it still needs.
-pub fn summary(named: &Words, view: &ProposalView, now: u64) -> String {
-    let mut lines = vec![
-        bold(&display::proposal_title_in(named, view)),
-        format!("  {}", display::status(view, now)),
-        indent(&display::tally(&view.rule, &view.electorate, &view.tally)),
-    ];
-    if view.status == Status::Open {
+pub fn summary(
+    named: &Words,
+    view: &ProposalView,
+    progress: Option<&Progress>,
+    now: u64,
+) -> String {
+    let mut lines = vec![bold(&display::proposal_title_in(named, view))];
+    let is_open = view.status == Status::Open;
+    if let Some(progress) = progress.filter(|progress| progress.replaces_tally()) {
+        lines.push(indent(&progress.lines(view).join("\n")));
+    } else {
+        lines.push(format!("  {}", display::status(view, now)));
+        lines.push(indent(&display::tally(
+            &view.rule,
+            &view.electorate,
+            &view.tally,
+        )));
         let missing = display::locale().missing_yes(&view.rule, &view.electorate, &view.tally);
-        lines.extend(missing.map(|missing| format!("  {missing}")));
+        lines.extend(
+            missing
+                .filter(|_| is_open)
+                .map(|missing| format!("  {missing}")),
+        );
+    }
+    let formalities = progress.map(|progress| &progress.formalities);
+    if let Some(seat) = formalities.and_then(|found| found.recused) {
+        lines.push(format!(
+            "  seat {} has no vote, because it is about them",
+            named.seat(seat)
+        ));
+    }
+    if is_open && formalities.is_none_or(|found| found.election.is_none()) {
         let procedure = display::line(&view.procedure);
         let rule = display::locale().rule(&view.rule);
         lines.push(format!("  {rule} ({procedure})"));
@@ -258,6 +286,7 @@ impl Report for ProposalReport {
         let mut lines = vec![summary(
             &self.around.words(&self.group),
             &self.proposal,
+            self.progress.as_ref(),
             self.now,
         )];
         lines.extend(self.you.iter().map(|you| indent(&you.words())));
@@ -285,6 +314,10 @@ impl Report for ProposalReport {
                 indent(&self.around.notice(self.around.model.group(house)?, notice))
             ))
         });
+        let in_box = self
+            .box_ballots
+            .iter()
+            .map(|one| format!("seat {}: {}", named.seat(one.seat), box_choice(&named, one)));
         let parts = [
             (effects_heading(self.proposal.status), self.effects()),
             ("Oversight groups", notices.collect()),
@@ -297,6 +330,7 @@ impl Report for ProposalReport {
                 self.ballots
                     .iter()
                     .map(|one| ballot(&named, &self.proposal, &one.of))
+                    .chain(in_box)
                     .collect(),
             ),
             (

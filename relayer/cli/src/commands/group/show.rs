@@ -13,6 +13,7 @@ use super::context::GroupContext;
 use super::proposal;
 use super::viewer::{ViewerArgs, VoterStatus};
 use crate::args::ChainArgs;
+use crate::ballot_box::progress::Progress;
 use crate::chain::reader::Reader;
 use crate::names::NameCache;
 use crate::output::{Report, bold, indent, warn};
@@ -70,7 +71,7 @@ struct GroupReport {
     around: GroupContext,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 struct Proposals {
     group: String,
     now: u64,
@@ -85,11 +86,13 @@ struct Proposals {
     called: NameCache,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Serialize)]
 struct ProposalEntry {
     #[serde(flatten)]
     #[serde(serialize_with = "crate::former_names::add")]
     view: ProposalView,
+    #[serde(flatten)]
+    progress: Option<Progress>,
     #[serde(skip_serializing_if = "Option::is_none")]
     you: Option<VoterStatus>,
 }
@@ -142,11 +145,16 @@ async fn proposals(reader: &Reader<'_>, args: &ShowArgs) -> Result<Proposals, Cl
     let seat = args.viewer.seat(reader, &args.chain.prefix).await?;
     let mut proposals = Vec::new();
     for view in reader.proposals(args.all).await? {
+        let progress = Progress::read(reader, view.proposal).await?;
         let you = match &seat {
-            Some(seat) => Some(VoterStatus::of(reader, &view, seat).await?),
+            Some(seat) => Some(VoterStatus::of(reader, &view, progress.as_ref(), seat).await?),
             None => None,
         };
-        proposals.push(ProposalEntry { view, you });
+        proposals.push(ProposalEntry {
+            view,
+            progress,
+            you,
+        });
     }
     let (mut notices, mut notices_in_words) = (Vec::new(), Vec::new());
     if !reader.reviewed().await?.is_empty() {
@@ -301,7 +309,8 @@ impl Proposals {
             .proposals
             .iter()
             .map(|listed| {
-                let mut text = proposal::summary(&named, &listed.view, self.now);
+                let mut text =
+                    proposal::summary(&named, &listed.view, listed.progress.as_ref(), self.now);
                 if let Some(you) = &listed.you {
                     text.push_str(&format!("\n{}", indent(&you.words())));
                 }

@@ -3,10 +3,13 @@
 use clap::Args;
 use folkmoot_api::msg::{BallotView, Cast, ProposalView, SeatView, Standing};
 use folkmoot_api::wallet::Holder;
-use folkmoot_rules::{BallotOptions, ProposalId, SeatId, Status};
+use folkmoot_journal::BoxBallotSummary;
+use folkmoot_rules::{BallotOptions, SeatId, Status};
+use folkmoot_words::Words;
 use serde::Serialize;
 
 use crate::args::KeystoreArgs;
+use crate::ballot_box::progress::Progress;
 use crate::chain::reader::Reader;
 use crate::keystore::address_of;
 use crate::output::{good, warn};
@@ -82,12 +85,16 @@ pub struct VoterStatus {
     weight: u64,
     /// The seat's current ballot, if any.
     ballot: Option<BallotView>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    box_ballot: Option<BoxBallotSummary>,
     /// Whether the member still has to vote.
     vote: bool,
     #[serde(skip)]
-    group: String,
+    box_choice: Option<String>,
     #[serde(skip)]
-    proposal: ProposalId,
+    vote_command: String,
+    #[serde(skip)]
+    is_in_notice: bool,
     #[serde(skip)]
     options: BallotOptions,
     #[serde(skip)]
@@ -99,22 +106,53 @@ impl VoterStatus {
     pub async fn of(
         reader: &Reader<'_>,
         view: &ProposalView,
+        progress: Option<&Progress>,
         seat: &SeatView,
     ) -> Result<Self, CliError> {
         let weight = reader.weight(view.proposal, seat.seat).await?;
         let ballot = reader.ballot(view.proposal, seat.seat).await?;
         let ballot = ballot.filter(|ballot| !ballot.lapsed);
-        let has_voted = ballot.as_ref().is_some_and(|ballot| !is_delegated(ballot));
+        let (group, id) = (reader.address(), view.proposal);
+        let box_ballot = match progress.filter(|found| found.ballot_box.is_some()) {
+            Some(found) => {
+                reader
+                    .ballot_box(&found.formalities.ballot_box)
+                    .ballot(id, seat.seat)
+                    .await?
+            }
+            None => None,
+        };
+        let box_ballot = box_ballot.map(BoxBallotSummary::from);
+        let vote_command = match progress.is_some_and(|found| found.formalities.election.is_some())
+        {
+            true => format!("folkmoot election vote {group} {id} NAME…"),
+            false => format!(
+                "folkmoot vote {group} {id} {}",
+                display::choices(view.ballot_options)
+            ),
+        };
+        let has_voted = box_ballot
+            .as_ref()
+            .is_some_and(|ballot| ballot.cast_by == seat.seat)
+            || ballot.as_ref().is_some_and(|ballot| !is_delegated(ballot));
         let by_group = matches!(seat.holder, Holder::Group { .. });
         let open = view.status == Status::Open && seat.standing == Standing::Core;
         Ok(Self {
             seat: seat.seat,
             name: seat.name.clone(),
             weight,
-            vote: open && weight > 0 && !has_voted && !by_group,
+            vote: open
+                && weight > 0
+                && !has_voted
+                && !by_group
+                && progress.is_none_or(Progress::takes_ballots),
             ballot,
-            group: reader.address().to_owned(),
-            proposal: view.proposal,
+            box_choice: progress
+                .zip(box_ballot.as_ref())
+                .map(|(found, ballot)| box_choice(&found.named, ballot)),
+            box_ballot,
+            vote_command,
+            is_in_notice: open && progress.is_some_and(Progress::is_in_notice),
             options: view.ballot_options,
             by_group,
         })
@@ -123,6 +161,9 @@ impl VoterStatus {
     /// Describes the status in one line, addressed to the member.
     pub fn words(&self) -> String {
         let who = format!("You, {} in seat {}", display::line(&self.name), self.seat);
+        if let Some(choice) = &self.box_choice {
+            return good(&format!("{who}, voted: {choice}."));
+        }
         match &self.ballot {
             Some(ballot) if is_delegated(ballot) => good(&format!(
                 "{who}, count as {} through your delegate; vote yourself to override that.",
@@ -134,12 +175,8 @@ impl VoterStatus {
             )),
             None if self.by_group => format!("{who}, vote through your own group's decision."),
             None if self.weight == 0 => format!("{who}, can't vote on this proposal."),
-            None if self.vote => warn(&format!(
-                "{who}, have not voted: folkmoot vote {} {} {}",
-                self.group,
-                self.proposal,
-                display::choices(self.options)
-            )),
+            None if self.is_in_notice => format!("{who}, can vote after the notice period."),
+            None if self.vote => warn(&format!("{who}, have not voted: {}", self.vote_command)),
             None => format!("{who}, did not vote."),
         }
     }
@@ -148,4 +185,20 @@ impl VoterStatus {
 /// Whether a delegate cast the ballot for the seat.
 const fn is_delegated(ballot: &BallotView) -> bool {
     matches!(ballot.cast, Cast::Carried { .. })
+}
+
+/// Describes a ballot in an election or a secret vote.
+pub fn box_choice(named: &Words, ballot: &BoxBallotSummary) -> String {
+    let choice = match ballot.candidates.as_deref() {
+        None => "secret".to_owned(),
+        Some([]) => "blank".to_owned(),
+        Some(seats) => format!(
+            "for {}",
+            named.list(seats.iter().map(|seat| named.seat(*seat)))
+        ),
+    };
+    match ballot.cast_by == ballot.seat {
+        true => choice,
+        false => format!("{choice}, through delegate {}", named.seat(ballot.cast_by)),
+    }
 }

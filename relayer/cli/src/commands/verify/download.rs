@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use folkmoot_api::action::Action;
 use folkmoot_commons::wire::{Logged, Results};
 use folkmoot_hub::{Download, DownloadSignature};
 use folkmoot_journal::Record;
@@ -79,20 +80,30 @@ fn summarise(kind: Download, file: &Value) -> Result<String, String> {
 }
 
 fn summarise_record(record: &Record) -> Result<String, String> {
-    record.check().map_err(|error| error.to_string())?;
     let (receipt, title) = (
         display::sanitized(&record.receipt),
         display::line(&record.title),
     );
+    let tally = match record.content.actions[..] {
+        [Action::Elect(_)] => format!(
+            "An election with {}.",
+            display::count(receipt.tally.seats.yes, "counted ballot")
+        ),
+        // This text is also in the JSON output, where programs expect a space before each percent sign.
+        _ => display::tally(&record.rule, &receipt.electorate, &receipt.tally).replace('%', " %"),
+    };
+    let checked = match record.is_from_ballot_box() {
+    true => record.check_result().map(|()| format!("The file has no ballots, so the tally was NOT checked. To repeat the count, run `folkmoot verify --group {} --proposal {}`.", receipt.group, receipt.proposal)),
+    false => record.check().map(|()| "Content hash, tally and outcome follow from the rest of the file.".to_owned()),
+};
+    let checked = checked.map_err(|error| error.to_string())?;
     Ok(format!(
-        "#{} {title}, of group {} on {}: {} on {}.\n{}\nContent hash, tally and outcome follow from the rest of the file.",
+        "#{} {title}, of group {} on {}: {} on {}.\n{tally}\n{checked}",
         receipt.proposal,
         receipt.group,
         receipt.chain_id,
         display::outcome(receipt.outcome),
         display::instant(receipt.decided_at),
-        // This text is also in the JSON output, where programs expect a space before each percent sign.
-        display::tally(&record.rule, &receipt.electorate, &receipt.tally).replace('%', " %"),
     ))
 }
 

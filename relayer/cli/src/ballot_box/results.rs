@@ -1,0 +1,93 @@
+//! Describes the result of an election.
+
+use folkmoot_api::ballot_box::{ElectionResult, VoteView};
+use folkmoot_booth::{ElectionCount, StvCount};
+use folkmoot_counting::stv::{Round, SCALE, Step, TieBreak};
+use folkmoot_rules::SeatId;
+
+use crate::display;
+
+/// Formats a member's seat and name.
+pub type Namer<'a> = &'a dyn Fn(SeatId) -> String;
+
+fn list(seats: &[SeatId], name: Namer<'_>) -> String {
+    match seats {
+        [] => "nobody".to_owned(),
+        _ => display::locale().list(seats.iter().copied().map(name)),
+    }
+}
+
+/// Lists the winners, and any tied candidates and outgoing holders.
+pub fn winners(result: &ElectionResult, name: Namer<'_>) -> Vec<String> {
+    let others = [
+        ("Tied", &result.tied),
+        ("Leaving office", &result.leaving),
+        ("Staying until a successor is elected", &result.staying),
+    ];
+    let others = others.into_iter().filter(|(_, seats)| !seats.is_empty());
+    let all = [("Winners", &result.elected)].into_iter().chain(others);
+    all.map(|(label, seats)| format!("{label}: {}", list(seats, name)))
+        .collect()
+}
+
+/// Lists each candidate's support, and the rounds of an STV count.
+pub fn figures(vote: &VoteView, count: &ElectionCount, name: Namer<'_>) -> Vec<String> {
+    let support = vote.candidates.iter().zip(&count.result.support);
+    let mut lines: Vec<String> = support
+        .map(|(one, ballots)| {
+            format!(
+                "{}: on {}",
+                name(one.seat),
+                display::count(*ballots, "ballot")
+            )
+        })
+        .collect();
+    if let Some(stv) = &count.stv {
+        lines.push(format!("The quota is {}.", stv.count.quota));
+        for (number, one) in (1..).zip(&stv.count.rounds) {
+            lines.push(format!(
+                "Round {number}: {}",
+                round(stv, one, name).join("\n  ")
+            ));
+        }
+    }
+    lines
+}
+
+fn round(stv: &StvCount, round: &Round, name: Namer<'_>) -> Vec<String> {
+    let names = |indexes: &[usize]| {
+        let seats = indexes
+            .iter()
+            .filter_map(|index| stv.candidates.get(*index));
+        list(&Vec::from_iter(seats.copied()), name)
+    };
+    let mut lines = vec![match &round.step {
+        Step::FirstPreferences => "first preferences".to_owned(),
+        Step::Surplus(winner) => format!("transferring the surplus of {}", names(&[*winner])),
+        Step::Exclusion(last) => format!("excluding {}", names(last)),
+    }];
+    if let Some(tie) = &round.tie
+        && let TieBreak::EarlierRound(index) = tie.broken_by
+    {
+        lines.push(format!(
+            "Round {} broke the tie between {}.",
+            index + 1,
+            names(&tie.candidates)
+        ));
+    }
+    let labels = stv
+        .candidates
+        .iter()
+        .copied()
+        .map(name)
+        .chain(["non-transferable".to_owned()]);
+    let totals = round.votes.iter().copied().chain([round.non_transferable]);
+    let rows = totals.zip(labels).filter(|(votes, _)| *votes > 0);
+    lines.extend(
+        rows.map(|(votes, label)| format!("{:4}.{:05}  {label}", votes / SCALE, votes % SCALE)),
+    );
+    if !round.elected.is_empty() {
+        lines.push(format!("Elected: {}", names(&round.elected)));
+    }
+    lines
+}

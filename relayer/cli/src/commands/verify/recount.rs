@@ -1,0 +1,202 @@
+//! Repeats the count of an election or a secret vote.
+
+use std::path::{Path, PathBuf};
+
+use clap::Args;
+use folkmoot_api::msg::{ProposalId, ProposalView, SeatId};
+use folkmoot_booth::{Record, Verified};
+use folkmoot_chain::Client;
+use serde::de::IgnoredAny;
+use serde::{Deserialize, Serialize};
+
+use crate::args::ChainArgs;
+use crate::ballot_box::progress::Progress;
+use crate::ballot_box::results;
+use crate::chain::reader::Reader;
+use crate::output::{Report, indent, save_new};
+use crate::{CliError, display, parse};
+
+/// The vote to count again.
+#[derive(Args, Debug)]
+#[command(next_help_heading = "Elections and secret votes")]
+pub struct RecountArgs {
+    /// Read a vote of this group from a node, and repeat its count
+    #[arg(long, value_parser = parse::address, requires = "proposal", conflicts_with_all = ["files", "chain", "signed_by"])]
+    pub group: Option<String>,
+    /// The vote's number
+    #[arg(long, value_name = "NUMBER", requires = "group", conflicts_with_all = ["files", "chain"])]
+    pub proposal: Option<ProposalId>,
+    /// Save the vote's record, which anyone can then check offline
+    #[arg(long, value_name = "FILE", requires = "group", conflicts_with_all = ["files", "chain"])]
+    save: Option<PathBuf>,
+    /// Check that the vote includes the ballot with this tracking code
+    #[arg(long, value_name = "CODE", conflicts_with = "chain")]
+    pub tracking_code: Option<String>,
+    #[command(flatten)]
+    node: ChainArgs,
+}
+
+/// The figures of a vote that has passed every check.
+#[derive(Debug, Serialize)]
+pub struct Recount {
+    group: String,
+    proposal: ProposalId,
+    #[serde(flatten)]
+    verified: Verified,
+    /// The seat whose ballot has the tracking code.
+    tracked: Option<SeatId>,
+    #[serde(skip)]
+    lines: Vec<String>,
+}
+
+/// Reads a vote from a node and checks it. The record is saved first, so that a faulty one is kept as evidence.
+pub async fn from_chain(
+    args: &RecountArgs,
+    group: &str,
+    id: ProposalId,
+) -> Result<Recount, CliError> {
+    let client = Client::connect(&args.node.node).await?;
+    let reader = Reader::new(&client, group);
+    let progress = Progress::read(&reader, id).await?;
+    let progress = progress.ok_or(folkmoot_audit::AuditError::NotInBox(id))?;
+    let record = folkmoot_audit::read_record(&client, group, id).await?;
+    if let Some(path) = &args.save {
+        save_new(
+            path,
+            &serde_json::to_string(&record).map_err(CliError::Json)?,
+        )?;
+    }
+    let mut recount = Recount::of(&record, args.tracking_code.as_deref())?;
+    let view = reader.proposal(id).await?;
+    check_tally(&view, &recount.verified)?;
+    recount
+        .lines
+        .push(format!("Status in the group: {}.", progress.status(&view)));
+    recount.lines.extend(
+        args.save
+            .iter()
+            .map(|path| format!("Saved the record to {}.", path.display())),
+    );
+    Ok(recount)
+}
+
+/// Checks a saved record. Returns `None` for any other file.
+pub fn from_file(path: &Path, tracking_code: Option<&str>) -> Option<Result<Recount, CliError>> {
+    #[derive(Deserialize)]
+    struct Outline {
+        vote: Option<IgnoredAny>,
+        electorate: Option<IgnoredAny>,
+    }
+    let text = folkmoot_input::read_file(path).ok()?.text;
+    let outline: Outline = serde_json::from_str(&text)
+        .ok()
+        .filter(|_| text.trim_start().starts_with('{'))?;
+    outline.vote.and(outline.electorate).map(|_| {
+        let mut recount = Recount::of(&Record::from_json(text.as_bytes())?, tracking_code)?;
+        recount.lines.push("Only a node can confirm that the group has these members and ballots, and that the result took effect.".to_owned());
+        Ok(recount)
+    })
+}
+
+/// Checks that the group acts on the figures that were recounted. It counts each ballot in an election as a Yes.
+fn check_tally(view: &ProposalView, verified: &Verified) -> Result<(), CliError> {
+    let ballots = u64::from(verified.ballots);
+    let counted = match (&verified.election, verified.totals.as_deref()) {
+        (Some(_), _) => [ballots, 0, 0],
+        (None, Some(&[yes, no])) => [yes, no, ballots.saturating_sub(yes + no)],
+        _ => return Ok(()),
+    };
+    let tally = view.tally.seats;
+    let stated = [tally.yes, tally.no, tally.abstain];
+    match stated == counted.map(u128::from) {
+        true => Ok(()),
+        false => Err(CliError::refused(format!(
+            "the group's tally of yes, no and abstain is {stated:?}, but the recount gives {counted:?}"
+        ))),
+    }
+}
+
+impl Recount {
+    fn of(record: &Record, tracking_code: Option<&str>) -> Result<Self, CliError> {
+        let verified = folkmoot_booth::verify(record)?;
+        let find = |code| {
+            let seat = record.find_ballot(code).map(|ballot| ballot.seat);
+            seat.ok_or_else(|| CliError::refused(format!("no ballot has the tracking code {code}: if you voted again, use your latest code")))
+        };
+        let tracked = tracking_code.map(find).transpose()?;
+        Ok(Self {
+            group: record.group.clone(),
+            proposal: record.proposal,
+            lines: describe(record, &verified, tracked),
+            verified,
+            tracked,
+        })
+    }
+}
+
+fn describe(record: &Record, verified: &Verified, tracked: Option<SeatId>) -> Vec<String> {
+    let name = |seat: SeatId| match record.electorate.iter().find(|member| member.seat == seat) {
+        Some(member) => format!("{seat} ({})", display::line(&member.name)),
+        None => seat.to_string(),
+    };
+    let title = record.display_title.as_ref().unwrap_or(&record.title);
+    let mut lines = vec![
+        display::line(&format!(
+            "#{} {title}, of group {} on {}",
+            record.proposal, record.group, record.chain
+        )),
+        format!(
+            "{} from {}.",
+            display::count(verified.ballots, "valid ballot"),
+            display::count(record.vote.voters, "member")
+        ),
+    ];
+    match (&verified.election, verified.totals.as_deref()) {
+        (Some(count), _) => {
+            lines.push("The recount matches the published result:".to_owned());
+            let result = [
+                results::figures(&record.vote, count, &name),
+                results::winners(&count.result, &name),
+            ];
+            lines.push(indent(&result.concat().join("\n")));
+        }
+        (None, Some(&[yes, no])) => {
+            let abstain = u64::from(verified.ballots).saturating_sub(yes + no);
+            lines.push(format!(
+                "The recount matches the published result: {yes} yes, {no} no, {abstain} abstain."
+            ));
+        }
+        _ => {
+            lines.push("The vote has not been counted, so there is no result to check.".to_owned())
+        }
+    }
+    let state = verified
+        .totals
+        .as_ref()
+        .map_or("is in the box", |_| "was counted");
+    lines.extend(tracked.map(|seat| {
+        format!(
+            "The ballot with this tracking code {state}, for seat {}.",
+            name(seat)
+        )
+    }));
+    lines.extend(
+        verified
+            .fingerprint
+            .iter()
+            .map(|key| format!("The tellers' key has the fingerprint {key}.")),
+    );
+    lines.extend(
+        verified
+            .warnings
+            .iter()
+            .map(|warning| display::line(&format!("Warning: {warning}."))),
+    );
+    lines
+}
+
+impl Report for Recount {
+    fn words(&self) -> String {
+        self.lines.join("\n")
+    }
+}

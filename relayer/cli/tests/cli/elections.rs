@@ -1,0 +1,5 @@
+//! Bylaws, elections and secret ballots.
+
+mod coop;
+mod open;
+mod secret;

@@ -2,6 +2,7 @@
 
 mod bill;
 mod error;
+mod kind;
 
 use cosmwasm_std::{Binary, Coin};
 use folkmoot_rules::{ProposalId, SeatId, Seconds};
@@ -18,6 +19,7 @@ use crate::wallet::{Holder, Wallet};
 
 pub use bill::Bill;
 pub use error::ActionError;
+pub use kind::ActionKind;
 
 /// One step that a proposal performs when it is executed. A proposal's actions either all succeed or all fail.
 #[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Debug, PartialEq, Eq)]
@@ -272,74 +274,6 @@ impl Ground {
             Self::MisalignedWithPurpose => "misaligned_with_purpose",
             Self::BreachOfAgreement => "breach_of_agreement",
             Self::CaptureOrMalice => "capture_or_malice",
-        }
-    }
-}
-
-/// A category of actions. A charter uses these to assign actions to procedures.
-#[derive(
-    Serialize,
-    Encode,
-    Deserialize,
-    Decode,
-    JsonSchema,
-    Clone,
-    Copy,
-    Debug,
-    PartialEq,
-    Eq,
-    PartialOrd,
-    Ord,
-)]
-#[serde(rename_all = "snake_case", deny_unknown_fields)]
-pub enum ActionKind {
-    /// `spend`, `contribute`, `stake` and `pledge`, and any `call` or `found_subgroup` that sends coins.
-    Spend,
-    /// `admit_seat`, `remove_seat`, `change_seat`, `recover_seat`, `settle_recovery`, `appoint`, `release`,
-    /// `invite`, `cancel_invitations`, `appoint_tellers` and `elect`.
-    Seats,
-    /// `join`, `leave`, `appoint_house`, `dismiss_house`, `become_house` and `end_review`.
-    Links,
-    /// `amend_charter` and `adopt_bylaws`, which replace the group's rules.
-    AmendCharter,
-    /// `propose_upstream` and `withdraw_upstream`.
-    ProposeUpstream,
-    /// `upgrade`, which replaces the contract's code.
-    Upgrade,
-    /// `call` without coins. This includes transfers of cw20 tokens.
-    Call,
-    /// `adopt_document`.
-    Documents,
-    /// `found_subgroup` without coins.
-    Subgroups,
-    /// `open_cycle` and `take_stake`.
-    Cycles,
-    /// `answer_concern`.
-    Concerns,
-    /// `veto`, by which an oversight group stops a decision.
-    Veto,
-    /// A proposal with no actions, which only records a decision.
-    Statement,
-}
-
-impl ActionKind {
-    /// Returns the name used in JSON.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Spend => "spend",
-            Self::Seats => "seats",
-            Self::Links => "links",
-            Self::AmendCharter => "amend_charter",
-            Self::ProposeUpstream => "propose_upstream",
-            Self::Upgrade => "upgrade",
-            Self::Call => "call",
-            Self::Documents => "documents",
-            Self::Subgroups => "subgroups",
-            Self::Cycles => "cycles",
-            Self::Concerns => "concerns",
-            Self::Veto => "veto",
-            Self::Statement => "statement",
         }
     }
 }

@@ -1,42 +1,15 @@
-//! Validates and hashes a proposal's content.
+//! Converts a proposal's text to its stored form, and hashes its content.
 
-use cosmwasm_std::{Binary, Deps, Env};
-use folkmoot_rules::{Content, TextRef, check_lines, content_hash};
-use folkmoot_wire::to_json;
+use cosmwasm_std::Binary;
+use folkmoot_rules::{Content, TextRef, content_hash};
 use sha2::{Digest, Sha256};
 
-use crate::action::{Action, ActionError};
+use crate::action::Action;
 use crate::checks::check_given;
 use crate::error::ContractError;
-use crate::limits::MAX_ACTION_BYTES;
 use crate::msg::Text;
-use crate::proposals::actions::check_action;
 use crate::proposals::content_hash::ContentHash;
 use crate::proposals::proposal::StoredText;
-
-pub(crate) fn check_actions(
-    deps: Deps,
-    env: &Env,
-    actions: &[Action],
-) -> Result<(), ContractError> {
-    let json = to_json(actions);
-    let bytes = json.len();
-    if bytes > MAX_ACTION_BYTES {
-        return Err(ActionError::TooLong {
-            limit: MAX_ACTION_BYTES,
-            bytes,
-        }
-        .into());
-    }
-    actions
-        .iter()
-        .try_for_each(|action| check_action(deps, env, action))?;
-    // Check every string in the actions, including those that only another group would read.
-    Ok(check_lines(
-        "list of actions",
-        &String::from_utf8_lossy(&json),
-    )?)
-}
 
 /// Validates a text and converts it to its stored form.
 pub(crate) fn stored_text(text: Text) -> Result<Option<StoredText>, ContractError> {

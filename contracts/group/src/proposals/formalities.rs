@@ -60,22 +60,14 @@ pub(super) fn apply(
         }
         [Action::Elect(election)] => {
             if election.method == Method::ScottishStv {
-                check_range(
-                    "the number of voters",
-                    proposal.electorate.seats.into(),
-                    1,
-                    MAX_STV_VOTERS.into(),
-                )?;
+                let voters = proposal.electorate.seats.into();
+                check_range("the number of voters", voters, 1, MAX_STV_VOTERS.into())?;
                 obstacle = Some("marks instead of rankings");
             }
             (needs_notice, found.secret) = (true, bylaws.secret_elections);
             found.election = Some((**election).clone());
-            found.min_support = Some(min_support(
-                storage,
-                proposal.opened_at,
-                election,
-                bylaws.min_support,
-            )?);
+            let share = min_support(storage, proposal.opened_at, election, bylaws.min_support)?;
+            found.min_support = Some(share);
         }
         _ => found.secret = covers(&bylaws.secret_for, actions),
     }
@@ -97,11 +89,8 @@ pub(super) fn apply(
     if found.uses_box() || found.tellers.is_some() {
         found.ballot_box = bylaws.ballot_box.clone();
     }
-    schedule(
-        proposal,
-        found,
-        if needs_notice { bylaws.notice.0 } else { 0 },
-    );
+    let notice = if needs_notice { bylaws.notice.0 } else { 0 };
+    schedule(proposal, found, notice);
     Ok(())
 }
 

@@ -6,10 +6,11 @@
 //! - Messages: [`propose`], [`amend`], [`decide`] and [`perform`].
 //! - Actions: [`actions`] validates and executes them. [`rescind`] cancels a decision, and [`newcomers`] resolves
 //!   references to seats that the same proposal admits.
-//! - Checks: [`form`], [`content`] and [`proposer`] validate a proposal, and [`foresight`] predicts obstacles.
+//! - Checks: [`form`], [`action_list`], [`content`] and [`proposer`] validate a proposal, and [`foresight`] predicts obstacles.
 //! - Bylaws: [`formalities`] applies them, and [`runoff`] repeats a tied election.
 //! - Status: [`decision`] computes it, and [`queries`] and [`cw3`] report it.
 
+mod action_list;
 pub(crate) mod actions;
 pub(crate) mod amend;
 pub(crate) mod book;

@@ -13,6 +13,8 @@ use anyhow::{Context, Result, bail};
 
 /// The limit for files other than tests. `docs/development/style.md` must state the same number.
 const MAX_LINES: usize = 500;
+/// This file is a single enum, which can't be split without changing the contract's released messages.
+const SINGLE_ENUM: &str = "contracts/api/src/msg/execute.rs";
 const TO_DO_MARKERS: [&str; 3] = ["TODO", "FIXME", "XXX"];
 const CODE: [&str; 6] = [
     "contracts",
@@ -74,7 +76,7 @@ fn check_code(root: &Path, file: &Path, problems: &mut Vec<String>) -> Result<()
     let text = fs::read_to_string(file)?;
     let name = file.strip_prefix(root).unwrap_or(file).display();
     let is_test = name.to_string().contains("tests");
-    if !is_test && text.lines().count() > MAX_LINES {
+    if !is_test && !file.ends_with(SINGLE_ENUM) && text.lines().count() > MAX_LINES {
         problems.push(format!("{name} has more than {MAX_LINES} lines"));
     }
     if !is_test {

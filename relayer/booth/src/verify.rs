@@ -40,6 +40,11 @@ pub fn verify(record: &Record) -> Result<Verified> {
         !vote.formalities.secret || is_counted != totals.is_empty(),
         "a secret vote is counted exactly when it has enough shares",
     )?;
+    let has_enough = matches!(&vote.question, Some(asked) if vote.turnout >= asked.min_ballots);
+    ensure(
+        vote.stage != VoteStage::TooFewBallots || !has_enough,
+        "a vote with enough ballots is reported as having too few",
+    )?;
     let mut election = None;
     if is_counted && vote.formalities.election.is_some() {
         totals.resize(vote.candidates.len(), 0);

@@ -62,6 +62,7 @@ function checkQuestion({ group, proposal, vote }, question) {
   else ensureEqual('the number of candidates', vote.candidates.length, 0);
   ensureEqual('question.max_marks', question.max_marks, markLimit(vote));
   ensure(question.min_ballots >= 5, `question.min_ballots is ${question.min_ballots}, but must be at least 5`);
+  ensure(vote.stage !== 'too_few_ballots' || vote.turnout < question.min_ballots, `the stage is too_few_ballots, but the turnout is ${vote.turnout}`);
 }
 
 /** Returns the tellers' joint key. @param {VoteRecord} record @param {Ceremony} ceremony */

@@ -1,4 +1,4 @@
-// The fixtures are records that the product made.
+// The booth's tests make these records with the real contracts, and fail if they are out of date.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -8,8 +8,8 @@ import { test } from 'node:test';
 import { checkRecord } from '../src/record.mjs';
 import { flip, readJson } from './helpers.mjs';
 
-const vote = () => readJson('fixtures/secret-vote.json');
-const election = () => readJson('fixtures/secret-election.json');
+const vote = () => readJson('../../../relayer/booth/tests/records/secret-vote.json');
+const election = () => readJson('../../../relayer/booth/tests/records/secret-election.json');
 
 /** @param {string} name @param {RegExp} reason @param {(record: any) => unknown} tamper */
 function refuses(name, reason, tamper, record = vote()) {
@@ -112,5 +112,6 @@ refuses('trailing bytes', /is 195, but must be 192/, (r) => (r.vote.shares[0].sh
 refuses('shares during voting', /but the vote has shares/, (r) => Object.assign(r.vote, { stage: 'voting', totals: [] }));
 refuses('shares of too few ballots', /shares need at least 8/, (r) => (r.vote.question.min_ballots = 8));
 refuses('totals from too few shares', /vote.totals is \[4,2\], but must be \[\]/, (r) => r.vote.shares.pop());
+refuses('a false claim of too few ballots', /the stage is too_few_ballots/, (r) => Object.assign(r.vote, { stage: 'too_few_ballots', shares: [], totals: [] }));
 refuses('a wrong total', /vote.totals is \[2,4\], but must be \[4,2\]/, (r) => r.vote.totals.reverse());
 refuses('a wrong winner', /result is \{"elected":\[7\].*must be \{"elected":\[4\]/, (r) => (r.result.elected = [7]), election());

@@ -122,3 +122,13 @@ fn wrong_shares_totals_and_winners_are_refused() {
         ],
     );
 }
+
+#[test]
+fn a_false_claim_of_too_few_ballots_is_refused() {
+    let mut record = load(VOTE);
+    record.vote.stage = folkmoot_api::ballot_box::VoteStage::TooFewBallots;
+    record.vote.shares.clear();
+    record.vote.totals.clear();
+    let error = verify(&record).unwrap_err().to_string();
+    assert!(error.contains("reported as having too few"), "{error}");
+}

@@ -12,6 +12,40 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("folkmoot-wire", &["folkmoot-wire-derive"]),
     ("folkmoot-rules", &["folkmoot-wire"]),
     ("folkmoot-counting", &[]),
+    ("folkmoot-encryption", &[]),
+    (
+        "folkmoot-ballot-box",
+        &[
+            "folkmoot-api",
+            "folkmoot-counting",
+            "folkmoot-encryption",
+            "folkmoot-rules",
+            "folkmoot-wire",
+        ],
+    ),
+    (
+        "folkmoot-booth",
+        &[
+            "folkmoot-api",
+            "folkmoot-counting",
+            "folkmoot-encryption",
+            "folkmoot-rules",
+            "folkmoot-wire",
+        ],
+    ),
+    (
+        "folkmoot-booth-wasm",
+        &["folkmoot-api", "folkmoot-booth", "folkmoot-wire"],
+    ),
+    (
+        "folkmoot-audit",
+        &[
+            "folkmoot-api",
+            "folkmoot-booth",
+            "folkmoot-chain",
+            "folkmoot-protocol",
+        ],
+    ),
     ("folkmoot-api", &["folkmoot-rules", "folkmoot-wire"]),
     (
         "folkmoot-group",
@@ -77,6 +111,9 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-pages",
         &[
+            "folkmoot-audit",
+            "folkmoot-booth",
+            "folkmoot-counting",
             "folkmoot-database",
             // Only for signing downloads and comparing names. Pages never query a node.
             "folkmoot-chain",
@@ -117,7 +154,12 @@ const ARROWS: &[(&str, &[&str])] = &[
     ),
     (
         "folkmoot-embedded",
-        &["folkmoot-group", "folkmoot-localnet", "folkmoot-upgrade"],
+        &[
+            "folkmoot-ballot-box",
+            "folkmoot-group",
+            "folkmoot-localnet",
+            "folkmoot-upgrade",
+        ],
     ),
     (
         "folkmoot-engine",
@@ -156,6 +198,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-site",
         &[
+            "folkmoot-founding",
             "folkmoot-backup",
             "folkmoot-chain",
             "folkmoot-daemon",
@@ -170,6 +213,9 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-stories",
         &[
+            "folkmoot-booth",
+            "folkmoot-founding",
+            "folkmoot-wallets",
             "folkmoot-commons",
             "folkmoot-hub",
             "folkmoot-pages",
@@ -187,6 +233,8 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot",
         &[
+            "folkmoot-audit",
+            "folkmoot-booth",
             "folkmoot-counting",
             "folkmoot-backup",
             "folkmoot-client",
@@ -257,6 +305,11 @@ const KEPT_OUT: &[(&str, &[&str])] = &[
         ],
     ),
     ("folkmoot-counting", &["cosmwasm-std", "tokio", "rand"]),
+    ("folkmoot-encryption", &["cosmwasm-std", "tokio", "rand"]),
+    (
+        "folkmoot-booth",
+        &["tokio", "sqlx", "axum", "rand", "reqwest"],
+    ),
     ("folkmoot-input", &["tokio", "sqlx", "axum", "reqwest"]),
     ("folkmoot-words", &["tokio", "sqlx", "axum", "reqwest"]),
     (

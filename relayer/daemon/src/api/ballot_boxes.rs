@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use folkmoot_chain::Client;
-use folkmoot_embedded::BALLOT_BOX_WASM;
 use folkmoot_engine::intake::Intake;
 use folkmoot_engine::intake::problems::{node_error, refused};
 use folkmoot_founding::{FoundingError, StandardBox};
@@ -12,7 +11,7 @@ use folkmoot_protocol::intake::Problem;
 use tokio::sync::Mutex;
 
 static STANDARD: LazyLock<StandardBox<'static>> =
-    LazyLock::new(|| StandardBox::new(BALLOT_BOX_WASM));
+    LazyLock::new(|| StandardBox::new(include_bytes!("../../files/folkmoot_ballot_box.wasm")));
 
 #[derive(Default)]
 pub(super) struct BallotBoxes {

@@ -48,8 +48,8 @@ pub(super) struct Indexer {
 struct Rollbacks {
     /// The last rollback that the relayer noticed and the journal has followed.
     followed: Option<Rollback>,
-    /// Since when the journal has been ahead of the node, by the relayer's clock.
-    ahead_since: Option<u64>,
+    /// Runs while the journal is ahead of the node.
+    lag: folkmoot_chain::LagTimer,
 }
 
 impl Rollbacks {
@@ -60,20 +60,15 @@ impl Rollbacks {
     ) -> Result<(), JournalError> {
         let (noticed, now) = (context.pulse.rollback(), context.clock.now());
         // The relayer may have noticed before a restart, or may never have read as far as the journal.
-        let has_waited = self
-            .ahead_since
-            .is_some_and(|since| now.saturating_sub(since) >= LAG_TOLERANCE);
-        if noticed != self.followed || has_waited {
+        if noticed != self.followed || self.lag.has_expired(LAG_TOLERANCE, now) {
             follower.accept_rollback().await?;
-            (self.followed, self.ahead_since) = (noticed, None);
+            (self.followed, self.lag) = (noticed, Default::default());
         }
         Ok(())
     }
 
     fn observe(&mut self, follower: &Follower, now: u64) {
-        self.ahead_since = follower
-            .is_ahead_of_node()
-            .then(|| self.ahead_since.unwrap_or(now).min(now));
+        self.lag.observe(follower.is_ahead_of_node(), now);
     }
 }
 

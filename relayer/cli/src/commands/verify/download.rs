@@ -2,7 +2,6 @@
 
 use std::path::Path;
 
-use folkmoot_api::action::Action;
 use folkmoot_commons::wire::{Logged, Results};
 use folkmoot_hub::{Download, DownloadSignature};
 use folkmoot_journal::Record;
@@ -84,21 +83,20 @@ fn summarise_record(record: &Record) -> Result<String, String> {
         display::sanitized(&record.receipt),
         display::line(&record.title),
     );
-    let tally = match record.content.actions[..] {
-        [Action::Elect(_)] => format!(
-            "An election with {}.",
-            display::count(receipt.tally.seats.yes, "counted ballot")
-        ),
-        // This text is also in the JSON output, where programs expect a space before each percent sign.
-        _ => display::tally(&record.rule, &receipt.electorate, &receipt.tally).replace('%', " %"),
-    };
-    let checked = match record.is_from_ballot_box() {
-    true => record.check_result().map(|()| format!("The file has no ballots, so the tally was NOT checked. To repeat the count, run `folkmoot verify --group {} --proposal {}`.", receipt.group, receipt.proposal)),
-    false => record.check().map(|()| "Content hash, tally and outcome follow from the rest of the file.".to_owned()),
-};
-    let checked = checked.map_err(|error| error.to_string())?;
+    if record.is_from_ballot_box() {
+        record.check_result().map_err(|error| error.to_string())?;
+        return Err(format!(
+            "it has no ballots, so its tally can't be checked. For an election or a secret ballot, run \
+             `folkmoot verify --group {} --proposal {}`",
+            receipt.group, receipt.proposal
+        ));
+    }
+    record.check().map_err(|error| error.to_string())?;
+    // This text is also in the JSON output, where programs expect a space before each percent sign.
+    let tally =
+        display::tally(&record.rule, &receipt.electorate, &receipt.tally).replace('%', " %");
     Ok(format!(
-        "#{} {title}, of group {} on {}: {} on {}.\n{tally}\n{checked}",
+        "#{} {title}, of group {} on {}: {} on {}.\n{tally}\nContent hash, tally and outcome follow from the rest of the file.",
         receipt.proposal,
         receipt.group,
         receipt.chain_id,

@@ -20,7 +20,7 @@ use crate::commands::propose::open_with_action;
 use crate::output::{Report, indent, print_stderr, warn};
 use crate::{CliError, Output, display, input, parse};
 
-const UNKNOWN_BOX: &str = "Warning: the ballot box is not the one that this version of Folkmoot ships, and it decides the result of every vote that it counts.";
+pub const UNKNOWN_BOX: &str = "Warning: the ballot box is not the one that this version of Folkmoot ships, and it decides the result of every vote that it counts.";
 
 /// Show or propose the rules for notice, elections, secret ballots and proxies
 #[derive(Args, Debug)]

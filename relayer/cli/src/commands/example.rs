@@ -72,6 +72,11 @@ static FILES: &[File] = &[
         description: "the group contract, for real chains",
         content: folkmoot_embedded::GROUP_WASM,
     },
+    File {
+        name: "folkmoot_ballot_box.wasm",
+        description: "the contract for elections and secret ballots, for real chains",
+        content: folkmoot_embedded::BALLOT_BOX_WASM,
+    },
 ];
 
 #[derive(Serialize)]

@@ -1,11 +1,14 @@
-//! Warns a voter where a member's money would go.
+//! Warns a voter where a member's money would go, and of bylaws that name an unknown ballot box.
 
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::ProposalView;
+use folkmoot_embedded::BALLOT_BOX_WASM;
+use folkmoot_founding::StandardBox;
 
 use super::context::GroupContext;
 use crate::CliError;
 use crate::chain::reader::Reader;
+use crate::commands::bylaws::UNKNOWN_BOX;
 use crate::output::{print_stderr, sanitize};
 
 /// Prints the warnings of `group show --proposal` on stderr. A failure to read them is reported, and doesn't stop the vote.
@@ -21,9 +24,19 @@ pub async fn warn_voter(reader: &Reader<'_>, view: &ProposalView) {
 }
 
 async fn read(reader: &Reader<'_>, view: &ProposalView) -> Result<Vec<String>, CliError> {
+    let mut warnings = Vec::new();
     // Most proposals touch no seat, and don't need the whole group to be read.
     if !view.origin.is_mirror() {
         let actions = reader.content(view.proposal).await?.actions;
+        for action in &actions {
+            if let Action::AdoptBylaws(bylaws) = action {
+                let standard = StandardBox::new(BALLOT_BOX_WASM);
+                let is_known = standard
+                    .runs_at(reader.client(), &bylaws.ballot_box)
+                    .await?;
+                warnings.extend((!is_known).then(|| UNKNOWN_BOX.to_owned()));
+            }
+        }
         let touches_seat = |action: &Action| {
             matches!(
                 action,
@@ -31,7 +44,7 @@ async fn read(reader: &Reader<'_>, view: &ProposalView) -> Result<Vec<String>, C
             )
         };
         if !actions.iter().any(touches_seat) {
-            return Ok(Vec::new());
+            return Ok(warnings);
         }
     }
     let around = GroupContext::read(reader, Some(view.proposal)).await?;
@@ -40,7 +53,8 @@ async fn read(reader: &Reader<'_>, view: &ProposalView) -> Result<Vec<String>, C
         .group(reader.address())
         .and_then(|group| model.original(group, group.proposal(view.proposal)?));
     let Some((home, proposal)) = original else {
-        return Ok(Vec::new());
+        return Ok(warnings);
     };
-    Ok(around.money_warnings(home.address(), &proposal.content.actions))
+    warnings.extend(around.money_warnings(home.address(), &proposal.content.actions));
+    Ok(warnings)
 }

@@ -3,7 +3,7 @@
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use cosmwasm_std::Uint256;
-use folkmoot_embedded::GROUP_WASM;
+use folkmoot_embedded::{BALLOT_BOX_WASM, GROUP_WASM};
 use folkmoot_localnet::ChainFile;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
@@ -97,6 +97,7 @@ fn the_genesis_file_has_the_whole_site_but_not_the_reserve() {
     });
     assert!(state.eq(chain.contract_state(&group)));
     assert!(decoded(&app["wasm"]["codes"][0]["code_bytes"]) == GROUP_WASM);
+    assert!(decoded(&app["wasm"]["codes"][1]["code_bytes"]) == BALLOT_BOX_WASM);
     let uploaders = &app["wasm"]["params"]["code_upload_access"]["addresses"];
     assert_eq!(*uploaders, json!([JOE, OTHER]));
 
@@ -233,4 +234,32 @@ fn a_refused_export_changes_nothing() {
         home.write("template.json", &template);
         refuses("genesis.json", reason);
     }
+}
+
+#[test]
+fn a_ballot_box_replays_and_moves_with_its_own_wasm_but_not_as_a_group() {
+    let (home, _) = stopped_site();
+    let contracts = ChainFile::open(&home.path("chain.sqlite"))
+        .unwrap()
+        .contracts();
+    let members = [
+        format!("Host={}", contracts[0].1.creator),
+        format!("Joe={JOE}"),
+    ];
+    let (site, _) = home.serve();
+    let group = home.create_group("Bakery", "majority", &members);
+    home.operator(&["bylaws", "propose", &group]);
+    home.operator(&["site", "export", "chain.gz"]);
+    site.stop();
+    home.operator(&["verify", "--chain", "chain.gz"]);
+
+    assert_eq!(home.export("genesis.json", &["--json"]).json()["groups"], 2);
+    let genesis: Value = serde_json::from_str(&home.read("genesis.json")).unwrap();
+    let wasm = &genesis["app_state"]["wasm"];
+    let codes = wasm["codes"].as_array().unwrap().iter();
+    let codes = codes.map(|code| decoded(&code["code_bytes"]));
+    assert!(codes.eq([GROUP_WASM, BALLOT_BOX_WASM]));
+    let contracts = wasm["contracts"].as_array().unwrap().iter();
+    let boxes = contracts.filter(|one| one["contract_info"]["code_id"] == "2");
+    assert_eq!(boxes.count(), 1);
 }

@@ -5,6 +5,7 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
+use folkmoot_api::ballot_box::{BoxBallot, BoxQuery, CeremonyView, ElectionResult, VoteView};
 use folkmoot_api::events;
 use folkmoot_api::msg::{BallotResult, ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg};
 use schemars::schema_for;
@@ -65,6 +66,12 @@ fn files(root: &Path) -> Result<BTreeMap<String, String>> {
     put("group/permissions.json", &permissions()?)?;
     let events: BTreeMap<_, _> = events::all().into_iter().collect();
     put("group/events.json", &to_value(events)?)?;
+    put("ballot-box/query.json", &to_value(schema_for!(BoxQuery))?)?;
+    let box_answers = json!({
+        "vote": schema_for!(VoteView), "ballots": schema_for!(Vec<BoxBallot>),
+        "winners": schema_for!(ElectionResult), "ceremony": schema_for!(CeremonyView),
+    });
+    put("ballot-box/answers.json", &box_answers)?;
     put("vectors/orders.json", &crate::vectors::orders()?)?;
     put("relayer/openapi.json", &folkmoot_daemon::api::openapi())?;
     files.extend(folkmoot_gateway::schemas().map(|(name, text)| (format!("icn/{name}"), text)));

@@ -25,6 +25,9 @@ test('a file is attached, a poll and an election lead to proposals, and a budget
   const { group } = ann;
   await ann.open(`${group}/propose/role`);
   const path = await ann.proposes({ title: 'A librarian', name: 'librarian', filling: 'decision', term: '90', allowance: '40' });
+  // A change to the rules needs a week's notice.
+  await ann.forward(7);
+  await ann.finds(path, 'form-vote');
   await othersVote(site, path, [ben]);
   await ann.votes('yes');
 
@@ -41,7 +44,7 @@ test('a file is attached, a poll and an election lead to proposals, and a budget
   await ann.sees('too long');
 
   await ann.open(`${group}/talk`);
-  await ann.press('Polls and elections');
+  await ann.press('Polls');
   await ann.fill({ 'poll-question': 'When do we rehearse?', choices: `Monday\nFriday <img src=x>\n${'W'.repeat(100)}` });
   await ann.press('Start poll');
   await ann.fill({ 'poll-answer': 'Friday' });
@@ -52,7 +55,7 @@ test('a file is attached, a poll and an election lead to proposals, and a budget
   await ann.finds(`${group}/roles`, 'librarian');
   await ann.open(`${group}/polls`);
   await ann.fill({ role: 'librarian', candidates: 'Ann\nBen' });
-  await ann.press('Start election');
+  await ann.press('Start straw poll');
   await ann.fill({ 'poll-answer': 'Ben' });
   await ann.press('Submit answer');
   const election = ann.path;

@@ -45,6 +45,7 @@ const ASSETS: &[Asset] = &[
             "css/forms.css",
             "css/content.css",
             "css/decisions.css",
+            "css/elections.css",
             "css/account.css",
             "css/welcome.css",
             "css/share.css",
@@ -55,6 +56,26 @@ const ASSETS: &[Asset] = &[
     asset!("htmx.js", SCRIPT, ["htmx-2.0.11.min.js"]),
     asset!("live.js", SCRIPT),
     asset!("vote.js", SCRIPT),
+    asset!("in-place.js", SCRIPT),
+    asset!("ballot.js", SCRIPT),
+    asset!("teller.js", SCRIPT),
+    asset!("check-count.js", SCRIPT),
+    asset!("booth-client.js", SCRIPT),
+    Asset {
+        name: "booth.js",
+        media_type: SCRIPT,
+        files: &[("booth.js", folkmoot_audit::BOOTH_JS.as_bytes())],
+    },
+    Asset {
+        name: "booth.wasm",
+        media_type: "application/wasm",
+        files: &[("booth.wasm", folkmoot_audit::BOOTH_WASM)],
+    },
+    Asset {
+        name: "booth.voter.wasm",
+        media_type: "application/wasm",
+        files: &[("voter.wasm", folkmoot_audit::VOTER_WASM)],
+    },
     asset!("picker.js", SCRIPT),
     asset!("copy.js", SCRIPT),
     asset!("typed-text.js", SCRIPT),
@@ -127,10 +148,12 @@ pub(crate) async fn serve(Path(name): Path<String>, headers: HeaderMap) -> Respo
 mod tests {
     use super::*;
 
-    /// A first visit may take 150 kB, of which the page itself may take 30.
+    /// A first visit may take 150 kB, of which the page itself may take 30. The booth is loaded only when it is used.
     #[test]
     fn all_assets_together_fit_a_first_visit() {
-        let total: usize = CONTENTS.iter().map(|(_, gzipped)| gzipped.len()).sum();
+        let all = ASSETS.iter().zip(&*CONTENTS);
+        let eager = all.filter(|(asset, _)| !asset.name.starts_with("booth."));
+        let total: usize = eager.map(|(_, (_, gzipped))| gzipped.len()).sum();
         assert!(total <= 120_000, "{total} bytes");
     }
 }

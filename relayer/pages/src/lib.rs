@@ -11,6 +11,7 @@ mod compat;
 mod database;
 mod demo;
 mod discussion;
+mod elections;
 mod error;
 mod forms;
 mod host;

@@ -23,6 +23,10 @@ pub(crate) fn documents(origin: &str, group: &str) -> String {
     format!("{origin}/groups/{group}#documents")
 }
 
+pub(crate) fn meeting(group: &str, meeting: i64) -> String {
+    format!("/groups/{group}/meetings/{meeting}")
+}
+
 pub(crate) fn seat(group: &str, seat: SeatId) -> String {
     format!("/groups/{group}/seats/{seat}")
 }

@@ -3,11 +3,13 @@
 use askama::Template;
 use folkmoot_api::limits::{MAX_TITLE, MAX_URI};
 use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
 use super::posts::add_post;
 use super::store::{Kind, Post};
 use crate::error::Refusal;
+use crate::paths;
 use crate::request::{Answer, RequestContext};
 use crate::ui::{Control, Form, Page, Pager, Text};
 
@@ -19,7 +21,15 @@ pub(crate) struct Meeting {
     pub(crate) title: String,
     /// Unix seconds.
     pub(crate) at: u64,
+    /// Empty for a meeting in person.
     pub(crate) link: String,
+    pub(super) organiser: SeatId,
+}
+
+impl Meeting {
+    pub(super) fn has_begun(&self, req: &RequestContext) -> bool {
+        self.at <= req.now().max(req.clock())
+    }
 }
 
 /// Returns a group's meetings in chronological order.
@@ -29,6 +39,7 @@ pub(crate) async fn meetings(req: &RequestContext, group: &Group) -> Result<Vec<
             .ok()
             .map(|(at, link)| Meeting {
                 id: post.id,
+                organiser: SeatId(post.seat),
                 title: post.text,
                 at,
                 link,
@@ -66,18 +77,23 @@ pub(super) async fn section<'a>(
     let (req, words) = (page.req, &page.req.words);
     let all = meetings(req, group).await?;
     let row = |one: &Meeting| {
-        let title = words.foreign(&one.title);
-        [title.into(), req.when(one.at), Text::uri(&one.link)]
+        let title = Text::link(
+            words.foreign(&one.title),
+            paths::meeting(group.address(), one.id),
+        );
+        [title, req.when(one.at), Text::uri(&one.link)]
     };
     page.export("meetings", ["title", "when", "link"], all.iter().rev(), row);
     let (shown, pager) = page.paginate("meetings", all.iter().rev().collect());
     let mut form = Form::new(req, "meeting");
     let (title, details) = (
         form.line("title", MAX_TITLE),
-        form.instant("when", Control::Minute)
-            .zip(form.line("link", MAX_URI)),
+        form.instant("when", Control::Minute).zip(
+            form.optional(|form| form.line("link", MAX_URI))
+                .or(Some(String::new())),
+        ),
     );
-    if !form.raw("link").starts_with("https://") {
+    if !form.raw("link").is_empty() && !form.raw("link").starts_with("https://") {
         form.add_error("link", say!(words, "fault-link"));
     }
     if let Some((title, details)) = form.submitted(title.zip(details)) {

@@ -25,6 +25,7 @@ pub(super) enum Kind {
     /// The opening question of a sharing round.
     Round,
     Draft,
+    /// A meeting, or in its thread its agenda, its minutes or a signature of them.
     Meeting,
     /// A member's single contribution to a sharing round.
     Share,

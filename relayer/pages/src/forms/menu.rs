@@ -1,4 +1,4 @@
-//! The "New proposal" screen: the six usual kinds, and the others that apply to the group under "More".
+//! The "New proposal" screen: the usual kinds, and the others that apply to the group under "More".
 
 use askama::Template;
 use folkmoot_api::msg::LinkState;
@@ -11,10 +11,11 @@ use crate::request::{Reply, RequestContext};
 use crate::ui::{Icon, Page, Text};
 
 /// The kinds that are shown first. A poll is not a proposal, but members look for it here.
-const USUAL: [(&str, Icon); 6] = [
+const USUAL: [(&str, Icon); 7] = [
     ("statement", Icon::Vote),
     ("spend", Icon::Money),
     ("admit", Icon::Members),
+    ("election", Icon::Person),
     ("poll", Icon::Comment),
     ("rule", Icon::Rules),
     ("document", Icon::Document),
@@ -48,7 +49,11 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     let link = |kind| req.propose_link(group, kind, amends.as_slice());
     let usual = USUAL.into_iter().filter_map(|(kind, icon)| {
         let link = match kind {
-            "poll" if amends.is_some() => return None,
+            "poll" | "election" if amends.is_some() => return None,
+            "election" => req.link(
+                "menu-hold-election",
+                paths::below(group.address(), "propose/election"),
+            ),
             "poll" => req.link("menu-start-poll", paths::below(group.address(), "polls")),
             "admit" if amends.is_none() => {
                 req.link("for-people", paths::below(group.address(), "invitations"))

@@ -19,7 +19,7 @@ use serde_json::json;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Form, FormScreen, Page, Text};
-use crate::{discussion, paths, signing};
+use crate::{discussion, elections, paths, signing};
 
 pub(crate) use charter::{JOINT_PRESETS, preset};
 pub(crate) use menu::show as menu;
@@ -84,7 +84,7 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     if !words.knows(&format!("propose-{kind}")) {
         return Err(Refusal::missing("no-such-path"));
     }
-    if let Some(form) = request_form(req, group).filter(|_| kind == "spend") {
+    if let Some(form) = detour(req, group, kind) {
         return Ok(form);
     }
     let mut page = Page::new(req, words.term("propose", kind));
@@ -125,7 +125,7 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     } else if req.signed_in().is_some() {
         form.button("draft");
     }
-    match form.submitted(spec) {
+    match elections::forms::add_ballot_box(req, form.submitted(spec)).await? {
         Some(spec) if req.form_value("button") == "draft" => {
             page.attempt(discussion::share_draft(req, group, spec).await)
         }
@@ -143,11 +143,28 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
         None => {}
     }
     let mut screen = FormScreen::new(form).intro(intro);
-    if kind == "rule" {
-        screen.tabs = rule::tabs(req, group);
-    }
+    screen.tabs = tabs(req, group, kind);
     screen.show_on(&mut page);
     page.finish()
+}
+
+fn tabs(req: &RequestContext, group: &Group, kind: &str) -> Vec<(Text, bool)> {
+    match kind {
+        "rule" => rule::tabs(req, group),
+        "election" => elections::forms::tabs(req, group),
+        _ => Vec::new(),
+    }
+}
+
+/// Returns a redirect if the group must use another form, or has to set something up first.
+fn detour(req: &RequestContext, group: &Group, kind: &str) -> Option<Answer> {
+    match kind {
+        "spend" => request_form(req, group),
+        "election" if !elections::forms::can_call(req, group) => {
+            Some(Answer::redirect(paths::below(group.address(), "elections")))
+        }
+        _ => None,
+    }
 }
 
 /// Sends a member of a group that keeps books to the form that pays by name. A link that names an address keeps its form.
@@ -225,6 +242,8 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
     }
     if kind == "rule" {
         form.preset("title", rule::title(form.req, group));
+    } else if let Some(title) = elections::forms::title(form.req, group, kind) {
+        form.preset("title", title);
     } else if kind == "admit" && !form.req.query_param("wallet").is_empty() {
         form.preset("title", form.req.t("template-newcomer"));
     }
@@ -233,6 +252,7 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
         actions::KINDS
             .iter()
             .flat_map(|(_, kinds)| *kinds)
+            .chain(&elections::forms::ALL)
             .find(|(name, _)| *name == kind),
         old,
     ) {

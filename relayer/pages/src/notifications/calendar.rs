@@ -37,7 +37,12 @@ pub(crate) async fn of_member(req: &RequestContext) -> Reply {
                 key: format!("{}/meeting/{}", group.address(), one.id),
                 at: one.at,
                 summary,
-                url: one.link,
+                url: match one.link.is_empty() {
+                    true => {
+                        req.site.settings.origin.clone() + &paths::meeting(group.address(), one.id)
+                    }
+                    false => one.link,
+                },
                 ..CalendarEvent::default()
             });
         }

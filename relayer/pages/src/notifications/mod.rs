@@ -15,6 +15,7 @@ use folkmoot_api::msg::SeatView;
 use folkmoot_journal::{Group, Model, News, NewsKind};
 use folkmoot_words::{Words, say};
 
+use crate::elections::status;
 use crate::paths;
 use crate::views::inbox::Item;
 
@@ -63,6 +64,7 @@ fn news_for<'a>(model: &'a Model, wallet: &str) -> Vec<News<'a>> {
 fn headline(words: &Words, news: &News<'_>) -> (String, String) {
     let (group, address) = (words.foreign(news.group.name()), news.group.address());
     let (key, proposal) = match news.what {
+        NewsKind::Opened(one) if one.is_in_notice() => ("news-notice", one),
         NewsKind::Opened(one) => ("news-opened", one),
         NewsKind::Closing(one) => ("news-closing", one),
         NewsKind::Decided(one) => ("news-decided", one),
@@ -82,14 +84,16 @@ fn headline(words: &Words, news: &News<'_>) -> (String, String) {
     };
     let (view, outcome) = (
         &proposal.view,
-        words.term("status", proposal.view.outcome.as_str()),
+        status::outcome(words, news.group, proposal)
+            .unwrap_or_else(|| words.term("status", proposal.view.outcome.as_str())),
     );
     let said = say!(
         words,
         key,
         group = group,
         title = words.quoted(&view.title),
-        at = words.instant(view.deadline),
+        from = words.instant(status::opens_at(proposal).unwrap_or(view.opened_at)),
+        at = words.instant(proposal.closes_at()),
         outcome = outcome
     );
     (said, paths::proposal(address, view.proposal))

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use folkmoot_api::action::Action;
+use folkmoot_api::ballot_box::Request;
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
 use folkmoot_journal::Group;
 use sha2::{Digest, Sha256};
@@ -32,6 +33,10 @@ pub(crate) async fn seal(
         ExecuteMsg::ObjectNomination { reason, .. } | ExecuteMsg::SpendAllowance { reason, .. } => {
             sealer.text(own, reason);
         }
+        ExecuteMsg::BallotBox {
+            request: Request::Stand(statement),
+            ..
+        } => sealer.text(own, statement),
         ExecuteMsg::RaiseConcern { group, text, .. } => sealer.text(group, text),
         _ => {}
     }

@@ -9,6 +9,8 @@ pub(crate) type Reply = Result<Answer, Refusal>;
 
 pub(crate) enum Answer {
     Html(StatusCode, String),
+    /// A page whose policy lets it run the voting booth's WebAssembly.
+    HtmlWithWasm(StatusCode, String),
     /// An export to save under this name, which ends in `.csv` or `.json`.
     File(String, Vec<u8>),
     /// A file that a member uploaded, with the name that they gave it.

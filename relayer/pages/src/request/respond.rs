@@ -11,12 +11,10 @@ use crate::paths;
 use crate::signing::ask_member_to_sign_in;
 use crate::ui::Page;
 
-const HEADERS: [(&str, &str); 5] = [
-    (
-        "content-security-policy",
-        "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; font-src 'self'; connect-src 'self'; \
-         form-action 'self'; base-uri 'none'; frame-ancestors 'none'",
-    ),
+const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; font-src 'self'; \
+                      connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
+
+const HEADERS: [(&str, &str); 4] = [
     (
         "permissions-policy",
         "publickey-credentials-get=(self), publickey-credentials-create=(self)",
@@ -39,11 +37,12 @@ impl RequestContext {
         let mut cookies =
             Vec::from_iter((self.cookie(CSRF) != self.csrf).then(|| (CSRF, self.csrf.clone())));
         let is_image = matches!(answer, Ok(Answer::Image(..)));
+        let policy = [(header::CONTENT_SECURITY_POLICY, policy(&answer))];
         let response = match answer {
             Ok(Answer::Image(kind, bytes)) => {
                 ([(header::CONTENT_TYPE, kind)], bytes).into_response()
             }
-            Ok(Answer::Html(status, html)) => {
+            Ok(Answer::Html(status, html) | Answer::HtmlWithWasm(status, html)) => {
                 (status, self.body("text/html; charset=utf-8", html.into())).into_response()
             }
             Ok(Answer::File(name, bytes)) => {
@@ -82,6 +81,7 @@ impl RequestContext {
             .iter()
             .map(|(name, value)| (header::SET_COOKIE, self.site.cookie(name, value)));
         (
+            policy,
             HEADERS,
             [(header::CACHE_CONTROL, kept)],
             AppendHeaders(cookies),
@@ -102,6 +102,15 @@ impl RequestContext {
             true => (kind, [(header::CONTENT_ENCODING, "gzip")], gzip(&bytes)).into_response(),
             false => (kind, bytes).into_response(),
         }
+    }
+}
+
+fn policy(reply: &Reply) -> String {
+    match reply {
+        Ok(Answer::HtmlWithWasm(..)) => {
+            POLICY.replace("script-src", "script-src 'wasm-unsafe-eval'")
+        }
+        _ => POLICY.to_owned(),
     }
 }
 

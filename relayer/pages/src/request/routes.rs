@@ -21,8 +21,8 @@ use crate::views::{
     playground, preferences, proposal, proposals, roles, search, seats,
 };
 use crate::{
-    assets, books, discussion, forms, invitations, notifications, paths, recovery, register, setup,
-    signing, transfer, wizards,
+    assets, books, discussion, elections, forms, invitations, notifications, paths, recovery,
+    register, setup, signing, transfer, wizards,
 };
 
 /// The largest problem details body that is read, in bytes.
@@ -89,6 +89,7 @@ impl Pages {
                 paths::NEW_ADDRESS,
                 page!(recovery::new_address::show, await),
             )
+            .route("/booth.html", get(elections::files::booth))
             .route("/my-data", page!(register::personal_data::show, await))
             .route("/my-words", page!(discussion::own, await))
             .route("/files/{id}", page!(discussion::files::download, await))
@@ -121,6 +122,8 @@ fn group_routes() -> Router<Pages> {
             page!(proposal::record::download, await),
         )
         .route("/proposals/{id}/talk", page!(discussion::thread, await))
+        .merge(election_routes())
+        .route("/meetings/{id}", page!(discussion::meeting::show, await))
         .route("/house", page!(house::show))
         .route("/treasury", page!(money::show))
         .route("/dues", page!(dues::show))
@@ -154,6 +157,19 @@ fn group_routes() -> Router<Pages> {
         .route("/propose", page!(forms::menu))
         .route("/propose/{kind}", page!(forms::propose, await))
         .route("/do/{kind}", page!(forms::act, await))
+}
+
+fn election_routes() -> Router<Pages> {
+    use elections::{booth, files, overview, tellers};
+    Router::new()
+        .route("/elections", page!(overview::show))
+        .route("/tellers", page!(tellers::ceremony, await))
+        .route("/tellers.json", page!(files::ceremony, await))
+        .route("/proposals/{id}/booth", page!(booth::vote, await))
+        .route("/proposals/{id}/check", page!(booth::check))
+        .route("/proposals/{id}/count", page!(tellers::count, await))
+        .route("/proposals/{id}/paper.json", page!(files::paper, await))
+        .route("/proposals/{id}/ballots.json", page!(files::ballots, await))
 }
 
 /// Redirects to the unsubscribe page, for mail clients that open the one-click link in a browser.

@@ -18,7 +18,7 @@ mod wallet;
 pub(crate) use advice::{BackupButton, warn_if_unsynced};
 pub(crate) use browser_key::public_point;
 pub(crate) use buttons::wallet_buttons;
-pub(crate) use prepare::{ballot, bank_details, order};
+pub(crate) use prepare::{ballot, bank_details, minutes, order};
 pub(crate) use receipt::{USED_RECOVERY_CODE, receipt};
 pub(crate) use require::{ask_for_wallet, ask_member_to_sign_in, require_sign_in};
 pub(crate) use session::{sign_out, start_session};

@@ -1,4 +1,4 @@
-//! Creates signing requests for ballots, orders, bank details and sign-ins.
+//! Creates signing requests for ballots, orders, bank details, minutes and sign-ins.
 
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_api::wallet::{Holder, Wallet};
@@ -121,10 +121,7 @@ pub(crate) async fn bank_details(
     details: String,
 ) -> Reply {
     let seat = req.member_of(group)?;
-    let needed = match seat.holder {
-        Holder::Keys { signatures, .. } => signatures.into(),
-        _ => 1,
-    };
+    let needed = signatures_needed(&seat.holder);
     let text = format!(
         "Folkmoot bank details\nSite: {}\nGroup: {}\nSeat: {}\nNonce: {}\n\n{details}",
         req.site.settings.origin,
@@ -137,6 +134,42 @@ pub(crate) async fn bank_details(
         details,
     };
     store_and_redirect(req, kind, Some(group), wallet, text_message(text), needed).await
+}
+
+/// Prepares the signing of a meeting's minutes. The member is shown `text`, and signs `message`, which has its hash.
+pub(crate) async fn minutes(
+    req: &RequestContext,
+    group: &Group,
+    meeting: i64,
+    text: String,
+    message: String,
+) -> Reply {
+    let (own, wallet) = (
+        req.member_of(group)?,
+        req.wallet.as_ref().ok_or_else(Refusal::members_only)?,
+    );
+    let (seat, needed) = (own.seat, signatures_needed(&own.holder));
+    let kind = SigningKind::Minutes {
+        meeting,
+        seat,
+        text,
+    };
+    store_and_redirect(
+        req,
+        kind,
+        Some(group),
+        wallet,
+        text_message(message),
+        needed,
+    )
+    .await
+}
+
+fn signatures_needed(holder: &Holder) -> usize {
+    match holder {
+        Holder::Keys { signatures, .. } => (*signatures).into(),
+        _ => 1,
+    }
 }
 
 /// There is no typed data, so its digest must be unpredictable. Anyone who knows a wallet's public key can forge

@@ -1,5 +1,6 @@
 //! The receipt page, which shows the status of a submitted ballot or order.
 
+use folkmoot_api::ballot_box::Request;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::{Model, Step};
 use folkmoot_protocol::intake::{Receipt, ReceiptState};
@@ -30,7 +31,9 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
         ReceiptState::Carried => State::Counted,
         ReceiptState::Refused | ReceiptState::Other(_) => State::Refused,
     };
-    if state == State::Counted && token == USED_RECOVERY_CODE {
+    // A poll needs the live region, which the page for recovery doesn't have.
+    let is_poll = !req.query_param("shown").is_empty();
+    if state == State::Counted && token == USED_RECOVERY_CODE && !is_poll {
         return Ok(Answer::redirect("/recover"));
     }
     let mut page = Page::named(req, "receipt");
@@ -65,6 +68,7 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
                     paths::with(req.uri.path(), &[("paper", token)]),
                 )]
             }
+            _ if token == USED_RECOVERY_CODE => vec![req.nav_link("wizard-continue", "/recover")],
             State::Counted | State::Refused => {
                 let next = request.as_ref().and_then(|request| next_step(req, request));
                 next.map_or_else(|| links(req, &model, &receipt), |link| vec![link])
@@ -85,6 +89,10 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
 /// Returns the message for an order whose name alone would leave the member wondering what happens next.
 fn outcome(act: &ExecuteMsg) -> Option<&'static str> {
     match act {
+        ExecuteMsg::BallotBox {
+            request: Request::Vote { .. } | Request::SecretVote { .. },
+            ..
+        } => Some("ballot-in-box"),
         ExecuteMsg::ApproveRecovery { .. } => Some("receipt-approved-recovery"),
         ExecuteMsg::CompleteRecovery { .. } => Some("receipt-recovered"),
         ExecuteMsg::SetRecoveryPlan { .. } => Some("receipt-recovery-plan"),
@@ -142,6 +150,16 @@ fn next_step(req: &RequestContext, request: &SigningRequest) -> Option<Link> {
         return Some(req.nav_link("wizard-continue", form));
     }
     let page = match order.act.as_ref() {
+        ExecuteMsg::BallotBox {
+            request: Request::KeyStep { .. },
+            ..
+        } => "tellers".to_owned(),
+        ExecuteMsg::BallotBox { proposal, .. } => {
+            return Some(req.nav_link(
+                "to-the-proposal",
+                paths::proposal(&request.group, *proposal),
+            ));
+        }
         ExecuteMsg::Invite(_) => "invitations".to_owned(),
         ExecuteMsg::IssueInvitations { batch, .. } => format!("invitations/{batch}"),
         ExecuteMsg::RecordEntry(_) | ExecuteMsg::ConfirmEntry(_) | ExecuteMsg::DiscardEntry(_) => {

@@ -53,6 +53,11 @@ pub(super) enum SigningKind {
         seat: SeatId,
         details: String,
     },
+    Minutes {
+        meeting: i64,
+        seat: SeatId,
+        text: String,
+    },
 }
 
 impl Expiring for SigningRequest {
@@ -71,7 +76,7 @@ impl SigningKind {
                 ballot: ballot.clone(),
             }),
             Self::Order { order, .. } => Some(intake::Submission::Order(order.clone())),
-            Self::SignIn { .. } | Self::BankDetails { .. } => None,
+            Self::SignIn { .. } | Self::BankDetails { .. } | Self::Minutes { .. } => None,
         }
     }
 }

@@ -13,6 +13,7 @@ use super::request::{SigningKind, SigningRequest};
 use super::screens::{Manual, SignScreen};
 use super::session::{back, start_session};
 use super::summary::summarise;
+use crate::discussion::{Signature, minutes};
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Buttons, Control, Figure, Form, Page, Text};
@@ -57,10 +58,7 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
         None => {}
     }
     if request.missing() == 0 && request.receipt.is_none() && !req.posted.is_empty() {
-        if let SigningKind::BankDetails { seat, details } = &request.kind {
-            let signed = (request.message.text.as_str(), request.signatures.as_slice());
-            let next =
-                books::bank_details::save(req, &request.group, *seat, details, signed).await?;
+        if let Some(next) = request.save_on_site(req).await.transpose()? {
             tokens.take::<SigningRequest>(token, now).await?;
             return Ok(next);
         }
@@ -146,6 +144,26 @@ fn show<'v>(mut page: Page<'v>, request: &SigningRequest, form: Form<'v>) -> Rep
 }
 
 impl SigningRequest {
+    /// Stores a signed message that stays on this site. Returns `None` for a ballot or an order.
+    async fn save_on_site(&self, req: &RequestContext) -> Option<Reply> {
+        let (message, signatures) = (self.message.text.clone(), self.signatures.clone());
+        Some(match &self.kind {
+            SigningKind::BankDetails { seat, details } => {
+                books::bank_details::save(req, &self.group, *seat, details, (&message, &signatures))
+                    .await
+            }
+            SigningKind::Minutes { meeting, seat, .. } => {
+                let signature = Signature {
+                    seat: *seat,
+                    message,
+                    signatures,
+                };
+                minutes::add_signature(req, &self.group, *meeting, signature).await
+            }
+            _ => return None,
+        })
+    }
+
     /// Submits the signed message to the relayer, and returns the ID of its receipt.
     async fn submit(&self, req: &RequestContext) -> Result<String, Refusal> {
         let unsigned = self.kind.unsigned().ok_or_else(expired)?;

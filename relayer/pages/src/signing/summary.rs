@@ -56,6 +56,12 @@ pub(super) fn summarise<'v>(
             note: req.t("bank-details-private"),
             ..Summary::in_group(req, &request.group, "sign-action")
         },
+        SigningKind::Minutes { text, .. } => Summary {
+            subject: Some(req.t("submit-sign-minutes")),
+            facts: req.facts([("minutes-text", Text::from(text.clone()).styled("statement"))]),
+            note: req.t("minutes-final"),
+            ..Summary::in_group(req, &request.group, "sign-action")
+        },
         SigningKind::Order {
             order,
             name,

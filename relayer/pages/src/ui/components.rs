@@ -27,6 +27,7 @@ pub(crate) enum Icon {
     Joint,
     Key,
     Language,
+    Lock,
     Members,
     Money,
     Package,

@@ -338,6 +338,17 @@ impl Form<'_> {
         group: &Group,
         may_be: impl Fn(&SeatView) -> bool,
     ) -> Option<SeatId> {
+        let seat = self.choice(field, self.seat_options(group, may_be));
+        self.lay_out(Layout::People);
+        seat
+    }
+
+    /// Returns each member's seat, form value and label.
+    pub(super) fn seat_options(
+        &self,
+        group: &Group,
+        may_be: impl Fn(&SeatView) -> bool,
+    ) -> Vec<(SeatId, String, String)> {
         let (req, seats) = (self.req, group.state.seats.held());
         let mut namesakes = HashMap::<_, usize>::new();
         for seat in group.state.seats.held() {
@@ -350,9 +361,7 @@ impl Form<'_> {
             };
             (one.seat, one.seat.to_string(), name)
         });
-        let seat = self.choice(field, options);
-        self.lay_out(Layout::People);
-        seat
+        options.collect()
     }
 
     pub(crate) fn role(&mut self, group: &Group) -> Option<String> {

@@ -74,6 +74,8 @@ pub(crate) enum Control {
     File,
     /// Radio buttons or a drop-down list, with values and their labels.
     Choice(Vec<(String, String)>),
+    /// The field name, label and state of each checkbox.
+    Checkboxes(Vec<(String, String, bool)>),
 }
 
 impl Submission {

@@ -99,6 +99,7 @@ impl<'a> Layout<'a> {
         let parent = match self.req.section() {
             "seats" | "invitations" | "backup" => "/seats",
             "books" | "payments" | "bank-details" | "ledger" | "dues" => "/treasury",
+            "meetings" => "/talk",
             _ => return false,
         };
         tab.href.ends_with(parent)
@@ -136,6 +137,7 @@ impl Section {
             ("talk", true),
             ("charter", true),
             ("roles", !about.roles.is_empty()),
+            ("elections", about.group.group_electorate.seats == 0),
             ("polls", true),
             ("house", has_oversight),
             ("delegations", has_delegation),
@@ -169,7 +171,10 @@ impl Page<'_> {
         let html = html.map_err(|error| {
             Refusal::new(StatusCode::INTERNAL_SERVER_ERROR, "try-later").because(error)
         })?;
-        Ok(Answer::Html(self.status, html))
+        Ok(match self.runs_booth {
+            true => Answer::HtmlWithWasm(self.status, html),
+            false => Answer::Html(self.status, html),
+        })
     }
 }
 

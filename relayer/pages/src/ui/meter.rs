@@ -62,14 +62,6 @@ impl Meter {
         counted.into_iter().flat_map(meters).collect()
     }
 
-    /// Returns the bar that stands for a proposal in a list.
-    pub(crate) fn main_bar(words: &Words, view: &ProposalView) -> Option<Bar> {
-        Self::all(words, view)
-            .into_iter()
-            .next()
-            .map(|meter| meter.bar)
-    }
-
     /// The percentage is rounded down, so that it never appears to reach a threshold that it misses.
     fn support(words: &Words, rule: &Threshold, base: Base, counted: &Counted<'_>) -> Self {
         let Counted { by, measure, .. } = counted;

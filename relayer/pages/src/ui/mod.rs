@@ -1,6 +1,7 @@
 //! The frame, components and forms that screens are made of. Their markup is in `templates/`.
 
 mod chart;
+mod checkboxes;
 mod components;
 mod export;
 mod fields;

@@ -59,6 +59,8 @@ pub(crate) struct Page<'v> {
     pub(super) screen: Option<String>,
     pub(super) exports: Vec<Export>,
     pub(super) is_live: bool,
+    /// Whether the page needs permission to run WebAssembly.
+    pub(crate) runs_booth: bool,
     /// Whether tables show all their rows instead of being paginated.
     pub(crate) shows_all_rows: bool,
     pub(crate) status: StatusCode,
@@ -81,6 +83,7 @@ impl<'v> Page<'v> {
             screen: None,
             exports: Vec::new(),
             is_live: false,
+            runs_booth: false,
             shows_all_rows: false,
             status: StatusCode::OK,
             replacement: None,

@@ -5,9 +5,10 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 use folkmoot_words::say;
 
+use crate::elections::status;
 use crate::paths;
 use crate::request::RequestContext;
-use crate::ui::{Link, Meter, ProposalCard};
+use crate::ui::{Link, ProposalCard};
 
 pub(super) fn group_link(req: &RequestContext, group: &Group) -> Link {
     Link {
@@ -30,18 +31,22 @@ pub(super) fn stage(req: &RequestContext, proposal: &Proposal) -> Option<String>
 }
 
 /// Builds the row for a list on the proposal's own group's pages.
-pub(super) fn proposal(req: &RequestContext, group: &Group, proposal: &Proposal) -> ProposalCard {
+pub(crate) fn proposal(req: &RequestContext, group: &Group, proposal: &Proposal) -> ProposalCard {
     let (words, view, now) = (&req.words, &proposal.view, req.now());
     let is_waiting = req
         .seat_in(group)
         .is_some_and(|own| proposal.waits_for(own.seat));
     let when = match &proposal.receipt {
-        _ if view.status == Status::Open => words.time_left(view.deadline, now),
+        _ if status::is_voting(proposal) => words.time_left(proposal.closes_at(), now),
+        None if view.status == Status::Open => words.day(proposal.closes_at(), now),
         Some(receipt) => words.day(receipt.decided_at, now),
         None => words.day(view.opened_at, now),
     };
-    let (voted, all) = (view.tally.seats.present(), view.electorate.seats);
-    let turnout = say!(words, "count-voted", part = voted, all = all);
+    let (voted, all) = (status::turnout(proposal), view.electorate.seats);
+    let progress = match status::opens_at(proposal) {
+        Some(at) => vec![say!(words, "opens", at = words.moment(at, now))],
+        None => vec![say!(words, "count-voted", part = voted, all = all), when],
+    };
     ProposalCard {
         avatar: None,
         title: Link {
@@ -50,10 +55,11 @@ pub(super) fn proposal(req: &RequestContext, group: &Group, proposal: &Proposal)
         },
         details: stage(req, proposal)
             .into_iter()
-            .chain([turnout, when])
+            .chain(status::kind(req, proposal))
+            .chain(progress)
             .collect(),
-        bar: Meter::main_bar(words, view),
-        chip: (!is_waiting).then(|| req.status_chip(view.status)),
+        bar: (status::meters(words, proposal).into_iter().next()).map(|meter| meter.bar),
+        chip: (!is_waiting).then(|| status::chip(req, proposal)),
         action: is_waiting.then(|| req.t("cast-vote")),
     }
 }

@@ -16,6 +16,8 @@ struct Screen<'a> {
     version: String,
     voting: Vec<VotingRule>,
     others: Vec<RuleSection>,
+    bylaws: Vec<String>,
+    bylaws_form: String,
     last_change: Option<Changes>,
 }
 
@@ -57,12 +59,15 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
             None => others.push(section),
         }
     }
+    let bylaws = group.bylaws().and_then(|state| state.bylaws.as_ref());
     let mut page = Page::named(req, "charter");
     page.screen(&Screen {
         req,
         version: say!(words, "rules-version", version = about.charter.version),
         voting,
         others,
+        bylaws: bylaws.map_or_else(|| vec![req.t("bylaws-none")], |bylaws| words.bylaws(bylaws)),
+        bylaws_form: req.propose_link(group, "bylaws", &[]).href,
         last_change: (about.earlier_charters.last())
             .map(|before| Changes::of_charter(words, &before.charter, charter)),
     });

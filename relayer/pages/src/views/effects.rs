@@ -16,6 +16,7 @@ use folkmoot_words::say;
 
 use super::description::Description;
 use super::diff::Changes;
+use crate::elections::status;
 use crate::register::Reference;
 use crate::request::RequestContext;
 use crate::ui::{Rules, Text};
@@ -68,6 +69,7 @@ impl<'a> Effects<'a> {
             false => Self::proposed(req, home, &content.actions),
         };
         effects.heading = Some(req.t(match original.receipt {
+            _ if status::election(original).is_some() => "election-decides",
             None => "if-it-passes",
             Some(_) => "what-was-proposed",
         }));
@@ -88,7 +90,10 @@ impl<'a> Effects<'a> {
             .filter_map(|action| group.state.seats.departure(action))
             .map(|one| warning(words.departure(one.seat, &one.coins, one.address.as_deref())));
         Self {
-            heading: Some(req.t("if-it-passes")),
+            heading: Some(req.t(match actions {
+                [Action::Elect(_)] => "election-decides",
+                _ => "if-it-passes",
+            })),
             notes: (departures.chain(what_is_left(req, group, actions))).collect(),
             ..Self::listing(req, group.address(), actions)
         }
@@ -119,10 +124,12 @@ impl<'a> Effects<'a> {
 impl<'a> Effect<'a> {
     fn new(req: &'a RequestContext, group: &str, action: &Action) -> Self {
         let (model, words) = (&req.model, req.words.within(group));
-        let mut effect = Self::payment(req, group, action).unwrap_or_else(|| Self {
-            summary: words.action(action),
-            ..Self::default()
-        });
+        let mut effect = Self::payment(req, group, action)
+            .or_else(|| Self::of_bylaws(req, group, action))
+            .unwrap_or_else(|| Self {
+                summary: words.action(action),
+                ..Self::default()
+            });
         let name_of = |seat| {
             model
                 .group(group)
@@ -229,6 +236,55 @@ impl<'a> Effect<'a> {
                 .map(|name| words.foreign(&resolver.shown(name)));
             self.details.push(words.list(names).into());
         }
+    }
+
+    /// Describes bylaws, an appointment of tellers or an election.
+    fn of_bylaws(req: &RequestContext, group: &str, action: &Action) -> Option<Self> {
+        let (words, group, mut effect) = (&req.words, req.model.group(group)?, Self::default());
+        effect.summary = match action {
+            Action::AdoptBylaws(bylaws) => {
+                effect.details = words.bylaws(bylaws).into_iter().map(Text::from).collect();
+                effect.exact = Some(say!(
+                    words,
+                    "bylaws-box",
+                    address = words.foreign(&bylaws.ballot_box)
+                ));
+                req.t("bylaws-summary")
+            }
+            Action::AppointTellers(tellers) => {
+                let (names, count) = (
+                    status::names(req, group, &tellers.seats),
+                    u32::from(tellers.threshold),
+                );
+                say!(words, "tellers-proposed", names = names, count = count)
+            }
+            Action::Elect(election) => {
+                let (names, role) = (
+                    status::names(req, group, &election.outgoing),
+                    words.quoted_name(&election.role),
+                );
+                let method = format!(
+                    "{}: {}",
+                    req.t("field-voting-method"),
+                    words.voting_method(election.method)
+                );
+                let outgoing = (!election.outgoing.is_empty())
+                    .then(|| say!(words, "election-outgoing", names = names));
+                effect.details = outgoing
+                    .into_iter()
+                    .chain([method])
+                    .map(Text::from)
+                    .collect();
+                say!(
+                    words,
+                    "election-summary",
+                    count = election.places,
+                    role = role
+                )
+            }
+            _ => return None,
+        };
+        Some(effect)
     }
 
     fn shorten(&mut self, summary: String) {

@@ -6,6 +6,7 @@ use folkmoot_words::say;
 
 use super::federation::{self, MapNode};
 use super::{cards, proposals};
+use crate::elections::status;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Avatar, EmptyState, Icon, Link, Page, Pager, ProposalCard, Text};
@@ -112,11 +113,11 @@ fn tiles(req: &RequestContext, group: &Group) -> Vec<Tile> {
     let funds = super::treasury::sums(group).into_iter();
     let funds = words.list(funds.map(|sum| words.money(&super::treasury::available(group, &sum))));
     let decided = group.proposals().rev().filter(|one| one.receipt.is_some());
-    let decided: Vec<_> = decided.take(TURNOUT_SAMPLE).map(|one| &one.view).collect();
-    let voted: u128 = decided.iter().map(|view| view.tally.seats.present()).sum();
+    let decided: Vec<_> = decided.take(TURNOUT_SAMPLE).collect();
+    let voted: u128 = decided.iter().map(|one| status::turnout(one)).sum();
     let asked: u128 = decided
         .iter()
-        .map(|view| u128::from(view.electorate.seats))
+        .map(|one| u128::from(one.view.electorate.seats))
         .sum();
     let turnout = (100 * voted).checked_div(asked).map(|percent| {
         let note = say!(words, "turnout-sample", count = decided.len());

@@ -143,7 +143,11 @@ fn delays(page: &mut Page<'_>, group: &Group) -> Table {
 }
 
 /// Whether a proposal is blocked, or is tied or short of its quorum in the last quarter of its voting period.
-fn is_near_deadlock(Proposal { view, .. }: &Proposal, now: u64) -> bool {
+fn is_near_deadlock(proposal: &Proposal, now: u64) -> bool {
+    if !crate::elections::status::has_tally(proposal) {
+        return false;
+    }
+    let view = &proposal.view;
     let is_late =
         view.deadline.saturating_sub(now) <= view.deadline.saturating_sub(view.opened_at) / 4;
     match (

@@ -6,7 +6,8 @@ use folkmoot_journal::{Group, InboxItem, Matter, RecoveryNeed, Topic};
 use folkmoot_words::{Words, say};
 
 use super::cards;
-use crate::discussion::{mentions, polls};
+use crate::discussion::{mentions, minutes, polls};
+use crate::elections::status;
 use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::ui::{Link, ProposalCard, Text};
@@ -48,6 +49,9 @@ pub(crate) async fn all(req: &RequestContext) -> Result<Vec<Item>, Refusal> {
             all.extend(open_polls(req, group, seat).await?);
             all.extend(comments(req, group, seat).await?);
             all.extend(admissions(req, group, seat).await?);
+            for link in minutes::unsigned(req, group, seat.seat).await? {
+                all.push(Item::chore(req, group, "sign-minutes", "", link));
+            }
             for (what, key, link) in books::tasks(req, group, seat).await? {
                 all.push(Item::chore(req, group, what, &key, link));
             }
@@ -124,12 +128,23 @@ impl Item {
             deadline.map(|at| words.moment(at, req.now())),
         );
         if let Topic::Matter(Matter::Vote(proposal)) = need.topic {
-            item.kind = Kind::Vote;
+            // The news announces a notice period but not its end, so such a vote is mailed like a task.
+            item.kind = match proposal.formalities() {
+                Some(found) if found.opens_at > proposal.view.opened_at => Kind::Task,
+                _ => Kind::Vote,
+            };
             card.title.label = words.foreign(&proposal.view.title);
             card.details.extend(cards::stage(req, proposal));
+            card.details.extend(status::kind(req, proposal));
             (card.details).extend(deadline.map(|at| say!(words, "closes", at = at)));
             card.action = Some(req.t("cast-vote"));
         } else {
+            card.action = Some(req.t(match need.topic {
+                Topic::Count(_) => "inbox-count",
+                Topic::Candidacy(_) => "inbox-answer",
+                Topic::KeyStep(_) => "wizard-continue",
+                _ => "inbox-review",
+            }));
             let what = words.term("need", need.topic.as_str());
             (card.details).push(std::mem::replace(&mut card.title.label, what));
             (card.details).extend(deadline.map(|at| say!(words, "until", at = at)));
@@ -256,6 +271,8 @@ fn offers<'a>(req: &'a RequestContext, group: &'a Group) -> impl Iterator<Item =
 pub(crate) fn subject(words: &Words, need: &InboxItem<'_>) -> Text {
     let group = need.group.address();
     let path = match (need.proposal(), need.topic) {
+        (_, Topic::Count(one)) => format!("{}/count", paths::proposal(group, one.view.proposal)),
+        (_, Topic::KeyStep(_)) => paths::below(group, "tellers"),
         (Some(one), _) => paths::proposal(group, one.view.proposal),
         (_, Topic::Matter(Matter::Notice(_))) => paths::below(group, "house"),
         (_, Topic::Matter(Matter::Nomination(_))) => paths::below(group, "roles"),

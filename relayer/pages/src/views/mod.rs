@@ -2,7 +2,7 @@
 
 pub(crate) mod account;
 mod budgets;
-mod cards;
+pub(crate) mod cards;
 pub(crate) mod charter;
 pub(crate) mod delegations;
 mod description;

@@ -32,6 +32,10 @@ impl<'a> Preview<'a> {
             let (place, one) = charter.procedure_for(first.and_then(Action::kind), &bill)?;
             Some((req.words.procedure(place + 1, one, Some(seated(group)))).lines)
         };
+        let bylaws = group.bylaws().and_then(|state| state.bylaws.as_ref());
+        let bylaws = bylaws
+            .map(|bylaws| req.words.bylaws(bylaws))
+            .unwrap_or_default();
         Self {
             req,
             title: req.words.foreign(&spec.title),
@@ -39,7 +43,8 @@ impl<'a> Preview<'a> {
             effects: Effects::proposed(req, group, &spec.actions),
             requirements: match first {
                 Some(Action::Rescind { .. }) => vec![req.t("execution-rescind")],
-                _ => procedure().unwrap_or_default(),
+                Some(Action::Elect(_)) => bylaws,
+                _ => [procedure().unwrap_or_default(), bylaws].concat(),
             },
         }
     }

@@ -8,6 +8,7 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 
 use super::cards;
+use crate::elections::status;
 use crate::paths;
 use crate::query::Query;
 use crate::request::{Reply, RequestContext};
@@ -130,10 +131,10 @@ pub(super) fn table<'a>(
 fn row(req: &RequestContext, group: &Group, proposal: &Proposal) -> [Text; 4] {
     let view = &proposal.view;
     let decided = proposal.receipt.as_ref().map(|receipt| receipt.decided_at);
-    let (part, all) = (view.tally.seats.present(), view.electorate.seats);
+    let (part, all) = (status::turnout(proposal), view.electorate.seats);
     [
         req.proposal_link(group, proposal),
-        req.status(view.status),
+        status::cell(req, proposal),
         folkmoot_words::say!(req.words, "of", part = part, all = all).into(),
         proposal
             .until()

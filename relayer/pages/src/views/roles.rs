@@ -183,13 +183,8 @@ fn actions(req: &RequestContext, group: &Group, view: &RoleView) -> Vec<Text> {
             Filling::Acclamation { .. } => req.action_link(group, "nominate", &named),
             Filling::Rotation => req.action_link(group, "rotate", &named),
         }),
-        (view.role.filling == Filling::Decision).then(|| {
-            let polls = paths::below(group.address(), "polls");
-            req.link(
-                "new-election",
-                format!("{}#form-election", paths::with(&polls, &named)),
-            )
-        }),
+        (view.role.filling == Filling::Decision)
+            .then(|| req.propose_link(group, "election", &named)),
         (holds_it && view.allowance.is_some())
             .then(|| req.action_link(group, "spend-allowance", &named)),
         holds_it.then(|| req.action_link(group, "resign", &named)),

@@ -124,6 +124,7 @@ impl Summary {
                 group,
                 invitees,
                 profile,
+                ..
             },
         ) = (&form.req.words, new);
         let name = [words.foreign(&group.name), words.foreign(&profile.purpose)];
@@ -164,6 +165,7 @@ impl Summary {
                 Some(profile.currency.clone()).filter(|code| !code.is_empty()),
             ),
             ("wizard-everyday", voting),
+            ("elections-step-bylaws", new.bylaws_in_words(words)),
         ];
         let lines = lines
             .into_iter()

@@ -31,8 +31,10 @@ pub(super) fn read(form: &mut Form<'_>, is_partner: bool, skips_summary: bool) -
     let currency = form.optional(|form| form.name_among("currency", CURRENCIES));
     let privacy = form.optional(|form| form.term("privacy", &Privacy::ALL, Privacy::as_str));
     let denom = currency.as_deref().map(books::denom);
+    let preset = preset(form, |name| !JOINT_PRESETS.contains(&name));
     let charter = charter(
         form,
+        preset,
         denom.as_ref().unwrap_or(&form.req.site.settings.denom),
     );
     let people = form.optional(|form| match (is_partner, skips_summary) {
@@ -50,6 +52,7 @@ pub(super) fn read(form: &mut Form<'_>, is_partner: bool, skips_summary: bool) -
         !invitees.is_empty() || privacy == Privacy::Members,
     );
     Some(NewGroup {
+        has_bylaws: !is_partner && preset?.has_bylaws() && form.req.site.intake.chain().is_some(),
         group: InstantiateMsg {
             name: name?,
             charter: charter?,
@@ -117,9 +120,12 @@ fn is_placeholder(name: &str) -> bool {
     })
 }
 
-fn charter(form: &mut Form<'_>, denom: &str) -> Option<CharterSpec> {
+fn charter(
+    form: &mut Form<'_>,
+    preset: Option<folkmoot_presets::Preset>,
+    denom: &str,
+) -> Option<CharterSpec> {
     let words = &form.req.words;
-    let preset = preset(form, |name| !JOINT_PRESETS.contains(&name));
     form.optional(|form| {
         let rule = form
             .term("rule", &Preset::ALL, Preset::as_str)

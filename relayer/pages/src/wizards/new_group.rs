@@ -1,5 +1,6 @@
 //! Creates a group of people, with its private register and the invitations of its founding members.
 
+use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::msg::InstantiateMsg;
 use folkmoot_founding::Founding;
 use folkmoot_rules::{SeatId, Seconds};
@@ -17,6 +18,7 @@ pub(super) const FOUNDING_WAIT: Seconds = Seconds::days(14);
 pub(super) struct NewGroup {
     pub(super) group: InstantiateMsg,
     pub(super) invitees: Vec<Person>,
+    pub(super) has_bylaws: bool,
     /// Without the group's address, which depends on the rest.
     pub(super) profile: Profile,
 }
@@ -26,11 +28,17 @@ pub(super) struct Sealed {
     pub(super) founding: Founding,
     profile: Profile,
     names: Vec<PrivateText>,
+    has_bylaws: bool,
     /// The list of invitees, and the founder's seat.
     list: Option<(NewList, SeatId)>,
 }
 
 impl NewGroup {
+    pub(super) fn bylaws_in_words(&self, words: &folkmoot_words::Words) -> Option<String> {
+        let bylaws = folkmoot_presets::default_bylaws(&self.group.charter, "");
+        self.has_bylaws.then(|| words.bylaws(&bylaws).join(" "))
+    }
+
     /// The salts come from this browser's CSRF token, so that sending the form twice creates one group.
     pub(super) async fn seal(
         mut self,
@@ -65,6 +73,7 @@ impl NewGroup {
             ..self.profile
         };
         Ok(Sealed {
+            has_bylaws: self.has_bylaws,
             founding,
             profile,
             names,
@@ -74,6 +83,27 @@ impl NewGroup {
 }
 
 impl Sealed {
+    /// A chain may forbid deploying the ballot box. The group then starts without bylaws, which its rules page says.
+    async fn bylaws(&self, req: &RequestContext) -> Result<Option<Bylaws>, Refusal> {
+        if !self.has_bylaws {
+            return Ok(None);
+        }
+        match req.site.intake.ballot_box().await {
+            Ok(address) => Ok(Some(folkmoot_presets::default_bylaws(
+                &self.founding.group.charter,
+                &address,
+            ))),
+            Err(refusal) if refusal.status.is_server_error() => Err(refusal),
+            Err(refusal) => {
+                tracing::warn!(
+                    reason = refusal.detail,
+                    "a new group has no bylaws: the ballot box couldn't be deployed"
+                );
+                Ok(None)
+            }
+        }
+    }
+
     /// Stores the register first, so that the group is never shown as public.
     pub(super) async fn create(&self, req: &RequestContext) -> Reply {
         let (site, address, now) = (&req.site, &self.profile.group, req.now());
@@ -85,19 +115,26 @@ impl Sealed {
         }
         transaction.commit().await?;
         site.registers.refresh(&site.db).await?;
-        let next = match &self.list {
-            Some((list, inviter)) => {
-                let (spec, wait_until) = (list.spec(*inviter), FOUNDING_WAIT.after(now));
-                site.intake
-                    .found_with_invitations(&self.founding, spec, wait_until)
-                    .await?;
-                "invitations/1?founded=yes"
-            }
-            None => {
-                site.intake.found(&self.founding).await?;
-                "invitations?founded=yes"
-            }
+        let invitations = (self.list.as_ref())
+            .map(|(list, inviter)| (list.spec(*inviter), FOUNDING_WAIT.after(now)));
+        let next = match invitations {
+            Some(_) => "invitations/1?founded=yes",
+            None => "invitations?founded=yes",
         };
+        let (intake, founding) = (&site.intake, &self.founding);
+        match (self.bylaws(req).await?, invitations) {
+            (Some(bylaws), invitations) => {
+                intake
+                    .found_with_bylaws(founding, &bylaws, invitations)
+                    .await?
+            }
+            (None, Some((spec, wait_until))) => {
+                intake
+                    .found_with_invitations(founding, spec, wait_until)
+                    .await?
+            }
+            (None, None) => intake.found(founding).await?,
+        }
         site.model_with(address).await;
         Ok(Answer::redirect(paths::below(address, next)))
     }

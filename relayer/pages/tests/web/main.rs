@@ -4,11 +4,13 @@
 #![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
 mod account;
+mod assembly;
 mod books;
 mod calendars;
 mod charters;
 mod coop;
 mod discussions;
+mod elections;
 mod escaping;
 mod files;
 mod founding;
@@ -20,6 +22,7 @@ mod landing;
 mod logos;
 mod lost_devices;
 mod mail;
+mod minutes;
 mod names;
 mod new_group;
 mod new_wallets;
@@ -32,6 +35,7 @@ mod recovery;
 mod restores;
 mod rollbacks;
 mod rules;
+mod secret_ballots;
 mod sessions;
 mod sign_in;
 mod transfer;

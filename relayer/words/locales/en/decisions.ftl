@@ -183,8 +183,8 @@ menu-spend = Pay an invoice, or repay a member.
 menu-admit = Let somebody join the group.
 menu-poll = Offer several choices or candidates. The result isn't binding.
 menu-rule = Change how many must vote or agree, or for how long.
-menu-document = Approve minutes, bylaws or an agreement.
-menu-start-poll = Start a poll or election
+menu-document = Approve minutes, a policy or an agreement.
+menu-start-poll = Start a poll
 menu-more = More kinds of proposal
 
 ## Rules

@@ -145,7 +145,7 @@ submit-post = Post
 submit-delete = Delete permanently
 submit-attach = Upload
 submit-poll = Start poll
-submit-election = Start election
+submit-election = Start straw poll
 submit-answer = Submit answer
 submit-delete-poll = Permanently delete this poll and its answers
 

@@ -183,8 +183,8 @@ menu-spend = Pagar una factura o reembolsar a un miembro.
 menu-admit = Dejar que alguien entre en el grupo.
 menu-poll = Ofrecer varias opciones o candidaturas. El resultado no es vinculante.
 menu-rule = Cambiar cuántos deben votar o estar de acuerdo, o el plazo.
-menu-document = Aprobar un acta, unos estatutos o un acuerdo.
-menu-start-poll = Crear una encuesta o elección
+menu-document = Aprueba un acta, una norma interna o un acuerdo.
+menu-start-poll = Crear una encuesta
 menu-more = Más tipos de propuesta
 
 ## Rules

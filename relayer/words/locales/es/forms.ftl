@@ -145,7 +145,7 @@ submit-post = Publicar
 submit-delete = Eliminar definitivamente
 submit-attach = Subir
 submit-poll = Iniciar encuesta
-submit-election = Iniciar elección
+submit-election = Iniciar sondeo
 submit-answer = Enviar respuesta
 submit-delete-poll = Eliminar definitivamente esta encuesta y sus respuestas
 

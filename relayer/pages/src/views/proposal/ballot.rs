@@ -10,6 +10,7 @@ use folkmoot_rules::{Choice, SeatId, Status};
 use folkmoot_words::say;
 
 use super::joint;
+use crate::elections::Panel;
 use crate::error::Refusal;
 use crate::register::Privacy;
 use crate::request::{Reply, RequestContext};
@@ -25,6 +26,8 @@ pub(super) struct VotePanel<'a> {
     /// The receipt of a vote that was just cast in place.
     receipt: Option<Link>,
     ballot: Option<Ballot>,
+    /// Replaces `ballot` during a notice period, in an election and in a secret vote.
+    pub(super) formal: Option<Panel<'a>>,
     /// Explains why the visitor can't vote.
     refusal: Option<String>,
     sign_in: Option<Link>,
@@ -68,6 +71,7 @@ impl<'a> VotePanel<'a> {
             receipt: is_receipt
                 .then(|| req.nav_link("see-receipt", format!("/receipts/{receipt}"))),
             ballot: None,
+            formal: None,
             refusal: None,
             sign_in: None,
         };
@@ -79,10 +83,15 @@ impl<'a> VotePanel<'a> {
         // A vote that is still missing comes before one that can be changed.
         let open = votes
             .iter()
-            .filter(|(own, one, seat)| can_vote(own, one, *seat));
+            .filter(|(own, one, seat)| Panel::applies(one) || can_vote(own, one, *seat));
         let is_posted =
             |one: &Proposal| std::ptr::eq(one, proposal) && !req.form_value("choice").is_empty();
-        match open.min_by_key(|(_, one, seat)| (!is_posted(one), !one.waits_for(*seat))) {
+        match open.min_by_key(|(_, one, seat)| {
+            (!is_posted(one), !one.waits_for(*seat), !one.is_undecided())
+        }) {
+            Some((own, one, seat)) if Panel::applies(one) => {
+                panel.formal = Some(Panel::handle(page, own, one, *seat).await)
+            }
             Some((own, one, seat)) => {
                 panel.ballot = Some(Ballot::handle(page, own, one, *seat).await)
             }
@@ -90,7 +99,13 @@ impl<'a> VotePanel<'a> {
             None if proposal.view.status != Status::Open => return None,
             None if !votes.is_empty() => panel.refusal = Some(req.t("own-vote-closed")),
             None if req.seat_in(group).is_some() => {
-                panel.refusal = Some(req.t("problem-not-in-electorate"))
+                let recused = proposal.formalities().and_then(|found| found.recused);
+                let is_recused = recused == req.seat_in(group).map(|own| own.seat);
+                panel.refusal = Some(req.t(if is_recused {
+                    "you-are-recused"
+                } else {
+                    "problem-not-in-electorate"
+                }));
             }
             None => {
                 panel.refusal = req.wallet.as_ref().map(|_| req.t("problem-not-a-member"));
@@ -103,12 +118,14 @@ impl<'a> VotePanel<'a> {
 
     /// Returns when the vote that the panel offers closes.
     pub(super) fn deadline(&self) -> Option<u64> {
-        Some(self.ballot.as_ref()?.deadline)
+        let open = self.ballot.as_ref().map(|ballot| ballot.deadline);
+        open.or_else(|| self.formal.as_ref()?.deadline)
     }
 
     /// Whether the member still has to vote.
     pub(super) fn awaits_vote(&self) -> bool {
         self.ballot.as_ref().is_some_and(|ballot| !ballot.is_change)
+            || self.formal.as_ref().is_some_and(Panel::has_ballot)
     }
 
     fn script(&self) -> String {
@@ -236,6 +253,8 @@ fn report_late_vote(page: &mut Page<'_>, proposal: &Proposal) {
     let (req, view) = (page.req, &proposal.view);
     let why = match view.status {
         _ if req.form_value("choice").is_empty() => return,
+        _ if proposal.is_in_notice() => "notice-period",
+        _ if proposal.uses_box() => "ballot-box-vote",
         Status::Open if Form::about(req, "vote", view.version).is_sent() => return,
         Status::Open => "other-version",
         _ => "proposal-not-open",

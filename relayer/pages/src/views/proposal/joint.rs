@@ -1,12 +1,14 @@
 //! The tree of a joint decision: each group's vote feeds the group above it.
 
 use askama::Template;
+use folkmoot_api::ballot_box::VoteStage;
 use folkmoot_api::limits::MAX_DEPTH;
 use folkmoot_api::msg::{AskState, AskView, Origin, Verdict};
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::{SeatId, Signal, Status, UpstreamBallot};
+use folkmoot_rules::{SeatId, Signal, UpstreamBallot};
 use folkmoot_words::say;
 
+use crate::elections::status;
 use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::{Avatar, Chip, Icon, Link, Meter, Tone};
@@ -86,7 +88,7 @@ impl Builder<'_> {
             },
             count = count
         );
-        let mut meters = Meter::all(words, view).into_iter();
+        let mut meters = status::meters(words, proposal).into_iter();
         let meter = meters.next();
         let others = meters.map(|meter| format!("{} ({})", meter.label, meter.needs));
         let hidden = proposal.asks.len() - asks.len();
@@ -106,6 +108,7 @@ impl Builder<'_> {
             chip: chip(req, proposal),
             meter,
             notes: others
+                .chain(status::kind(req, proposal))
                 .chain(delivery(req, proposal))
                 .chain(hidden)
                 .collect(),
@@ -154,13 +157,14 @@ impl Builder<'_> {
 }
 
 /// Shows the vote that a group has cast, or else how long it still votes.
-fn chip(req: &RequestContext, Proposal { view, .. }: &Proposal) -> Chip {
+fn chip(req: &RequestContext, proposal: &Proposal) -> Chip {
     let words = &req.words;
-    let Some(up) = &view.roll_up else {
-        return match view.status {
-            Status::Open => Chip::new(words.time_left(view.deadline, req.now()), Tone::Warn)
+    let is_uncounted = status::stage(proposal) == Some(VoteStage::NotCounted);
+    let Some(up) = proposal.view.roll_up.as_ref().filter(|_| !is_uncounted) else {
+        return match status::is_voting(proposal) {
+            true => Chip::new(words.time_left(proposal.closes_at(), req.now()), Tone::Warn)
                 .with_icon(Icon::Clock),
-            status => req.status_chip(status),
+            false => status::chip(req, proposal),
         };
     };
     let tone = match up.ballot {

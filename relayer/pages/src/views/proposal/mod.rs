@@ -24,6 +24,7 @@ use super::description::Description;
 use super::effects::Effects;
 use crate::commons::motion::Terms;
 use crate::discussion::Discussion;
+use crate::elections::{Candidates, Secrecy, status, warn_of_other_box};
 use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Chip, Facts, Icon, Link, Live, Page, Table, Text, Timeline, Tone};
@@ -49,6 +50,9 @@ struct Screen<'a> {
     effects: Effects<'a>,
     description: Description,
     terms: Option<Terms>,
+    recusal: Option<String>,
+    candidates: Option<Candidates<'a>>,
+    secrecy: Option<Secrecy<'a>>,
     vote: Option<VotePanel<'a>>,
     results: Live,
     voters: tables::Voters,
@@ -77,6 +81,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         return page.finish();
     }
     let vote = VotePanel::handle(&mut page, group, proposal).await;
+    warn_of_other_box(&mut page, group, proposal).await;
+    let panel = vote.as_ref().and_then(|vote| vote.formal.as_ref());
+    let candidates = Candidates::handle(&mut page, group, proposal, panel).await;
     let mut effects = Effects::of(req, group, proposal);
     if !vote.as_ref().is_some_and(VotePanel::awaits_vote) {
         effects.fold_addresses();
@@ -95,6 +102,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         effects,
         description: Description::of(req, group, proposal),
         terms: Terms::of(req, group, proposal).await,
+        recusal: status::recusal(req, group, proposal),
+        candidates,
+        secrecy: Secrecy::of_vote(req, group, proposal),
         vote,
         results,
         voters: tables::voters(&mut page, group, proposal),
@@ -123,19 +133,23 @@ fn polling(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<u
 
 /// The deadline shown is the member's own, which in a joint decision is earlier than the joint group's.
 fn chips(req: &RequestContext, proposal: &Proposal, vote: Option<&VotePanel<'_>>) -> Vec<Chip> {
-    let (words, view) = (&req.words, &proposal.view);
+    let words = &req.words;
     let deadline = vote.and_then(VotePanel::deadline);
-    let deadline = deadline.or((view.status == Status::Open).then_some(view.deadline));
+    let deadline = deadline.or(status::is_voting(proposal).then_some(proposal.closes_at()));
     let status = match deadline {
         Some(at) => {
             let closes = say!(words, "closes", at = words.moment(at, req.now()));
             Chip::new(closes, Tone::Warn).with_icon(Icon::Clock)
         }
-        None => req.status_chip(view.status),
+        None => status::chip(req, proposal),
     };
     let stage = cards::stage(req, proposal);
     let stage = stage.map(|stage| Chip::new(stage, Tone::Info).with_icon(Icon::Joint));
-    [status].into_iter().chain(stage).collect()
+    [status]
+        .into_iter()
+        .chain(status::kind_chip(req, proposal))
+        .chain(stage)
+        .collect()
 }
 
 fn byline(req: &RequestContext, group: &Group, Proposal { view, .. }: &Proposal) -> String {
@@ -200,7 +214,8 @@ fn action_buttons(req: &RequestContext, group: &Group, proposal: &Proposal) -> V
                 paths::below(group.address(), &format!("propose?amends={id}")),
             )
         }),
-        (is_own && is_undecided).then(|| req.action_link(group, "withdraw", &[("proposal", &id)])),
+        (is_own && is_undecided && (proposal.is_in_notice() || !proposal.uses_box()))
+            .then(|| req.action_link(group, "withdraw", &[("proposal", &id)])),
         (is_undecided && proposal.has_objection_of(seat))
             .then(|| req.action_link(group, "resolve", &[("proposal", &id)])),
     ];

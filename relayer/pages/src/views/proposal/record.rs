@@ -8,6 +8,7 @@ use folkmoot_journal::{Group, Proposal, Record};
 use super::aftermath::Aftermath;
 use super::results::Results;
 use super::tables;
+use crate::elections::status;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
@@ -37,6 +38,8 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         .ok_or_else(|| Refusal::missing("undecided"))?;
     let mut page = Page::named(req, "record");
     page.shows_all_rows = true;
+    let outcome = status::outcome(&req.words, group, decided)
+        .unwrap_or_else(|| req.words.term("status", receipt.outcome.as_str()));
     let head = [
         ("proposal", req.proposal_link(group, decided)),
         (
@@ -47,12 +50,9 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
                 group.address()
             )),
         ),
-        (
-            "outcome",
-            Text::from(req.words.term("status", receipt.outcome.as_str())).styled("lead"),
-        ),
+        ("outcome", Text::from(outcome).styled("lead")),
         // The status can differ from the outcome, after a veto or a failed payment.
-        ("status", req.status(decided.view.status)),
+        ("status", status::cell(req, decided)),
         ("decided", req.words.instant(receipt.decided_at).into()),
         ("version", Text::of(receipt.version)),
         ("hash", Text::code(&receipt.content_hash)),

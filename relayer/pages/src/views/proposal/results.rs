@@ -2,10 +2,11 @@
 
 use askama::Template;
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::{Choice, Outcome, Phase, Status};
+use folkmoot_rules::{Outcome, Phase, Status};
 use folkmoot_words::say;
 
 use super::joint::Node;
+use crate::elections::{Count, status};
 use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::{Chip, Link, Meter, Tone, tone};
@@ -25,6 +26,7 @@ pub(super) struct Results<'a> {
     key: Vec<(&'static str, String)>,
     record: Option<Link>,
     tree: Option<Node>,
+    count: Option<Count>,
 }
 
 impl askama::filters::HtmlSafe for Results<'_> {}
@@ -52,8 +54,9 @@ impl<'a> Results<'a> {
             chip: chip(req, proposal),
             notes: notes(req, proposal),
             failure: failure.map(|reason| words.foreign(&reason)),
-            meters: Meter::all(words, view),
-            key: key(req, proposal),
+            meters: status::meters(words, proposal),
+            key: status::choice_counts(req, proposal),
+            count: Count::of(req, group, proposal),
             tree: Node::around(req, group, proposal),
         }
     }
@@ -67,6 +70,7 @@ fn outcome(
 ) -> Option<String> {
     let words = &req.words;
     let outcome = words.term("outcome", proposal.receipt.as_ref()?.outcome.as_str());
+    let outcome = status::outcome(words, group, proposal).unwrap_or(outcome);
     let name = words.foreign(group.name());
     Some(match names_group {
         true => say!(words, "outcome-in", outcome = outcome, group = name),
@@ -93,17 +97,21 @@ fn banner(
     let Some(outcome) = outcome(req, group, proposal, names_group) else {
         return status.is_final().then(|| req.status_chip(status));
     };
-    let text = match view.outcome == Outcome::Passed && status != Status::Passed {
+    let is_seated = status == Status::Executed && status::election(proposal).is_some();
+    let text = match view.outcome == Outcome::Passed && status != Status::Passed && !is_seated {
         true => format!("{outcome} · {}", req.status(status).text),
         false => outcome,
     };
     Some(Chip::new(text, tone(status)))
 }
 
-fn chip(req: &RequestContext, Proposal { view, .. }: &Proposal) -> Chip {
+fn chip(req: &RequestContext, proposal: &Proposal) -> Chip {
+    let view = &proposal.view;
     let so_far = folkmoot_rules::outcome(&view.rule, &view.electorate, &view.tally);
     let (key, tone) = match so_far {
-        _ if view.status != Status::Open => return req.status_chip(view.status),
+        _ if view.status != Status::Open || !status::has_tally(proposal) => {
+            return status::chip(req, proposal);
+        }
         Outcome::Passed => ("outlook-passing", Tone::Good),
         Outcome::Rejected | Outcome::Blocked => ("outlook-failing", Tone::Bad),
         Outcome::NoQuorum | Outcome::Undecided => ("outlook-too-few", Tone::Neutral),
@@ -115,6 +123,7 @@ fn chip(req: &RequestContext, Proposal { view, .. }: &Proposal) -> Chip {
 fn notes(req: &RequestContext, proposal: &Proposal) -> Vec<String> {
     let (words, view) = (&req.words, &proposal.view);
     let outlook = match (view.status, view.outcome) {
+        _ if !status::has_tally(proposal) => None,
         (Status::Open, Outcome::Undecided) => {
             words.missing_yes(&view.rule, &view.electorate, &view.tally)
         }
@@ -136,22 +145,4 @@ fn notes(req: &RequestContext, proposal: &Proposal) -> Vec<String> {
             .map(|_| req.t("waits-for-blocks")),
     ];
     notes.into_iter().flatten().collect()
-}
-
-fn key(req: &RequestContext, Proposal { view, .. }: &Proposal) -> Vec<(&'static str, String)> {
-    let (words, seats) = (&req.words, &view.tally.seats);
-    let entry = |choice: &Choice| {
-        let (class, count) = match choice {
-            Choice::Yes => ("yes", seats.yes),
-            Choice::No => ("no", seats.no),
-            Choice::Abstain => ("abstain", seats.abstain),
-            Choice::StandAside => ("abstain", seats.stand_aside),
-            Choice::Block => ("no", seats.block),
-        };
-        (
-            class,
-            format!("{}: {count}", words.choice(*choice, view.ballot_options)),
-        )
-    };
-    view.ballot_options.choices().iter().map(entry).collect()
 }

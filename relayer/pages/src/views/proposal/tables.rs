@@ -1,15 +1,17 @@
 //! The detailed lists of a proposal: requirements, ballots, objections and steps.
 
 use folkmoot_api::msg::{BallotView, Cast, ObjectionState, Origin};
-use folkmoot_journal::{Group, Proposal};
+use folkmoot_journal::{BoxBallotSummary, Group, Proposal};
 use folkmoot_rules::{Choice, SeatId};
 use folkmoot_words::say;
 
+use crate::elections::status;
 use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::{Avatar, Chip, Facts, Link, Page, Pager, Table, Text, Tone};
 
 const BALLOT_COLUMNS: [&str; 6] = ["member", "vote", "weight", "reason", "when", "transaction"];
+const BOX_COLUMNS: [&str; 2] = ["member", "vote"];
 
 /// One page of the members who have voted, followed by those who haven't.
 pub(super) struct Voters {
@@ -26,6 +28,9 @@ pub(super) struct Voter {
 
 /// Lists the voters for the proposal screen, and offers the exports.
 pub(super) fn voters(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> Voters {
+    if proposal.uses_box() {
+        return box_voters(page, group, proposal);
+    }
     let (req, words) = (page.req, &page.req.words);
     let (ballots, former) = (group.ballots(proposal), former_voters(req, group, proposal));
     let counting: Vec<_> = ballots.iter().filter(|ballot| !ballot.lapsed).collect();
@@ -38,7 +43,10 @@ pub(super) fn voters(page: &mut Page<'_>, group: &Group, proposal: &Proposal) ->
     });
     let voted = counting.iter().map(|ballot| (ballot.seat, Some(*ballot)));
     let all = voted.chain(silent.iter().map(|seat| (*seat, None)));
-    let (shown, pager) = page.paginate("ballots", all.collect());
+    let (shown, pager) = page.paginate(
+        "ballots",
+        all.filter(|_| !proposal.is_in_notice()).collect(),
+    );
     let voter = |(seat, ballot): (SeatId, Option<&BallotView>)| {
         let name = former(seat).filter(|_| ballot.is_some());
         let name = name.unwrap_or_else(|| {
@@ -69,14 +77,70 @@ pub(super) fn voters(page: &mut Page<'_>, group: &Group, proposal: &Proposal) ->
     }
 }
 
+/// Like [`voters`], for an election or a secret ballot. Nobody is listed during a notice period.
+fn box_voters(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> Voters {
+    let (req, ballots) = (page.req, proposal.box_ballots());
+    let former = former_voters(req, group, proposal);
+    page.export("ballots", BOX_COLUMNS, ballots, |one| {
+        box_row(req, group, &former, one)
+    });
+    page.export("silent", ["member"], proposal.silent(), |seat| {
+        [req.seat_link(group, seat)]
+    });
+    let all = ballots.iter().map(|one| one.seat).chain(proposal.silent());
+    let (shown, pager) = page.paginate(
+        "ballots",
+        all.filter(|_| !proposal.is_in_notice()).collect(),
+    );
+    let rows = shown.into_iter().map(|seat| {
+        let ballot = proposal.box_ballot(seat);
+        let name = ballot
+            .and(former(seat))
+            .unwrap_or_else(|| req.member_cell(group, seat));
+        let (key, tone) = ballot.map_or(("has-not-voted", Tone::Neutral), |_| {
+            ("has-voted", Tone::Info)
+        });
+        Voter {
+            avatar: Avatar::person(&name.text),
+            name: Link {
+                label: name.text,
+                href: name.href,
+            },
+            vote: Chip::new(req.t(key), tone),
+            reason: ballot
+                .map(|one| Text::from(status::ballot(req, group, one)).styled("quote"))
+                .unwrap_or_default(),
+        }
+    });
+    Voters {
+        rows: rows.collect(),
+        pager,
+    }
+}
+
+fn box_row(
+    req: &RequestContext,
+    group: &Group,
+    former: impl Fn(SeatId) -> Option<Text>,
+    ballot: &BoxBallotSummary,
+) -> [Text; 2] {
+    let name = former(ballot.seat).unwrap_or_else(|| req.seat_link(group, ballot.seat));
+    [name, status::ballot(req, group, ballot).into()]
+}
+
 /// Returns tables of the ballots, with their transactions, and of the members who didn't vote.
 pub(super) fn ballots(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> [Table; 2] {
     let req = page.req;
     let (ballots, former) = (group.ballots(proposal), former_voters(req, group, proposal));
     let counting: Vec<_> = ballots.iter().filter(|ballot| !ballot.lapsed).collect();
-    let cast = page.table("ballots", BALLOT_COLUMNS, &counting, |ballot| {
-        ballot_row(req, group, proposal, &former, ballot)
-    });
+    let cast = match proposal.uses_box() {
+        true => page.table("ballots", BOX_COLUMNS, proposal.box_ballots(), |one| {
+            box_row(req, group, &former, one)
+        }),
+        false => page.table("ballots", BALLOT_COLUMNS, &counting, |ballot| {
+            ballot_row(req, group, proposal, &former, ballot)
+        }),
+    };
     let silent = page.table("silent", ["member"], silent(proposal, &counting), |seat| {
         [req.seat_link(group, seat)]
     });
@@ -89,6 +153,7 @@ fn silent(proposal: &Proposal, ballots: &[&BallotView]) -> Vec<SeatId> {
         ballots
             .binary_search_by_key(seat, |ballot| ballot.seat)
             .is_err()
+            && proposal.box_ballot(*seat).is_none()
     };
     proposal.electorate.iter().filter(has_none).collect()
 }
@@ -136,11 +201,16 @@ fn ballot_row(
 }
 
 /// Returns the exact rule, and which of its requirements are met.
-pub(super) fn requirements(req: &RequestContext, Proposal { view, .. }: &Proposal) -> Facts {
-    let words = &req.words;
-    let rule = (req.t("col-rule"), words.rule(&view.rule).into());
+pub(super) fn requirements(req: &RequestContext, proposal: &Proposal) -> Facts {
+    let (words, view) = (&req.words, &proposal.view);
+    let method = status::election(proposal).map(|election| words.voting_method(election.method));
+    let rule = (
+        req.t("col-rule"),
+        method.unwrap_or_else(|| words.rule(&view.rule)).into(),
+    );
     let tests = words.tests(&view.rule, &view.electorate, &view.tally);
-    let tests = tests.into_iter().map(|test| {
+    let tests = tests.into_iter().filter(|_| status::has_tally(proposal));
+    let tests = tests.map(|test| {
         let key = if test.is_met {
             "test-met"
         } else {

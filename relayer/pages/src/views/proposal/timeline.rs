@@ -1,11 +1,13 @@
 //! The steps that a proposal has taken, and those that are still to come.
 
+use folkmoot_api::ballot_box::VoteStage;
 use folkmoot_api::charter::LaterStage;
 use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 use folkmoot_words::say;
 
+use crate::elections::status;
 use crate::request::RequestContext;
 use crate::ui::{Progress, Timeline};
 
@@ -16,15 +18,13 @@ pub(super) fn of(req: &RequestContext, group: &Group, proposal: &Proposal) -> Ti
         .timeline(view.proposal)
         .into_iter()
         .flat_map(|one| &one.steps);
-    let past = past.map(|step| (Progress::Done, words.term("step", step.kind), when(step.at)));
-    let mut steps: Vec<_> = past.collect();
-    if let Some(until) = proposal.until() {
-        steps.push((
-            Progress::Now,
-            words.term("next", view.status.as_str()),
-            when(until),
-        ));
-    }
+    let is_election = status::election(proposal).is_some();
+    let label = |kind: &str| match kind {
+        "consensus_reached" if is_election => req.t("step-election-counted"),
+        _ => words.term("step", kind),
+    };
+    let past = past.map(|step| (Progress::Done, label(step.kind), when(step.at)));
+    let mut steps: Vec<_> = past.chain(deadlines(req, proposal)).collect();
     if view.status.is_final() && view.status != Status::Passed {
         return Timeline(steps);
     }
@@ -47,7 +47,37 @@ pub(super) fn of(req: &RequestContext, group: &Group, proposal: &Proposal) -> Ti
             );
         }
         _ if proposal.content.actions.is_empty() => {}
+        _ if is_election => later(req.t("later-take-office"), req.t("later-after-count")),
         _ => later(req.t("later-execution"), req.t("later-automatic")),
     }
     Timeline(steps)
+}
+
+/// Returns the end of the current stage. Before a vote is over, its remaining periods follow.
+fn deadlines(req: &RequestContext, proposal: &Proposal) -> Vec<(Progress, String, String)> {
+    let (words, view, stage) = (&req.words, &proposal.view, status::stage(proposal));
+    let when = |at| words.moment(at, req.now());
+    let has_closed = view.status == Status::Open && proposal.until() != Some(proposal.closes_at());
+    let awaits_count = status::is_secret(proposal)
+        && matches!(
+            stage,
+            Some(VoteStage::Notice | VoteStage::Voting | VoteStage::Counting)
+        );
+    let all = [
+        status::opens_at(proposal).map(|at| (req.t("next-notice"), when(at))),
+        (proposal.until().filter(|_| !has_closed))
+            .map(|at| (words.term("next", view.status.as_str()), when(at))),
+        awaits_count.then(|| {
+            (
+                req.t("later-count"),
+                say!(words, "later-by", at = when(view.deadline)),
+            )
+        }),
+    ];
+    let all = all
+        .into_iter()
+        .flatten()
+        .zip([Progress::Now, Progress::Later, Progress::Later]);
+    all.map(|((label, detail), progress)| (progress, label, detail))
+        .collect()
 }

@@ -1,0 +1,102 @@
+// Signs a form without leaving its page. It walks through the same pages as a browser without JavaScript: the form,
+// the sign page and the receipt. Anything other than one passkey prompt continues on those pages.
+
+const POLL_MILLISECONDS = 1_000;
+/** After this many polls, the receipt page takes over the waiting. */
+const MAX_POLLS = 20;
+
+/** Most visits are for reading, so the passkey code is loaded only once the member has made a choice. */
+const loadPasskey = () => import('./passkey.js').then((module) => module.default, () => undefined);
+document.addEventListener('change', loadPasskey, { once: true });
+
+/** @typedef {{ url: URL, ok: boolean, html: Document }} Page */
+
+/** An error whose message is meant for the member. */
+export class Notice extends Error {}
+
+/**
+ * @param {string | URL} url
+ * @param {Record<string, string>} [fields] Posted, if given.
+ * @returns {Promise<Page>}
+ */
+async function load(url, fields) {
+  const response = await fetch(url, fields && { method: 'POST', body: new URLSearchParams(fields) });
+  const html = new DOMParser().parseFromString(await response.text(), 'text/html');
+  return { url: new URL(response.url), ok: response.ok, html };
+}
+
+/**
+ * @param {HTMLFormElement} source
+ * @returns {Record<string, string>}
+ */
+const fieldsOf = (source) => Object.fromEntries([...new FormData(source)].map(([name, value]) => [name, String(value)]));
+
+/**
+ * Signs with a passkey, and returns the page that follows. Returns the sign page itself if the member also has a wallet, so
+ * that they can choose.
+ * @param {Page} page
+ * @returns {Promise<Page>}
+ */
+async function sign(page) {
+  const setup = JSON.parse(page.html.getElementById('wallets')?.dataset.setup ?? 'null');
+  /** @type {Array<() => Promise<Record<string, string>>>} */
+  const prompts = [];
+  if (setup?.wallets.every((/** @type {object} */ wallet) => 'passkey' in wallet)) {
+    const passkey = await loadPasskey();
+    passkey?.(setup, (/** @type {string} */ _key, /** @type {string} */ _name, /** @type {typeof prompts[0]} */ prompt) => prompts.push(prompt));
+  }
+  if (prompts.length === 0) return page;
+  const signature = await prompts[0]().catch(({ message }) => {
+    throw new Notice((setup.say[message] ?? setup.say.failed).replace('%', () => message));
+  });
+  const signForm = /** @type {HTMLFormElement} */ (page.html.getElementById('form-sign'));
+  const next = await load(page.url, { ...fieldsOf(signForm), ...signature });
+  if (!next.ok) throw new Notice(next.html.querySelector('[role=alert]')?.textContent ?? '');
+  return next;
+}
+
+/** @param {Page} page */
+const stateOf = (page) => (page.url.pathname.startsWith('/receipts/') ? page.html.getElementById('live')?.dataset.state : undefined);
+
+/** @param {HTMLFormElement} form */
+export async function signInPlace(form) {
+  let page = await load(form.action, fieldsOf(form));
+  // Nothing was stored, so the browser can send the form again and show the errors.
+  if (!page.ok) return form.submit();
+  if (page.url.pathname.startsWith('/sign/')) page = await sign(page);
+  for (let polls = 0; stateOf(page) === 'received' && polls < MAX_POLLS; polls += 1) {
+    await new Promise((resolve) => setTimeout(resolve, POLL_MILLISECONDS));
+    page = await load(page.url).catch(() => page);
+  }
+  if (stateOf(page) !== 'counted') return location.assign(page.url);
+  location.replace(`${location.pathname}?receipt=${page.url.pathname.split('/').at(-1)}#vote`);
+}
+
+/**
+ * @param {HTMLFormElement} form
+ * @param {string} className
+ */
+export function showStatus(form, className, textContent = '') {
+  Object.assign(/** @type {HTMLElement} */ (form.querySelector('[role=status]')), { className, textContent });
+}
+
+/**
+ * Runs a task in place of submitting the form, and shows its progress and errors. Enables a button that needs scripts.
+ * @param {HTMLFormElement} form
+ * @param {() => Promise<void>} task
+ */
+export function onSubmit(form, task) {
+  let isRunning = false;
+  // The back button can restore this page as it was left.
+  addEventListener('pageshow', ({ persisted }) => persisted && showStatus(form, ''));
+  form.addEventListener('submit', async (event) => {
+    if (event.submitter?.getAttribute('value') === 'transact') return;
+    event.preventDefault();
+    if (isRunning) return;
+    isRunning = true;
+    showStatus(form, 'muted', form.dataset.sending);
+    await task().catch((error) => showStatus(form, 'warning', (error instanceof Notice && error.message) || form.dataset.failed));
+    isRunning = false;
+  });
+  form.querySelector('button')?.removeAttribute('disabled');
+}

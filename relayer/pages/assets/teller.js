@@ -1,0 +1,68 @@
+// A teller's key steps and counts. The code goes only to the booth: it is neither posted nor stored.
+import { inBooth, preload, readInput, saved, setOutput } from './booth-client.js';
+import { Notice, onSubmit, showStatus, signInPlace } from './in-place.js';
+
+/** @param {string} id */
+const element = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+const code = /** @type {HTMLInputElement} */ (element('teller-code'));
+
+/**
+ * Shows a new code, and hides it while the teller types it back.
+ * @param {HTMLFormElement} form
+ */
+async function offerCode(form) {
+  /** @param {boolean} isShown */
+  const show = (isShown) => {
+    [element('code-sheet').hidden, form.hidden] = [!isShown, isShown];
+    (isShown ? element('print-code') : code).focus({ preventScroll: true });
+  };
+  element('new-teller-code').textContent = await inBooth((booth) => booth.newCode());
+  element('print-code').addEventListener('click', () => print());
+  element('code-saved').addEventListener('click', () => show(false));
+  element('show-code').addEventListener('click', () => show(true));
+  show(true);
+}
+
+/** @param {HTMLFormElement} form */
+async function prepare({ dataset }) {
+  const [input, seat] = [await readInput(String(dataset.source)), Number(dataset.seat)];
+  const prepared = await inBooth((booth) => (dataset.step ? booth.keyStep(input, seat, code.value) : booth.share(input, code.value)));
+  if (prepared.seat !== seat) throw new Notice(dataset.otherCode);
+  if (dataset.step) saved(`${input.group} ${input.proposal}`, prepared.fingerprint);
+  return prepared;
+}
+
+/** @param {HTMLFormElement} form */
+function handle(form) {
+  const button = /** @type {HTMLButtonElement} */ (form.querySelector('button'));
+  const label = button.textContent;
+  /** @type {Awaited<ReturnType<typeof prepare>> | undefined} A request whose warnings are on the screen. */
+  let warned;
+  const reset = () => ([warned, button.textContent] = [undefined, label]);
+  code.addEventListener('input', reset);
+  code.addEventListener('input', preload, { once: true });
+  addEventListener('pagehide', () => {
+    code.value = '';
+    document.getElementById('new-teller-code')?.replaceChildren();
+  });
+  addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
+  onSubmit(form, async () => {
+    const prepared = warned ?? (await prepare(form));
+    if (!warned && prepared.warnings.length > 0) {
+      [warned, button.textContent] = [prepared, String(form.dataset.confirm)];
+      throw new Notice(await inBooth((booth) => prepared.warnings.map(booth.explain).join('\n\n')));
+    }
+    reset();
+    setOutput(form, await inBooth(prepared.confirm));
+    await signInPlace(form);
+  });
+  if (form.dataset.step === '1') offerCode(form).catch(() => showStatus(form, 'warning', form.dataset.failed));
+}
+
+if (code?.form) handle(code.form);
+
+for (const line of document.querySelectorAll('[data-fingerprint]')) {
+  const fingerprint = saved(line.getAttribute('data-fingerprint') ?? '');
+  line.append(fingerprint);
+  line.toggleAttribute('hidden', !fingerprint);
+}

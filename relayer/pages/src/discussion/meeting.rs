@@ -1,0 +1,190 @@
+//! The screen of one meeting, with its agenda and minutes.
+
+use askama::Template;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::SeatId;
+
+use super::meeting_record::{Entry, MeetingRecord};
+use super::meetings::{Meeting, meetings};
+use super::minutes;
+use super::posts::require_seat;
+use crate::error::Refusal;
+use crate::request::{Answer, Reply, RequestContext};
+use crate::signing;
+use crate::ui::{Avatar, Chip, Form, Page, ProposalCard, Text, Tone};
+use crate::views::cards;
+
+/// How many of the latest proposals the agenda form offers, besides those that are open or already on it.
+const RECENT_PROPOSALS: usize = 20;
+/// The longest notes, in bytes.
+const MAX_NOTES: usize = 16_000;
+
+#[derive(Template)]
+#[template(path = "screens/meeting.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    title: String,
+    when: Text,
+    link: Text,
+    agenda: Vec<ProposalCard>,
+    minutes: Option<&'a str>,
+    /// Each signer's avatar, name, office and progress.
+    signers: Vec<(Avatar, String, String, Chip)>,
+    agenda_form: Option<Form<'a>>,
+    minutes_form: Option<Form<'a>>,
+    sign_form: Option<Form<'a>>,
+}
+
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let (group, id, mut page) = (
+        req.group()?,
+        req.id()?,
+        Page::new(req, req.t("table-meetings")),
+    );
+    let Some(own) = require_seat(&mut page, group).await? else {
+        return page.finish();
+    };
+    let meeting = meetings(req, group)
+        .await?
+        .into_iter()
+        .find(|one| one.id == id);
+    let meeting = meeting.ok_or_else(|| Refusal::missing("no-such-path"))?;
+    let record = MeetingRecord::load(req, group, id).await?;
+    if req.query_param("format") == "json" {
+        return minutes::download(group, &meeting, &record);
+    }
+    page.title = req.words.foreign(&meeting.title);
+    let (mut agenda_form, mut minutes_form) = (None, None);
+    if !record.is_final(group) && (meeting.organiser == own || record.message(group, own).is_some())
+    {
+        agenda_form = Some(edit_agenda(&mut page, group, &record).await);
+        if meeting.has_begun(req) {
+            minutes_form = Some(edit_minutes(&mut page, group, &meeting, &record).await);
+        }
+    } else if ["agenda", "minutes"].contains(&req.form_value("form")) {
+        page.refusal(&Refusal::forbidden("meeting-not-editable"));
+    }
+    let sign_form = sign(&mut page, group, id, &record, own).await;
+    let signers = record
+        .minutes
+        .iter()
+        .flat_map(|minutes| minutes.signers)
+        .map(|(office, seat)| {
+            let chip = match record.awaits(group, seat) {
+                true => Chip::new(req.t("minutes-unsigned"), Tone::Warn),
+                false => Chip::new(req.t("minutes-signed"), Tone::Good),
+            };
+            (
+                req.person(group, seat).0,
+                req.member_name(group, seat),
+                req.words.term("field", office),
+                chip,
+            )
+        });
+    let screen = Screen {
+        req,
+        title: page.title.clone(),
+        when: req.when(meeting.at),
+        link: Text::uri(&meeting.link),
+        agenda: (record.agenda(group).into_iter())
+            .map(|one| cards::proposal(req, group, one))
+            .collect(),
+        minutes: record.minutes.as_ref().map(|minutes| minutes.text.as_str()),
+        signers: signers.collect(),
+        agenda_form,
+        minutes_form,
+        sign_form,
+    };
+    page.screen(&screen);
+    page.finish()
+}
+
+async fn edit_agenda<'a>(page: &mut Page<'a>, group: &Group, record: &MeetingRecord) -> Form<'a> {
+    let (req, agenda) = (page.req, record.agenda(group));
+    let is_listed = |one: &Proposal| agenda.iter().any(|item| std::ptr::eq(*item, one));
+    let older = group.state.proposals.len().saturating_sub(RECENT_PROPOSALS);
+    let (mut form, mut options) = (Form::new(req, "agenda"), Vec::new());
+    for (index, one) in group.proposals().enumerate() {
+        if index >= older || one.is_undecided() || is_listed(one) {
+            let (id, label) = (one.view.proposal, req.proposal_link(group, one).text);
+            options.push((
+                (id, one.view.opened_at),
+                id.to_string(),
+                label,
+                is_listed(one),
+            ));
+        }
+    }
+    let chosen = form.checkboxes("agenda", options);
+    if let Some(entry) = form.submitted(Some(Entry::Agenda(chosen))) {
+        let saved = record
+            .save(req, group, req.t("meeting-agenda"), &entry)
+            .await;
+        page.attempt(saved.map(|()| Answer::redirect(req.uri.path())));
+    }
+    form
+}
+
+async fn edit_minutes<'a>(
+    page: &mut Page<'a>,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+) -> Form<'a> {
+    let req = page.req;
+    let mut form = Form::new(req, "minutes");
+    if let Some(old) = &record.minutes {
+        form.preset("minutes-notes", &old.notes);
+        for (office, seat) in old.signers {
+            form.preset(office, seat);
+        }
+    }
+    let [chair, secretary] = ["chair", "secretary"].map(|office| {
+        if let Some(holder) = group.holders_of(office, req.now()).first() {
+            form.preset(office, holder);
+        }
+        form.seat_in(office, group, |one| !one.holder.is_group())
+    });
+    if chair.is_some() && chair == secretary {
+        form.add_error("secretary", req.t("fault-same-signer"));
+    }
+    let notes = form.optional(|form| form.lines("minutes-notes", MAX_NOTES));
+    if let Some((chair, secretary)) = form.submitted(chair.zip(secretary)) {
+        let text = minutes::write(
+            req,
+            group,
+            meeting,
+            &record.agenda(group),
+            [chair, secretary],
+            notes.as_deref(),
+        );
+        let entry = Entry::Minutes {
+            chair,
+            secretary,
+            notes: notes.unwrap_or_default(),
+        };
+        let saved = record.save(req, group, text, &entry).await;
+        page.attempt(saved.map(|()| Answer::redirect(req.uri.path())));
+    }
+    page.check(&form);
+    form
+}
+
+async fn sign<'a>(
+    page: &mut Page<'a>,
+    group: &Group,
+    meeting: i64,
+    record: &MeetingRecord,
+    own: SeatId,
+) -> Option<Form<'a>> {
+    let message = record
+        .message(group, own)
+        .filter(|_| record.awaits(group, own))?;
+    let form = Form::new(page.req, "sign-minutes");
+    if let Some(minutes) = form.submitted(record.minutes.as_ref()) {
+        page.attempt(
+            signing::minutes(page.req, group, meeting, minutes.text.clone(), message).await,
+        );
+    }
+    Some(form)
+}

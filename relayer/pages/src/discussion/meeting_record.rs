@@ -1,0 +1,153 @@
+//! A meeting's agenda, minutes and signatures, which are stored as posts in the meeting's thread.
+
+use folkmoot_api::msg::WalletSignature;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::{ProposalId, SeatId};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use sha2::{Digest, Sha256};
+
+use super::posts::add_post;
+use super::store::Kind;
+use crate::error::Refusal;
+use crate::request::RequestContext;
+
+/// The details of a post. Its JSON form is stored, and is part of a group's archive.
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Entry {
+    /// Each proposal with the time it opened, because a rollback can give its number to another.
+    Agenda(Vec<(ProposalId, u64)>),
+    /// The post's text is the minutes.
+    Minutes {
+        chair: SeatId,
+        secretary: SeatId,
+        notes: String,
+    },
+    Signature(Signature),
+}
+
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Signature {
+    pub(crate) seat: SeatId,
+    /// The exact text that was signed.
+    pub(crate) message: String,
+    pub(crate) signatures: Vec<WalletSignature>,
+}
+
+pub(super) struct Minutes {
+    pub(super) text: String,
+    /// The part of the text that a member wrote.
+    pub(super) notes: String,
+    /// Each office, with the member who held it at the meeting.
+    pub(super) signers: [(&'static str, SeatId); 2],
+}
+
+#[derive(Default)]
+pub(super) struct MeetingRecord {
+    meeting: i64,
+    agenda: Vec<(ProposalId, u64)>,
+    pub(super) minutes: Option<Minutes>,
+    signatures: Vec<Signature>,
+    /// The posts that a new agenda or new minutes replace.
+    agenda_posts: Vec<i64>,
+    minutes_posts: Vec<i64>,
+}
+
+impl MeetingRecord {
+    pub(super) async fn load(
+        req: &RequestContext,
+        group: &Group,
+        meeting: i64,
+    ) -> Result<Self, Refusal> {
+        let mut record = Self {
+            meeting,
+            ..Self::default()
+        };
+        for post in req.site.db.thread(group, &meeting.to_string()).await? {
+            match serde_json::from_str(&post.details)
+                .ok()
+                .filter(|_| post.kind == Kind::Meeting)
+            {
+                Some(Entry::Agenda(agenda)) => {
+                    record.agenda = agenda;
+                    record.agenda_posts.push(post.id);
+                }
+                Some(Entry::Minutes {
+                    chair,
+                    secretary,
+                    notes,
+                }) => {
+                    let signers = [("chair", chair), ("secretary", secretary)];
+                    record.minutes = Some(Minutes {
+                        text: post.text,
+                        notes,
+                        signers,
+                    });
+                    record.minutes_posts.push(post.id);
+                }
+                Some(Entry::Signature(signature)) => record.signatures.push(signature),
+                None => {}
+            }
+        }
+        Ok(record)
+    }
+
+    pub(super) async fn save(
+        &self,
+        req: &RequestContext,
+        group: &Group,
+        text: String,
+        entry: &Entry,
+    ) -> Result<(), Refusal> {
+        let (thread, details) = (self.meeting.to_string(), json!(entry).to_string());
+        let new = add_post(req, group, &thread, Kind::Meeting, text, details).await?;
+        let replaced = match entry {
+            Entry::Agenda(_) => &self.agenda_posts,
+            Entry::Minutes { .. } => &self.minutes_posts,
+            Entry::Signature(_) => return Ok(()),
+        };
+        for old in replaced {
+            if *old != new {
+                req.site.db.erase(*old).await?;
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn agenda<'g>(&self, group: &'g Group) -> Vec<&'g Proposal> {
+        let all = self.agenda.iter();
+        all.filter_map(|(id, at)| group.proposal(*id).filter(|one| one.view.opened_at == *at))
+            .collect()
+    }
+
+    /// Returns the text that a member signs, if they are the chair or the secretary. Its format can never change.
+    pub(super) fn message(&self, group: &Group, seat: SeatId) -> Option<String> {
+        let minutes = self.minutes.as_ref()?;
+        let (office, _) = minutes.signers.iter().find(|(_, signer)| *signer == seat)?;
+        let (group, hash) = (group.address(), Sha256::digest(&minutes.text));
+        Some(format!(
+            "Folkmoot minutes\nGroup: {group}\nSeat: {seat}\nSigned as: {office}\nSHA-256: {hash:x}"
+        ))
+    }
+
+    /// Returns a member's signature of the current minutes.
+    pub(super) fn signature(&self, group: &Group, seat: SeatId) -> Option<&Signature> {
+        let message = self.message(group, seat)?;
+        self.signatures.iter().find(|one| one.message == message)
+    }
+
+    pub(super) fn awaits(&self, group: &Group, seat: SeatId) -> bool {
+        self.message(group, seat).is_some() && self.signature(group, seat).is_none()
+    }
+
+    /// Whether both have signed, after which nothing can be edited.
+    pub(super) fn is_final(&self, group: &Group) -> bool {
+        (self.minutes.as_ref()).is_some_and(|minutes| {
+            minutes
+                .signers
+                .iter()
+                .all(|(_, seat)| !self.awaits(group, *seat))
+        })
+    }
+}

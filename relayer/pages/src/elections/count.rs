@@ -1,0 +1,198 @@
+//! The result of an election, or the reason that a vote in the ballot box has none yet.
+
+use std::cmp::Reverse;
+
+use askama::Template;
+use folkmoot_api::ballot_box::{ElectionResult, VoteStage, VoteView};
+use folkmoot_api::bylaws::Method;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::{Outcome, Status};
+use folkmoot_words::say;
+
+use super::rounds::Rounds;
+use super::secrecy::silent_tellers;
+use super::status;
+use crate::paths;
+use crate::request::RequestContext;
+use crate::ui::{Avatar, Bar, Chip, Link, Tone};
+
+#[derive(Template)]
+#[template(path = "elections/count.html")]
+pub(crate) struct Count {
+    rows: Vec<Row>,
+    notes: Vec<String>,
+    rounds: Option<Rounds>,
+    links: Vec<Link>,
+}
+
+impl askama::filters::HtmlSafe for Count {}
+
+struct Row {
+    avatar: Avatar,
+    name: String,
+    votes: String,
+    bar: Bar,
+    chip: Option<Chip>,
+}
+
+impl Count {
+    pub(crate) fn of(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<Self> {
+        let (stage, vote) = (status::stage(proposal)?, proposal.box_vote()?);
+        // An open election is counted even if it missed its quorum, but then has no winners.
+        let result = proposal
+            .election_result()
+            .filter(|_| proposal.view.outcome == Outcome::Passed);
+        let rows = result.map(|result| rows(req, group, proposal, vote, result));
+        Some(Self {
+            rows: rows.unwrap_or_default(),
+            notes: match result {
+                Some(result) => result_notes(req, group, proposal, vote, result),
+                None => Vec::from_iter(stage_note(req, group, proposal, stage)),
+            },
+            rounds: result.and_then(|_| Rounds::of(req, group, proposal, vote)),
+            links: links(req, group, proposal, vote),
+        })
+    }
+
+    /// Returns the votes and the notes as plain text, for minutes.
+    pub(crate) fn lines(self) -> impl Iterator<Item = String> {
+        let rows = self.rows.into_iter();
+        rows.map(|row| format!("{}: {}", row.name, row.votes))
+            .chain(self.notes)
+    }
+}
+
+/// Lists the winners first. A ranked election shows first choices, because most ballots rank most candidates.
+fn rows(
+    req: &RequestContext,
+    group: &Group,
+    proposal: &Proposal,
+    vote: &VoteView,
+    result: &ElectionResult,
+) -> Vec<Row> {
+    let is_ranked = status::election(proposal).is_some_and(|one| one.method == Method::ScottishStv);
+    let first_choices = |seat| {
+        let rankings = proposal
+            .box_ballots()
+            .iter()
+            .filter_map(|one| one.candidates.as_ref());
+        rankings
+            .filter(|ranking| ranking.first() == Some(&seat))
+            .count() as u64
+    };
+    let all = vote.candidates.iter().zip(&result.support);
+    let mut all = Vec::from_iter(all.map(|(one, marks)| {
+        (
+            one.seat,
+            if is_ranked {
+                first_choices(one.seat)
+            } else {
+                *marks
+            },
+        )
+    }));
+    all.sort_by_key(|(seat, votes)| Reverse((result.elected.contains(seat), *votes)));
+    let unit = if is_ranked {
+        "count-first-choices"
+    } else {
+        "count-marks"
+    };
+    let rows = all.into_iter().map(|(seat, votes)| {
+        let (class, chip) = match result.elected.contains(&seat) {
+            true => ("yes", Some(("candidate-elected", Tone::Good))),
+            false => (
+                "abstain",
+                result
+                    .tied
+                    .contains(&seat)
+                    .then_some(("outcome-tied", Tone::Warn)),
+            ),
+        };
+        Row {
+            avatar: req.person(group, seat).0,
+            name: req.member_name(group, seat),
+            votes: say!(req.words, unit, count = votes),
+            bar: Bar::new(&[(class, votes.into())], vote.turnout.into()),
+            chip: chip.map(|(key, tone)| Chip::new(req.t(key), tone)),
+        }
+    });
+    rows.collect()
+}
+
+fn result_notes(
+    req: &RequestContext,
+    group: &Group,
+    proposal: &Proposal,
+    vote: &VoteView,
+    result: &ElectionResult,
+) -> Vec<String> {
+    let (words, found) = (&req.words, &vote.formalities);
+    let about = |key: &str, seats: &[_]| {
+        (!seats.is_empty()).then(|| say!(words, key, names = status::names(req, group, seats)))
+    };
+    let is_done = proposal.view.status == Status::Executed;
+    let needed = found
+        .min_support
+        .map(|share| status::share_of(vote.turnout.into(), share));
+    let notes = [
+        about("took-office", &result.elected).filter(|_| is_done),
+        about("left-office", &result.leaving).filter(|_| is_done),
+        about("stay-in-office", &result.staying),
+        about(
+            found
+                .runoff_of
+                .map_or("tie-has-runoff", |_| "tie-after-runoff"),
+            &result.tied,
+        ),
+        needed.map(|count| say!(words, "support-needed", count = count, all = vote.turnout)),
+    ];
+    notes.into_iter().flatten().collect()
+}
+
+fn stage_note(
+    req: &RequestContext,
+    group: &Group,
+    proposal: &Proposal,
+    stage: VoteStage,
+) -> Option<String> {
+    let key = match stage {
+        VoteStage::Notice | VoteStage::Counted => return None,
+        VoteStage::Voting if status::is_secret(proposal) => "result-after-count",
+        VoteStage::Voting => "result-after-close",
+        VoteStage::Counting => "result-being-counted",
+        VoteStage::TooFewBallots => "result-too-few",
+        VoteStage::NotCounted => "result-not-counted",
+    };
+    let (at, silent) = (
+        req.words.moment(proposal.view.deadline, req.now()),
+        silent_tellers(proposal),
+    );
+    Some(say!(
+        req.words,
+        key,
+        at = at,
+        names = status::names(req, group, &silent)
+    ))
+}
+
+fn links(req: &RequestContext, group: &Group, proposal: &Proposal, vote: &VoteView) -> Vec<Link> {
+    let (id, path) = (proposal.view.proposal, |id| {
+        paths::proposal(group.address(), id)
+    });
+    let runoff = group.proposals().rfind(|one| {
+        one.formalities()
+            .is_some_and(|found| found.runoff_of == Some(id))
+    });
+    let is_due = vote.stage == VoteStage::Counting
+        && req
+            .seat_in(group)
+            .is_some_and(|own| silent_tellers(proposal).contains(&own.seat));
+    let links = [
+        is_due.then(|| req.nav_link("page-count", format!("{}/count", path(id)))),
+        runoff.map(|one| req.nav_link("go-to-runoff", path(one.view.proposal))),
+        (vote.formalities.runoff_of).map(|first| req.nav_link("go-to-first-election", path(first))),
+        (vote.stage == VoteStage::Counted)
+            .then(|| req.nav_link("check-the-count", format!("{}/check", path(id)))),
+    ];
+    links.into_iter().flatten().collect()
+}

@@ -1,0 +1,259 @@
+//! The proposal forms that call an election, appoint tellers and adopt bylaws.
+
+use folkmoot_api::action::{Action, ActionKind};
+use folkmoot_api::bylaws::{Bylaws, Election, Method, Tellers};
+use folkmoot_api::charter::Role;
+use folkmoot_api::limits::{MAX_CANDIDATES, MAX_DELEGATORS, MAX_TELLERS};
+use folkmoot_api::msg::ProposalSpec;
+use folkmoot_journal::Group;
+use folkmoot_rules::{Ratio, Seconds};
+use folkmoot_words::say;
+
+use super::setup;
+use crate::error::Refusal;
+use crate::request::RequestContext;
+use crate::ui::{Form, Text};
+
+type Reader = fn(&mut Form<'_>, &Group) -> Option<Action>;
+
+/// Each form's name in the URL, and the function that builds and parses it.
+pub(crate) const ALL: [(&str, Reader); 3] = [
+    ("election", election),
+    ("tellers", tellers),
+    ("bylaws", bylaws),
+];
+
+const MIN_TELLERS: usize = 3;
+/// The longest notice or counting period that the contract accepts.
+const MAX_DAYS: u64 = 90;
+/// The kinds of decision that the bylaws form offers, besides any that the bylaws already name.
+const KINDS: [ActionKind; 6] = [
+    ActionKind::Statement,
+    ActionKind::Spend,
+    ActionKind::Seats,
+    ActionKind::Documents,
+    ActionKind::AmendCharter,
+    ActionKind::Upgrade,
+];
+
+/// Suggests a title, if this kind of form is one of these.
+pub(crate) fn title(req: &RequestContext, group: &Group, kind: &str) -> Option<String> {
+    Some(match kind {
+        "election" => say!(
+            req.words,
+            "election-title",
+            role = req.words.preset_text(&role(req, group)?.name)
+        ),
+        "tellers" => req.t("propose-tellers"),
+        "bylaws" if setup::has_bylaws(group) => req.t("bylaws-change"),
+        "bylaws" => req.t("bylaws-adopt"),
+        _ => return None,
+    })
+}
+
+/// Returns the role that the query names, or else the first.
+fn role<'g>(req: &RequestContext, group: &'g Group) -> Option<&'g Role> {
+    setup::roles(group).find(|role| ["", role.name.as_str()].contains(&req.query_param("role")))
+}
+
+/// Links to the election form of each role.
+pub(crate) fn tabs(req: &RequestContext, group: &Group) -> Vec<(Text, bool)> {
+    let tabs = setup::roles(group).map(|one| {
+        let href = req
+            .propose_link(group, "election", &[("role", &one.name)])
+            .href;
+        let name = req.words.foreign(&req.words.preset_text(&one.name));
+        (Text::link(name, href), role(req, group) == Some(one))
+    });
+    tabs.collect()
+}
+
+/// Whether the election form can lead to a proposal.
+pub(crate) fn can_call(req: &RequestContext, group: &Group) -> bool {
+    setup::can_elect(group) && role(req, group).is_some()
+}
+
+fn election(form: &mut Form<'_>, group: &Group) -> Option<Action> {
+    let (req, role) = (form.req, role(form.req, group)?);
+    let holders = group.holders_of(&role.name, req.now());
+    let outgoing = form.seats("outgoing", group, &holders, &holders);
+    let room = u64::from(role.places).saturating_sub((holders.len() - outgoing.len()) as u64);
+    if room == 0 {
+        form.add_error("outgoing", req.t("fault-no-vacancy"));
+    }
+    form.preset("places", role.places);
+    let places = form.number("places", outgoing.len().max(1) as u64..=room.max(1));
+    form.describe_as("places-to-fill");
+    form.preset("voting-method", "up-to");
+    let methods: &[&str] = match setup::elects_in_secret(group) {
+        true => &["up-to", "approval"],
+        false => &["up-to", "approval", "stv"],
+    };
+    let method = form.term("voting-method", methods, |word| word);
+    let marks = form.optional(|form| form.number("marks", 1..=MAX_CANDIDATES as u64));
+    if role.places == 1 {
+        form.hide(&["places", "marks"]);
+    }
+    let method = match (method?, marks) {
+        ("stv", Some(_)) => {
+            form.add_error("marks", req.t("fault-marks-when-ranking"));
+            return None;
+        }
+        ("stv", None) => Method::ScottishStv,
+        ("approval", None) => Method::Approval,
+        _ => Method::UpTo(
+            marks
+                .or(places)?
+                .min(MAX_CANDIDATES as u64)
+                .try_into()
+                .ok()?,
+        ),
+    };
+    let (role, places) = (role.name.clone(), places?.try_into().ok()?);
+    Some(Action::Elect(Box::new(Election {
+        role,
+        places,
+        method,
+        outgoing,
+    })))
+}
+
+fn tellers(form: &mut Form<'_>, group: &Group) -> Option<Action> {
+    let people = group
+        .state
+        .seats
+        .held()
+        .filter(|one| !one.holder.is_group());
+    let seats = form.seats(
+        "tellers",
+        group,
+        &Vec::from_iter(people.map(|one| one.seat)),
+        &[],
+    );
+    if !(MIN_TELLERS..=MAX_TELLERS).contains(&seats.len()) {
+        let error = say!(
+            form.req.words,
+            "fault-tellers",
+            least = MIN_TELLERS,
+            most = MAX_TELLERS,
+            count = seats.len()
+        );
+        form.add_error("tellers", error);
+    }
+    let count = seats.len().max(MIN_TELLERS) as u64;
+    let majority = count / 2 + 1;
+    let threshold = form.optional(|form| form.number("tellers-needed", majority..=count - 1));
+    let threshold = threshold.unwrap_or(majority).try_into().ok()?;
+    Some(Action::AppointTellers(Tellers { seats, threshold }))
+}
+
+/// A group's first bylaws have no ballot box until [`add_ballot_box`].
+fn bylaws(form: &mut Form<'_>, group: &Group) -> Option<Action> {
+    let old = group.bylaws().and_then(|state| state.bylaws.clone());
+    let old = old.unwrap_or_else(|| {
+        folkmoot_presets::default_bylaws(&group.state.about.charter.charter, "")
+    });
+    let notice = days(form, "notice-days", old.notice);
+    let counting = days(form, "counting-days", old.counting);
+    let secret_on_demand = percent(form, "demand-percent", old.secret_on_demand, 0);
+    let min_support = percent(form, "support-percent", Some(old.min_support), 1);
+    form.preset("max-proxies", old.max_proxies);
+    let max_proxies = form.number("max-proxies", 0..=MAX_DELEGATORS as u64);
+    form.in_sentence("max-proxies");
+    let switches = [
+        ("elections", old.secret_elections),
+        ("upstream", old.secret_upstream),
+        ("recusal", old.recusal),
+    ];
+    let switches = switches.map(|(name, is_on)| {
+        (
+            name,
+            name.to_owned(),
+            form.req.words.term("bylaw", name),
+            is_on,
+        )
+    });
+    let switches = form.checkboxes("bylaw", switches);
+    let notice_for = kinds(form, "notice-for", &old.notice_for);
+    let secret_for = kinds(form, "secret-for", &old.secret_for);
+    Some(Action::AdoptBylaws(Box::new(Bylaws {
+        ballot_box: old.ballot_box,
+        notice: notice?,
+        notice_for,
+        counting: counting?,
+        secret_for,
+        secret_elections: switches.contains(&"elections"),
+        secret_upstream: switches.contains(&"upstream"),
+        secret_on_demand,
+        min_support: min_support?,
+        max_proxies: max_proxies?.try_into().ok()?,
+        recusal: switches.contains(&"recusal"),
+    })))
+}
+
+/// Names the standard ballot box in new bylaws. This may deploy it, so it waits until a valid form is sent.
+pub(crate) async fn add_ballot_box(
+    req: &RequestContext,
+    mut sent: Option<ProposalSpec>,
+) -> Result<Option<ProposalSpec>, Refusal> {
+    if let Some(spec) = &mut sent
+        && let [Action::AdoptBylaws(bylaws)] = spec.actions.as_mut_slice()
+        && bylaws.ballot_box.is_empty()
+    {
+        bylaws.ballot_box = req.site.intake.ballot_box().await?;
+    }
+    Ok(sent)
+}
+
+/// A period that isn't a whole number of days stays exact unless the member changes it.
+fn days(form: &mut Form<'_>, name: &'static str, old: Seconds) -> Option<Seconds> {
+    let day = Seconds::days(1).0;
+    let shown = old.0.div_ceil(day);
+    form.preset(name, shown);
+    let days = form.number(name, 1..=MAX_DAYS);
+    form.in_sentence(name);
+    days.map(|days| {
+        if days == shown {
+            old
+        } else {
+            Seconds(days * day)
+        }
+    })
+}
+
+/// A share such as a third stays exact unless the member changes it. 0 means none.
+fn percent(
+    form: &mut Form<'_>,
+    name: &'static str,
+    old: Option<Ratio>,
+    least: u64,
+) -> Option<Ratio> {
+    let shown = old.map_or(0, |share| super::status::share_of(100, share));
+    form.preset(name, shown);
+    let percent = form.number(name, least..=100);
+    form.in_sentence(name);
+    match percent? {
+        0 => None,
+        percent if u128::from(percent) == shown => old,
+        percent => Ratio::new(percent, 100).ok(),
+    }
+}
+
+fn kinds(form: &mut Form<'_>, name: &'static str, old: &[ActionKind]) -> Vec<ActionKind> {
+    let (words, others) = (
+        &form.req.words,
+        old.iter().filter(|kind| !KINDS.contains(kind)),
+    );
+    let all = KINDS.iter().chain(others);
+    form.checkboxes(
+        name,
+        all.map(|kind| {
+            (
+                *kind,
+                kind.as_str().to_owned(),
+                words.term("kind", kind.as_str()),
+                old.contains(kind),
+            )
+        }),
+    )
+}

@@ -1,0 +1,109 @@
+//! The rounds of a count by single transferable vote.
+
+use askama::Template;
+use folkmoot_api::ballot_box::VoteView;
+use folkmoot_counting::stv::{Round, SCALE, Step, TieBreak};
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_words::{Language, Words, say};
+
+use crate::request::RequestContext;
+use crate::ui::Facts;
+
+#[derive(Template)]
+#[template(path = "elections/rounds.html")]
+pub(super) struct Rounds {
+    summary: String,
+    quota: String,
+    /// Each round's heading, explanation and totals.
+    all: Vec<(String, String, Facts)>,
+}
+
+impl askama::filters::HtmlSafe for Rounds {}
+
+impl Rounds {
+    /// Returns `None` for other voting methods.
+    pub(super) fn of(
+        req: &RequestContext,
+        group: &Group,
+        proposal: &Proposal,
+        vote: &VoteView,
+    ) -> Option<Self> {
+        let words = &req.words;
+        let rankings = Vec::from_iter(
+            proposal
+                .box_ballots()
+                .iter()
+                .filter_map(|one| one.candidates.as_deref()),
+        );
+        let stv = folkmoot_booth::count_election(vote, &rankings).ok()?.stv?;
+        let names = Vec::from_iter(
+            stv.candidates
+                .iter()
+                .map(|seat| req.member_name(group, *seat)),
+        );
+        let rounds = (1_usize..).zip(&stv.count.rounds).map(|(number, round)| {
+            let lost = (req.t("stv-non-transferable"), &round.non_transferable);
+            let totals = names.iter().cloned().zip(&round.votes).chain([lost]);
+            let totals = totals
+                .filter(|(_, units)| **units > 0)
+                .map(|(name, units)| (name, votes(words, *units).into()));
+            (
+                say!(words, "stv-round", number = number),
+                explain(words, round, &names),
+                Facts(totals.collect()),
+            )
+        });
+        Some(Self {
+            summary: req.t("stv-rounds"),
+            quota: say!(words, "stv-quota", count = stv.count.quota),
+            all: rounds.collect(),
+        })
+    }
+}
+
+fn explain(words: &Words, round: &Round, names: &[String]) -> String {
+    let list = |indices: &[usize]| {
+        words.list(
+            indices
+                .iter()
+                .filter_map(|index| names.get(*index).cloned()),
+        )
+    };
+    let step = match &round.step {
+        Step::FirstPreferences => say!(words, "stv-first"),
+        Step::Surplus(winner) => say!(words, "stv-surplus", name = list(&[*winner])),
+        Step::Exclusion(last) => say!(words, "stv-exclusion", names = list(last)),
+    };
+    let tie = round.tie.as_ref().and_then(|tie| match tie.broken_by {
+        TieBreak::EarlierRound(index) => Some(say!(
+            words,
+            "stv-tie",
+            names = list(&tie.candidates),
+            number = index + 1
+        )),
+        TieBreak::NoEffect => Some(say!(
+            words,
+            "stv-harmless-tie",
+            names = list(&tie.candidates)
+        )),
+        // The ballot box holds a run-off instead of drawing lots.
+        TieBreak::Lot => None,
+    });
+    let elected = (!round.elected.is_empty())
+        .then(|| say!(words, "outcome-elected", names = list(&round.elected)) + ".");
+    Vec::from_iter([step].into_iter().chain(tie).chain(elected)).join(" ")
+}
+
+/// Keeps all five decimals, because the last can decide a round.
+fn votes(words: &Words, units: u64) -> String {
+    let point = if words.language == Language::English {
+        '.'
+    } else {
+        ','
+    };
+    let exact = format!("{}{point}{:05}", units / SCALE, units % SCALE);
+    exact
+        .trim_end_matches('0')
+        .trim_end_matches(point)
+        .to_owned()
+}

@@ -1,0 +1,106 @@
+//! What a group needs before it can hold an election, and the next step towards each.
+
+use folkmoot_api::action::Action;
+use folkmoot_api::charter::{Filling, Role};
+use folkmoot_api::limits::MIN_SECRET_BALLOTS;
+use folkmoot_journal::Group;
+
+use crate::paths;
+use crate::request::RequestContext;
+use crate::ui::Text;
+
+pub(super) struct Step {
+    /// The end of the keys of its messages.
+    pub(super) name: &'static str,
+    pub(super) is_done: bool,
+    pub(super) action: Option<Text>,
+}
+
+/// Returns the roles that members fill by a vote.
+pub(super) fn roles(group: &Group) -> impl Iterator<Item = &Role> {
+    let all = group.state.about.roles.iter().map(|one| &one.role);
+    all.filter(|role| role.filling == Filling::Decision)
+}
+
+pub(crate) fn has_bylaws(group: &Group) -> bool {
+    group.bylaws().is_some_and(|state| state.bylaws.is_some())
+}
+
+pub(super) fn elects_in_secret(group: &Group) -> bool {
+    let bylaws = group.bylaws().and_then(|state| state.bylaws.as_ref());
+    bylaws.is_some_and(|bylaws| bylaws.secret_elections)
+}
+
+/// Whether enough of the tellers are still members to count a vote.
+fn has_tellers(group: &Group) -> bool {
+    let tellers = group.bylaws().and_then(|state| state.tellers.as_ref());
+    tellers.is_some_and(|tellers| {
+        let present = group
+            .state
+            .seats
+            .held()
+            .filter(|one| tellers.seats.contains(&one.seat));
+        present.count() >= usize::from(tellers.threshold)
+    })
+}
+
+fn has_key(group: &Group) -> bool {
+    has_tellers(group) && group.bylaws().is_some_and(|state| state.key_ready)
+}
+
+/// Returns the message for an obstacle that lies in the membership itself.
+pub(super) fn obstacle(group: &Group) -> Option<&'static str> {
+    let view = &group.state.about.group;
+    if view.group_electorate.seats > 0 {
+        return Some("elections-need-people");
+    }
+    (elects_in_secret(group) && view.electorate.seats < MIN_SECRET_BALLOTS)
+        .then_some("elections-need-five")
+}
+
+pub(crate) fn can_elect(group: &Group) -> bool {
+    has_bylaws(group)
+        && roles(group).next().is_some()
+        && obstacle(group).is_none()
+        && (has_key(group) || !elects_in_secret(group))
+}
+
+pub(super) fn steps(req: &RequestContext, group: &Group) -> [Step; 4] {
+    let form = |kind| req.propose_link(group, kind, &[]);
+    let pending = |is_it: fn(&Action) -> bool| {
+        let found = group
+            .proposals()
+            .rfind(|one| !one.view.status.is_final() && one.content.actions.iter().any(is_it))?;
+        Some(req.link(
+            "see-open-proposal",
+            paths::proposal(group.address(), found.view.proposal),
+        ))
+    };
+    let bylaws = pending(|action| matches!(action, Action::AdoptBylaws(_)));
+    let tellers = pending(|action| matches!(action, Action::AppointTellers(_)));
+    let ceremony = req.link("page-tellers", paths::below(group.address(), "tellers"));
+    let role = req.propose_link(group, "role", &[("filling", "decision")]);
+    let step = |name, is_done, action| Step {
+        name,
+        is_done,
+        action,
+    };
+    [
+        step(
+            "bylaws",
+            has_bylaws(group),
+            bylaws.or_else(|| Some(form("bylaws"))),
+        ),
+        step("role", roles(group).next().is_some(), Some(role)),
+        step(
+            "tellers",
+            has_tellers(group),
+            tellers.or_else(|| Some(form("tellers"))),
+        ),
+        step(
+            "key",
+            has_key(group),
+            (group.ceremony().is_some() && !has_key(group)).then_some(ceremony),
+        ),
+    ]
+}

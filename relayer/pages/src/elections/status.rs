@@ -1,0 +1,220 @@
+//! Describes a vote's progress where the group's own status and tally would mislead.
+//!
+//! The group calls a proposal open during its notice and its count, has no tally of a secret ballot until the count, and
+//! records every ballot in an election as a Yes.
+
+use folkmoot_api::ballot_box::VoteStage;
+use folkmoot_api::bylaws::Election;
+use folkmoot_journal::{BoxBallotSummary, Group, Proposal};
+use folkmoot_rules::{Choice, Outcome, Rule, SeatId, Status};
+use folkmoot_words::{Words, say};
+
+use crate::request::RequestContext;
+use crate::ui::{Bar, Chip, Icon, Meter, Text, Tone};
+
+pub(crate) fn election(proposal: &Proposal) -> Option<&Election> {
+    proposal.formalities()?.election.as_ref()
+}
+
+pub(crate) fn is_secret(proposal: &Proposal) -> bool {
+    proposal.formalities().is_some_and(|found| found.secret)
+}
+
+/// Returns the stage of an election or a secret ballot, unless it was called off or the box can't be read.
+pub(crate) fn stage(proposal: &Proposal) -> Option<VoteStage> {
+    let stage = proposal.box_vote().filter(|_| proposal.uses_box())?.stage;
+    let is_called_off = matches!(proposal.view.status, Status::Withdrawn | Status::Superseded);
+    (!is_called_off || (stage == VoteStage::Counted && is_secret(proposal))).then_some(stage)
+}
+
+/// Returns when voting starts, during the notice period.
+pub(crate) fn opens_at(proposal: &Proposal) -> Option<u64> {
+    let opens_at = proposal.formalities()?.opens_at;
+    proposal.is_in_notice().then_some(opens_at)
+}
+
+pub(crate) fn is_voting(proposal: &Proposal) -> bool {
+    proposal.view.status == Status::Open
+        && !proposal.is_in_notice()
+        && proposal.until() == Some(proposal.closes_at())
+}
+
+/// Whether the group's tally shows how members have voted.
+pub(crate) fn has_tally(proposal: &Proposal) -> bool {
+    match proposal.uses_box() {
+        true => election(proposal).is_none() && stage(proposal) == Some(VoteStage::Counted),
+        false => !proposal.is_in_notice(),
+    }
+}
+
+/// Returns the number of members who have voted.
+pub(crate) fn turnout(proposal: &Proposal) -> u128 {
+    let in_box = proposal.box_vote().filter(|_| proposal.uses_box());
+    in_box.map_or(proposal.view.tally.seats.present(), |vote| {
+        vote.turnout.into()
+    })
+}
+
+/// Returns the result bars. Without a tally there is only the turnout, and during the notice period nothing.
+pub(crate) fn meters(words: &Words, proposal: &Proposal) -> Vec<Meter> {
+    if has_tally(proposal) {
+        return Meter::all(words, &proposal.view);
+    }
+    if proposal.is_in_notice() {
+        return Vec::new();
+    }
+    let (voted, all) = (
+        turnout(proposal),
+        u128::from(proposal.view.electorate.seats),
+    );
+    let question = proposal.box_vote().and_then(|vote| vote.question.as_ref());
+    let needed = match (question, &proposal.view.rule) {
+        (Some(question), _) => Some(question.min_ballots.into()),
+        (None, Rule::Threshold(rule)) => Some(share_of(all, rule.quorum)),
+        (None, _) => None,
+    };
+    let bar = Bar::new(&[("abstain", voted)], all);
+    let (needs, bar) = match needed {
+        Some(needed) => (
+            say!(words, "meter-needs", needed = needed),
+            bar.with_mark(needed, all),
+        ),
+        None => (String::new(), bar),
+    };
+    let label = say!(words, "meter-turnout-members", part = voted, all = all);
+    vec![Meter { label, needs, bar }]
+}
+
+/// Returns the fewest of `all` that make up a share, and at least 1.
+pub(super) fn share_of(all: u128, share: folkmoot_rules::Ratio) -> u128 {
+    (all * u128::from(share.numerator()))
+        .div_ceil(share.denominator().into())
+        .max(1)
+}
+
+/// Returns the message that replaces the name of the group's status.
+fn status_key(proposal: &Proposal) -> Option<(&'static str, Tone)> {
+    Some(match stage(proposal) {
+        Some(VoteStage::Notice) if election(proposal).is_some() => {
+            ("status-nominating", Tone::Info)
+        }
+        _ if proposal.is_in_notice() => ("status-notice", Tone::Info),
+        Some(VoteStage::Counting) => ("status-counting", Tone::Warn),
+        Some(VoteStage::NotCounted) => ("status-not-counted", Tone::Neutral),
+        Some(VoteStage::TooFewBallots) => ("status-no_quorum", Tone::Neutral),
+        _ => return None,
+    })
+}
+
+pub(crate) fn chip(req: &RequestContext, proposal: &Proposal) -> Chip {
+    match status_key(proposal) {
+        Some((key, tone)) => Chip::new(req.t(key), tone),
+        None => req.status_chip(proposal.view.status),
+    }
+}
+
+/// Returns the status for a table. Exports keep the contract's name for it.
+pub(crate) fn cell(req: &RequestContext, proposal: &Proposal) -> Text {
+    let mut cell = req.status(proposal.view.status);
+    if let Some((key, _)) = status_key(proposal) {
+        cell.text = req.t(key);
+    }
+    cell
+}
+
+/// Names the kind of vote, unless it is an open vote on a motion.
+pub(crate) fn kind(req: &RequestContext, proposal: &Proposal) -> Option<String> {
+    let found = proposal.formalities()?;
+    Some(req.t(match (&found.election, found.secret) {
+        _ if found.runoff_of.is_some() => "vote-kind-runoff",
+        (Some(_), true) => "vote-kind-secret-election",
+        (Some(_), false) => "vote-kind-election",
+        (None, true) => "vote-kind-secret",
+        (None, false) => return None,
+    }))
+}
+
+pub(crate) fn kind_chip(req: &RequestContext, proposal: &Proposal) -> Option<Chip> {
+    let icon = if is_secret(proposal) {
+        Icon::Lock
+    } else {
+        Icon::Members
+    };
+    Some(Chip::new(kind(req, proposal)?, Tone::Info).with_icon(icon))
+}
+
+/// Returns an outcome that "passed" or "too few voted" would misstate.
+pub(crate) fn outcome(words: &Words, group: &Group, proposal: &Proposal) -> Option<String> {
+    if stage(proposal)? == VoteStage::NotCounted {
+        return Some(say!(words, "outcome-not-counted"));
+    }
+    let result = proposal
+        .election_result()
+        .filter(|_| proposal.view.outcome == Outcome::Passed)?;
+    let elected = result
+        .elected
+        .iter()
+        .filter_map(|seat| group.state.seats.get(*seat));
+    let names = words.list(elected.map(|seat| words.foreign(&seat.name)));
+    let key = match (result.elected.is_empty(), result.tied.is_empty()) {
+        (false, _) => "outcome-elected",
+        (true, false) => "outcome-tied",
+        (true, true) => "outcome-nobody-elected",
+    };
+    Some(say!(words, key, names = names))
+}
+
+pub(crate) fn names(req: &RequestContext, group: &Group, seats: &[SeatId]) -> String {
+    req.words
+        .list(seats.iter().map(|seat| req.member_name(group, *seat)))
+}
+
+/// Says what anybody can see of a ballot in the box.
+pub(crate) fn ballot(req: &RequestContext, group: &Group, ballot: &BoxBallotSummary) -> String {
+    let vote = match ballot.candidates.as_deref() {
+        None => req.t("vote-kind-secret"),
+        Some([]) => req.t("ballot-blank"),
+        Some(seats) => names(req, group, seats),
+    };
+    if ballot.cast_by == ballot.seat {
+        return vote;
+    }
+    say!(
+        req.words,
+        "ballot-by-proxy",
+        vote = vote,
+        name = req.member_name(group, ballot.cast_by)
+    )
+}
+
+/// Says who has no vote because the proposal is about them.
+pub(crate) fn recusal(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<String> {
+    let name = req.member_name(group, proposal.formalities()?.recused?);
+    Some(say!(req.words, "member-is-recused", name = name))
+}
+
+/// Returns the CSS class and the count of each choice, if there is a tally.
+pub(crate) fn choice_counts(
+    req: &RequestContext,
+    proposal: &Proposal,
+) -> Vec<(&'static str, String)> {
+    if !has_tally(proposal) {
+        return Vec::new();
+    }
+    let view = &proposal.view;
+    let (words, seats) = (&req.words, &view.tally.seats);
+    let entry = |choice: &Choice| {
+        let (class, count) = match choice {
+            Choice::Yes => ("yes", seats.yes),
+            Choice::No => ("no", seats.no),
+            Choice::Abstain => ("abstain", seats.abstain),
+            Choice::StandAside => ("abstain", seats.stand_aside),
+            Choice::Block => ("no", seats.block),
+        };
+        (
+            class,
+            format!("{}: {count}", words.choice(*choice, view.ballot_options)),
+        )
+    };
+    view.ballot_options.choices().iter().map(entry).collect()
+}

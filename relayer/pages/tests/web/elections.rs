@@ -1,0 +1,235 @@
+//! Bylaws, and elections by open ballot.
+
+use folkmoot_rules::Ratio;
+
+use super::assembly::{BYLAWS, NAMES};
+use super::coop::Coop;
+use super::{Action, Club, charter};
+
+const ELECTION: &str = "proposals/2";
+
+/// Calls an election for two places, in which Eve, Fay and Gus stand.
+async fn call(method: &str) -> Club {
+    let club = Club::assembly(&[]).await;
+    let fields = [
+        ("title", "Board"),
+        ("places", "2"),
+        ("voting-method", method),
+    ];
+    club.signs("Eve", "propose/election", "review", &fields)
+        .await;
+    for name in &NAMES[..3] {
+        club.signs(
+            name,
+            ELECTION,
+            "stand",
+            &[("candidate-statement", "<b>Me</b>")],
+        )
+        .await;
+    }
+    club
+}
+
+/// Has the members vote in turn. Each ballot is a string of the candidates' seats, with the favourite first.
+async fn vote(club: &Club, page: &str, ballots: &[&str]) {
+    for (name, ballot) in NAMES.into_iter().zip(ballots) {
+        let fields = Vec::from_iter(ballot.chars().map(|seat| format!("candidate-{seat}")));
+        let fields = Vec::from_iter(fields.iter().map(String::as_str).zip(["1", "2", "3"]));
+        club.signs(name, page, "ballot", &fields).await;
+    }
+}
+
+#[tokio::test]
+async fn an_election_seats_its_winner_and_a_tie_leads_to_a_run_off() {
+    let club = call("up-to").await;
+    club.signs("Eve", ELECTION, "nominate-candidate", &[("nominee", "4")])
+        .await;
+    let mut hal = club.visit("Hal", ELECTION).await;
+    hal.shows(200, "Nominated by Eve")
+        .shows(200, "Accept and stand")
+        .shows(200, "&#60;b&#62;Me")
+        .lacks("form-ballot");
+    hal.send("ballot", &[("candidate-1", "1")])
+        .await
+        .shows(409, "open now");
+    club.signs("Hal", ELECTION, "decline-candidacy", &[]).await;
+    hal.open(&club.at(ELECTION)).await.lacks("Nominated by");
+
+    club.skip(1).await;
+    hal.send("stand", &[("candidate-statement", "After all")])
+        .await
+        .shows(409, "After all");
+    hal.send("ballot", &[])
+        .await
+        .shows(422, "either candidates or a blank");
+    let all = [
+        ("candidate-1", "1"),
+        ("candidate-2", "1"),
+        ("candidate-3", "1"),
+    ];
+    hal.send("ballot", &all)
+        .await
+        .shows(422, "You chose 3 candidates, and the limit is 2");
+    vote(&club, ELECTION, &["12", "12", "13", "13", "2"]).await;
+    club.signs("Ida", "proposals/2?for=5", "ballot", &[("blank", "on")])
+        .await;
+    hal.open(&club.at(ELECTION))
+        .await
+        .shows(200, "Your ballot is in the box")
+        .shows(200, "5 of 9 voted")
+        .lacks("in favour");
+
+    club.skip(3).await;
+    hal.open(&club.at(ELECTION))
+        .await
+        .shows(200, "Eve took office")
+        .shows(200, "Fay and Gus tied")
+        .shows(200, "Go to the run-off");
+    hal.open(&club.at("proposals/2/record"))
+        .await
+        .shows(200, "Elected: Eve")
+        .shows(200, "Blank ballot")
+        .lacks("in favour");
+    hal.open(&club.at("proposals/3"))
+        .await
+        .shows(200, "Choose 1 candidate")
+        .lacks("candidate-1");
+    vote(&club, "proposals/3", &["3"]).await;
+    club.skip(3).await;
+    hal.open(&club.at("proposals/3"))
+        .await
+        .shows(200, "Too few")
+        .lacks("Elected");
+}
+
+#[tokio::test]
+async fn a_ranked_election_shows_its_rounds() {
+    let club = call("stv").await;
+    club.skip(1).await;
+    let mut eve = club.visit("Eve", ELECTION).await;
+    eve.send("ballot", &[("candidate-1", "1"), ("candidate-2", "1")])
+        .await
+        .shows(422, "the rank 1 more than once");
+    vote(&club, ELECTION, &["13", "13", "13", "12", "2", "32"]).await;
+    club.skip(3).await;
+    eve.open(&club.at(ELECTION))
+        .await
+        .shows(200, "Elected: Eve and Gus")
+        .shows(200, "4 first choices");
+    eve.shows(200, "<dt>Gus</dt><dd>1.75</dd>")
+        .shows(200, "fewest votes: Fay");
+}
+
+#[tokio::test]
+async fn a_member_is_told_of_their_recusal_and_voters_of_a_strange_ballot_box() {
+    let club = Club::assembly(&["bylaw-recusal"]).await;
+    club.visit("Eve", "proposals/1").await.lacks("standard");
+    club.signs(
+        "Eve",
+        "propose/remove",
+        "review",
+        &[("title", "Remove"), ("seat", "8")],
+    )
+    .await;
+    club.visit("Lou", "proposals/2")
+        .await
+        .shows(200, "about you, so you have no vote")
+        .lacks("form-vote");
+    club.visit("Eve", "proposals/2")
+        .await
+        .shows(200, "Lou has no vote")
+        .shows(200, "0 of 8 voted");
+
+    // A second group without an admin passes the contract's check, but isn't a ballot box.
+    let founder = club.world.address("founder");
+    let seats = vec![super::member("Ann")];
+    let group = folkmoot_group::msg::InstantiateMsg {
+        name: "box".to_owned(),
+        charter: charter(3),
+        seats,
+        founded: true,
+    };
+    let before = folkmoot_founding::all_groups(&club.world.client)
+        .await
+        .unwrap();
+    let create =
+        folkmoot_chain::instantiate2(&founder, None, 1, "box", &group, vec![], b"box").unwrap();
+    club.world.transact("founder", vec![create]).await;
+    let after = folkmoot_founding::all_groups(&club.world.client)
+        .await
+        .unwrap();
+    let other = after.iter().find(|one| !before.contains(one)).unwrap();
+    let bylaws = folkmoot_presets::default_bylaws(&charter(3), other);
+    club.world
+        .propose(
+            "Ann",
+            &club.group,
+            "A new box",
+            vec![Action::AdoptBylaws(bylaws.into())],
+        )
+        .await;
+    club.settles().await;
+    club.visit("Eve", "proposals/3")
+        .await
+        .shows(200, "could report false results");
+}
+
+#[tokio::test]
+async fn the_bylaws_form_keeps_an_exact_share_that_was_not_edited() {
+    let club = Club::assembly(&[]).await;
+    let mut actions = club.actions_of(1).await;
+    let [Action::AdoptBylaws(bylaws)] = actions.as_mut_slice() else {
+        panic!("{actions:?}")
+    };
+    bylaws.min_support = Ratio::new(1, 3).unwrap();
+    club.world
+        .propose("Ann", &club.group, "A third", actions.clone())
+        .await;
+    club.settles().await;
+    club.approves(2).await;
+    club.visit("Eve", "propose/bylaws")
+        .await
+        .shows(200, "value=\"34\"");
+    club.signs(
+        "Eve",
+        "propose/bylaws",
+        "review",
+        &[&BYLAWS[..], &[("support-percent", "34")]].concat(),
+    )
+    .await;
+    assert_eq!(club.actions_of(3).await, actions);
+}
+
+#[tokio::test]
+async fn a_new_private_group_has_bylaws_and_is_told_what_an_election_needs() {
+    let (mut coop, _) = Coop::with_members("members").await;
+    let [rules, election, tellers] =
+        ["charter", "propose/election", "propose/tellers"].map(|page| coop.at(page));
+    coop.eve
+        .open(&rules)
+        .await
+        .shows(200, "Ballots are secret for elections");
+    coop.eve
+        .open(&election)
+        .await
+        .shows(200, "at least 5 voters")
+        .shows(200, &tellers);
+    coop.eve
+        .open(&tellers)
+        .await
+        .send("review", &[("title", "T"), ("tellers-1", "on")])
+        .await
+        .shows(422, "You chose 1");
+    let mut stranger = coop.club.member("Fay").await;
+    for page in [
+        "elections",
+        "tellers.json",
+        "proposals/1/paper.json",
+        "proposals/1/ballots.json",
+    ] {
+        stranger
+            .open(&coop.at(page))
+            .await
+            .shows(403, "For members only");
+    }
+}

@@ -221,17 +221,14 @@ pub(crate) fn dispatch(
         ExecuteMsg::DiscardEntry(entry) => books::discard(deps, info, caller, &entry),
         ExecuteMsg::SetBylaws(bylaws) => founding::set_bylaws(deps, bylaws),
         ExecuteMsg::BallotBox { proposal, request } => {
-            let (sender, order) = (caller.seat(info)?.0, None);
-            forwarding::forward(
-                deps.storage,
-                env,
-                Forwarded {
-                    proposal,
-                    sender,
-                    request,
-                    order,
-                },
-            )
+            let (sender, seat) = caller.seat(info)?;
+            let request = Forwarded {
+                proposal,
+                sender,
+                request,
+                order: None,
+            };
+            forwarding::forward(deps.storage, env, &seat, request)
         }
     }
 }

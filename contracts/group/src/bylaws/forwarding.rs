@@ -3,6 +3,8 @@
 //! The group checks who may send a request, and the box checks its timing and content. A batch of orders shares one call,
 //! because entering a contract costs as much gas as checking a ballot.
 
+use std::mem::take;
+
 use cosmwasm_std::{Env, Response, Storage, SubMsg, WasmMsg};
 use folkmoot_api::ballot_box::{Answer, BoxMsg, Forwarded, Request};
 
@@ -15,6 +17,7 @@ use crate::msg::{Awaited, AwaitedRequest, SeatId};
 use crate::orders::carried;
 use crate::proposals::formalities;
 use crate::seats::live::live;
+use crate::seats::seat::Seat;
 
 /// Authorised requests that are waiting to be sent to one ballot box.
 #[derive(Default)]
@@ -22,6 +25,8 @@ pub(crate) struct Outbox {
     ballot_box: String,
     requests: Vec<Forwarded>,
     awaited: Vec<AwaitedRequest>,
+    /// The last request's proposal, so that a batch reads it only once.
+    cached: Option<OpenProposal>,
 }
 
 impl Outbox {
@@ -33,9 +38,10 @@ impl Outbox {
         env: &Env,
         response: &mut Response,
         index: u32,
+        sender: &Seat,
         request: Forwarded,
     ) -> Result<(), ContractError> {
-        let ballot_box = authorise(storage, env, &request)?;
+        let ballot_box = authorise(storage, env, &mut self.cached, sender, &request)?;
         if ballot_box != self.ballot_box {
             self.send(response);
             self.ballot_box = ballot_box;
@@ -59,13 +65,12 @@ impl Outbox {
         if self.requests.is_empty() {
             return;
         }
-        let queued = std::mem::take(self);
         let call = WasmMsg::Execute {
-            contract_addr: queued.ballot_box,
-            msg: binary(&BoxMsg::ForwardRequests(queued.requests)),
+            contract_addr: take(&mut self.ballot_box),
+            msg: binary(&BoxMsg::ForwardRequests(take(&mut self.requests))),
             funds: Vec::new(),
         };
-        let payload = Awaited::BallotBox(queued.awaited).payload();
+        let payload = Awaited::BallotBox(take(&mut self.awaited)).payload();
         response
             .messages
             .push(SubMsg::reply_on_success(call, 0).with_payload(payload));
@@ -76,10 +81,11 @@ impl Outbox {
 pub(crate) fn forward(
     storage: &dyn Storage,
     env: &Env,
+    sender: &Seat,
     request: Forwarded,
 ) -> Result<Response, ContractError> {
     let (mut outbox, mut response) = (Outbox::default(), Response::new());
-    outbox.push(storage, env, &mut response, 0, request)?;
+    outbox.push(storage, env, &mut response, 0, sender, request)?;
     outbox.send(&mut response);
     Ok(response)
 }
@@ -88,6 +94,8 @@ pub(crate) fn forward(
 fn authorise(
     storage: &dyn Storage,
     env: &Env,
+    cached: &mut Option<OpenProposal>,
+    senders_seat: &Seat,
     forwarded: &Forwarded,
 ) -> Result<String, ContractError> {
     let (proposal, sender) = (forwarded.proposal, forwarded.sender);
@@ -99,24 +107,24 @@ fn authorise(
             None => Err(BylawsError::Missing.into()),
         };
     }
-    let open = OpenProposal::open(storage, env, proposal)?;
+    let open = match cached {
+        Some(open) if open.id == proposal => open,
+        _ => cached.insert(OpenProposal::open(storage, env, proposal)?),
+    };
     let formalities = open.proposal.formalities();
     let Some(formalities) = formalities.filter(|found| !found.ballot_box.is_empty()) else {
         return Err(BylawsError::NotInBox.into());
     };
     let no_vote = |seat| Err(BallotError::NotInElectorate { seat, proposal }.into());
-    let check_voter = |seat: SeatId| -> Result<(), ContractError> {
-        match open
-            .proposal
-            .weight_of(storage, seat, &live(storage, seat)?)?
-        {
+    let check_voter = |seat: SeatId, record: &Seat| -> Result<(), ContractError> {
+        match open.proposal.weight_of(storage, seat, record)? {
             0 => no_vote(seat),
             _ => Ok(()),
         }
     };
     // A teller needn't be a voter.
     if !matches!(forwarded.request, Request::Share(_)) {
-        check_voter(sender)?;
+        check_voter(sender, senders_seat)?;
     }
     match forwarded.request {
         Request::Stand(_) => {
@@ -124,7 +132,7 @@ fn authorise(
                 elections::check_candidate(storage, open.now, election, sender)?;
             }
         }
-        Request::Nominate(seat) => check_voter(seat)?,
+        Request::Nominate(seat) => check_voter(seat, &live(storage, seat)?)?,
         Request::Vote { seat, .. } | Request::SecretVote { seat, .. } if seat != sender => {
             let proxies = open.spoken_for(storage, sender)?;
             if proxies.iter().all(|proxy| proxy.seat != seat) {

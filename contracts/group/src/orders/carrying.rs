@@ -85,9 +85,14 @@ fn carry_from(
         let (seat, expires, number) = (order.seat, order.expires, order.number);
         let (pays, must_wait) = (order.act.pays(), !response.messages.is_empty());
         let tried = match check(deps.as_ref(), env, &group.name, &order) {
-            Ok(_) if matches!(*order.act, ExecuteMsg::BallotBox { .. }) => forwarded(order)
-                .and_then(|request| outbox.push(deps.storage, env, &mut response, index, request))
-                .map(|()| Tried::Done(Vec::new())),
+            Ok((signers, _)) if matches!(*order.act, ExecuteMsg::BallotBox { .. }) => {
+                forwarded(order)
+                    .and_then(|request| {
+                        let sender = &signers.seat.1;
+                        outbox.push(deps.storage, env, &mut response, index, sender, request)
+                    })
+                    .map(|()| Tried::Done(Vec::new()))
+            }
             Ok(_) if must_wait => Ok(Tried::Sends(order)),
             Ok(checked) => {
                 let tried = try_now(&mut deps, env, checked, order, dispatch);
@@ -336,7 +341,7 @@ fn subject(deps: Deps, order: &SignedOrder, subject: Subject<'_>) -> Result<Stri
         Subject::None => return Ok(String::new()),
         Subject::New(title) => return Ok(title.into()),
         Subject::Proposal(id) => {
-            let found = book::load(deps.storage, id)?;
+            let found = book::load_record(deps.storage, id)?;
             let hash = found.content_hash().bytes();
             (id, found.title().into(), hash, found.version())
         }

@@ -62,10 +62,16 @@ pub(crate) fn last(storage: &dyn Storage) -> StdResult<ProposalId> {
 }
 
 pub(crate) fn load(storage: &dyn Storage, id: ProposalId) -> Result<Proposal, ProposalError> {
-    let record = PROPOSALS
-        .may_load(storage, id.0)?
-        .ok_or(ProposalError::Unknown { proposal: id })?;
-    Ok(with_state(storage, id, record)?)
+    Ok(with_state(storage, id, load_record(storage, id)?)?)
+}
+
+/// Loads only the fixed record, with an empty tally and no progress.
+pub(crate) fn load_record(
+    storage: &dyn Storage,
+    id: ProposalId,
+) -> Result<Proposal, ProposalError> {
+    let record = PROPOSALS.may_load(storage, id.0)?;
+    record.ok_or(ProposalError::Unknown { proposal: id })
 }
 
 /// Merges the proposal's stored state into its fixed record.

@@ -11,7 +11,7 @@ use sqlx::AnyConnection;
 
 use super::store::{Kind, Post};
 use super::thread::parent_of;
-use super::{files, polls};
+use super::{files, meeting_record, polls};
 use crate::error::Refusal;
 use crate::request::RequestContext;
 
@@ -83,7 +83,7 @@ impl ArchivedDiscussion {
             let details = match parent_of(post).map(|old| ids.get(&old)) {
                 Some(Some(parent)) => json!({ "reply_to": parent }).to_string(),
                 Some(None) => String::new(),
-                None => post.details.clone(),
+                None => meeting_record::imported_details(post),
             };
             let insert = sqlx::query_scalar(
                 "INSERT INTO posts (grp, thread, seat, wallet, at, text, details, kind, seat_since, opening) \

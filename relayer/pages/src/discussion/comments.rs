@@ -3,8 +3,9 @@
 use askama::Template;
 
 use super::files::Attachment;
+use super::meeting_record;
 use super::posts::is_own;
-use super::store::Post;
+use super::store::{Kind, Post};
 use crate::error::Refusal;
 use crate::request::{Answer, RequestContext};
 use crate::ui::{Avatar, Chip, Page, Prose};
@@ -60,10 +61,14 @@ pub(super) async fn handle_delete(page: &mut Page<'_>) -> Result<(), Refusal> {
     let (req, db) = (page.req, &page.req.site.db);
     let id = req.form_value("form").strip_prefix("delete");
     if let Some(id) = id.and_then(|id| id.parse().ok()) {
-        if !is_own(req, &db.get(id).await?) {
+        let post = db.get(id).await?;
+        if !is_own(req, &post) {
             return Err(Refusal::forbidden("not-yours"));
         }
-        let erased = db.erase(id).await;
+        let erased = match post.kind {
+            Kind::Meeting => meeting_record::erase(req, &post).await,
+            _ => db.erase(id).await,
+        };
         page.attempt(erased.map(|()| Answer::redirect(req.local_url())));
     }
     Ok(())

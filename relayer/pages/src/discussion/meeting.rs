@@ -3,6 +3,7 @@
 use askama::Template;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::SeatId;
+use folkmoot_words::say;
 
 use super::meeting_record::{Entry, MeetingRecord};
 use super::meetings::{Meeting, meetings};
@@ -69,18 +70,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         .minutes
         .iter()
         .flat_map(|minutes| minutes.signers)
-        .map(|(office, seat)| {
-            let chip = match record.awaits(group, seat) {
-                true => Chip::new(req.t("minutes-unsigned"), Tone::Warn),
-                false => Chip::new(req.t("minutes-signed"), Tone::Good),
-            };
-            (
-                req.person(group, seat).0,
-                req.member_name(group, seat),
-                req.words.term("field", office),
-                chip,
-            )
-        });
+        .map(|(office, seat)| signer(req, group, &record, office, seat));
     let screen = Screen {
         req,
         title: page.title.clone(),
@@ -97,6 +87,30 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     };
     page.screen(&screen);
     page.finish()
+}
+
+fn signer(
+    req: &RequestContext,
+    group: &Group,
+    record: &MeetingRecord,
+    office: &str,
+    seat: SeatId,
+) -> (Avatar, String, String, Chip) {
+    let chip = match record.signature(group, seat) {
+        None => Chip::new(req.t("minutes-unsigned"), Tone::Warn),
+        Some(one) if one.imported => Chip::new(req.t("minutes-imported"), Tone::Neutral),
+        Some(_) => Chip::new(req.t("minutes-signed"), Tone::Good),
+    };
+    let mut label = req.words.term("field", office);
+    if !group.holders_of(office, req.now()).contains(&seat) {
+        label = say!(req.words, "minutes-not-officer", office = label);
+    }
+    (
+        req.person(group, seat).0,
+        req.member_name(group, seat),
+        label,
+        chip,
+    )
 }
 
 async fn edit_agenda<'a>(page: &mut Page<'a>, group: &Group, record: &MeetingRecord) -> Form<'a> {
@@ -149,7 +163,12 @@ async fn edit_minutes<'a>(
         form.add_error("secretary", req.t("fault-same-signer"));
     }
     let notes = form.optional(|form| form.lines("minutes-notes", MAX_NOTES));
-    if let Some((chair, secretary)) = form.submitted(chair.zip(secretary)) {
+    let seen = form
+        .hidden_field("revision", record.revision())
+        .parse::<i64>();
+    if seen.is_ok_and(|seen| seen != record.revision()) {
+        page.refusal(&Refusal::conflict("minutes-edited"));
+    } else if let Some((chair, secretary)) = form.submitted(chair.zip(secretary)) {
         let text = minutes::write(
             req,
             group,

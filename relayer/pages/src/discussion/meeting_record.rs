@@ -1,5 +1,6 @@
 //! A meeting's agenda, minutes and signatures, which are stored as posts in the meeting's thread.
 
+use axum::http::StatusCode;
 use folkmoot_api::msg::WalletSignature;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{ProposalId, SeatId};
@@ -8,7 +9,7 @@ use serde_json::json;
 use sha2::{Digest, Sha256};
 
 use super::posts::add_post;
-use super::store::Kind;
+use super::store::{Kind, Post};
 use crate::error::Refusal;
 use crate::request::RequestContext;
 
@@ -33,6 +34,9 @@ pub(crate) struct Signature {
     /// The exact text that was signed.
     pub(crate) message: String,
     pub(crate) signatures: Vec<WalletSignature>,
+    /// Whether it came from an archive, so that this site never verified it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) imported: bool,
 }
 
 pub(super) struct Minutes {
@@ -115,6 +119,11 @@ impl MeetingRecord {
         Ok(())
     }
 
+    /// Returns a number that changes whenever the minutes do.
+    pub(super) fn revision(&self) -> i64 {
+        self.minutes_posts.last().copied().unwrap_or_default()
+    }
+
     pub(super) fn agenda<'g>(&self, group: &'g Group) -> Vec<&'g Proposal> {
         let all = self.agenda.iter();
         all.filter_map(|(id, at)| group.proposal(*id).filter(|one| one.view.opened_at == *at))
@@ -149,5 +158,36 @@ impl MeetingRecord {
                 .iter()
                 .all(|(_, seat)| !self.awaits(group, *seat))
         })
+    }
+}
+
+/// Erases one entry, or a meeting with all its entries. Refuses once the minutes are final.
+pub(super) async fn erase(req: &RequestContext, post: &Post) -> Result<(), Refusal> {
+    let (db, meeting) = (&req.site.db, post.thread.parse().unwrap_or(post.id));
+    // A former member's `req.model` lacks a private group.
+    if let Some(group) = req.chain.group(&post.group) {
+        if MeetingRecord::load(req, group, meeting)
+            .await?
+            .is_final(group)
+        {
+            return Err(Refusal::conflict("minutes-are-final"));
+        }
+        for entry in db.thread(group, &post.id.to_string()).await? {
+            db.erase(entry.id).await?;
+        }
+    } else if req.chain.position == 0 || req.chain.unread.contains_key(&post.group) {
+        return Err(Refusal::new(StatusCode::SERVICE_UNAVAILABLE, "try-later"));
+    }
+    db.erase(post.id).await
+}
+
+/// Returns the details to store for a post from an archive. A signature is marked as imported.
+pub(super) fn imported_details(post: &Post) -> String {
+    match serde_json::from_str(&post.details) {
+        Ok(Entry::Signature(mut signature)) => {
+            signature.imported = true;
+            json!(Entry::Signature(signature)).to_string()
+        }
+        _ => post.details.clone(),
     }
 }

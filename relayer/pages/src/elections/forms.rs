@@ -191,6 +191,11 @@ fn bylaws(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     })))
 }
 
+/// Whether sending this kind of form may deploy the ballot box, at the host's expense.
+pub(crate) fn may_deploy(group: &Group, kind: &str) -> bool {
+    kind == "bylaws" && !setup::has_bylaws(group)
+}
+
 /// Names the standard ballot box in new bylaws. This may deploy it, so it waits until a valid form is sent.
 pub(crate) async fn add_ballot_box(
     req: &RequestContext,

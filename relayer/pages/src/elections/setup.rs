@@ -9,6 +9,8 @@ use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::Text;
 
+const VERSIONS_WITHOUT_BYLAWS: [&str; 3] = ["0.1.", "0.2.", "0.3."];
+
 pub(super) struct Step {
     /// The end of the keys of its messages.
     pub(super) name: &'static str,
@@ -48,9 +50,16 @@ fn has_key(group: &Group) -> bool {
     has_tellers(group) && group.bylaws().is_some_and(|state| state.key_ready)
 }
 
-/// Returns the message for an obstacle that lies in the membership itself.
+/// Returns the message for an obstacle that lies in the contract or the membership.
 pub(super) fn obstacle(group: &Group) -> Option<&'static str> {
     let view = &group.state.about.group;
+    let version = view.contract.rsplit(' ').next().unwrap_or_default();
+    if VERSIONS_WITHOUT_BYLAWS
+        .iter()
+        .any(|old| version.starts_with(old))
+    {
+        return Some("elections-need-upgrade");
+    }
     if view.group_electorate.seats > 0 {
         return Some("elections-need-people");
     }

@@ -89,11 +89,8 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     }
     let mut page = Page::new(req, words.term("propose", kind));
     let mut form = Form::new(req, "review").prefilled();
-    if req
-        .wallet
-        .as_ref()
-        .is_some_and(|wallet| crate::demo::key_of(req, wallet).is_some())
-    {
+    let wallet = req.wallet.as_ref();
+    if wallet.is_some_and(|wallet| crate::demo::key_of(req, wallet).is_some()) {
         form.relabel(req.t("submit-proposal"));
     }
     if !discussion::polls::fill_in(&mut page, &mut form, group).await? {
@@ -104,10 +101,15 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     if kind == "subgroup" && req.profile(group).privacy.hides_names() {
         intro.push(req.t("subgroup-is-public"));
     }
-    let Some(((own, seat), wallet)) = own_seat(req, group).zip(req.wallet.as_ref()) else {
+    let Some(((own, seat), wallet)) = own_seat(req, group).zip(wallet) else {
         signing::ask_for_wallet(&mut page);
         return page.finish();
     };
+    if elections::forms::may_deploy(group, kind)
+        && signing::require_sign_in(&mut page).await.is_none()
+    {
+        return page.finish();
+    }
     let (is_own, represents) = (
         own.address() == group.address(),
         own.state.about.representatives.contains(&seat),

@@ -130,7 +130,11 @@ async fn approve(page: &mut Page<'_>, new: &Wallet) {
 async fn confirm(page: &mut Page<'_>, new: &Wallet, old: &Url) {
     let (req, mut groups) = (page.req, Vec::new());
     for group in req.chain.groups.values() {
-        let (seats, name) = (&group.state.seats, req.words.foreign(group.name()));
+        let seats = &group.state.seats;
+        let name = match req.model.group(group.address()) {
+            Some(_) => req.words.foreign(group.name()),
+            None => req.t("new-address-private-group"),
+        };
         if seats.of(new.key()).is_some() {
             groups.push((name, Step::Done("new-address-ready")));
             continue;

@@ -31,6 +31,8 @@ struct Membership<'a> {
     /// Warns that the chain has the member's name.
     is_public: bool,
     is_erased: bool,
+    /// Warns that an import would bring the data back.
+    awaits_import: bool,
     erase: Form<'a>,
 }
 
@@ -70,6 +72,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             exported.push(Owner::new(req, group, seat).await?.export().await?);
         }
         groups.push(Membership {
+            awaits_import: req.awaits_import(group),
             is_erased: req.site.db.is_erased(group.address(), &seat.name).await?,
             group: words.foreign(group.name()),
             about: match seat.left_at {

@@ -36,14 +36,15 @@ pub(crate) async fn seal(
         ExecuteMsg::BallotBox {
             request: Request::Stand(statement),
             ..
-        } => sealer.text(own, statement),
+        } => return seal_reason(req, group, statement).await,
         ExecuteMsg::RaiseConcern { group, text, .. } => sealer.text(group, text),
         _ => {}
     }
     sealer.store().await
 }
 
-/// Stores the reason for the visitor's vote, if the group keeps reasons private.
+/// Stores the visitor's reason for a vote or statement as a candidate, if the group keeps those private. The visitor
+/// can export and erase it.
 pub(crate) async fn seal_reason(
     req: &RequestContext,
     group: &Group,

@@ -58,6 +58,17 @@ impl Profile {
         let insert = insert.bind(&self.currency).bind(&self.purpose);
         insert.execute(db).await.map(drop)
     }
+
+    /// Stores imported settings in place of any public ones. Returns false if the group is already private here.
+    pub(crate) async fn import(&self, db: &mut AnyConnection) -> Result<bool, sqlx::Error> {
+        let upsert = sqlx::query(
+            "INSERT INTO registers (grp, privacy, currency, purpose) VALUES ($1, $2, $3, $4) ON CONFLICT (grp) DO UPDATE \
+             SET privacy = $2, currency = $3, purpose = $4, version = registers.version + 1 WHERE registers.privacy = 'public'",
+        );
+        let upsert = upsert.bind(&self.group).bind(self.privacy.as_str());
+        let upsert = upsert.bind(&self.currency).bind(&self.purpose);
+        Ok(upsert.execute(db).await?.rows_affected() > 0)
+    }
 }
 
 impl Database {

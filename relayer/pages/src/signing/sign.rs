@@ -157,6 +157,7 @@ impl SigningRequest {
                     seat: *seat,
                     message,
                     signatures,
+                    imported: false,
                 };
                 minutes::add_signature(req, &self.group, *meeting, signature).await
             }

@@ -20,6 +20,7 @@ pub(super) fn summarise<'v>(
     req: &'v RequestContext,
     request: &SigningRequest,
 ) -> Result<Summary<'v>, Refusal> {
+    check_reader(req, request)?;
     let words = &req.words;
     Ok(match &request.kind {
         SigningKind::SignIn { .. } => Summary {
@@ -78,6 +79,25 @@ pub(super) fn summarise<'v>(
             }
         }
     })
+}
+
+/// Minutes and requests to the ballot box quote private texts, so their link alone must not show them.
+fn check_reader(req: &RequestContext, request: &SigningRequest) -> Result<(), Refusal> {
+    match &request.kind {
+        SigningKind::Minutes { .. } => {
+            req.member_of(req.group_at(&request.group)?)?;
+        }
+        SigningKind::Order { order, .. }
+            if matches!(order.act.as_ref(), ExecuteMsg::BallotBox { .. }) =>
+        {
+            let group = req.group_at(&request.group)?;
+            if req.profile(group).privacy.hides_names() && request.author != req.browser_id() {
+                req.member_of(group)?;
+            }
+        }
+        _ => {}
+    }
+    Ok(())
 }
 
 fn describe_order<'v>(

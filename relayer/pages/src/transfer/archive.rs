@@ -59,11 +59,14 @@ struct PaymentRow {
     at: i64,
 }
 
-/// Whether this site has a register or a discussion for the group. An import never overwrites either, and so can't
-/// bring back what a member has erased here.
+/// Whether this site has a register or a discussion for the group. An empty register counts only beside erased posts,
+/// which a second import would bring back.
 pub(super) async fn has_data(db: impl AnyExecutor<'_>, group: &str) -> Result<bool, sqlx::Error> {
     let row = sqlx::query(
-        "SELECT grp FROM registers WHERE grp = $1 UNION ALL SELECT grp FROM posts WHERE grp = $1 AND text != '' LIMIT 1",
+        "SELECT grp FROM registers WHERE grp = $1 \
+         AND (privacy != 'public' OR currency != '' OR purpose != '' OR EXISTS (SELECT 1 FROM posts WHERE grp = $1)) \
+         UNION ALL SELECT grp FROM private_texts WHERE grp = $1 \
+         UNION ALL SELECT grp FROM posts WHERE grp = $1 AND text != '' LIMIT 1",
     );
     Ok(row.bind(group).fetch_optional(db).await?.is_some())
 }
@@ -121,13 +124,10 @@ impl Archive {
     }
 
     /// Stores all of a verified archive, or nothing.
-    pub(super) async fn store(&self, req: &RequestContext) -> Result<(), Refusal> {
+    pub(super) async fn store(&self, req: &RequestContext, group: &Group) -> Result<(), Refusal> {
         let site = &req.site;
         let mut transaction = site.db.begin_write().await?;
         let db = transaction.connection();
-        if has_data(&mut *db, &self.group).await? {
-            return Err(Refusal::conflict("group-has-data"));
-        }
         let profile = Profile {
             group: self.group.clone(),
             privacy: self.privacy.clone().into(),
@@ -135,7 +135,12 @@ impl Archive {
             purpose: self.purpose.clone(),
             ..Profile::default()
         };
-        profile.create(db).await?;
+        // Nothing that a member does here before the import may keep a private group public.
+        let restores_privacy = profile.privacy.hides_names() && req.awaits_import(group);
+        let is_blocked = !restores_privacy && has_data(&mut *db, &self.group).await?;
+        if is_blocked || !profile.import(db).await? {
+            return Err(Refusal::conflict("group-has-data"));
+        }
         self.store_register(db).await?;
         self.discussion.store(db).await?;
         transaction.commit().await?;

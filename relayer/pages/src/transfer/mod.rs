@@ -20,8 +20,9 @@ const IMPORT_ANYWAY: &str = "import-anyway";
 #[template(path = "screens/move_group.html")]
 struct Screen<'a> {
     req: &'a RequestContext,
-    /// Whether this site has anything to export. Otherwise it can import.
+    /// Whether this site has anything to export.
     has_data: bool,
+    can_import: bool,
     /// `None` until the host has allowed `key` to import.
     import: Option<Form<'a>>,
     key: &'a str,
@@ -48,6 +49,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     page.screen(&Screen {
         req,
         has_data,
+        can_import: !has_data || req.awaits_import(group),
         import,
         key,
     });
@@ -66,7 +68,12 @@ async fn import_form<'a>(page: &mut Page<'a>, group: &Group) -> Form<'a> {
             let (missing, all) = verify::count_missing(req, group, &archive);
             if missing == 0 || req.form_value("button") == IMPORT_ANYWAY {
                 let next = format!("{}?imported=yes", req.uri.path());
-                page.attempt(archive.store(req).await.map(|()| Answer::redirect(next)));
+                page.attempt(
+                    archive
+                        .store(req, group)
+                        .await
+                        .map(|()| Answer::redirect(next)),
+                );
             } else {
                 let error = say!(
                     req.words,

@@ -52,7 +52,10 @@ impl Club {
             .await;
         club.skip(1).await;
         let fields = Vec::from_iter(checked.iter().map(|name| (*name, "on")).chain(BYLAWS));
-        club.signs("Eve", "propose/bylaws", "review", &fields).await;
+        let mut eve = club.member("Eve").await;
+        eve.open(&club.at("propose/bylaws")).await;
+        club.while_polling(eve.send("review", &fields)).await;
+        club.while_polling(eve.sign()).await;
         club.approves(1).await;
         club
     }

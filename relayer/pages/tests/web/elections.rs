@@ -4,7 +4,7 @@ use folkmoot_rules::Ratio;
 
 use super::assembly::{BYLAWS, NAMES};
 use super::coop::Coop;
-use super::{Action, Club, charter};
+use super::{Action, Browser, Club, DAY, charter};
 
 const ELECTION: &str = "proposals/2";
 
@@ -231,5 +231,69 @@ async fn a_new_private_group_has_bylaws_and_is_told_what_an_election_needs() {
             .open(&coop.at(page))
             .await
             .shows(403, "For members only");
+    }
+}
+
+#[tokio::test]
+async fn first_bylaws_need_a_session_because_they_may_deploy_the_ballot_box() {
+    let club = Club::open().await;
+    let mut eve = club.visit("Eve", "propose/bylaws").await;
+    club.while_polling(eve.send("review", &BYLAWS))
+        .await
+        .shows(403, "not signed in");
+}
+
+/// Has Ada prepare her candidacy in an open election. Returns her browser on the sign page.
+async fn candidacy(privacy: &str) -> (Coop, Browser) {
+    let (coop, mut members) = Coop::with_members(privacy).await;
+    coop.act(&mut members[0], "propose/bylaws", "review", &BYLAWS)
+        .await;
+    coop.wait(8 * DAY).await;
+    coop.passes(&mut members, "").await;
+    coop.wait(2 * DAY).await;
+    let [mut ada, ..] = members;
+    let fields = [
+        ("title", "Chair"),
+        ("places", "1"),
+        ("voting-method", "up-to"),
+    ];
+    coop.act(&mut ada, "propose/election", "review", &fields)
+        .await;
+    ada.open(&coop.at(ELECTION))
+        .await
+        .send("stand", &[("candidate-statement", "I bake")])
+        .await
+        .shows(200, "I bake");
+    (coop, ada)
+}
+
+#[tokio::test]
+async fn a_candidate_exports_and_erases_their_statement() {
+    let (coop, mut ada) = candidacy("members").await;
+    coop.club.while_polling(ada.sign()).await;
+    ada.open(&coop.at(ELECTION)).await.shows(200, "I bake");
+    ada.open("/my-data?format=json").await.shows(200, "I bake");
+    ada.open("/my-data")
+        .await
+        .shows(200, "Minutes of meetings stay")
+        .send(&format!("erase-data{}-2", coop.group), &[])
+        .await;
+    ada.open(&coop.at(ELECTION))
+        .await
+        .shows(200, "Member 2")
+        .lacks("I bake");
+}
+
+#[tokio::test]
+async fn only_members_read_a_private_groups_request_to_the_ballot_box() {
+    for privacy in ["members", "names"] {
+        let (mut coop, ada) = candidacy(privacy).await;
+        let mut outsider = Browser::of(&coop.club.relay, "Fay").await;
+        outsider
+            .open(&ada.path)
+            .await
+            .shows(403, "For members only")
+            .lacks("I bake");
+        coop.eve.open(&ada.path).await.shows(200, "I bake");
     }
 }

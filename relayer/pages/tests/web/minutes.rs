@@ -3,7 +3,7 @@
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
-use super::{Browser, Choice, Club, ProposalId, ethereum};
+use super::{Browser, Choice, Club, ProposalId, between, ethereum};
 
 #[tokio::test]
 async fn minutes_come_from_the_record_and_are_final_once_chair_and_secretary_have_signed() {
@@ -98,4 +98,118 @@ async fn minutes_come_from_the_record_and_are_final_once_chair_and_secretary_hav
         // The first byte says that a text was signed.
         assert_eq!(stored[1..65], signature[..64]);
     }
+}
+
+const MINUTES: [(&str, &str); 3] = [
+    ("chair", "3"),
+    ("secretary", "2"),
+    ("minutes-notes", "In the barn"),
+];
+
+/// Stores a meeting and its minutes as posts 1 and 2, for seats 2 and 3 to sign.
+pub(super) async fn prepare(club: &Club, group: &str, organiser: &mut Browser) {
+    let meeting = [("title", "Assembly"), ("when", "2026-01-03T19:30")];
+    organiser
+        .open(&format!("/groups/{group}/talk"))
+        .await
+        .send("meeting", &meeting)
+        .await;
+    club.skip(4).await;
+    organiser
+        .open(&format!("/groups/{group}/meetings/1"))
+        .await
+        .send("minutes", &MINUTES)
+        .await
+        .shows(200, "In the barn");
+}
+
+async fn prepared() -> (Club, Browser) {
+    let club = Club::open().await;
+    let mut eve = club.member("Eve").await;
+    prepare(&club, &club.group, &mut eve).await;
+    (club, eve)
+}
+
+#[tokio::test]
+async fn no_part_of_a_meeting_with_final_minutes_can_be_deleted() {
+    let (club, mut eve) = prepared().await;
+    let (mut fay, page) = (club.member("Fay").await, club.at("meetings/1"));
+    for signer in [&mut eve, &mut fay] {
+        signer
+            .open(&page)
+            .await
+            .send("sign-minutes", &[])
+            .await
+            .sign()
+            .await;
+    }
+    for form in ["delete1", "delete2", "delete3"] {
+        eve.open("/my-words")
+            .await
+            .send(form, &[])
+            .await
+            .shows(409, "no part of it can be deleted");
+    }
+    eve.open(&page)
+        .await
+        .shows(200, "In the barn")
+        .lacks("form-minutes");
+}
+
+#[tokio::test]
+async fn deleting_a_meeting_erases_its_unsigned_minutes() {
+    let (club, mut eve) = prepared().await;
+    assert!(club.stores("In the barn").await);
+    eve.open("/my-words").await.send("delete1", &[]).await;
+    assert!(!club.stores("In the barn").await);
+}
+
+#[tokio::test]
+async fn a_signer_without_the_role_is_labelled() {
+    let (_club, mut eve) = prepared().await;
+    eve.shows(200, "currently hold this role");
+}
+
+#[tokio::test]
+async fn the_link_for_signing_minutes_needs_a_members_session() {
+    let (club, mut eve) = prepared().await;
+    eve.send("sign-minutes", &[])
+        .await
+        .shows(200, "In the barn");
+    let mut phone = Browser::of(&club.relay, "Eve").await;
+    phone
+        .open(&eve.path)
+        .await
+        .shows(403, "For members only")
+        .lacks("In the barn");
+    phone
+        .sign_in("/my-data")
+        .await
+        .open(&eve.path)
+        .await
+        .shows(200, "In the barn");
+}
+
+#[tokio::test]
+async fn an_edit_of_outdated_minutes_is_refused_and_keeps_both_texts() {
+    let (club, mut eve) = prepared().await;
+    let seen = between(&eve.html, "name=\"revision\" value=\"", "\"").to_owned();
+    let edit = |notes| {
+        [
+            MINUTES[0],
+            MINUTES[1],
+            ("minutes-notes", notes),
+            ("revision", seen.as_str()),
+        ]
+    };
+    let mut fay = club.member("Fay").await;
+    fay.open(&eve.path)
+        .await
+        .send("minutes", &edit("In the yard"))
+        .await
+        .shows(200, "In the yard");
+    eve.send("minutes", &edit("In the loft"))
+        .await
+        .shows(409, "In the yard")
+        .shows(409, "In the loft");
 }

@@ -177,3 +177,17 @@ async fn closing_a_poll_early_keeps_no_copy_of_a_candidates_name() {
         .shows(200, "Your name has been erased");
     assert!(!coop.club.stores("Bo Marsh").await);
 }
+
+#[tokio::test]
+async fn the_page_for_a_new_address_names_a_private_group_only_to_members() {
+    let (mut coop, _) = Coop::with_members("members").await;
+    let key = ethereum("Ada").address();
+    let page = format!("/new-address?passkey={key}&old-address=example.org");
+    let mut outsider = Browser::of(&coop.club.relay, "Fay").await;
+    outsider
+        .open(&page)
+        .await
+        .shows(200, "A private group")
+        .lacks("Corner Shop");
+    coop.eve.open(&page).await.shows(200, "Corner Shop");
+}

@@ -201,3 +201,60 @@ async fn an_import_needs_the_new_hosts_permission() {
         .shows(200, "must allow the import");
     eve.open(&coop.at("seats")).await.lacks("Ada Quill");
 }
+
+#[tokio::test]
+async fn a_member_who_arrives_early_does_not_block_the_import() {
+    for privacy in ["members", "public"] {
+        let (mut coop, [mut ada, mut witness, _]) = Coop::with_members(privacy).await;
+        coop.act(&mut ada, "books", "record-income", &DUES).await;
+        confirm(&coop, &mut witness).await;
+        let download = coop.at("move?download=archive");
+        let archive = coop.eve.open(&download).await.html.clone();
+        let (relay, mut eve) = new_host(&coop, &ethereum("Eve").address()).await;
+        let mut bo = Browser::of(&relay, "Bo").await;
+        bo.sign_in("/my-data")
+            .await
+            .send(&format!("erase-data{}-3", coop.group), &[])
+            .await;
+        if privacy == "members" {
+            bo.shows(200, "here after any import")
+                .open(&coop.at("talk"))
+                .await
+                .send("round", &[("question", "Anybody here?")])
+                .await
+                .shows(200, "Anybody here?");
+        }
+        eve.open(&coop.at("move"))
+            .await
+            .shows(200, "Import to this site");
+        upload(&mut eve, &IMPORT, &archive)
+            .await
+            .shows(200, "have been imported");
+        upload(&mut eve, &IMPORT, &archive)
+            .await
+            .shows(409, "nothing was imported");
+        eve.open(&coop.at("seats")).await.shows(200, "Ada Quill");
+        let mut outsider = Browser::of(&relay, "Fay").await;
+        assert_eq!(
+            outsider.open(&eve.path).await.status == 403,
+            privacy == "members"
+        );
+    }
+}
+
+#[tokio::test]
+async fn an_imported_signature_of_minutes_is_labelled_as_not_verified() {
+    let (mut coop, [mut ada, ..]) = Coop::with_members("members").await;
+    super::minutes::prepare(&coop.club, &coop.group, &mut ada).await;
+    ada.send("sign-minutes", &[])
+        .await
+        .sign()
+        .await
+        .lacks("not verified");
+    let (_relay, mut eve) = new_host(&coop, &ethereum("Eve").address()).await;
+    let download = coop.at("move?download=archive");
+    upload(&mut eve, &IMPORT, &coop.eve.open(&download).await.html).await;
+    eve.open(&coop.at("meetings/2"))
+        .await
+        .shows(200, "imported, not verified");
+}

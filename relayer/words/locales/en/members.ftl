@@ -30,8 +30,9 @@ page-my-data = Your data
 my-data-lead = Download or erase what this site holds about you. You can do this after leaving a group too.
 download-my-data = Download your data
 erase-open = Erase your data from this group
-erase-what = This erases your name, email address, bank details, comments and reasons for votes. It can't be undone. Others will see only your member number.
-erase-what-stays = Your votes, your proposals and the group's books stay, and so does what others wrote about you. If you are a member, you remain one.
+erase-what = This erases your name, email address, bank details, comments, reasons for votes and statements as a candidate. It can't be undone. Others will see only your member number.
+erase-what-stays = Your votes, your proposals and the group's books stay, and so does what others wrote about you. Minutes of meetings stay too, and may name you. If you are a member, you remain one.
+erase-before-import = This site hasn't imported the group's register. Erase your data on the group's own site, and here after any import.
 erase-name-is-public = This group put your name on the public chain, where it can't be erased.
 submit-erase-data = Erase permanently
 data-erased = Your data has been erased.
@@ -290,6 +291,7 @@ new-address-warning = This passkey will be able to vote and act as you. Approve 
 submit-approve-passkey = Approve my new passkey
 submit-confirm-passkey = Confirm my new passkey
 new-address-approved = Approved. Go back to the tab with the new address, and confirm it there.
+new-address-private-group = A private group
 new-address-ready = Your new passkey is ready. Sign in with it at the new address once the group has moved.
 
 # Moving a group to another host

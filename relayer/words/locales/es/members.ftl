@@ -30,8 +30,9 @@ page-my-data = Tus datos
 my-data-lead = Descarga o borra lo que este sitio guarda sobre ti. También puedes hacerlo después de dejar un grupo.
 download-my-data = Descargar tus datos
 erase-open = Borrar tus datos de este grupo
-erase-what = Esto borra tu nombre, tu correo, tus datos bancarios, tus comentarios y los motivos de tus votos. No se puede deshacer. Los demás solo verán tu número de miembro.
-erase-what-stays = Tus votos, tus propuestas y las cuentas del grupo se conservan, igual que lo que otros escribieron sobre ti. Si eres miembro, lo sigues siendo.
+erase-what = Esto borra tu nombre, tu correo, tus datos bancarios, tus comentarios, los motivos de tus votos y los textos de tus candidaturas. No se puede deshacer. Los demás solo verán tu número de miembro.
+erase-what-stays = Tus votos, tus propuestas y las cuentas del grupo se conservan, igual que lo que otros escribieron sobre ti. Las actas de las reuniones también se conservan y pueden incluir tu nombre. Si eres miembro, lo sigues siendo.
+erase-before-import = Este sitio no ha importado el registro del grupo. Borra tus datos en el sitio del grupo, y aquí después de cualquier importación.
 erase-name-is-public = Este grupo puso tu nombre en la cadena pública, de donde no se puede borrar.
 submit-erase-data = Borrar definitivamente
 data-erased = Tus datos se han borrado.
@@ -290,6 +291,7 @@ new-address-warning = Esta llave de acceso podrá votar y actuar en tu nombre. A
 submit-approve-passkey = Aprobar mi nueva llave de acceso
 submit-confirm-passkey = Confirmar mi nueva llave de acceso
 new-address-approved = Aprobada. Vuelve a la pestaña de la nueva dirección y confírmala allí.
+new-address-private-group = Un grupo privado
 new-address-ready = Tu nueva llave de acceso está lista. Inicia sesión con ella en la nueva dirección cuando el grupo se haya trasladado.
 
 # Moving a group to another host

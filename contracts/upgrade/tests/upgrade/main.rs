@@ -8,6 +8,7 @@
 mod answers;
 mod batches;
 mod chain;
+mod elections;
 mod old_names;
 mod recording;
 mod releases;

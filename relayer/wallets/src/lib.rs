@@ -5,6 +5,7 @@ mod account;
 mod compat;
 mod curves;
 mod der;
+mod invitation;
 mod normalize;
 mod sign;
 mod sign_in;
@@ -13,6 +14,7 @@ mod verify;
 pub use account::{Account, AccountError, passkey, wallet_of};
 #[doc(hidden)]
 pub use compat::*;
+pub use invitation::InvitationKey;
 pub use normalize::{NormalizeError, normalize_signature, passkeys_of, unchecked_proof};
 pub use sign::{sign_adr036, sign_eip191, sign_eip712};
 pub use sign_in::SignIn;

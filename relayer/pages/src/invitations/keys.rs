@@ -2,21 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use base64::Engine;
-use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use cosmwasm_std::HexBinary;
 use folkmoot_api::invitation::{Batch, Invitation, Tree};
 use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
-use p256::ecdsa::SigningKey;
+use folkmoot_wallets::InvitationKey;
 use serde::{Deserialize, Serialize};
-use sha2::{Digest, Sha256};
 
 use super::Invitee;
 use crate::database::Database;
 
-/// How long a link works.
-pub(super) const LINK_LIFETIME: Seconds = Seconds::days(14);
+pub(super) const LINK_LIFETIME: Seconds = InvitationKey::LIFETIME;
 /// The most sets of keys that are kept for a list, besides the current one. The others were replaced or never signed.
 const MAX_SPARE: i64 = 10;
 
@@ -29,29 +25,12 @@ impl Seed {
         Self(rand::random())
     }
 
-    fn key(&self, place: u32) -> SigningKey {
-        let mut secret = Sha256::new()
-            .chain_update(self.0)
-            .chain_update(place.to_be_bytes())
-            .finalize();
-        // One hash in four billion is out of the curve's range.
-        loop {
-            match SigningKey::from_bytes(&secret) {
-                Ok(key) => return key,
-                Err(_) => secret = Sha256::digest(secret),
-            }
-        }
-    }
-
     pub(super) fn public_key(&self, place: u32) -> HexBinary {
-        let point = self.key(place).verifying_key().to_encoded_point(true);
-        point.as_bytes().into()
+        InvitationKey::derive(&self.0, place).public_key().into()
     }
 
-    /// Returns an invitee's link. Browsers don't send a fragment, so the secret never returns to the server.
     pub(super) fn link(&self, origin: &str, invitee: &Invitee) -> String {
-        let secret = BASE64_URL_SAFE_NO_PAD.encode(self.key(invitee.place).to_bytes());
-        format!("{origin}/join/{}#{secret}", invitee.token)
+        InvitationKey::derive(&self.0, invitee.place).link(origin, &invitee.token)
     }
 }
 

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use folkmoot_api::msg::ProposalId;
 use folkmoot_protocol::intake::ReceiptState;
 
 use super::outcome::{Detail, FileOutcome, ValidFile};
+use super::secrecy::check_may_send;
 use crate::CliError;
 use crate::relayer_api::{self, RelayerApi};
-use crate::signing::relayer_draft::{FormRequest, NEEDS_NODE};
+use crate::signing::relayer_draft::FormRequest;
 use crate::signing::submit::submit_file;
 
 /// How long to spend, in total, on finding out which ballots were replaced.
@@ -21,6 +21,7 @@ const REVISIONS_TIMEOUT: Duration = Duration::from_secs(5);
 /// Fails only if the client can't be created. Errors for a single file are recorded in `files`.
 pub async fn submit_all(
     relayer: &str,
+    node: &str,
     wait: Duration,
     valid: Vec<ValidFile>,
     files: &mut [FileOutcome],
@@ -31,8 +32,8 @@ pub async fn submit_all(
         let Some(outcome) = files.get_mut(found.index) else {
             continue;
         };
-        outcome.reason = reason_to_withhold(&api, found, &mut public).await;
-        if outcome.reason.is_some() {
+        if let Err(withheld) = check_may_send(&api, node, found, &mut public).await {
+            (outcome.reason, outcome.detail) = (Some(withheld.reason), withheld.detail);
             continue;
         }
         match submit_file(&api, &found.file, found.signed.clone()).await {
@@ -70,31 +71,6 @@ pub async fn submit_all(
     drop(tokio::time::timeout(wait, polling).await);
     drop(tokio::time::timeout(REVISIONS_TIMEOUT, mark_replaced(&api, &valid, files)).await);
     Ok(())
-}
-
-/// Holds back a choice that may be secret. `folkmoot sign` writes no such file, but other tools can. `public` has the
-/// proposals that have already passed this check.
-async fn reason_to_withhold<'a>(
-    api: &RelayerApi,
-    found: &'a ValidFile,
-    public: &mut BTreeSet<(&'a str, ProposalId)>,
-) -> Option<String> {
-    let (group, proposal) = (found.file.group.as_str(), found.open_vote()?);
-    if found.file.order.is_some() {
-        return Some(NEEDS_NODE.to_owned());
-    }
-    if public.contains(&(group, proposal)) {
-        return None;
-    }
-    let request = FormRequest {
-        api,
-        group,
-        wallet: found.signed.first()?.wallet.key(),
-        expires: None,
-    };
-    let objection = request.objection_to_open_ballot(proposal).await;
-    public.extend(objection.is_none().then_some((group, proposal)));
-    objection.map(|reason| format!("it was not sent, because {reason}"))
 }
 
 /// Marks the ballots whose seats have voted again. Their receipts still say `carried`.

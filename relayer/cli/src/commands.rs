@@ -21,6 +21,7 @@ mod document;
 mod election;
 mod example;
 mod execute;
+mod first_bylaws;
 mod group;
 mod inbox;
 mod invitation;
@@ -93,14 +94,14 @@ pub enum Command {
     Leave(leave::LeaveArgs),
     /// Raise, withdraw or answer an oversight group's concern about a decision
     Concern(concern::ConcernArgs),
-    /// Show, explain or change a group's rules (its charter)
+    /// Show, explain or change a group's rules
     Charter(charter::CharterArgs),
     /// List, check or propose a group's documents, such as its purpose
     Document(document::DocumentArgs),
     /// List members, propose to admit or change them, or manage your wallets
     Seat(seat::SeatArgs),
     Invitation(invitation::InvitationArgs),
-    /// Get a seat back after losing its keys, prepare for that, or contest it
+    /// Regain access after losing your keys, prepare for that, or contest it
     Recovery(recovery::RecoveryArgs),
     /// Cancel a signed order, so that nobody can submit it later
     Cancel(cancel::CancelArgs),

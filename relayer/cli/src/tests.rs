@@ -88,6 +88,10 @@ fn every_command_that_sends_can_say_what_would_happen() {
         "recovery settle GROUP 3 --end",
         "recovery complete GROUP 3",
         "cancel order.json",
+        "invitation create GROUP F",
+        "invitation issue F",
+        "invitation resend F Ann",
+        "invitation revoke F --all",
         "bylaws propose GROUP",
         "election call GROUP board",
         "election nominate GROUP 1 2",
@@ -123,8 +127,7 @@ fn parse<'a>(lines: impl IntoIterator<Item = &'a str>) {
     }
 }
 
-/// Every action that a group can decide on can be proposed without writing JSON by hand. Only `invite` needs the web app,
-/// which stores its list of people.
+/// Every action that a group can decide on can be proposed without writing JSON by hand.
 #[test]
 fn every_action_has_a_command() {
     let commands = [
@@ -141,6 +144,7 @@ fn every_action_has_a_command() {
         ("change_seat", "seat change GROUP 3 --standing observer"),
         ("recover_seat", "recovery propose GROUP 3 ACCOUNT"),
         ("settle_recovery", "recovery settle GROUP 3 --end"),
+        ("invite", "invitation create GROUP F"),
         ("cancel_invitations", "invitation cancel GROUP 2"),
         ("join", "join GROUP GROUP --lead-time 3d"),
         ("leave", "leave GROUP --group GROUP"),
@@ -204,7 +208,6 @@ fn every_action_has_a_command() {
         .flat_map(|kind| kind.unwrap().keys().cloned())
         .collect();
     let mut named: Vec<&str> = commands.iter().map(|(name, _)| *name).collect();
-    named.push("invite");
     let mut known: Vec<&str> = known.iter().map(String::as_str).collect();
     named.sort_unstable();
     known.sort_unstable();
@@ -286,16 +289,13 @@ fn every_message_has_a_command() {
             "claim_invitation",
             "invitation claim https://example.org/join/a#b",
         ),
+        ("invite_founders", "group create --invite F"),
+        ("invite", "invitation create GROUP F"),
+        ("issue_invitations", "invitation issue F"),
+        ("set_bylaws", "group create --bylaws"),
         ("record_entry", "books record GROUP 5 EUR Dues"),
         ("confirm_entry", "books confirm GROUP Dues"),
         ("discard_entry", "books discard GROUP Dues"),
-    ];
-    // Only the web app stores lists of people, and founds groups with bylaws.
-    let in_the_web_app = [
-        "invite_founders",
-        "invite",
-        "issue_invitations",
-        "set_bylaws",
     ];
     let between_contracts = [
         "perform_order",
@@ -320,7 +320,6 @@ fn every_message_has_a_command() {
         .collect();
     let mut named: Vec<&str> = commands.iter().map(|(name, _)| *name).collect();
     named.extend(between_contracts);
-    named.extend(in_the_web_app);
     named.sort_unstable();
     known.sort_unstable();
     assert_eq!(named, known);

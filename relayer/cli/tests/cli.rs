@@ -19,6 +19,7 @@ mod cli {
     mod founding;
     pub mod harness;
     mod input;
+    mod invitations;
     mod joint_venture;
     mod keys;
     mod lists;

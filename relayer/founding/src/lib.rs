@@ -15,6 +15,7 @@ use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::limits::MAX_SEATS_A_MESSAGE;
 use folkmoot_api::msg::{ExecuteMsg, GroupView, InstantiateMsg, SeatSpec, SeatView};
 use folkmoot_chain::{execute, instantiate2};
+use folkmoot_rules::Seconds;
 use folkmoot_words::{Words, say};
 use sha2::{Digest, Sha256};
 
@@ -22,6 +23,9 @@ pub use folkmoot_chain::CodeInfo;
 
 pub use self::ballot_box::{StandardBox, all_groups, is_ballot_box};
 pub use self::error::FoundingError;
+
+/// How long a new group waits for most of its invited founding members.
+pub const FOUNDING_WAIT: Seconds = Seconds::days(14);
 
 /// The longest contract label that wasmd accepts, in bytes.
 const MAX_LABEL: usize = 128;

@@ -34,7 +34,7 @@ use crate::{CliError, Output, site_discovery};
     after_help = "Example:\n  folkmoot example joint-venture.toml > federation.toml\n  folkmoot deploy federation.toml --dry-run"
 )]
 pub struct DeployArgs {
-    /// A TOML file with the groups and their charters, members, links, representatives and opening deposits
+    /// A TOML file with the groups and their rules, members, links, representatives and opening deposits
     #[arg(value_name = "FILE")]
     file: PathBuf,
     /// The file that records what has been deployed [default: FILE with the extension .manifest.json]

@@ -1,20 +1,26 @@
 //! `folkmoot invitation`.
 
-use std::time::Duration;
+mod create;
+mod issue;
+mod list;
+mod people;
+mod published;
+mod status;
 
-use base64::Engine;
-use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use std::path::{Path, PathBuf};
+
 use clap::{Args, Subcommand};
-use cosmwasm_std::HexBinary;
 use folkmoot_api::action::Action;
-use folkmoot_api::invitation::{Batch, Invitation, InvitationClaim, claim_text};
+use folkmoot_api::invitation::{Batch, InvitationClaim, claim_text};
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_api::wallet::Wallet;
-use folkmoot_chain::{ChainError, Client};
-use p256::ecdsa::signature::Signer;
-use p256::ecdsa::{Signature, SigningKey};
-use serde::{Deserialize, Serialize};
+use folkmoot_chain::Client;
+use folkmoot_wallets::InvitationKey;
+use serde::Serialize;
 
+use self::issue::{Change, ListArgs, Selection};
+use self::published::Published;
+use self::status::{BatchState, read_batches};
 use crate::args::{ActingArgs, ChainArgs, SignArgs};
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
@@ -24,12 +30,12 @@ use crate::names::NameCache;
 use crate::output::Report;
 use crate::{CliError, Output, display, parse};
 
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);
+pub use self::list::InvitationList;
 
-/// List a group's invitations, join with one, or propose to cancel some
+/// Invite people from a spreadsheet, manage their links, or join with one
 #[derive(Args, Debug)]
 #[command(
-    after_help = "Send invitations in the web app, which keeps the list of names and addresses off the chain.\n\nExample:\n  folkmoot invitation show wasm1…"
+    after_help = "Names and email addresses stay off the chain. Links that you make here are claimed on the command line, with a wallet.\nFor people who will join in a browser, send invitations in the web app.\n\nExample:\n  folkmoot invitation create wasm1… people.csv\n  folkmoot invitation issue people.invitations"
 )]
 pub struct InvitationArgs {
     #[command(subcommand)]
@@ -38,6 +44,56 @@ pub struct InvitationArgs {
 
 #[derive(Subcommand, Debug)]
 enum Command {
+    /// Propose to invite a list of people. A membership officer needs no vote
+    #[command(after_help = "Example:\n  folkmoot invitation create wasm1… people.csv")]
+    Create {
+        /// The group, by its address or name
+        #[arg(value_parser = parse::address)]
+        group: String,
+        /// CSV with the columns name and email. The list is saved beside it, in a folder with the extension .invitations
+        file: PathBuf,
+        #[command(flatten)]
+        sign: Box<ActingArgs>,
+    },
+    /// Print a link, as CSV, for each person on an approved list who has none or whose link has expired
+    #[command(
+        after_help = "Example:\n  folkmoot invitation issue people.invitations --site https://example.org/invitations"
+    )]
+    Issue {
+        /// The web address to which you will upload the contents of FOLDER/public. It is remembered
+        #[arg(long, value_name = "URL", value_parser = issue::parse_site)]
+        site: Option<String>,
+        #[command(flatten)]
+        list: ListArgs,
+    },
+    /// Print new links for some people. Their old links stop working
+    #[command(
+        after_help = "Example:\n  folkmoot invitation resend people.invitations ben@example.org"
+    )]
+    Resend {
+        #[command(flatten)]
+        list: ListArgs,
+        #[command(flatten)]
+        people: Selection,
+    },
+    /// Stop some people's links from working
+    #[command(
+        after_help = "Example:\n  folkmoot invitation revoke people.invitations ben@example.org"
+    )]
+    Revoke {
+        #[command(flatten)]
+        list: ListArgs,
+        #[command(flatten)]
+        people: Selection,
+    },
+    /// Show who on your list has joined, and whose link still works
+    #[command(after_help = "Example:\n  folkmoot invitation status people.invitations")]
+    Status {
+        /// The folder that `invitation create` or `group create --invite` made
+        folder: PathBuf,
+        #[command(flatten)]
+        chain: ChainArgs,
+    },
     /// List the batches of invitations, and how many people have joined
     #[command(after_help = "Example:\n  folkmoot invitation show wasm1…")]
     Show {
@@ -54,6 +110,9 @@ enum Command {
     Claim {
         /// The whole link, in quotes
         link: String,
+        /// Read the invitation from this copy of the inviter's folder `public`, instead of the link's site
+        #[arg(long, value_name = "FOLDER")]
+        from: Option<PathBuf>,
         /// The wallet that becomes the member. Default: the account that signs
         #[arg(long, value_name = "WALLET", value_parser = parse::wallet)]
         wallet: Option<Wallet>,
@@ -89,22 +148,29 @@ struct Joined {
     transaction: Transaction,
 }
 
-/// What the site publishes about an invitation. The contract checks all of it.
-#[derive(Deserialize)]
-struct Published {
-    group: String,
-    batch: u32,
-    invitation: Invitation,
-    proof: Vec<HexBinary>,
-}
-
 pub async fn run(args: InvitationArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
+        Command::Create { group, file, sign } => {
+            output.tell(&create::create(&group, &file, &sign).await?)
+        }
+        Command::Issue { list, site } => issue::run(list, Change::Issue { site }, output).await,
+        Command::Resend { list, people } => issue::run(list, Change::Resend(people), output).await,
+        Command::Revoke { list, people } => issue::run(list, Change::Revoke(people), output).await,
+        Command::Status { folder, chain } => {
+            let list = InvitationList::open(&folder)?;
+            let client = Client::connect(&chain.node).await?;
+            output.tell(&BatchState::read(&client, &list, false).await?.report(&list))
+        }
         Command::Show { group, chain } => {
             let client = Client::connect(&chain.node).await?;
             output.tell(&Batches::read(&Reader::new(&client, &group)).await?)
         }
-        Command::Claim { link, wallet, sign } => output.tell(&claim(&link, wallet, &sign).await?),
+        Command::Claim {
+            link,
+            from,
+            wallet,
+            sign,
+        } => output.tell(&claim(&link, from.as_deref(), wallet, &sign).await?),
         Command::Cancel { group, batch, sign } => {
             let session = Session::acting(&sign).await?;
             Batches::read(&Reader::new(&session.client, &group)).await?;
@@ -115,36 +181,43 @@ pub async fn run(args: InvitationArgs, output: &mut Output) -> Result<(), CliErr
     }
 }
 
-async fn claim(link: &str, wallet: Option<Wallet>, sign: &SignArgs) -> Result<Joined, CliError> {
+async fn claim(
+    link: &str,
+    from: Option<&Path>,
+    wallet: Option<Wallet>,
+    sign: &SignArgs,
+) -> Result<Joined, CliError> {
     // No error quotes the link, because it holds the secret.
-    let (page, secret) = link.trim().split_once('#').unwrap_or_default();
-    let key = BASE64_URL_SAFE_NO_PAD.decode(secret).ok();
-    let key = key.and_then(|secret| SigningKey::from_slice(&secret).ok());
-    let key = key.ok_or_else(|| {
+    let (page, key) = InvitationKey::from_link(link).ok_or_else(|| {
         CliError::refused("the link is incomplete: copy all of it, including the part after #")
     })?;
     let Published {
+        chain,
         group,
         batch,
         invitation,
         proof,
-    } = fetch(page).await?;
+    } = Published::read(page, from).await?;
+    if invitation.key != key.public_key() {
+        return Err(CliError::refused(
+            "this link doesn't match its invitation: it was replaced, or the inviter hasn't published the latest files",
+        ));
+    }
     let session = Session::open(sign).await?;
+    if chain != session.client.chain_id() {
+        return Err(CliError::refused(format!(
+            "the invitation is for chain {chain:?}, but the node is on {}",
+            session.client.chain_id()
+        )));
+    }
     let wallet = wallet.unwrap_or_else(|| Wallet::Cosmos(session.address.clone()));
-    let text = claim_text(
-        session.client.chain_id(),
-        &group,
-        batch,
-        invitation.index,
-        wallet.key(),
-    );
-    let signature: Signature = key.sign(text.as_bytes());
+    let text = claim_text(&chain, &group, batch, invitation.index, wallet.key());
     let claim = InvitationClaim {
         batch,
         invitation,
         proof,
         wallet: wallet.clone(),
-        signature: signature.to_vec().into(),
+        signature: key.sign(&text).into(),
     };
     let sent = session
         .act(&group, ExecuteMsg::ClaimInvitation(claim.into()))
@@ -156,21 +229,9 @@ async fn claim(link: &str, wallet: Option<Wallet>, sign: &SignArgs) -> Result<Jo
     })
 }
 
-async fn fetch(page: &str) -> Result<Published, CliError> {
-    let request = reqwest::Client::new().get(format!("{page}?format=json"));
-    let response = request.timeout(REQUEST_TIMEOUT).send().await;
-    let response = response.map_err(|error| {
-        CliError::other("the link's site can't be reached", error.without_url())
-    })?;
-    let closed =
-        "this invitation is used, expired or withdrawn: open its link in a browser to see which";
-    response.json().await.map_err(|_| CliError::refused(closed))
-}
-
 impl Batches {
     async fn read(reader: &Reader<'_>) -> Result<Self, CliError> {
-        let answer = reader.with_error::<ChainError>().invitations().await;
-        let batches = reader.needs_upgrade_for("invitations", answer).await?;
+        let batches = read_batches(reader).await?;
         let (named, now) = (NameCache::seats_of(reader).await, reader.now().await?);
         let lines = batches.iter().flat_map(|one| {
             let (number, joined, count) = (one.batch, one.claimed, one.spec.count);

@@ -7,6 +7,7 @@ use clap::error::{ContextKind, ErrorKind};
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::SeatSpec;
 use folkmoot_api::wallet::Holder;
+use folkmoot_presets::Preset;
 
 use super::file::OptionValue;
 use super::seat::{Seat, SeatHolder};
@@ -20,11 +21,11 @@ struct CharterOptions {
     preset: PresetArgs,
 }
 
-/// Builds the charter for a group with these seats.
+/// Builds the charter for a group with these seats, and returns it with the preset that it started from.
 pub fn build_charter(
     table: &BTreeMap<String, OptionValue>,
     seats: &[Seat],
-) -> Result<CharterSpec, CliError> {
+) -> Result<(CharterSpec, Preset), CliError> {
     let mut options = Vec::new();
     for (key, value) in table {
         let option = option_of(key);
@@ -37,9 +38,8 @@ pub fn build_charter(
     }
     let parsed = CharterOptions::try_parse_from(options)
         .map_err(|error| CliError::refused(format!("charter: {}", explain(&error, table))))?;
-    parsed
-        .preset
-        .charter(&seats.iter().map(spec).collect::<Vec<_>>())
+    let seats = Vec::from_iter(seats.iter().map(spec));
+    Ok((parsed.preset.charter(&seats)?, parsed.preset.preset()))
 }
 
 fn option_of(key: &str) -> String {

@@ -7,6 +7,7 @@ use cosmwasm_std::Uint256;
 use folkmoot_api::msg::InstantiateMsg;
 use folkmoot_chain::CodeInfo;
 use folkmoot_founding::Founding;
+use folkmoot_presets::default_bylaws;
 use folkmoot_rules::ProposalId;
 use indicatif::ProgressBar;
 
@@ -19,7 +20,11 @@ use crate::chain::code::{Code, ensure_stored, is_native};
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
 use crate::chain::transaction::Transaction;
+use crate::commands::first_bylaws::first_bylaws;
 use crate::{CliError, Output, display};
+
+const BYLAWS_HINT: &str = "The bylaws of its preset are not included, and elections need them. Set `bylaws = true` before \
+    the group is created, or adopt them later with `folkmoot bylaws propose`.";
 
 /// A deployment in progress.
 pub struct Deployment<'a> {
@@ -100,6 +105,11 @@ impl<'a> Deployment<'a> {
         for group in &self.federation.groups {
             let founding = self.founding(group, &code.info())?;
             let mut own = founding.in_words(words);
+            if group.has_bylaws {
+                own.extend(words.bylaws(&default_bylaws(&group.charter, "")));
+            } else if group.needs_bylaws_hint {
+                own.push(BYLAWS_HINT.to_owned());
+            }
             let above = self
                 .federation
                 .groups
@@ -166,18 +176,26 @@ impl<'a> Deployment<'a> {
         Ok(())
     }
 
-    /// Returns whether the group's founding is complete. Fails if its first charter differs from the one in the file.
+    /// Returns whether the group's founding is complete. Fails if it was founded with other rules than the file has.
     async fn check_founded(&self, group: &Group, address: &str) -> Result<bool, CliError> {
         let reader = Reader::new(&self.session.client, address);
         let first = reader.charter_version(Some(1)).await?.charter;
         if first != group.charter {
             return Err(CliError::refused(format!(
-                "group {}: it was created at {address} with a different charter from the one in the file. To change \
-                 the charter, propose it in the group. To deploy a separate federation, use a different salt",
+                "group {}: it was created at {address} with different rules from those in the file. To change \
+                 the rules, propose that in the group. To deploy a separate federation, use a different salt",
                 group.name
             )));
         }
-        Ok(reader.group().await?.founded_at.is_some())
+        let is_founded = reader.group().await?.founded_at.is_some();
+        if is_founded && group.has_bylaws && reader.bylaws().await?.bylaws.is_none() {
+            return Err(CliError::refused(format!(
+                "group {}: it was created without bylaws. Remove `bylaws = true`, or adopt them first with \
+                 `folkmoot bylaws propose {address}`",
+                group.name
+            )));
+        }
+        Ok(is_founded)
     }
 
     /// Uploads the contract's code if it is missing.
@@ -217,7 +235,7 @@ impl<'a> Deployment<'a> {
         if state != FoundingState::Before && self.session.dry_run {
             state = FoundingState::DryRun;
         } else if state != FoundingState::Before {
-            transactions = self.send(&founding, done).await?;
+            transactions = self.send(&founding, done, group.has_bylaws).await?;
         }
         for line in &mut self.manifest.groups {
             line.founded |= line.name == group.name && state != FoundingState::DryRun;
@@ -258,9 +276,14 @@ impl<'a> Deployment<'a> {
         &self,
         founding: &Founding,
         done: Option<usize>,
+        has_bylaws: bool,
     ) -> Result<Vec<Transaction>, CliError> {
+        let bylaws = match has_bylaws {
+            true => Some(first_bylaws(self.session, &founding.group.charter).await?),
+            false => None,
+        };
         let mut transactions = vec![];
-        for batch in founding.batches(done)? {
+        for batch in founding.batches_with_bylaws(done, bylaws.as_ref())? {
             let sent = self.session.send(batch.messages).await?;
             transactions.push(Transaction::from(&sent));
         }

@@ -77,7 +77,8 @@ fn group(entry: GroupEntry, base: &Path, names: &BTreeSet<String>) -> Result<Gro
     for (index, seat) in entry.seats.iter().enumerate() {
         let place = index.saturating_add(1);
         let checked = self::seat(seat, names);
-        let named = |error: CliError| CliError::refused(format!("seat {place}: {}", error.chain()));
+        let named =
+            |error: CliError| CliError::refused(format!("member {place}: {}", error.chain()));
         seats.push(checked.map_err(named)?);
     }
     if let Some(path) = &entry.members_file {
@@ -89,17 +90,20 @@ fn group(entry: GroupEntry, base: &Path, names: &BTreeSet<String>) -> Result<Gro
     }
     if seats.is_empty() {
         return Err(CliError::refused(
-            "it needs at least one seat: add a [[groups.seats]] table",
+            "it needs at least one member: add a [[groups.seats]] table",
         ));
     }
-    let mut charter = match &entry.charter_file {
+    let (mut charter, preset_has_bylaws) = match &entry.charter_file {
         Some(_) if !entry.charter.is_empty() => {
             return Err(CliError::refused(
-                "it has both a charter and a charter_file: remove one",
+                "it has both `charter` and `charter_file`: remove one",
             ));
         }
-        Some(path) => read_charter(&base.join(path))?,
-        None => build_charter(&entry.charter, &seats)?,
+        Some(path) => (read_charter(&base.join(path))?, false),
+        None => {
+            let (charter, preset) = build_charter(&entry.charter, &seats)?;
+            (charter, preset.has_bylaws())
+        }
     };
     for account in &entry.group_accounts {
         charter.group_accounts.push(parse::address(account)?);
@@ -118,6 +122,8 @@ fn group(entry: GroupEntry, base: &Path, names: &BTreeSet<String>) -> Result<Gro
     Ok(Group {
         name: entry.name,
         charter,
+        has_bylaws: entry.bylaws == Some(true),
+        needs_bylaws_hint: preset_has_bylaws && entry.bylaws.is_none(),
         seats,
         representatives: entry.representatives,
         deposit: entry.deposit.as_deref().map_or(Ok(vec![]), parse::coins)?,
@@ -135,7 +141,7 @@ fn check_representatives(representatives: &[String], seats: &[Seat]) -> Result<(
         let holders = seats.iter().filter(|seat| &seat.name == name).count();
         if holders != 1 {
             return Err(CliError::refused(format!(
-                "representative {name:?} matches {holders} seats, but must match exactly one"
+                "representative {name:?} matches {holders} members, but must match exactly one"
             )));
         }
     }

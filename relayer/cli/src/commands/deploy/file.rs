@@ -29,6 +29,8 @@ pub struct GroupEntry {
     pub charter: BTreeMap<String, OptionValue>,
     /// A JSON file with a charter in the contract's format.
     pub charter_file: Option<PathBuf>,
+    /// Whether the group starts with the default bylaws, as with `folkmoot group create --bylaws`.
+    pub bylaws: Option<bool>,
     /// Checksums of the code that linked groups may run, in addition to this group's own code.
     #[serde(default)]
     pub trusted_code: Vec<String>,

@@ -15,6 +15,9 @@ use crate::CliError;
 pub struct Group {
     pub name: String,
     pub charter: CharterSpec,
+    pub has_bylaws: bool,
+    /// Whether its preset has bylaws that the file neither asks for nor declines.
+    pub needs_bylaws_hint: bool,
     pub seats: Vec<Seat>,
     /// The names of the members who represent it in joint groups.
     pub representatives: Vec<String>,

@@ -18,7 +18,7 @@ pub fn check_lead_times(groups: &[Group]) -> Result<(), CliError> {
             match takes.get(name) {
                 Some(own) if *own > lead_time => {
                     return Err(CliError::refused(format!(
-                        "group {name}: it takes {own} to vote on a joint decision (upstream_period), but its seat in \
+                        "group {name}: it takes {own} to vote on a joint decision (upstream_period), but its membership of \
                          {} allows only {lead_time}",
                         above.name
                     )));

@@ -90,7 +90,7 @@ impl Report for Step {
                 state,
                 ..
             } => {
-                let seats = display::count(u128::try_from(*seats).unwrap_or_default(), "seat");
+                let seats = display::count(u128::try_from(*seats).unwrap_or_default(), "member");
                 let name = bold(&display::line(name));
                 match state {
                     FoundingState::Before => format!("{name} already exists at {address}."),

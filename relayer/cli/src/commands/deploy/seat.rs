@@ -70,7 +70,7 @@ fn holder(entry: &SeatEntry, names: &BTreeSet<String>) -> Result<SeatHolder, Cli
     }
     if entry.group.is_none() && entry.lead_time.is_some() {
         return Err(CliError::refused(
-            "lead_time applies only to a group's seat",
+            "lead_time applies only to a member group",
         ));
     }
     if entry.wallets.is_empty() && entry.signatures.is_some() {

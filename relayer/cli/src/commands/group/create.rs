@@ -1,13 +1,14 @@
 //! `folkmoot group create`.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::Args;
+use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::{InstantiateMsg, SeatSpec};
 use folkmoot_api::wallet::Holder;
-use folkmoot_founding::{Batch, Founding};
-use folkmoot_rules::check_line;
+use folkmoot_founding::{Batch, FOUNDING_WAIT, Founding};
+use folkmoot_rules::{SeatId, check_line};
 use folkmoot_words::Words;
 use indicatif::{ProgressBar, ProgressStyle};
 use serde::{Deserialize, Serialize};
@@ -19,6 +20,8 @@ use crate::chain::code::{Code, CodeArgs, ensure_stored, find, is_native};
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
 use crate::chain::transaction::Transaction;
+use crate::commands::first_bylaws::first_bylaws;
+use crate::commands::invitation::InvitationList;
 use crate::commands::propose::denominations::check_charter;
 use crate::input::read_json;
 use crate::names::NameCache;
@@ -46,6 +49,12 @@ pub struct CreateArgs {
     /// A file with NAME=WALLET on each line, or CSV with the columns name and wallet
     #[arg(long, value_name = "FILE")]
     members_file: Option<PathBuf>,
+    /// Invite more founding members from CSV with the columns name and email; see `folkmoot invitation`
+    #[arg(long, value_name = "FILE")]
+    invite: Option<PathBuf>,
+    /// Start with the default bylaws for notice, elections and secret ballots, as a cooperative does in the web app
+    #[arg(long)]
+    bylaws: bool,
     #[command(flatten)]
     preset: PresetArgs,
     #[command(flatten, next_help_heading = "Options")]
@@ -81,6 +90,12 @@ struct Created {
     seats: usize,
     resumed: bool,
     transactions: Vec<Transaction>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    bylaws: Option<Bylaws>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    invitations_folder: Option<PathBuf>,
+    #[serde(skip)]
+    hints: Vec<String>,
     #[serde(skip)]
     charter: CharterSpec,
     #[serde(skip)]
@@ -103,22 +118,125 @@ pub async fn run(args: CreateArgs, output: &mut Output) -> Result<(), CliError> 
         salt: args.salt,
         deposit: vec![],
     };
-    let created = found(&session, founding).await?;
+    let founders = args
+        .invite
+        .map(|file| read_founders(&file, &founding))
+        .transpose()?;
+    let mut created = found(&session, founding, args.bylaws, founders.as_ref()).await?;
+    let preset = args.preset.preset();
+    if preset.has_bylaws() && !args.bylaws {
+        created.hints.push(format!(
+            "The bylaws of preset {preset} are not included, and elections need them. Create the group with --bylaws, \
+             or adopt them later: folkmoot bylaws propose {}",
+            created.address
+        ));
+    }
+    if let Some((list, _)) = founders.filter(|_| !session.dry_run) {
+        created.hints.push(format!(
+            "Proposals can start once more than half of the invited people have joined, or after {FOUNDING_WAIT}. \
+             Make their links: {}",
+            list.issue_command()
+        ));
+        created.invitations_folder = Some(list.folder);
+    }
     output.tell(&created)
 }
 
-async fn found(session: &Session, founding: Founding) -> Result<Created, CliError> {
+/// Returns the people to invite, and the founder's future seat.
+fn read_founders(file: &Path, founding: &Founding) -> Result<(InvitationList, SeatId), CliError> {
+    let (founder, mut seats) = (founding.founder.as_str(), (1..).zip(&founding.group.seats));
+    let own = seats.find(|(_, seat)| seat.holder.keys().contains(&founder));
+    let (inviter, _) = own.ok_or_else(|| {
+        CliError::refused(format!(
+            "only a member can invite people: add yourself with --member NAME={founder}"
+        ))
+    })?;
+    let list = InvitationList::from_spreadsheet(file, &founding.address()?)?;
+    Ok((list, SeatId(inviter)))
+}
+
+async fn found(
+    session: &Session,
+    founding: Founding,
+    with_bylaws: bool,
+    founders: Option<&(InvitationList, SeatId)>,
+) -> Result<Created, CliError> {
     let address = founding.address()?;
     let begun = session.client.contract_info(&address).await?.is_some();
+    let reader = Reader::new(&session.client, &address);
     let done = if begun {
-        let reader = Reader::new(&session.client, &address);
         let (group, seats) = (reader.group().await?, reader.seats().await?);
         Some(founding.check_begun(&group, &seats)?)
     } else {
         None
     };
+    let bylaws = match with_bylaws {
+        true => Some(first_bylaws(session, &founding.group.charter).await?),
+        false => None,
+    };
+    let to_send = sendable(session, bylaws.as_ref()).await?;
+    let batches = match founders {
+        None => founding.batches_with_bylaws(done, to_send)?,
+        Some(_) if begun => {
+            return Err(CliError::refused(
+                "an earlier attempt began creating this group without invitations: leave out --invite to finish it",
+            ));
+        }
+        Some((list, inviter)) => {
+            if !session.dry_run {
+                list.save()?;
+            }
+            let (spec, until) = (
+                list.spec(*inviter),
+                FOUNDING_WAIT.after(reader.now().await?),
+            );
+            vec![Batch {
+                messages: founding.with_invitations_and_bylaws(spec, until, to_send)?,
+                seats: founding.group.seats.len(),
+            }]
+        }
+    };
+    Ok(Created {
+        transactions: send(session, &founding, batches).await?,
+        named: NameCache::groups_in(&reader, &founding.group.charter).await,
+        address,
+        name: founding.group.name,
+        code_id: founding.code.id,
+        seats: founding.group.seats.len(),
+        resumed: begun,
+        bylaws,
+        invitations_folder: None,
+        hints: Vec::new(),
+        charter: founding.group.charter,
+    })
+}
+
+/// Leaves the bylaws out of a dry run if their ballot box doesn't exist yet.
+async fn sendable<'a>(
+    session: &Session,
+    bylaws: Option<&'a Bylaws>,
+) -> Result<Option<&'a Bylaws>, CliError> {
+    if let Some(bylaws) = bylaws.filter(|_| session.dry_run)
+        && session
+            .client
+            .contract_info(&bylaws.ballot_box)
+            .await?
+            .is_none()
+    {
+        print_stderr(
+            "warning: the ballot box would be deployed first. The gas and fee below exclude it and the bylaws.",
+        );
+        return Ok(None);
+    }
+    Ok(bylaws)
+}
+
+async fn send(
+    session: &Session,
+    founding: &Founding,
+    batches: Vec<Batch>,
+) -> Result<Vec<Transaction>, CliError> {
     let mut transactions = Vec::new();
-    let batches = founding.batches(done)?;
     if session.dry_run {
         // Simulate one transaction, because later messages depend on the earlier ones.
         let messages = simulatable_batches(batches)
@@ -138,17 +256,7 @@ async fn found(session: &Session, founding: Founding) -> Result<Created, CliErro
         }
         bar.finish_and_clear();
     }
-    let reader = Reader::new(&session.client, &address);
-    Ok(Created {
-        named: NameCache::groups_in(&reader, &founding.group.charter).await,
-        address,
-        name: founding.group.name,
-        code_id: founding.code.id,
-        seats: founding.group.seats.len(),
-        resumed: done.is_some(),
-        transactions,
-        charter: founding.group.charter,
-    })
+    Ok(transactions)
 }
 
 /// Returns the first batches, as many as a node can simulate in one transaction, and warns if that isn't all of them.
@@ -169,7 +277,7 @@ fn simulatable_batches(mut batches: Vec<Batch>) -> Vec<Batch> {
         .filter(|tried| *tried < all)
     {
         print_stderr(&format!(
-            "warning: a node can't simulate all {all} seats at once, so the gas and fee below are for the first {tried}. \
+            "warning: a node can't simulate all {all} members at once, so the gas and fee below are for the first {tried}. \
              Without --dry-run, the group is created in several transactions."
         ));
     }
@@ -182,7 +290,7 @@ fn progress(seats: usize, steps: usize) -> ProgressBar {
         return ProgressBar::hidden();
     }
     let bar = ProgressBar::new(u64::try_from(seats).unwrap_or(u64::MAX));
-    match ProgressStyle::with_template("Adding {bar:40} {pos} of {len} seats") {
+    match ProgressStyle::with_template("Adding {bar:40} {pos} of {len} members") {
         Ok(style) => bar.with_style(style),
         Err(_) => bar,
     }
@@ -213,7 +321,7 @@ fn build_instantiate_msg(args: &CreateArgs) -> Result<InstantiateMsg, CliError> 
     seats.extend(args.member.iter().cloned().map(core_seat));
     if seats.is_empty() {
         return Err(CliError::refused(
-            "a group needs at least one seat: name one with --member NAME=WALLET",
+            "a group needs at least one member: name one with --member NAME=WALLET",
         ));
     }
     // Check the addresses now, before the first of several transactions is sent.
@@ -240,7 +348,7 @@ impl Report for Created {
             (false, true) => "was created, resuming an earlier attempt, at",
             (false, false) => "was created at",
         };
-        let seats = display::count(u128::try_from(self.seats).unwrap_or_default(), "seat");
+        let seats = display::count(u128::try_from(self.seats).unwrap_or_default(), "member");
         let mut lines = vec![
             format!(
                 "{} {head} {} with {seats}.",
@@ -249,7 +357,9 @@ impl Report for Created {
             ),
             display::charter(&self.named, &self.charter),
         ];
+        lines.extend(self.bylaws.iter().flat_map(display::bylaws));
         lines.extend(self.transactions.iter().map(Transaction::words));
+        lines.extend_from_slice(&self.hints);
         lines.join("\n")
     }
 }

@@ -12,11 +12,11 @@ use crate::{CliError, parse};
 /// The preset that is used without `--preset`.
 const DEFAULT_PRESET: Preset = Preset::Plain(folkmoot_rules::Preset::Majority);
 
-/// How the group decides; a charter in --file takes the place of all of these.
+/// How the group decides; rules in --file take the place of all of these.
 #[derive(Args, Debug, Clone)]
-#[command(next_help_heading = "Charter")]
+#[command(next_help_heading = "Rules")]
 pub struct PresetArgs {
-    /// The ready-made charter to start from; see `folkmoot charter presets` [default: majority]
+    /// The ready-made rules to start from; see `folkmoot charter presets` [default: majority]
     #[arg(long, value_parser = parse::preset)]
     pub preset: Option<Preset>,
     /// The voting rule for matters that no other procedure covers, such as two-thirds or consensus

@@ -132,7 +132,7 @@ fn check_signature(
     Ok(match trusted.account.is_some() || trusted.chain.is_some() {
         true => signed,
         false => format!(
-            "{signed} Anyone can claim to sign for a group: check that version {} of its charter names this account.",
+            "{signed} Anyone can claim to sign for a group: check that version {} of its rules names this account.",
             signature.charter_version
         ),
     })

@@ -91,8 +91,8 @@ pub fn check(receipt: &SignedReceipt, chain: Option<&Replay>) -> Result<String, 
     } = receipt;
     let signer = proof.signed.wallet.key();
     let what = match receipt.proposal {
-        Some(id) => format!("the ballot of seat {seat} on proposal {id} of group {group}"),
-        None => format!("an order of seat {seat} in group {group}"),
+        Some(id) => format!("the ballot of member {seat} on proposal {id} of group {group}"),
+        None => format!("an order of member {seat} in group {group}"),
     };
     let claim = format!("{signer} signed that {what} is in block {height}");
     let Some(chain) = chain else {

@@ -176,7 +176,7 @@ fn describe(record: &Record, verified: &Verified, tracked: Option<SeatId>) -> Ve
         .map_or("is in the box", |_| "was counted");
     lines.extend(tracked.map(|seat| {
         format!(
-            "The ballot with this tracking code {state}, for seat {}.",
+            "The ballot with this tracking code {state}, for member {}.",
             name(seat)
         )
     }));

@@ -1,0 +1,185 @@
+//! The inviter's private file, which has the names, email addresses and public keys of one batch. It has no link's secret.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::io::Write;
+use std::path::{Path, PathBuf};
+
+use cosmwasm_std::HexBinary;
+use folkmoot_api::invitation::{Batch, BatchSpec, Invitation, Tree};
+use folkmoot_rules::SeatId;
+use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
+
+use super::people::{Person, read_people};
+use crate::{CliError, input};
+
+const FILE: &str = "list.json";
+
+#[derive(Serialize, Deserialize)]
+pub struct InvitationList {
+    #[serde(skip)]
+    pub folder: PathBuf,
+    pub(super) group: String,
+    /// The URL that links start with, or an empty string.
+    pub(super) site: String,
+    /// In the order of their places in the batch.
+    pub(super) invitees: Vec<Invitee>,
+    /// Each is saved before its root is sent, so the file has the current one even if a command is interrupted.
+    pub(super) revisions: Vec<Revision>,
+}
+
+#[derive(Serialize, Deserialize)]
+pub struct Invitee {
+    #[serde(flatten)]
+    pub person: Person,
+    /// Identifies the invitation in its link.
+    pub token: String,
+    /// Stops anybody from finding the name from its hash by guessing.
+    salt: String,
+}
+
+/// The invitations behind one root, by place.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub struct Revision {
+    pub number: u32,
+    pub issued: BTreeMap<u32, Invitation>,
+    pub revoked: BTreeSet<u32>,
+}
+
+impl Invitee {
+    fn new(person: Person) -> Self {
+        let random = || hex::encode(rand::random::<[u8; 16]>());
+        Self {
+            person,
+            token: random(),
+            salt: random(),
+        }
+    }
+
+    /// Returns the reference that the chain gets in place of the name.
+    pub fn private_name(&self) -> String {
+        let hash = Sha256::new()
+            .chain_update(&self.salt)
+            .chain_update(&self.person.name);
+        format!("private:{}", hex::encode(hash.finalize()))
+    }
+}
+
+impl Revision {
+    pub fn tree(&self) -> Tree {
+        Tree::new(&Vec::from_iter(self.issued.values().cloned()))
+    }
+}
+
+impl InvitationList {
+    /// Reads a spreadsheet, and saves nothing. Returns the list of an earlier attempt, if its folder has one.
+    pub fn from_spreadsheet(file: &Path, group: &str) -> Result<Self, CliError> {
+        let (people, folder) = (read_people(file)?, file.with_extension("invitations"));
+        if !folder.join(FILE).exists() {
+            return Ok(Self {
+                folder,
+                group: group.to_owned(),
+                site: String::new(),
+                invitees: people.into_iter().map(Invitee::new).collect(),
+                revisions: Vec::new(),
+            });
+        }
+        let list = Self::open(&folder)?;
+        if list.group != group || list.invitees.iter().map(|one| &one.person).ne(&people) {
+            return Err(CliError::refused(format!(
+                "{} has a list for other people or another group: give the new spreadsheet another file name",
+                folder.display()
+            )));
+        }
+        Ok(list)
+    }
+
+    pub(super) fn open(folder: &Path) -> Result<Self, CliError> {
+        let path = folder.join(FILE);
+        let list = serde_json::from_str(&input::read_exact(&path)?);
+        let list: Self = list.map_err(|error| CliError::Content {
+            path,
+            what: "list of invitations",
+            reason: error.to_string(),
+        })?;
+        Ok(Self {
+            folder: folder.to_owned(),
+            ..list
+        })
+    }
+
+    /// Replaces the file atomically. Only its owner can read it.
+    pub fn save(&self) -> Result<(), CliError> {
+        let text = serde_json::to_string_pretty(self).map_err(CliError::Json)?;
+        let path = self.folder.join(FILE);
+        let write = || {
+            fs::create_dir_all(&self.folder)?;
+            let mut file = tempfile::NamedTempFile::new_in(&self.folder)?;
+            writeln!(file, "{text}")?;
+            file.as_file().sync_all()?;
+            file.persist(&path).map(drop).map_err(|error| error.error)
+        };
+        write().map_err(CliError::file(&path))
+    }
+
+    pub fn spec(&self, inviter: SeatId) -> BatchSpec {
+        BatchSpec {
+            count: self.invitees.len().try_into().unwrap_or(u32::MAX),
+            inviter,
+            voting: self
+                .invitees
+                .iter()
+                .any(|one| one.person.standing.is_core()),
+            list: self.hash(),
+        }
+    }
+
+    fn hash(&self) -> HexBinary {
+        let names: String = self.invitees.iter().map(Invitee::private_name).collect();
+        Sha256::digest(names).to_vec().into()
+    }
+
+    /// Returns the first batch that approves this list. A later one must not admit the same people again.
+    pub(super) fn batch_in(&self, batches: Vec<Batch>) -> Option<Batch> {
+        let hash = self.hash();
+        batches.into_iter().find(|batch| batch.spec.list == hash)
+    }
+
+    /// Returns the invitations behind the batch's root, or `None` if another copy of the file issued them.
+    pub(super) fn current(&self, batch: &Batch) -> Option<Revision> {
+        let is_current =
+            |one: &&Revision| one.number == batch.revision && one.tree().root() == batch.root;
+        let found = self.revisions.iter().rfind(is_current).cloned();
+        found.or_else(|| (batch.revision == 0).then(Revision::default))
+    }
+
+    pub(super) fn places(&self) -> impl Iterator<Item = (u32, &Invitee)> {
+        (0..).zip(&self.invitees)
+    }
+
+    /// Finds a person by name, email address or position in the list, counted from 1.
+    pub(super) fn place_of(&self, text: &str) -> Result<u32, CliError> {
+        let sought = text.to_lowercase();
+        let found = self.places().filter(|(place, Invitee { person, .. })| {
+            [
+                person.name.to_lowercase(),
+                person.email.to_lowercase(),
+                (place + 1).to_string(),
+            ]
+            .contains(&sought)
+        });
+        match Vec::from_iter(found).as_slice() {
+            [(place, _)] => Ok(*place),
+            found => Err(CliError::refused(format!(
+                "{text:?} matches {} people on the list, but must match one: use a number from `folkmoot invitation status`",
+                found.len()
+            ))),
+        }
+    }
+
+    /// Returns the command that makes the links.
+    pub fn issue_command(&self) -> String {
+        format!("folkmoot invitation issue {}", self.folder.display())
+    }
+}

@@ -122,7 +122,7 @@ impl Coop {
         self.pass(1);
     }
 
-    fn pass(&self, proposal: u64) {
+    pub fn pass(&self, proposal: u64) {
         for voter in TELLERS {
             self.run(voter, &format!("vote G {proposal} yes")).text();
         }
@@ -200,6 +200,14 @@ impl Coop {
         let output = self.run(account, line);
         assert_has(&(output.stdout + &output.stderr), &[part]);
         assert!(!self.saw_transaction(), "{line}");
+    }
+
+    /// Writes `open.json` as another tool might, with a ballot in which Bob abstains.
+    pub fn write_open_ballot(&self, proposal: u64) {
+        let ballot = json!({ "proposal": proposal, "content_hash": "00".repeat(32), "choice": "abstain", "revision": 1, "expires": 1 });
+        let file = json!({ "chain": self.net.started["chain_id"], "group": self.group, "group_name": "Swim Buddies", "ballot": ballot });
+        self.write("open.json", &file.to_string());
+        self.as_bob("sign add open.json").text();
     }
 
     pub fn write(&self, file: &str, text: &str) {

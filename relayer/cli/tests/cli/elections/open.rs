@@ -11,7 +11,7 @@ fn the_ballot_box_is_deployed_once_and_only_when_it_is_needed() {
     coop.says(1, "bylaws show G", &["has no bylaws"]);
     coop.withholds(1, "election call G chair", "has no bylaws");
     coop.withholds(1, "bylaws propose G --dry-run", "would be deployed");
-    coop.withholds(0, "bylaws propose G", "holds no seat");
+    coop.withholds(0, "bylaws propose G", "is not a member");
     coop.withholds(
         1,
         "bylaws propose G --preset equal-partnership",

@@ -2,6 +2,10 @@
 
 use std::fs::File;
 
+use folkmoot_chain::Client;
+use folkmoot_journal::Record;
+use folkmoot_protocol::reader::GroupReader;
+use folkmoot_rules::ProposalId;
 use serde_json::{Value, json};
 
 use super::coop::{Coop, Tap, VOTERS};
@@ -73,7 +77,10 @@ fn a_secret_election_is_counted_and_verified() {
             ),
         )
     };
-    assert_has(&track(&by_proxy).text(), &["was counted, for seat 9 (Ida)"]);
+    assert_has(
+        &track(&by_proxy).text(),
+        &["was counted, for member 9 (Ida)"],
+    );
     assert_eq!(track(&replaced).code, 1);
     let mut record: Value = serde_json::from_str(&coop.read("record.json")).unwrap();
     record["vote"]["totals"] = json!([1, 4]);
@@ -93,7 +100,7 @@ fn count(coop: &Coop) {
     coop.withholds(
         1,
         "teller count G 3 --yes --code-file code3",
-        "the code of seat 3",
+        "the code of member 3",
     );
     let memory = coop.read("home1/teller.json");
     coop.withholds(
@@ -131,10 +138,7 @@ fn no_command_reveals_a_choice_in_a_vote_that_is_or_may_become_secret() {
     coop.run(1, "propose G --title Move").text();
     let (_relay, started) = Daemon::start(command(&coop.net, &["relay", "--json"]));
     let relayer = Tap::to(&started["api"]);
-    let ballot = json!({ "proposal": 3, "content_hash": "00".repeat(32), "choice": "abstain", "revision": 1, "expires": 1 });
-    let file = json!({ "chain": coop.net.started["chain_id"], "group": coop.group, "group_name": "Swim Buddies", "ballot": ballot });
-    coop.write("open.json", &file.to_string());
-    coop.as_bob("sign add open.json").text();
+    coop.write_open_ballot(3);
 
     coop.withholds(1, "vote G 3 no --dry-run", "notice period");
     try_open_ballots(&coop, &relayer, "notice period");
@@ -172,6 +176,31 @@ fn no_command_reveals_a_choice_in_a_vote_that_is_or_may_become_secret() {
         "verify --group G --proposal 3",
         &["4 yes, 2 no, 1 abstain"],
     );
+    refuse_record_without_ballots(&coop);
+}
+
+/// The decision record of a secret vote has a tally and no ballots, so anybody could have made its figures up.
+fn refuse_record_without_ballots(coop: &Coop) {
+    let record = tokio::runtime::Runtime::new().unwrap().block_on(async {
+        let client = Client::connect(coop.net.started["rpc"].as_str().unwrap())
+            .await
+            .unwrap();
+        let (reader, id) = (GroupReader::new(&client, &coop.group), ProposalId(3));
+        let view = reader.proposal(id).await.unwrap();
+        Record {
+            receipt: reader.receipt(id).await.unwrap(),
+            title: view.title,
+            version: view.version,
+            content: reader.content(id).await.unwrap(),
+            rule: view.rule,
+            ballots: Vec::new(),
+        }
+    });
+    coop.write("decision.json", &json!(record).to_string());
+    let output = coop.run(0, "verify decision.json");
+    assert_eq!(output.code, 1);
+    let advice = format!("verify --group {} --proposal 3", coop.group);
+    assert_has(&output.stdout, &["invalid: it has no ballots", &advice]);
 }
 
 fn try_open_ballots(coop: &Coop, relayer: &Tap, reason: &str) {

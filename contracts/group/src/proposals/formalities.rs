@@ -31,6 +31,7 @@ pub(super) fn apply(
     storage: &dyn Storage,
     proposal: &mut Proposal,
     actions: &[Action],
+    sunset: Option<u64>,
 ) -> Result<(), ContractError> {
     let state = settings::load(storage)?;
     let Some(bylaws) = &state.bylaws else {
@@ -90,25 +91,34 @@ pub(super) fn apply(
         found.ballot_box = bylaws.ballot_box.clone();
     }
     let notice = if needs_notice { bylaws.notice.0 } else { 0 };
-    schedule(proposal, found, notice);
-    Ok(())
+    schedule(proposal, found, notice, sunset.unwrap_or(u64::MAX))
 }
 
-/// Puts the notice before the voting period, and the count after it.
-fn schedule(proposal: &mut Proposal, mut found: Box<Formalities>, notice: u64) {
+/// Puts the notice before the voting period, and the count after it. The group's sunset shortens only the voting period.
+fn schedule(
+    proposal: &mut Proposal,
+    mut found: Box<Formalities>,
+    notice: u64,
+    sunset: u64,
+) -> Result<(), ContractError> {
     let mut counting = if found.secret { found.counting.0 } else { 0 };
     if proposal.is_mirror() {
         // The joint group was promised a lead time, so the count takes up to half of the voting period instead.
         counting = counting.min(proposal.deadline.saturating_sub(proposal.opened_at) / 2);
     } else {
-        proposal.deadline = proposal
-            .deadline
-            .saturating_add(notice)
-            .saturating_add(counting);
+        // A vote that can still become secret leaves time for the count too, or the demand would be a veto.
+        let needed = notice.saturating_add(found.counting.0);
+        let left = sunset.saturating_sub(proposal.opened_at).saturating_sub(1);
+        let what = "the seconds of notice and counting before the sunset";
+        check_range(what, needed, 0, left)?;
+        let latest = sunset.saturating_sub(found.counting.0);
+        let closes_at = proposal.deadline.saturating_add(notice).min(latest);
+        proposal.deadline = closes_at.saturating_add(counting);
     }
     found.opens_at = proposal.opened_at.saturating_add(notice);
     found.closes_at = proposal.deadline.saturating_sub(counting);
     proposal.formalities = Some(found);
+    Ok(())
 }
 
 /// An election has no No vote, so a recall needs half of the ballots. Blank ballots then keep the holders in office.

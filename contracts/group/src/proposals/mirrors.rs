@@ -84,7 +84,7 @@ pub(crate) fn open(
         tally: Tally::default(),
         contested: Contested::default(),
     };
-    formalities::apply(storage, &mut mirror, &[])?;
+    formalities::apply(storage, &mut mirror, &[], sunset)?;
     Ok((book::open(storage, &mirror)?, deadline))
 }
 

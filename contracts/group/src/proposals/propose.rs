@@ -72,7 +72,7 @@ pub fn propose(
     if !proposal.parties.is_empty() {
         proposal.is_between(&found.charter)?;
     }
-    formalities::apply(deps.storage, &mut proposal, &spec.actions)?;
+    formalities::apply(deps.storage, &mut proposal, &spec.actions, group.sunset)?;
     proposal.deadline = group.ends_before(proposal.deadline);
     let id = book::open(deps.storage, &proposal)?;
     let response = veto::opened(&mut deps, env, id, &proposal, &spec.actions)?;

@@ -161,3 +161,27 @@ fn an_amendment_cannot_avoid_the_notice() {
         .amends(&proposal, spec("Version 2", vec![]))
         .ok();
 }
+
+#[test]
+fn voting_closes_in_time_for_a_count_before_the_sunset() {
+    let world = World::new();
+    let sunset = Seconds::days(100).after(world.now());
+    let charter = charter().with(|charter| {
+        charter.sunset = Some(sunset);
+        charter.heir = Some(world.account("heir").to_string());
+    });
+    let coop = Coop::on(&world, &ballot_box(&world, None), charter, 9, on_demand).with_tellers();
+    world.advance_to(sunset - Seconds::days(13).0);
+    let proposal = coop.proposes(vec![]);
+    coop.accepts(&proposal, 1, Request::DemandSecrecy);
+    coop.accepts(&proposal, 2, Request::DemandSecrecy);
+    assert_eq!(proposal.deadline(), sunset);
+
+    world.advance_to(sunset - Seconds::days(12).0);
+    coop.cannot_propose(vec![], "before the sunset");
+
+    coop.starts_voting(&proposal);
+    coop.votes_in_secret(&proposal, &[YES; 5]);
+    coop.counts(&proposal);
+    assert_eq!(proposal.weights(), [5, 0, 0, 0]);
+}

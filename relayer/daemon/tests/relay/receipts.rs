@@ -78,7 +78,7 @@ async fn no_receipt_is_given_for_what_comes_too_late() {
 }
 
 #[tokio::test]
-async fn a_crowd_of_strangers_costs_one_question_a_proposal_and_block() {
+async fn a_crowd_of_strangers_costs_two_queries_per_proposal_and_block() {
     let (world, north, id) = group(false).await;
     let proxy = Proxy::before(&world.chain.rpc_url()).await.unwrap();
     let mut config = world.config("relay.db");
@@ -125,13 +125,14 @@ async fn a_crowd_of_strangers_costs_one_question_a_proposal_and_block() {
             assert!(matches!(found, 400 | 422), "{found} {answer}");
         }
     }
-    assert_eq!(queries() - before, 1, "{:?}", proxy.requests());
+    // One query reads the proposal, and one whether it is secret or in its notice period.
+    assert_eq!(queries() - before, 2, "{:?}", proxy.requests());
     // Proposals that may have just been opened cost one more query in total.
     for ahead in 1..=16 {
         let next = ProposalId(id.0 + ahead);
         assert_eq!(world.submit(&relay, &north, next, &stranger).await.0, 404);
     }
-    assert_eq!(queries() - before, 2, "{:?}", proxy.requests());
+    assert_eq!(queries() - before, 3, "{:?}", proxy.requests());
 }
 
 #[tokio::test]

@@ -28,6 +28,13 @@ fn charter(setting: &Setting) -> CharterSpec {
         roles: vec![
             elected("chair", "calls and leads the members' meetings"),
             elected("treasurer", "keeps the accounts, and proposes the budget"),
+            Role {
+                places: 3,
+                ..elected(
+                    "board",
+                    "oversees the business between the members' meetings",
+                )
+            },
         ],
         delegation: Delegating::InVotes,
         ..setting.plain(Rule::majority())

@@ -1,7 +1,8 @@
 //! Cleans up and translates error messages from the chain and the commons.
 //!
 //! Errors arrive as English text with times in Unix seconds. The English catalog has the same text under `why-…` keys,
-//! so matching an error against it gives the key and the arguments for a translation.
+//! so matching an error against it gives the key and the arguments for a translation. Where that text is too technical
+//! for members, a `plain-why-…` message rewords it.
 
 use std::cmp::Reverse;
 use std::sync::LazyLock;
@@ -55,6 +56,12 @@ impl Template {
         })
     }
 
+    fn matching(text: &str) -> Option<(&'static Self, Vec<&str>)> {
+        TEMPLATES
+            .iter()
+            .find_map(|one| Some((one, one.values(text)?)))
+    }
+
     /// Returns the values of the variables, if `text` matches this template.
     fn values<'t>(&self, text: &'t str) -> Option<Vec<&'t str>> {
         let [first, between @ .., last] = &self.words[..] else {
@@ -101,6 +108,29 @@ impl Words {
             .then(|| self.translate(&self.in_local_time(&unwrapped(text)), MAX_DEPTH))?
     }
 
+    /// Returns an error as the web app shows it, and its language, which is English if the catalogs don't have the error.
+    pub fn reason_for_members(&self, text: &str) -> (String, Language) {
+        let plain = self.reword(&unwrapped(text), MAX_DEPTH);
+        match plain.or_else(|| self.translated_reason(text)) {
+            Some(reason) => (reason, self.language),
+            None => (self.reason(text), Language::English),
+        }
+    }
+
+    /// Returns the `plain-why-…` message of an error, or of the error that it wraps.
+    fn reword(&self, text: &str, depth: usize) -> Option<String> {
+        let depth = depth.checked_sub(1)?;
+        let (template, values) = Template::matching(text)?;
+        let key = format!("plain-{}", template.key);
+        if self.knows(&key) {
+            return Some(self.fill_template(&key, template, values, depth));
+        }
+        match *template.variables.last()? {
+            "reason" | "refusal" => self.reword(values.last()?, depth),
+            _ => None,
+        }
+    }
+
     /// Converts the UTC timestamps in errors from the commons to the reader's zone.
     fn in_local_time(&self, text: &str) -> String {
         let local = |word: &str| {
@@ -115,9 +145,18 @@ impl Words {
 
     fn translate(&self, text: &str, depth: usize) -> Option<String> {
         let depth = depth.checked_sub(1)?;
-        let (template, values) = TEMPLATES
-            .iter()
-            .find_map(|one| Some((one, one.values(text)?)))?;
+        let (template, values) = Template::matching(text)?;
+        Some(self.fill_template(template.key, template, values, depth))
+    }
+
+    /// Formats the message `key` with the translated values of a template's variables.
+    fn fill_template(
+        &self,
+        key: &str,
+        template: &Template,
+        values: Vec<&str>,
+        depth: usize,
+    ) -> String {
         let values = values
             .into_iter()
             .zip(&template.variables)
@@ -138,7 +177,7 @@ impl Words {
             .iter()
             .map(|(name, value)| (*name, value as &dyn Argument))
             .collect();
-        Some(self.message(&template.key, &arguments))
+        self.message(&key, &arguments)
     }
 }
 
@@ -147,6 +186,7 @@ fn unwrapped(text: &str) -> String {
     for wrapping in [
         "rpc error: code = Unknown desc = ",
         "failed to execute message; ",
+        "dispatch: submessages: reply: ",
         "dispatch: submessages: ",
         "kind: Other, error: ",
     ] {
@@ -166,9 +206,11 @@ fn unwrapped(text: &str) -> String {
                 .unwrap_or(text.len()),
         );
     }
+    // The chain adds this to a refusal that the group passes on from the ballot box.
+    let text = text.trim_start_matches("reply: ");
     match text.strip_suffix(INSUFFICIENT_FUNDS) {
         Some(before) => format!("{before}there are not enough funds for this payment"),
-        None => text,
+        None => text.to_owned(),
     }
 }
 
@@ -217,6 +259,7 @@ mod tests {
         ].map(|pattern| Regex::new(pattern).unwrap());
         let source = [
             "../../contracts/api/src",
+            "../../contracts/ballot-box/src",
             "../../contracts/rules/src",
             "../commons/src",
             "../hub/src",
@@ -275,6 +318,34 @@ mod tests {
                 .translated_reason("open has left the network")
                 .unwrap(),
             "open ha dejado la red"
+        );
+    }
+
+    #[test]
+    fn each_plain_message_rewords_an_error_however_the_chain_wraps_it() {
+        let words = Words::default();
+        let lines = Language::English.source().lines();
+        for (key, _) in lines.filter_map(|line| line.strip_prefix("plain-why-")?.split_once(" =")) {
+            let template = TEMPLATES.iter().find(|one| one.key == format!("why-{key}"));
+            let error = template.expect(key).words.join("7");
+            let (plain, _) = words.reason_for_members(&error);
+            assert!(
+                plain.ends_with('.') && !plain.contains('{'),
+                "{key}: {plain}"
+            );
+            for prefix in [
+                "reply: ",
+                "the chain would refuse it: dispatch: submessages: reply: ",
+            ] {
+                assert_eq!(
+                    words.reason_for_members(&format!("{prefix}{error}")).0,
+                    plain
+                );
+            }
+        }
+        assert_eq!(
+            words.reason("'My reply: no' is taken"),
+            "'My reply: no' is taken"
         );
     }
 

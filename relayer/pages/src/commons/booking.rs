@@ -9,7 +9,7 @@ use folkmoot_commons::{
     Uuid,
 };
 use folkmoot_rules::Seconds;
-use folkmoot_words::{Language, say};
+use folkmoot_words::say;
 use jiff::ToSpan;
 
 use super::calendar::{Calendar, Week};
@@ -350,10 +350,7 @@ impl Obstacle {
             )),
             _ => None,
         };
-        let (detail, language) = match req.words.translated_reason(&refusal.detail) {
-            Some(detail) => (detail, req.words.language),
-            None => (req.words.reason(&refusal.detail), Language::English),
-        };
+        let (detail, language) = req.words.reason_for_members(&refusal.detail);
         Self {
             detail: (refusal.rule != Rule::Unproven)
                 .then(|| (req.words.foreign(&detail), language.code())),

@@ -33,10 +33,7 @@ pub(crate) struct Alert {
 
 impl Alert {
     pub(crate) fn new(words: &Words, sentence: String, reason: &str) -> Self {
-        let (detail, language) = match words.translated_reason(reason) {
-            Some(reason) => (reason, words.language),
-            None => (words.reason(reason), Language::English),
-        };
+        let (detail, language) = words.reason_for_members(reason);
         Self {
             sentence,
             detail: words.foreign(&detail),

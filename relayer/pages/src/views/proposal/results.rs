@@ -39,11 +39,7 @@ impl<'a> Results<'a> {
             .failure
             .as_ref()
             .filter(|_| view.status != Status::Executed);
-        let failure = failure.map(|reason| {
-            words
-                .translated_reason(reason)
-                .unwrap_or_else(|| words.reason(reason))
-        });
+        let failure = failure.map(|reason| words.reason_for_members(reason).0);
         let record = format!("{}/record", paths::proposal(group.address(), view.proposal));
         Self {
             req,

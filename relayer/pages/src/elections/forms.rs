@@ -17,10 +17,11 @@ use crate::ui::{Form, Text};
 type Reader = fn(&mut Form<'_>, &Group) -> Option<Action>;
 
 /// Each form's name in the URL, and the function that builds and parses it.
-pub(crate) const ALL: [(&str, Reader); 3] = [
+pub(crate) const ALL: [(&str, Reader); 4] = [
     ("election", election),
     ("tellers", tellers),
     ("bylaws", bylaws),
+    ("open-elections", open_elections),
 ];
 
 const MIN_TELLERS: usize = 3;
@@ -45,6 +46,7 @@ pub(crate) fn title(req: &RequestContext, group: &Group, kind: &str) -> Option<S
             role = req.words.preset_text(&role(req, group)?.name)
         ),
         "tellers" => req.t("propose-tellers"),
+        "open-elections" => req.t("open-elections-title"),
         "bylaws" if setup::has_bylaws(group) => req.t("bylaws-change"),
         "bylaws" => req.t("bylaws-adopt"),
         _ => return None,
@@ -68,9 +70,13 @@ pub(crate) fn tabs(req: &RequestContext, group: &Group) -> Vec<(Text, bool)> {
     tabs.collect()
 }
 
-/// Whether the election form can lead to a proposal.
-pub(crate) fn can_call(req: &RequestContext, group: &Group) -> bool {
-    setup::can_elect(group) && role(req, group).is_some()
+/// Whether this kind of form can't lead to a proposal, given how the group is set up for elections.
+pub(crate) fn is_unavailable(req: &RequestContext, group: &Group, kind: &str) -> bool {
+    match kind {
+        "election" => !setup::can_elect(group) || role(req, group).is_none(),
+        "open-elections" => !setup::elects_in_secret(group),
+        _ => false,
+    }
 }
 
 fn election(form: &mut Form<'_>, group: &Group) -> Option<Action> {
@@ -188,6 +194,14 @@ fn bylaws(form: &mut Form<'_>, group: &Group) -> Option<Action> {
         min_support: min_support?,
         max_proxies: max_proxies?.try_into().ok()?,
         recusal: switches.contains(&"recusal"),
+    })))
+}
+
+/// Keeps the current bylaws, except that elections are no longer secret by rule.
+fn open_elections(_: &mut Form<'_>, group: &Group) -> Option<Action> {
+    Some(Action::AdoptBylaws(Box::new(Bylaws {
+        secret_elections: false,
+        ..group.bylaws()?.bylaws.clone()?
     })))
 }
 

@@ -1,12 +1,15 @@
 //! The elections screen: a group's elections and tellers, and what it still has to set up.
 
 use askama::Template;
+use folkmoot_api::action::Action;
+use folkmoot_journal::Group;
+use folkmoot_words::say;
 
 use super::secrecy::Secrecy;
 use super::setup::{self, Step};
 use super::status;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Icon, Page, Pager, ProposalCard, Text};
+use crate::ui::{Form, Icon, Page, Pager, ProposalCard, Text};
 use crate::views::cards;
 
 #[derive(Template)]
@@ -14,11 +17,52 @@ use crate::views::cards;
 struct Screen<'a> {
     req: &'a RequestContext,
     call: Option<Text>,
-    obstacle: Option<String>,
+    obstacle: Option<Obstacle<'a>>,
     steps: [Step; 4],
     elections: Vec<ProposalCard>,
     pager: Pager,
     tellers: Option<Secrecy<'a>>,
+}
+
+/// The reason that the group can't call an election.
+struct Obstacle<'a> {
+    reason: String,
+    /// A proposal for open elections that is already under way.
+    pending: Option<Text>,
+    /// The button that proposes open elections, if that would help.
+    propose: Option<Form<'a>>,
+}
+
+impl<'a> Obstacle<'a> {
+    fn of(req: &'a RequestContext, group: &Group) -> Option<Self> {
+        if let Some(key) = setup::obstacle(group) {
+            return Some(Self {
+                reason: req.t(key),
+                pending: None,
+                propose: None,
+            });
+        }
+        let key = setup::secrecy_obstacle(group)?;
+        let pending = setup::pending(
+            req,
+            group,
+            |action| matches!(action, Action::AdoptBylaws(new) if !new.secret_elections),
+        );
+        let propose = (pending.is_none() && req.seat_in(group).is_some()).then(|| {
+            let link = req.propose_link(group, "open-elections", &[]);
+            let mut form = Form::new(req, "review");
+            form.hidden_field("title", req.t("open-elections-title"));
+            form.post_to(link.href);
+            form.relabel(link.text);
+            form
+        });
+        let voters = group.state.about.group.electorate.seats;
+        Some(Self {
+            reason: say!(req.words, key, count = voters),
+            pending,
+            propose,
+        })
+    }
 }
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
@@ -31,7 +75,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     page.screen(&Screen {
         req,
         call: setup::can_elect(group).then(|| req.propose_link(group, "election", &[])),
-        obstacle: setup::obstacle(group).map(|key| req.t(key)),
+        obstacle: Obstacle::of(req, group),
         steps: setup::steps(req, group),
         elections: shown
             .into_iter()

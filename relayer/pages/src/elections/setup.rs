@@ -60,33 +60,52 @@ pub(super) fn obstacle(group: &Group) -> Option<&'static str> {
     {
         return Some("elections-need-upgrade");
     }
-    if view.group_electorate.seats > 0 {
-        return Some("elections-need-people");
+    (view.group_electorate.seats > 0).then_some("elections-need-people")
+}
+
+/// Returns the message for an obstacle that an election by open ballot wouldn't have.
+pub(super) fn secrecy_obstacle(group: &Group) -> Option<&'static str> {
+    if !elects_in_secret(group) {
+        None
+    } else if group.state.about.group.electorate.seats < MIN_SECRET_BALLOTS {
+        Some("elections-need-five")
+    } else if !has_tellers(group) {
+        Some("elections-need-tellers")
+    } else {
+        (!has_key(group)).then_some("elections-need-key")
     }
-    (elects_in_secret(group) && view.electorate.seats < MIN_SECRET_BALLOTS)
-        .then_some("elections-need-five")
+}
+
+/// Links to the latest unfinished proposal that has such an action.
+pub(super) fn pending(
+    req: &RequestContext,
+    group: &Group,
+    is_it: fn(&Action) -> bool,
+) -> Option<Text> {
+    let found = group
+        .proposals()
+        .rfind(|one| !one.view.status.is_final() && one.content.actions.iter().any(is_it))?;
+    Some(req.link(
+        "see-open-proposal",
+        paths::proposal(group.address(), found.view.proposal),
+    ))
 }
 
 pub(crate) fn can_elect(group: &Group) -> bool {
     has_bylaws(group)
         && roles(group).next().is_some()
         && obstacle(group).is_none()
-        && (has_key(group) || !elects_in_secret(group))
+        && secrecy_obstacle(group).is_none()
 }
 
 pub(super) fn steps(req: &RequestContext, group: &Group) -> [Step; 4] {
     let form = |kind| req.propose_link(group, kind, &[]);
-    let pending = |is_it: fn(&Action) -> bool| {
-        let found = group
-            .proposals()
-            .rfind(|one| !one.view.status.is_final() && one.content.actions.iter().any(is_it))?;
-        Some(req.link(
-            "see-open-proposal",
-            paths::proposal(group.address(), found.view.proposal),
-        ))
-    };
-    let bylaws = pending(|action| matches!(action, Action::AdoptBylaws(_)));
-    let tellers = pending(|action| matches!(action, Action::AppointTellers(_)));
+    let bylaws = pending(req, group, |action| {
+        matches!(action, Action::AdoptBylaws(_))
+    });
+    let tellers = pending(req, group, |action| {
+        matches!(action, Action::AppointTellers(_))
+    });
     let ceremony = req.link("page-tellers", paths::below(group.address(), "tellers"));
     let role = req.propose_link(group, "role", &[("filling", "decision")]);
     let step = |name, is_done, action| Step {

@@ -8,6 +8,7 @@ use folkmoot_words::say;
 
 use super::actions::{notice, proposal};
 use crate::ui::Form;
+use crate::views::delegations::cap_error;
 use crate::views::treasury::{claimant, is_payable};
 
 /// A form's name in the URL, and the function that builds and parses it.
@@ -75,6 +76,9 @@ fn delegate(form: &mut Form<'_>, group: &Group) -> Option<Act> {
     let to = form.seat(group, |seat| {
         seat.standing.is_core() && !seat.holder.is_group() && Some(seat.seat) != own
     });
+    if let Some(error) = to.and_then(|to| cap_error(form.req, group, to)) {
+        form.add_error("seat", error);
+    }
     let until = form.date("until");
     let names = group
         .state

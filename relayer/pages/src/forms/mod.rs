@@ -162,7 +162,7 @@ fn tabs(req: &RequestContext, group: &Group, kind: &str) -> Vec<(Text, bool)> {
 fn detour(req: &RequestContext, group: &Group, kind: &str) -> Option<Answer> {
     match kind {
         "spend" => request_form(req, group),
-        "election" if !elections::forms::can_call(req, group) => {
+        _ if elections::forms::is_unavailable(req, group, kind) => {
             Some(Answer::redirect(paths::below(group.address(), "elections")))
         }
         _ => None,
@@ -348,7 +348,9 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
         (None, _) => {}
     }
     let mut screen = FormScreen::new(form).intro(about(req, kind));
-    if kind == "add-wallet" {
+    if kind == "delegate" {
+        screen = screen.intro(crate::views::delegations::cap_in_words(req, group));
+    } else if kind == "add-wallet" {
         let setup = json!({ "wallets": [] });
         screen.wallets = Some(signing::wallet_buttons(req, "create", "review", setup));
     }

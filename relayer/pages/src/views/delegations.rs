@@ -1,6 +1,8 @@
 //! The page that shows who has delegated their vote to whom.
 
 use askama::Template;
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
 use crate::request::{Reply, RequestContext};
@@ -10,6 +12,7 @@ use crate::ui::{Buttons, Figure, Page, Table};
 #[template(path = "screens/delegations.html")]
 struct Screen<'a> {
     req: &'a RequestContext,
+    cap: Option<String>,
     actions: Buttons,
     graph: Option<Figure>,
     table: Table,
@@ -61,9 +64,38 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     );
     page.screen(&Screen {
         req,
+        cap: cap_in_words(req, group),
         actions,
         graph,
         table,
     });
     page.finish()
+}
+
+fn cap(group: &Group) -> Option<u32> {
+    Some(group.bylaws()?.bylaws.as_ref()?.max_proxies)
+}
+
+/// Says how many members a delegate can vote for, if the group has bylaws.
+pub(crate) fn cap_in_words(req: &RequestContext, group: &Group) -> Option<String> {
+    Some(match cap(group)? {
+        0 => req.t("proxies-forbidden"),
+        count => say!(req.words, "bylaws-proxies", count = count),
+    })
+}
+
+/// Returns an error if the visitor would exceed the cap by delegating to `to`. Renewing a delegation doesn't add one.
+pub(crate) fn cap_error(req: &RequestContext, group: &Group, to: SeatId) -> Option<String> {
+    let (limit, own) = (cap(group)?, req.seat_in(group)?.seat);
+    if limit == 0 {
+        return cap_in_words(req, group);
+    }
+    let given = group.state.about.delegations.iter();
+    let others = given
+        .filter(|one| one.to == to && one.seat != own && one.until > req.now())
+        .filter_map(|one| group.state.seats.get(one.seat))
+        .filter(|seat| seat.left_at.is_none() && seat.standing.is_core());
+    let name = req.member_name(group, to);
+    (others.count() >= limit as usize)
+        .then(|| say!(req.words, "fault-delegate-full", name = name, limit = limit))
 }

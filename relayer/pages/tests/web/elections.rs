@@ -4,7 +4,7 @@ use folkmoot_rules::Ratio;
 
 use super::assembly::{BYLAWS, NAMES};
 use super::coop::Coop;
-use super::{Action, Browser, Club, DAY, charter};
+use super::{Action, Browser, Club, DAY, between, charter};
 
 const ELECTION: &str = "proposals/2";
 
@@ -296,4 +296,107 @@ async fn only_members_read_a_private_groups_request_to_the_ballot_box() {
             .lacks("I bake");
         coop.eve.open(&ada.path).await.shows(200, "I bake");
     }
+}
+
+#[tokio::test]
+async fn a_small_consumer_cooperative_switches_to_open_elections_and_calls_one_for_its_board() {
+    let (coop, mut members) = Coop::with_members("members").await;
+    let (ada, board) = (&mut members[0], "propose/election?role=board");
+    ada.open(&coop.at(board))
+        .await
+        .shows(200, "at least 5 voters, and the group has 4")
+        .shows(200, "Propose open elections");
+    let title = between(&ada.html, "name=\"title\" value=\"", "\"").to_owned();
+    ada.shows(
+        200,
+        &format!("action=\"{}", coop.at("propose/open-elections")),
+    );
+    coop.act(
+        ada,
+        "propose/open-elections",
+        "review",
+        &[("title", &title)],
+    )
+    .await;
+    ada.open(&coop.at("elections"))
+        .await
+        .shows(200, "is under way")
+        .lacks("Propose open elections");
+    coop.wait(8 * DAY).await;
+    coop.passes(&mut members, "").await;
+    coop.wait(2 * DAY).await;
+
+    let ada = &mut members[0];
+    ada.open(&coop.at("propose/open-elections"))
+        .await
+        .shows(200, "Call an election")
+        .lacks("open elections");
+    let fields = [
+        ("title", "Board"),
+        ("places", "3"),
+        ("voting-method", "up-to"),
+    ];
+    coop.act(ada, board, "review", &fields).await;
+    ada.open(&coop.at(ELECTION))
+        .await
+        .shows(200, "Fill 3 places in the role “board”");
+}
+
+#[tokio::test]
+async fn a_group_without_tellers_is_offered_open_elections_and_keeps_its_other_bylaws() {
+    let club = Club::assembly(&["bylaw-elections", "bylaw-recusal"]).await;
+    club.visit("Eve", "propose/election")
+        .await
+        .shows(200, "have enough tellers")
+        .shows(200, "Propose open elections");
+    club.signs(
+        "Eve",
+        "propose/open-elections",
+        "review",
+        &[("title", "Open")],
+    )
+    .await;
+    let mut actions = club.actions_of(1).await;
+    let [Action::AdoptBylaws(bylaws)] = actions.as_mut_slice() else {
+        panic!("{actions:?}")
+    };
+    bylaws.secret_elections = false;
+    assert_eq!(club.actions_of(2).await, actions);
+}
+
+#[tokio::test]
+async fn a_refusal_by_the_ballot_box_is_in_the_members_language() {
+    let club = call("up-to").await;
+    let (mut fay, nominee) = (club.visit("Fay", ELECTION).await, [("nominee", "4")]);
+    fay.send("nominate-candidate", &nominee).await;
+    club.signs("Eve", ELECTION, "nominate-candidate", &nominee)
+        .await;
+    club.while_polling(fay.sign()).await;
+    for (language, text) in [
+        ("en", ">That member is already nominated or standing.<"),
+        ("es", ">Ese miembro ya tiene una candidatura.<"),
+    ] {
+        fay.cookies
+            .insert("folkmoot-language".to_owned(), language.to_owned());
+        club.while_polling(fay.send("retry", &[])).await;
+        assert!(fay.html.contains(text), "{}", fay.html);
+    }
+}
+
+#[tokio::test]
+async fn the_cap_on_proxies_is_stated_and_checked_before_signing() {
+    let club = Club::assembly(&[]).await;
+    let fields = [("seat", "1"), ("until", "2026-03-01")];
+    club.signs("Lou", "do/delegate", "review", &fields).await;
+    club.visit("Kim", "delegations")
+        .await
+        .shows(200, "at most 1 of");
+    club.visit("Kim", "do/delegate")
+        .await
+        .shows(200, "at most 1 of")
+        .send("review", &fields)
+        .await
+        .shows(422, "the limit per delegate is 1");
+    // Lou can still renew.
+    club.signs("Lou", "do/delegate", "review", &fields).await;
 }

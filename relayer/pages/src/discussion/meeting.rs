@@ -200,6 +200,14 @@ async fn sign<'a>(
         .message(group, own)
         .filter(|_| record.awaits(group, own))?;
     let form = Form::new(page.req, "sign-minutes");
+    if page.req.is_frozen_in(group) {
+        let refusal = Refusal::conflict("minutes-frozen");
+        match form.is_sent() {
+            true => page.refusal(&refusal),
+            false => page.warning(refusal.sentence(&page.req.words)),
+        }
+        return None;
+    }
     if let Some(minutes) = form.submitted(record.minutes.as_ref()) {
         page.attempt(
             signing::minutes(page.req, group, meeting, minutes.text.clone(), message).await,

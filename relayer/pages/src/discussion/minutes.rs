@@ -106,6 +106,9 @@ pub(crate) async fn add_signature(
     if own.seat != signature.seat || !is_own {
         return Err(Refusal::forbidden("signature-foreign"));
     }
+    if req.is_frozen_in(group) {
+        return Err(Refusal::conflict("minutes-frozen"));
+    }
     let record = MeetingRecord::load(req, group, meeting).await?;
     if record.message(group, own.seat).as_ref() != Some(&signature.message) {
         return Err(Refusal::conflict("minutes-changed"));
@@ -142,6 +145,9 @@ pub(crate) async fn unsigned(
     group: &Group,
     seat: SeatId,
 ) -> Result<Vec<Link>, Refusal> {
+    if group.is_frozen(seat, req.now()) {
+        return Ok(Vec::new());
+    }
     let (mut past, mut links) = (meetings(req, group).await?, Vec::new());
     past.retain(|one| one.has_begun(req));
     for meeting in past.iter().rev().take(RECENT_MEETINGS) {

@@ -3,7 +3,7 @@
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
-use super::{Browser, Choice, Club, ProposalId, between, ethereum};
+use super::{Action, Browser, Choice, Club, ProposalId, Wallet, between, ethereum};
 
 #[tokio::test]
 async fn minutes_come_from_the_record_and_are_final_once_chair_and_secretary_have_signed() {
@@ -212,4 +212,28 @@ async fn an_edit_of_outdated_minutes_is_refused_and_keeps_both_texts() {
         .await
         .shows(409, "In the yard")
         .shows(409, "In the loft");
+}
+
+#[tokio::test]
+async fn a_frozen_seat_cannot_sign_minutes() {
+    let (club, mut eve) = prepared().await;
+    eve.send("sign-minutes", &[]).await.shows(200, "form-sign");
+    let actions = vec![Action::RecoverSeat {
+        seat: folkmoot_rules::SeatId(2),
+        wallet: Wallet::Ethereum(ethereum("Eve's new phone").address()),
+    }];
+    let recovery = club.world.propose("Ann", &club.group, "Eve", actions).await;
+    club.settles().await;
+    club.passes(recovery).await;
+
+    let why = "sign minutes until";
+    eve.sign().await.shows(409, why);
+    eve.open(&club.at("meetings/1"))
+        .await
+        .shows(200, why)
+        .lacks("form-sign-minutes")
+        .send("sign-minutes", &[])
+        .await
+        .shows(409, why);
+    eve.open("/").await.lacks("Sign the minutes");
 }

@@ -23,11 +23,12 @@ pub(crate) struct Meeting {
     pub(crate) at: u64,
     /// Empty for a meeting in person.
     pub(crate) link: String,
+    pub(crate) announced_at: u64,
     pub(super) organiser: SeatId,
 }
 
 impl Meeting {
-    pub(super) fn has_begun(&self, req: &RequestContext) -> bool {
+    pub(crate) fn has_begun(&self, req: &RequestContext) -> bool {
         self.at <= req.now().max(req.clock())
     }
 }
@@ -39,6 +40,7 @@ pub(crate) async fn meetings(req: &RequestContext, group: &Group) -> Result<Vec<
             .ok()
             .map(|(at, link)| Meeting {
                 id: post.id,
+                announced_at: post.at,
                 organiser: SeatId(post.seat),
                 title: post.text,
                 at,

@@ -45,7 +45,12 @@ impl Subscription {
         let line = |item: &Item| (item.headline.clone(), item.card.title.href.clone());
         if self.is_digest {
             let key = format!("digest/{}", now / DAY);
-            let lines = inbox.filter(|_| is_new(&key, 0));
+            // A member can't clear a meeting from their inbox, so it would otherwise cause a mail every day.
+            let is_near = |at: u64| (at / DAY).abs_diff(now / DAY) <= 1;
+            let is_timely = |item: &Item| {
+                item.kind != Kind::Meeting || item.since.is_some_and(is_near) || is_near(item.until)
+            };
+            let lines = inbox.filter(|item| is_timely(item) && is_new(&key, 0));
             return lines.map(|item| (key.clone(), line(item))).collect();
         }
         // The news reports when a vote opens, and again before it closes.

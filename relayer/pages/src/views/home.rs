@@ -7,10 +7,8 @@ use folkmoot_journal::{Group, InboxItem, Proposal};
 use folkmoot_words::say;
 
 use super::holdings::holdings;
-use super::inbox::Kind;
+use super::inbox::{Item, Kind};
 use super::{cards, groups, inbox, landing, proposals};
-use crate::discussion;
-use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{EmptyState, Form, Icon, Link, Page, Pager, Progress, ProposalCard, Timeline};
 use crate::{paths, recovery};
@@ -55,11 +53,13 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         proposals::unreadable(&mut page, group);
     }
     let (mut inbox, mut comments, mut bookings) = (Vec::new(), Vec::new(), Vec::new());
+    let mut meetings = Vec::new();
     for item in inbox::all(req).await? {
         match item.kind {
             Kind::Vote | Kind::Task => inbox.push(item.card),
             Kind::Comment => comments.push(item.card),
             Kind::Booking => bookings.push(item.card),
+            Kind::Meeting => meetings.push(item),
         }
     }
     let summary = match inbox.len() {
@@ -91,7 +91,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         bookings,
         decided,
         mark_seen,
-        coming_up: coming_up(req).await?,
+        coming_up: coming_up(req, meetings),
         groups: seats
             .iter()
             .map(|(group, _)| ProposalCard {
@@ -148,29 +148,24 @@ fn decided<'a>(page: &mut Page<'a>) -> (Vec<ProposalCard>, Option<Form<'a>>) {
 }
 
 /// Lists the member's next meetings, and the ends of their terms, delegations and funding cycles.
-async fn coming_up(req: &RequestContext) -> Result<Timeline, Refusal> {
-    let (words, mut all) = (&req.words, Vec::new());
+fn coming_up(req: &RequestContext, meetings: Vec<Item>) -> Timeline {
+    let words = &req.words;
+    let entry = |one: Item| (one.until, one.card.title.label, one.card.details.concat());
+    let mut all = Vec::from_iter(meetings.into_iter().map(entry));
     for (group, seat) in req.seats() {
         let ends = holdings(req, group, seat).into_iter();
         all.extend(ends.filter_map(|(what, until)| {
-            Some((until?, say!(words, "home-ends", what = what.text), group))
+            let what = say!(words, "home-ends", what = what.text);
+            Some((until?, what, words.foreign(group.name())))
         }));
-        if req.signed_in().is_some() {
-            let meetings = discussion::meetings(req, group).await?.into_iter();
-            all.extend(meetings.map(|one| (one.at, words.foreign(&one.title), group)));
-        }
     }
     all.retain(|(at, ..)| *at > req.now());
     all.sort_by_key(|(at, ..)| *at);
     let steps = all.into_iter().take(MAX_LISTED).map(|(at, what, group)| {
-        let detail = format!(
-            "{} · {}",
-            words.moment(at, req.now()),
-            words.foreign(group.name())
-        );
+        let detail = format!("{} · {group}", words.moment(at, req.now()));
         (Progress::Later, what, detail)
     });
-    Ok(Timeline(steps.collect()))
+    Timeline(steps.collect())
 }
 
 fn export(page: &mut Page<'_>, wallet: &str, items: &[InboxItem<'_>]) {

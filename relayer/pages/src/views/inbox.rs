@@ -6,7 +6,7 @@ use folkmoot_journal::{Group, InboxItem, Matter, RecoveryNeed, Topic};
 use folkmoot_words::{Words, say};
 
 use super::cards;
-use crate::discussion::{mentions, minutes, polls};
+use crate::discussion::{meetings, mentions, minutes, polls};
 use crate::elections::status;
 use crate::error::Refusal;
 use crate::request::RequestContext;
@@ -21,7 +21,7 @@ pub(crate) struct Item {
     pub(crate) group: Option<String>,
     /// When the item arose, in Unix seconds, if that is known.
     pub(crate) since: Option<u64>,
-    /// The deadline, or the start of a booking, in Unix seconds.
+    /// The deadline, or the start of a booking or a meeting, in Unix seconds.
     pub(crate) until: u64,
     /// One line for mail and feeds. It never quotes a comment.
     pub(crate) headline: String,
@@ -37,6 +37,8 @@ pub(crate) enum Kind {
     Comment,
     /// One of the member's own bookings, which needs nothing from them.
     Booking,
+    /// A meeting that hasn't begun.
+    Meeting,
 }
 
 /// Returns the visitor's items, nearest deadline first. Without a session, these are only what the chain shows anybody.
@@ -47,6 +49,7 @@ pub(crate) async fn all(req: &RequestContext) -> Result<Vec<Item>, Refusal> {
         all.extend(offers(req, group));
         if req.signed_in().is_some() {
             all.extend(open_polls(req, group, seat).await?);
+            all.extend(upcoming_meetings(req, group).await?);
             all.extend(comments(req, group, seat).await?);
             all.extend(admissions(req, group, seat).await?);
             for link in minutes::unsigned(req, group, seat.seat).await? {
@@ -212,6 +215,35 @@ async fn open_polls(
         item.card.details.push(say!(req.words, "closes", at = at));
         item.card.action = Some(req.t("inbox-answer"));
         item
+    });
+    Ok(items.collect())
+}
+
+async fn upcoming_meetings(req: &RequestContext, group: &Group) -> Result<Vec<Item>, Refusal> {
+    let (words, all) = (&req.words, meetings(req, group).await?);
+    let items = all.iter().filter(|one| !one.has_begun(req)).map(|one| {
+        let (label, href) = (
+            words.foreign(&one.title),
+            paths::meeting(group.address(), one.id),
+        );
+        Item {
+            kind: Kind::Meeting,
+            key: format!("meeting/{}/{}", one.id, one.at),
+            group: Some(group.address().to_owned()),
+            since: Some(one.announced_at),
+            until: one.at,
+            headline: say!(
+                words,
+                "news-meeting",
+                group = words.foreign(group.name()),
+                title = label.as_str(),
+                at = words.instant(one.at)
+            ),
+            card: ProposalCard {
+                details: vec![words.foreign(group.name())],
+                ..ProposalCard::new(Link { label, href })
+            },
+        }
     });
     Ok(items.collect())
 }

@@ -96,3 +96,55 @@ async fn only_a_members_private_feed_has_their_polls_and_comments() {
     fay.send("calendar", &[]).await;
     reader.open(&private).await.lacks("Where to?");
 }
+
+async fn schedule_meeting(club: &Club) {
+    let meeting = [("title", "Assembly"), ("when", "2026-01-09T19:30")];
+    club.member("Eve")
+        .await
+        .send("meeting", &meeting)
+        .await
+        .shows(200, "/meetings/1");
+}
+
+#[tokio::test]
+async fn a_meeting_is_mailed_once_and_is_in_the_private_feed_until_it_begins() {
+    let club = Club::open().await;
+    club.subscribe("Fay", "fay@example.org").await;
+    club.mail().await;
+    schedule_meeting(&club).await;
+    let [mail] = club.mail().await.try_into().unwrap();
+    for expected in ["meeting on", "Assembly", "/meetings/1"] {
+        assert!(mail.contains(expected), "{expected}: {mail}");
+    }
+    assert_eq!(club.mail().await, [""; 0]);
+
+    let mut fay = club.member("Fay").await;
+    fay.open("/")
+        .await
+        .shows(200, "Assembly")
+        .shows(200, "One thing needs you");
+    fay.open("/notifications").await.send("calendar", &[]).await;
+    let token = between(
+        fay.html.split_once("<dt>Your feed").unwrap().1,
+        "/members/",
+        "/",
+    );
+    let [private, public] =
+        [token, &ethereum("Fay").address()].map(|id| format!("/members/{id}/feed.atom"));
+    fay.open(&private).await.shows(200, "Assembly");
+    fay.open(&public).await.lacks("Assembly");
+    club.skip(10).await;
+    fay.open(&private).await.lacks("Assembly");
+}
+
+#[tokio::test]
+async fn the_daily_summary_has_a_meeting_only_when_it_is_new_or_near() {
+    let club = Club::open().await;
+    schedule_meeting(&club).await;
+    club.subscribe_to("digest", "Fay", "fay@example.org").await;
+    assert!(club.mail().await.concat().contains("Assembly"));
+    for (days, is_listed) in [(4, false), (3, true)] {
+        club.skip(days).await;
+        assert_eq!(club.mail().await.concat().contains("Assembly"), is_listed);
+    }
+}

@@ -10,9 +10,18 @@ use super::Club;
 impl Club {
     /// Returns the confirmation mail.
     pub(super) async fn subscribe(&self, name: &'static str, address: &str) -> String {
+        self.subscribe_to("each", name, address).await
+    }
+
+    pub(super) async fn subscribe_to(
+        &self,
+        often: &str,
+        name: &'static str,
+        address: &str,
+    ) -> String {
         let mut member = Browser::of(&self.relay, name).await;
         member.sign_in("/notifications").await;
-        let fields = [("mail", address), ("often", "each")];
+        let fields = [("mail", address), ("often", often)];
         member.send("subscribe", &fields).await.shows(200, address);
         let mail = self.mailbox.new_mail().remove(0);
         let token = between(&mail, "/mail/", ">");

@@ -161,6 +161,7 @@ fn stage_note(
         VoteStage::Voting => "result-after-close",
         VoteStage::Counting => "result-being-counted",
         VoteStage::TooFewBallots => "result-too-few",
+        VoteStage::NotCounted if proposal.mirrors().is_some() => "result-not-counted-joint",
         VoteStage::NotCounted => "result-not-counted",
     };
     let (at, silent) = (

@@ -164,6 +164,17 @@ pub(crate) fn outcome(words: &Words, group: &Group, proposal: &Proposal) -> Opti
     Some(say!(words, key, names = names))
 }
 
+/// Names a step in a proposal's history.
+pub(crate) fn step(req: &RequestContext, proposal: &Proposal, kind: &str) -> String {
+    match kind {
+        "consensus_reached" if election(proposal).is_some() => req.t("step-election-counted"),
+        "proposal_rejected" if stage(proposal) == Some(VoteStage::NotCounted) => {
+            req.t("outcome-not-counted")
+        }
+        _ => req.words.term("step", kind),
+    }
+}
+
 pub(crate) fn names(req: &RequestContext, group: &Group, seats: &[SeatId]) -> String {
     req.words
         .list(seats.iter().map(|seat| req.member_name(group, *seat)))

@@ -35,7 +35,9 @@ async fn members_demand_secrecy_vote_in_person_and_by_proxy_and_two_tellers_coun
     .await;
     club.signs("Fay", page, "demand-secrecy", &[]).await;
     let mut eve = club.visit("Eve", page).await;
-    eve.shows(200, "1 of 2 so far").lacks("form-vote");
+    eve.shows(200, "1 of 2 so far")
+        .shows(200, "Others can see who demanded it")
+        .lacks("form-vote");
     assert!(!allows_wasm(&eve));
     club.signs("Eve", page, "demand-secrecy", &[]).await;
     club.skip(1).await;
@@ -141,14 +143,20 @@ async fn a_secret_vote_on_a_joint_decision_that_is_not_counted_names_the_silent_
     eve.open(&above)
         .await
         .shows(200, "5 of 9 voted")
+        .shows(200, "The tellers count it by")
         .shows(200, "Your ballot is in the box");
     club.skip(2).await;
     club.counts("Fay", mirror).await;
     club.skip(1).await;
-    eve.open(&above).await.shows(200, "not counted");
+    eve.open(&above)
+        .await
+        .shows(200, "not counted")
+        .shows(200, "Secret ballot · Too few tellers");
     eve.open(&club.at(mirror))
         .await
         .shows(200, "Not counted")
         .shows(200, "count: Eve and Gus.")
+        .lacks("hold the vote again")
+        .lacks("Did not pass")
         .lacks("Too few voted");
 }

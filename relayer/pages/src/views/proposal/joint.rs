@@ -149,7 +149,9 @@ impl Builder<'_> {
             is_own: false,
             chip: Chip::new(vote.unwrap_or_else(|| req.t("no-vote-yet")), Tone::Neutral),
             meter: None,
-            notes: Vec::from_iter(reason.map(|reason| req.words.foreign(reason))),
+            notes: Vec::from_iter(
+                reason.map(|reason| req.words.foreign(&req.words.reason_for_members(reason).0)),
+            ),
             translation: None,
             children: Vec::new(),
         }
@@ -184,9 +186,14 @@ fn chip(req: &RequestContext, proposal: &Proposal) -> Chip {
 }
 
 /// Says whether a group's vote was counted, or when it is due.
-fn delivery(req: &RequestContext, Proposal { view, .. }: &Proposal) -> Option<String> {
-    let words = &req.words;
+fn delivery(req: &RequestContext, proposal: &Proposal) -> Option<String> {
+    let (words, view, stage) = (&req.words, &proposal.view, status::stage(proposal));
     match (&view.roll_up, &view.origin) {
+        _ if stage == Some(VoteStage::NotCounted) => Some(req.t("delivery-not-counted")),
+        (None, _) if matches!(stage, Some(VoteStage::Voting | VoteStage::Counting)) => {
+            let at = words.moment(view.deadline, req.now());
+            Some(say!(words, "delivery-after-count", at = at))
+        }
         (Some(up), _) => {
             let key = format!("delivery-{}", up.verdict.as_str());
             Some(say!(words, key, at = words.moment(up.at, req.now())))

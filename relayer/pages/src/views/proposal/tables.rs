@@ -272,7 +272,7 @@ pub(super) fn steps(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> 
             let (sender, tx) = place.unwrap_or_default();
             [
                 req.instant(step.at),
-                req.words.term("step", step.kind).into(),
+                status::step(req, proposal, step.kind).into(),
                 sender,
                 tx,
             ]

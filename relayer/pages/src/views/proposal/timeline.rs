@@ -19,10 +19,7 @@ pub(super) fn of(req: &RequestContext, group: &Group, proposal: &Proposal) -> Ti
         .into_iter()
         .flat_map(|one| &one.steps);
     let is_election = status::election(proposal).is_some();
-    let label = |kind: &str| match kind {
-        "consensus_reached" if is_election => req.t("step-election-counted"),
-        _ => words.term("step", kind),
-    };
+    let label = |kind| status::step(req, proposal, kind);
     let past = past.map(|step| (Progress::Done, label(step.kind), when(step.at)));
     let mut steps: Vec<_> = past.chain(deadlines(req, proposal)).collect();
     if view.status.is_final() && view.status != Status::Passed {

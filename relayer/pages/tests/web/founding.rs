@@ -43,7 +43,8 @@ async fn a_group_is_founded_once_by_who_may_and_served_after_a_lost_disk() {
             .await
             .shows(200, "has been created.");
     }
-    assert_eq!(club.world.transactions("carrier").await, 1);
+    // Two transactions store and instantiate the ballot box, and one creates the group.
+    assert_eq!(club.world.transactions("carrier").await, 3);
 
     club.config.database.set_file_name("new disk.db");
     club.relay = club.world.relay_from(&club.config, &[]).await;

@@ -111,7 +111,7 @@ impl Person {
         let json = order.act_json().map_err(broken)?;
         let fields = order
             .fields(&json, place)
-            .ok_or_else(|| broken("this message can't be an order"))?;
+            .ok_or_else(|| broken("this message can't be sent as a signed action"))?;
         let signature = match &self.keys {
             Keys::Cosmos(account) => sign_adr036(account.signer(), prefix, &fields.text()).await,
             Keys::Ethereum(signer) => sign_eip712(signer, &fields.eip712_digest()),

@@ -23,7 +23,7 @@ pub(super) async fn refuse_thirteenth_group(
     let admit = vec![Action::AdmitSeat {
         seat: lakeland.seat(LEAD),
     }];
-    let offer = world.groups_decide("A seat for Lakeland", admit).await?;
+    let offer = world.groups_decide("Admit Lakeland", admit).await?;
     let join = vec![lakeland.join_action(circle, LEAD)];
     lakeland
         .pass_and_expect_failure(&world.neighbours(), "Join the circle", join)

@@ -149,7 +149,7 @@ fn local_charter() -> StoryResult<CharterSpec> {
     let mut charter = preset("sociocratic-circle", &Setting::default())?;
     charter.roles.push(Role {
         name: GREETER.to_owned(),
-        duties: "opens the door and greets who is new".to_owned(),
+        duties: "opens the door and greets newcomers".to_owned(),
         commitment: "an hour a week".to_owned(),
         term: Some(TURN),
         places: 1,

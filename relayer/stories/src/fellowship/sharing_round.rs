@@ -21,7 +21,7 @@ fn statement(proposal: ProposalId, words: String) -> ExecuteMsg {
 }
 
 fn words_of(local: &LocalGroup<'_>) -> String {
-    format!("How it is in the {}: we are well.", local.group.name)
+    format!("All is well in the {}.", local.group.name)
 }
 
 pub(super) async fn hold_round(narrator: &Narrator<'_>, world: &Fellowship<'_>) -> StoryResult<()> {
@@ -29,7 +29,7 @@ pub(super) async fn hold_round(narrator: &Narrator<'_>, world: &Fellowship<'_>) 
     let bridge = world.bridge()?;
     let round = ProposalSpec {
         title: "How are we?".to_owned(),
-        text: Text::Stored("Each speaks once; nobody answers.".to_owned()),
+        text: Text::Stored("Everyone speaks once, and nobody replies.".to_owned()),
         actions: vec![],
         parties: vec![],
     };

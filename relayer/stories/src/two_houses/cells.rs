@@ -80,7 +80,7 @@ pub(super) async fn move_contributor(
     let admit = vec![Action::AdmitSeat { seat: mia.seat() }];
     let team = world.workshop_team();
     let (admission, _) = workshop
-        .pass_and_execute(&team, "Mia joins our core", admit)
+        .pass_and_execute(&team, "Admit Mia as a voting member", admit)
         .await?;
     let vote = ExecuteMsg::Vote {
         proposal: admission.id,
@@ -99,7 +99,11 @@ pub(super) async fn move_contributor(
     );
     expect("Mia's memberships", &seats, &(None, Some(Standing::Core)))?;
     let view = workshop.view().await?;
-    expect("the core of the Workshop Cell", &view.core_seats, &3)?;
+    expect(
+        "the voting members of the Workshop Cell",
+        &view.core_seats,
+        &3,
+    )?;
     let step = Step {
         step: "moved",
         told: "The Workshop Cell admits Mia as a voting member. She leaves the Garden Cell, which needs nobody's \

@@ -60,7 +60,7 @@ pub(super) async fn adopt_purpose(
         document(DocumentKind::Purpose, purpose, vec![]),
         document(DocumentKind::Requirements, requirements, vec![]),
     ];
-    let title = "What it is for, and what we require";
+    let title = "Adopt our purpose and requirements";
     world
         .shg
         .pass_and_execute(&world.stakeholders(), title, adopt)

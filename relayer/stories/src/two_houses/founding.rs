@@ -84,7 +84,7 @@ pub(super) async fn link_groups(
         if cell.address == garden.address {
             join.push(Action::appoint(mia));
         }
-        cell.pass_and_execute(&team, "Join, and who speaks for us", join)
+        cell.pass_and_execute(&team, "Join and choose a representative", join)
             .await?;
     }
     for cell in [garden, workshop] {
@@ -111,17 +111,13 @@ pub(super) async fn establish_oversight(
 ) -> StoryResult<()> {
     let Partnership { tlc, shg, .. } = world;
     let appoint = vec![tlc.appoint_house_action(shg, RESPONSE)];
-    tlc.pass_and_execute(&world.cell(), "The stakeholders are our house", appoint)
+    tlc.pass_and_execute(&world.cell(), "Ask the stakeholders to oversee us", appoint)
         .await?;
     let agree = vec![shg.become_house_action(tlc, RESPONSE)];
-    shg.pass_and_execute(
-        &world.stakeholders(),
-        "We look at what the cell decides",
-        agree,
-    )
-    .await?;
+    shg.pass_and_execute(&world.stakeholders(), "Oversee the cell's decisions", agree)
+        .await?;
     let amend = vec![tlc.amend_action(world.supervised_charter()?).await?];
-    tlc.pass_and_execute(&world.cell(), "A charter that names our house", amend)
+    tlc.pass_and_execute(&world.cell(), "Add the oversight group to our rules", amend)
         .await?;
     expect(
         "the version of the Top Level Cell's rules",

@@ -35,13 +35,17 @@ pub(super) async fn propose<'h>(
     }
     let amend = vec![tlc.amend_action(charter).await?];
     let (without_house, _) = tlc
-        .approve(&world.cell(), "A charter without our house", amend)
+        .approve(
+            &world.cell(),
+            "Remove the oversight group from our rules",
+            amend,
+        )
         .await?;
     let code_id = world.host.setting().code_id;
     let (upgrade, _) = tlc
         .approve(
             &world.cell(),
-            "Other code",
+            "Upgrade the software",
             vec![Action::Upgrade { code_id }],
         )
         .await?;

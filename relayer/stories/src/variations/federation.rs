@@ -51,7 +51,7 @@ impl<'h> Federation<'h> {
         host.settle().await.context("joining the federation")?;
         joint.expect_status(Status::Executed).await?;
         expect(
-            "g) the federation's seats",
+            "g) the federation's members",
             &federation.view().await?.electorate.seats,
             &2,
         )?;
@@ -171,7 +171,7 @@ pub async fn a_circle_of_groups_is_refused(host: &dyn Host) -> StoryResult<()> {
     let [joe, _, sam, tony] = &world.venture.buddies_people;
     let circle = vec![Action::AdmitSeat { seat }];
     buddies
-        .pass_and_expect_failure(&[joe, sam, tony], "Take the federation in", circle)
+        .pass_and_expect_failure(&[joe, sam, tony], "Admit the federation", circle)
         .await?;
     let seated = buddies.seat_of(&world.federation.address).await?.is_some();
     expect(

@@ -126,12 +126,12 @@ pub async fn strangers_can_neither_ask_a_group_nor_seat_it(host: &dyn Host) -> S
     only_an_offer(&venture, &stranger).await
 }
 
-/// OEM's seat among the strangers is only an offer: it has no vote, and nothing fans out to it.
+/// OEM's membership of the strangers' group is only an offer: it has no vote, and nothing fans out to it.
 async fn only_an_offer(venture: &Venture<'_>, stranger: &Stranger<'_>) -> StoryResult<()> {
     let (group, oem) = (&stranger.group, &venture.oem.address);
     let link = group.seat_of(oem).await?.and_then(|seat| seat.link);
     expect(
-        "m) OEM's seat among the strangers",
+        "m) OEM's membership of the strangers' group",
         &link,
         &Some(LinkState::Offered),
     )?;
@@ -149,7 +149,7 @@ async fn only_an_offer(venture: &Venture<'_>, stranger: &Stranger<'_>) -> StoryR
     };
     let asked = group.call(account, fan_out).await;
     expect_refused(
-        "m) asking through an offered seat",
+        "m) asking a group that hasn't joined",
         asked,
         "has no group seat left to ask",
     )?;

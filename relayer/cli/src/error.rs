@@ -42,7 +42,7 @@ pub enum CliError {
     Content {
         /// The path that was read.
         path: PathBuf,
-        /// The kind of content that was expected, such as `charter`.
+        /// The kind of content that was expected, such as `rules file`.
         what: &'static str,
         /// What is wrong with the content.
         reason: String,
@@ -92,6 +92,24 @@ pub enum CliError {
     /// The command can't be carried out in the current state. The message says why, and what to do.
     #[error("{0}")]
     Refused(String),
+    /// A wallet that has to act for a member belongs to none.
+    #[error("{wallet} is not a member of {group}")]
+    NotAMember {
+        /// The wallet's address or public key.
+        wallet: String,
+        /// The group's name, or `group` followed by its address.
+        group: String,
+    },
+    /// A relayer rejected a request, so it won't act on it later.
+    #[error("relayer {url} refused it ({status}): {problem}")]
+    RelayerRefused {
+        /// The relayer's base URL.
+        url: String,
+        /// The response's status, which is never a server error.
+        status: reqwest::StatusCode,
+        /// The relayer's explanation.
+        problem: String,
+    },
     /// Another part of the program failed.
     #[error("{what}")]
     Other {
@@ -153,6 +171,16 @@ impl CliError {
         |source| Self::File { path, source }
     }
 
+    /// Whether this program or the contract found that the acting wallet belongs to no member.
+    pub(crate) fn is_not_a_member(&self) -> bool {
+        match self {
+            Self::NotAMember { .. } => true,
+            Self::Other { source, .. } => source.downcast_ref().is_some_and(Self::is_not_a_member),
+            // Deployed contracts report this only as a sentence.
+            _ => self.chain().contains("holds no seat in this group"),
+        }
+    }
+
     /// Joins the message and its causes with colons, leaving out causes that the text already contains.
     pub fn chain(&self) -> String {
         let mut text = self.to_string();
@@ -184,6 +212,19 @@ fn causes(error: &dyn std::error::Error) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_non_member_is_recognised_by_type_or_by_the_contracts_sentence() {
+        let own = CliError::NotAMember {
+            wallet: "wasm1a".to_owned(),
+            group: "Club".to_owned(),
+        };
+        for error in [own, CliError::refused("wasm1a holds no seat in this group")] {
+            assert!(error.is_not_a_member());
+            assert!(CliError::other("part 1 of 2 was not opened", error).is_not_a_member());
+        }
+        assert!(!CliError::refused("wasm1a is not a member of Club").is_not_a_member());
+    }
 
     #[test]
     fn an_error_is_told_with_what_it_came_from_and_nothing_twice() {

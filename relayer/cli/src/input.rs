@@ -80,7 +80,7 @@ pub fn warn(path: &Path, text: &str) {
 
 /// Reads a charter from a JSON file: a bare charter, the output of `charter show --json`, or a group file.
 pub fn read_charter(path: &Path) -> Result<CharterSpec, CliError> {
-    read_document(path, Format::Json, "charter", |file| {
+    read_document(path, Format::Json, "rules file", |file| {
         file.read_nested("charter")
     })
 }

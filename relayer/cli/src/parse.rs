@@ -216,7 +216,7 @@ pub fn holder(text: &str) -> Result<Holder, ParseError> {
     if let Some(rest) = text.strip_prefix("group:") {
         let (group, lead_time) = rest.split_once('@').ok_or_else(|| {
             let expected = "add the lead time, such as group:wasm1…@3d";
-            invalid("holder", text, expected)
+            invalid("member", text, expected)
         })?;
         return Ok(Holder::Group {
             address: address(group)?,
@@ -230,7 +230,7 @@ pub fn holder(text: &str) -> Result<Holder, ParseError> {
     }
     let expected = "write the number of signatures needed and the wallets, such as 2of:A+B+C";
     let (signatures, list) =
-        split_wallets(text).ok_or_else(|| invalid("holder", text, expected))?;
+        split_wallets(text).ok_or_else(|| invalid("member", text, expected))?;
     let wallets = list
         .into_iter()
         .map(wallet)
@@ -240,7 +240,7 @@ pub fn holder(text: &str) -> Result<Holder, ParseError> {
             "use 1 to {MAX_WALLETS} wallets and require between one and all of them to sign, not {signatures} of {}",
             wallets.len()
         );
-        return Err(invalid("holder", text, expected));
+        return Err(invalid("member", text, expected));
     }
     Ok(Holder::Keys {
         wallets,
@@ -362,7 +362,7 @@ pub fn house(text: &str) -> Result<House, ParseError> {
     let expected = "write ADDRESS@RESPONSE-TIME, such as wasm1…@7d";
     let (contract, time) = text
         .split_once('@')
-        .ok_or_else(|| invalid("house", text, expected))?;
+        .ok_or_else(|| invalid("oversight group", text, expected))?;
     Ok(House {
         address: address(contract)?,
         response_time: period(time)?,

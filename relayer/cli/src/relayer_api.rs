@@ -23,8 +23,6 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);
 const MAX_RETRY_DELAY: Duration = Duration::from_secs(10);
 /// How many times a rate-limited request is retried.
 const MAX_RETRIES: u32 = 6;
-/// Marks the errors in which the relayer rejected a request. See [`is_refusal`].
-const REFUSED: &str = "refused it (";
 
 #[derive(Debug, Clone)]
 pub struct RelayerApi {
@@ -201,11 +199,16 @@ impl RelayerApi {
         let url = &self.url;
         if !status.is_success() {
             let problem = problem(body);
-            let text = match status.is_server_error() {
-                true => format!("relayer {url} is unavailable ({status}): {problem}"),
-                false => format!("relayer {url} {REFUSED}{status}): {problem}"),
-            };
-            return Err(CliError::refused(text));
+            return Err(match status.is_server_error() {
+                true => CliError::refused(format!(
+                    "relayer {url} is unavailable ({status}): {problem}"
+                )),
+                false => CliError::RelayerRefused {
+                    url: url.clone(),
+                    status,
+                    problem,
+                },
+            });
         }
         serde_json::from_str(body).map_err(|error| {
             let what = format!("relayer {url} gave an answer that can't be read");
@@ -216,7 +219,7 @@ impl RelayerApi {
 
 /// Whether the relayer refused a request, as opposed to being down or giving an unreadable answer.
 pub fn is_refusal(error: &CliError) -> bool {
-    matches!(error, CliError::Refused(text) if text.contains(REFUSED))
+    matches!(error, CliError::RelayerRefused { .. })
 }
 
 /// Extracts the message of a problem document (RFC 9457), or else returns the start of the body.

@@ -7,9 +7,11 @@ use clap::builder::ValueParser;
 use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, Command};
 use folkmoot_api::charter::CharterSpec;
+use folkmoot_chain::ChainError;
 use folkmoot_daemon::config::{Config, HOME_VARIABLE, Home};
 use folkmoot_site::{Running, Settings, SiteHome};
 use folkmoot_words::Denomination;
+use reqwest::StatusCode;
 
 use crate::CliError;
 use crate::args::{HomeArgs, SignArgs};
@@ -115,25 +117,37 @@ impl Discovery {
 
     /// A likely remedy for an error that the site, or the lack of one, explains.
     pub fn hint(&self, error: &CliError) -> Option<String> {
-        let (text, is_site) = (error.chain(), self.running.is_some());
+        let is_site = self.running.is_some();
         let hint = match (error, &self.searched) {
-            (CliError::Chain(_), _) if text.contains("HTTP status 403") => {
+            (CliError::Chain(error), _) if is_forbidden(error) => {
                 "if this is a Folkmoot site, its node is at its address followed by /rpc"
             }
-            (CliError::Chain(_), Some(folder)) if text.contains("does not answer") => {
+            (
+                CliError::Chain(ChainError::NoNode { .. } | ChainError::Transport { .. }),
+                Some(folder),
+            ) => {
                 let folder = folder.display();
                 return Some(format!(
                     "there is no site in {folder}: name a site's folder with --home, or a node with --node"
                 ));
             }
-            _ if is_site && self.is_operator && text.contains("holds no seat") => {
+            _ if is_site && self.is_operator && error.is_not_a_member() => {
                 "that is the site's operator, who is not a member: name a member's key with --key"
             }
-            _ if is_site && text.contains("spendable balance 0") => "the site's coin is ustake",
+            // This sentence comes from the node's bank module.
+            _ if is_site && error.chain().contains("spendable balance 0") => {
+                "the site's coin is ustake"
+            }
             _ => return None,
         };
         Some(hint.to_owned())
     }
+}
+
+/// Whether the node responded with `403 Forbidden`. [`ChainError`] keeps the node's status line only as text.
+fn is_forbidden(error: &ChainError) -> bool {
+    matches!(error, ChainError::NoNode { reason, .. } | ChainError::TurnedAway { reason, .. }
+        if reason.contains(&StatusCode::FORBIDDEN.to_string()))
 }
 
 fn unchecked(command: Command) -> Command {

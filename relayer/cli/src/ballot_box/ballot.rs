@@ -73,8 +73,8 @@ impl BoxBallot<'_> {
             }
         };
         match self.proxy_for {
-            Some(seat) => details.lines.push(format!("It is the ballot of seat {seat}.")),
-            None => details.lines.extend(proxies.iter().map(|seat| format!("Seat {seat} has delegated to you. To cast their ballot, vote with --for {seat}."))),
+            Some(seat) => details.lines.push(format!("This is the ballot of member {seat}.")),
+            None => details.lines.extend(proxies.iter().map(|seat| format!("Member {seat} has delegated to you. To cast their ballot, vote with --for {seat}."))),
         }
         sender.send(group, proposal, request, details, output).await
     }
@@ -91,12 +91,12 @@ async fn proxies(
     let proxies: Vec<SeatId> = votes.carries.iter().map(|proxy| proxy.seat).collect();
     if votes.weight == 0 {
         return Err(CliError::refused(format!(
-            "seat {voter} has no vote on proposal {proposal}"
+            "member {voter} has no vote on proposal {proposal}"
         )));
     }
     if seat != voter && !proxies.contains(&seat) {
         return Err(CliError::refused(format!(
-            "seat {voter} is not the delegate of seat {seat} on proposal {proposal}"
+            "member {voter} is not the delegate of member {seat} on proposal {proposal}"
         )));
     }
     Ok(proxies)

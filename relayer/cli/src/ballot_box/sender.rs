@@ -142,7 +142,7 @@ pub async fn send_request(
 fn past_tense(request: &Request) -> String {
     match request {
         Request::Nominate(seat) => {
-            format!("nominated seat {seat}, who can accept with `folkmoot election stand`")
+            format!("nominated member {seat}, who can accept with `folkmoot election stand`")
         }
         Request::Stand(_) => "is standing for election".to_owned(),
         Request::Decline => "is not standing".to_owned(),

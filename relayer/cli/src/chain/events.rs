@@ -69,7 +69,7 @@ impl ProposalWarning {
         let (action, reason) = (self.action, display::locale().reason(&self.reason));
         match self.what == folkmoot_api::msg::Hindrance::Stake.as_str() {
             true => {
-                format!("Warning: action {action} affects the current holder's money: {reason}.")
+                format!("Warning: action {action} affects the current member's money: {reason}.")
             }
             false => {
                 format!("Warning: action {action} would fail if it were executed today: {reason}.")

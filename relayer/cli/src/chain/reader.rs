@@ -77,7 +77,10 @@ impl<'a> Reader<'a> {
     /// Like [`GroupReader::seat_of`], but fails if there is no seat. `group` is how the error refers to the group.
     pub async fn require_seat(&self, wallet: &str, group: &str) -> Result<SeatView, CliError> {
         let seat = self.seat_of(wallet).await?;
-        seat.ok_or_else(|| CliError::refused(format!("{wallet} holds no seat of {group}")))
+        seat.ok_or_else(|| CliError::NotAMember {
+            wallet: wallet.to_owned(),
+            group: group.to_owned(),
+        })
     }
 
     /// A seat's recovery plan and pending changes, or `None` if it never had any.

@@ -55,7 +55,7 @@ struct ProposeArgs {
     /// The group's address or name
     #[arg(value_parser = parse::address)]
     group: String,
-    /// Start from this preset's bylaws [default: the current bylaws, or else ones that suit the charter]
+    /// Start from this preset's bylaws [default: the current bylaws, or else ones that suit the group's rules]
     #[arg(long, value_parser = parse::preset)]
     preset: Option<Preset>,
     /// Change the settings that this JSON file has. `bylaws show --json` prints the format
@@ -149,7 +149,7 @@ async fn starting_point(reader: &Reader<'_>, preset: Option<Preset>) -> Result<B
         (Some(preset), current) => {
             let ballot_box = current.map(|bylaws| bylaws.ballot_box).unwrap_or_default();
             preset.bylaws(&Setting::default(), &ballot_box).ok_or_else(|| {
-                CliError::refused(format!("preset {} has no bylaws: leave out --preset to get ones that suit the charter", preset.name()))
+                CliError::refused(format!("preset {} has no bylaws: leave out --preset to get ones that suit the group's rules", preset.name()))
             })
         }
     }

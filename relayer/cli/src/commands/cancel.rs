@@ -18,7 +18,7 @@ use crate::{CliError, Output, display};
 #[derive(Args, Debug)]
 #[command(after_help = "Example:\n  folkmoot cancel order.json")]
 pub struct CancelArgs {
-    /// The order's file, as `folkmoot sign` wrote it
+    /// The file with the signed action, as `folkmoot sign` wrote it
     file: PathBuf,
     #[command(flatten)]
     sign: Box<ActingArgs>,
@@ -39,7 +39,7 @@ pub async fn run(args: CancelArgs, output: &mut Output) -> Result<(), CliError> 
     let path = args.file.display();
     let order = file.order.as_ref().ok_or_else(|| {
         CliError::refused(format!(
-            "{path} does not contain an order, and a ballot can't be cancelled"
+            "{path} does not contain a signed action, and a ballot can't be cancelled"
         ))
     })?;
     let session = Session::acting(&args.sign).await?;
@@ -58,7 +58,7 @@ pub async fn run(args: CancelArgs, output: &mut Output) -> Result<(), CliError> 
     let (seat, number, expires) = (order.seat, order.number, order.expires);
     if own.seat != seat {
         return Err(CliError::refused(format!(
-            "{path} is an order from seat {seat}, but {} acts for seat {}",
+            "{path} is a signed action of member {seat}, but {} acts for member {}",
             session.address, own.seat
         )));
     }
@@ -76,7 +76,7 @@ pub async fn run(args: CancelArgs, output: &mut Output) -> Result<(), CliError> 
 impl Report for Cancelled {
     fn words(&self) -> String {
         format!(
-            "Order {} {}. {}\n{}",
+            "Signed action {} {}. {}\n{}",
             self.number,
             self.transaction.tense("would be cancelled", "is cancelled"),
             display::line(&self.what),

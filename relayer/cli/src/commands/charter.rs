@@ -19,11 +19,11 @@ pub struct CharterArgs {
 
 #[derive(Subcommand, Debug)]
 enum Command {
-    /// Show the current charter, an older version or a preset. Use --json to get a charter for `propose --amend-charter`
+    /// Show the current rules, an older version or a preset. Use --json to get a file for `propose --amend-charter`
     Show(Box<show::ShowArgs>),
-    /// Explain a charter in plain words, and what it means in practice
+    /// Explain a group's rules in plain words, and what they mean in practice
     Explain(Box<explain::ExplainArgs>),
-    /// List the ready-made charters (presets) and who each one suits
+    /// List the ready-made sets of rules (presets) and who each one suits
     Presets(presets::PresetsArgs),
     Change(Box<change::ChangeArgs>),
 }

@@ -158,7 +158,7 @@ fn describe(named: &Words, given: &DelegationView, now: u64) -> String {
     } = given;
     let [seat, to] = [seat, to].map(|seat| named.seat(*seat));
     let scope = match procedures.as_slice() {
-        [] => "in all procedures except upstream".to_owned(),
+        [] => "in all procedures except joint decisions".to_owned(),
         some => format!("in {}", display::line(&some.join(", "))),
     };
     let end = match until {
@@ -166,7 +166,7 @@ fn describe(named: &Words, given: &DelegationView, now: u64) -> String {
         _ => "until",
     };
     format!(
-        "  seat {seat} delegates to seat {to}, {scope}, {end} {}",
+        "  member {seat} delegates to member {to}, {scope}, {end} {}",
         display::instant(*until)
     )
 }
@@ -188,7 +188,7 @@ impl Report for DelegationReport {
     fn words(&self) -> String {
         let would = self.transaction.tense("would vote", "votes");
         let did = match self.to {
-            Some(seat) => format!("seat {} {would} for you", self.named.seat(seat)),
+            Some(seat) => format!("member {} {would} for you", self.named.seat(seat)),
             None => "you vote for yourself".to_owned(),
         };
         format!(
@@ -213,7 +213,9 @@ mod tests {
         };
         let text = describe(display::locale(), &given, 100);
         assert!(
-            text.contains("seat 3 delegates to seat 1, in all procedures except upstream, until"),
+            text.contains(
+                "member 3 delegates to member 1, in all procedures except joint decisions, until"
+            ),
             "{text}"
         );
         let named = DelegationView {

@@ -30,7 +30,7 @@ enum Command {
     Nominate {
         #[command(flatten)]
         on: ProposalArgs,
-        /// The member's name or seat number
+        /// The member's name or number
         seat: SeatId,
         #[command(flatten)]
         sign: ActingArgs,

@@ -35,7 +35,7 @@ pub struct GroupArgs {
 enum Command {
     /// Create a group
     Create(Box<create::CreateArgs>),
-    /// Show a group's members, treasury and charter, its proposals, or one proposal in full
+    /// Show a group's members, treasury and rules, its proposals, or one proposal in full
     Show(show::ShowArgs),
     /// List the groups on a chain
     List(list::ListArgs),

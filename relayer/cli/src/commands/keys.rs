@@ -232,7 +232,7 @@ pub fn run(args: KeysArgs, output: &mut Output) -> Result<(), CliError> {
         Command::Remove {
             name, yes: false, ..
         } => Err(CliError::refused(format!(
-            "removing key {name} loses its seats and coins unless you have its recovery phrase: show the phrase with \
+            "removing key {name} loses its memberships and coins unless you have its recovery phrase: show the phrase with \
              `folkmoot keys export {name}`, then confirm with --yes"
         ))),
         Command::Remove { name, keys, .. } => {

@@ -60,9 +60,9 @@ pub async fn run(args: LeaveArgs, output: &mut Output) -> Result<(), CliError> {
 
 impl Report for Left {
     fn words(&self) -> String {
-        let did = self.transaction.tense("would give up", "gave up");
+        let did = self.transaction.tense("would leave", "has left");
         format!(
-            "{} {did} seat {} of {}. Ballots already cast still count; missing ones count as not cast.\n{}",
+            "{} (member {}) {did} {}. Ballots already cast still count; missing ones count as not cast.\n{}",
             display::line(&self.seat.name),
             self.seat.seat,
             display::line(&self.group_name),

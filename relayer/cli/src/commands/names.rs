@@ -103,8 +103,8 @@ impl Report for NamesReport {
             format!("{}{between}{address}", bold(&name))
         };
         match self {
-            Self::Added(entry) => line(entry, " stands for "),
-            Self::Removed(entry) => line(entry, " no longer stands for "),
+            Self::Added(entry) => line(entry, " refers to "),
+            Self::Removed(entry) => line(entry, " no longer refers to "),
             Self::Names(all) if all.is_empty() => {
                 "The address book is empty. Add a name with `folkmoot names add NAME ADDRESS`."
                     .to_owned()

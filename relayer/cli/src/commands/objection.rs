@@ -139,7 +139,7 @@ fn objection(named: &Words, view: &ObjectionView) -> String {
         None => display::inline_text(&view.reason),
     };
     format!(
-        "  seat {} on version {}, {}: {why} ({state})",
+        "  member {} on version {}, {}: {why} ({state})",
         named.seat(view.seat),
         view.version,
         display::instant(view.raised_at)

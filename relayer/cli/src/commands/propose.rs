@@ -116,7 +116,7 @@ struct ActionArgs {
     /// End a representative's appointment
     #[arg(long, value_name = "SEAT")]
     release: Vec<SeatId>,
-    /// Replace the charter with the one in this JSON file
+    /// Replace the rules with those in this JSON file
     #[arg(long, value_name = "FILE")]
     amend_charter: Option<PathBuf>,
     /// Adopt the document described in this JSON file
@@ -323,13 +323,12 @@ pub async fn open(
         },
     };
     let sent = match session.act(group, message).await {
-        Err(CliError::Refused(why))
-            if target == group && view.max_lead_time.is_some() && why.contains("holds no seat") =>
-        {
+        Err(why) if target == group && view.max_lead_time.is_some() && why.is_not_a_member() => {
             return Err(CliError::refused(format!(
                 "{why}. To propose on behalf of a member group, run `folkmoot propose YOUR_GROUP --upstream {group}`"
             )));
         }
+        // Deployed contracts report this only as a sentence.
         Err(CliError::Refused(why)) if why.contains("is not a representative") => {
             return Err(CliError::refused(format!(
                 "{why}. Add --by-decision to have your group vote on opening it, or propose a representative with --appoint"

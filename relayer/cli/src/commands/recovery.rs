@@ -17,15 +17,15 @@ use crate::output::Report;
 use crate::{CliError, Output, display, parse};
 
 const NOT_STARTED: &str = "No recovery has started yet. It takes the same wallet from more than half of the guardians \
-                           and at least 2, or from all other core members if there are at most 10.";
-const ENDED: &str = "The recovery has ended. Your seat keeps its wallets.";
-const WOULD_END: &str = "The recovery would end. Your seat would keep its wallets.";
-const COMPLETED: &str = "The recovery is complete. Your new wallet is now the seat's only wallet.";
+                           and at least 2, or from all other voting members if there are at most 10.";
+const ENDED: &str = "The recovery has ended. You keep your wallets.";
+const WOULD_END: &str = "The recovery would end. You would keep your wallets.";
+const COMPLETED: &str = "The recovery is complete. Your new wallet is now your only wallet.";
 const WOULD_COMPLETE: &str =
-    "The recovery would be complete. Your new wallet would be the seat's only wallet.";
-const HOW_TO_SETTLE: &str = "The seat's money is frozen until a decision settles this. Any member can propose a settlement with `folkmoot recovery settle`.";
+    "The recovery would be complete. Your new wallet would be your only wallet.";
+const HOW_TO_SETTLE: &str = "The member's money is frozen until a decision settles this. Any member can propose a settlement with `folkmoot recovery settle`.";
 
-/// Get a seat back after losing its keys, prepare for that, or contest it
+/// Get your membership back after losing your keys, prepare for that, or contest it
 #[derive(Args, Debug)]
 #[command(
     after_help = "A recovery gives the same person a new wallet, after a notice of at least 7 days. Stake, votes and roles stay.\n\nExample:\n  folkmoot recovery propose wasm1… Ann wasm1newphone…\n  folkmoot recovery complete wasm1… Ann --key newphone"
@@ -37,7 +37,7 @@ pub struct RecoveryArgs {
 
 #[derive(Subcommand, Debug)]
 enum Command {
-    /// Show a seat's recovery plan, its recovery, and every pending change to its keys
+    /// Show a member's recovery plan, any recovery in progress, and every pending change to their keys
     #[command(after_help = "Example:\n  folkmoot recovery show wasm1… Ann")]
     Show {
         #[command(flatten)]
@@ -61,12 +61,12 @@ enum Command {
     /// As a guardian or a member of a small group, approve a new wallet; first check it with the member in person or by voice
     #[command(after_help = "Example:\n  folkmoot recovery approve wasm1… Ann wasm1newphone…")]
     Approve(NewWallet),
-    /// Start the recovery of your seat, signing with the key of your recovery code
+    /// Start the recovery of your membership, signing with the key of your recovery code
     #[command(
         after_help = "Example:\n  folkmoot recovery use-code wasm1… Ann wasm1newphone… --key code --relayer https://relay.example.org"
     )]
     UseCode(NewWallet),
-    /// Stop a recovery of your seat that you didn't ask for
+    /// Stop a recovery of your membership that you didn't ask for
     #[command(after_help = "Example:\n  folkmoot recovery contest wasm1…")]
     Contest(OwnSeat),
     /// Propose to settle a contested recovery, or to end any recovery
@@ -76,16 +76,16 @@ enum Command {
     Settle {
         #[command(flatten)]
         target: Target,
-        /// The wallet that gets the seat
+        /// The wallet that gets the membership
         #[arg(long, value_name = "WALLET", value_parser = parse::wallet, required_unless_present = "end")]
         give_to: Option<Wallet>,
-        /// Leave the seat with its current wallets
+        /// Let the member keep their current wallets
         #[arg(long, conflicts_with = "give_to")]
         end: bool,
         #[command(flatten)]
         sign: Box<ActingArgs>,
     },
-    /// After the notice, take the seat with the new wallet that you sign with
+    /// After the notice, take back your membership with the new wallet that you sign with
     #[command(after_help = "Example:\n  folkmoot recovery complete wasm1… Ann --key newphone")]
     Complete {
         #[command(flatten)]
@@ -100,7 +100,7 @@ struct Target {
     /// The group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
-    /// The seat, by its number or name
+    /// The member's number or name
     seat: SeatId,
 }
 
@@ -305,7 +305,10 @@ fn describe(named: &Words, keys: Option<&KeysView>) -> Vec<String> {
     lines.extend(keys.pending.iter().map(|one| named.pending_change(one)));
     lines.extend(keys.approvals.iter().map(|one| {
         let (seat, until) = (named.seat(one.seat), display::instant(one.until));
-        format!("Seat {seat} approves wallet {} until {until}.", one.wallet)
+        format!(
+            "Member {seat} approves wallet {} until {until}.",
+            one.wallet
+        )
     }));
     lines.extend(keys.recovery.iter().map(|one| named.recovery(one)));
     match &keys.recovery {

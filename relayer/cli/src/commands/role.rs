@@ -271,7 +271,7 @@ fn describe(named: &Words, view: &RoleView, now: u64) -> String {
             |end| format!("until {}", display::until(end, now)),
         );
         lines.push(format!(
-            "  held by seat {} {until}",
+            "  held by member {} {until}",
             named.seat(holder.seat)
         ));
     }
@@ -286,10 +286,10 @@ fn describe(named: &Words, view: &RoleView, now: u64) -> String {
     }
     lines.extend(
         view.next
-            .map(|seat| format!("  next in turn: seat {}", named.seat(seat))),
+            .map(|seat| format!("  next in turn: member {}", named.seat(seat))),
     );
     let learning = view.apprentices.iter();
-    lines.extend(learning.map(|seat| format!("  apprentice: seat {}", named.seat(*seat))));
+    lines.extend(learning.map(|seat| format!("  apprentice: member {}", named.seat(*seat))));
     lines.extend(
         view.nominations
             .iter()
@@ -316,7 +316,7 @@ fn describe_nomination(named: &Words, one: &NominationView, now: u64) -> String 
     } = one;
     let stands = match objection {
         Some(objection) => format!(
-            "seat {} objected: {}",
+            "member {} objected: {}",
             named.seat(objection.seat),
             objection.reason
         ),
@@ -324,7 +324,7 @@ fn describe_nomination(named: &Words, one: &NominationView, now: u64) -> String 
         None => "nobody objected: confirm it with `folkmoot role acclaim`".to_owned(),
     };
     let [seat, by] = [seat, by].map(|seat| named.seat(*seat));
-    format!("  seat {seat} is nominated by seat {by}; {stands}")
+    format!("  member {seat} is nominated by member {by}; {stands}")
 }
 
 impl Report for RoleList {
@@ -402,11 +402,11 @@ mod tests {
         };
         let text = describe(display::locale(), &view, 250);
         for line in [
-            "held by seat 1 with no end date",
+            "held by member 1 with no end date",
             "2 vacant places, filled by rotation",
-            "next in turn: seat 2",
-            "apprentice: seat 4",
-            "seat 3 is nominated by seat 1; seat 2 objected: too soon",
+            "next in turn: member 2",
+            "apprentice: member 4",
+            "member 3 is nominated by member 1; member 2 objected: too soon",
             "nobody objected: confirm it with `folkmoot role acclaim`",
         ] {
             assert!(text.contains(line), "{line}: {text}");

@@ -55,7 +55,7 @@ enum Command {
         /// The group's address or name
         #[arg(value_parser = parse::address)]
         group: String,
-        /// The member group's seat number or name
+        /// The member group's number or name
         seat: SeatId,
         #[command(flatten)]
         sign: Box<ActingArgs>,
@@ -125,7 +125,7 @@ pub async fn run(args: SeatArgs, output: &mut Output) -> Result<(), CliError> {
         Command::Admit(args) => admit::run(*args, output).await,
         Command::AddWallet(args) => {
             let what = format!(
-                "{} is invited, and can act for the seat once it accepts (folkmoot seat confirm-wallet)",
+                "{} is invited, and can act for the member once it accepts (folkmoot seat confirm-wallet)",
                 args.wallet
             );
             let wallet = args.wallet.clone();
@@ -133,20 +133,20 @@ pub async fn run(args: SeatArgs, output: &mut Output) -> Result<(), CliError> {
         }
         Command::ConfirmWallet { group, seat, sign } => {
             let session = Session::acting(&sign).await?;
-            let what = format!("{} can now act for it too", session.address);
+            let what = format!("{} can now act for the member too", session.address);
             let message = ExecuteMsg::ConfirmWallet { seat };
             send_for_seat(&session, (group, seat), message, what, output).await
         }
         Command::RefreshWeight { group, seat, sign } => {
             let session = Session::acting(&sign).await?;
-            let what = "its weight follows its group's number of members, and an increase applies after the waiting period".into();
+            let what = "the member group's votes follow its number of members, and an increase applies after the waiting period".into();
             let message = ExecuteMsg::RefreshWeight { seat };
             send_for_seat(&session, (group, seat), message, what, output).await
         }
         Command::DropWallet(args) => {
             let what = format!(
                 "{} will be removed after the waiting period, or immediately if it signed this request. Until then, \
-                 any of the seat's wallets can cancel the removal",
+                 any of the member's wallets can cancel the removal",
                 args.wallet
             );
             let wallet = args.wallet.clone();
@@ -187,11 +187,13 @@ async fn send_for_own_seat(
 fn suggest_keeping(error: CliError, args: &WalletArgs, own: &SeatView) -> CliError {
     let mut removed = own.dropping.iter().map(|one| one.wallet.key());
     match (error, removed.find(|key| *key != args.wallet.key())) {
-        (CliError::Refused(reason), Some(wallet)) => CliError::refused(format!(
-            "{reason}. Wallet {wallet} is being removed from your seat. If you didn't ask for that, run \
+        (reason @ (CliError::Refused(_) | CliError::RelayerRefused { .. }), Some(wallet)) => {
+            CliError::refused(format!(
+                "{reason}. Wallet {wallet} is being removed from your membership. If you didn't ask for that, run \
              `folkmoot seat keep-wallet {} {wallet}` and try again",
-            args.group
-        )),
+                args.group
+            ))
+        }
         (error, _) => error,
     }
 }
@@ -249,9 +251,9 @@ async fn change(changes: Changes, sign: &ActingArgs, output: &mut Output) -> Res
 
 impl Report for SeatReport {
     fn words(&self) -> String {
-        let head = self.transaction.tense("would change", "is changed");
+        let head = self.transaction.tense("would be updated", "was updated");
         format!(
-            "Seat {} of {} {head}: {}.\n{}\n{}",
+            "Member {} of {} {head}: {}.\n{}\n{}",
             self.seat.seat,
             display::line(&self.group_name),
             self.what,

@@ -22,13 +22,13 @@ use crate::{CliError, Output, display, parse};
 /// The width of a full bar, in characters.
 const WIDTH: usize = 40;
 
-/// Test a charter on random votes before you adopt it
+/// Test rules on random votes before you adopt them
 #[derive(Debug, Args)]
 #[command(
     after_help = "Example:\n  folkmoot simulate charter.json --like wasm1…\n  folkmoot simulate --preset worker-cooperative --seats 40 --turnout 55"
 )]
 pub struct SimulateArgs {
-    /// A JSON file with a charter [default: the preset]
+    /// A JSON file with the rules [default: the preset]
     #[arg(conflicts_with = "PresetArgs")]
     file: Option<PathBuf>,
     /// Use this group's number of members, and its turnout over the past year
@@ -209,7 +209,7 @@ impl Report for Simulated {
             format!(
                 "{}: {}, first round only, seed {}",
                 bold(&display::line(&self.procedure)),
-                display::count(self.seats, "seat"),
+                display::count(self.seats, "member"),
                 self.seed
             ),
             "turnout  █ passes  ▒ fails  · no quorum".to_owned(),

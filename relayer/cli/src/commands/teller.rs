@@ -69,7 +69,7 @@ struct AppointArgs {
     /// The group's address or name
     #[arg(value_parser = parse::address)]
     group: String,
-    /// The tellers' names or seat numbers
+    /// The tellers' names or member numbers
     #[arg(value_name = "SEAT", required = true)]
     seats: Vec<SeatId>,
     /// How many it takes to count. That many could also read ballots together [default: just over half]
@@ -160,7 +160,7 @@ async fn count(
     )?;
     if prepared.seat != seat {
         return Err(CliError::refused(format!(
-            "this is the code of seat {}, but you are acting as seat {seat}",
+            "this is the code of member {}, but you are acting as member {seat}",
             prepared.seat
         )));
     }

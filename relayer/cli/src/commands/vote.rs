@@ -166,7 +166,7 @@ async fn with_ballot(
     let WeightView { weight, carries } = reader.weight_view(view.proposal, seat.seat).await?;
     if weight == 0 {
         return Err(CliError::refused(format!(
-            "seat {} has no vote on proposal {}: it was not eligible to vote when the proposal opened",
+            "member {} has no vote on proposal {}: they were not eligible to vote when the proposal opened",
             seat.seat, view.proposal
         )));
     }
@@ -211,7 +211,7 @@ impl Report for Voted {
         let view = &self.proposal;
         let mut lines = vec![
             format!(
-                "{name}, seat {} of {group_name}, {did} {choice} on {title}.",
+                "{name}, member {} of {group_name}, {did} {choice} on {title}.",
                 self.seat
             ),
             indent(&display::tally(&view.rule, &view.electorate, &view.tally)),

@@ -69,14 +69,14 @@ mod tests {
     use crate::display;
 
     /// Text that would look like three coloured lines of the program's output.
-    const FORGED: &str = "Bread\n  executed\r\u{1b}[32mseat 1: yes\u{2028}#7 Etwas\u{200f}";
+    const FORGED: &str = "Bread\n  executed\r\u{1b}[32mmember 1: yes\u{2028}#7 Etwas\u{200f}";
 
     /// Asserts that the forged text can't start a line, and that no control character is left.
     fn assert_contained(text: &str) {
         for line in text.lines().skip(1) {
             let line = line.trim_start();
             assert!(
-                !line.starts_with("executed") && !line.starts_with("seat 1"),
+                !line.starts_with("executed") && !line.starts_with("member 1"),
                 "{text}"
             );
         }
@@ -159,8 +159,8 @@ mod tests {
     #[test]
     fn further_lines_are_marked_as_somebodys_own() {
         assert_eq!(
-            inline_text("too dear\n  seat 1: yes"),
-            "too dear\n|   seat 1: yes"
+            inline_text("too dear\n  member 1: yes"),
+            "too dear\n|   member 1: yes"
         );
         assert_eq!(text("Why\n\nBecause"), "| Why\n| \n| Because");
         assert_contained(&inline_text(FORGED));

@@ -86,7 +86,7 @@ impl AddressBook {
             Some(known) if known == address => {}
             Some(known) => {
                 return Err(CliError::refused(format!(
-                    "name {name:?} already stands for {known}: choose another name, or remove it first with `folkmoot \
+                    "name {name:?} already refers to {known}: choose another name, or remove it first with `folkmoot \
                      names remove`"
                 )));
             }

@@ -142,7 +142,7 @@ impl NameCache {
             .reduce(|all, next| format!("{all}\n{next}"))
             .unwrap_or_else(|| "no changes to the wording".to_owned());
         format!(
-            "replace version {version} of the charter, with these changes:\n{}",
+            "replace version {version} of the rules, with these changes:\n{}",
             indent(&changes)
         )
     }

@@ -95,7 +95,7 @@ impl Lookup {
         let seats = Reader::new(&client, group).seats().await?;
         match find_seat(&seats, name)? {
             Some(seat) => Ok(seat.seat),
-            None => Err(no_seat(&seats, name, "write a seat's name or number")),
+            None => Err(no_seat(&seats, name, "write a member's name or number")),
         }
     }
 
@@ -118,19 +118,19 @@ impl Lookup {
         let number = seat.seat;
         if seat.left_at.is_some() {
             return Err(CliError::refused(format!(
-                "{name:?} was seat {number}, which has ended: write the address"
+                "{name:?} was member {number}, who has left: write the address"
             )));
         }
         let address = match (reader.pay_out(number).await?.address, own) {
             (Some(paid), Some(own)) if paid != own => {
                 return Err(CliError::refused(format!(
-                    "{name:?} is {own} in your address book, and seat {number}, which is paid to {paid}: write the address"
+                    "{name:?} is {own} in your address book, and member {number}, who is paid to {paid}: write the address"
                 )));
             }
             (Some(paid), _) => paid,
             (None, _) => {
                 return Err(CliError::refused(format!(
-                    "{name:?} is seat {number}, which has no payout address: ask the member to set one with `folkmoot \
+                    "{name:?} is member {number}, who has no payout address: ask them to set one with `folkmoot \
                      treasury pay-out`, or write an address"
                 )));
             }
@@ -146,13 +146,13 @@ impl Lookup {
         match (find_seat(&seats, name)?, self.book.address(name)) {
             (Some(seat), _) => Ok(seat.seat.to_string()),
             (None, Some(address)) => Ok(address.to_owned()),
-            (None, None) => Err(no_seat(&seats, name, "write a seat or an address")),
+            (None, None) => Err(no_seat(&seats, name, "write a member's name or an address")),
         }
     }
 
     async fn seat_context(&self, name: &str) -> Result<(Client, &str), CliError> {
         let (node, group) = self.node.as_ref().zip(self.group.as_ref()).ok_or_else(|| {
-            CliError::refused(format!("seat {name:?}: use the seat's number here"))
+            CliError::refused(format!("member {name:?}: use the member's number here"))
         })?;
         Ok((Client::connect(node).await?, group))
     }
@@ -180,7 +180,7 @@ pub fn find_seat<'a>(seats: &'a [SeatView], name: &str) -> Result<Option<&'a Sea
         [] => Ok(None),
         [only] => Ok(Some(only)),
         several => Err(CliError::refused(format!(
-            "{} seats are called {name:?}: write a seat's number, or a payee's address{}",
+            "{} members are called {name:?}: write a member's number, or a payee's address{}",
             several.len(),
             listed(several, display::seat)
         ))),
@@ -193,7 +193,9 @@ fn no_seat(seats: &[SeatView], name: &str, advice: &str) -> CliError {
         candidates.extend(seats.iter().filter(|seat| seat.left_at.is_none()));
     }
     let candidates = listed(&candidates, display::seat);
-    CliError::refused(format!("no seat is called {name:?}: {advice}{candidates}"))
+    CliError::refused(format!(
+        "no member is called {name:?}: {advice}{candidates}"
+    ))
 }
 
 fn group_line(group: &GroupView) -> String {
@@ -201,7 +203,7 @@ fn group_line(group: &GroupView) -> String {
         "{}  {}, {}, created by {}",
         group.address,
         display::line(&group.name),
-        display::count(group.core_seats, "core seat"),
+        display::count(group.core_seats, "voting member"),
         group.founder
     )
 }

@@ -118,11 +118,11 @@ pub struct Signable {
 #[derive(Debug, Error)]
 pub enum FileError {
     /// The file has neither an order nor a ballot, or has both.
-    #[error("it must contain either an order or a ballot")]
+    #[error("it must contain either `order` or `ballot`")]
     Kind,
     /// The message isn't allowed in an order.
     #[error(
-        "an order can't contain {0}: orders are for a member's actions that send no coins, other than voting"
+        "a signed action can't contain {0}: it must be something that a member does, other than voting or sending coins"
     )]
     NotAnAct(String),
     /// The action has no canonical JSON form.
@@ -415,7 +415,7 @@ pub fn name_of(message: &ExecuteMsg) -> String {
 pub fn invalid_file(path: &Path, reason: String) -> CliError {
     CliError::Content {
         path: path.to_owned(),
-        what: "order or ballot",
+        what: "signed action or ballot",
         reason,
     }
 }

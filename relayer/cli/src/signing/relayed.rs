@@ -98,7 +98,7 @@ impl RelayedSigner {
     /// # Errors
     /// Fails if no relayer was given, the relayer or the group rejects it, or an order isn't confirmed in time.
     pub async fn submit(&self, client: &Client, file: &SignedFile) -> Result<Sent, CliError> {
-        let what = file.order.as_ref().map_or("ballot", |_| "order");
+        let what = file.order.as_ref().map_or("ballot", |_| "signed action");
         let relayer = self.relayer.as_deref().ok_or_else(|| {
             CliError::refused(format!(
                 "key {} is an Ethereum key: choose a relayer to submit its {what} with --relayer or FOLKMOOT_RELAYER",
@@ -131,7 +131,7 @@ impl RelayedSigner {
             // A repeated ballot counts once, but rerunning the command would sign a second order.
             Some(order) if receipt.state != ReceiptState::Carried => {
                 return Err(CliError::refused(format!(
-                    "the relayer has the order, but did not submit it within {} s. It may still do so until {}: \
+                    "the relayer has the signed action, but did not submit it within {} s. It may still do so until {}: \
                      before you try again, check {}",
                     self.wait.as_secs(),
                     display::instant(order.expires),

@@ -33,7 +33,7 @@ fn every_preset_is_listed_shown_and_explained() {
     std::fs::write(folder.path().join("charter.json"), "{\"charter\": {}}").unwrap();
     let error = run(&folder, "charter explain charter.json").error();
     assert!(
-        error.contains("charter.json is not a valid charter: line 1: missing field"),
+        error.contains("charter.json is not a valid rules file: line 1: missing field"),
         "{error}"
     );
 }

@@ -146,7 +146,7 @@ fn example(net: Net) {
     );
     let error = net.error(0, &["deploy", "federation.toml"]);
     assert!(
-        error.contains("was created at") && error.contains("with a different charter"),
+        error.contains("was created at") && error.contains("with different rules"),
         "{error}"
     );
 }
@@ -246,7 +246,7 @@ fn what_can_not_be_deployed_is_named_before_anything_is_sent() {
     let table = [
         ("".to_owned(), "the federation has no groups"),
         (group("A", "color = 3", &seat), "unknown field"),
-        (group("A", "", ""), "group A: it needs at least one seat"),
+        (group("A", "", ""), "group A: it needs at least one member"),
         (format!("{a}{a}"), "group A: two groups have this name"),
         (
             group(&"x".repeat(101), "", &seat),
@@ -266,7 +266,7 @@ fn what_can_not_be_deployed_is_named_before_anything_is_sent() {
         ),
         (
             format!("{a}{}", above("B", "A", "2d")),
-            "group A: it takes 3 d to vote on a joint decision (upstream_period), but its seat in B allows only 2 d",
+            "group A: it takes 3 d to vote on a joint decision (upstream_period), but its membership of B allows only 2 d",
         ),
         (
             format!(
@@ -281,7 +281,7 @@ fn what_can_not_be_deployed_is_named_before_anything_is_sent() {
         ),
         (
             group("A", "representatives = [\"Sam\"]", &seat),
-            "representative \"Sam\" matches 0 seats",
+            "representative \"Sam\" matches 0 members",
         ),
         (
             group("A", "deposit = \"many\"", &seat),
@@ -321,11 +321,11 @@ fn what_can_not_be_deployed_is_named_before_anything_is_sent() {
         ),
         (
             group("A", "", "[[groups.seats]]\nname = \"Joe\"\n"),
-            "seat 1: set exactly one of wallet, wallets, group and contract",
+            "member 1: set exactly one of wallet, wallets, group and contract",
         ),
         (
             group("A", "", &seat.replace("wasm1", "cosmos1")),
-            "seat 1: ",
+            "member 1: ",
         ),
     ];
     for (text, part) in table {

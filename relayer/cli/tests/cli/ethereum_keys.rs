@@ -35,7 +35,7 @@ fn an_ethereum_key_acts_with_the_commands_that_all_use() {
     ];
     assert_has(&opened, &told);
     let error = bob(&["withdraw", &group, "1"]).error();
-    assert_has(&error, &["the order was refused: "]);
+    assert_has(&error, &["the signed action was refused: "]);
     let withdrawn = bob(&["withdraw", &group, "2", "--json"]).json();
     assert_eq!(withdrawn["receipt"]["state"], "carried");
     let shown = net.json(0, &["group", "show", &group, "--proposal", "2"]);
@@ -52,8 +52,11 @@ fn an_ethereum_key_acts_with_the_commands_that_all_use() {
     bob(&["treasury", "pay-out", &group, &net.address(4)]).text();
     let error = bob(&["treasury", "stake", &group, "5ustake"]).error();
     assert_has(&error, &["can't send the transaction that this needs"]);
-    assert_has(&bob(&["leave", &group]).text(), &["Bob gave up seat 2"]);
-    assert_has(&bob(&["leave", &group]).error(), &["holds no seat"]);
+    assert_has(
+        &bob(&["leave", &group]).text(),
+        &["Bob (member 2) has left"],
+    );
+    assert_has(&bob(&["leave", &group]).error(), &["is not a member of"]);
 }
 
 #[test]
@@ -95,7 +98,7 @@ fn an_order_that_is_not_carried_is_not_told_as_done() {
     let net = Net::start();
     let group = prepared_with(&net, &[]);
     let leave = |more: &[&str]| run(&net, &[&["leave", &group, "--key", "bob"], more].concat());
-    assert_has(&leave(&[]).error(), &["its order with --relayer"]);
+    assert_has(&leave(&[]).error(), &["its signed action with --relayer"]);
     let error = leave(&["--relayer", "localhost:8080"]).error();
     assert_has(&error, &["such as http://localhost:8080"]);
     let error = leave(&["--relayer", "https://127.0.0.1:1"]).error();

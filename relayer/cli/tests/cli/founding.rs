@@ -61,7 +61,8 @@ fn a_large_founding_that_was_stopped_goes_on() {
     assert_eq!(shown["seats"][449]["name"], "Member 450");
     let words = net.text(0, &["group", "show", address]);
     assert!(
-        words.contains("… use --seats to list them all") && words.contains("450 core seats"),
+        words.contains("… use --seats to list them all")
+            && words.contains("450 voting members with 450 votes"),
         "{words}"
     );
     let error = net.error(0, &create);

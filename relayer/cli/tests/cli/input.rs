@@ -52,7 +52,7 @@ fn a_new_group_names_the_line_of_a_duplicate_wallet_or_an_open_quote() {
     for (list, fault) in [
         (
             format!("Ann={first}\nBob={second}\nEve={first}"),
-            "line 3: the wallet also appears on line 1. A wallet can have only one seat, so keep one row.",
+            "line 3: the wallet also appears on line 1. A wallet can belong to only one member, so keep one row.",
         ),
         (
             format!("name,wallet,note\nAnn,{first},\"new\nBob,{second},"),
@@ -91,8 +91,8 @@ fn a_dry_run_tries_as_much_of_a_huge_list_as_a_node_takes() {
             "--dry-run",
         ],
     );
-    assert_has(&said.stderr, &["can't simulate all 5500 seats"]);
-    assert_has(&said.text(), &["with 5500 seats"]);
+    assert_has(&said.stderr, &["can't simulate all 5500 members"]);
+    assert_has(&said.text(), &["with 5500 members"]);
 }
 
 #[test]

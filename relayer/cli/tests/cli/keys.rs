@@ -102,7 +102,7 @@ fn a_key_is_kept_signs_and_comes_out_again() {
     let vote = ["vote", &group, "1", "yes", "--key", "bob"];
     let words = run(&net, &[vote.as_slice(), &["--dry-run"]].concat(), None).text();
     assert!(
-        words.contains("Bob, seat 2 of Swim Buddies, would vote yes on #1 BBQ."),
+        words.contains("Bob, member 2 of Swim Buddies, would vote yes on #1 BBQ."),
         "{words}"
     );
     assert!(words.contains("Nothing was signed or sent."), "{words}");

@@ -39,7 +39,7 @@ fn members_go_out_as_csv_and_into_another_group() {
     assert_has(&dry, &["#2 Admit new members, part 2 of 2 would be opened"]);
     assert_has(
         &net.text(0, &admit),
-        &["#2 Admit new members, part 2 of 2", "one: Joe."],
+        &["#2 Admit new members, part 2 of 2", "as members: Joe."],
     );
     assert_has(&net.text(0, &admit), &["Nobody is left to admit"]);
     for number in ["1", "2"] {
@@ -102,8 +102,8 @@ fn a_treasurer_sees_who_is_short_of_the_dues() {
     assert_has(
         &dues(&[]).text(),
         &[
-            "seat 1 (Joe): paid 10 ustake\n",
-            "seat 2 (Ann): paid 4 ustake, 6 ustake short",
+            "member 1 (Joe): paid 10 ustake\n",
+            "member 2 (Ann): paid 4 ustake, 6 ustake short",
             "1 of 3 have paid 10 ustake; 16 ustake is outstanding",
             &format!("7 ustake from {}", net.address(3)),
         ],

@@ -59,7 +59,7 @@ fn from_opening_to_payment(net: Net) {
         "#1 BBQ\n  open until ",
         "no votes yet, out of 3 seats",
         "needs Yes from 2 more members to pass, if nobody else votes",
-        &format!("You, Sam in seat 2, have not voted: folkmoot vote {address} 1 yes|no|abstain"),
+        &format!("You, Sam (member 2), have not voted: folkmoot vote {address} 1 yes|no|abstain"),
     ] {
         assert!(words.contains(part), "{part}:\n{words}");
     }
@@ -134,7 +134,7 @@ fn dry_runs(net: Net) {
 
     let (words, json) = dry(1, &["vote", &address, "1", "yes"]);
     assert!(
-        words.contains("Sam, seat 2 of Swim Buddies, would vote yes on #1 BBQ."),
+        words.contains("Sam, member 2 of Swim Buddies, would vote yes on #1 BBQ."),
         "{words}"
     );
     assert!(
@@ -158,7 +158,7 @@ fn dry_runs(net: Net) {
     assert_eq!(json["proposal"], 2);
     let (words, _) = dry(2, &["leave", &address]);
     assert!(
-        words.contains("Tony would give up seat 3 of Swim Buddies."),
+        words.contains("Tony (member 3) would leave Swim Buddies."),
         "{words}"
     );
     let (words, _) = dry(2, &["treasury", "contribute", &address, "7ustake"]);
@@ -237,12 +237,12 @@ fn refused(net: Net) {
         (
             4,
             &["vote", address, "1", "yes"],
-            format!("error: {stranger} holds no seat of group {address}\n"),
+            format!("error: {stranger} is not a member of group {address}\n"),
         ),
         (
             4,
             &["leave", address],
-            format!("error: {stranger} holds no seat of Swim Buddies\n"),
+            format!("error: {stranger} is not a member of Swim Buddies\n"),
         ),
         (
             0,
@@ -262,7 +262,7 @@ fn refused(net: Net) {
         (
             0,
             &["group", "show", address, "--proposals", "--as", &stranger],
-            format!("{stranger} holds no seat"),
+            format!("{stranger} is not a member of"),
         ),
         (
             0,
@@ -297,7 +297,7 @@ fn amending(net: Net) {
     ];
     let words = net.text(0, &propose);
     assert!(
-        words.contains("replace version 1 of the charter, with these changes:"),
+        words.contains("replace version 1 of the rules, with these changes:"),
         "{words}"
     );
     net.json(0, &["vote", &address, "1", "yes"]);
@@ -391,11 +391,11 @@ fn delegating(net: Net) {
         .collect();
     let address = net.create_group("Choir", &members, &["--delegation", "in-votes"]);
     let words = net.text(2, &["delegate", "to", &address, "1", "--for", "90d"]);
-    assert!(words.contains("seat 1 (Joe) votes for you"), "{words}");
+    assert!(words.contains("member 1 (Joe) votes for you"), "{words}");
     let listed = net.text(0, &["delegate", "list", &address]);
     assert!(
         listed.contains(
-            "seat 3 (Tony) delegates to seat 1 (Joe), in all procedures except upstream, until"
+            "member 3 (Tony) delegates to member 1 (Joe), in all procedures except joint decisions, until"
         ),
         "{listed}"
     );

@@ -42,7 +42,7 @@ fn nothing_is_signed_for_a_group_by_its_name_on_the_chain() {
     );
 
     let error = net.error(0, &["names", "add", "SWIM BUDDIES", &strangers]);
-    assert_has(&error, &["stands for", &group]);
+    assert_has(&error, &["refers to", &group]);
     for name in ["12", "a:b", "a\nb", "", &strangers] {
         assert_has(
             &net.error(0, &["names", "add", name, &group]),
@@ -66,16 +66,16 @@ fn seats_and_payees_go_by_their_names_and_an_address_is_told_once() {
     let propose = |more: &[&str]| net.run(0, &[&["propose", "club", "--title=-T"], more].concat());
     let spend = ["--spend", "gu\u{308}l:3ustake", "--spend=plumber:4ustake"];
     let words = propose(&spend).text();
-    let paid = format!("pay 3 ustake to “Gül” ({}), seat 2", net.address(1));
+    let paid = format!("pay 3 ustake to “Gül” ({}), member 2", net.address(1));
     assert_has(&words, &["#1 -T", &paid, "to “Plumber” ("]);
     for address in [&net.address(1), &plumber] {
         assert_eq!(words.matches(address).count(), 1, "{words}");
     }
     assert_has(&propose(&["--remove", "Gül"]).text(), &["member 2 (Gül)"]);
     let error = propose(&["--remove", "Ann"]).error();
-    assert_has(&error, &["2 seats are called", "3 Ann", "4 Ann"]);
+    assert_has(&error, &["2 members are called", "3 Ann", "4 Ann"]);
     let error = propose(&["--spend", "Bob:1ustake"]).error();
-    assert_has(&error, &["no seat is called \"Bob\"", "1 Joe"]);
+    assert_has(&error, &["no member is called \"Bob\"", "1 Joe"]);
     net.json(0, &["names", "add", "Joe", &plumber]);
     let error = propose(&["--spend", "Joe:1ustake"]).error();
     assert_has(&error, &[&plumber, &net.address(0), "write the address"]);
@@ -89,7 +89,7 @@ fn seats_and_payees_go_by_their_names_and_an_address_is_told_once() {
     );
     net.json(1, &["leave", &group]);
     let error = propose(&["--spend", "Gül:1ustake"]).error();
-    assert_has(&error, &["was seat 2, which has ended"]);
+    assert_has(&error, &["was member 2, who has left"]);
 }
 
 #[test]

@@ -267,7 +267,7 @@ fn refused(net: Net) {
         (r#"{"resin":{}}"#, "unknown variant `resin`"),
         (
             r#"{"vote":{"proposal":1,"choice":"yes"}}"#,
-            "an order can't contain vote",
+            "a signed action can't contain vote",
         ),
         (r#"{"withdraw":{"proposal":9}}"#, "proposal 9"),
     ] {

@@ -172,7 +172,7 @@ fn seats_and_roles(net: Net) {
         pass_proposal(&net, &[0, 1], group, &opened);
     }
     let roles = net.text(0, &["role", "list", group]);
-    for part in ["held by seat 1", "apprentice: seat 2"] {
+    for part in ["held by member 1", "apprentice: member 2"] {
         assert!(roles.contains(part), "{part}: {roles}");
     }
     let opened = net.json(0, &["role", "release", group, "cook", "1"]);
@@ -187,7 +187,10 @@ fn seats_and_roles(net: Net) {
         "{added}"
     );
     let confirmed = net.text(4, &["seat", "confirm-wallet", group, "2"]);
-    assert!(confirmed.contains("can now act for it too"), "{confirmed}");
+    assert!(
+        confirmed.contains("can now act for the member too"),
+        "{confirmed}"
+    );
     let dropped = net.text(1, &["seat", "drop-wallet", group, phone]);
     assert!(
         dropped.contains(&format!("wallet {phone} will be removed on ")),
@@ -196,7 +199,7 @@ fn seats_and_roles(net: Net) {
     let kept = net.text(4, &["seat", "keep-wallet", group, phone]);
     assert!(!kept.contains("will be removed on"), "{kept}");
     let error = net.error(2, &["seat", "add-wallet", group, phone]);
-    assert!(error.contains("holds no seat of Kitchen"), "{error}");
+    assert!(error.contains("is not a member of Kitchen"), "{error}");
     let error = net.error(0, &["seat", "change", group, "2"]);
     assert!(error.contains("nothing to change"), "{error}");
     let change = [

@@ -54,8 +54,8 @@ fn club(net: Net) {
         &local(&["group", "show", &group, "--proposal", "1"]),
         &[
             "pay 12.50 EUR to “Ann”",
-            "seat 1 (Joe): yes",
-            "Not voted\n  seat 2 (Ann)",
+            "member 1 (Joe): yes",
+            "Not voted\n  member 2 (Ann)",
         ],
     );
     assert_has(
@@ -174,7 +174,7 @@ fn a_mirror_shows_its_original_and_a_house_its_notices_concerns_and_vetoes() {
         &[
             "Notices\n  #5 T of group “Cell”",
             "more blocks",
-            "concern from seat 1 (Ann): Who is paid?",
+            "concern from member 1 (Ann): Who is paid?",
         ],
     );
     decide(

@@ -198,7 +198,7 @@ fn a_signed_payment_shows_payee_and_amount_and_can_be_cancelled() {
     assert_has(&carried, &["relayer.json: submitted"]);
     assert_has(
         &net.error(1, &["cancel", "node.json"]),
-        &["is an order from seat 2"],
+        &["is a signed action of member 2"],
     );
     let cancelled = run(&[&["cancel", "node.json", "--key", "bob"], &relayer[..]].concat());
     assert_has(&cancelled.text(), &["is cancelled"]);

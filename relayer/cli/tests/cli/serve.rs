@@ -164,7 +164,7 @@ fn a_receipt_proves_that_history_was_rewritten() {
     ]);
     assert_has(
         &honest,
-        &["Replayed chain", "seat 2 on proposal 1", "and it is."],
+        &["Replayed chain", "member 2 on proposal 1", "and it is."],
     );
     assert_eq!(site.run(&["verify", "honest.gz", "forged.json"]).code, 1);
 

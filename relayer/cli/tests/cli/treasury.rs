@@ -27,7 +27,7 @@ fn warned_before_the_vote(net: &Net, group: &str) {
     let words = net.text(0, &[&propose[..], &[much.as_str(), "--dry-run"]].concat());
     for part in [
         "Warning: action 1 would fail if it were executed today: the common fund has 70 ustake, 40000 are asked for.",
-        &format!("“Joe” ({}), seat 1", net.address(0)),
+        &format!("“Joe” ({}), member 1", net.address(0)),
     ] {
         assert!(words.contains(part), "{part}: {words}");
     }
@@ -119,7 +119,10 @@ fn from_stake_to_payment(net: Net) {
         "{gifts}"
     );
     let staked = net.text(3, &["treasury", "stake", group, "5ustake", "--for", "1"]);
-    assert!(staked.contains("and belongs to seat 1 (Joe)."), "{staked}");
+    assert!(
+        staked.contains("and belongs to member 1 (Joe)."),
+        "{staked}"
+    );
     let safe = net.address(4);
     let named = net.text(1, &["treasury", "pay-out", group, &safe]);
     assert!(named.contains("after the waiting period"), "{named}");

@@ -47,7 +47,7 @@ fn contents(manifest: &Manifest) -> Vec<String> {
             Part::Pages,
             "comments, files, polls, drafts and mail subscriptions".to_owned(),
         ),
-        (Part::Commons, "the commons".to_owned()),
+        (Part::Commons, "shared resources".to_owned()),
         (
             Part::Postgres,
             format!(
@@ -162,7 +162,7 @@ fn describe_keys(keys: &Keys) -> Option<String> {
              Otherwise `folkmoot serve` makes new keys and continues the same chain. This has these costs:\n  \
              - Members' keys that were made in this folder must be imported again from their recovery words.\n  \
              - Groups' rules still name the old relayer account. Each group has to vote to name the new one.\n  \
-             - Members' keys in the commons were encrypted for the old account, so their profiles can't be read.",
+             - Members' keys for shared resources were encrypted for the old account, so their profiles can't be read.",
             warn(&format!(
                 "No passphrase was given, so the keys were moved to {}.",
                 folder.display()

@@ -12,7 +12,7 @@ use crate::chain::session::Session;
 use crate::commands::propose;
 use crate::{CliError, Output, parse};
 
-/// Propose a new quorum, voting rule or voting period, leaving the rest of the charter unchanged
+/// Propose a new quorum, voting rule or voting period, leaving the other rules unchanged
 #[derive(Args, Debug)]
 #[command(
     after_help = "Example:\n  folkmoot charter change wasm1… --procedure budget --quorum 3/5"

@@ -15,22 +15,22 @@ use crate::names::NameCache;
 use crate::output::{Report, bold, indent};
 use crate::{CliError, Output, display, parse};
 
-/// Explain a charter in plain words, and what it means in practice
+/// Explain a group's rules in plain words, and what they mean in practice
 #[derive(Args, Debug)]
 #[command(
     after_help = "Example:\n  folkmoot charter explain --group wasm1…\n  folkmoot charter explain charter.json\n  folkmoot charter explain --preset worker-cooperative --budget-above 1000ustake"
 )]
 pub struct ExplainArgs {
-    /// A JSON file that is a charter, or has one in its `charter` field
+    /// A JSON file with the rules, on their own or in its `charter` field
     #[arg(
         required_unless_present_any = ["group", "preset"],
         conflicts_with_all = ["group", "PresetArgs"]
     )]
     file: Option<PathBuf>,
-    /// Explain this group's charter, with figures for its membership
+    /// Explain this group's rules, with figures for its membership
     #[arg(long, value_name = "GROUP", value_parser = parse::address, conflicts_with = "PresetArgs")]
     group: Option<String>,
-    /// Use this version of the group's charter instead of the current one
+    /// Use this version of the group's rules instead of the current one
     #[arg(
         long = "version",
         value_name = "NUMBER",

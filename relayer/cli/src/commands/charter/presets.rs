@@ -7,7 +7,7 @@ use serde::Serialize;
 use crate::output::{Report, bold};
 use crate::{CliError, Output};
 
-/// List the ready-made charters (presets) and who each one suits
+/// List the ready-made sets of rules (presets) and who each one suits
 #[derive(Args, Debug)]
 #[command(
     after_help = "Example:\n  folkmoot charter presets\n  folkmoot charter explain --preset worker-cooperative"

@@ -14,7 +14,7 @@ use crate::names::NameCache;
 use crate::output::{Report, bold};
 use crate::{CliError, Output, display, parse};
 
-/// Show the current charter, an older version or a preset. Use --json to get a charter for `propose --amend-charter`
+/// Show the current rules, an older version or a preset. Use --json to get a file for `propose --amend-charter`
 #[derive(Args, Debug)]
 #[command(
     after_help = "Example:\n  folkmoot charter show wasm1… --json | jq .charter > charter.json\n  folkmoot charter show --preset cell --json | jq .charter > charter.json"
@@ -23,7 +23,7 @@ pub struct ShowArgs {
     /// The group's address or name
     #[arg(value_parser = parse::address, required_unless_present = "preset", conflicts_with = "PresetArgs")]
     group: Option<String>,
-    /// Use this version of the group's charter instead of the current one
+    /// Use this version of the group's rules instead of the current one
     #[arg(
         long = "version",
         value_name = "NUMBER",
@@ -79,7 +79,7 @@ impl Report for CharterReport {
             since_height,
             charter,
         } = &self.view;
-        let head = bold(&format!("Charter, version {version}"));
+        let head = bold(&format!("Rules, version {version}"));
         format!(
             "{head}, since block {since_height}\n{}",
             display::charter(&self.named, charter)

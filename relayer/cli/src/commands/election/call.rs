@@ -28,7 +28,7 @@ pub struct CallArgs {
     /// approval (mark any number), up-to-N (mark at most N), or scottish-stv (rank them, never in secret)
     #[arg(long, default_value = "approval", value_parser = method)]
     method: Method,
-    /// A holder whose place is up for election; repeat for each
+    /// A member whose place is up for election; repeat for each
     #[arg(long, value_name = "SEAT")]
     outgoing: Vec<SeatId>,
     /// The proposal's title [default: "Election: " and the role]
@@ -77,7 +77,7 @@ pub async fn run(args: CallArgs, output: &mut Output) -> Result<(), CliError> {
     let free = found.vacancies.saturating_add(outgoing.len() as u32);
     if free == 0 {
         return Err(CliError::refused(format!(
-            "role {role:?} has no vacant place: name the holders to replace with --outgoing"
+            "role {role:?} has no vacant place: name the members to replace with --outgoing"
         )));
     }
     let title = args.title.unwrap_or_else(|| format!("Election: {role}"));

@@ -19,7 +19,7 @@ use crate::{CliError, Output};
 pub struct VoteArgs {
     #[command(flatten)]
     on: ProposalArgs,
-    /// The names or seat numbers of your candidates. In a ranked election, put your favourite first
+    /// The names or member numbers of your candidates. In a ranked election, put your favourite first
     // A `SEAT` is looked up with a query for each name, which would tell the node how many were marked.
     #[arg(value_name = "NAME", required_unless_present = "blank")]
     candidates: Vec<String>,

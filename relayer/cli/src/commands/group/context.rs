@@ -114,7 +114,7 @@ impl GroupContext {
         for concern in &notice.concerns {
             let withdrawn = if concern.withdrawn { ", withdrawn" } else { "" };
             lines.push(indent(&format!(
-                "concern from seat {}{withdrawn}: {}",
+                "concern from member {}{withdrawn}: {}",
                 words.seat(concern.seat),
                 words.aside(&concern.text)
             )));

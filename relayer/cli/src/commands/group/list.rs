@@ -56,7 +56,7 @@ fn line(group: &GroupView) -> String {
         "{}  {}  {}, {}",
         group.address,
         bold(&display::line(&group.name)),
-        display::count(group.core_seats, "core seat"),
+        display::count(group.core_seats, "voting member"),
         display::count(group.proposals, "proposal")
     );
     if group.founded_at.is_none() {

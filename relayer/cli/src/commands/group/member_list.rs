@@ -43,7 +43,7 @@ pub fn read_members(path: &Path, prefix: Option<&str>) -> Result<Vec<SeatSpec>, 
         what: "list of members",
         reason: words.list_problems(&problems, |problem, fault| match problem.fault {
             Fault::Duplicate { first } => format!(
-                "line {}: the wallet also appears on line {first}. A wallet can have only one seat, so keep one row.",
+                "line {}: the wallet also appears on line {first}. A wallet can belong to only one member, so keep one row.",
                 problem.line
             ),
             _ => format!("line {}: {fault}", problem.line),

@@ -222,7 +222,7 @@ pub fn summary(
     let formalities = progress.map(|progress| &progress.formalities);
     if let Some(seat) = formalities.and_then(|found| found.recused) {
         lines.push(format!(
-            "  seat {} has no vote, because it is about them",
+            "  member {} has no vote, because the proposal is about them",
             named.seat(seat)
         ));
     }
@@ -258,7 +258,7 @@ fn ask(named: &Words, ask: &AskView) -> String {
         } => format!("not asked: {}", display::line(reason)),
     };
     format!(
-        "seat {}, group {}: {state}",
+        "member {}, group {}: {state}",
         named.seat(ask.seat),
         ask.group
     )
@@ -274,7 +274,7 @@ fn ballot(named: &Words, view: &ProposalView, ballot: &BallotView) -> String {
         false => "",
     };
     format!(
-        "seat {}: {}, {}{reason}{lapsed}",
+        "member {}: {}, {}{reason}{lapsed}",
         named.seat(ballot.seat),
         named.cast(&ballot.cast, view.ballot_options),
         display::instant(ballot.at)
@@ -314,10 +314,13 @@ impl Report for ProposalReport {
                 indent(&self.around.notice(self.around.model.group(house)?, notice))
             ))
         });
-        let in_box = self
-            .box_ballots
-            .iter()
-            .map(|one| format!("seat {}: {}", named.seat(one.seat), box_choice(&named, one)));
+        let in_box = self.box_ballots.iter().map(|one| {
+            format!(
+                "member {}: {}",
+                named.seat(one.seat),
+                box_choice(&named, one)
+            )
+        });
         let parts = [
             (effects_heading(self.proposal.status), self.effects()),
             ("Oversight groups", notices.collect()),
@@ -337,7 +340,7 @@ impl Report for ProposalReport {
                 "Not voted",
                 self.not_voted
                     .iter()
-                    .map(|one| format!("seat {}", named.seat(one.of.seat)))
+                    .map(|one| format!("member {}", named.seat(one.of.seat)))
                     .collect(),
             ),
         ];

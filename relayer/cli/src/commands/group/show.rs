@@ -22,7 +22,7 @@ use crate::{CliError, Output, display, parse};
 /// The number of seats that are shown without `--seats`.
 const FIRST_SEATS: usize = 20;
 
-/// Show a group's members, treasury and charter, its proposals, or one proposal in full
+/// Show a group's members, treasury and rules, its proposals, or one proposal in full
 #[derive(Args, Debug)]
 #[command(
     after_help = "Example:\n  folkmoot group show wasm1… --proposals\n  folkmoot group show wasm1… --proposal 3"
@@ -242,18 +242,23 @@ impl Report for GroupReport {
             format!("  {}", group.address),
         ];
         let state = match (group.founded_at, group.sealed) {
-            (None, _) => warn("setup incomplete: its founder still has to add seats and finish it"),
-            (Some(at), true) => format!("created {}, sealed", display::instant(at)),
+            (None, _) => {
+                warn("setup incomplete: its founder still has to add members and finish it")
+            }
+            (Some(at), true) => format!(
+                "created {}; no outside admin can change it",
+                display::instant(at)
+            ),
             (Some(at), false) => format!("created {}", display::instant(at)),
         };
         lines.push(format!("  {state}"));
         lines.push(format!(
-            "  {} with a weight of {}; {} opened so far",
-            display::count(group.core_seats, "core seat"),
-            group.electorate.weight,
+            "  {} with {}; {} opened so far",
+            display::count(group.core_seats, "voting member"),
+            display::count(group.electorate.weight, "vote"),
             display::count(group.proposals, "proposal")
         ));
-        lines.push(bold("Seats"));
+        lines.push(bold("Members"));
         lines.extend(self.seats.iter().map(|seat| indent(&display::seat(seat))));
         if self.seats.len() == FIRST_SEATS {
             lines.push("  … use --seats to list them all".to_owned());
@@ -275,7 +280,7 @@ impl Report for GroupReport {
         }
         lines.push(bold("Treasury"));
         lines.push(indent(&display::treasury(&self.treasury)));
-        lines.push(bold(&format!("Charter, version {}", self.charter.version)));
+        lines.push(bold(&format!("Rules, version {}", self.charter.version)));
         lines.push(indent(&display::charter(
             &self.around.words(&group.address),
             &self.charter.charter,

@@ -48,7 +48,7 @@ impl ViewerArgs {
             // `FOLKMOOT_KEY` also applies to commands about other groups, so only `--as` causes an error.
             (None, Some(viewer)) if std::env::var(KEY).ok().as_ref() != Some(viewer) => {
                 Err(CliError::refused(format!(
-                    "{wallet} holds no seat of group {}",
+                    "{wallet} is not a member of group {}",
                     reader.address()
                 )))
             }
@@ -160,7 +160,7 @@ impl VoterStatus {
 
     /// Describes the status in one line, addressed to the member.
     pub fn words(&self) -> String {
-        let who = format!("You, {} in seat {}", display::line(&self.name), self.seat);
+        let who = format!("You, {} (member {})", display::line(&self.name), self.seat);
         if let Some(choice) = &self.box_choice {
             return good(&format!("{who}, voted: {choice}."));
         }

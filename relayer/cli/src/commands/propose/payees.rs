@@ -49,24 +49,27 @@ fn paid(action: &Action) -> Option<&str> {
     }
 }
 
-/// Describes an address's owner. If the owner has a name, also returns a description without it.
+/// Describes an address's owner for JSON, and separately for people where the two differ.
 async fn who(reader: &Reader<'_>, address: &str) -> Result<(String, Option<String>), CliError> {
     if let Some(seat) = reader.seat_of(address).await? {
-        let number = format!("seat {}", seat.seat);
-        return Ok((format!("{}, {number}", seat.name), Some(number)));
+        let is = format!("{}, seat {}", seat.name, seat.seat);
+        return Ok((is, Some(format!("member {}", seat.seat))));
     }
     if let Some(contract) = reader.client().contract_info(address).await? {
         return Ok(match reader.of(address).group().await {
             Ok(group) => {
-                let aside = "a group without a seat here".to_owned();
+                let aside = "a group that is not a member".to_owned();
                 (format!("the group {}", group.name), Some(aside))
             }
             Err(_) => (format!("a contract, '{}'", contract.label), None),
         });
     }
-    let is = match reader.client().account(address).await? {
-        Some(_) => "an account that holds no seat here",
-        None => "a new account: this chain has not seen it yet",
+    let (is, aside) = match reader.client().account(address).await? {
+        Some(_) => (
+            "an account that holds no seat here",
+            Some("an account that does not belong to a member"),
+        ),
+        None => ("a new account: this chain has not seen it yet", None),
     };
-    Ok((is.to_owned(), None))
+    Ok((is.to_owned(), aside.map(str::to_owned)))
 }

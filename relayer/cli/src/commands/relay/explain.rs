@@ -78,7 +78,7 @@ async fn why_not(client: &Client, seen: &Survey, key: &Key, entry: Option<&Duty>
     }
     if key.kind == Kind::RefreshWeight {
         return format!(
-            "the weight of seat {} already matches its membership",
+            "the votes of member group {} already match its number of members",
             key.subject
         );
     }

@@ -83,7 +83,7 @@ pub async fn run(args: InitArgs, output: &mut Output) -> Result<(), CliError> {
         Err(error) => missing.push(format!("can't list the groups: {}", error.chain())),
     }
     if known.groups.is_empty() {
-        let reason = "no charter names an account of your keys: add one with `folkmoot propose GROUP --amend-charter FILE` \
+        let reason = "no group's rules name an account of your keys: add one with `folkmoot propose GROUP --amend-charter FILE` \
                       (group_accounts), or create a group with --group-account";
         missing.push(reason.to_owned());
     }

@@ -59,7 +59,7 @@ pub async fn run(config: &Config, options: &Options, output: &mut Output) -> Res
 fn signers(config: &Config) -> Result<Signers, CliError> {
     if config.groups.is_empty() && config.carrier.is_none() {
         return Err(CliError::refused(
-            "the configuration names no key to sign with: add groups with their keys, or set a carrier",
+            "the configuration names no key to sign with: add groups with their keys, or set `carrier`",
         ));
     }
     let keys = KeystoreArgs::from_config(config);

@@ -116,7 +116,7 @@ impl Report for Admitted {
         }
         if !self.left_out.is_empty() {
             lines.push(format!(
-                "Skipped because they already have a seat or are proposed for one: {}.",
+                "Skipped because they are already members or proposed as members: {}.",
                 display::line(&self.left_out.join(", "))
             ));
         }

@@ -66,7 +66,7 @@ pub async fn run(args: ListArgs, output: &mut Output) -> Result<(), CliError> {
 impl Report for SeatList {
     fn words(&self) -> String {
         let mut lines = vec![bold(&format!(
-            "Seats of {}",
+            "Members of {}",
             display::line(&self.group_name)
         ))];
         lines.extend(self.seats.iter().map(|Member { seat, pay_out }| {

@@ -301,7 +301,7 @@ impl ActionReport {
             ExecuteMsg::Stake {} => format!("the stake goes into {name} and remains yours"),
             ExecuteMsg::StakeFor { seat } => {
                 let seat = self.named.seat(*seat);
-                format!("the stake goes into {name} and belongs to seat {seat}")
+                format!("the stake goes into {name} and belongs to member {seat}")
             }
             ExecuteMsg::TakeStake { amount } => {
                 format!(
@@ -323,7 +323,7 @@ impl ActionReport {
             ),
             ExecuteMsg::Settle { seat, denom } => {
                 let seat = self.named.seat(*seat);
-                format!("seat {seat} of {name} is owed its share of the finished {denom} cycle")
+                format!("member {seat} of {name} is owed their share of the finished {denom} cycle")
             }
             ExecuteMsg::ReturnDeposit { proposal } => {
                 format!("the deposit for proposal {proposal} of {name} is owed back to its payer")
@@ -333,12 +333,9 @@ impl ActionReport {
                 format!("{name} pays {claimant} the {denom} that it owes")
             }
             ExecuteMsg::NamePayOut { address } => format!(
-                "payouts for your seat in {name} go to {address} after the waiting period; any of the seat's wallets \
-                 can cancel this"
+                "your payouts from {name} go to {address} after the waiting period; any of your wallets can cancel this"
             ),
-            _ => format!(
-                "your seat in {name} keeps its payout address; the pending change is cancelled"
-            ),
+            _ => format!("you keep your payout address in {name}; the pending change is cancelled"),
         }
     }
 }

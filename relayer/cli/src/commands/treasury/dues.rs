@@ -137,7 +137,7 @@ impl Report for DuesReport<'_> {
         ))];
         lines.extend(self.missing_to.map(|height| warn(&missing(height))));
         lines.extend(dues.seats.iter().map(|due| {
-            let paid = format!("  seat {}: paid {}", words.seat(due.seat), coin(due.paid));
+            let paid = format!("  member {}: paid {}", words.seat(due.seat), coin(due.paid));
             match due.short.is_zero() {
                 true => paid,
                 false => format!("{paid}, {}", warn(&format!("{} short", coin(due.short)))),

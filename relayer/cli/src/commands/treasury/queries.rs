@@ -250,18 +250,18 @@ impl Report for Stakes {
             lines.push("no stake".to_owned());
         }
         if self.is_frozen {
-            lines.push("frozen while the seat is being recovered".to_owned());
+            lines.push("frozen while the membership is being recovered".to_owned());
         }
         lines.push(match &self.pay_out.address {
             Some(address) => format!("paid to {address}"),
-            None => "can't be paid until it sets a payout address".to_owned(),
+            None => "can't be paid until the member sets a payout address".to_owned(),
         });
         if let (Some(next), Some(from)) = (&self.pay_out.next, self.pay_out.from) {
             lines.push(format!("paid to {next} from {} on", display::instant(from)));
         }
         listed(
             &format!(
-                "Seat {} of {}",
+                "Member {} of {}",
                 self.named.seat(self.seat),
                 display::line(&self.name)
             ),
@@ -320,7 +320,7 @@ impl Report for Claims {
         let line = |claim: &ClaimView| {
             let to = match &claim.pay_to {
                 Some(address) => format!("paid to {address}"),
-                None => "waiting for the seat to set a payout address".to_owned(),
+                None => "waiting for the member to set a payout address".to_owned(),
             };
             let amount = display::coins(std::slice::from_ref(&claim.amount));
             let who = display::claimant(&self.named, &claim.claimant);

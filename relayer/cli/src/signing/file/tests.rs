@@ -80,7 +80,7 @@ fn what_is_wrong_with_a_file_is_named() {
         ),
         (
             &|file| file["order"]["act"] = json!({ "vote": { "proposal": 1, "choice": "yes" } }),
-            "an order can't contain vote",
+            "a signed action can't contain vote",
         ),
         (
             &|file| file["order"]["content_hash"] = json!("00ff"),
@@ -100,7 +100,7 @@ fn what_is_wrong_with_a_file_is_named() {
         ),
         (
             &|file| file["order"] = json!(null),
-            "either an order or a ballot",
+            "either `order` or `ballot`",
         ),
         (&|file| file["oder"] = json!({}), "unknown field `oder`"),
     ];

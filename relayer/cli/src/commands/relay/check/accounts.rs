@@ -32,7 +32,7 @@ pub async fn check(
             Some(_) => Check::warning("group", "the relayer signs for no groups", fix),
             None => Check::broken(
                 "group",
-                "the relayer signs for no groups, and no carrier is set",
+                "the relayer signs for no groups, and `carrier` is not set",
                 fix,
             ),
         });
@@ -119,12 +119,12 @@ async fn check_group(client: &Client, group: &str, account: Option<&str>) -> Che
     match account {
         Some(account) if accounts.iter().any(|named| named == account) => Check::ok(
             "group",
-            format!("{name}, {group}, names {account} in its charter"),
+            format!("{name}, {group}, names {account} in its rules"),
         ),
         Some(account) => Check::warning(
             "group",
             format!(
-                "{name}, {group}, does not name {account} in its charter: its votes are submitted without the group's \
+                "{name}, {group}, does not name {account} in its rules: its votes are submitted without the group's \
                  signature"
             ),
             format!(

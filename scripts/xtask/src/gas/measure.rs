@@ -18,7 +18,7 @@ use super::network::Network;
 use super::operation::{Batching, Operation};
 use super::rows::Rows;
 use super::vote_order::turn;
-use super::{accounts, orders, pin, secret};
+use super::{accounts, orders, pin, ranked, secret};
 
 /// The sizes of the groups whose own proposals are measured.
 const MEMBERS: [usize; 3] = [3, 50, 1_000];
@@ -224,7 +224,11 @@ async fn round(
     let rights = OverseenGroup::create(&founder, &fixture, &people.houses).await?;
     rights.measure(rows).await?;
     orders::measure(&founder, &fixture, &people.openers, rows).await?;
-    secret::measure(&founder, box_code, rows).await
+    secret::measure(&founder, box_code, rows).await?;
+    if !founder.pinned {
+        ranked::measure(&founder, box_code, rows).await?;
+    }
+    Ok(())
 }
 
 /// Creates and funds a group with these members.

@@ -4,6 +4,7 @@
 mod accounts;
 mod chain;
 mod check;
+mod coop;
 mod federation;
 mod goal;
 mod groups;
@@ -16,6 +17,7 @@ mod operation;
 mod orders;
 mod pin;
 mod profile;
+mod ranked;
 mod rows;
 mod secret;
 mod table;

@@ -40,6 +40,8 @@ pub enum Operation {
     SecretBallot(Question, usize),
     /// The share with which the third of five tellers completes a count of ten ballots.
     LastShare(Question),
+    /// Executing an election by single transferable vote, with the most voters, candidates and places allowed.
+    LargestRankedCount,
 }
 
 /// What a secret ballot asks.
@@ -176,6 +178,7 @@ impl fmt::Display for Operation {
                 write!(f, "secret ballot in a batch of {count}, {question}")
             }
             Self::LastShare(question) => write!(f, "last teller's share, {question}"),
+            Self::LargestRankedCount => f.write_str("execute, the largest STV election"),
             Self::MemberAction(right) => write!(f, "{right}"),
         }
     }

@@ -27,8 +27,8 @@ const ben = await Person.new(ethereum('Ben'), site);
 test('printed invitations are used with a wallet, with an existing passkey, and while signed in', async () => {
   await ann.sees('This site sends no mail');
   await ann.press('Print invitations', 'Sign with my passkey');
-  await ann.finds(`${group}/invitations/1`, 'Open 3 invitations to print');
-  await ann.press('Open 3 invitations to print');
+  await ann.sees('Your invitations are ready');
+  await ann.press('Open the invitations to print');
   await ann.sees('Ben Roy', 'Cy Núñez', 'Di Park');
   assert.equal(await ann.page.locator('.slips .qr').count(), 3);
   const links = await ann.page.locator('.slips .code').allInnerTexts();

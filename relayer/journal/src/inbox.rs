@@ -3,7 +3,7 @@
 mod ballot_box;
 pub(crate) mod item;
 pub(crate) mod need;
-mod recovery;
+pub(crate) mod recovery;
 
 use std::collections::BTreeSet;
 

@@ -32,6 +32,7 @@ pub use follower::diff::{CheckReport, Difference};
 pub use follower::{Follower, Snapshot};
 pub use inbox::item::{InboxItem, RecoveryNeed, SeatEffect, Topic};
 pub use inbox::need::{Matter, Need};
+pub use inbox::recovery::Approvers;
 pub use model::books::RecordedEntry;
 pub use model::bylaws::BoxBallotSummary;
 pub use model::content_hash::hash_of;

@@ -86,6 +86,6 @@ pub(crate) async fn founder(req: &RequestContext) -> Reply {
         let finished = host.finish_setup(token, wallet).map_err(refused);
         page.attempt(finished.map(|()| Answer::redirect("/found/group")));
     }
-    (FormScreen::new(form).intro([req.t("setup-founder")])).show_on(&mut page);
+    (FormScreen::new(form).intro([req.t("setup-signed-in")])).show_on(&mut page);
     page.finish()
 }

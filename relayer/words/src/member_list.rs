@@ -1,7 +1,7 @@
 //! Explains the problems and notices of a member list.
 
 use folkmoot_api::limits::{MAX_NAME, MAX_WEIGHT};
-use folkmoot_input::members::{Column, Fault, Notice, Problem};
+use folkmoot_input::members::{Column, Fault, Member, Notice, Problem};
 
 use crate::say;
 use crate::words::Words;
@@ -65,6 +65,12 @@ impl Words {
             Notice::UnusedEmails => say!(self, "list-unused-emails"),
             other => format!("{other:?}"),
         }
+    }
+
+    /// Names the people who can only be invited on paper.
+    pub fn list_without_email(&self, people: &[Member]) -> String {
+        let names = self.abridged(people, |one| self.quoted(&one.name));
+        say!(self, "list-without-email", names = names)
     }
 
     fn list_fault(&self, fault: &Fault) -> String {

@@ -15,10 +15,13 @@ use super::values::{self, has_email, has_full_email};
 pub struct MemberList {
     members: Vec<Member>,
     problems: Vec<Problem>,
+    /// The rows of a table of email addresses whose only problem is an empty address.
+    without_email: Vec<Member>,
     pub(super) notices: Vec<Notice>,
 }
 
-/// One row of a list. It has a wallet, an email address or both.
+/// One row of a list. It has a wallet, an email address or both, unless it comes from
+/// [`MemberList::take_without_email`].
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Member {
@@ -62,6 +65,18 @@ impl MemberList {
         all.collect()
     }
 
+    /// Removes and returns the rows that leave the email column empty, in a table that has no wallet column. Those people
+    /// can be invited on paper. Unless they are taken, the rows are problems.
+    pub fn take_without_email(&mut self) -> Vec<Member> {
+        let taken = std::mem::take(&mut self.without_email);
+        self.problems.retain(|problem| {
+            taken
+                .binary_search_by_key(&problem.line, |member| member.line)
+                .is_err()
+        });
+        taken
+    }
+
     /// Returns a seat for each row, and the notices. `holder` validates a wallet cell, or explains why it is invalid.
     ///
     /// # Errors
@@ -87,10 +102,19 @@ impl MemberList {
     }
 
     pub(super) fn add(&mut self, line: usize, row: Result<Member, Fault>) {
-        match row.and_then(Member::checked) {
+        let row = row.and_then(|member| match (&member.wallet, &member.email) {
+            (None, None) => Err(Fault::NoWallet),
+            _ => member.checked(),
+        });
+        match row {
             Ok(member) => self.members.push(Member { line, ..member }),
             Err(fault) => self.problems.push(Problem { line, fault }),
         }
+    }
+
+    /// Keeps a row for [`Self::take_without_email`], if its name is valid. Rows must arrive in order.
+    pub(super) fn keep_without_email(&mut self, member: Member) {
+        self.without_email.extend(member.checked());
     }
 
     /// Adds a notice about some lines or columns, if there are any.
@@ -125,9 +149,7 @@ impl Member {
         let holder = self.wallet.as_deref().unwrap_or_default();
         let is_person = !holder.starts_with("group:") && !holder.starts_with("contract:");
         let has_address = if is_person { has_email } else { has_full_email };
-        if self.wallet.is_none() && self.email.is_none() {
-            Err(Fault::NoWallet)
-        } else if has_address(&name) {
+        if has_address(&name) {
             Err(Fault::EmailInName)
         } else if name.is_empty() && self.email.is_some() {
             Err(Fault::EmailWithoutName)

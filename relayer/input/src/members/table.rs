@@ -62,6 +62,13 @@ pub fn read(text: &str, headings: &Headings<'_>, list: &mut MemberList) {
                 .member(headings, row)
                 .and_then(|member| check_standing(member, headings, row)),
         };
+        if let Ok(member) = &member
+            && columns.wallet.is_none()
+            && columns.email.is_some()
+            && member.email.is_none()
+        {
+            list.keep_without_email(member.clone());
+        }
         list.add(row.line, member);
     }
 }

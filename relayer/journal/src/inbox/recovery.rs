@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::GUARDIAN_ROLE;
-use folkmoot_api::limits::MAX_GUARDIANS;
+use folkmoot_api::limits::{ALL_OTHERS_NOTICE_SECONDS, MAX_GUARDIANS, MIN_RECOVERY_NOTICE_SECONDS};
 use folkmoot_api::msg::{Approval, KeysView, Recovery, RecoveryState, SeatView};
-use folkmoot_rules::SeatId;
+use folkmoot_rules::{SeatId, Seconds};
 
 use super::item::{InboxItem, RecoveryNeed, Topic};
 use crate::model::Group;
@@ -76,6 +76,20 @@ fn awaiting<'a>(
         .collect()
 }
 
+/// The members who can start the recovery of a seat without a vote.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Approvers {
+    /// The seats whose approvals count.
+    pub seats: Vec<SeatId>,
+    /// How many of them must approve the same wallet.
+    pub needed: usize,
+    /// False if they are all the other core members of a small group.
+    pub are_guardians: bool,
+    /// The waiting period that the last approval starts.
+    pub notice: Seconds,
+}
+
 impl Group {
     /// Returns the recoveries that would give a seat to this wallet.
     pub fn recoveries_for(&self, wallet: &str) -> Vec<(SeatId, &Recovery)> {
@@ -84,9 +98,21 @@ impl Group {
         all.filter(|(_, one)| one.wallet.key() == wallet).collect()
     }
 
-    /// Whether `reader` is a guardian of a seat. If too few guardians can approve a recovery, a small group needs all its
-    /// other core members.
+    /// Whether `reader` is one of a seat's [approvers](Self::approvers).
     pub fn asks_to_approve(&self, seat: SeatId, reader: &SeatView, now: u64) -> bool {
+        self.approvers(seat, now)
+            .is_some_and(|all| all.seats.contains(&reader.seat))
+    }
+
+    /// Returns the waiting period of a recovery that a decision, guardians or a recovery code start.
+    pub fn recovery_notice(&self) -> Seconds {
+        let notice = self.state.about.charter.charter.key_notice;
+        Seconds(notice.0.max(MIN_RECOVERY_NOTICE_SECONDS))
+    }
+
+    /// Returns a seat's guardians. If too few of them can approve a recovery, a small group needs all its other core
+    /// members, and a large group has no approvers.
+    pub fn approvers(&self, seat: SeatId, now: u64) -> Option<Approvers> {
         let plan = self.state.seats.keys(seat).map(|keys| &keys.plan);
         let mut guardians = plan.map(|plan| plan.guardians.clone()).unwrap_or_default();
         let has_own = !guardians.is_empty();
@@ -98,12 +124,28 @@ impl Group {
         if has_own && let Some(named) = self.history.plan_height(seat, now) {
             guardians.retain(|guardian| !changed_holder_since(self, *guardian, named));
         }
+        let (seats, notice) = (&self.state.seats, self.recovery_notice());
+        guardians.retain(|one| seats.get(*one).is_some_and(|one| one.left_at.is_none()));
         if guardians.len() >= needed {
-            return guardians.contains(&reader.seat);
+            return Some(Approvers {
+                seats: guardians,
+                needed,
+                are_guardians: true,
+                notice,
+            });
         }
-        let seats = self.state.seats.held();
-        let others = seats.filter(|one| one.seat != seat && one.standing.is_core());
-        reader.standing.is_core() && others.count() <= MAX_GUARDIANS
+        let others = seats
+            .held()
+            .filter(|one| one.seat != seat && one.standing.is_core());
+        let others: Vec<_> = others.map(|one| one.seat).collect();
+        (1..=MAX_GUARDIANS)
+            .contains(&others.len())
+            .then(|| Approvers {
+                needed: others.len(),
+                seats: others,
+                are_guardians: false,
+                notice: Seconds(notice.0.max(ALL_OTHERS_NOTICE_SECONDS)),
+            })
     }
 }
 

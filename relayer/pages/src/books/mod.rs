@@ -12,6 +12,7 @@ mod records;
 pub(crate) mod request;
 pub(crate) mod screen;
 mod statement;
+mod unpaid;
 
 use folkmoot_api::books::{self, TREASURER_ROLE};
 use folkmoot_api::msg::SeatView;
@@ -20,6 +21,7 @@ use folkmoot_words::say;
 
 pub(crate) use lines::{Line, in_force, itemise};
 pub(crate) use records::Payment;
+pub(crate) use unpaid::Unpaid;
 
 use crate::error::Refusal;
 use crate::paths;

@@ -9,6 +9,7 @@ use super::meeting_record::{Entry, MeetingRecord};
 use super::meetings::{Meeting, meetings};
 use super::minutes;
 use super::posts::require_seat;
+use crate::books::Unpaid;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing;
@@ -65,6 +66,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     } else if ["agenda", "minutes"].contains(&req.form_value("form")) {
         page.refusal(&Refusal::forbidden("meeting-not-editable"));
     }
+    let unpaid = Unpaid::load(req, &[group]).await?;
     let sign_form = sign(&mut page, group, id, &record, own).await;
     let signers = record
         .minutes
@@ -77,7 +79,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         when: req.when(meeting.at),
         link: Text::uri(&meeting.link),
         agenda: (record.agenda(group).into_iter())
-            .map(|one| cards::proposal(req, group, one))
+            .map(|one| unpaid.mark(req, cards::proposal(req, group, one)))
             .collect(),
         minutes: record.minutes.as_ref().map(|minutes| minutes.text.as_str()),
         signers: signers.collect(),

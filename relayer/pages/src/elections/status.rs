@@ -58,7 +58,7 @@ pub(crate) fn turnout(proposal: &Proposal) -> u128 {
 /// Returns the result bars. Without a tally there is only the turnout, and during the notice period nothing.
 pub(crate) fn meters(words: &Words, proposal: &Proposal) -> Vec<Meter> {
     if has_tally(proposal) {
-        return Meter::all(words, &proposal.view);
+        return Meter::all(words, proposal);
     }
     if proposal.is_in_notice() {
         return Vec::new();

@@ -33,6 +33,8 @@ struct Screen<'a> {
     can_mail: bool,
     /// The number of people who need a link.
     unsent: usize,
+    /// How many of them can get it by mail.
+    mailable: usize,
     /// The number of links that this browser can print.
     printable: usize,
     rows: Vec<Row>,
@@ -147,9 +149,10 @@ impl<'a> Invitations<'a> {
     async fn issue(&self, req: &RequestContext) -> Reply {
         let (how, now, seed) = (req.form_value("button"), req.now(), Seed::random());
         let one = self.posted_invitee(req)?;
-        let chosen = one
+        let mut chosen = one
             .as_ref()
             .map_or_else(|| self.unsent(now), |one| vec![one]);
+        chosen.retain(|one| how != "mail" || !one.email.is_empty());
         let is_possible = match how {
             "mail" => req.site.settings.mail.is_some(),
             "print" => true,
@@ -314,6 +317,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         ("batch", &*batch.batch.to_string()),
         ("title", &req.t("propose-cancel-invitations")),
     ];
+    let (unsent, can_mail) = (all.unsent(now), req.site.settings.mail.is_some());
     page.screen(&Screen {
         req,
         progress: progress(req, batch),
@@ -323,8 +327,12 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             false => req.t("batch-ended"),
         },
         may_send,
-        can_mail: req.site.settings.mail.is_some(),
-        unsent: all.unsent(now).len(),
+        can_mail,
+        unsent: unsent.len(),
+        mailable: unsent
+            .iter()
+            .filter(|one| can_mail && !one.email.is_empty())
+            .count(),
         printable: printable(req, &all).len(),
         rows: shown
             .iter()

@@ -116,7 +116,7 @@ pub(crate) struct Invitee {
     /// As the chain has it, or will.
     pub(crate) name: String,
     standing: String,
-    /// Empty once it has been erased.
+    /// Empty if the person has none, or once it has been erased.
     pub(crate) email: String,
     pub(super) delivery: String,
     pub(super) delivered_key: String,

@@ -154,6 +154,9 @@ impl Mailing {
 
 /// Tells the invited address that its invitation has been used, so that its owner notices if somebody else used it.
 pub(super) fn confirm_claim(req: &RequestContext, invitee: &Invitee, group: &str, inviter: &str) {
+    if invitee.email.is_empty() {
+        return;
+    }
     let (site, words, to) = (Arc::clone(&req.site), &req.words, invitee.email.clone());
     let subject = say!(words, "joined-group", group = words.foreign(group));
     let warning = say!(

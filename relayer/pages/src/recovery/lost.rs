@@ -5,9 +5,8 @@ use folkmoot_api::msg::{ExecuteMsg, Recovery};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
-use folkmoot_words::say;
 
-use super::{code, short_code};
+use super::{code, progress, short_code};
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::{self, NewPasskey};
 use crate::ui::{Form, Icon, Page};
@@ -46,6 +45,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             _ => {}
         }
         recoveries = under_way(&mut page, wallet, &found).await;
+        let early = progress::before_start(req, wallet.key());
+        recoveries.extend(early.into_iter().map(|status| (status, None)));
         shown = short_code::find(req, &short_code(wallet)).await?;
     }
     page.screen(&Screen {
@@ -86,12 +87,7 @@ async fn under_way<'a>(
             "complete-recovery",
             format!("{}{seat}", group.address()),
         );
-        let key = match recovery.from <= req.now() {
-            _ if recovery.is_contested() => "recovery-is-contested",
-            true => "recovery-is-ready",
-            false => "recovery-is-waiting",
-        };
-        let form = (key == "recovery-is-ready").then_some(form);
+        let form = (recovery.from <= req.now() && !recovery.is_contested()).then_some(form);
         if form.as_ref().is_some_and(Form::is_sent) {
             let (act, name) = (
                 ExecuteMsg::CompleteRecovery { seat },
@@ -101,17 +97,14 @@ async fn under_way<'a>(
                 signing::order(req, group, wallet, act, name.to_owned(), Vec::new()).await,
             );
         }
-        let (name, at) = (
-            req.words.foreign(group.name()),
-            req.words.moment(recovery.from, req.now()),
-        );
-        all.push((say!(req.words, key, group = name, at = at), form));
+        all.push((progress::for_new_key(req, group, recovery), form));
     }
     all
 }
 
-/// Whether a recovery is under way that would give the visitor's key a seat.
+/// Whether a recovery is under way, or has been asked for, that would give the visitor's key a seat.
 pub(crate) fn is_under_way(req: &RequestContext) -> bool {
-    req.signed_in()
-        .is_some_and(|key| !recoveries_for(req, key).is_empty())
+    req.signed_in().is_some_and(|key| {
+        !recoveries_for(req, key).is_empty() || !progress::before_start(req, key).is_empty()
+    })
 }

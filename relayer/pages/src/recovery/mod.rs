@@ -4,6 +4,7 @@ pub(crate) mod backup;
 mod code;
 pub(crate) mod lost;
 pub(crate) mod new_address;
+pub(crate) mod progress;
 pub(crate) mod restore;
 pub(crate) mod settlement;
 mod short_code;

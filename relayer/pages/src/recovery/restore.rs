@@ -2,6 +2,7 @@
 
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text as Written};
+use folkmoot_journal::{Approvers, Group};
 use folkmoot_words::say;
 
 use super::short_code;
@@ -9,6 +10,9 @@ use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
 use crate::signing;
 use crate::ui::{Control, Form, FormScreen, Page};
+
+const APPROVE: &str = "approve-recovery";
+const PROPOSE: &str = "propose-recovery";
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, words, seat) = (req.group()?, &req.words, req.id()?);
@@ -18,25 +22,29 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     let name = req.member_name(group, seat);
     let mut page = Page::new(req, say!(words, "restore-heading", name = name));
-    let may_approve = group.asks_to_approve(seat, own, req.now());
-    let mut form = Form::new(
-        req,
-        if may_approve {
-            "approve-recovery"
-        } else {
-            "propose-recovery"
-        },
-    );
-    if may_approve {
-        form.button("propose-recovery");
+    let approvers = group
+        .approvers(seat, req.now())
+        .filter(|all| all.seats.contains(&own.seat));
+    // The quicker way comes first.
+    let (first, second) = match &approvers {
+        Some(all) if all.are_guardians => (APPROVE, Some(PROPOSE)),
+        Some(_) => (PROPOSE, Some(APPROVE)),
+        None => (PROPOSE, None),
+    };
+    let mut form = Form::new(req, first);
+    if let Some(second) = second {
+        form.button(second);
     }
+    let chosen = second
+        .filter(|name| *name == req.form_value("button"))
+        .unwrap_or(first);
     let found = short_code::find(req, req.form_value("short-code")).await?;
     let new = form.field("short-code", Control::Line(Vec::new()), |_| {
         found.ok_or_else(|| req.t("fault-short-code"))
     });
     if let Some((wallet, signer)) = form.submitted(new).zip(req.wallet.as_ref()) {
         let summary = vec![("seat", name.clone()), ("short-code", short_code(&wallet))];
-        let (act, label) = match may_approve && req.form_value("button") != "propose-recovery" {
+        let (act, label) = match chosen == APPROVE {
             true => (
                 ExecuteMsg::ApproveRecovery { seat, wallet },
                 "submit-approve-recovery",
@@ -54,12 +62,30 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         };
         page.attempt(signing::order(req, group, signer, act, label.to_owned(), summary).await);
     }
-    let how = req.t(if may_approve {
-        "restore-as-guardian"
-    } else {
-        "restore-by-vote"
-    });
-    (FormScreen::new(form).intro([say!(words, "restore-about", name = name), how]))
+    FormScreen::new(form)
+        .intro([say!(words, "restore-about", name = name)])
+        .intro(ways(req, group, approvers.as_ref()))
         .show_on(&mut page);
     page.finish()
+}
+
+/// Explains what each button takes. `approvers` is `None` if the visitor isn't one of them.
+fn ways(req: &RequestContext, group: &Group, approvers: Option<&Approvers>) -> Vec<String> {
+    let words = &req.words;
+    let vote = |key: &str| say!(words, key, time = words.time(group.recovery_notice()));
+    let Some(all) = approvers else {
+        return vec![vote("restore-by-vote")];
+    };
+    let approve = |key: &str| {
+        say!(
+            words,
+            key,
+            needed = all.needed,
+            time = words.time(all.notice)
+        )
+    };
+    match all.are_guardians {
+        true => vec![approve("restore-as-guardian")],
+        false => vec![vote("restore-without-guardians"), approve("restore-by-all")],
+    }
 }

@@ -138,10 +138,26 @@ impl RequestContext {
     pub(crate) async fn load_session(&mut self) {
         let tokens = &self.site.tokens;
         let found = tokens.session(self.cookie("session"), &self.chain, self.clock());
-        self.session = found.await.unwrap_or_default();
+        let found = found.await;
+        // Browsers share cookies between the ports of a host, so the sign-in may belong to another site on localhost.
+        if matches!(found, Ok(None)) && !self.cookie("session").is_empty() && self.is_stranger() {
+            self.wallet = None;
+        }
+        self.session = found.unwrap_or_default();
         if self.load_registers().await.is_err() {
             self.session = None;
         }
+    }
+
+    /// Whether the visitor's wallet is known to have neither a seat nor a recovery on this site.
+    fn is_stranger(&self) -> bool {
+        let (chain, key) = (&self.chain, self.wallet.as_ref().map_or("", Wallet::key));
+        chain.position > 0
+            && chain.seats_of(key).next().is_none()
+            && chain
+                .groups
+                .values()
+                .all(|group| group.recoveries_for(key).is_empty())
     }
 
     async fn load_registers(&mut self) -> Result<(), Refusal> {

@@ -109,12 +109,12 @@ impl Pages {
 /// The pages under `/groups/{group}`.
 fn group_routes() -> Router<Pages> {
     Router::new()
-        .route("/", page!(group::show))
+        .route("/", page!(group::show, await))
         .route("/charter", page!(charter::show))
         .route("/seats", page!(members::show))
         .route("/seats/{id}", page!(seats::show))
         .route("/roles", page!(roles::show))
-        .route("/proposals", page!(proposals::show))
+        .route("/proposals", page!(proposals::show, await))
         .route("/proposals/{id}", page!(proposal::show, await))
         .route("/proposals/{id}/record", page!(proposal::record::show))
         .route(

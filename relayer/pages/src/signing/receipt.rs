@@ -2,7 +2,7 @@
 
 use folkmoot_api::ballot_box::Request;
 use folkmoot_api::msg::ExecuteMsg;
-use folkmoot_journal::{Model, Step};
+use folkmoot_journal::{Group, Model, Step};
 use folkmoot_protocol::intake::{Receipt, ReceiptState};
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
@@ -11,6 +11,7 @@ use super::request::{SigningKind, SigningRequest};
 use super::screens::{ReceiptScreen, State};
 use crate::error::Refusal;
 use crate::paths;
+use crate::recovery::progress;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Alert, Facts, Link, Page, Text};
 
@@ -21,8 +22,9 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     let (words, id) = (&req.words, req.segment("id"));
     hex::decode(id).map_err(|_| Refusal::missing("receipt-unknown"))?;
     let receipt = req.site.intake.service().receipt(id).await?;
-    let model = req.site.model_at(receipt.height.unwrap_or_default()).await;
-    let model = req.view_of(&model);
+    let chain = req.site.model_at(receipt.height.unwrap_or_default()).await;
+    let model = req.view_of(&chain);
+    let group = chain.group(&receipt.group);
     let token = req.query_param("paper");
     let request = req.site.tokens.get(token, req.clock()).await;
     let request: Option<SigningRequest> = request.unwrap_or_default();
@@ -42,17 +44,13 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
         state,
         is_vote: receipt.proposal.is_some(),
         summary: match request.as_ref().map(|request| &request.kind) {
-            Some(SigningKind::Order { name, order, .. }) => Some(match order.act.as_ref() {
-                ExecuteMsg::Propose { proposal } if state == State::Counted => {
-                    say!(
-                        words,
-                        "receipt-proposed",
-                        title = words.quoted(&req.resolver().shown(&proposal.title))
-                    )
-                }
-                act if state == State::Counted => req.t(outcome(act).unwrap_or(name)),
+            Some(SigningKind::Order { name, order, .. }) => Some(match state {
+                State::Counted => outcome(req, group, &order.act, name),
                 _ => req.t(name),
             }),
+            _ if state == State::Counted && token == USED_RECOVERY_CODE => {
+                group.and_then(|group| own_recovery(req, group))
+            }
             _ => vote(req, &model, &receipt),
         },
         problem: (state == State::Refused).then(|| {
@@ -70,7 +68,9 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
             }
             _ if token == USED_RECOVERY_CODE => vec![req.nav_link("wizard-continue", "/recover")],
             State::Counted | State::Refused => {
-                let next = request.as_ref().and_then(|request| next_step(req, request));
+                let next = request
+                    .as_ref()
+                    .and_then(|request| next_step(req, request, state));
                 next.map_or_else(|| links(req, &model, &receipt), |link| vec![link])
             }
         },
@@ -86,18 +86,35 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-/// Returns the message for an order whose name alone would leave the member wondering what happens next.
-fn outcome(act: &ExecuteMsg) -> Option<&'static str> {
+/// Describes an order that was carried out. Its `name` is enough unless the member would wonder what happens next.
+fn outcome(req: &RequestContext, group: Option<&Group>, act: &ExecuteMsg, name: &str) -> String {
     match act {
+        ExecuteMsg::Propose { proposal } => {
+            let title = req.words.quoted(&req.resolver().shown(&proposal.title));
+            say!(req.words, "receipt-proposed", title = title)
+        }
         ExecuteMsg::BallotBox {
             request: Request::Vote { .. } | Request::SecretVote { .. },
             ..
-        } => Some("ballot-in-box"),
-        ExecuteMsg::ApproveRecovery { .. } => Some("receipt-approved-recovery"),
-        ExecuteMsg::CompleteRecovery { .. } => Some("receipt-recovered"),
-        ExecuteMsg::SetRecoveryPlan { .. } => Some("receipt-recovery-plan"),
-        _ => None,
+        } => req.t("ballot-in-box"),
+        ExecuteMsg::ApproveRecovery { seat, wallet } => {
+            let mut sentences = vec![req.t("receipt-approved-recovery")];
+            sentences.extend(
+                group.and_then(|group| progress::after_approval(req, group, *seat, wallet.key())),
+            );
+            sentences.join(" ")
+        }
+        ExecuteMsg::CompleteRecovery { .. } => req.t("receipt-recovered"),
+        ExecuteMsg::SetRecoveryPlan { .. } => req.t("receipt-recovery-plan"),
+        _ if name == "act-print-invitations" => req.t("print-ready"),
+        _ => req.t(name),
     }
+}
+
+/// Tells a visitor who has used their recovery code when to come back.
+fn own_recovery(req: &RequestContext, group: &Group) -> Option<String> {
+    let (_, recovery) = group.recoveries_for(req.signed_in()?).pop()?;
+    Some(progress::for_new_key(req, group, recovery))
 }
 
 fn facts(req: &RequestContext, receipt: &Receipt) -> Facts {
@@ -119,9 +136,10 @@ fn links(req: &RequestContext, model: &Model, receipt: &Receipt) -> Vec<Link> {
     let inbox = req.wallet.iter().flat_map(|one| model.inbox(one.key()));
     let mut subjects = inbox.map(|item| {
         let mut subject = crate::views::inbox::subject(&req.words, &item);
-        if let Some(proposal) = item.proposal() {
-            subject.text = req.words.foreign(&proposal.view.title);
-        }
+        subject.text = match item.proposal() {
+            Some(proposal) => req.words.foreign(&proposal.view.title),
+            None => req.words.term("need", item.topic.as_str()),
+        };
         subject
     });
     let next = subjects.find(|subject| Some(&subject.href) != path.as_ref());
@@ -141,8 +159,8 @@ fn links(req: &RequestContext, model: &Model, receipt: &Receipt) -> Vec<Link> {
 }
 
 /// Leads on from an order that is one step of a longer task.
-fn next_step(req: &RequestContext, request: &SigningRequest) -> Option<Link> {
-    let SigningKind::Order { order, .. } = &request.kind else {
+fn next_step(req: &RequestContext, request: &SigningRequest, state: State) -> Option<Link> {
+    let SigningKind::Order { name, order, .. } = &request.kind else {
         return None;
     };
     let form = &request.submission.action;
@@ -161,6 +179,13 @@ fn next_step(req: &RequestContext, request: &SigningRequest) -> Option<Link> {
             ));
         }
         ExecuteMsg::Invite(_) => "invitations".to_owned(),
+        ExecuteMsg::IssueInvitations { batch, .. }
+            if state == State::Counted && name == "act-print-invitations" =>
+        {
+            let sheet = paths::below(&request.group, &format!("invitations/{batch}/print"));
+            return Some(req.nav_link("receipt-print", sheet));
+        }
+        ExecuteMsg::CompleteRecovery { .. } if state == State::Counted => "backup".to_owned(),
         ExecuteMsg::IssueInvitations { batch, .. } => format!("invitations/{batch}"),
         ExecuteMsg::RecordEntry(_) | ExecuteMsg::ConfirmEntry(_) | ExecuteMsg::DiscardEntry(_) => {
             "books".to_owned()

@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use folkmoot_api::limits::{MAX_INVITATIONS, MAX_SEATS_A_MESSAGE, MAX_WALLETS};
 use folkmoot_api::msg::SeatSpec;
 use folkmoot_api::wallet::Holder;
-use folkmoot_input::members::{MemberList, split_wallets};
+use folkmoot_input::members::{Fault, MemberList, split_wallets};
 use folkmoot_input::{DecodeError, decode};
 use folkmoot_words::{csv, say};
 use sha2::{Digest, Sha256};
@@ -130,7 +130,7 @@ fn public_columns(text: &str) -> String {
 fn read(req: &RequestContext, text: &str) -> Result<(Vec<SeatSpec>, Vec<String>), String> {
     match MemberList::parse(text) {
         list if list.row_count() == 0 => Err(req.t("list-empty")),
-        list => seats(req, text, list),
+        list => seats(req, text, list, "list-no-wallet"),
     }
 }
 
@@ -148,15 +148,19 @@ fn read_people(req: &RequestContext, text: &str) -> Result<People, String> {
         }
         _ => {}
     }
-    let rows = list.take_invitees();
-    let (seats, notices) = seats(req, text, list)?;
+    let (mut rows, on_paper) = (list.take_invitees(), list.take_without_email());
+    let (seats, mut notices) = seats(req, text, list, "list-no-email")?;
+    if !on_paper.is_empty() {
+        notices.push(words.list_without_email(&on_paper));
+    }
+    rows.extend(on_paper);
+    rows.sort_by_key(|row| row.line);
     let (mut seen, mut invitees, mut errors) = (HashSet::new(), Vec::new(), Vec::new());
     for row in rows {
-        let email = row
-            .email
-            .as_deref()
-            .and_then(public_address)
-            .map(|one| one.to_string());
+        let email = match row.email.as_deref() {
+            Some(cell) => public_address(cell).map(|one| one.to_string()),
+            None => Some(String::new()),
+        };
         let fault = match email {
             None => "fault-invitee-email",
             Some(_) if row.weight.is_some_and(|weight| weight != 1) => "fault-invitee-weight",
@@ -188,10 +192,12 @@ fn read_people(req: &RequestContext, text: &str) -> Result<People, String> {
     }
 }
 
+/// `no_wallet` is the key of the message for a row that has no wallet.
 fn seats(
     req: &RequestContext,
     text: &str,
     list: MemberList,
+    no_wallet: &str,
 ) -> Result<(Vec<SeatSpec>, Vec<String>), String> {
     let (words, count) = (&req.words, list.row_count());
     if count > MAX_SEATS_A_MESSAGE {
@@ -204,6 +210,10 @@ fn seats(
     }
     let (seats, notices) = list.seats(|cell| holder(req, cell)).map_err(|problems| {
         words.list_problems(&problems, |problem, error| {
+            let error = match problem.fault {
+                Fault::NoWallet => req.t(no_wallet),
+                _ => error,
+            };
             in_row(req, text, problem.line, &error)
         })
     })?;

@@ -1,7 +1,7 @@
 //! Result bars with their pass marks: how much support a proposal has, and how many have voted.
 
 use askama::Template;
-use folkmoot_api::msg::ProposalView;
+use folkmoot_journal::Proposal;
 use folkmoot_rules::{Base, Count, Measure, Rule, Threshold, UNITS_PER_WEIGHT};
 use folkmoot_words::{Words, say};
 
@@ -30,10 +30,14 @@ struct Counted<'a> {
 
 impl Meter {
     /// Returns a meter for each of the rule's requirements. The first is the one to show where there is room for one.
-    pub(crate) fn all(words: &Words, view: &ProposalView) -> Vec<Self> {
+    pub(crate) fn all(words: &Words, proposal: &Proposal) -> Vec<Self> {
+        let view = &proposal.view;
         let (electorate, tally) = (&view.electorate, &view.tally);
+        let only_groups =
+            !proposal.asks.is_empty() && proposal.asks.len() == electorate.seats as usize;
+        let voters = if only_groups { "groups" } else { "members" };
         let seats = Counted {
-            by: "members",
+            by: voters,
             measure: &tally.seats,
             all: electorate.seats.into(),
             unit: 1,
@@ -43,7 +47,7 @@ impl Meter {
         };
         let is_one_each = electorate.weight == u64::from(electorate.seats);
         let weight = Counted {
-            by: if is_one_each { "members" } else { "votes" },
+            by: if is_one_each { voters } else { "votes" },
             measure: &tally.weight,
             all: electorate.units(),
             unit: UNITS_PER_WEIGHT,

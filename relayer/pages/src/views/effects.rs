@@ -353,7 +353,7 @@ fn pending_recoveries(req: &RequestContext, group: &Group, actions: &[Action]) -
         (recovery.wallet.key().eq_ignore_ascii_case(wallet.key())).then(|| {
             [
                 warning(req.t("recovery-not-in-effect")),
-                req.words.recovery(recovery).into(),
+                recovery::progress::started(req, recovery).into(),
                 req.seat_link(group, *seat),
             ]
         })

@@ -1,11 +1,13 @@
 //! A group's overview page.
 
 use askama::Template;
+use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use super::federation::{self, MapNode};
 use super::{cards, proposals};
+use crate::books::Unpaid;
 use crate::elections::status;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
@@ -43,7 +45,8 @@ struct Tile {
     note: String,
 }
 
-pub(crate) fn show(req: &RequestContext) -> Reply {
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let unpaid = Unpaid::load(req, &[req.group()?]).await?;
     let (group, words) = (req.group()?, &req.words);
     let (about, mut page) = (&group.state.about, Page::named(req, "overview"));
     proposals::unreadable(&mut page, group);
@@ -81,7 +84,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
             action: None,
         },
         decided: decided
-            .map(|one| cards::proposal(req, group, one))
+            .map(|one| unpaid.mark(req, cards::proposal(req, group, one)))
             .collect(),
         map: MapNode::of(req, group),
         usual_rule: usual.map(|round| words.rule(&round.rule)),
@@ -110,8 +113,13 @@ fn tiles(req: &RequestContext, group: &Group) -> Vec<Tile> {
         group.state.seats.held().count(),
         say!(words, "count-voting", count = voting),
     );
-    let funds = super::treasury::sums(group).into_iter();
-    let funds = words.list(funds.map(|sum| words.money(&super::treasury::available(group, &sum))));
+    let funds = match super::treasury::sums(group).as_slice() {
+        [] => words.money(&Coin::new(0_u128, req.usual_denom(group))),
+        sums => words.list(
+            sums.iter()
+                .map(|sum| words.money(&super::treasury::available(group, sum))),
+        ),
+    };
     let decided = group.proposals().rev().filter(|one| one.receipt.is_some());
     let decided: Vec<_> = decided.take(TURNOUT_SAMPLE).collect();
     let voted: u128 = decided.iter().map(|one| status::turnout(one)).sum();

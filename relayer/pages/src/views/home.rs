@@ -9,6 +9,7 @@ use folkmoot_words::say;
 use super::holdings::holdings;
 use super::inbox::{Item, Kind};
 use super::{cards, groups, inbox, landing, proposals};
+use crate::books::Unpaid;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{EmptyState, Form, Icon, Link, Page, Pager, Progress, ProposalCard, Timeline};
 use crate::{paths, recovery};
@@ -68,7 +69,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     };
     page.waiting = Some(inbox.len());
     let (inbox, pager) = page.paginate("needs", inbox);
-    let (decided, mark_seen) = decided(&mut page);
+    let unpaid = Unpaid::in_own_groups(req).await?;
+    let (decided, mark_seen) = decided(&mut page, &unpaid);
     export(&mut page, wallet.key(), &items);
     page.screen(&Screen {
         req,
@@ -104,7 +106,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 }
 
 /// Returns the latest decisions that the member hasn't marked as seen, and the form for doing so.
-fn decided<'a>(page: &mut Page<'a>) -> (Vec<ProposalCard>, Option<Form<'a>>) {
+fn decided<'a>(page: &mut Page<'a>, unpaid: &Unpaid) -> (Vec<ProposalCard>, Option<Form<'a>>) {
     let req = page.req;
     let seen: u64 = req.cookie("seen").parse().unwrap_or_default();
     let all = req.seats().into_iter().flat_map(|(group, _)| {
@@ -141,7 +143,7 @@ fn decided<'a>(page: &mut Page<'a>) -> (Vec<ProposalCard>, Option<Form<'a>>) {
     let latest = new.iter().take(MAX_LISTED);
     (
         latest
-            .map(|(_, group, one)| cards::proposal_with_group(req, group, one))
+            .map(|(_, group, one)| unpaid.mark(req, cards::proposal_with_group(req, group, one)))
             .collect(),
         form,
     )

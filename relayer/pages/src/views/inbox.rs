@@ -311,5 +311,10 @@ pub(crate) fn subject(words: &Words, need: &InboxItem<'_>) -> Text {
         (_, Topic::Recovery(RecoveryNeed::Complete(_))) => recovery::lost::PATH.to_owned(),
         _ => paths::seat(group, need.seat),
     };
-    Text::link(words.foreign(&need.subject()), path)
+    // A new key means nothing to a member. Their page has its short code.
+    let about = match (need.topic, need.group.state.seats.get(need.seat)) {
+        (Topic::Recovery(_) | Topic::Approval(_), Some(seat)) => seat.name.clone(),
+        _ => need.subject(),
+    };
+    Text::link(words.foreign(&about), path)
 }

@@ -8,6 +8,7 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 
 use super::cards;
+use crate::books::Unpaid;
 use crate::elections::status;
 use crate::paths;
 use crate::query::Query;
@@ -27,7 +28,8 @@ struct Screen<'a> {
     empty: EmptyState,
 }
 
-pub(crate) fn show(req: &RequestContext) -> Reply {
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let unpaid = Unpaid::load(req, &[req.group()?]).await?;
     let group = req.group()?;
     let mut page = Page::named(req, "proposals");
     unreadable(&mut page, group);
@@ -72,7 +74,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         filter: form,
         proposals: shown
             .into_iter()
-            .map(|one| cards::proposal(req, group, one))
+            .map(|one| unpaid.mark(req, cards::proposal(req, group, one)))
             .collect(),
         pager,
         empty: EmptyState {

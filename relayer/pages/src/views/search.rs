@@ -3,6 +3,7 @@
 use askama::Template;
 
 use super::{cards, proposals};
+use crate::books::Unpaid;
 use crate::discussion::{mentions, polls};
 use crate::query::Query;
 use crate::request::{Reply, RequestContext};
@@ -18,6 +19,7 @@ struct Screen<'a> {
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let unpaid = Unpaid::in_own_groups(req).await?;
     let mut page = Page::named(req, "search");
     let sought = Query::new(req.query_param("search"));
     let (mut decisions, mut comments, mut polls) = (Vec::new(), Vec::new(), Vec::new());
@@ -36,7 +38,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (decisions, decision_pages) = page.paginate("decisions", decisions);
     let decisions = decisions
         .into_iter()
-        .map(|(group, one)| cards::proposal_with_group(req, group, one));
+        .map(|(group, one)| unpaid.mark(req, cards::proposal_with_group(req, group, one)));
     let (comments, comment_pages) = page.paginate("comments", comments);
     let comments = comments.iter().map(|one| one.card(req)).collect();
     let (polls, poll_pages) = page.paginate("polls", polls);

@@ -1,9 +1,11 @@
 //! A member's page.
 
+use std::collections::BTreeMap;
+
 use askama::Template;
 use folkmoot_api::charter::Delegating;
-use folkmoot_api::msg::{KeysView, PendingChange, Recovery, RecoveryState, SeatView};
-use folkmoot_api::wallet::Holder;
+use folkmoot_api::msg::{KeysView, PendingChange, Recovery, RecoveryPlan, RecoveryState, SeatView};
+use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
@@ -11,7 +13,7 @@ use folkmoot_words::say;
 use super::holdings::holdings;
 use crate::error::Refusal;
 use crate::paths;
-use crate::recovery::short_code;
+use crate::recovery::{progress, short_code};
 use crate::request::{Reply, RequestContext};
 use crate::ui::{
     Avatar, Buttons, Chip, EmptyState, Facts, Icon, Link, Page, Pager, ProposalCard, Text, Tone,
@@ -31,6 +33,7 @@ struct Screen<'a> {
     /// The page of a member that is a group.
     group: Option<Text>,
     holdings: Vec<(Text, Option<String>)>,
+    actions_heading: String,
     actions: Buttons,
     recovery_plan: Option<String>,
     technical: Facts,
@@ -118,6 +121,11 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         holdings: Vec::from_iter(
             (holdings.into_iter().skip(1)).map(|(what, at)| (what, at.map(until))),
         ),
+        actions_heading: req.t(if is_own {
+            "member-manage"
+        } else {
+            "member-help"
+        }),
         actions: actions(req, group, seat, is_own),
         recovery_plan: (keys.filter(|keys| !keys.plan.is_empty()))
             .map(|keys| words.recovery_plan(&keys.plan)),
@@ -184,19 +192,7 @@ fn wallet_changes(req: &RequestContext, group: &Group, seat: &SeatView) -> Vec<P
 
 /// Lists a recovery, its approvals and other delayed changes. The member gets a button to stop each.
 fn key_changes(req: &RequestContext, group: &Group, keys: &KeysView, is_own: bool) -> Vec<Pending> {
-    let (seat, words) = (keys.seat, req.words.within(group.address()));
-    let approvals = keys.approvals.iter().map(|approval| {
-        let (name, code) = (
-            req.member_name(group, approval.seat),
-            short_code(&approval.wallet),
-        );
-        say!(words, "recovery-approved-by", name = name, code = code)
-    });
-    let approvals = (!keys.approvals.is_empty()).then(|| Pending {
-        warnings: approvals.collect(),
-        actions: Buttons::new(restore_link(req, group, seat)),
-        ..Pending::default()
-    });
+    let words = req.words.within(group.address());
     let changes = keys.pending.iter().map(|change| {
         let stop = is_own.then(|| match change {
             PendingChange::Offer { wallet, .. } => {
@@ -205,10 +201,68 @@ fn key_changes(req: &RequestContext, group: &Group, keys: &KeysView, is_own: boo
             PendingChange::PayOut { .. } => req.action_link(group, "keep-pay-out", &[]),
             PendingChange::Plan { .. } => req.action_link(group, "keep-recovery-plan", &[]),
         });
-        Pending::new(words.pending_change(change), stop)
+        let warning = match change {
+            PendingChange::Plan { plan, from } => say!(
+                words,
+                "recovery-plan-from",
+                at = words.moment(*from, req.now()),
+                plan = new_plan(req, group, &keys.plan, plan)
+            ),
+            _ => words.pending_change(change),
+        };
+        Pending::new(warning, stop)
     });
     let recoveries = (keys.recovery.iter()).map(|one| recovery(req, group, keys, one, is_own));
-    recoveries.chain(approvals).chain(changes).collect()
+    recoveries
+        .chain(approvals(req, group, keys, is_own))
+        .chain(changes)
+        .collect()
+}
+
+/// Names a plan's guardians, and says whether its recovery code changes.
+fn new_plan(req: &RequestContext, group: &Group, old: &RecoveryPlan, new: &RecoveryPlan) -> String {
+    let guardians = match new.guardians.as_slice() {
+        [] => req.t("plan-none"),
+        seats => req
+            .words
+            .list(seats.iter().map(|seat| req.member_name(group, *seat))),
+    };
+    let code = req.t(match &new.code {
+        None => "plan-none",
+        code if *code == old.code => "recovery-code-unchanged",
+        Some(_) => "recovery-code-new",
+    });
+    say!(req.words, "plan-is", guardians = guardians, code = code)
+}
+
+/// Says who has approved each new key, and how many approvals it needs.
+fn approvals(req: &RequestContext, group: &Group, keys: &KeysView, is_own: bool) -> Vec<Pending> {
+    let mut by_key = BTreeMap::new();
+    for one in keys.approvals.iter().filter(|one| one.until > req.now()) {
+        let (_, names) = by_key
+            .entry(one.wallet.key())
+            .or_insert((&one.wallet, Vec::new()));
+        names.push(req.member_name(group, one.seat));
+    }
+    let all = by_key.into_values().map(|(wallet, names)| {
+        let who = say!(
+            req.words,
+            "recovery-approved-by",
+            names = req.words.list(names)
+        );
+        let mut pending = Pending::new(who, restore_link(req, group, keys.seat));
+        pending.warnings.extend(own_code(req, wallet, is_own));
+        pending
+            .warnings
+            .extend(progress::approvals(req, group, keys.seat, wallet.key()));
+        pending
+    });
+    all.collect()
+}
+
+/// Shows the short code only to the member. Anybody else could approve it without having heard it from them.
+fn own_code(req: &RequestContext, wallet: &Wallet, is_own: bool) -> Option<String> {
+    is_own.then(|| say!(req.words, "recovery-short-code", code = short_code(wallet)))
 }
 
 /// Says whether a recovery freezes the seat, and how it is settled or completed.
@@ -219,21 +273,21 @@ fn recovery(
     recovery: &Recovery,
     is_own: bool,
 ) -> Pending {
-    let (address, is_frozen) = (group.address(), group.is_frozen(*seat, req.now()));
+    let is_frozen = group.is_frozen(*seat, req.now());
     let may_contest =
         is_own && !recovery.contested_by_seat && recovery.state != RecoveryState::Upheld;
     let contest = may_contest.then(|| req.action_link(group, "contest-recovery", &[]));
     let settle = (recovery.is_contested() && is_frozen)
         .then(|| req.propose_link(group, "settle-recovery", &[]));
     let mut pending = Pending {
-        warnings: vec![req.words.within(address).recovery(recovery)],
+        warnings: vec![progress::started(req, recovery)],
         actions: Buttons::new(contest.into_iter().chain(settle)),
         help: None,
     };
+    (pending.warnings).extend(own_code(req, &recovery.wallet, is_own));
     (pending.warnings).extend(is_frozen.then(|| req.t("seat-frozen")));
     if !recovery.is_contested() {
-        let code = short_code(&recovery.wallet);
-        pending.help = Some(say!(req.words, "recovery-completed-by", code = code));
+        pending.help = Some(req.t("recovery-completed-by"));
     } else if is_frozen {
         pending.help = Some(req.t("recovery-how-to-settle"));
     }

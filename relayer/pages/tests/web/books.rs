@@ -42,6 +42,10 @@ pub(super) const DUES: [(&str, &str); 4] = [
 async fn a_repayment_is_voted_on_paid_and_found_in_the_banks_statement() {
     let (mut coop, mut members) = Coop::with_members("members").await;
     let (books, money) = (coop.at("books"), coop.at("treasury"));
+    coop.eve
+        .open(&format!("/groups/{}", coop.group))
+        .await
+        .shows(200, "€0");
     coop.act(&mut members[0], "books", "record-income", &DUES)
         .await;
     members[0]
@@ -90,6 +94,19 @@ async fn a_repayment_is_voted_on_paid_and_found_in_the_banks_statement() {
         .open("/")
         .await
         .shows(200, "Make an approved payment");
+    let pages = [
+        proposal,
+        coop.at("proposals"),
+        format!("/groups/{}", coop.group),
+        "/".to_owned(),
+    ];
+    for page in &pages {
+        coop.eve
+            .open(page)
+            .await
+            .shows(200, "waiting for transfer")
+            .lacks("done<");
+    }
     let mark = form(
         coop.eve.open(&books).await.shows(200, "DE89 3704"),
         "mark-paid",
@@ -98,6 +115,13 @@ async fn a_repayment_is_voted_on_paid_and_found_in_the_banks_statement() {
         .send(&mark, &[("bank-reference", "TX-17")])
         .await
         .shows(200, "No approved payment is waiting");
+    for page in &pages {
+        coop.eve
+            .open(page)
+            .await
+            .shows(200, "done<")
+            .lacks("waiting for transfer");
+    }
     coop.eve
         .open(&money)
         .await

@@ -210,3 +210,53 @@ async fn five_thousand_rows_take_the_same_steps_as_three() {
         .await
         .shows(200, "1 of 5000 founding members");
 }
+
+#[tokio::test]
+async fn a_person_without_an_email_address_is_invited_on_paper() {
+    let list = "First name\tLast name\tE-mail\tPhone\nAda\tQuill\tada@example.org\t1\nDi\tWu\t\t";
+    let mut coop = Coop::create("members", list).await;
+    coop.eve
+        .shows(200, "2 people need")
+        .shows(200, "Email 1 invitation");
+    coop.mail_invitations(1, &[], 1).await;
+    let (page, sheet) = (coop.at("invitations/1"), coop.at("invitations/1/print"));
+    coop.eve
+        .open(&page)
+        .await
+        .shows(200, "1 person needs")
+        .lacks("Email 1 invitation");
+    coop.eve.send("issue", &[("button", "print")]).await;
+    coop.club.while_polling(coop.eve.sign()).await;
+    let receipt = coop.eve.path.clone();
+    coop.eve
+        .open(&receipt)
+        .await
+        .shows(200, &sheet)
+        .open(&sheet)
+        .await
+        .shows(200, "Di Wu")
+        .lacks("Ada Quill");
+    let link = format!("/join/{}", between(&coop.eve.html, "/join/", "<"));
+    let mut di = coop.join(&link, "Di").await;
+    for (list, answer) in [
+        (
+            "Name,Email\nEd Roy,",
+            "There is no email address for “Ed Roy”",
+        ),
+        (
+            "nombre,correo\nEd Roy",
+            "There is no email address for “Ed Roy”",
+        ),
+        ("Name,Email\nEd Roy,\ned roy,", "in the list twice"),
+        (
+            "Flo,flo@example.org\nEd Roy",
+            "This row has no email address",
+        ),
+    ] {
+        di.open(&coop.at("invitations"))
+            .await
+            .send("invite", &[("members", list)])
+            .await
+            .shows(422, answer);
+    }
+}

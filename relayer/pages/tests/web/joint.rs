@@ -1,14 +1,15 @@
 //! A joint decision, from the invitation to the vote in place.
 
 use folkmoot_group::action::Action;
+use folkmoot_group::charter::CharterSpec;
 use folkmoot_group::msg::{ProposalSpec, SeatSpec, Standing, Text};
 use folkmoot_group::wallet::Holder;
-use folkmoot_rules::Seconds;
+use folkmoot_rules::{Base, Rule, Seconds};
 
 use super::{Browser, Club, between, charter, member};
 
-#[tokio::test]
-async fn a_member_is_invited_gives_permission_and_votes_on_the_joint_groups_page() {
+/// Creates a joint group of the club and `others`, in which the club proposes a barbecue. Returns the proposal's path.
+async fn barbecue(rules: CharterSpec, others: Vec<SeatSpec>) -> (Club, String) {
     let mut club = Club::open().await;
     let lead_time = Seconds::days(3);
     let seat = SeatSpec {
@@ -22,7 +23,7 @@ async fn a_member_is_invited_gives_permission_and_votes_on_the_joint_groups_page
     };
     let joint = club
         .world
-        .create_group("cell", charter(7), vec![seat, member("Ann")])
+        .create_group("cell", rules, [vec![seat], others].concat())
         .await;
     club.relay.stop().await.unwrap();
     let groups = [("club", club.group.as_str()), ("cell", &joint)];
@@ -44,7 +45,24 @@ async fn a_member_is_invited_gives_permission_and_votes_on_the_joint_groups_page
     club.decides(vec![Action::ProposeUpstream { group, proposal }])
         .await;
     club.settles().await;
-    let page = format!("/groups/{joint}/proposals/1");
+    (club, format!("/groups/{joint}/proposals/1"))
+}
+
+#[tokio::test]
+async fn a_vote_among_groups_counts_groups() {
+    let mut rule = Rule::majority();
+    if let Rule::Threshold(rule) = &mut rule {
+        rule.base = Base::Eligible;
+    }
+    let (club, page) = barbecue(CharterSpec::simple(rule, Seconds::days(7)), Vec::new()).await;
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    eve.open(&page).await.shows(200, "of all groups in favour");
+}
+
+#[tokio::test]
+async fn a_member_is_invited_gives_permission_and_votes_on_the_joint_groups_page() {
+    let (club, page) = barbecue(charter(7), vec![member("Ann")]).await;
+    let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open(&club.at("proposals/3"))
         .await
         .shows(200, "Step 1 of 2")
@@ -53,7 +71,8 @@ async fn a_member_is_invited_gives_permission_and_votes_on_the_joint_groups_page
     eve.open(&page)
         .await
         .shows(200, "You vote as a member of club")
-        .shows(200, "including you");
+        .shows(200, "including you")
+        .lacks("is due by");
     let form = between(&eve.html, "id=\"form-vote\"", ">");
     eve.path = between(form, "action=\"", "\"").to_owned();
     assert_eq!(eve.path, club.at("proposals/4"));

@@ -54,3 +54,22 @@ async fn a_throwaway_key_signs_only_on_a_demo_site_and_only_for_its_own_wallet()
     assert!(vote_with("not a key").await.starts_with("/sign/"));
     assert!(vote_with(&secret).await.starts_with("/receipts/"));
 }
+
+#[tokio::test]
+async fn a_sign_in_from_another_site_on_the_same_host_is_ignored() {
+    let club = Club::open().await;
+    for (name, expected) in [
+        ("A stranger", "Make decisions with your co-op"),
+        ("Eve", "Your groups"),
+    ] {
+        let mut visitor = Browser::of(&club.relay, name).await;
+        visitor
+            .cookies
+            .insert("folkmoot-session".to_owned(), "ab".repeat(32));
+        visitor
+            .open("/")
+            .await
+            .shows(200, expected)
+            .shows(200, "Sign in");
+    }
+}

@@ -104,16 +104,19 @@ async fn the_page_of_a_seat_shows_who_approved_which_wallet() {
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open(&club.at("seats/2"))
         .await
-        .shows(
-            200,
-            "Ann has approved a new passkey with the short code C851-RYGW-KQQD",
-        )
+        .shows(200, "A new passkey has been approved by Ann")
+        .shows(200, "C851-RYGW-KQQD")
+        .shows(200, "Manage your membership")
         .shows(200, "/do/add-wallet");
     assert!(!eve.html.contains("frozen"));
     let help = club.at("seats/2/restore");
     eve.lacks(&help);
     let mut fay = Browser::of(&club.relay, "Fay").await;
-    fay.open(&club.at("seats/2")).await.shows(200, &help);
+    fay.open(&club.at("seats/2"))
+        .await
+        .shows(200, &help)
+        .lacks("C851")
+        .lacks("Manage your membership");
 }
 
 #[tokio::test]
@@ -193,8 +196,7 @@ async fn only_the_other_guardians_are_asked_for_their_approval() {
     for (name, is_asked) in [("Fay", true), ("Bea", false), ("Eve", false)] {
         assert_eq!(inbox_has(&club, name, asked).await, is_asked, "{name}");
     }
-    let about = format!("Eve ({})", ethereum(NEW).address());
-    assert!(inbox_has(&club, "Fay", &about).await);
+    assert!(!inbox_has(&club, "Fay", &ethereum(NEW).address()[..10]).await);
 }
 
 #[tokio::test]

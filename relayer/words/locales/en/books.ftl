@@ -56,6 +56,9 @@ field-bank-reference = Reference of the transfer
 submit-mark-paid = Mark as paid
 marked-paid = Marked as paid.
 need-pay = Make an approved payment
+payment-transfer = Bank transfer
+payment-booked = Entered in the books
+awaiting-transfer = waiting for transfer
 payee-is-frozen = This member's account is being recovered. Don't pay until that is settled.
 
 ## Bank details

@@ -78,10 +78,13 @@ outcome-undecided = Undecided
 outcome-in = { $outcome } in { $group }
 meter-no-votes = No votes for or against
 meter-support-members = { $percent }% in favour
+meter-support-groups = { $percent }% in favour
 meter-support-votes = { $percent }% of votes in favour
 meter-support-all-members = { $percent }% of all members in favour
+meter-support-all-groups = { $percent }% of all groups in favour
 meter-support-all-votes = { $percent }% of all possible votes in favour
 meter-turnout-members = { $part } of { $all } voted
+meter-turnout-groups = { $part } of { $all } voted
 meter-turnout-votes = { $part } of { $all } votes cast
 meter-needs = needs { $needed }
 meter-consent = decided by consent
@@ -223,6 +226,7 @@ review-rule = How the review works
 
 member-no-votes = No votes yet.
 member-manage = Manage your membership
+member-help = Help this member
 member-verify = Verify this member's keys
 health-lead = Whether the group reaches decisions, and who has the most say.
 

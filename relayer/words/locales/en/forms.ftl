@@ -396,7 +396,7 @@ payee-is = Payee: { $name }
 ## Setting up a site
 
 page-setup = Set up your site
-setup-address = Step 1 of 2. Choose the address that members will open. Passkeys work only at this address, so it can't be changed later.
+setup-address = Step 1 of 2. Choose the address that members will open. Passkeys work only at this address, so if you move the site later, every member will need a new one.
 field-public-url = Public address
 hint-public-url = For example, https://vote.example.coop. Keep the address that is shown if you are only trying Folkmoot on this computer.
 fault-public-url = Enter an address without a path, such as https://vote.example.coop
@@ -410,6 +410,7 @@ setup-saved = Saved. Your site's address is { $url }
 setup-continue = Continue to step 2
 setup-unreachable = If the next page does not open, check that the address points to this server. To correct the address, open your setup link again.
 setup-founder = Step 2 of 2. Choose “Sign in”, and then create a passkey or connect a wallet. You will then be able to create groups on this site.
+setup-signed-in = Step 2 of 2. You are signed in. Finish the setup to create your first group.
 submit-finish-setup = Finish setup and create a group
 problem-setup-link = This setup link has expired or was already used. The person who runs the site can make a new one with: folkmoot site setup-link
 no-passkeys-yet = Passkeys are available once this site is set up. The person who runs it has a setup link.

@@ -95,6 +95,7 @@ waiting-for-link = { $count ->
        *[other] { $count } people need an invitation
     }
 send-about = Each person gets a link of their own. You confirm once for all of them.
+send-rest-on-paper = People without an email address need a printed invitation.
 send-without-mail = This site sends no mail, so print the invitations or copy their links. Each person gets a QR code of their own.
 mail-invitations = { $count ->
         [one] Email { $count } invitation
@@ -104,6 +105,7 @@ act-mail-invitations = Email invitations
 act-print-invitations = Print invitations
 act-revoke-invitations = Revoke an invitation
 print-ready = Your invitations are ready. This browser can show them for a day, or until you print others.
+receipt-print = Open the invitations to print
 open-to-print = { $count ->
         [one] Open { $count } invitation to print
        *[other] Open { $count } invitations to print
@@ -116,7 +118,7 @@ invitation-joined = Joined
 invitation-not-sent = Not sent
 invitation-sending = Sending
 invitation-sent = Sent
-invitation-printed = Printed
+invitation-printed = Link created
 invitation-failed = Mail failed
 invitation-expired = Expired
 invitation-revoked = Revoked
@@ -211,30 +213,41 @@ create-new-passkey = Create a new passkey
 recover-by-members = Ask other members
 recover-by-members-about = You get a short code, and read it to your guardians. If you have none, read it to any member, who can ask the group.
 submit-ask-guardians = Get a short code
-recover-read-code = Call or meet your guardians, and read them this code. Each opens Members, chooses your name, and then “Restore access”. The code works for a week. Come back to this page afterwards.
+recover-read-code = Call or meet your guardians, and read them this code. If you have none, read it to any member, who can ask the group to vote. Each person opens Members, chooses your name, and then “Restore access”. The code works for a week. Come back to this page afterwards.
 problem-too-many-recovery-requests = Too many codes have been requested from this network this week. Try from another, such as your phone's data connection.
 recover-by-code = Use your recovery code
 use-recovery-code = Use the code
 recovery-code-malformed = A recovery code has 12 groups of 5 letters and digits. Check that you typed all of it.
 recovery-code-wrong = This code doesn't work. Check it for typing mistakes. A code stops working once it has been replaced or used.
 recovery-code-early = This code is too new. It starts working { $at }.
-recovery-is-waiting = Your recovery in { $group } has started. Come back to this page, on this device, after { $at }.
+recovery-is-waiting = Your recovery in { $group } has started. Come back to this site, on this device, after { $at }.
 recovery-is-ready = The waiting period in { $group } is over.
 recovery-is-contested = Somebody has contested your recovery in { $group }. The group will vote on it.
 submit-complete-recovery = Complete the recovery
 restore-access = Restore access
 restore-heading = Restore access for { $name }
 restore-about = Do this only if you have heard the code from { $name } in person or on a call. Never take it from a message, because whoever gave you the code gets the membership.
-restore-as-guardian = At least two members must approve the same code. If nobody else can, ask the group to vote instead.
-restore-by-vote = You aren't one of this member's guardians, so the group votes on it.
+restore-as-guardian = { $needed } guardians must approve the same code within a week. The member then waits { $time }. If too few guardians can approve, ask the group to vote instead.
+restore-by-vote = You can't approve this as a guardian, so the group votes on it. If the vote passes, the member waits { $time }.
+restore-without-guardians = This member has no guardians, or too few, so ask the group to vote. If the vote passes, the member waits { $time }.
+restore-by-all = If the group can't decide without this member, approve the new passkey instead. Every other voting member ({ $needed } in all) must approve it within a week, and the wait is then { $time }.
 field-short-code = Short code
 fault-short-code = No request has this code. It has 12 letters and digits, and works for a week.
 submit-approve-recovery = Approve the new passkey
 submit-propose-recovery = Ask the group to vote
 restore-title = Restore access for member { $seat }
 restore-summary = After a waiting period, replace the passkeys of { $name } with the one whose short code is { $code }
-recovery-approved-by = { $name } has approved a new passkey with the short code { $code }.
-recovery-completed-by = The new passkey has the short code { $code }. After the waiting period, its owner completes the recovery under “Get back in”.
+recovery-approved-by = A new passkey has been approved by { $names }.
+recovery-short-code = The new passkey has the short code { $code }.
+recovery-progress = { $count } of { $needed } approvals so far. The rest are needed by { $at }. A waiting period of { $time } then starts.
+recovery-is-proposed = { $group } is deciding on your recovery. If the group agrees, a waiting period of { $time } starts.
+recovery-state-announced = A recovery was started by { $by }. From { $at }, the new passkey can replace all of this account's passkeys and wallets, unless the member contests it.
+recovery-state-contested = A recovery was started by { $by } and is contested.
+recovery-state-upheld = The group has settled the recovery. From { $at }, the new passkey can replace all of this account's passkeys and wallets.
+recovery-plan-from = From { $at }, this account has a new recovery plan. { $plan }
+recovery-code-new = new
+recovery-code-unchanged = unchanged
+recovery-completed-by = After the waiting period, the owner of the new passkey completes the recovery under “Get back in”.
 mail-recovery-subject = Somebody is recovering your membership of { $group }
 mail-recovery = The new passkey has the short code { $code }. If that is yours, you don't need to do anything yet. If not, sign in and contest the recovery, and tell the other members:
 invitees-vote = They can join as members with a vote.
@@ -264,8 +277,8 @@ send-or-revoke = Send or revoke
 
 ## Receipts in a recovery
 
-receipt-approved-recovery = Your approval is recorded. The week of waiting starts once enough members have approved the same code.
-receipt-recovered = You are back in, with your roles and your money.
+receipt-approved-recovery = Your approval is recorded.
+receipt-recovered = You are back in, with your roles and your money. Any recovery code, guardians and bank details that you had no longer apply, so set them up again.
 receipt-recovery-plan = Saved. The next page says when it takes effect.
 data-is-erased = Your name has been erased.
 recover-another = Get back into another group

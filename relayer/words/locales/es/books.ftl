@@ -56,6 +56,9 @@ field-bank-reference = Referencia de la transferencia
 submit-mark-paid = Marcar como pagado
 marked-paid = Marcado como pagado.
 need-pay = Haz un pago aprobado
+payment-transfer = Transferencia bancaria
+payment-booked = Anotado en las cuentas
+awaiting-transfer = pendiente de transferencia
 payee-is-frozen = Se está recuperando la cuenta de este miembro. No pagues hasta que se resuelva.
 
 ## Bank details

@@ -78,10 +78,13 @@ outcome-undecided = Sin decidir
 outcome-in = { $outcome } en { $group }
 meter-no-votes = Sin votos a favor ni en contra
 meter-support-members = { $percent } % a favor
+meter-support-groups = { $percent } % a favor
 meter-support-votes = { $percent } % de los votos a favor
 meter-support-all-members = { $percent } % de todos los miembros a favor
+meter-support-all-groups = { $percent } % de todos los grupos a favor
 meter-support-all-votes = { $percent } % de todos los votos posibles a favor
 meter-turnout-members = Han votado { $part } de { $all }
+meter-turnout-groups = Han votado { $part } de { $all }
 meter-turnout-votes = { $part } de { $all } votos emitidos
 meter-needs = necesita { $needed }
 meter-consent = se decide por consentimiento
@@ -223,6 +226,7 @@ review-rule = Cómo funciona la revisión
 
 member-no-votes = Todavía no hay votos.
 member-manage = Gestiona tu membresía
+member-help = Ayuda a este miembro
 member-verify = Verificar las claves de este miembro
 health-lead = Si el grupo llega a decisiones y quién tiene más peso.
 

@@ -95,6 +95,7 @@ waiting-for-link = { $count ->
        *[other] { $count } personas necesitan una invitación
     }
 send-about = Cada persona recibe su propio enlace. Confirmas una sola vez para todas.
+send-rest-on-paper = Quien no tiene dirección de correo necesita una invitación impresa.
 send-without-mail = Este sitio no envía correo, así que imprime las invitaciones o copia sus enlaces. Cada persona recibe su propio código QR.
 mail-invitations = { $count ->
         [one] Enviar { $count } invitación
@@ -104,6 +105,7 @@ act-mail-invitations = Enviar invitaciones por correo
 act-print-invitations = Imprimir invitaciones
 act-revoke-invitations = Revocar una invitación
 print-ready = Tus invitaciones están listas. Este navegador puede mostrarlas durante un día, o hasta que imprimas otras.
+receipt-print = Abrir las invitaciones para imprimir
 open-to-print = { $count ->
         [one] Abrir { $count } invitación para imprimir
        *[other] Abrir { $count } invitaciones para imprimir
@@ -116,7 +118,7 @@ invitation-joined = Se ha unido
 invitation-not-sent = Sin enviar
 invitation-sending = Enviando
 invitation-sent = Enviada
-invitation-printed = Impresa
+invitation-printed = Enlace creado
 invitation-failed = El envío falló
 invitation-expired = Caducada
 invitation-revoked = Revocada
@@ -211,30 +213,41 @@ create-new-passkey = Crear una nueva llave de acceso
 recover-by-members = Pide ayuda a otros miembros
 recover-by-members-about = Recibes un código corto y se lo lees a tus personas de confianza. Si no tienes, léeselo a cualquier miembro, que puede consultarlo al grupo.
 submit-ask-guardians = Obtener un código corto
-recover-read-code = Llama o visita a tus personas de confianza y léeles este código. Cada una abre Miembros, elige tu nombre y después «Restablecer el acceso». El código sirve durante una semana. Vuelve después a esta página.
+recover-read-code = Llama o visita a tus personas de confianza y léeles este código. Si no tienes, léeselo a cualquier miembro, que puede pedir al grupo que vote. Cada persona abre Miembros, elige tu nombre y después «Restablecer el acceso». El código sirve durante una semana. Vuelve después a esta página.
 problem-too-many-recovery-requests = Esta semana se han pedido demasiados códigos desde esta red. Prueba desde otra, como la conexión de datos de tu móvil.
 recover-by-code = Usa tu código de recuperación
 use-recovery-code = Usar el código
 recovery-code-malformed = Un código de recuperación tiene 12 grupos de 5 letras y cifras. Comprueba que lo has escrito entero.
 recovery-code-wrong = Este código no funciona. Comprueba que lo has escrito bien. Un código deja de funcionar cuando se sustituye o se usa.
 recovery-code-early = Este código es demasiado reciente. Empieza a funcionar: { $at }.
-recovery-is-waiting = Tu recuperación en { $group } ha empezado. Vuelve a esta página, en este dispositivo, a partir de: { $at }.
+recovery-is-waiting = Tu recuperación en { $group } ha empezado. Vuelve a este sitio, en este dispositivo, a partir de: { $at }.
 recovery-is-ready = El periodo de espera en { $group } ha terminado.
 recovery-is-contested = Alguien ha impugnado tu recuperación en { $group }. El grupo lo votará.
 submit-complete-recovery = Completar la recuperación
 restore-access = Restablecer el acceso
 restore-heading = Restablecer el acceso de { $name }
 restore-about = Hazlo solo si { $name } te ha dicho el código en persona o en una llamada. No lo aceptes nunca de un mensaje, porque quien te dio el código pasará a ser ese miembro.
-restore-as-guardian = Al menos dos miembros deben aprobar el mismo código. Si nadie más puede hacerlo, pide al grupo que vote.
-restore-by-vote = No eres una de las personas de confianza de este miembro, así que lo vota el grupo.
+restore-as-guardian = { $needed } personas de confianza deben aprobar el mismo código en una semana. Después hay una espera de { $time }. Si no pueden aprobarlo suficientes, pide al grupo que vote.
+restore-by-vote = No puedes aprobarlo como persona de confianza, así que lo vota el grupo. Si se aprueba, hay una espera de { $time }.
+restore-without-guardians = Este miembro no tiene suficientes personas de confianza, así que pide al grupo que vote. Si se aprueba, hay una espera de { $time }.
+restore-by-all = Si el grupo no puede decidir sin este miembro, aprueba la nueva llave de acceso. Todos los demás miembros con voto ({ $needed } en total) deben aprobarla en una semana, y entonces la espera es de { $time }.
 field-short-code = Código corto
 fault-short-code = Ninguna solicitud tiene este código. Tiene 12 letras y cifras, y sirve durante una semana.
 submit-approve-recovery = Aprobar la nueva llave de acceso
 submit-propose-recovery = Pedir al grupo que vote
 restore-title = Restablecer el acceso del miembro { $seat }
 restore-summary = Tras un periodo de espera, sustituir las llaves de acceso de { $name } por la del código corto { $code }
-recovery-approved-by = { $name } ha aprobado una nueva llave de acceso con el código corto { $code }.
-recovery-completed-by = La nueva llave de acceso tiene el código corto { $code }. Tras el periodo de espera, su titular completa la recuperación en «Recuperar el acceso».
+recovery-approved-by = Una nueva llave de acceso tiene la aprobación de { $names }.
+recovery-short-code = La nueva llave de acceso tiene el código corto { $code }.
+recovery-progress = { $count } de { $needed } aprobaciones hasta ahora. Plazo para las demás: { $at }. Después empieza una espera de { $time }.
+recovery-is-proposed = { $group } está decidiendo sobre tu recuperación. Si la aprueba, empieza una espera de { $time }.
+recovery-state-announced = Se ha iniciado una recuperación mediante { $by }. Salvo que el miembro la impugne, la nueva llave de acceso puede sustituir a todas las llaves y carteras de esta cuenta a partir de: { $at }.
+recovery-state-contested = La recuperación iniciada mediante { $by } está impugnada.
+recovery-state-upheld = El grupo ha resuelto la recuperación. La nueva llave de acceso puede sustituir a todas las llaves y carteras de esta cuenta a partir de: { $at }.
+recovery-plan-from = Esta cuenta tendrá un nuevo plan de recuperación a partir de: { $at }. { $plan }
+recovery-code-new = nuevo
+recovery-code-unchanged = sin cambios
+recovery-completed-by = Tras el periodo de espera, quien tiene la nueva llave de acceso completa la recuperación en «Recuperar el acceso».
 mail-recovery-subject = Alguien está recuperando tu acceso a { $group }
 mail-recovery = La nueva llave de acceso tiene el código corto { $code }. Si es tuya, no tienes que hacer nada todavía. Si no, inicia sesión, impugna la recuperación y avisa a los demás miembros:
 invitees-vote = Pueden unirse como miembros con voto.
@@ -264,8 +277,8 @@ send-or-revoke = Enviar o revocar
 
 ## Receipts in a recovery
 
-receipt-approved-recovery = Tu aprobación ha quedado registrada. La semana de espera empieza cuando suficientes miembros hayan aprobado el mismo código.
-receipt-recovered = Has vuelto a entrar, con tus cargos y tu dinero.
+receipt-approved-recovery = Tu aprobación ha quedado registrada.
+receipt-recovered = Has vuelto a entrar, con tus cargos y tu dinero. Si tenías código de recuperación, personas de confianza o datos bancarios, ya no valen: vuelve a configurarlos.
 receipt-recovery-plan = Guardado. La página siguiente dice cuándo entra en vigor.
 data-is-erased = Tu nombre se ha borrado.
 recover-another = Volver a entrar en otro grupo

@@ -198,6 +198,8 @@ fn delivery(req: &RequestContext, proposal: &Proposal) -> Option<String> {
             let key = format!("delivery-{}", up.verdict.as_str());
             Some(say!(words, key, at = words.moment(up.at, req.now())))
         }
+        // The chip already shows the deadline that matters to members.
+        (None, _) if status::is_voting(proposal) => None,
         (None, Origin::Mirror { deadline, .. } | Origin::Review { deadline, .. }) => Some(say!(
             words,
             "delivery-due",

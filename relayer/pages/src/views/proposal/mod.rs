@@ -22,6 +22,7 @@ use self::results::Results;
 use super::cards;
 use super::description::Description;
 use super::effects::Effects;
+use crate::books::Unpaid;
 use crate::commons::motion::Terms;
 use crate::discussion::Discussion;
 use crate::elections::{Candidates, Secrecy, status, warn_of_other_box};
@@ -74,7 +75,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (words, view) = (&req.words, &proposal.view);
     let mut page = Page::new(req, words.foreign(&view.title));
     page.shows_section = false;
-    let results = Results::of(req, group, proposal);
+    let is_unpaid = view.status == Status::Executed
+        && Unpaid::load(req, &[group]).await?.contains(group, proposal);
+    let results = Results::of(req, group, proposal, is_unpaid);
     let results = page.live_region(polling(req, group, proposal), &results);
     if !req.query_param("shown").is_empty() {
         page.screen(&results);
@@ -95,10 +98,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         group: cards::group_link(req, group),
         title: words.foreign(&view.title),
         number: view.proposal.to_string(),
-        chips: chips(req, proposal, vote.as_ref()),
+        chips: chips(req, proposal, vote.as_ref(), is_unpaid),
         byline: byline(req, group, proposal),
         permission: permission(req, group, proposal),
-        outcomes: results::banners(req, group, proposal),
+        outcomes: results::banners(req, group, proposal, is_unpaid),
         effects,
         description: Description::of(req, group, proposal),
         terms: Terms::of(req, group, proposal).await,
@@ -110,7 +113,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         voters: tables::voters(&mut page, group, proposal),
         aftermath: Aftermath::of(&mut page, group, proposal),
         discussion: Discussion::of_proposal(&mut page, group, proposal).await?,
-        timeline: timeline::of(req, group, proposal),
+        timeline: timeline::of(req, group, proposal, is_unpaid),
         actions: action_buttons(req, group, proposal),
         requirements,
         steps: tables::steps(&mut page, group, proposal),
@@ -132,7 +135,12 @@ fn polling(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<u
 }
 
 /// The deadline shown is the member's own, which in a joint decision is earlier than the joint group's.
-fn chips(req: &RequestContext, proposal: &Proposal, vote: Option<&VotePanel<'_>>) -> Vec<Chip> {
+fn chips(
+    req: &RequestContext,
+    proposal: &Proposal,
+    vote: Option<&VotePanel<'_>>,
+    is_unpaid: bool,
+) -> Vec<Chip> {
     let words = &req.words;
     let deadline = vote.and_then(VotePanel::deadline);
     let deadline = deadline.or(status::is_voting(proposal).then_some(proposal.closes_at()));
@@ -141,6 +149,7 @@ fn chips(req: &RequestContext, proposal: &Proposal, vote: Option<&VotePanel<'_>>
             let closes = say!(words, "closes", at = words.moment(at, req.now()));
             Chip::new(closes, Tone::Warn).with_icon(Icon::Clock)
         }
+        None if is_unpaid => Unpaid::chip(req),
         None => status::chip(req, proposal),
     };
     let stage = cards::stage(req, proposal);

@@ -62,7 +62,8 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         facts: req.facts(head.into_iter().chain(origin(req, group, decided))),
         description: Description::of(req, group, decided),
         effects: Effects::of(req, group, decided),
-        results: Results::of(req, group, decided),
+        // The record shows the status that the chain can prove.
+        results: Results::of(req, group, decided, false),
         requirements: tables::requirements(req, decided),
         aftermath: Aftermath::of(&mut page, group, decided),
         ballots: tables::ballots(&mut page, group, decided),

@@ -6,6 +6,7 @@ use folkmoot_rules::{Outcome, Phase, Status};
 use folkmoot_words::say;
 
 use super::joint::Node;
+use crate::books::Unpaid;
 use crate::elections::{Count, status};
 use crate::paths;
 use crate::request::RequestContext;
@@ -32,7 +33,12 @@ pub(super) struct Results<'a> {
 impl askama::filters::HtmlSafe for Results<'_> {}
 
 impl<'a> Results<'a> {
-    pub(super) fn of(req: &'a RequestContext, group: &Group, proposal: &Proposal) -> Self {
+    pub(super) fn of(
+        req: &'a RequestContext,
+        group: &Group,
+        proposal: &Proposal,
+        is_unpaid: bool,
+    ) -> Self {
         let (words, view) = (&req.words, &proposal.view);
         let outcome = outcome(req, group, proposal, proposal.mirrors().is_some());
         let failure = view
@@ -47,7 +53,11 @@ impl<'a> Results<'a> {
                 .as_ref()
                 .map(|_| req.nav_link("page-record", record)),
             outcome,
-            chip: chip(req, proposal),
+            chip: if is_unpaid {
+                Unpaid::chip(req)
+            } else {
+                chip(req, proposal)
+            },
             notes: notes(req, proposal),
             failure: failure.map(|reason| words.foreign(&reason)),
             meters: status::meters(words, proposal),
@@ -75,7 +85,16 @@ fn outcome(
 }
 
 /// Returns the lines that lead a closed proposal: the outcome of the joint decision that it is part of, and its own.
-pub(super) fn banners(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<Chip> {
+pub(super) fn banners(
+    req: &RequestContext,
+    group: &Group,
+    proposal: &Proposal,
+    is_unpaid: bool,
+) -> Vec<Chip> {
+    if is_unpaid && let Some(outcome) = outcome(req, group, proposal, false) {
+        let text = format!("{outcome} · {}", req.t("awaiting-transfer"));
+        return vec![Chip::new(text, Tone::Good)];
+    }
     let original = proposal.mirrors().and(req.model.original(group, proposal));
     let joint = original.and_then(|(home, original)| banner(req, home, original, true));
     let own = banner(req, group, proposal, proposal.mirrors().is_some());

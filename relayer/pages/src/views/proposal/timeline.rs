@@ -11,7 +11,12 @@ use crate::elections::status;
 use crate::request::RequestContext;
 use crate::ui::{Progress, Timeline};
 
-pub(super) fn of(req: &RequestContext, group: &Group, proposal: &Proposal) -> Timeline {
+pub(super) fn of(
+    req: &RequestContext,
+    group: &Group,
+    proposal: &Proposal,
+    is_unpaid: bool,
+) -> Timeline {
     let (words, view) = (&req.words, &proposal.view);
     let when = |at| words.moment(at, req.now());
     let past = group
@@ -19,9 +24,13 @@ pub(super) fn of(req: &RequestContext, group: &Group, proposal: &Proposal) -> Ti
         .into_iter()
         .flat_map(|one| &one.steps);
     let is_election = status::election(proposal).is_some();
-    let label = |kind| status::step(req, proposal, kind);
+    let label = |kind| match kind {
+        "proposal_executed" if is_unpaid => req.t("payment-booked"),
+        _ => status::step(req, proposal, kind),
+    };
     let past = past.map(|step| (Progress::Done, label(step.kind), when(step.at)));
     let mut steps: Vec<_> = past.chain(deadlines(req, proposal)).collect();
+    steps.extend(is_unpaid.then(|| (Progress::Now, req.t("payment-transfer"), String::new())));
     if view.status.is_final() && view.status != Status::Passed {
         return Timeline(steps);
     }

@@ -4,3 +4,4 @@
 
 pub mod intake;
 pub mod reader;
+pub mod reference;

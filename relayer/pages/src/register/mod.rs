@@ -7,7 +7,7 @@
 mod cache;
 pub(crate) mod personal_data;
 pub(crate) mod privacy;
-mod reference;
+mod private_text;
 mod request;
 mod seal;
 mod store;
@@ -15,7 +15,8 @@ mod store;
 use std::collections::HashMap;
 
 pub(crate) use cache::{Readable, Registers, Resolver};
-pub(crate) use reference::{PrivateText, Reference, TextKind};
+pub(crate) use folkmoot_protocol::reference::Reference;
+pub(crate) use private_text::{PrivateText, TextKind};
 pub(crate) use seal::{seal, seal_reason};
 pub(crate) use store::{Profile, add_texts};
 

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 
 use cosmwasm_std::HexBinary;
 use folkmoot_api::invitation::{Batch, BatchSpec, Invitation, Tree};
+use folkmoot_protocol::reference::Reference;
 use folkmoot_rules::SeatId;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
@@ -59,10 +60,7 @@ impl Invitee {
 
     /// Returns the reference that the chain gets in place of the name.
     pub fn private_name(&self) -> String {
-        let hash = Sha256::new()
-            .chain_update(&self.salt)
-            .chain_update(&self.person.name);
-        format!("private:{}", hex::encode(hash.finalize()))
+        Reference::of(&self.salt, &self.person.name).to_string()
     }
 }
 

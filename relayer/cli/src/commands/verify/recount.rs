@@ -6,6 +6,7 @@ use clap::Args;
 use folkmoot_api::msg::{ProposalId, ProposalView, SeatId};
 use folkmoot_booth::{Record, Verified};
 use folkmoot_chain::Client;
+use folkmoot_protocol::reference::Reference;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
@@ -136,6 +137,9 @@ impl Recount {
 
 fn describe(record: &Record, verified: &Verified, tracked: Option<SeatId>) -> Vec<String> {
     let name = |seat: SeatId| match record.electorate.iter().find(|member| member.seat == seat) {
+        Some(member) if Reference::parse(&member.name).is_some() => {
+            format!("{seat} (name is private)")
+        }
         Some(member) => format!("{seat} ({})", display::line(&member.name)),
         None => seat.to_string(),
     };

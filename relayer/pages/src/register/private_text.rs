@@ -1,73 +1,10 @@
-//! Private texts, and the references that stand for them on the chain.
+//! Private texts, which the chain knows only by reference.
 
-use std::fmt;
-
-use bech32::{Bech32, Hrp};
-use serde::{Deserialize, Serialize};
+use folkmoot_protocol::reference::Reference;
+use serde::Serialize;
 use sha2::{Digest, Sha256};
 
 use crate::token::random_token;
-
-const PREFIX: &str = "private:";
-
-/// The SHA-256 hash of a salt followed by a text. It is written as `private:` and 64 hex digits.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[serde(into = "String", try_from = "String")]
-pub(crate) struct Reference(pub(crate) [u8; 32]);
-
-impl Reference {
-    pub(crate) fn of(salt: &str, text: &str) -> Self {
-        let hash = Sha256::new().chain_update(salt).chain_update(text);
-        Self(hash.finalize().into())
-    }
-
-    /// Returns `None` for an ordinary text.
-    pub(crate) fn parse(text: &str) -> Option<Self> {
-        Self::from_hex(text.strip_prefix(PREFIX)?)
-    }
-
-    pub(crate) fn from_hex(digits: &str) -> Option<Self> {
-        hex::FromHex::from_hex(digits).ok().map(Self)
-    }
-
-    pub(crate) fn from_bytes(bytes: &[u8]) -> Option<Self> {
-        bytes.try_into().ok().map(Self)
-    }
-
-    /// Reads the form that [`Self::address`] writes.
-    pub(crate) fn from_address(address: &str) -> Option<Self> {
-        Self::from_bytes(&bech32::decode(address).ok()?.1)
-    }
-
-    pub(crate) fn hex(self) -> String {
-        hex::encode(self.0)
-    }
-
-    /// Writes the hash as an address, for the payee of a payment from the books. Nobody has a key for it.
-    pub(crate) fn address(self, prefix: &str) -> Option<String> {
-        bech32::encode::<Bech32>(Hrp::parse(prefix).ok()?, &self.0).ok()
-    }
-}
-
-impl fmt::Display for Reference {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{PREFIX}{}", self.hex())
-    }
-}
-
-impl From<Reference> for String {
-    fn from(reference: Reference) -> Self {
-        reference.to_string()
-    }
-}
-
-impl TryFrom<String> for Reference {
-    type Error = &'static str;
-
-    fn try_from(text: String) -> Result<Self, Self::Error> {
-        Self::parse(&text).ok_or("not a reference")
-    }
-}
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum TextKind {

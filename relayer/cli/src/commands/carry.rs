@@ -62,7 +62,7 @@ pub async fn run(args: CarryArgs, output: &mut Output) -> Result<(), CliError> {
     let transactions = match &args.relayer {
         _ if valid.is_empty() => Vec::new(),
         Some(relayer) => {
-            submit_all(relayer, &args.sign.chain.node, args.wait, valid, &mut files).await?;
+            submit_all(relayer, args.wait, valid, &mut files).await?;
             Vec::new()
         }
         None => send_all(&args.sign, valid, &mut files).await?,

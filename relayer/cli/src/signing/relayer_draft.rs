@@ -55,11 +55,11 @@ impl FormRequest<'_> {
         Ok(file)
     }
 
-    /// Returns the relayer's explanation if the proposal is in its notice period or uses the ballot box.
-    pub async fn objection_to_open_ballot(self, proposal: ProposalId) -> Option<String> {
+    /// Returns the code with which the relayer refuses a ballot form, if it does.
+    pub async fn refusal_code(self, proposal: ProposalId) -> Option<Code> {
         let path = paths::ballot_form(self.group, proposal);
         let problem = self.api.problem_with(&path, &self.placeholder()).await?;
-        matches!(problem.code, Code::BallotBoxVote | Code::NoticePeriod).then_some(problem.detail)
+        Some(problem.code)
     }
 
     /// Asks for a form with a fixed choice, so that the relayer learns nothing if the vote turns out to be secret.

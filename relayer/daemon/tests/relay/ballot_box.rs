@@ -112,6 +112,8 @@ async fn a_removal_becomes_secret_on_demand_and_its_subject_has_no_vote() {
     coop.advance(60).await;
     coop.count(1, &tellers[0], id).await;
     coop.count(2, &tellers[1], id).await;
+    let closed = coop.open_ballot_problem(1, id).await;
+    assert_eq!(closed, "/problems/ballot-box-vote");
     let (group, removal) = (coop.model().await, coop.proposal(id).await);
     assert_eq!(removal.view.status, Status::Executed);
     let mut record = Record::of(&coop.journal.model(), &group, &removal).unwrap();

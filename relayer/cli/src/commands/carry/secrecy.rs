@@ -4,14 +4,10 @@
 use std::collections::BTreeSet;
 
 use folkmoot_api::msg::ProposalId;
-use folkmoot_chain::Client;
-use folkmoot_protocol::intake::{BallotRequest, Code, paths};
+use folkmoot_protocol::intake::Code;
 use folkmoot_rules::Choice;
 
 use super::outcome::{Detail, ValidFile};
-use crate::CliError;
-use crate::chain::reader::Reader;
-use crate::chain::secrecy::check_public;
 use crate::relayer_api::{RelayerApi, is_refusal};
 use crate::signing::file::SignedFile;
 use crate::signing::relayer_draft::{FormRequest, NEEDS_NODE};
@@ -24,7 +20,6 @@ pub struct Withheld {
 /// `public` has the chain, group and number of each proposal that has already passed this check.
 pub async fn check_may_send<'a>(
     api: &RelayerApi,
-    node: &str,
     found: &'a ValidFile,
     public: &mut BTreeSet<(&'a str, &'a str, ProposalId)>,
 ) -> Result<(), Withheld> {
@@ -45,7 +40,7 @@ pub async fn check_may_send<'a>(
             wallet: found.signed.first().map_or("", |one| one.wallet.key()),
             expires: None,
         };
-        confirm_public(request, node, file, proposal).await?;
+        confirm_public(request, file, proposal).await?;
         public.insert(key);
     }
     Ok(())
@@ -54,59 +49,24 @@ pub async fn check_may_send<'a>(
 /// A relayer gives out a ballot form only for a public vote. Every request here has the same choice.
 async fn confirm_public(
     request: FormRequest<'_>,
-    node: &str,
     file: &SignedFile,
     proposal: ProposalId,
 ) -> Result<(), Withheld> {
-    if let Some(reason) = request.objection_to_open_ballot(proposal).await {
-        return Err(withheld(&reason, None));
-    }
     let error = match request.ballot(proposal, Choice::Yes, String::new()).await {
+        Ok(form) if form.chain == file.chain => return Ok(()),
         Ok(form) => {
-            return check_chain(file, &form.chain).map_err(|error| withheld(&error.chain(), None));
+            let reason = format!("it is for chain {}, not {}", file.chain, form.chain);
+            return Err(withheld(&reason, None));
         }
         Err(error) if is_refusal(&error) => error.chain(),
         Err(error) => return Err(withheld(&error.chain(), Some(Detail::Unconfirmed))),
     };
-    match refusal_code(request, proposal).await {
+    match request.refusal_code(proposal).await {
         // Release 26a1be1 serves forms only by GET, and has no secret votes.
         Some(Code::NoSuchMethod) => Ok(()),
-        // Sending a ballot again after voting has closed is how a member gets its receipt.
-        Some(Code::ProposalNotOpen) => ask_node(node, file, proposal).await.map_err(|cause| {
-            let reason = format!(
-                "{error}, and no node confirmed that the vote was public: {}",
-                cause.chain()
-            );
-            withheld(&reason, None)
-        }),
+        // A member sends a ballot again to get its receipt. A closed secret vote has another code.
+        Some(Code::ProposalNotOpen) => Ok(()),
         _ => Err(withheld(&error, None)),
-    }
-}
-
-async fn refusal_code(request: FormRequest<'_>, proposal: ProposalId) -> Option<Code> {
-    let body = BallotRequest {
-        choice: Choice::Yes,
-        wallet: request.wallet.to_owned(),
-        reason: String::new(),
-        expires: None,
-    };
-    let path = paths::ballot_form(request.group, proposal);
-    Some(request.api.problem_with(&path, &body).await?.code)
-}
-
-async fn ask_node(node: &str, file: &SignedFile, proposal: ProposalId) -> Result<(), CliError> {
-    let client = Client::connect(node).await?;
-    check_chain(file, client.chain_id())?;
-    check_public(&Reader::new(&client, &file.group), proposal).await
-}
-
-fn check_chain(file: &SignedFile, chain: &str) -> Result<(), CliError> {
-    match file.chain == chain {
-        true => Ok(()),
-        false => Err(CliError::refused(format!(
-            "it is for chain {}, not {chain}",
-            file.chain
-        ))),
     }
 }
 

@@ -21,7 +21,6 @@ const REVISIONS_TIMEOUT: Duration = Duration::from_secs(5);
 /// Fails only if the client can't be created. Errors for a single file are recorded in `files`.
 pub async fn submit_all(
     relayer: &str,
-    node: &str,
     wait: Duration,
     valid: Vec<ValidFile>,
     files: &mut [FileOutcome],
@@ -32,7 +31,7 @@ pub async fn submit_all(
         let Some(outcome) = files.get_mut(found.index) else {
             continue;
         };
-        if let Err(withheld) = check_may_send(&api, node, found, &mut public).await {
+        if let Err(withheld) = check_may_send(&api, found, &mut public).await {
             (outcome.reason, outcome.detail) = (Some(withheld.reason), withheld.detail);
             continue;
         }

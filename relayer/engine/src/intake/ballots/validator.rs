@@ -132,7 +132,9 @@ impl<'a> BallotValidator<'a> {
         let (status, deadline) = (self.proposal.status, self.proposal.deadline);
         // While a proposal is resolving, members may withdraw their blocks.
         let takes = matches!(status, Status::Open | Status::Resolving { .. });
-        if takes && self.now.time < deadline {
+        // Clients rely on `proposal-not-open` never being the answer for a secret vote.
+        let uses_box = self.formalities.as_ref().is_some_and(Formalities::uses_box);
+        if uses_box || (takes && self.now.time < deadline) {
             let check = |found| check_open_ballot(&self.proposal, found, self.now.time);
             return self.formalities.as_ref().map_or(Ok(()), check);
         }

@@ -136,6 +136,11 @@ step('three tellers print their codes and set up the key', async () => {
       await typeCode(teller, codes.get(teller), 'Finish step');
       if (number < 3) {
         await button(teller, 'I have checked').waitFor();
+        if (number === 1 && teller === ben) {
+          await ben.clicks(ben.page.locator('#teller-members summary'));
+          assert.deepEqual(await ben.page.locator('#teller-members li').allInnerTexts(), ['Maya Okafor', ...NAMES].map((name, index) => `${index + 1}. ${name}`));
+          await auditSent(ben, 'teller-members');
+        }
         if (number === 2) fingerprints.add((await teller.text()).match(/this fingerprint: (.+)/)[1]);
         await teller.clicks(button(teller, 'I have checked'));
       }

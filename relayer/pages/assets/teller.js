@@ -23,12 +23,23 @@ async function offerCode(form) {
   show(true);
 }
 
+/**
+ * Lists the members that the booth has read, because its warnings refer to them by number.
+ * @param {{seat: number, name: string}[]} members
+ */
+function listMembers(members) {
+  const items = members.map(({ seat, name }) => Object.assign(document.createElement('li'), { textContent: `${seat}. ${name}` }));
+  element('teller-members').querySelector('ol')?.replaceChildren(...items);
+  element('teller-members').hidden = false;
+}
+
 /** @param {HTMLFormElement} form */
 async function prepare({ dataset }) {
   const [input, seat] = [await readInput(String(dataset.source)), Number(dataset.seat)];
   const prepared = await inBooth((booth) => (dataset.step ? booth.keyStep(input, seat, code.value) : booth.share(input, code.value)));
   if (prepared.seat !== seat) throw new Notice(dataset.otherCode);
   if (dataset.step) saved(`${input.group} ${input.proposal}`, prepared.fingerprint);
+  if (prepared.warnings.length > 0) listMembers(input.members ?? input.electorate);
   return prepared;
 }
 

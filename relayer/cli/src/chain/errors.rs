@@ -7,9 +7,7 @@ use crate::{CliError, display};
 
 /// Extracts the contract's own message from the chain's error log.
 pub fn contract_message(refusal: &Refusal) -> String {
-    let reason = display::locale().reason(&refusal.log);
-    // The chain adds this to a refusal that the group passes on from the ballot box.
-    reason.trim_start_matches("reply: ").to_owned()
+    display::locale().reason(&refusal.log)
 }
 
 /// Converts a failed write to an error with the contract's own message, or with advice on fees.

@@ -5,12 +5,13 @@
 
 use askama::Template;
 use axum::http::StatusCode;
+use folkmoot_founding::FOUNDING_WAIT;
 use folkmoot_founding::Founding;
 use folkmoot_presets::Preset;
 use folkmoot_words::{Words, say};
 
 use super::group_fields::{self, CURRENCIES};
-use super::new_group::{FOUNDING_WAIT, NewGroup};
+use super::new_group::NewGroup;
 use super::partner;
 use crate::error::Refusal;
 use crate::forms::JOINT_PRESETS;

@@ -2,17 +2,15 @@
 
 use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::msg::InstantiateMsg;
-use folkmoot_founding::Founding;
-use folkmoot_rules::{SeatId, Seconds};
+use folkmoot_founding::{FOUNDING_WAIT, Founding};
+use folkmoot_rules::SeatId;
+use folkmoot_words::say;
 
 use crate::error::Refusal;
 use crate::invitations::{NewList, Person};
 use crate::paths;
 use crate::register::{PrivateText, Profile, TextKind, add_texts};
 use crate::request::{Answer, Reply, RequestContext};
-
-/// How long a new group waits for most of its founding members.
-pub(super) const FOUNDING_WAIT: Seconds = Seconds::days(14);
 
 /// The answers to the wizard.
 pub(super) struct NewGroup {
@@ -36,7 +34,11 @@ pub(super) struct Sealed {
 impl NewGroup {
     pub(super) fn bylaws_in_words(&self, words: &folkmoot_words::Words) -> Option<String> {
         let bylaws = folkmoot_presets::default_bylaws(&self.group.charter, "");
-        self.has_bylaws.then(|| words.bylaws(&bylaws).join(" "))
+        let mut lines = words.bylaws(&bylaws);
+        if bylaws.secret_elections {
+            lines.push(say!(words, "wizard-secret-elections"));
+        }
+        self.has_bylaws.then(|| lines.join(" "))
     }
 
     /// The salts come from this browser's CSRF token, so that sending the form twice creates one group.

@@ -1,5 +1,7 @@
 //! Elections, from nominations to taking office.
 
+mod random;
+
 use folkmoot_api::bylaws::{Election, Method};
 use folkmoot_rules::{Rule, Status};
 

@@ -25,6 +25,8 @@ const PLAYED_BY_MACHINE: [&str; 5] = ["admit_seat", "change_seat", "join", "leav
 const ABOUT_KEYS: [&str; 2] = ["recover_seat", "settle_recovery"];
 /// Nobody joins in these stories. `invitations` tests these actions.
 const ABOUT_JOINING: [&str; 2] = ["invite", "cancel_invitations"];
+/// These groups are too small for secret ballots. `bylaws::elections::random` plays these actions.
+const ABOUT_ELECTIONS: [&str; 3] = ["adopt_bylaws", "appoint_tellers", "elect"];
 
 /// Returns an action's name in JSON.
 pub(super) fn name_of(action: &Action) -> String {
@@ -47,6 +49,7 @@ pub(super) fn to_be_done() -> BTreeSet<String> {
         .into_iter()
         .chain(ABOUT_KEYS)
         .chain(ABOUT_JOINING)
+        .chain(ABOUT_ELECTIONS)
     {
         assert!(names.remove(played), "there is no action {played}");
     }

@@ -77,7 +77,7 @@ impl Club {
                 )
                 .await;
         }
-        self.world.clock.advance(std::time::Duration::from_secs(60));
+        self.waits(std::time::Duration::from_secs(60)).await;
         self.settles().await;
         self.skip(3).await;
     }

@@ -44,7 +44,7 @@ impl Club {
     }
 
     pub(super) async fn mail_after(&self, minutes: u64) -> Vec<String> {
-        self.world.clock.advance(Duration::from_secs(60 * minutes));
+        self.waits(Duration::from_secs(60 * minutes)).await;
         self.mail().await
     }
 }

@@ -175,6 +175,12 @@ impl Club {
         self.relay.refresh_pages().await.unwrap();
     }
 
+    /// Advances the relayer's clock once it is idle. A read in flight would time out, and its retry would never be due.
+    async fn waits(&self, duration: Duration) {
+        self.relay.settle().await.unwrap();
+        self.world.clock.advance(duration);
+    }
+
     /// Keeps the relayer working while `work` runs. Its clock is stopped, so it wouldn't poll by itself.
     async fn while_polling<T>(&self, work: impl Future<Output = T>) -> T {
         let (done, mut is_done) = tokio::sync::oneshot::channel();
@@ -356,7 +362,7 @@ async fn forged_requests_and_sessions_and_replayed_sign_ins_are_refused() {
         .send("preferences", &[("language", "es"), ("zone", "UTC")])
         .await
         .shows(200, "Inicio");
-    club.world.clock.advance(Duration::from_secs(30 * DAY));
+    club.waits(Duration::from_secs(30 * DAY)).await;
     eve.open(&talk).await.shows(200, "Inicia sesión");
 }
 

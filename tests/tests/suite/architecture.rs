@@ -94,7 +94,12 @@ const ARROWS: &[(&str, &[&str])] = &[
     ),
     (
         "folkmoot-founding",
-        &["folkmoot-api", "folkmoot-chain", "folkmoot-words"],
+        &[
+            "folkmoot-api",
+            "folkmoot-chain",
+            "folkmoot-rules",
+            "folkmoot-words",
+        ],
     ),
     (
         "folkmoot-journal",

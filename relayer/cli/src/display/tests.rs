@@ -137,17 +137,17 @@ fn tallies() {
         (
             Rule::consensus(),
             cast(&[(Yes, 1), (Choice::StandAside, 1), (Choice::Block, 1)]),
-            "1 yes, 1 block, 1 stand aside, 1 without a ballot, of 4 seats: 75% of all weight took part",
+            "1 yes, 1 block, 1 stand aside, 1 without a ballot, of 4 members: 75% of all votes took part",
         ),
         (
             Rule::sociocratic_circles(),
             cast(&[(Yes, 1), (Yes, 1), (Yes, 1), (Yes, 1)]),
-            "4 consent, 0 object, of 4 seats: 100% of all weight took part",
+            "4 consent, 0 object, of 4 members: 100% of all votes took part",
         ),
         (
             Rule::consensus(),
             Tally::default(),
-            "no answers yet, out of 4 seats",
+            "no answers yet, out of 4 members",
         ),
     ];
     for (rule, ballots, words) in table {

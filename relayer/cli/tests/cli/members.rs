@@ -57,7 +57,7 @@ fn from_opening_to_payment(net: Net) {
     let words = net.text(0, &waiting);
     for part in [
         "#1 BBQ\n  open until ",
-        "no votes yet, out of 3 seats",
+        "no votes yet, out of 3 members",
         "needs Yes from 2 more members to pass, if nobody else votes",
         &format!("You, Sam (member 2), have not voted: folkmoot vote {address} 1 yes|no|abstain"),
     ] {
@@ -71,7 +71,7 @@ fn from_opening_to_payment(net: Net) {
     );
     let voted = net.text(1, &["vote", &address, "1", "yes"]);
     assert!(
-        voted.contains("2 yes, 0 no, 1 without a ballot, of 3 seats"),
+        voted.contains("2 yes, 0 no, 1 without a ballot, of 3 members"),
         "{voted}"
     );
     assert!(voted.contains("decided: passed"), "{voted}");

@@ -117,7 +117,7 @@ fn a_mirror_shows_its_original_and_a_house_its_notices_concerns_and_vetoes() {
         &net.text(0, &["group", "show", &cell, "--proposal", "2"]),
         &[
             "| For all of us",
-            "mirror of #1 of group “Joint”",
+            "this group's vote on #1 of group “Joint”",
             "pay 7 ustake",
         ],
     );

@@ -86,7 +86,7 @@ fn from_stake_to_payment(net: Net) {
     assert!(error.contains(told), "{error}");
     net.json(2, &["leave", group]);
     let claims = net.text(0, &["treasury", "claims", group]);
-    let due = format!("seat 3 (Tony): 30 ustake, paid to {}", net.address(2));
+    let due = format!("member 3 (Tony): 30 ustake, paid to {}", net.address(2));
     assert!(claims.contains(&due), "{claims}");
     let error = net.error(0, &["treasury", "settle", group, "3", "ustake"]);
     assert!(
@@ -95,7 +95,7 @@ fn from_stake_to_payment(net: Net) {
     );
     let paid = net.text(0, &["treasury", "pay", group, "3", "ustake"]);
     assert!(
-        paid.contains("Swim Buddies pays seat 3 (Tony) the ustake that it owes."),
+        paid.contains("Swim Buddies pays member 3 (Tony) the ustake that it owes."),
         "{paid}"
     );
     let shown = net.text(0, &["treasury", "show", group]);

@@ -1,12 +1,12 @@
 ## The command line's summary of a charter
 
-cli-basis-equal = Every core seat has 1 vote.
-cli-basis-by-members = A member group has 1 vote for each of its core seats, and any other seat has 1.
-cli-basis-fixed = A seat has the number of votes set when it was admitted.
-cli-basis-by-contribution = A seat has as many votes as it committed to the last funding cycle.
-cli-basis-capped = { $basis } No seat has more than { $cap }.
+cli-basis-equal = Every voting member has 1 vote.
+cli-basis-by-members = A member group has 1 vote for each of its voting members, and any other member has 1.
+cli-basis-fixed = A member has the number of votes set when they were admitted.
+cli-basis-by-contribution = A member has as many votes as they committed to the last funding cycle.
+cli-basis-capped = { $basis } No member has more than { $cap }.
 cli-procedures = Decisions (the first matching procedure applies):
-cli-only-groups = Only group seats decide.
+cli-only-groups = Only member groups decide.
 cli-only-representatives = Only representatives decide.
 cli-only-role = Only holders of the role { $role } decide.
 cli-round-early = Voting is open for { $time }, or until the remaining votes can't change the outcome.
@@ -24,22 +24,22 @@ cli-upstream = Votes on joint decisions:
 cli-split = The group's vote is split the way its members voted.
 cli-signal = The group's vote is yes if the proposal passes, no on a tie or more no than yes, { $missed } with too few yes votes, and { $silent } without a quorum.
 cli-windows = Relay buffer { $buffer }. A passed proposal may be executed for { $window }.
-cli-notices = The waiting period is { $wallet } to remove a wallet, and { $weight } to increase a member group's weight.
+cli-notices = The waiting period is { $wallet } to remove a wallet, and { $weight } to increase a member group's votes.
 cli-accounts = Group accounts, which sign the group's results: { $all }.
 cli-trusted-code = Linked groups may also run code { $all }.
 
 ## Actions and documents
 
 cli-statement = a statement, without actions
-cli-and-charter = and the charter
+cli-and-charter = and the rules
 cli-document = { $kind }, version { $version }: { $title }
 cli-adopted = adopted by proposal { $id } on { $at }
-cli-adopted-between = adopted by proposal { $id } between seats { $seats } on { $at }
+cli-adopted-between = adopted by proposal { $id } between members { $seats } on { $at }
 
 ## A proposal's origin and status
 
 cli-origin-outside = opened by { $proposer }
-cli-origin-mirror = mirror of #{ $id } of group { $group }
+cli-origin-mirror = this group's vote on #{ $id } of group { $group }
 cli-origin-review = whether to ratify #{ $id } of group { $group }
 cli-status-open = open until { $until }
 cli-status-fallback = could not be resolved; everyone votes again until { $until }
@@ -47,7 +47,7 @@ cli-status-decided = decided: { $outcome }; voting stays open until { $until }
 cli-status-resolving = blocked; it can be resolved until { $until }
 cli-status-delayed = passed; delayed until { $until }
 cli-status-escalated = blocked and escalated; the oversight group can decide until { $until }
-cli-status-awaiting-blocks = passed; the review period is over, but the number of blocks that the charter requires has not been reached
+cli-status-awaiting-blocks = passed; the review period is over, but the number of blocks that the rules require has not been reached
 cli-status-referred = passed; under review by an oversight group until { $until }
 cli-status-vetoed = passed, but vetoed by an oversight group
 cli-status-lapsed = passed, but lapsed: an oversight group did not ratify it in time
@@ -67,25 +67,28 @@ cli-verdict-moot = moot
 ## Tallies
 
 cli-seats = { $count ->
-        [one] 1 seat
-       *[other] { $count } seats
+        [one] 1 member
+       *[other] { $count } members
     }
-cli-weight = a weight of { $weight }
+cli-weight = { $weight ->
+        [one] 1 vote
+       *[other] { $weight } votes
+    }
 cli-without-ballot = without a ballot
 cli-no-answers = no answers yet, out of { $of }
-cli-answers = { $counts }, of { $of }: { $part } of all weight took part
+cli-answers = { $counts }, of { $of }: { $part } of all votes took part
 cli-no-votes = no votes yet, out of { $of }
 cli-votes = { $counts }, of { $of }: { $yes } of yes and no are yes, { $part } of all took part
 cli-votes-neutral = { $counts }, of { $of }: no yes or no yet, { $part } of all took part
 
 ## Seats and links between groups
 
-cli-seat = seat { $seat }
+cli-seat = member { $seat }
 cli-seat-left = left on { $at }
-cli-seat-weight = weight { $weight }
+cli-seat-weight = { $weight } votes
 cli-seat-no-vote = { $standing }, without a vote
 cli-seat-offered = waiting for that group to join
-cli-seat-rise = weight can rise to { $weight } from { $at }
+cli-seat-rise = votes can rise to { $weight } from { $at }
 cli-seat-invited = has invited wallet { $wallet }
 cli-seat-dropping = wallet { $wallet } will be removed on { $at }
 cli-uplink-offered = { $group }: applied, not admitted yet; decides within { $time }

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
-import { audit, auditSent } from './lib/audit.mjs';
+import { audit, auditSent, check } from './lib/audit.mjs';
 import { mailServer } from './lib/mail.mjs';
 import { Person, browser } from './lib/person.mjs';
 import { PHONE, onScreen } from './lib/screen.mjs';
@@ -137,9 +137,8 @@ step('three tellers print their codes and set up the key', async () => {
       if (number < 3) {
         await button(teller, 'I have checked').waitFor();
         if (number === 1 && teller === ben) {
-          await ben.clicks(ben.page.locator('#teller-members summary'));
           assert.deepEqual(await ben.page.locator('#teller-members li').allInnerTexts(), ['Maya Okafor', ...NAMES].map((name, index) => `${index + 1}. ${name}`));
-          await auditSent(ben, 'teller-members');
+          await check(ben.page, 'teller-members', 'en');
         }
         if (number === 2) fingerprints.add((await teller.text()).match(/this fingerprint: (.+)/)[1]);
         await teller.clicks(button(teller, 'I have checked'));

@@ -21,7 +21,7 @@ async function photograph(page, name, language) {
 }
 
 /** The page as it is open: axe in both themes, and a window of 1280 pixels at 400 %, which has 320. */
-async function check(page, name, language) {
+export async function check(page, name, language) {
   await photograph(page, name, language);
   await page.evaluate(() => document.querySelectorAll('details:not(nav *)').forEach((one) => (one.open = true)));
   await page.evaluate(axe.source);

@@ -12,7 +12,7 @@ const MEMBERS: u32 = 9;
 const CANDIDATES: [u32; 4] = [2, 4, 7, 9];
 const PLAYS: Plays = Plays {
     called: "elections",
-    cases: 40,
+    cases: 80,
     seed: 2029,
     shrinks: 50,
 };
@@ -97,7 +97,7 @@ fn random_elections_seat_the_winners_of_a_plain_count() {
     let ballot = (1..=MEMBERS, subsequence(CANDIDATES.to_vec(), 0..=4));
     let tellers = subsequence(vec![1, 2, 3, 4, 5], 2..=3);
     let story = (
-        proptest::bool::weighted(0.7),
+        proptest::bool::ANY,
         1..=3_usize,
         vec(vec(ballot, 1..6), 2..7),
         tellers,

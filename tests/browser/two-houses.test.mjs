@@ -126,7 +126,8 @@ test("a house's year in twenty steps", async (t) => {
   // All forms are made of the same fields. Each is there in both languages, and takes garbage without harm.
   await ada.open(`${cell}/propose`);
   // The menu leaves out kinds that don't apply to the group, and their forms still open.
-  const offered = await ada.page.locator('main a[href*="/propose/"]').evaluateAll((links) => links.map((link) => link.href));
+  // An election needs bylaws, which this group lacks. election.test.mjs checks that form.
+  const offered = await ada.page.locator('main a[href*="/propose/"]:not([href$="/election"])').evaluateAll((links) => links.map((link) => link.href));
   const proposals = kindsIn('actions.rs', /^ {8}\("([\w-]+)", /gm).map((kind) => `${site}${cell}/propose/${kind}`);
   assert.ok(offered.length > 0 && offered.every((url) => proposals.some((one) => one === url.split('?')[0])), `${offered}`);
   const forms = [...new Set([...offered, ...proposals])];

@@ -83,14 +83,40 @@ pub fn outcome(outcome: Outcome) -> String {
     locale().term("status", outcome.as_str())
 }
 
+/// The catalog keys of the phrases that name a tally's units.
+struct Units {
+    seats: &'static str,
+    weight: &'static str,
+    answers: &'static str,
+}
+
 /// Describes a tally in the measures that the rule counts, including the missing votes.
 pub fn tally(rule: &Rule, electorate: &Electorate, tally: &Tally) -> String {
-    let (words, all_seats) = (locale(), u128::from(electorate.seats));
-    let of_seats = say!(words, "cli-seats", count = all_seats);
-    let Rule::Threshold(threshold) = rule else {
-        return answers(rule.ballot_options(), electorate, tally, &of_seats);
+    let units = Units {
+        seats: "cli-seats",
+        weight: "cli-weight",
+        answers: "cli-answers",
     };
-    let of_weight = say!(words, "cli-weight", weight = electorate.weight);
+    tally_in(&units, rule, electorate, tally)
+}
+
+/// Like [`tally`], in the words and spacing that programs expect in the JSON of `folkmoot verify`.
+pub fn record_tally(rule: &Rule, electorate: &Electorate, tally: &Tally) -> String {
+    let units = Units {
+        seats: "cli-record-seats",
+        weight: "cli-record-weight",
+        answers: "cli-record-answers",
+    };
+    tally_in(&units, rule, electorate, tally).replace('%', " %")
+}
+
+fn tally_in(units: &Units, rule: &Rule, electorate: &Electorate, tally: &Tally) -> String {
+    let (words, all_seats) = (locale(), u128::from(electorate.seats));
+    let of_seats = say!(words, units.seats, count = all_seats);
+    let Rule::Threshold(threshold) = rule else {
+        return answers(units, rule.ballot_options(), electorate, tally, &of_seats);
+    };
+    let of_weight = say!(words, units.weight, weight = electorate.weight);
     let weight = |units: u128| words.weight(units);
     let weights = |of: &str| votes(&tally.weight, electorate.units(), weight, of);
     let seats = votes(&tally.seats, all_seats, |one| one.to_string(), &of_seats);
@@ -105,14 +131,20 @@ pub fn tally(rule: &Rule, electorate: &Electorate, tally: &Tally) -> String {
 }
 
 /// Describes a consent round's tally in seats, with the share of the total weight that took part.
-fn answers(options: BallotOptions, electorate: &Electorate, tally: &Tally, of: &str) -> String {
+fn answers(
+    units: &Units,
+    options: BallotOptions,
+    electorate: &Electorate,
+    tally: &Tally,
+    of: &str,
+) -> String {
     let (words, all) = (locale(), u128::from(electorate.seats));
     if tally.seats.answered() == 0 {
         return say!(words, "cli-no-answers", of = of);
     }
     let counts = counts(options, &tally.seats, all, |seats| seats.to_string());
     let part = words.percentage(tally.weight.present(), electorate.units());
-    say!(words, "cli-answers", counts = counts, of = of, part = part)
+    say!(words, units.answers, counts = counts, of = of, part = part)
 }
 
 fn votes(measure: &Measure, all: u128, figure: impl Fn(u128) -> String, of: &str) -> String {

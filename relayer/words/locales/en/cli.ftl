@@ -105,3 +105,12 @@ cli-in-stakes = { $amount } in free stakes
 cli-in-pools = { $amount } in funding cycle pools
 cli-in-claims = { $amount } in claims that are due
 cli-in-deposits = { $amount } in deposits
+
+## Tallies in the JSON of `folkmoot verify`, which must not be reworded
+
+cli-record-seats = { $count ->
+        [one] 1 seat
+       *[other] { $count } seats
+    }
+cli-record-weight = a weight of { $weight }
+cli-record-answers = { $counts }, of { $of }: { $part } of all weight took part

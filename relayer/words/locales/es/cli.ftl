@@ -102,3 +102,12 @@ cli-in-stakes = { $amount } en aportaciones libres
 cli-in-pools = { $amount } en bolsas de ciclos de financiación
 cli-in-claims = { $amount } en cobros pendientes
 cli-in-deposits = { $amount } en fianzas
+
+## Tallies in the JSON of `folkmoot verify`, which must not be reworded
+
+cli-record-seats = { $count ->
+        [one] 1 puesto
+       *[other] { $count } puestos
+    }
+cli-record-weight = un peso de { $weight }
+cli-record-answers = { $counts }, de { $of }: participó el { $part } del peso total

@@ -92,9 +92,7 @@ fn summarise_record(record: &Record) -> Result<String, String> {
         ));
     }
     record.check().map_err(|error| error.to_string())?;
-    // This text is also in the JSON output, where programs expect a space before each percent sign.
-    let tally =
-        display::tally(&record.rule, &receipt.electorate, &receipt.tally).replace('%', " %");
+    let tally = display::record_tally(&record.rule, &receipt.electorate, &receipt.tally);
     Ok(format!(
         "#{} {title}, of group {} on {}: {} on {}.\n{tally}\nContent hash, tally and outcome follow from the rest of the file.",
         receipt.proposal,

@@ -1,9 +1,11 @@
 //! Signing in with one signature. The page's script asks for a challenge, has it signed, and posts the signature.
 
 use axum::http::StatusCode;
+use folkmoot_api::msg::WalletSignature;
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
-use folkmoot_rules::Seconds;
+use folkmoot_rules::{Proof, Seconds};
+use folkmoot_wallets::{normalize_signature, passkeys_of};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use url::Url;
@@ -28,16 +30,6 @@ struct Challenge {
 impl Expiring for Challenge {
     const KIND: &'static str = "challenge";
     const LIFETIME: Seconds = SIGN_IN_LIFETIME;
-}
-
-/// A passkey's response, in hexadecimal.
-#[derive(Serialize, Deserialize)]
-struct Assertion {
-    #[serde(rename = "authenticatorData")]
-    authenticator_data: String,
-    #[serde(rename = "clientDataJSON")]
-    client_data: String,
-    signature: String,
 }
 
 /// Who signed a challenge.
@@ -78,21 +70,21 @@ pub(super) async fn issue(req: &RequestContext) -> Reply {
 pub(super) async fn verify(req: &RequestContext) -> Result<Signer, Refusal> {
     let Challenge { wallet, text, .. } = take(req).await?;
     let signature = req.form_value("signature");
-    let answer = match &wallet {
-        Some(Wallet::Passkey(_)) | None => check_origin(req, signature)?,
-        Some(_) => (serde_json::from_str(signature).ok())
-            .filter(Value::is_object)
-            .unwrap_or_else(|| signature.into()),
-    };
+    let answer = (serde_json::from_str(signature).ok())
+        .filter(Value::is_object)
+        .unwrap_or_else(|| signature.into());
     let refusal = Refusal::forbidden(match wallet {
         Some(Wallet::Ethereum(_)) => "cannot-sign",
         _ => "signature-foreign",
     });
-    let mut keys = wallet.map_or_else(|| folkmoot_wallets::passkeys_of(&answer), |one| vec![one]);
-    // No typed data was signed. Its digest must be unpredictable, because signatures of some digests can be forged.
-    keys.retain(|key| {
-        folkmoot_wallets::normalize_signature(key, &answer, &rand::random(), &text).is_ok()
-    });
+    let mut keys = Vec::new();
+    for key in wallet.map_or_else(|| passkeys_of(&answer), |one| vec![one]) {
+        // No typed data was signed. Its digest must be unpredictable, because signatures of some digests can be forged.
+        if let Ok(verified) = normalize_signature(&key, &answer, &rand::random(), &text) {
+            check_origin(req, &verified)?;
+            keys.push(key);
+        }
+    }
     match keys.as_slice() {
         [] => Err(refusal),
         [only] => Ok(Signer::Known(only.clone())),
@@ -113,17 +105,25 @@ async fn take(req: &RequestContext) -> Result<Challenge, Refusal> {
     tokens.take(token, now).await?.ok_or_else(expired)
 }
 
-/// Reads a passkey's response, and checks that the browser made it on this site. A passkey doesn't show the text that it
-/// signs, so the origin in that text protects nobody.
-pub(super) fn check_origin(req: &RequestContext, posted: &str) -> Result<Value, Refusal> {
-    let assertion: Assertion =
-        serde_json::from_str(posted).map_err(|_| Refusal::forbidden("signature-foreign"))?;
-    let client_data = hex::decode(&assertion.client_data).unwrap_or_default();
-    let client_data: Value = serde_json::from_slice(&client_data).unwrap_or_default();
+/// Checks that a passkey's verified signature was made on this site. A passkey doesn't show the text that it signs, so the
+/// origin in that text protects nobody. Other wallets pass.
+pub(super) fn check_origin(
+    req: &RequestContext,
+    verified: &WalletSignature,
+) -> Result<(), Refusal> {
+    let Wallet::Passkey(key) = &verified.wallet else {
+        return Ok(());
+    };
+    let key = hex::decode(key).unwrap_or_default();
+    let proof = Proof::parse(&folkmoot_rules::Signer::Passkey(&key), &verified.signature);
+    let Ok(Proof::Passkey { after_origin, .. }) = proof else {
+        return Err(Refusal::forbidden("signature-foreign"));
+    };
+    let signed = after_origin.split(|byte| *byte == b'"').next();
     let own = &req.site.settings.origin;
     let origin = Url::parse(own).map(|url| url.origin().ascii_serialization());
-    match origin.is_ok_and(|origin| client_data["origin"] == origin) {
-        true => Ok(json!(assertion)),
+    match origin.is_ok_and(|origin| signed == Some(origin.as_bytes())) {
+        true => Ok(()),
         false => Err(Refusal::forbidden("other-origin").because(own)),
     }
 }

@@ -1,7 +1,6 @@
 //! The page on which a member reviews and signs a request.
 
 use folkmoot_api::msg::WalletSignature;
-use folkmoot_api::wallet::Wallet;
 use folkmoot_words::say;
 use serde_json::json;
 use sha2::{Digest, Sha256};
@@ -41,8 +40,8 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
         .filter(|_| request.missing() > 0)
         .map(|answer| {
             let signature = request.read(&answer)?;
-            if is_sign_in && matches!(signature.wallet, Wallet::Passkey(_)) {
-                check_origin(req, &answer)?;
+            if is_sign_in {
+                check_origin(req, &signature)?;
             }
             Ok(signature)
         }) {

@@ -180,7 +180,13 @@ async fn a_signing_request_signs_a_passkey_in_only_at_this_origin() {
     pat.send("sign", &[("signature", &elsewhere)])
         .await
         .shows(403, origin);
-    let here = passkey.sign(&text, origin);
+    // Only the signed origin counts, whatever other fields say.
+    let mut disguised = Passkey::of("Mallory").sign(&text, origin);
+    disguised.insert_str(1, &format!("\"response\":{elsewhere},"));
+    pat.send("sign", &[("signature", &disguised)])
+        .await
+        .shows(403, origin);
+    let here = format!("{{\"response\":{}}}", passkey.sign(&text, origin));
     pat.send("sign", &[("signature", &here)])
         .await
         .shows(200, "Download all");

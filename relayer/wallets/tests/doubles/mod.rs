@@ -38,13 +38,19 @@ impl Kind {
 /// A fake wallet. The same kind and name always give the same key.
 pub struct Double {
     pub kind: Kind,
+    /// The site on which a passkey is used.
+    pub origin: &'static str,
     seed: [u8; 32],
 }
 
 impl Double {
     pub fn new(kind: Kind, name: &str) -> Self {
         let seed = Sha256::digest(format!("{kind:?} of {name}")).into();
-        Self { kind, seed }
+        Self {
+            kind,
+            origin: "https://vote.example",
+            seed,
+        }
     }
 
     fn ethereum(&self) -> EthereumSigner {
@@ -93,8 +99,9 @@ impl Double {
 
     fn asserts(&self, text: &str) -> Value {
         let challenge = URL_SAFE_NO_PAD.encode(Sha256::digest(text));
+        let origin = self.origin;
         let client_data = format!(
-            r#"{{"type":"webauthn.get","challenge":"{challenge}","origin":"https://vote.example","crossOrigin":false}}"#
+            r#"{{"type":"webauthn.get","challenge":"{challenge}","origin":"{origin}","crossOrigin":false}}"#
         );
         let mut authenticator = Sha256::digest("vote.example").to_vec();
         authenticator.extend([5, 0, 0, 0, 1]);

@@ -31,6 +31,7 @@ impl Member {
             path: String::new(),
             html: String::new(),
         };
+        member.wallet.origin = super::home::PUBLIC_URL;
         let wallet = member.wallet.wallet().to_string();
         member
             .open("/wallet")

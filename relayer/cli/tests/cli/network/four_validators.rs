@@ -156,7 +156,7 @@ impl Venture {
         pia.sign_in(&format!("/groups/{swim}/proposals/4/talk"));
         assert_has(pia.main(), &[COMMENT]);
         let treasury = pia.open(&format!("/groups/{hikers}/treasury")).main();
-        assert_has(treasury, &[">100<", ">77<"]);
+        assert_has(treasury, &[">+100 ustake<", ">+77 ustake<"]);
         assert_has(pia.open(&self.receipt).main(), &["was counted in block"]);
     }
 
@@ -179,7 +179,10 @@ impl Venture {
         };
         assert!(eventually(|| balance(&self.committee) == "300"));
         assert_eq!(balance(&self.hikers), "677");
-        pia.waits_for(&format!("/groups/{}/treasury", self.hikers), ">500<");
+        pia.waits_for(
+            &format!("/groups/{}/treasury", self.hikers),
+            ">+500 ustake<",
+        );
     }
 }
 

@@ -1,12 +1,12 @@
 //! The public checks of the key ceremony.
 
-use elastic_elgamal::group::Ristretto;
 use elastic_elgamal::sharing::{Params, PublicKeySet};
 use merlin::Transcript;
 
 use crate::encoding::{Element, Reader, WORD};
 use crate::error::{Error, Result, check_count};
 use crate::joint_key::{JointKey, check_threshold};
+use crate::ristretto::Ristretto;
 use crate::transcript::digest;
 use crate::transport::{self, PART_LEN};
 

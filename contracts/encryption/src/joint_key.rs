@@ -1,6 +1,6 @@
 //! The tellers' public keys, and the checks of their shares and of the totals.
 
-use elastic_elgamal::group::{ElementOps, Group, Ristretto};
+use elastic_elgamal::group::{ElementOps, Group};
 use elastic_elgamal::sharing::Params;
 use elastic_elgamal::{CandidateDecryption, LogEqualityProof, PublicKey};
 use merlin::Transcript;
@@ -8,6 +8,7 @@ use merlin::Transcript;
 use crate::encoding::{Element, Reader, WORD};
 use crate::error::{Error, Result, check_count};
 use crate::marks::Marks;
+use crate::ristretto::Ristretto;
 use crate::transcript::fork;
 
 /// The ceremony's id, the number of tellers and the threshold.

@@ -38,6 +38,7 @@ mod error;
 mod joint_key;
 mod marks;
 mod question;
+mod ristretto;
 mod teller;
 mod transcript;
 mod transport;

@@ -3,10 +3,10 @@
 use std::ops::{AddAssign, SubAssign};
 
 use elastic_elgamal::Ciphertext;
-use elastic_elgamal::group::Ristretto;
 
 use crate::encoding::Reader;
 use crate::error::{Error, Result};
+use crate::ristretto::Ristretto;
 
 /// The length of one encrypted mark, in bytes.
 pub const MARK_LEN: usize = 64;

@@ -1,6 +1,5 @@
 //! Encrypts and verifies ballots.
 
-use elastic_elgamal::group::Ristretto;
 use elastic_elgamal::{
     CiphertextWithValue, PreparedRange, PublicKey, RangeDecomposition, RangeProof,
     SumOfSquaresProof,
@@ -12,6 +11,7 @@ use zeroize::Zeroizing;
 use crate::encoding::{Reader, WORD, range_proof_len, write};
 use crate::error::{Error, Result, check_count};
 use crate::marks::{MARK_LEN, Marks};
+use crate::ristretto::Ristretto;
 use crate::transcript::{derive_rng, fork};
 
 /// The public parameters of one secret vote. Create it once for a batch of ballots.

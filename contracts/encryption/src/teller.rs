@@ -2,7 +2,6 @@
 
 use std::fmt;
 
-use elastic_elgamal::group::Ristretto;
 use elastic_elgamal::sharing::Dealer;
 use elastic_elgamal::{Keypair, ProofOfPossession, PublicKey, SecretKey, VerifiableDecryption};
 use merlin::Transcript;
@@ -13,6 +12,7 @@ use crate::encoding::write;
 use crate::error::{Error, Result, check_count};
 use crate::joint_key::JointKey;
 use crate::marks::Marks;
+use crate::ristretto::Ristretto;
 use crate::transcript::{derive_rng, digest, fork};
 use crate::transport::{self, TransportKeys};
 

@@ -1,7 +1,6 @@
 //! Encrypts a part of the key from one teller to another, with HPKE (RFC 9180).
 
 use elastic_elgamal::SecretKey;
-use elastic_elgamal::group::Ristretto;
 use hpke::aead::ChaCha20Poly1305;
 use hpke::kdf::HkdfSha256;
 use hpke::kem::X25519HkdfSha256;
@@ -11,6 +10,7 @@ use zeroize::Zeroizing;
 
 use crate::encoding::{Reader, WORD};
 use crate::error::Result;
+use crate::ristretto::Ristretto;
 
 /// An encapsulated key, an encrypted scalar and a 16-byte tag.
 pub(crate) const PART_LEN: usize = 2 * WORD + 16;

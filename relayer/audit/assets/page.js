@@ -5,7 +5,8 @@ import { showBallot, showCeremony, showRecord } from './screens.js';
 import { say } from './words.js';
 
 const encoded = document.getElementById('wasm')?.textContent ?? '';
-const loading = loadBooth(Uint8Array.from(atob(encoded), (character) => character.charCodeAt(0)));
+const gzipped = new Blob([Uint8Array.from(atob(encoded), (character) => character.charCodeAt(0))]);
+const loading = new Response(gzipped.stream().pipeThrough(new DecompressionStream('gzip'))).arrayBuffer().then(loadBooth);
 
 /** @param {File} file */
 async function openFile(file) {

@@ -1,6 +1,6 @@
 //! Decodes points, scalars and proofs. The library refuses their non-canonical forms.
 
-use elastic_elgamal::group::{ElementOps, Ristretto};
+use elastic_elgamal::group::ElementOps;
 use elastic_elgamal::{
     CandidateDecryption, Ciphertext, LogEqualityProof, PreparedRange, ProofOfPossession, PublicKey,
     RangeProof, SumOfSquaresProof,
@@ -9,6 +9,7 @@ use serde::Deserialize;
 
 use super::node::Node;
 use crate::error::{Error, Result, check_length};
+use crate::ristretto::Ristretto;
 
 /// The length of a point or a scalar, in bytes.
 pub(crate) const WORD: usize = 32;

@@ -1,6 +1,7 @@
 //! Shares and totals.
 
-use elastic_elgamal::group::{ElementOps, Group, Ristretto, ScalarOps};
+use curve25519_dalek::ristretto::CompressedRistretto;
+use curve25519_dalek::{RistrettoPoint, Scalar};
 use folkmoot_encryption::{Error, JointKey, Marks};
 
 use crate::fixture::{CEREMONY_ID, PANEL, Panel};
@@ -97,10 +98,12 @@ fn a_count_needs_enough_different_tellers() {
 
 #[test]
 fn a_teller_who_is_shown_different_data_never_repeats_a_nonce() {
-    let key = Ristretto::deserialize_element(&PANEL.key.to_bytes()[66..98]).unwrap();
+    let key = CompressedRistretto::from_slice(&PANEL.key.to_bytes()[66..98]).unwrap();
+    let key = key.decompress().unwrap();
     let nonce_point = |proof: &[u8]| {
-        let scalar = |bytes| Ristretto::deserialize_scalar(bytes).unwrap();
-        Ristretto::mul_generator(&scalar(&proof[32..])) - key * scalar(&proof[..32])
+        let scalar =
+            |bytes: &[u8]| Scalar::from_canonical_bytes(bytes.try_into().unwrap()).unwrap();
+        RistrettoPoint::mul_base(&scalar(&proof[32..])) - key * scalar(&proof[..32])
     };
     let mut seen = vec![nonce_point(&PANEL.confirmations[0])];
     for sum in [PANEL.sum(1, &["x."]), PANEL.sum(1, &[".x"]), Marks::zero(2)] {

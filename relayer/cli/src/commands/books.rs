@@ -1,13 +1,23 @@
 //! `folkmoot books`.
 
+mod bank_details;
+mod income;
+mod request;
+mod status;
+pub mod web_app;
+
+use std::path::PathBuf;
+
 use clap::{Args, Subcommand};
 use cosmwasm_std::Coin;
 use folkmoot_api::books::{self, Entry, PendingEntry};
-use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_api::msg::{ExecuteMsg, SeatId};
 use folkmoot_chain::{ChainError, Client};
+use folkmoot_protocol::reference::Reference;
 use folkmoot_words::Denomination;
 use serde::Serialize;
 
+use self::web_app::{OnSite, SignInArgs, WebApp};
 use crate::args::{ActingArgs, ChainArgs};
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
@@ -19,7 +29,7 @@ use crate::{CliError, Output, display, parse};
 /// Keep the books of money that a group holds in a bank
 #[derive(Args, Debug)]
 #[command(
-    after_help = "Income counts once a second member has confirmed it. Request payments and import statements in the web app.\n\nExample:\n  folkmoot books record wasm1… 250.00 EUR \"Market stall\"\n  folkmoot books confirm wasm1… \"Market stall\" --key ben"
+    after_help = "Income counts once a second member has confirmed it. Payees, receipts and statements are kept on the group's site, which --relayer names.\n\nExample:\n  folkmoot books record wasm1… 250.00 EUR \"Market stall\"\n  folkmoot books confirm wasm1… \"Market stall\" --key ben"
 )]
 pub struct BooksArgs {
     #[command(subcommand)]
@@ -39,28 +49,77 @@ enum Command {
     },
     /// As the treasurer, record income or take it back
     #[command(after_help = "Example:\n  folkmoot books record wasm1… 250.00 EUR \"Market stall\"")]
-    Record {
-        /// The group, by its address or name
-        #[arg(value_parser = parse::address)]
-        group: String,
-        /// The amount, such as 250.00
-        amount: String,
-        /// The currency's code, such as EUR
-        currency: String,
-        /// What it is for. This is public permanently
-        reference: String,
-        /// Lower the balance, to correct an earlier entry
-        #[arg(long)]
-        reversal: bool,
-        #[command(flatten)]
-        sign: Box<ActingArgs>,
-    },
+    Record(Record),
     /// Confirm another member's entry, after checking it against the bank
     #[command(after_help = "Example:\n  folkmoot books confirm wasm1… \"Market stall\"")]
     Confirm(Waiting),
     /// Remove an entry that hasn't been confirmed
     #[command(after_help = "Example:\n  folkmoot books discard wasm1… \"Market stall\"")]
     Discard(Waiting),
+    Request(Box<request::RequestArgs>),
+    /// Show the details of waiting entries, the payments to make, and whether the bank agrees
+    #[command(
+        after_help = "Example:\n  folkmoot books status wasm1… --relayer https://vote.example.org"
+    )]
+    Status(OnSite),
+    /// As the treasurer, mark an approved payment as paid
+    #[command(after_help = "Example:\n  folkmoot books mark-paid wasm1… wasm1…-812-4-4280 TX-17")]
+    MarkPaid {
+        #[command(flatten)]
+        site: OnSite,
+        /// The payment's ID, as `books status` prints it
+        id: String,
+        /// The bank's reference for the transfer
+        reference: String,
+    },
+    /// As the treasurer, compare the books with a bank statement
+    #[command(after_help = "Example:\n  folkmoot books import wasm1… statement.csv")]
+    Import {
+        #[command(flatten)]
+        site: OnSite,
+        /// The bank's CSV file. It replaces the previous statement
+        file: PathBuf,
+    },
+    /// Print the ledger as CSV, for a bookkeeper
+    #[command(after_help = "Example:\n  folkmoot books export wasm1… > books.csv")]
+    Export(OnSite),
+    /// Show or change the bank account to which you are repaid
+    #[command(
+        after_help = "Example:\n  folkmoot books bank-details wasm1… \"Ann Lee, DE89 3704 0044 0532 0130 00\""
+    )]
+    BankDetails {
+        #[command(flatten)]
+        site: OnSite,
+        /// The account's holder and number. A change applies after the waiting period
+        details: Option<String>,
+        /// Cancel a pending change
+        #[arg(long, conflicts_with = "details")]
+        keep: bool,
+    },
+}
+
+#[derive(Args, Debug)]
+struct Record {
+    /// The group, by its address or name
+    #[arg(value_parser = parse::address)]
+    group: String,
+    /// The amount, such as 250.00
+    amount: String,
+    /// The currency's code, such as EUR
+    currency: String,
+    /// What it is for. Without --private, this is public permanently
+    reference: String,
+    /// Lower the balance, to correct an earlier entry
+    #[arg(long)]
+    reversal: bool,
+    /// Keep the description on the group's site, and put only its hash on the chain
+    #[arg(long, conflicts_with = "reversal")]
+    private: bool,
+    /// The member who paid. The income counts towards their dues
+    #[arg(long, value_name = "SEAT", requires = "private")]
+    payer: Option<SeatId>,
+    #[command(flatten)]
+    sign: Box<ActingArgs>,
 }
 
 #[derive(Args, Debug)]
@@ -92,28 +151,44 @@ pub async fn run(args: BooksArgs, output: &mut Output) -> Result<(), CliError> {
             let client = Client::connect(&chain.node).await?;
             Books::read(&Reader::new(&client, &group), None).await?
         }
-        Command::Record {
-            group,
-            amount,
-            currency,
-            reference,
-            reversal,
-            sign,
-        } => {
-            let amount = read_amount(&amount, &currency)?;
-            let (session, entry) = (
-                Session::acting(&sign).await?,
-                Entry {
-                    amount,
-                    reference,
-                    reversal,
-                },
-            );
-            pending(&Reader::new(&session.client, &group)).await?;
-            send(&session, &group, ExecuteMsg::RecordEntry(entry)).await?
-        }
+        Command::Record(record) => record.send().await?,
         Command::Confirm(waiting) => waiting.send(ExecuteMsg::ConfirmEntry).await?,
         Command::Discard(waiting) => waiting.send(ExecuteMsg::DiscardEntry).await?,
+        Command::Request(args) => {
+            let amount = read_amount(&args.amount, &args.currency)?;
+            return output.tell(&request::run(&args, amount).await?);
+        }
+        Command::Status(site) => {
+            let work = async |app: &WebApp| status::read(app, &site.group).await;
+            return site.report(output, work).await;
+        }
+        Command::MarkPaid {
+            site,
+            id,
+            reference,
+        } => {
+            let work =
+                async |app: &WebApp| status::mark_paid(app, &site.group, &id, &reference).await;
+            return site.report(output, work).await;
+        }
+        Command::Import { site, file } => {
+            let work = async |app: &WebApp| status::import(app, &site.group, &file).await;
+            return site.report(output, work).await;
+        }
+        Command::Export(site) => {
+            let page = status::page(&site.group);
+            let work = async |app: &WebApp| app.print_table(&page, "books", output).await;
+            return WebApp::with(&site.sign_in, work).await;
+        }
+        Command::BankDetails {
+            site,
+            details,
+            keep,
+        } => {
+            let (group, details) = (&site.group, details.as_deref());
+            let work = async |app: &WebApp| bank_details::run(app, group, details, keep).await;
+            return site.report(output, work).await;
+        }
     };
     output.tell(&books)
 }
@@ -142,6 +217,33 @@ async fn send(session: &Session, group: &str, message: ExecuteMsg) -> Result<Boo
         Some(Transaction::from(&sent)),
     )
     .await
+}
+
+impl Record {
+    async fn send(self) -> Result<Books, CliError> {
+        let mut entry = Entry {
+            amount: read_amount(&self.amount, &self.currency)?,
+            reference: self.reference,
+            reversal: self.reversal,
+        };
+        let session = Session::acting(&self.sign).await?;
+        let reader = Reader::new(&session.client, &self.group);
+        pending(&reader).await?;
+        if self.private && session.dry_run {
+            entry.reference = Reference([0; 32]).to_string();
+        } else if self.private {
+            let income = income::Income {
+                group: &self.group,
+                amount: &self.amount,
+                payer: self.payer,
+                at: reader.now().await?,
+            };
+            let work = async |app: &WebApp| income.store(app, &entry).await;
+            let reference = WebApp::with(&SignInArgs::from(&*self.sign), work).await?;
+            entry.reference = reference;
+        }
+        send(&session, &self.group, ExecuteMsg::RecordEntry(entry)).await
+    }
 }
 
 impl Waiting {

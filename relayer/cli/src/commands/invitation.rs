@@ -1,6 +1,7 @@
 //! `folkmoot invitation`.
 
 mod create;
+mod hosted;
 mod issue;
 mod list;
 mod people;
@@ -35,7 +36,7 @@ pub use self::list::InvitationList;
 /// Invite people from a spreadsheet, manage their links, or join with one
 #[derive(Args, Debug)]
 #[command(
-    after_help = "Names and email addresses stay off the chain. Links that you make here are claimed on the command line, with a wallet.\nFor people who will join in a browser, send invitations in the web app.\n\nExample:\n  folkmoot invitation create wasm1… people.csv\n  folkmoot invitation issue people.invitations"
+    after_help = "For people who will join in a browser, use `upload` and `send`, which keep the list on the group's site.\nWithout a site, use `create` and `issue`. Those links are claimed on the command line, with a wallet.\n\nExample:\n  folkmoot invitation upload wasm1… people.csv\n  folkmoot invitation send wasm1… 1"
 )]
 pub struct InvitationArgs {
     #[command(subcommand)]
@@ -44,7 +45,21 @@ pub struct InvitationArgs {
 
 #[derive(Subcommand, Debug)]
 enum Command {
-    /// Propose to invite a list of people. A membership officer needs no vote
+    /// As a core member, propose to invite people through the group's site. A membership officer needs no vote
+    #[command(
+        after_help = "Example:\n  folkmoot invitation upload wasm1… people.csv --relayer https://vote.example.org"
+    )]
+    Upload {
+        /// The group, by its address or name
+        #[arg(value_parser = parse::address)]
+        group: String,
+        /// CSV with the columns name and email
+        file: PathBuf,
+        #[command(flatten)]
+        sign: Box<ActingArgs>,
+    },
+    Send(Box<hosted::SendArgs>),
+    /// Propose to invite people from a list that stays on your computer. A membership officer needs no vote
     #[command(after_help = "Example:\n  folkmoot invitation create wasm1… people.csv")]
     Create {
         /// The group, by its address or name
@@ -150,6 +165,10 @@ struct Joined {
 
 pub async fn run(args: InvitationArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
+        Command::Upload { group, file, sign } => {
+            output.tell(&hosted::upload(&group, &file, &sign).await?)
+        }
+        Command::Send(args) => hosted::send(&args, output).await,
         Command::Create { group, file, sign } => {
             output.tell(&create::create(&group, &file, &sign).await?)
         }

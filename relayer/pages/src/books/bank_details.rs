@@ -5,6 +5,7 @@ use folkmoot_api::msg::{SeatView, WalletSignature};
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
+use serde::Serialize;
 use serde_json::json;
 
 use crate::error::Refusal;
@@ -15,7 +16,7 @@ use crate::{paths, signing};
 /// The longest bank details, in bytes.
 pub(super) const MAX_DETAILS: usize = 500;
 
-#[derive(Default)]
+#[derive(Default, Serialize)]
 pub(super) struct Saved {
     /// Empty if the member has erased them.
     pub(super) current: Option<String>,
@@ -117,6 +118,12 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         return Ok(Answer::redirect(req.uri.path()));
     }
     let (saved, mut form) = (load(req, group, own).await?, Form::new(req, "review"));
+    if req.wants_json() {
+        return Ok(Answer::Document(
+            "application/json",
+            json!(saved).to_string(),
+        ));
+    }
     form.preset("bank-details", saved.current.as_deref().unwrap_or_default());
     let details = form.lines("bank-details", MAX_DETAILS);
     if let Some((details, wallet)) = form.submitted(details).zip(req.wallet.as_ref()) {

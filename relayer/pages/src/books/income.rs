@@ -11,12 +11,13 @@ use super::lines::{Line, Source};
 use super::records::{Income, IncomeItem, describe};
 use crate::error::Refusal;
 use crate::register::PrivateText;
-use crate::request::{Reply, RequestContext};
+use crate::request::{Answer, Reply, RequestContext};
 use crate::signing;
 use crate::ui::{Control, Form, Page};
 
 /// An entry that is waiting for a second member.
 pub(super) struct Pending<'a> {
+    pub(super) reference: String,
     pub(super) heading: String,
     pub(super) items: Vec<String>,
     pub(super) may_confirm: bool,
@@ -73,6 +74,10 @@ impl Income {
             reversal: self.reverses.is_some(),
         };
         req.keep_private(group.address(), &[text]).await?;
+        if req.wants_json() {
+            let entry = serde_json::json!(entry).to_string();
+            return Ok(Answer::Document("application/json", entry));
+        }
         let items = self
             .items
             .iter()
@@ -246,6 +251,7 @@ pub(super) async fn to_confirm<'a>(
             "pending-income"
         };
         all.push(Pending {
+            reference: entry.reference.clone(),
             heading: say!(
                 words,
                 key,

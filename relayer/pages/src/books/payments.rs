@@ -28,6 +28,7 @@ pub(super) struct Made {
 
 /// An approved payment that hasn't been made yet.
 pub(super) struct Due<'a> {
+    pub(super) key: String,
     pub(super) heading: String,
     /// What it is for, and its receipt.
     pub(super) links: Vec<Text>,
@@ -92,6 +93,7 @@ pub(super) async fn due<'a>(
         href.unwrap_or_default(),
     );
     let mut due = Due {
+        key: key(movement, line.repeat),
         heading: say!(
             words,
             "pay-member",
@@ -132,11 +134,10 @@ pub(super) async fn due<'a>(
         });
     }
     if is_keeper {
-        let key = key(movement, line.repeat);
-        let mut form = Form::about(req, "mark-paid", &key);
+        let mut form = Form::about(req, "mark-paid", &due.key);
         let reference = form.line("bank-reference", MAX_NAME);
         if let Some(reference) = form.submitted(reference) {
-            page.attempt(mark_paid(req, group, own, &key, &reference).await);
+            page.attempt(mark_paid(req, group, own, &due.key, &reference).await);
         }
         page.check(&form);
         due.form = Some(form);

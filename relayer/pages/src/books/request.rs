@@ -8,12 +8,13 @@ use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, SeatView, Text as Written};
 use folkmoot_journal::Group;
 use folkmoot_words::say;
+use serde_json::json;
 
 use super::bank_details::{self, MAX_DETAILS};
 use super::records::{Party, Payment};
 use crate::discussion::files::MAX_FILE;
 use crate::error::Refusal;
-use crate::register::{PrivateText, TextKind};
+use crate::register::{PrivateText, TextKind, seal};
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Buttons, Form, FormScreen, Notice, Page, Text};
 use crate::{paths, signing};
@@ -236,16 +237,13 @@ impl Request {
                 }],
                 parties: Vec::new(),
             };
-            let act = ExecuteMsg::Propose { proposal };
-            return signing::order(
-                req,
-                group,
-                wallet,
-                act,
-                "page-propose".to_owned(),
-                Vec::new(),
-            )
-            .await;
+            let mut act = ExecuteMsg::Propose { proposal };
+            if req.wants_json() {
+                seal(req, group, &mut act).await?;
+                return Ok(Answer::Document("application/json", json!(act).to_string()));
+            }
+            let name = "page-propose".to_owned();
+            return signing::order(req, group, wallet, act, name, Vec::new()).await;
         };
         let summary = vec![
             ("payment-for", req.words.foreign(&payment.description)),

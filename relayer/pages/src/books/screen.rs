@@ -4,13 +4,15 @@ use std::collections::HashMap;
 
 use askama::Template;
 use folkmoot_journal::Group;
+use serde::Serialize;
+use serde_json::json;
 
 use super::debts::{self, Debt};
 use super::income::{self, Pending, date_of};
 use super::lines::{ENTRY, Line, in_force, itemise};
 use super::payments::{self, Due, Made};
 use super::statement;
-use crate::request::{Reply, RequestContext};
+use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Form, Page, Text};
 
 #[derive(Template)]
@@ -25,6 +27,7 @@ struct Screen<'a> {
     forms: Option<Forms<'a>>,
 }
 
+#[derive(Serialize)]
 struct Bank {
     agrees: bool,
     summary: String,
@@ -97,15 +100,40 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     });
     let pending = income::to_confirm(&mut page, group, own).await;
     let debts = debts::list(&mut page, group, is_keeper).await;
-    page.screen(&Screen {
+    let screen = Screen {
         req,
         debts,
         pending,
         due,
         bank,
         forms,
-    });
+    };
+    if req.wants_json() && req.posted.is_empty() {
+        return Ok(screen.as_json());
+    }
+    page.screen(&screen);
     page.finish()
+}
+
+impl Screen<'_> {
+    /// Returns the screen's contents for `folkmoot books status`.
+    fn as_json(&self) -> Answer {
+        let to_confirm = self.pending.iter().map(
+            |one| json!({ "id": one.reference, "heading": one.heading, "details": one.items }),
+        );
+        let to_pay = self.due.iter().map(|one| {
+            let links = one.links.iter().map(|link| &link.text);
+            let details = Vec::from_iter(links.chain(&one.bank_details).chain(&one.warning));
+            json!({ "id": one.key, "heading": one.heading, "details": details })
+        });
+        let status = json!({
+            "to_confirm": Vec::from_iter(to_confirm),
+            "to_pay": Vec::from_iter(to_pay),
+            "debts": Vec::from_iter(self.debts.iter().map(|one| &one.text)),
+            "bank": self.bank,
+        });
+        Answer::Document("application/json", status.to_string())
+    }
 }
 
 fn export(

@@ -3,11 +3,13 @@
 use std::collections::BTreeMap;
 
 use askama::Template;
+use cosmwasm_std::HexBinary;
 use folkmoot_api::invitation::Batch;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
+use serde_json::json;
 
 use super::Invitee;
 use super::keys::{LINK_LIFETIME, Leaf, Leaves, Seed};
@@ -67,6 +69,12 @@ enum Status {
     Failed,
     Expired,
     Revoked,
+}
+
+impl Status {
+    fn needs_link(self) -> bool {
+        matches!(self, Self::NotSent | Self::Failed | Self::Expired)
+    }
 }
 
 /// A batch, with everything that this site knows about its invitations.
@@ -136,12 +144,7 @@ impl<'a> Invitations<'a> {
 
     /// Returns the people who have no link that works, except those whose invitation was revoked.
     fn unsent(&self, now: u64) -> Vec<&Invitee> {
-        let needs_link = |one: &&Invitee| {
-            matches!(
-                self.status(one, now),
-                Status::NotSent | Status::Failed | Status::Expired
-            )
-        };
+        let needs_link = |one: &&Invitee| self.status(one, now).needs_link();
         self.invitees.iter().filter(needs_link).collect()
     }
 
@@ -165,11 +168,8 @@ impl<'a> Invitations<'a> {
         else {
             return Ok(Answer::redirect(req.uri.path()));
         };
-        let (mut leaves, expires, is_printed) = (
-            self.leaves.clone(),
-            LINK_LIFETIME.after(now),
-            how == "print",
-        );
+        let mut leaves = self.leaves.clone();
+        let (expires, is_printed) = (LINK_LIFETIME.after(now), how == "print");
         for Invitee { place, .. } in &chosen {
             let leaf = match how {
                 "revoke" => Leaf::Revoked,
@@ -185,28 +185,26 @@ impl<'a> Invitations<'a> {
         leaves
             .store(&req.site.db, self.group, self.batch, &root, req.clock())
             .await?;
-        let act = ExecuteMsg::IssueInvitations {
-            batch: self.batch.batch,
-            revision: self.batch.revision,
-            root: root.clone(),
+        let expires = expires.min(self.batch.until);
+        let mut answer = if req.wants_json() {
+            let printed = if is_printed { chosen.as_slice() } else { &[] };
+            self.draft_as_json(req, &root, printed, &seed, expires)
+        } else {
+            let act = ExecuteMsg::IssueInvitations {
+                batch: self.batch.batch,
+                revision: self.batch.revision,
+                root: root.clone(),
+            };
+            let whom = match &one {
+                Some(one) => req.words.foreign(&req.resolver().shown(&one.name)),
+                None => say!(req.words, "count-people", count = chosen.len()),
+            };
+            let name = format!("act-{how}-invitations");
+            signing::order(req, self.group, wallet, act, name, vec![("invitees", whom)]).await?
         };
-        let whom = match &one {
-            Some(one) => req.words.foreign(&req.resolver().shown(&one.name)),
-            None => say!(req.words, "count-people", count = chosen.len()),
-        };
-        let name = format!("act-{how}-invitations");
-        let mut answer =
-            signing::order(req, self.group, wallet, act, name, vec![("invitees", whom)]).await?;
         match (how, &mut answer) {
             ("mail", _) => {
-                let mailing = Mailing::new(
-                    req,
-                    self.group,
-                    self.batch,
-                    &chosen,
-                    seed,
-                    expires.min(self.batch.until),
-                );
+                let mailing = Mailing::new(req, self.group, self.batch, &chosen, seed, expires);
                 mailing.send_once_issued(&req.site, self.group, root);
             }
             ("print", Answer::Redirect(_, cookies)) => {
@@ -215,6 +213,50 @@ impl<'a> Invitations<'a> {
             _ => {}
         }
         Ok(answer)
+    }
+
+    /// Returns the root that `folkmoot invitation send` signs, and the links that it then prints.
+    fn draft_as_json(
+        &self,
+        req: &RequestContext,
+        root: &HexBinary,
+        printed: &[&Invitee],
+        seed: &Seed,
+        expires: u64,
+    ) -> Answer {
+        let resolver = req.resolver();
+        let links = Vec::from_iter(printed.iter().map(|one| {
+            json!({
+                "name": resolver.shown(&one.name),
+                "email": one.email,
+                "link": seed.link(&req.site.settings.origin, one),
+                "expires": expires,
+            })
+        }));
+        let draft = json!({ "revision": self.batch.revision, "root": root, "links": links });
+        Answer::Document("application/json", draft.to_string())
+    }
+
+    /// Responds to `folkmoot invitation send`, which first asks who hasn't joined.
+    async fn respond_with_json(&self, req: &RequestContext, may_send: bool) -> Reply {
+        if !may_send || self.invitees.is_empty() {
+            return Err(Refusal::forbidden("cannot-send-invitations"));
+        }
+        if req.form_value("form") == "issue" {
+            return self.issue(req).await;
+        }
+        let (resolver, all) = (req.resolver(), self.invitees.iter());
+        let unclaimed = all.filter(|one| !self.claims.contains_key(&one.place));
+        let invitees = Vec::from_iter(unclaimed.map(|one| {
+            json!({
+                "place": one.place,
+                "name": resolver.shown(&one.name),
+                "email": one.email,
+                "needs_link": self.status(one, req.now()).needs_link(),
+            })
+        }));
+        let waiting = json!({ "can_mail": req.site.settings.mail.is_some(), "invitees": invitees });
+        Ok(Answer::Document("application/json", waiting.to_string()))
     }
 
     /// Returns the invitee whom the form names, with any correction of their address. It is stored after the inviter has signed.
@@ -287,6 +329,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (mut page, group, batch) = (Page::named(req, "invitations"), all.group, all.batch);
     let is_open = group.is_open(batch, now);
     let may_send = is_open && req.member_of(group)?.seat == batch.spec.inviter;
+    if req.wants_json() {
+        return all.respond_with_json(req, may_send).await;
+    }
     if may_send && req.form_value("form") == "issue" {
         page.attempt(all.issue(req).await);
     }

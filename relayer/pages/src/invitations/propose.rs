@@ -9,6 +9,7 @@ use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text as Written};
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
+use serde_json::json;
 
 use super::requests::{self, JoinRequest};
 use super::{NewList, Person, list};
@@ -109,7 +110,10 @@ async fn read(form: &mut Form<'_>, group: &Group) -> Result<Option<Vec<Person>>,
     people
         .notices
         .extend((count > 0).then(|| say!(req.words, "already-invited", count = count)));
-    form.confirm_notices(&people.notices);
+    // The command line prints its own notices.
+    if !req.wants_json() {
+        form.confirm_notices(&people.notices);
+    }
     Ok(Some(people.invitees))
 }
 
@@ -131,6 +135,11 @@ async fn ask_for(
         .await?;
     transaction.commit().await?;
     let invitations = list.spec(own);
+    if req.wants_json() {
+        let hides_names = req.profile(group).privacy.hides_names();
+        let stored = json!({ "spec": invitations, "hides_names": hides_names });
+        return Ok(Answer::Document("application/json", stored.to_string()));
+    }
     if is_officer {
         let summary = vec![("invitees", say!(words, "count-people", count = count))];
         let act = ExecuteMsg::Invite(invitations);

@@ -357,14 +357,17 @@ async fn identical_payments_in_one_proposal_are_marked_paid_one_by_one() {
     coop.act(&mut members[0], "propose/spend-several", "review", &fields)
         .await;
     coop.passes(&mut members, "").await;
-    let books = coop.at("books");
-    let eve = coop.eve.open(&books).await;
+    let (books, proposal) = (coop.at("books"), coop.at("proposals/1"));
+    let eve = &mut coop.eve;
     for (due, reference) in [(2, "TX-1"), (1, "TX-2")] {
+        eve.open(&proposal).await.shows(200, "waiting for transfer");
+        eve.open(&books).await;
         assert_eq!(eve.html.matches("id=\"form-mark-paid").count(), due);
         eve.send(&form(eve, "mark-paid"), &[("bank-reference", reference)])
             .await;
     }
     eve.shows(200, "No approved payment is waiting");
+    eve.open(&proposal).await.lacks("waiting for transfer");
     eve.open(&format!("{books}?table=books&format=csv"))
         .await
         .shows(200, "TX-1")

@@ -113,6 +113,7 @@ open-to-print = { $count ->
 print-how = Print this page from your browser's menu and cut it up, or copy each link into a private message. Whoever has a link can join with it.
 scan-to-join = Scan with your phone's camera to join
 problem-nothing-to-print = This browser has no invitations to print. Go back, and print new ones.
+problem-cannot-send-invitations = Only the inviter can send these invitations, before they end, and only if this site has the list.
 problem-already-joined = This person has already joined.
 invitation-joined = Joined
 invitation-not-sent = Not sent

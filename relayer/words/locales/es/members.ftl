@@ -113,6 +113,7 @@ open-to-print = { $count ->
 print-how = Imprime esta página desde el menú del navegador y recórtala, o copia cada enlace en un mensaje privado. Quien tenga un enlace puede unirse con él.
 scan-to-join = Escanea con la cámara del móvil para unirte
 problem-nothing-to-print = Este navegador no tiene invitaciones que imprimir. Vuelve atrás e imprime otras nuevas.
+problem-cannot-send-invitations = Solo quien invita puede enviar estas invitaciones, antes de que caduquen y si este sitio tiene la lista.
 problem-already-joined = Esta persona ya se ha unido.
 invitation-joined = Se ha unido
 invitation-not-sent = Sin enviar

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::Filling;
-use folkmoot_api::invitation::MEMBERSHIP_ROLE;
+use folkmoot_api::invitation::{BatchSpec, MEMBERSHIP_ROLE};
 use folkmoot_api::msg::{ExecuteMsg, Origin, SeatId};
 use folkmoot_words::say;
 use serde::Serialize;
@@ -21,7 +21,9 @@ use crate::{CliError, display};
 
 #[derive(Serialize)]
 pub struct Created {
-    folder: PathBuf,
+    /// `None` if the site keeps the list.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    folder: Option<PathBuf>,
     count: u32,
     #[serde(flatten)]
     approval: Approval,
@@ -48,19 +50,30 @@ pub async fn create(group: &str, file: &Path, sign: &ActingArgs) -> Result<Creat
     if !session.dry_run {
         list.save()?;
     }
-    let spec = list.spec(inviter);
-    let count = spec.count;
-    let approval = if is_officer(&reader, inviter).await? {
+    let (spec, next) = (list.spec(inviter), list.issue_command());
+    ask_for_approval(&session, group, spec, Some(list.folder), next).await
+}
+
+/// Approves a batch as a membership officer, or else proposes it.
+pub async fn ask_for_approval(
+    session: &Session,
+    group: &str,
+    spec: BatchSpec,
+    folder: Option<PathBuf>,
+    next_command: String,
+) -> Result<Created, CliError> {
+    let (reader, count) = (Reader::new(&session.client, group), spec.count);
+    let approval = if is_officer(&reader, spec.inviter).await? {
         let sent = session.act(group, ExecuteMsg::Invite(spec)).await?;
         Approval::Officer(Box::new(Transaction::from(&sent)))
     } else {
         let title = say!(display::locale(), "invite-title", count = count);
-        let opened = open_with_action(&session, group, title, Action::Invite(spec)).await?;
+        let opened = open_with_action(session, group, title, Action::Invite(spec)).await?;
         Approval::Proposal(Box::new(opened))
     };
     Ok(Created {
-        next_command: (!session.dry_run).then(|| list.issue_command()),
-        folder: list.folder,
+        next_command: (!session.dry_run).then_some(next_command),
+        folder,
         count,
         approval,
     })

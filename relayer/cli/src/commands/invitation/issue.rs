@@ -9,7 +9,7 @@ use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_wallets::InvitationKey;
 use folkmoot_words::{csv, spreadsheet_time};
 use reqwest::Url;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use super::list::{InvitationList, Revision};
 use super::published::{public_folder, publish};
@@ -57,8 +57,8 @@ struct Changed {
     verb: &'static str,
 }
 
-#[derive(Serialize)]
-struct Link {
+#[derive(Serialize, Deserialize)]
+pub struct Link {
     name: String,
     email: String,
     link: String,
@@ -117,7 +117,7 @@ pub async fn run(args: ListArgs, change: Change, output: &mut Output) -> Result<
         session.client.chain_id(),
         report.batch,
     );
-    report.print(output)?;
+    print_links(&report, &report.links, output)?;
     published.and_then(|()| list.save())
 }
 
@@ -199,27 +199,29 @@ async fn send_root(
     Ok(Transaction::from(&session.act(&list.group, message).await?))
 }
 
-impl Changed {
-    /// If there are links, stdout gets only their CSV, so that it can be piped to a mail program.
-    fn print(self, output: &mut Output) -> Result<(), CliError> {
-        if output.is_json() || self.links.is_empty() {
-            return output.tell(&self);
-        }
-        print_stderr(&sanitize(&self.words()));
-        print_stderr(
-            "Send each person their own link. The links aren't saved, and anybody who has one can join with it.",
-        );
-        let row = |one: Link| {
-            [
-                display::line(&one.name),
-                display::line(&one.email),
-                one.link,
-                spreadsheet_time(one.expires),
-            ]
-        };
-        let rows = self.links.into_iter().map(row);
-        output.line(csv(["name", "email", "link", "expires_utc"], rows).trim_end())
+/// If there are links, stdout gets only their CSV, so that it can be piped to a mail program.
+pub fn print_links(
+    report: &impl Report,
+    links: &[Link],
+    output: &mut Output,
+) -> Result<(), CliError> {
+    if output.is_json() || links.is_empty() {
+        return output.tell(report);
     }
+    print_stderr(&sanitize(&report.words()));
+    print_stderr(
+        "Send each person their own link. The links aren't saved, and anybody who has one can join with it.",
+    );
+    let row = |one: &Link| {
+        [
+            display::line(&one.name),
+            display::line(&one.email),
+            display::line(&one.link),
+            spreadsheet_time(one.expires),
+        ]
+    };
+    let rows = links.iter().map(row);
+    output.line(csv(["name", "email", "link", "expires_utc"], rows).trim_end())
 }
 
 impl Report for Changed {

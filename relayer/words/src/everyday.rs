@@ -83,6 +83,15 @@ impl Words {
         self.day(at, 0)
     }
 
+    /// Like [`Words::moment`], with the year and the zone, for mail and other texts that may be read much later.
+    pub fn full_moment(&self, at: u64) -> String {
+        let moment = self.moment(at, 0);
+        match self.zone.iana_name().filter(|_| self.zone != TimeZone::UTC) {
+            Some(zone) => format!("{moment} ({zone})"),
+            None => moment,
+        }
+    }
+
     /// Formats the time until a deadline in its largest unit, rounded down, such as `2 days left`.
     pub fn time_left(&self, until: u64, now: u64) -> String {
         say!(
@@ -139,7 +148,10 @@ impl Words {
 
     /// Formats the share of yes votes that a rule requires, such as `more than half`.
     pub fn required_share(&self, rule: &Threshold) -> String {
-        self.bar(rule.threshold, rule.strict)
+        match rule.threshold.is_one() && !rule.strict {
+            true => say!(self, "ratio-percent", percent = 100_u32),
+            false => self.bar(rule.threshold, rule.strict),
+        }
     }
 
     fn civil(&self, seconds: u64) -> Option<DateTime> {
@@ -185,6 +197,10 @@ mod tests {
             assert_eq!(readers().map(|words| words.moment(at, NOW)), expected);
         }
         assert_eq!(Words::default().moment(NOW, NOW), "today, 8 am UTC");
+        assert_eq!(
+            Words::default().full_moment(NOW),
+            "15 January 2027, 8 am UTC"
+        );
         assert_eq!(
             Words::default().moment(u64::MAX, NOW),
             Words::default().instant(u64::MAX)

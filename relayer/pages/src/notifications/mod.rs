@@ -76,7 +76,7 @@ fn headline(words: &Words, news: &News<'_>) -> (String, String) {
                     "news-office",
                     group = group,
                     role = words.quoted_name(role),
-                    at = words.instant(until)
+                    at = words.full_moment(until)
                 ),
                 paths::below(address, "roles"),
             );
@@ -92,8 +92,8 @@ fn headline(words: &Words, news: &News<'_>) -> (String, String) {
         key,
         group = group,
         title = words.quoted(&view.title),
-        from = words.instant(status::opens_at(proposal).unwrap_or(view.opened_at)),
-        at = words.instant(proposal.closes_at()),
+        from = words.full_moment(status::opens_at(proposal).unwrap_or(view.opened_at)),
+        at = words.full_moment(proposal.closes_at()),
         outcome = outcome
     );
     (said, paths::proposal(address, view.proposal))

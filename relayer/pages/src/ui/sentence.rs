@@ -13,7 +13,7 @@ const MIN_ADDRESS: usize = 38;
 #[derive(Template)]
 #[template(path = "components/sentence.html")]
 pub(crate) struct Sentence {
-    text: String,
+    pub(crate) text: String,
     /// The fold's label and the exact sentence, if `text` leaves something out.
     exact: Option<(String, String)>,
 }

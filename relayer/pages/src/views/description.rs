@@ -20,7 +20,8 @@ pub(super) enum Description {
     Quote(Text),
     /// Explains that the site has only the description's hash.
     Missing(String),
-    Linked(Facts),
+    /// The link, the label of the fold, and the hash.
+    Linked(Text, String, Facts),
 }
 
 impl askama::filters::HtmlSafe for Description {}
@@ -48,6 +49,11 @@ impl Description {
     }
 
     fn linked(req: &RequestContext, uri: &str, sha256: &HexBinary) -> Self {
-        Self::Linked(req.facts([("text", Text::uri(uri)), ("hash", Text::code(sha256))]))
+        let mut link = Text::uri(uri);
+        if uri.starts_with(&format!("{}/", req.site.settings.origin)) {
+            link = req.link("read-full-text", uri);
+        }
+        let hash = req.facts([("hash", Text::code(sha256))]);
+        Self::Linked(link, req.t("verify-sentence"), hash)
     }
 }

@@ -87,8 +87,8 @@ fn report(page: &mut Page<'_>, group: &Group, amount: &Coin, found: &Dues<'_>) -
         "dues-sum",
         paid = found.settled(),
         all = found.seats.len(),
-        amount = words.coin(amount),
-        short = words.coin(&coin(found.short()))
+        amount = words.money(amount),
+        short = words.money(&coin(found.short()))
     );
     let columns = ["member", "dues-paid", "dues-short", "dues-last"];
     let members = page.table("dues", columns, &found.seats, |due| {

@@ -6,10 +6,11 @@ use askama::Template;
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::action::Action;
 use folkmoot_api::books::is_booked;
-use folkmoot_api::document::DocumentKind;
+use folkmoot_api::document::{DocumentKind, DocumentSpec};
 use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::msg::SeatSpec;
 use folkmoot_api::wallet::{Holder, Wallet};
+use folkmoot_commons::Motion;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Outcome, Status};
 use folkmoot_words::say;
@@ -19,7 +20,7 @@ use super::diff::Changes;
 use crate::elections::status;
 use crate::register::Reference;
 use crate::request::RequestContext;
-use crate::ui::{Rules, Text};
+use crate::ui::{Rules, Sentence, Text};
 use crate::{books, paths, recovery};
 
 #[derive(Template)]
@@ -29,7 +30,7 @@ pub(crate) struct Effects<'a> {
     heading: Option<String>,
     actions: Vec<Effect<'a>>,
     notes: Vec<Text>,
-    /// Whether the addresses of outside payees are folded away. They are shown to a member who may sign for them.
+    /// Whether addresses are folded away. They are shown to a member who may sign for them.
     folds_addresses: bool,
 }
 
@@ -116,6 +117,9 @@ impl<'a> Effects<'a> {
 
     pub(super) fn fold_addresses(&mut self) {
         self.folds_addresses = true;
+        for action in &mut self.actions {
+            action.fold_summary(self.req);
+        }
         let nested = self.actions.iter_mut().flat_map(|one| &mut one.proposes);
         nested.for_each(|(_, effects)| effects.fold_addresses());
     }
@@ -145,44 +149,27 @@ impl<'a> Effect<'a> {
             Action::ProposeUpstream { group, proposal } => {
                 let effects = Effects::listing(req, group, &proposal.actions);
                 effect.proposes = Some((Description::quoted(req, &proposal.text), effects));
+                effect.fold_summary(req);
             }
             Action::FoundSubgroup(subgroup) => {
-                let seats = subgroup.seats.iter();
-                effect.details = seats.map(|seat| words.new_seat(seat).into()).collect();
+                effect.details = founding_members(req, &subgroup.seats);
                 effect.rules = Some(Rules::new(&req.words, &subgroup.charter));
             }
-            Action::AdoptDocument(document) => {
-                let answers = document.answers.iter();
-                effect.details = answers.map(|one| words.answer(one).into()).collect();
-                let is_here = document.uri == paths::documents(&req.site.settings.origin, group);
-                (effect.details).extend((!is_here).then(|| Text::uri(&document.uri)));
-                let (kind, title) = (
-                    words.document(&document.kind),
-                    words.quoted(&document.title),
-                );
-                effect.shorten(match document.kind {
-                    DocumentKind::Other(ref name) if *name == document.title => {
-                        say!(words, "adopt-document", title = title)
-                    }
-                    _ => say!(words, "adopt-document-as", title = title, kind = kind),
-                });
-            }
+            Action::AdoptDocument(document) => effect.describe_document(req, group, document),
             Action::AdmitSeat { seat } if is_ordinary(seat) => {
                 effect.shorten(say!(words, "admit-member", name = words.quoted(&seat.name)));
             }
             Action::Invite(spec) => effect.describe_batch(req, group, spec, &name_of(spec.inviter)),
-            Action::RecoverSeat { seat, wallet } => {
-                let code = recovery::short_code(wallet);
-                effect.shorten(say!(
-                    words,
-                    "restore-summary",
-                    name = name_of(*seat),
-                    code = code
-                ));
+            Action::RecoverSeat { seat, .. } => {
+                effect.shorten(say!(words, "recover-summary", name = name_of(*seat)))
             }
-            Action::SettleRecovery { seat, wallet } => effect.shorten(
-                recovery::settlement::describe(&words, &name_of(*seat), wallet.as_ref()),
-            ),
+            Action::SettleRecovery {
+                seat,
+                wallet: Some(_),
+            } => effect.shorten(say!(words, "uphold-summary", name = name_of(*seat))),
+            Action::SettleRecovery { seat, .. } => {
+                effect.shorten(say!(words, "settle-by-ending", name = name_of(*seat)))
+            }
             Action::RemoveSeat { seat } => {
                 effect.shorten(say!(words, "remove-summary", name = name_of(*seat)))
             }
@@ -207,6 +194,26 @@ impl<'a> Effect<'a> {
             _ => {}
         }
         effect
+    }
+
+    fn describe_document(&mut self, req: &RequestContext, group: &str, document: &DocumentSpec) {
+        let words = &req.words;
+        let answers = document.answers.iter();
+        self.details = answers.map(|one| words.answer(one).into()).collect();
+        let is_here = document.uri == paths::documents(&req.site.settings.origin, group);
+        (self.details).extend((!is_here).then(|| Text::uri(&document.uri)));
+        let (kind, title) = (
+            words.document(&document.kind),
+            words.quoted(&document.title),
+        );
+        self.shorten(match document.kind {
+            DocumentKind::Other(ref name)
+                if *name == document.title || name.starts_with(Motion::PREFIX) =>
+            {
+                say!(words, "adopt-document", title = title)
+            }
+            _ => say!(words, "adopt-document-as", title = title, kind = kind),
+        });
     }
 
     fn describe_batch(
@@ -287,6 +294,13 @@ impl<'a> Effect<'a> {
         Some(effect)
     }
 
+    fn fold_summary(&mut self, req: &RequestContext) {
+        let short = Sentence::folded(&req.words, self.summary.clone()).text;
+        if self.exact.is_none() && short != self.summary {
+            self.shorten(short);
+        }
+    }
+
     fn shorten(&mut self, summary: String) {
         self.exact = Some(std::mem::replace(&mut self.summary, summary));
     }
@@ -325,6 +339,15 @@ impl<'a> Effect<'a> {
             ..Self::default()
         })
     }
+}
+
+fn founding_members(req: &RequestContext, seats: &[SeatSpec]) -> Vec<Text> {
+    let resolver = req.resolver();
+    let lines = seats.iter().cloned().map(|mut seat| {
+        seat.name = resolver.shown(&seat.name);
+        req.words.new_seat(&seat).into()
+    });
+    lines.collect()
 }
 
 /// Whether a new seat is that of a voting member with one passkey and the usual weight.

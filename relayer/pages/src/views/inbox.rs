@@ -92,7 +92,7 @@ impl Item {
             group = name.as_str(),
             what = words.term("need", what),
             about = about.label.as_str(),
-            at = deadline.map(|at| words.instant(at)).unwrap_or_default()
+            at = deadline.map(|at| words.full_moment(at)).unwrap_or_default()
         );
         Self {
             kind: Kind::Task,
@@ -237,7 +237,7 @@ async fn upcoming_meetings(req: &RequestContext, group: &Group) -> Result<Vec<It
                 "news-meeting",
                 group = words.foreign(group.name()),
                 title = label.as_str(),
-                at = words.instant(one.at)
+                at = words.full_moment(one.at)
             ),
             card: ProposalCard {
                 details: vec![words.foreign(group.name())],
@@ -311,9 +311,11 @@ pub(crate) fn subject(words: &Words, need: &InboxItem<'_>) -> Text {
         (_, Topic::Recovery(RecoveryNeed::Complete(_))) => recovery::lost::PATH.to_owned(),
         _ => paths::seat(group, need.seat),
     };
-    // A new key means nothing to a member. Their page has its short code.
+    // A new key means nothing to a member. Their page has the details.
     let about = match (need.topic, need.group.state.seats.get(need.seat)) {
-        (Topic::Recovery(_) | Topic::Approval(_), Some(seat)) => seat.name.clone(),
+        (Topic::Recovery(_) | Topic::Approval(_) | Topic::Offer(_), Some(seat)) => {
+            seat.name.clone()
+        }
         _ => need.subject(),
     };
     Text::link(words.foreign(&about), path)

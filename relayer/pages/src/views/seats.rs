@@ -46,9 +46,16 @@ struct Pending {
     actions: Buttons,
     /// Says how a recovery ends.
     help: Option<String>,
+    /// The key that is being added or removed, which is folded away.
+    key: Option<String>,
 }
 
 impl Pending {
+    fn about(self, wallet: &Wallet) -> Self {
+        let key = Some(wallet.key().to_owned());
+        Self { key, ..self }
+    }
+
     fn new(warning: String, action: Option<Text>) -> Self {
         Self {
             warnings: vec![warning],
@@ -176,16 +183,18 @@ fn wallet_changes(req: &RequestContext, group: &Group, seat: &SeatView) -> Vec<P
     let offered = seat.offered.iter().map(|wallet| {
         let fields = [("seat", number.as_str()), ("wallet", wallet.key())];
         Pending::new(
-            say!(words, "wallet-is-offered", wallet = wallet.key()),
+            say!(words, "wallet-is-offered"),
             Some(req.action_link(group, "confirm-wallet", &fields)),
         )
+        .about(wallet)
     });
     let dropped = seat.dropping.iter().map(|dropping| {
         let (key, at) = (dropping.wallet.key(), req.until(dropping.from));
         Pending::new(
-            say!(words, "wallet-is-dropped", wallet = key, at = at),
+            say!(words, "wallet-is-dropped", at = at),
             Some(req.action_link(group, "keep-wallet", &[("wallet", key)])),
         )
+        .about(&dropping.wallet)
     });
     offered.chain(dropped).collect()
 }
@@ -201,14 +210,24 @@ fn key_changes(req: &RequestContext, group: &Group, keys: &KeysView, is_own: boo
             PendingChange::PayOut { .. } => req.action_link(group, "keep-pay-out", &[]),
             PendingChange::Plan { .. } => req.action_link(group, "keep-recovery-plan", &[]),
         });
+        let at = words.moment(change.until(), req.now());
         let warning = match change {
-            PendingChange::Plan { plan, from } => say!(
+            PendingChange::Plan { plan, .. } => say!(
                 words,
                 "recovery-plan-from",
-                at = words.moment(*from, req.now()),
+                at = at,
                 plan = new_plan(req, group, &keys.plan, plan)
             ),
-            _ => words.pending_change(change),
+            PendingChange::Offer { wallet, .. } => {
+                return Pending::new(say!(words, "wallet-can-be-added", at = at), stop)
+                    .about(wallet);
+            }
+            PendingChange::PayOut { address, from } => say!(
+                words,
+                "pending-pay-out",
+                to = words.foreign(address),
+                at = words.full_moment(*from)
+            ),
         };
         Pending::new(warning, stop)
     });
@@ -280,6 +299,7 @@ fn recovery(
     let settle = (recovery.is_contested() && is_frozen)
         .then(|| req.propose_link(group, "settle-recovery", &[]));
     let mut pending = Pending {
+        key: None,
         warnings: vec![progress::started(req, recovery)],
         actions: Buttons::new(contest.into_iter().chain(settle)),
         help: None,

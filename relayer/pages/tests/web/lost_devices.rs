@@ -122,7 +122,7 @@ async fn a_member_without_guardians_gets_back_in_by_a_decision() {
         .open(&coop.at("proposals/1"))
         .await
         .shows(200, "passkeys of Ada Quill")
-        .shows(200, &code);
+        .lacks(&code);
     phone
         .open("/")
         .await

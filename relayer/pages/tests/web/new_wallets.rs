@@ -1,4 +1,4 @@
-//! The warning about a passkey that has no backup.
+//! The warning about a passkey that has no backup, and the notices about adding another.
 
 use harness::browser::Browser;
 use harness::builders::ethereum;
@@ -17,4 +17,19 @@ async fn a_key_without_a_backup_is_pointed_out_until_its_seat_has_another() {
         assert_eq!(member.html.contains("isn&#39;t backed up"), is_warned);
         assert_eq!(member.html.contains("/do/add-wallet"), is_warned);
     }
+}
+
+#[tokio::test]
+async fn notices_about_an_added_key_fold_the_key_away() {
+    let club = Club::open().await;
+    let (mut eve, key) = (club.member("Eve").await, ethereum("Eve's tablet").address());
+    eve.open(&club.at("do/add-wallet")).await;
+    club.while_polling(eve.send("review", &[("wallet", &key)]).await.sign())
+        .await;
+    club.settles().await;
+    eve.open(&club.at("seats/2"))
+        .await
+        .shows(200, &format!("Verify</summary><p class=\"code\">{key}"))
+        .lacks(&format!("wallet {key}"));
+    eve.open("/").await.lacks(&key[..10]);
 }

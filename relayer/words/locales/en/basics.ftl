@@ -37,6 +37,7 @@ ratio-1-3 = a third
 ratio-2-3 = two thirds
 ratio-1-4 = a quarter
 ratio-3-4 = three quarters
+ratio-1-10 = a tenth
 ratio-percent = { $percent }%
 more-than = more than { $share }
 at-least = at least { $share }

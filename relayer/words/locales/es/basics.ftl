@@ -37,6 +37,7 @@ ratio-1-3 = un tercio
 ratio-2-3 = dos tercios
 ratio-1-4 = un cuarto
 ratio-3-4 = tres cuartos
+ratio-1-10 = una décima parte
 ratio-percent = un { $percent } %
 more-than = más de { $share }
 at-least = al menos { $share }

@@ -2,6 +2,7 @@
 
 mod aftermath;
 mod ballot;
+mod code_check;
 mod joint;
 pub(crate) mod record;
 mod results;
@@ -49,6 +50,7 @@ struct Screen<'a> {
     /// The joint group's outcome, and then this group's.
     outcomes: Vec<Chip>,
     effects: Effects<'a>,
+    code_check: Option<code_check::CodeCheck<'a>>,
     description: Description,
     terms: Option<Terms>,
     recusal: Option<String>,
@@ -97,6 +99,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         req,
         group: cards::group_link(req, group),
         title: words.foreign(&view.title),
+        code_check: code_check::CodeCheck::of(req, proposal),
         number: view.proposal.to_string(),
         chips: chips(req, proposal, vote.as_ref(), is_unpaid),
         byline: byline(req, group, proposal),

@@ -28,6 +28,7 @@ mod sessions;
 mod setup;
 mod signing;
 mod site;
+mod subgroups;
 mod token;
 mod transfer;
 mod ui;

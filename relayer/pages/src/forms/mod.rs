@@ -7,6 +7,7 @@ mod menu;
 mod pay_in;
 mod payments;
 mod rule;
+mod subgroup;
 
 use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::limits::MAX_TITLE;
@@ -98,9 +99,6 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     }
     let spec = spec(&mut form, group, kind)?;
     let mut intro = Vec::from_iter(about(req, kind));
-    if kind == "subgroup" && req.profile(group).privacy.hides_names() {
-        intro.push(req.t("subgroup-is-public"));
-    }
     let Some(((own, seat), wallet)) = own_seat(req, group).zip(wallet) else {
         signing::ask_for_wallet(&mut page);
         return page.finish();
@@ -131,7 +129,8 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
         Some(spec) if req.form_value("button") == "draft" => {
             page.attempt(discussion::share_draft(req, group, spec).await)
         }
-        Some(proposal) => {
+        Some(mut proposal) => {
+            subgroup::seal_names(req, group, &mut proposal.actions).await?;
             let old = req.amended(group).map(|old| old.view.proposal);
             let act = proposal_message(
                 proposal,

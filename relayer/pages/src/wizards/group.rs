@@ -72,16 +72,16 @@ pub(crate) async fn group(req: &RequestContext) -> Reply {
     let mut summary = None;
     if step == SUMMARY {
         let group = group.ok_or_else(|| Refusal::new(StatusCode::UNPROCESSABLE_ENTITY, "form"))?;
-        if is_partner && sent_step.is_none_or(|sent| sent == SUMMARY) {
-            return partner::add(req, wallet, group.group).await;
-        }
-        let mut shown = Summary::of(&form, &group, wallet, is_partner);
+        let mut shown = Summary::of(&form, &group, wallet);
         let sealed = group.seal(req, wallet).await?;
+        if is_partner && sent_step.is_none_or(|sent| sent == SUMMARY) {
+            return partner::add(req, &sealed.planned).await;
+        }
         if !is_partner && super::is_confirmed(req) {
             page.attempt(sealed.create(req).await);
         }
         page.member_notices();
-        shown.add_plan(req, &sealed.founding);
+        shown.add_plan(req, &sealed.planned.founding);
         summary = Some(shown);
     }
     page.screen(&Screen {
@@ -118,7 +118,7 @@ fn next_step(form: &Form<'_>, sent_step: Option<usize>) -> (usize, bool) {
 }
 
 impl Summary {
-    fn of(form: &Form<'_>, new: &NewGroup, wallet: &str, is_partner: bool) -> Self {
+    fn of(form: &Form<'_>, new: &NewGroup, wallet: &str) -> Self {
         let (
             words,
             NewGroup {
@@ -159,7 +159,7 @@ impl Summary {
             ("wizard-invited", invited),
             (
                 "field-privacy",
-                (!is_partner).then(|| words.term("privacy", profile.privacy.as_str())),
+                Some(words.term("privacy", profile.privacy.as_str())),
             ),
             (
                 "books-currency",
@@ -240,6 +240,8 @@ impl Screen<'_> {
     /// Whether an option is chosen. Private is the default, and so are books on a site whose own coins have no value.
     fn is_chosen(&self, name: &str, option: &str) -> bool {
         let default = match name {
+            // The other partners have to read a partner's pages, and its founder needn't be a member.
+            "privacy" if self.is_partner => Privacy::Names.as_str(),
             "privacy" => Privacy::Members.as_str(),
             _ if self.req.site.host.get().is_some() && !self.req.posted.contains_key("preset") => {
                 "EUR"

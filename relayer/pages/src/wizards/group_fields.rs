@@ -21,7 +21,7 @@ pub(super) const CURRENCIES: [&str; 24] = [
     "JPY", "KES", "KRW", "MXN", "NOK", "NZD", "PEN", "PLN", "SEK", "UYU", "ZAR",
 ];
 
-/// Reads the fields of every step. A partner in a joint venture is public, and all its members need a wallet. With
+/// Reads the fields of every step. All the members of a partner in a joint venture need a wallet. With
 /// `skips_summary`, notices about its list of members count as errors until they are confirmed.
 ///
 /// A request without a privacy or a currency creates a public group without books, as programs expect.

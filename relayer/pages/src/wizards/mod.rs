@@ -7,14 +7,16 @@ mod joint;
 mod new_group;
 mod partner;
 mod partnership;
+mod planned;
 
 use askama::Template;
-use axum::http::StatusCode;
 use folkmoot_api::msg::InstantiateMsg;
 use folkmoot_founding::Founding;
 
+use self::planned::{FOUND_FOR_SITE, Planned};
 use crate::error::Refusal;
 use crate::paths;
+use crate::register::Profile;
 use crate::request::{Answer, Reply, RequestContext, Submission};
 use crate::signing::require_sign_in;
 use crate::ui::{Buttons, Facts, Form, Icon, Page, Rules};
@@ -22,9 +24,6 @@ use crate::ui::{Buttons, Facts, Form, Icon, Page, Rules};
 pub(crate) use group::group;
 pub(crate) use joint::joint;
 pub(crate) use partnership::partnership;
-
-/// Confirms a plan and makes the site the default heir. No page has this button, but programs may send it.
-const FOUND_FOR_SITE: &str = "found-for-site";
 
 #[derive(Template)]
 #[template(path = "screens/wizards.html")]
@@ -91,44 +90,15 @@ async fn founder<'v>(page: &mut Page<'v>) -> Result<Option<&'v str>, Refusal> {
     }
 }
 
-/// Plans a group's creation. The same input gives the same address, so resubmitting never creates a duplicate.
-async fn founding(
-    req: &RequestContext,
-    wallet: &str,
-    mut group: InstantiateMsg,
-) -> Result<Founding, Refusal> {
-    let (founder, code) = req.site.intake.founder().await?;
-    group.charter.group_accounts = vec![founder.clone()];
-    // The contract's default heir is the account that creates the group, which belongs to the site.
-    let leaves_to_site =
-        req.form_value("button") == FOUND_FOR_SITE && req.site.host.get().is_none();
-    if group.charter.heir.is_none() && !leaves_to_site {
-        group.charter.heir = folkmoot_words::nobody(&req.site.settings.prefix);
-    }
-    Ok(Founding {
-        salt: serde_json::json!([wallet, group]).to_string(),
-        group,
-        founder,
-        code,
-        deposit: Vec::new(),
-    })
-}
-
-fn address(founding: &Founding) -> Result<String, Refusal> {
-    founding
-        .address()
-        .map_err(|error| Refusal::new(StatusCode::CONFLICT, "refused").because(error))
-}
-
 /// Shows the plan for a group and its new partners.
 async fn plan(
     req: &RequestContext,
     wallet: &str,
     group: InstantiateMsg,
-    partners: &[&Founding],
+    partners: &[&Planned],
 ) -> Reply {
-    let last = founding(req, wallet, group).await?;
-    let next = paths::below(&address(&last)?, "invitations?founded=yes");
+    let last = Planned::new(req, wallet, group, Profile::default()).await?;
+    let next = paths::below(&last.address()?, "invitations?founded=yes");
     let all = [partners, &[&last]].concat();
     let plan = Plan {
         back: Some(Submission::of(req).edit_button(req, "change")),
@@ -138,28 +108,29 @@ async fn plan(
 }
 
 impl<'a> Plan<'a> {
-    fn new(req: &'a RequestContext, all: &[&Founding]) -> Self {
+    fn new(req: &'a RequestContext, all: &[&Planned]) -> Self {
         let words = &req.words;
         let groups = all.iter().map(|one| PlannedGroup {
-            name: words.foreign(&one.group.name),
-            members: words.list(one.group.seats.iter().map(|seat| words.foreign(&seat.name))),
-            rules: Rules::new(words, &one.group.charter),
-            details: one.in_words(words),
+            name: words.foreign(&one.founding.group.name),
+            members: words.list(one.names.iter().map(|name| words.foreign(name))),
+            rules: Rules::new(words, &one.founding.group.charter),
+            details: one.founding.in_words(words),
         });
-        let without_heir = all.iter().filter(|one| named_heir(one).is_none());
+        let without_heir = all.iter().filter(|one| named_heir(&one.founding).is_none());
         Self {
             req,
             sides: Facts::default(),
             alternatives: Buttons::default(),
             groups: groups.collect(),
-            without_heir: words.list(without_heir.map(|one| words.foreign(&one.group.name))),
+            without_heir: words
+                .list(without_heir.map(|one| words.foreign(&one.founding.group.name))),
             confirm: Submission::of(req).confirm_button(req, "found"),
             back: None,
         }
     }
 
     /// Shows the plan. Once it is confirmed, creates the groups and redirects to `next`.
-    async fn review(self, all: &[&Founding], next: String) -> Reply {
+    async fn review(self, all: &[&Planned], next: String) -> Reply {
         let mut page = Page::named(self.req, "plan");
         if is_confirmed(self.req) {
             page.attempt(found(self.req, all).await.map(|()| Answer::redirect(next)));
@@ -180,10 +151,15 @@ fn named_heir(founding: &Founding) -> Option<&str> {
 }
 
 /// Creates the groups in order, because a group must exist before it can hold a seat.
-async fn found(req: &RequestContext, all: &[&Founding]) -> Result<(), Refusal> {
+async fn found(req: &RequestContext, all: &[&Planned]) -> Result<(), Refusal> {
     for one in all {
-        req.site.intake.found(one).await?;
-        req.site.model_with(&address(one)?).await;
+        let mut transaction = req.site.db.begin_write().await?;
+        one.store_register(transaction.connection(), req.now())
+            .await?;
+        transaction.commit().await?;
+        req.site.registers.refresh(&req.site.db).await?;
+        req.site.intake.found(&one.founding).await?;
+        req.site.model_with(&one.address()?).await;
     }
     Ok(())
 }

@@ -2,14 +2,15 @@
 
 use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::msg::InstantiateMsg;
-use folkmoot_founding::{FOUNDING_WAIT, Founding};
+use folkmoot_founding::FOUNDING_WAIT;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
+use super::planned::Planned;
 use crate::error::Refusal;
 use crate::invitations::{NewList, Person};
 use crate::paths;
-use crate::register::{PrivateText, Profile, TextKind, add_texts};
+use crate::register::Profile;
 use crate::request::{Answer, Reply, RequestContext};
 
 /// The answers to the wizard.
@@ -23,9 +24,7 @@ pub(super) struct NewGroup {
 
 /// A group whose private names have been replaced with references.
 pub(super) struct Sealed {
-    pub(super) founding: Founding,
-    profile: Profile,
-    names: Vec<PrivateText>,
+    pub(super) planned: Planned,
     has_bylaws: bool,
     /// The list of invitees, and the founder's seat.
     list: Option<(NewList, SeatId)>,
@@ -42,43 +41,26 @@ impl NewGroup {
     }
 
     /// The salts come from this browser's CSRF token, so that sending the form twice creates one group.
-    pub(super) async fn seal(
-        mut self,
-        req: &RequestContext,
-        wallet: &str,
-    ) -> Result<Sealed, Refusal> {
+    pub(super) async fn seal(self, req: &RequestContext, wallet: &str) -> Result<Sealed, Refusal> {
         let (privacy, secret) = (
             self.profile.privacy,
             format!("{} {}", req.csrf, self.group.name),
         );
-        let (mut names, mut own) = (Vec::new(), None);
-        for (number, seat) in (1..).zip(&mut self.group.seats) {
-            own = own.or(seat.brings(wallet).then_some(SeatId(number)));
-            if privacy.hides_names() {
-                let name = PrivateText::new(TextKind::Name, std::mem::take(&mut seat.name));
-                let name = name
-                    .salted_by(&format!("{secret} seat {number}"))
-                    .of_seat(number);
-                seat.name = name.reference().to_string();
-                names.push(name);
-            }
-        }
+        let own = (1..)
+            .zip(&self.group.seats)
+            .find_map(|(number, seat)| seat.brings(wallet).then_some(SeatId(number)));
         let inviter = own.filter(|_| !self.invitees.is_empty());
         let list = inviter.map(|inviter| (NewList::new(self.invitees, privacy, &secret), inviter));
-        let mut founding = super::founding(req, wallet, self.group).await?;
+        let mut planned = Planned::new(req, wallet, self.group, self.profile).await?;
         if let Some((list, inviter)) = &list {
-            founding.salt.push_str(&list.spec(*inviter).list.to_hex());
+            planned
+                .founding
+                .salt
+                .push_str(&list.spec(*inviter).list.to_hex());
         }
-        let group = super::address(&founding)?;
-        let profile = Profile {
-            group,
-            ..self.profile
-        };
         Ok(Sealed {
             has_bylaws: self.has_bylaws,
-            founding,
-            profile,
-            names,
+            planned,
             list,
         })
     }
@@ -92,7 +74,7 @@ impl Sealed {
         }
         match req.site.intake.ballot_box().await {
             Ok(address) => Ok(Some(folkmoot_presets::default_bylaws(
-                &self.founding.group.charter,
+                &self.planned.founding.group.charter,
                 &address,
             ))),
             Err(refusal) if refusal.status.is_server_error() => Err(refusal),
@@ -108,10 +90,11 @@ impl Sealed {
 
     /// Stores the register first, so that the group is never shown as public.
     pub(super) async fn create(&self, req: &RequestContext) -> Reply {
-        let (site, address, now) = (&req.site, &self.profile.group, req.now());
+        let (site, address, now) = (&req.site, &self.planned.address()?, req.now());
         let mut transaction = site.db.begin_write().await?;
-        self.profile.create(transaction.connection()).await?;
-        add_texts(transaction.connection(), address, &self.names, now).await?;
+        self.planned
+            .store_register(transaction.connection(), now)
+            .await?;
         if let Some((list, _)) = &self.list {
             list.store(transaction.connection(), address, now).await?;
         }
@@ -123,7 +106,7 @@ impl Sealed {
             Some(_) => "invitations/1?founded=yes",
             None => "invitations?founded=yes",
         };
-        let (intake, founding) = (&site.intake, &self.founding);
+        let (intake, founding) = (&site.intake, &self.planned.founding);
         match (self.bylaws(req).await?, invitations) {
             (Some(bylaws), invitations) => {
                 intake

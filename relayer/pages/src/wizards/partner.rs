@@ -1,21 +1,14 @@
 //! The partner groups that a wizard combines.
 
-use folkmoot_api::msg::InstantiateMsg;
-use folkmoot_founding::Founding;
 use folkmoot_rules::Seconds;
 use folkmoot_words::say;
 
+use super::planned::Planned;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::token::Expiring;
 use crate::ui::Text;
 
 pub(super) const DAY: u64 = Seconds::days(1).0;
-
-impl Expiring for Founding {
-    const KIND: &'static str = "planned-group";
-    const LIFETIME: Seconds = Seconds::days(1);
-}
 
 /// An existing group, or one that will be created with the others.
 pub(super) struct Partner<'v> {
@@ -25,7 +18,7 @@ pub(super) struct Partner<'v> {
     pub(super) name: String,
     /// Rounded up to whole days.
     pub(super) lead_time: Seconds,
-    pub(super) planned: Option<Founding>,
+    pub(super) planned: Option<Planned>,
 }
 
 impl<'v> Partner<'v> {
@@ -38,12 +31,12 @@ impl<'v> Partner<'v> {
         Ok(Self::new(req, key, planned))
     }
 
-    fn new(req: &RequestContext, key: &'v str, planned: Option<Founding>) -> Option<Self> {
+    fn new(req: &RequestContext, key: &'v str, planned: Option<Planned>) -> Option<Self> {
         let (address, name, lead) = match &planned {
             Some(new) => (
                 new.address().ok()?,
-                new.group.name.clone(),
-                new.group.charter.lead_time(),
+                new.founding.group.name.clone(),
+                new.founding.group.charter.lead_time(),
             ),
             None => {
                 let group = req.model.group(key)?;
@@ -74,9 +67,8 @@ impl<'v> Partner<'v> {
 }
 
 /// Saves a new partner for the final plan. Nothing is created yet.
-pub(super) async fn add(req: &RequestContext, wallet: &str, group: InstantiateMsg) -> Reply {
-    let new = super::founding(req, wallet, group).await?;
-    let key = req.site.tokens.put(&new, req.from, req.clock()).await?;
+pub(super) async fn add(req: &RequestContext, new: &Planned) -> Reply {
+    let key = req.site.tokens.put(new, req.from, req.clock()).await?;
     Ok(Answer::redirect(format!(
         "{}{key}",
         req.query_param("back")

@@ -31,6 +31,8 @@ mod payments;
 mod polls;
 mod postgres;
 mod privacy;
+mod private_names;
+mod proposal_page;
 mod recovery;
 mod restores;
 mod rollbacks;

@@ -1,19 +1,17 @@
 // A food cooperative moves from a spreadsheet to `folkmoot serve`, with a real mail server. The first tests are one story.
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { basename, join } from 'node:path';
+import { test } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
 import { gunzipSync } from 'node:zlib';
 import { audit } from './lib/audit.mjs';
-import { mailServer } from './lib/mail.mjs';
+import { GROUP, SECRETARY, encodings, invite, linkFor, mail, setUp, step } from './lib/cooperative.mjs';
 import { PATIENCE, Person } from './lib/person.mjs';
 import { PHONE } from './lib/screen.mjs';
 import { folkmoot, home, hosted } from './lib/site.mjs';
 import { passkey } from './lib/wallets.mjs';
 
-const GROUP = 'Corner Food Co-op';
-const SECRETARY = 'Evelyn Oakenshaw';
 const FIRST_NAMES = ['Adaeze', 'Bartosz', 'Carmela', 'Dimitri', 'Eleonor', 'Farida'];
 const SURNAMES = ['Quillfeather', 'Marshbanks', 'Núñez Ibáñez', "O'Halloran", 'Tanaka-Reyes'];
 const ROWS = Array.from({ length: 30 }, (_, row) => {
@@ -22,52 +20,13 @@ const ROWS = Array.from({ length: 30 }, (_, row) => {
 });
 /** A quarter of 31 members must vote. */
 const QUORUM = 8;
-const INVITATION = /invites you to join/;
+/** An account of Adaeze's. A member needs a payout address to hold a stake. */
+const PAYOUT = 'wasm1pkptre7fdkl6gfrzlesjjvhxhlc3r4gm32kke3';
+const STAKE = /Adaeze Quillfeather\s*Available: 750\sustake/;
 const RECEIPT = Buffer.from('%PDF-1.4\n% Millstone Wholesale, 25 kg of flour\n%%EOF\n');
 
-const mail = await mailServer();
-after(mail.close);
 const host = await hosted();
 const { site } = host;
-
-/** Sets a site up, and returns its founder on the home page. */
-async function setUp({ site, setupLink }) {
-  const secretary = await Person.new(passkey(SECRETARY), site, { permissions: ['clipboard-read', 'clipboard-write'] });
-  await secretary.open(setupLink);
-  await secretary.fill({ 'public-url': site, 'mail-server': mail.url, 'mail-from': 'vote@example.coop' });
-  await secretary.press('Save', 'Continue to step 2', 'Sign in', 'Create a passkey', 'Finish setup');
-  await secretary.open('/');
-  return secretary;
-}
-
-/** Creates the group with a mouse, and mails its invitations. Returns the clicks, including those into fields, and the prompts. */
-async function invite(secretary, rows) {
-  const { page, wallet } = secretary;
-  const [steps, prompts] = [secretary.steps, wallet.prompts];
-  const follow = (name) => Promise.all([page.waitForEvent('load'), secretary.clicks(secretary.control(name).filter({ visible: true }).first())]);
-  const paste = async (name, text) => {
-    await secretary.clicks(page.locator(`[name=${name}]`));
-    await page.evaluate((text) => navigator.clipboard.writeText(text), text);
-    await page.keyboard.press('ControlOrMeta+V');
-  };
-  await follow('Create a group');
-  await follow('A group of people');
-  await paste('name', GROUP);
-  await follow('Continue');
-  await secretary.clicks(page.getByText('Consumer cooperative'));
-  await follow('Continue');
-  await paste('own-name', SECRETARY);
-  await paste('members', ['Name\tEmail', ...rows.map(({ name, email }) => `${name}\t${email}`), ''].join('\r\n'));
-  await follow('Continue');
-  await secretary.sees(rows[0].name, 'Members only', 'EUR');
-  await follow('Create group');
-  await follow(/Email [\d,]+ invitations/);
-  await follow('Sign with my passkey');
-  await mail.mailTo(rows[0].email, INVITATION);
-  return { clicks: secretary.steps - steps, prompts: wallet.prompts - prompts };
-}
-
-const linkFor = async ({ email }) => (await mail.mailTo(email, INVITATION)).text.match(/http\S+\/join\/\S+/)[0];
 
 /** Votes and the notice periods of recovery last 7 days. */
 const waitOverAWeek = () => host.skip(8);
@@ -87,17 +46,6 @@ async function newPhone({ wallet }) {
   await phone.press('Create a new passkey');
   await phone.sees('Use your recovery code');
   return phone;
-}
-
-/** The story's tests depend on each other, so the rest are skipped after one has failed. */
-let hasFailed = false;
-function step(name, body) {
-  test(name, async (t) => {
-    if (hasFailed) return t.skip('an earlier step failed');
-    hasFailed = true;
-    await body(t);
-    hasFailed = false;
-  });
 }
 
 /** The members who keep their phones open after joining. */
@@ -158,12 +106,14 @@ step('30 people join from their mail with at most 3 taps each, and no vote', asy
   await scanner.context.close();
 });
 
-step('one member names guardians, and another saves a recovery code', async () => {
+step('one member names guardians and a payout address, and another saves a recovery code', async () => {
   await adaeze.open(`${group}/backup`);
   await adaeze.fill({ 'guardian-1': ROWS[1].name, 'guardian-2': ROWS[2].name });
   await adaeze.press('Save guardians');
   await adaeze.sees(ROWS[1].name, ROWS[2].name);
   await adaeze.signs();
+  await adaeze.open(`${group}/do/pay-out`);
+  await adaeze.sends({ to: PAYOUT });
 
   await eleonor.push('Create a recovery code');
   await eleonor.sees(/(\w{5} ){11}\w{5}/);
@@ -235,6 +185,14 @@ step('the members elect a treasurer and pass a repayment, which she marks as pai
   await dimitri.sees('€257.20', /Flour for the open day.*42\.80/s);
 });
 
+step('the treasurer gets a stake', async () => {
+  // A passkey holds no coins, so another account pays them in for her.
+  await openMember(adaeze, ROWS[0]);
+  folkmoot('treasury', 'stake', basename(group), '750ustake', '--for', basename(adaeze.path), '--home', host.folder);
+  await adaeze.finds(`${group}/treasury`, 'Unpledged stakes');
+  await adaeze.sees(STAKE);
+});
+
 step('two members lose their phones, and come back through guardians and with a printed code', async () => {
   const [adaezesPhone, eleonorsPhone] = [await newPhone(adaeze), await newPhone(eleonor)];
   await adaezesPhone.press('Get a short code');
@@ -280,7 +238,13 @@ step('two members lose their phones, and come back through guardians and with a 
     await lost.sees('For members only');
   }
 
-  // Adaeze still has her share and her role: only the treasurer can record income.
+  // Adaeze still has her whole stake, and the new passkey controls it.
+  await adaezesPhone.open(`${group}/treasury`);
+  await adaezesPhone.sees(STAKE);
+  await adaezesPhone.open(`${group}/do/pledge`);
+  await adaezesPhone.sends({ amount: '750', denom: 'ustake' });
+
+  // She also has her share and her role: only the treasurer can record income.
   await openMember(adaezesPhone, ROWS[0]);
   await adaezesPhone.sees(/treasurer/i);
   const dues = await adaezesPhone.context.request.get(`${group}/dues?amount=300&first-day=2020-01-01&table=dues&format=csv`);
@@ -316,13 +280,6 @@ step('a member leaves and erases her data, and the decision that she voted on st
   assert.match(folkmoot('verify', 'record.json'), /: valid\n/);
   await audit(secretary, { batch: `${group}/invitations/1`, invite: `${group}/invitations`, privacy: `${group}/privacy`, backup: `${group}/backup` });
 });
-
-/** Returns the forms that a text can take in stored data: as it is, in hexadecimal, and in base64 at each of three offsets. */
-function encodings(text) {
-  const bytes = Buffer.from(text);
-  const base64 = [0, 1, 2].map((skip) => bytes.subarray(skip, bytes.length - ((bytes.length - skip) % 3)).toString('base64'));
-  return [text, bytes.toString('hex'), bytes.toString('hex').toUpperCase(), ...base64];
-}
 
 step("the chain's data has no name and no email address", async () => {
   const exported = gunzipSync(await (await fetch(`${site}/chain/export`)).arrayBuffer());

@@ -11,7 +11,7 @@ use folkmoot_api::bylaws::Method;
 use folkmoot_journal::{NewsKind, PrivateTexts, Record};
 use folkmoot_rules::{ProposalId, SeatId, Status};
 use harness::world::DAY;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use self::cooperative::{Cooperative, act};
 use super::orders::submit;
@@ -24,7 +24,7 @@ fn vote(seat: u32, revision: u32, candidate: u32) -> Request {
     }
 }
 
-/// Members 1 and 2 stand in an open election, and voting has started.
+/// Members 1 and 2 stand in an election, and voting has started.
 async fn open_election(coop: &Cooperative) -> ProposalId {
     let id = coop.call_election(Method::Approval).await;
     for seat in [1, 2] {
@@ -193,10 +193,8 @@ async fn the_journals_queries_for_a_ballot_do_not_grow_with_the_turnout() {
     assert_eq!(queries[0], queries[1]);
 }
 
-#[tokio::test]
-async fn changed_votes_leave_a_reserve_in_the_budget_for_first_ballots() {
-    let mut coop = Cooperative::founded(5, |bylaws| bylaws.secret_elections = false).await;
-    let id = open_election(&coop).await;
+/// Starts a relayer whose daily budget pays for only a few ballots.
+async fn limit_budget(coop: &mut Cooperative) {
     let mut config = coop.world.config("paying.db");
     config.fees.gas_price = "0.01ustake".parse().unwrap();
     config.fees.budget = 60_000;
@@ -205,8 +203,50 @@ async fn changed_votes_leave_a_reserve_in_the_budget_for_first_ballots() {
         .relay_from(&config, &[("shop", &coop.group)])
         .await;
     coop.relay.settle().await.unwrap();
+}
+
+/// Submits an order, and returns whether it got a receipt. Only the budget may refuse it.
+async fn is_accepted(coop: &Cooperative, order: &Value) -> bool {
+    let (status, answer) = submit(&coop.world, &coop.relay, &coop.group, order).await;
+    assert!(
+        status == 202 || answer["type"] == "/problems/cannot-pay",
+        "{answer}"
+    );
+    status == 202
+}
+
+#[tokio::test]
+async fn a_secret_ballot_gets_a_receipt_only_if_the_budget_pays_for_it() {
+    let mut coop = Cooperative::founded(40, |_| {}).await;
+    coop.appoint_tellers().await;
+    let id = open_election(&coop).await;
+    limit_budget(&mut coop).await;
+    let mut orders = Vec::new();
+    for seat in 1..=40 {
+        let ballot = coop.secret_ballot(seat, id, 0).await;
+        orders.push(coop.sign(seat, act(id, ballot)).await.unwrap());
+    }
+    let answers =
+        futures::future::join_all(orders.iter().map(|order| is_accepted(&coop, order))).await;
+    let receipts = answers.into_iter().filter(|accepted| *accepted).count();
+    coop.relay.settle().await.unwrap();
+    assert_eq!(coop.proposal(id).await.box_ballots().len(), receipts);
+    assert!((1..40).contains(&receipts), "{receipts}");
+}
+
+#[tokio::test]
+async fn changed_votes_leave_a_reserve_in_the_budget_for_first_ballots() {
+    let mut coop = Cooperative::founded(5, |bylaws| bylaws.secret_elections = false).await;
+    let id = open_election(&coop).await;
+    limit_budget(&mut coop).await;
     let mut revision = 1;
-    while coop.try_order(1, act(id, vote(1, revision, 1))).await["state"] == "carried" {
+    while is_accepted(
+        &coop,
+        &coop.sign(1, act(id, vote(1, revision, 1))).await.unwrap(),
+    )
+    .await
+    {
+        coop.relay.settle().await.unwrap();
         revision += 1;
     }
     coop.request(2, id, vote(2, 1, 1)).await;

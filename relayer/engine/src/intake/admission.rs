@@ -5,16 +5,17 @@ use folkmoot_api::ballot_box::Request;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::Node;
 use folkmoot_protocol::intake::{Code, Problem};
-use folkmoot_store::{DAY, StoreError};
+use folkmoot_store::{DAY, MAX_PAGE, Repository, StoreError};
+use serde::Deserialize;
 
 use super::{Intake, problems};
 use crate::Context;
-use crate::accounts::budget_kind;
+use crate::accounts::{CARRY_ORDERS, budget_kind};
 
 /// The most gas that submitting one ballot or order costs.
 const GAS: u64 = 400_000;
-/// An estimate of the further gas for each byte of a secret ballot, whose proofs the chain checks.
-const GAS_PER_BALLOT_BYTE: u64 = 100;
+/// An upper estimate of the further gas for each byte of a secret ballot, whose proofs the chain checks.
+const GAS_PER_BALLOT_BYTE: u64 = 200;
 /// The blocks that must remain before the deadline: one to notice the message, one to submit it, and one to spare.
 const MIN_BLOCKS: u64 = 3;
 /// Seconds into a new day within which messages that waited for its budget are submitted.
@@ -37,6 +38,10 @@ pub(super) async fn check_order_payer(
     act: &ExecuteMsg,
     until: u64,
 ) -> Result<(), Problem> {
+    check_gas(intake, group, budget_kind(act), order_gas(act), until).await
+}
+
+fn order_gas(act: &ExecuteMsg) -> u64 {
     let bytes = match act {
         ExecuteMsg::BallotBox {
             request: Request::SecretVote { ballot, .. },
@@ -44,8 +49,55 @@ pub(super) async fn check_order_payer(
         } => ballot.len() as u64,
         _ => 0,
     };
-    let gas = GAS.saturating_add(bytes.saturating_mul(GAS_PER_BALLOT_BYTE));
-    check_gas(intake, group, budget_kind(act), gas, until).await
+    GAS.saturating_add(bytes.saturating_mul(GAS_PER_BALLOT_BYTE))
+}
+
+/// Checks that today's budget covers a new ballot for the ballot box, and the orders ahead of it. These ballots cost so
+/// much that a backlog could outlast the vote, so they never wait for another day.
+///
+/// `store` must be the transaction that saves the ballot, so that two ballots can't claim the same coins.
+pub(super) async fn check_box_ballot(
+    context: &Context,
+    store: &mut dyn Repository,
+    group: &str,
+    act: &ExecuteMsg,
+) -> Result<(), Problem> {
+    let ExecuteMsg::BallotBox {
+        request: Request::Vote { .. } | Request::SecretVote { .. },
+        ..
+    } = act
+    else {
+        return Ok(());
+    };
+    let price = context.accounts.prices().current();
+    let price = price.map_err(|too_dear| cannot_pay(too_dear.to_string()))?;
+    let (kind, gas) = (budget_kind(act), order_gas(act));
+    if price.fee(gas) == 0 {
+        return Ok(());
+    }
+    let ahead = gas_ahead(store, group, kind).await;
+    let fee = price.fee(gas.saturating_add(ahead.map_err(problems::store_error)?));
+    let spent = store.payments().on_day(group, context.clock.now()).await;
+    let refusal = context.over_budget(group, kind, spent.map_err(problems::store_error)?, fee);
+    refusal.map_or(Ok(()), |detail| Err(cannot_pay(detail)))
+}
+
+/// Estimates the gas of the group's pending orders that will be submitted before a new order of this kind.
+async fn gas_ahead(store: &mut dyn Repository, group: &str, kind: &str) -> Result<u64, StoreError> {
+    let (mut gas, mut mark) = (0_u64, 0);
+    loop {
+        let page = store.orders().waiting(mark, MAX_PAGE).await?;
+        let Some(last) = page.last() else {
+            return Ok(gas);
+        };
+        mark = last.mark;
+        gas = page
+            .iter()
+            .filter(|order| order.group == group)
+            .filter_map(|order| ExecuteMsg::deserialize(&order.payload["act"]).ok())
+            .filter(|act| kind == CARRY_ORDERS || budget_kind(act) == kind)
+            .fold(gas, |sum, act| sum.saturating_add(order_gas(&act)));
+    }
 }
 
 async fn check_gas(

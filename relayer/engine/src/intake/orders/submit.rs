@@ -134,6 +134,7 @@ async fn save(
     let mut store = context.store.begin().await.map_err(store_error)?;
     let known = store.orders().lookup(receipt).await;
     if known.map_err(store_error)?.is_none() {
+        admission::check_box_ballot(context, &mut *store, group, &order.act).await?;
         // A separate quota, so that a stolen wallet can't block a recovery, nor a stolen code a contest.
         let key = match order.act.outside_signer_for() {
             Some(_) => format!("{group} outside"),

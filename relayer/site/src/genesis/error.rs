@@ -27,6 +27,11 @@ pub enum GenesisError {
          stop whatever sends transactions, and try again"
     )]
     JournalBehind { journal: u64, chain: u64 },
+    #[error(
+        "proposal {proposal} of group {group} has secret ballots that could not be counted after the move, because \
+         their proofs stay in the site's blocks: start the site again, and move when the vote has been counted or has expired"
+    )]
+    SecretVote { group: String, proposal: u64 },
     #[error("the site's chain can't be read: {0}")]
     Chain(#[from] FileError),
     #[error(transparent)]

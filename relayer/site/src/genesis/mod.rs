@@ -96,6 +96,7 @@ pub async fn export(
         let (journal, chain) = (model.now.height.0, chain.height());
         return Err(GenesisError::JournalBehind { journal, chain });
     }
+    refuse_uncounted_ballots(&model)?;
     write_network(&mut template, &chain, &validators)?;
     let accounts = accounts::write(&mut template, &chain, &validators)?;
     let groups = contracts::write(&mut template, &chain, &validators)?;
@@ -131,6 +132,24 @@ fn refuse_existing(path: &Path) -> Result<(), GenesisError> {
         Ok(_) => Err(GenesisError::Exists(path.to_owned())),
         Err(_) => Ok(()),
     }
+}
+
+/// A secret vote that has no ballots yet can continue on the network.
+fn refuse_uncounted_ballots(model: &Model) -> Result<(), GenesisError> {
+    for group in model.groups.values() {
+        let uncounted = group.proposals().find(|proposal| {
+            proposal.view.status == Status::Open
+                && proposal.formalities().is_some_and(|found| found.secret)
+                && !proposal.box_ballots().is_empty()
+        });
+        if let Some(proposal) = uncounted {
+            return Err(GenesisError::SecretVote {
+                group: group.address().to_owned(),
+                proposal: proposal.view.proposal.0,
+            });
+        }
+    }
+    Ok(())
 }
 
 /// Writes where the network starts, and who runs it.

@@ -8,8 +8,9 @@ use folkmoot_localnet::ChainFile;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
+use super::eventually;
 use super::home::{Home, JOE, PUBLIC_URL, validator};
-use crate::cli::harness::assert_has;
+use crate::cli::harness::{CommandOutput, Net, assert_has};
 
 /// The fields of `wasmd init`'s file that the export reads or replaces.
 const TEMPLATE: &str = include_str!("template.json");
@@ -262,4 +263,59 @@ fn a_ballot_box_replays_and_moves_with_its_own_wasm_but_not_as_a_group() {
     let contracts = wasm["contracts"].as_array().unwrap().iter();
     let boxes = contracts.filter(|one| one["contract_info"]["code_id"] == "2");
     assert_eq!(boxes.count(), 1);
+}
+
+#[test]
+fn a_site_with_uncounted_secret_ballots_does_not_move() {
+    // Only the keys of this chain's accounts are used.
+    let (keys, (home, _)) = (Net::start(), stopped_site());
+    let (site, _) = home.serve();
+    let members = Vec::from_iter((1..=5).map(|seat| format!("M{seat}={}", keys.address(seat))));
+    let group = home.create_group("Bakery", "majority", &members);
+    // Only the operator can deploy the ballot box.
+    home.operator(&[
+        "group",
+        "create",
+        "--name=Shop",
+        "--bylaws",
+        "--member",
+        &members[0],
+    ]);
+    let run = |seat: usize, line: &str| {
+        let line = line.replace('G', &group);
+        let mut command = home.command(&Vec::from_iter(line.split(' ')));
+        let account = &keys.started["accounts"][seat];
+        command
+            .env("FOLKMOOT_MNEMONIC", account["mnemonic"].as_str().unwrap())
+            .env("FOLKMOOT_MNEMONIC_PATH", account["path"].as_str().unwrap());
+        CommandOutput::of(&command.output().unwrap()).text()
+    };
+    for seat in 1..=3 {
+        home.operator(&["keys", "fund", &keys.address(seat), "1ustake"]);
+        home.write(&format!("code{seat}"), &run(seat, "teller new-code"));
+    }
+    home.write("bylaws.json", r#"{"secret_for": ["statement"]}"#);
+    for (id, line) in [
+        (1, "bylaws propose G --file bylaws.json"),
+        (2, "teller appoint G M1 M2 M3"),
+    ] {
+        run(1, line);
+        for seat in 1..=3 {
+            run(seat, &format!("vote G {id} yes"));
+        }
+        let show = format!("group show G --proposal {id} --json");
+        assert!(eventually(
+            || run(1, &show).contains(r#""status":"executed""#)
+        ));
+    }
+    for seat in [1, 2, 3].repeat(3) {
+        run(seat, &format!("teller step G --yes --code-file code{seat}"));
+    }
+    run(1, "propose G --title Move");
+    run(1, "vote G 3 yes");
+    site.stop();
+
+    let error = home.export("genesis.json", &[]).error();
+    assert_has(&error, &["proposal 3", &group, "has secret ballots"]);
+    assert!(!home.path("genesis.json").exists() && !home.read("site.toml").contains("moved_at"));
 }

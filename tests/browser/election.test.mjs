@@ -1,12 +1,12 @@
 // A private food cooperative elects its chair by secret ballot on `folkmoot serve`, with passkeys. The tests are one story.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { after, test } from 'node:test';
 import { audit, auditSent, check } from './lib/audit.mjs';
 import { mailServer } from './lib/mail.mjs';
 import { Person, browser } from './lib/person.mjs';
 import { PHONE, onScreen } from './lib/screen.mjs';
-import { hosted, inDays } from './lib/site.mjs';
+import { folkmoot, home, hosted, inDays } from './lib/site.mjs';
 import { passkey } from './lib/wallets.mjs';
 
 const NAMES = ['Luis Ortega', 'Ana Silva', 'Ben Cho', 'Priya Nair', 'Tom Becker'];
@@ -248,7 +248,7 @@ step('two of three tellers are reminded, and count in 3 taps each', async () => 
 step('the winner takes office, and a voter checks her ballot', async () => {
   await priya.finds(motion, '75% in favour');
   await priya.finds(election, 'Priya Nair took office');
-  await priya.sees('Your ballot was counted', /Priya Nair\s+Elected\s+3 votes/, /Tom Becker\s+1 vote/);
+  await priya.sees('Your ballot was counted', /Priya Nair\s+Elected\s+3 votes/, /Tom Becker\s+1 vote/, '1 ballot was blank');
   await audit(priya, { 'election-result': election, 'check-count': `${election}/check`, elections: `${group}/elections` });
   await priya.press('Check my ballot');
   await priya.clicks(button(priya, 'Check now'));
@@ -274,6 +274,8 @@ step('the chair and the secretary sign the minutes with their passkeys', async (
   await priya.press('Sign the minutes of a meeting', 'Sign the minutes', 'Sign with my passkey');
   const file = await (await priya.context.request.get(`${meeting}?format=json`)).json();
   assert.deepEqual([file.chair, file.secretary].map((one) => one.signatures[0].wallet.passkey), [await priya.key(), await maya.key()]);
+  writeFileSync(`${home}/minutes.json`, JSON.stringify(file));
+  assert.match(folkmoot('verify', 'minutes.json'), /Signed as chair by member 5.*Elected: Priya Nair/s);
 });
 
 step('under bylaws with open elections, members rank the candidates and see the rounds', async () => {

@@ -1,6 +1,6 @@
 //! Describes the result of an election.
 
-use folkmoot_api::ballot_box::{ElectionResult, VoteView};
+use folkmoot_api::ballot_box::{BallotContent, ElectionResult, VoteView};
 use folkmoot_booth::{ElectionCount, StvCount};
 use folkmoot_counting::stv::{Round, SCALE, Step, TieBreak};
 use folkmoot_rules::SeatId;
@@ -30,8 +30,20 @@ pub fn winners(result: &ElectionResult, name: Namer<'_>) -> Vec<String> {
         .collect()
 }
 
+/// Counts the ballots that are known to be blank. Secret totals reveal them only if a ballot has at most one mark.
+pub fn blank_ballots<'a>(vote: &VoteView, ballots: impl Iterator<Item = &'a BallotContent>) -> u64 {
+    match &vote.question {
+        Some(asked) if asked.max_marks == 1 => {
+            u64::from(vote.turnout).saturating_sub(vote.totals.iter().sum())
+        }
+        _ => ballots
+            .filter(|ballot| matches!(ballot, BallotContent::Open(marks) if marks.is_empty()))
+            .count() as u64,
+    }
+}
+
 /// Lists each candidate's support, and the rounds of an STV count.
-pub fn figures(vote: &VoteView, count: &ElectionCount, name: Namer<'_>) -> Vec<String> {
+pub fn figures(vote: &VoteView, count: &ElectionCount, blank: u64, name: Namer<'_>) -> Vec<String> {
     let support = vote.candidates.iter().zip(&count.result.support);
     let mut lines: Vec<String> = support
         .map(|(one, ballots)| {
@@ -42,6 +54,7 @@ pub fn figures(vote: &VoteView, count: &ElectionCount, name: Namer<'_>) -> Vec<S
             )
         })
         .collect();
+    lines.extend((blank > 0).then(|| display::count(blank, "blank ballot")));
     if let Some(stv) = &count.stv {
         lines.push(format!("The quota is {}.", stv.count.quota));
         for (number, one) in (1..).zip(&stv.count.rounds) {

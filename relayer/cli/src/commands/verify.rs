@@ -1,6 +1,7 @@
 //! `folkmoot verify`.
 
 mod download;
+mod minutes;
 mod receipt;
 mod recount;
 
@@ -19,7 +20,7 @@ use crate::output::{Report, bad, good, indent};
 use crate::signing::file::SignedFile;
 use crate::{CliError, Output, display, runtime};
 
-/// Check signed orders, ballots, receipts, decision records, results and audit trails offline, and replay a site's chain
+/// Check signed orders, ballots, receipts, minutes, decision records, results and audit trails offline, and replay a site's chain
 #[derive(Args, Debug)]
 #[command(
     after_help = "Files are checked offline, so this can't check that the wallets that signed an order belong to the member.\n\nExample:\n  folkmoot verify order.json ballot.json\n  folkmoot verify --chain chain.jsonl.gz receipt.json\n  folkmoot verify --group wasm1… --proposal 4 --save record.json"
@@ -74,9 +75,11 @@ pub fn run(args: VerifyArgs, output: &mut Output) -> Result<(), CliError> {
         signed_by,
         vote,
     } = args;
+    let tracking_code = vote.tracking_code.as_deref();
     if let (Some(group), Some(proposal)) = (&vote.group, vote.proposal) {
         let count = runtime::build()?.block_on(recount::from_chain(&vote, group, proposal))?;
-        return output.tell(&count);
+        output.tell(&count)?;
+        return count.check_tracked(tracking_code);
     }
     let export = chain.or_else(|| {
         let index = files.iter().position(|file| receipt::is_export(file))?;
@@ -88,14 +91,18 @@ pub fn run(args: VerifyArgs, output: &mut Output) -> Result<(), CliError> {
         account: signed_by.as_deref(),
         chain: replay.as_ref(),
     };
-    let verdict = |file| verdict(file, trusted, vote.tracking_code.as_deref());
+    let verdict = |file| verdict(file, trusted, tracking_code);
     let files: Vec<Verdict> = files.into_iter().map(verdict).collect();
     let bad = files.iter().filter(|file| !file.good).count();
     let all = files.len();
     let chain = replay.as_ref().map(Replayed::of);
+    let tracked = files
+        .iter()
+        .flat_map(|file| &file.count)
+        .try_for_each(|count| count.check_tracked(tracking_code));
     output.tell(&Verified { chain, files })?;
     match bad {
-        0 => Ok(()),
+        0 => tracked,
         bad => Err(CliError::Failed(format!(
             "{bad} of {all} files are not valid"
         ))),
@@ -132,7 +139,10 @@ fn verdict(path: PathBuf, trusted: Trusted<'_>, tracking_code: Option<&str>) -> 
     }
     let receipt = receipt::read_receipt(&verdict.file);
     let receipt = receipt.map(|receipt| receipt::check(&receipt?, trusted.chain));
-    if let Some(checked) = receipt.or_else(|| download::check(&verdict.file, trusted)) {
+    let checked = receipt
+        .or_else(|| download::check(&verdict.file, trusted))
+        .or_else(|| minutes::check(&verdict.file, trusted.account));
+    if let Some(checked) = checked {
         verdict.good = checked.is_ok();
         (verdict.text, verdict.reason) = (checked.clone().ok(), checked.err());
         return verdict;

@@ -3,6 +3,8 @@
 mod carry;
 mod coop;
 mod founding;
+mod minutes;
 mod open;
+mod privacy;
 mod secret;
 mod unknown_box;

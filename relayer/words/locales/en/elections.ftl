@@ -51,6 +51,10 @@ left-office = { $names } left office.
 stay-in-office = Staying in office, because places are unfilled: { $names }.
 tie-has-runoff = { $names } tied. A run-off decides between them.
 tie-after-runoff = { $names } tied again. Call a new election for the remaining places.
+count-blank = { $count ->
+        [one] 1 ballot was blank.
+       *[other] { $count } ballots were blank.
+    }
 support-needed = A winner needed the support of at least { $count } of the { $all } ballots.
 go-to-runoff = Go to the run-off
 go-to-first-election = See the first vote

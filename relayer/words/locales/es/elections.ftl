@@ -51,6 +51,10 @@ left-office = Fin de mandato: { $names }.
 stay-in-office = Mantienen el cargo, porque quedan plazas sin cubrir: { $names }.
 tie-has-runoff = { $names } empataron. Decide una segunda vuelta.
 tie-after-runoff = { $names } volvieron a empatar. Convoca otra elección para las plazas restantes.
+count-blank = { $count ->
+        [one] Hubo 1 papeleta en blanco.
+       *[other] Hubo { $count } papeletas en blanco.
+    }
 support-needed = Para ganar hacía falta el apoyo de al menos { $count } de las { $all } papeletas.
 go-to-runoff = Ir a la segunda vuelta
 go-to-first-election = Ver la primera vuelta

@@ -31,6 +31,8 @@ struct Shown {
     #[serde(flatten)]
     progress: Progress,
     count: Option<ElectionCount>,
+    #[serde(skip)]
+    blank: u64,
 }
 
 pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
@@ -48,19 +50,21 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
         Some(vote) if vote.stage == VoteStage::Counted => Some(count(&reader, id, vote).await?),
         _ => None,
     };
+    let (count, blank) = count.unzip();
     output.tell(&Shown {
         proposal: reader.proposal(id).await?,
         progress,
         count,
+        blank: blank.unwrap_or(0),
     })
 }
 
-/// The box stores no rounds, so they are worked out from the ballots.
+/// The box stores no rounds, so they are worked out from the ballots. Also returns the number of blank ballots.
 async fn count(
     reader: &Reader<'_>,
     id: ProposalId,
     vote: &VoteView,
-) -> Result<ElectionCount, CliError> {
+) -> Result<(ElectionCount, u64), CliError> {
     let ballots = match vote.formalities.secret {
         true => Vec::new(),
         false => {
@@ -74,7 +78,8 @@ async fn count(
         BallotContent::Open(ranking) => Some(ranking.as_slice()),
         BallotContent::Secret(_) => None,
     });
-    Ok(count_election(vote, &Vec::from_iter(rankings))?)
+    let blank = results::blank_ballots(vote, ballots.iter().map(|one| &one.content));
+    Ok((count_election(vote, &Vec::from_iter(rankings))?, blank))
 }
 
 impl Shown {
@@ -113,7 +118,7 @@ impl Report for Shown {
                     .map(|one| indent(&self.candidate(one))),
             );
             if let Some(count) = &self.count {
-                let figures = results::figures(vote, count, &|seat| named.seat(seat));
+                let figures = results::figures(vote, count, self.blank, &|seat| named.seat(seat));
                 lines.extend([bold("Count"), indent(&figures.join("\n"))]);
             }
         }

@@ -118,13 +118,23 @@ fn check_tally(view: &ProposalView, verified: &Verified) -> Result<(), CliError>
 }
 
 impl Recount {
+    /// Fails if no ballot has the code. The record is still valid, because voting again replaces a ballot.
+    pub fn check_tracked(&self, tracking_code: Option<&str>) -> Result<(), CliError> {
+        match (tracking_code, self.tracked) {
+            (Some(code), None) => Err(CliError::Failed(format!(
+                "the record of proposal {} is valid, but no ballot has the tracking code {}: if you voted again, use \
+                 your latest code; otherwise check the code, and report a missing ballot to your group",
+                self.proposal,
+                display::line(code)
+            ))),
+            _ => Ok(()),
+        }
+    }
+
     fn of(record: &Record, tracking_code: Option<&str>) -> Result<Self, CliError> {
         let verified = folkmoot_booth::verify(record)?;
-        let find = |code| {
-            let seat = record.find_ballot(code).map(|ballot| ballot.seat);
-            seat.ok_or_else(|| CliError::refused(format!("no ballot has the tracking code {code}: if you voted again, use your latest code")))
-        };
-        let tracked = tracking_code.map(find).transpose()?;
+        let ballot = tracking_code.and_then(|code| record.find_ballot(code));
+        let tracked = ballot.map(|ballot| ballot.seat);
         Ok(Self {
             group: record.group.clone(),
             proposal: record.proposal,
@@ -158,8 +168,10 @@ fn describe(record: &Record, verified: &Verified, tracked: Option<SeatId>) -> Ve
     match (&verified.election, verified.totals.as_deref()) {
         (Some(count), _) => {
             lines.push("The recount matches the published result:".to_owned());
+            let blank =
+                results::blank_ballots(&record.vote, record.ballots.iter().map(|one| &one.content));
             let result = [
-                results::figures(&record.vote, count, &name),
+                results::figures(&record.vote, count, blank, &name),
                 results::winners(&count.result, &name),
             ];
             lines.push(indent(&result.concat().join("\n")));

@@ -90,8 +90,10 @@ fn a_ranked_election_shows_its_rounds_and_seats_the_winner() {
         &["6 of 9 members voted", "(Sam): for 4 (Di) and 3 (Cy)"],
     );
     assert!(!shown.contains(" yes"), "{shown}");
+    coop.run(9, "election vote G 2 --blank").text();
     coop.wait("7d");
     let count = [
+        "1 blank ballot",
         "Round 2: excluding 5 (Eve)",
         "4.00000  4 (Di)",
         "Winners: 4 (Di)",

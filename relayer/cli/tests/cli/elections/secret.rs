@@ -62,7 +62,10 @@ fn a_secret_election_is_counted_and_verified() {
         "election show G 3",
         &["5 (Eve): on 4 ballots", "Winners: 5 (Eve)"],
     );
+    verify_election(&coop, &by_proxy, &replaced);
+}
 
+fn verify_election(coop: &Coop, by_proxy: &Value, replaced: &Value) {
     coop.says(
         0,
         "verify --group G --proposal 3 --save record.json",
@@ -78,14 +81,17 @@ fn a_secret_election_is_counted_and_verified() {
         )
     };
     assert_has(
-        &track(&by_proxy).text(),
+        &track(by_proxy).text(),
         &["was counted, for member 9 (Ida)"],
     );
-    assert_eq!(track(&replaced).code, 1);
+    let missing = track(replaced);
+    assert_eq!(missing.code, 1);
+    assert_has(&missing.stdout, &["json: valid", "1 blank ballot"]);
+    assert_has(&missing.stderr, &["no ballot has the tracking code"]);
     let mut record: Value = serde_json::from_str(&coop.read("record.json")).unwrap();
     record["vote"]["totals"] = json!([1, 4]);
     coop.write("record.json", &record.to_string());
-    assert_has(&track(&by_proxy).stdout, &["invalid", "the recount gives"]);
+    assert_has(&track(by_proxy).stdout, &["invalid", "the recount gives"]);
 }
 
 /// Has two of the three tellers count proposal 3.

@@ -1,0 +1,75 @@
+//! Checks the chair's and the secretary's signatures on a meeting's minutes.
+
+use std::path::Path;
+
+use folkmoot_api::msg::{SeatId, WalletSignature};
+use folkmoot_rules::wallet_formats::eip191_digest;
+use folkmoot_wallets::check_signature;
+use serde::Deserialize;
+use serde_json::Value;
+use sha2::{Digest, Sha256};
+
+use crate::display;
+
+#[derive(Deserialize)]
+struct Minutes {
+    group: String,
+    text: String,
+    chair: Option<Signer>,
+    secretary: Option<Signer>,
+}
+
+#[derive(Deserialize)]
+struct Signer {
+    seat: SeatId,
+    message: String,
+    signatures: Vec<WalletSignature>,
+}
+
+/// Returns the minutes' text and signers, or the reason that they are invalid. Returns `None` for any other file.
+pub fn check(path: &Path, signed_by: Option<&str>) -> Option<Result<String, String>> {
+    let text = folkmoot_input::read_file(path).ok()?.text;
+    let file: Value = serde_json::from_str(&text).ok()?;
+    file.get("chair").or_else(|| file.get("secretary"))?;
+    Some(match serde_json::from_str::<Minutes>(&text) {
+        Ok(_) if signed_by.is_some() => {
+            Err("no group account signs minutes: leave out --signed-by".to_owned())
+        }
+        Ok(minutes) => minutes.check(),
+        Err(error) => Err(format!("the minutes can't be read: {error}")),
+    })
+}
+
+impl Minutes {
+    fn check(&self) -> Result<String, String> {
+        let mut lines = vec![
+            format!("Minutes of group {}.", self.group),
+            self.check_signer("chair", self.chair.as_ref())?,
+            self.check_signer("secretary", self.secretary.as_ref())?,
+            "Anyone can make a key: check that these keys belonged to the chair and the secretary."
+                .to_owned(),
+        ];
+        lines.extend(self.text.lines().map(|line| format!("> {line}")));
+        Ok(Vec::from_iter(lines.iter().map(|line| display::line(line))).join("\n"))
+    }
+
+    fn check_signer(&self, office: &str, signer: Option<&Signer>) -> Result<String, String> {
+        let signer = signer.filter(|signer| !signer.signatures.is_empty());
+        let signer = signer.ok_or_else(|| format!("the {office} has not signed"))?;
+        let (group, seat, hash) = (&self.group, signer.seat, Sha256::digest(&self.text));
+        let message = format!(
+            "Folkmoot minutes\nGroup: {group}\nSeat: {seat}\nSigned as: {office}\nSHA-256: {hash:x}"
+        );
+        if signer.message != message {
+            return Err(format!("the file was changed after the {office} signed it"));
+        }
+        for signed in &signer.signatures {
+            // Minutes have no typed data. A constant digest in its place would accept a signature of something else.
+            check_signature(signed, &eip191_digest(&message), &message)
+                .map_err(|error| format!("the {office}'s signature is invalid: {error}"))?;
+        }
+        let keys =
+            display::locale().list(signer.signatures.iter().map(|one| one.wallet.to_string()));
+        Ok(format!("Signed as {office} by member {seat}, with {keys}."))
+    }
+}

@@ -220,18 +220,18 @@ step('without JavaScript, no form holds the choice', async () => {
   await context.close();
 });
 
-step('two of three tellers are reminded, and count in 3 taps each', async () => {
+step('two of three tellers are reminded, and count in 3 taps each, even after a warning', async () => {
   await host.skip(7);
   await luis.finds(`${election}/count`, 'form-teller');
   await audit(luis, { 'teller-count': luis.path });
   for (const teller of [luis, ana]) {
-    // The site's clock was put forward, and the booth would warn that the phone's disagrees.
-    await teller.page.clock.setSystemTime(Date.parse(inDays(40)));
+    // The site's clock was put forward, so the booth warns Ana that her phone's disagrees.
+    if (teller === luis) await teller.page.clock.setSystemTime(Date.parse(inDays(40)));
     for (const path of [election, motion]) {
       await teller.open('/');
       const spent = await cost(teller, async () => {
         await teller.clicks(teller.page.locator(`a.button[href="${path}/count"]`));
-        await typeCode(teller, codes.get(teller), 'Count the ballots');
+        await typeCode(teller, codes.get(teller), teller === luis ? 'Count the ballots' : 'I have checked');
         await teller.sees(teller === luis ? 'You have done your part' : 'The count is complete');
       });
       assert.deepEqual(spent, { taps: 3, prompts: 1 });

@@ -2,6 +2,10 @@
 import { inBooth, preload, readInput, saved, setOutput } from './booth-client.js';
 import { Notice, onSubmit, showStatus, signInPlace } from './in-place.js';
 
+const CODE_LENGTH = 32;
+/** The button stays disabled for this long after a warning, so that a tap meant for "Count" can't accept it. */
+const WARNING_MILLISECONDS = 1_000;
+
 /** @param {string} id */
 const element = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const code = /** @type {HTMLInputElement} */ (element('teller-code'));
@@ -47,22 +51,39 @@ async function prepare({ dataset }) {
 function handle(form) {
   const button = /** @type {HTMLButtonElement} */ (form.querySelector('button'));
   const label = button.textContent;
-  /** @type {Awaited<ReturnType<typeof prepare>> | undefined} A request whose warnings are on the screen. */
-  let warned;
-  const reset = () => ([warned, button.textContent] = [undefined, label]);
+  /** @type {Awaited<ReturnType<typeof prepare>> | undefined} A request whose warnings, if any, are on the screen. */
+  let checked;
+  const reset = () => ([checked, button.textContent] = [undefined, label]);
+  /** Throws the warnings, which the next tap accepts. */
+  const check = async () => {
+    const prepared = (checked = await prepare(form));
+    if (prepared.warnings.length === 0) return prepared;
+    button.textContent = String(form.dataset.confirm);
+    throw new Notice(await inBooth((booth) => prepared.warnings.map(booth.explain).join('\n\n')));
+  };
   code.addEventListener('input', reset);
   code.addEventListener('input', preload, { once: true });
+  // A count is checked as soon as the code is complete, so that a warning costs no extra tap.
+  code.addEventListener('input', async () => {
+    if (form.dataset.step || code.value.replace(/[^a-z\d]/gi, '').length !== CODE_LENGTH) return;
+    button.disabled = code.readOnly = true;
+    showStatus(form, 'muted', form.dataset.sending);
+    try {
+      await check();
+      showStatus(form, '');
+    } catch (error) {
+      showStatus(form, 'warning', error instanceof Notice ? error.message : form.dataset.failed);
+      if (checked) await new Promise((resolve) => setTimeout(resolve, WARNING_MILLISECONDS));
+    }
+    button.disabled = code.readOnly = false;
+  });
   addEventListener('pagehide', () => {
     code.value = '';
     document.getElementById('new-teller-code')?.replaceChildren();
   });
   addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
   onSubmit(form, async () => {
-    const prepared = warned ?? (await prepare(form));
-    if (!warned && prepared.warnings.length > 0) {
-      [warned, button.textContent] = [prepared, String(form.dataset.confirm)];
-      throw new Notice(await inBooth((booth) => prepared.warnings.map(booth.explain).join('\n\n')));
-    }
+    const prepared = checked ?? (await check());
     reset();
     setOutput(form, await inBooth(prepared.confirm));
     await signInPlace(form);

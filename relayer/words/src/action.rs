@@ -13,19 +13,28 @@ use crate::words::Words;
 impl Words {
     /// Describes an action in one sentence. Nested content, such as a charter, a list of seats or a proposal, is left
     /// for the caller to show.
-    #[rustfmt::skip]
     pub fn action(&self, action: &Action) -> String {
+        self.action_with(action, Self::coin, Self::instant)
+    }
+
+    /// Like [`Words::action`], with money and dates in the short formats for screens.
+    pub fn action_summary(&self, action: &Action) -> String {
+        self.action_with(action, Self::rule_amount, Self::full_moment)
+    }
+
+    #[rustfmt::skip]
+    fn action_with(&self, action: &Action, money: fn(&Self, &Coin) -> String, date: fn(&Self, u64) -> String) -> String {
         let (at, seat) = (|address: &str| self.address(address), |seat: &_| self.seat(*seat));
-        let coins = self.coins(action.coins());
+        let coins = self.list(action.coins().iter().map(|coin| money(self, coin)));
         let paid = action.cycle().map_or(coins.clone(), |cycle| say!(self, "from-pool", coins = coins, cycle = cycle));
         let linked = |key: &str, group, time: &_| say!(self, key, group = at(group), time = self.time(*time));
         match action {
             Action::Spend { to, .. } => say!(self, "do-spend", coins = paid, to = at(to)),
             Action::Contribute { group, .. } => say!(self, "do-contribute", coins = paid, group = at(group)),
             Action::Stake { group, .. } => say!(self, "do-stake", coins = paid, group = at(group)),
-            Action::Pledge { group, amount } => say!(self, "do-pledge", coins = self.coin(amount), group = at(group)),
-            Action::TakeStake { group, amount } => say!(self, "do-take-stake", coins = self.coin(amount), group = at(group)),
-            Action::OpenCycle { denom, ends_at } => say!(self, "do-open-cycle", denom = self.denomination(denom), until = self.instant(*ends_at)),
+            Action::Pledge { group, amount } => say!(self, "do-pledge", coins = money(self, amount), group = at(group)),
+            Action::TakeStake { group, amount } => say!(self, "do-take-stake", coins = money(self, amount), group = at(group)),
+            Action::OpenCycle { denom, ends_at } => say!(self, "do-open-cycle", denom = self.denomination(denom), until = date(self, *ends_at)),
             Action::AdmitSeat { seat } => self.admit(seat),
             Action::RemoveSeat { seat: id } => say!(self, "do-remove", seat = seat(id)),
             Action::ChangeSeat { seat: id, revision, name, standing, holder, weight } => {

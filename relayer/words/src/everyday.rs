@@ -162,6 +162,8 @@ impl Words {
 
 #[cfg(test)]
 mod tests {
+    use folkmoot_api::action::Action;
+
     use super::*;
 
     /// Friday 15 January 2027, 08:00 UTC.
@@ -208,6 +210,26 @@ mod tests {
         assert_eq!(
             Words::default().time_left(NOW + 71 * HOUR, NOW),
             "2 days left"
+        );
+    }
+
+    #[test]
+    fn an_action_on_a_screen_has_the_readers_formats() {
+        let [english, spanish] = readers();
+        let pledge = Action::Pledge {
+            group: "federation".into(),
+            amount: Coin::new(2_600_000_000_u128, "ueur"),
+        };
+        assert!(spanish.action_summary(&pledge).contains("2.600\u{a0}€"));
+        assert!(english.action(&pledge).contains("2600.00 EUR"));
+        let round = Action::OpenCycle {
+            denom: "ueur".into(),
+            ends_at: NOW,
+        };
+        assert!(
+            english
+                .action_summary(&round)
+                .contains("15 January 2027, 9 am")
         );
     }
 

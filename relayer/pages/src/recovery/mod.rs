@@ -12,7 +12,7 @@ mod short_code;
 use folkmoot_journal::Model;
 use folkmoot_words::{Words, say};
 
-pub(crate) use short_code::short_code;
+pub(crate) use short_code::{has_code_of, short_code};
 
 use crate::error::Refusal;
 use crate::invitations::Invitee;

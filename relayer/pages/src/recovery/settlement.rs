@@ -7,7 +7,6 @@ use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::{Words, say};
 
-use super::short_code;
 use crate::ui::Form;
 
 pub(crate) fn contested(group: &Group) -> impl Iterator<Item = (SeatId, &Recovery)> {
@@ -33,12 +32,7 @@ pub(crate) fn read(form: &mut Form<'_>, group: &Group) -> Option<Action> {
 
 pub(crate) fn describe(words: &Words, name: &str, wallet: Option<&Wallet>) -> String {
     match wallet {
-        Some(wallet) => say!(
-            words,
-            "settle-by-giving",
-            name = name,
-            code = short_code(wallet)
-        ),
+        Some(_) => say!(words, "uphold-summary", name = name),
         None => say!(words, "settle-by-ending", name = name),
     }
 }

@@ -48,6 +48,11 @@ fn normalised(typed: &str) -> String {
     characters.collect()
 }
 
+/// Whether a key's code is among those that somebody typed.
+pub(crate) fn has_code_of(typed: &str, wallet: &Wallet) -> bool {
+    normalised(typed).contains(&normalised(&short_code(wallet)))
+}
+
 /// Lets guardians find a key by its code for a week.
 pub(super) async fn publish(req: &RequestContext, wallet: &Wallet) -> Result<(), Refusal> {
     let (tokens, now) = (&req.site.tokens, req.clock());

@@ -202,8 +202,8 @@ impl Form<'_> {
         let error = say!(
             words,
             "fault-date",
-            first = words.instant(now),
-            last = words.instant(last)
+            first = words.full_moment(now),
+            last = words.full_moment(last)
         );
         self.field(name, control, |text| {
             words

@@ -82,7 +82,7 @@ impl<'a> Layout<'a> {
                 "as-of",
                 chain = req.site.settings.chain_id,
                 height = req.model.now.height.0,
-                at = words.instant(req.now())
+                at = words.full_moment(req.now())
             ),
         }
     }
@@ -192,8 +192,8 @@ fn restore_notices(req: &RequestContext) -> Vec<String> {
                 } else {
                     "restored-relayer"
                 },
-                backup = words.instant(one.backup_at),
-                restore = words.instant(one.restored_at)
+                backup = words.full_moment(one.backup_at),
+                restore = words.full_moment(one.restored_at)
             )
         })
         .collect()

@@ -170,7 +170,7 @@ impl RequestContext {
     pub(crate) fn until(&self, at: u64) -> String {
         format!(
             "{} ({})",
-            self.words.instant(at),
+            self.words.full_moment(at),
             self.words.distance(at, self.now())
         )
     }

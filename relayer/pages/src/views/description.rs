@@ -8,7 +8,7 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_words::say;
 
 use crate::request::RequestContext;
-use crate::ui::{Facts, Prose, Text};
+use crate::ui::{Facts, Prose, Sentence, Text};
 
 #[derive(Default, Template)]
 #[template(path = "components/description.html")]
@@ -19,7 +19,7 @@ pub(super) enum Description {
     /// A description among the site's own sentences, from which it must stand out.
     Quote(Text),
     /// Explains that the site has only the description's hash.
-    Missing(String),
+    Missing(Sentence),
     /// The link, the label of the fold, and the hash.
     Linked(Text, String, Facts),
 }
@@ -33,7 +33,8 @@ impl Description {
         match content.map(|(_, content)| &content.text) {
             Some(TextView::Stored { text }) => Self::Prose(Prose::plain(text)),
             Some(TextView::Carried { sha256 }) => {
-                Self::Missing(say!(req.words, "text-is-carried", hash = sha256.to_hex()))
+                let text = say!(req.words, "text-is-carried", hash = sha256.to_hex());
+                Self::Missing(Sentence::folded(&req.words, text))
             }
             Some(TextView::Linked { uri, sha256 }) => Self::linked(req, uri, sha256),
             Some(TextView::None {}) | None => Self::None,

@@ -46,6 +46,8 @@ struct Effect<'a> {
     exact: Option<String>,
     changes: Option<Changes>,
     details: Vec<Text>,
+    /// The founding members of a subgroup.
+    members: Vec<Sentence>,
     /// The proposal that this action makes in a joint group.
     proposes: Option<(Description, Effects<'a>)>,
     rules: Option<Rules>,
@@ -131,7 +133,7 @@ impl<'a> Effect<'a> {
         let mut effect = Self::payment(req, group, action)
             .or_else(|| Self::of_bylaws(req, group, action))
             .unwrap_or_else(|| Self {
-                summary: words.action(action),
+                summary: words.action_summary(action),
                 ..Self::default()
             });
         let name_of = |seat| {
@@ -152,7 +154,7 @@ impl<'a> Effect<'a> {
                 effect.fold_summary(req);
             }
             Action::FoundSubgroup(subgroup) => {
-                effect.details = founding_members(req, &subgroup.seats);
+                effect.members = founding_members(req, &subgroup.seats);
                 effect.rules = Some(Rules::new(&req.words, &subgroup.charter));
             }
             Action::AdoptDocument(document) => effect.describe_document(req, group, document),
@@ -163,13 +165,9 @@ impl<'a> Effect<'a> {
             Action::RecoverSeat { seat, .. } => {
                 effect.shorten(say!(words, "recover-summary", name = name_of(*seat)))
             }
-            Action::SettleRecovery {
-                seat,
-                wallet: Some(_),
-            } => effect.shorten(say!(words, "uphold-summary", name = name_of(*seat))),
-            Action::SettleRecovery { seat, .. } => {
-                effect.shorten(say!(words, "settle-by-ending", name = name_of(*seat)))
-            }
+            Action::SettleRecovery { seat, wallet } => effect.shorten(
+                recovery::settlement::describe(&words, &name_of(*seat), wallet.as_ref()),
+            ),
             Action::RemoveSeat { seat } => {
                 effect.shorten(say!(words, "remove-summary", name = name_of(*seat)))
             }
@@ -341,11 +339,11 @@ impl<'a> Effect<'a> {
     }
 }
 
-fn founding_members(req: &RequestContext, seats: &[SeatSpec]) -> Vec<Text> {
+fn founding_members(req: &RequestContext, seats: &[SeatSpec]) -> Vec<Sentence> {
     let resolver = req.resolver();
     let lines = seats.iter().cloned().map(|mut seat| {
         seat.name = resolver.shown(&seat.name);
-        req.words.new_seat(&seat).into()
+        Sentence::folded(&req.words, req.words.new_seat(&seat))
     });
     lines.collect()
 }

@@ -55,7 +55,7 @@ pub(super) fn holdings(
         );
     }
     for stake in treasury.stakes.get(&id).into_iter().flatten() {
-        let coins = |amount| words.coin(&Coin::new(amount, &stake.denom));
+        let coins = |amount| words.money(&Coin::new(amount, &stake.denom));
         if !stake.free.is_zero() {
             add(
                 say!(words, "has-stake", coins = coins(stake.free)),
@@ -74,7 +74,7 @@ pub(super) fn holdings(
         .iter()
         .filter(|claim| claim.claimant == Claimant::Seat(id))
     {
-        let said = say!(words, "has-claim", coins = words.coin(&claim.amount));
+        let said = say!(words, "has-claim", coins = words.money(&claim.amount));
         add(said, "treasury", None);
     }
     all

@@ -88,10 +88,8 @@ async fn a_frozen_seat_says_what_settles_it_and_offers_nothing_that_is_refused()
     }
     let fields = [("title", "It was a mistake"), ("settlement", "2-end")];
     (fay.open(&club.at("propose/settle-recovery")).await)
-        .shows(
-            200,
-            "Move the account of Eve to the passkey with the short code C851",
-        )
+        .shows(200, "Move the account of Eve to a new passkey")
+        .lacks("C851")
         .send("review", &fields)
         .await
         .shows(200, "Cancel the recovery, so that Eve keeps");

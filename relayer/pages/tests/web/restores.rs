@@ -38,12 +38,12 @@ async fn a_restore_revokes_calendar_links_and_shows_the_lost_period_for_four_wee
     for (page, notice) in [
         (
             "/",
-            "between 2025-12-31 00:00:00 UTC and 2026-01-01 00:00:00 UTC was lost",
+            "between 31 December 2025, 12 am UTC and 1 January 2026, 12 am UTC was lost",
         ),
         (&club.at("proposals/1"), "restored from a backup"),
         (
             "/?language=es",
-            "entre el 2025-12-31 00:00:00 UTC y el 2026-01-01 00:00:00 UTC",
+            "entre el 31 de diciembre de 2025, 0:00 UTC y el 1 de enero de 2026, 0:00 UTC",
         ),
     ] {
         eve.open(page).await.shows(200, notice);

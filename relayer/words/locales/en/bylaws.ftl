@@ -13,4 +13,4 @@ bylaws-demand = During the notice period, { $share } of the voters can demand a 
 bylaws-counting = Tellers have { $time } to count a secret ballot.
 bylaws-min-support = A candidate needs the support of { $share } of the ballots to win.
 bylaws-proxies = A delegate can vote for at most { $count } of the other members.
-bylaws-recusal = Members have no vote on a proposal about themselves.
+bylaws-recusal = Members have no vote on a proposal about themselves. They can still vote on a payment to themselves.

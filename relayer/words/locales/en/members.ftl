@@ -19,7 +19,7 @@ privacy-chain-texts = The titles and descriptions of proposals, and the reasons 
 privacy-chain-group = The group's name, its rules, and the names of its roles and documents, including its purpose
 privacy-chain-votes = Each member number with its keys, dates and roles, and how it voted. A key that is used in two groups shows that both members are one person
 privacy-chain-money = The amount and time of every payment and of all income
-privacy-chain-others = Whatever the group proposes in a public joint group, its subgroups, its decisions about shared resources, and anything sent from the command line or through this site's API
+privacy-chain-others = Whatever the group proposes in a public joint group, the names and rules of its subgroups, its decisions about shared resources, and anything sent from the command line or through this site's API
 privacy-on-site = Kept on this site
 privacy-on-site-about = Discussion, receipts and payees' names are for members. Email addresses are for the secretary and the person who invited you, but every voting member sees the address in a request to join. Bank details are for the treasurer. Members of this group's member groups, and of groups that it oversees or is overseen by, can read the pages, receipts and payees' names too. Anybody with its link can see the logo.
 privacy-host = Whoever runs this site can read all of it, and it stays in their backups for a while after it is erased.
@@ -237,7 +237,6 @@ fault-short-code = No request has this code. It has 12 letters and digits, and w
 submit-approve-recovery = Approve the new passkey
 submit-propose-recovery = Ask the group to vote
 restore-title = Restore access for member { $seat }
-restore-summary = After a waiting period, replace the passkeys of { $name } with the one whose short code is { $code }
 recovery-approved-by = A new passkey has been approved by { $names }.
 recovery-short-code = The new passkey has the short code { $code }.
 recovery-progress = { $count } of { $needed } approvals so far. The rest are needed by { $at }. A waiting period of { $time } then starts.
@@ -253,7 +252,6 @@ mail-recovery-subject = Somebody is recovering your membership of { $group }
 mail-recovery = The new passkey has the short code { $code }. If that is yours, you don't need to do anything yet. If not, sign in and contest the recovery, and tell the other members:
 invitees-vote = They can join as members with a vote.
 invitees-do-not-vote = They join without a vote.
-subgroup-is-public = A subgroup is public. The names that you enter here can be read by anybody, permanently, and show who is who in this group.
 problem-erase-during-recovery = Your data can't be erased while your membership is being recovered. Try again when that has ended.
 
 ## Used instead of the message without “-private” in a group that only members can see
@@ -269,7 +267,6 @@ vote-is-final-private = Only members see your name and your reason. You can't ch
 propose-settle-recovery = Settle a contested recovery
 field-settlement = What should happen?
 settle-by-ending = Cancel the recovery, so that { $name } keeps the current passkeys
-settle-by-giving = Move the account of { $name } to the passkey with the short code { $code }
 
 ## The progress of invitations
 

@@ -13,4 +13,4 @@ bylaws-demand = Durante el preaviso, { $share } de los votantes puede exigir el 
 bylaws-counting = Los escrutadores tienen { $time } para el recuento de una votación secreta.
 bylaws-min-support = Una candidatura necesita el apoyo de { $share } de las papeletas para ganar.
 bylaws-proxies = Un delegado puede votar por { $count } de los demás miembros como máximo.
-bylaws-recusal = Los miembros no votan en las propuestas sobre sí mismos.
+bylaws-recusal = Los miembros no votan en las propuestas sobre sí mismos. Sí pueden votar un pago a su favor.

@@ -19,7 +19,7 @@ privacy-chain-texts = Los títulos y las descripciones de las propuestas, y los 
 privacy-chain-group = El nombre del grupo, sus reglas y los nombres de sus cargos y documentos, incluido su propósito
 privacy-chain-votes = Cada número de miembro con sus claves, fechas y cargos, y cómo votó. Una clave que se usa en dos grupos muestra que ambos miembros son la misma persona
 privacy-chain-money = El importe y el momento de cada pago y de cada ingreso
-privacy-chain-others = Lo que el grupo proponga en un grupo conjunto público, sus subgrupos, sus decisiones sobre recursos compartidos y todo lo que se envíe desde la línea de comandos o mediante la API de este sitio
+privacy-chain-others = Lo que el grupo proponga en un grupo conjunto público, los nombres y las reglas de sus subgrupos, sus decisiones sobre recursos compartidos y todo lo que se envíe desde la línea de comandos o mediante la API de este sitio
 privacy-on-site = Guardado en este sitio
 privacy-on-site-about = Los debates, los recibos y los nombres de los beneficiarios son para los miembros. Las direcciones de correo son para la secretaría y para quien te invitó, pero todo miembro con voto ve la dirección de una solicitud de ingreso. Los datos bancarios son para la tesorería. Los miembros de sus grupos miembros, y de los grupos que supervisa o que lo supervisan, también pueden leer las páginas, los recibos y los nombres de los beneficiarios. Cualquiera que tenga su enlace puede ver el logotipo.
 privacy-host = Quien gestiona este sitio puede leerlo todo, y permanece un tiempo en sus copias de seguridad después de borrarse.
@@ -237,7 +237,6 @@ fault-short-code = Ninguna solicitud tiene este código. Tiene 12 letras y cifra
 submit-approve-recovery = Aprobar la nueva llave de acceso
 submit-propose-recovery = Pedir al grupo que vote
 restore-title = Restablecer el acceso del miembro { $seat }
-restore-summary = Tras un periodo de espera, sustituir las llaves de acceso de { $name } por la del código corto { $code }
 recovery-approved-by = Una nueva llave de acceso tiene la aprobación de { $names }.
 recovery-short-code = La nueva llave de acceso tiene el código corto { $code }.
 recovery-progress = { $count } de { $needed } aprobaciones hasta ahora. Plazo para las demás: { $at }. Después empieza una espera de { $time }.
@@ -253,7 +252,6 @@ mail-recovery-subject = Alguien está recuperando tu acceso a { $group }
 mail-recovery = La nueva llave de acceso tiene el código corto { $code }. Si es tuya, no tienes que hacer nada todavía. Si no, inicia sesión, impugna la recuperación y avisa a los demás miembros:
 invitees-vote = Pueden unirse como miembros con voto.
 invitees-do-not-vote = Se unen sin derecho a voto.
-subgroup-is-public = Un subgrupo es público. Cualquiera podrá leer para siempre los nombres que escribas aquí, y revelan quién es quién en este grupo.
 problem-erase-during-recovery = No se pueden borrar tus datos mientras se recupera tu membresía. Vuelve a intentarlo cuando termine.
 
 ## Used instead of the message without “-private” in a group that only members can see
@@ -269,7 +267,6 @@ vote-is-final-private = Solo los miembros ven tu nombre y tu motivo. Después no
 propose-settle-recovery = Resolver una recuperación impugnada
 field-settlement = ¿Qué debe ocurrir?
 settle-by-ending = Cancelar la recuperación, y que { $name } conserve sus llaves actuales
-settle-by-giving = Pasar la cuenta de { $name } a la llave de acceso con el código corto { $code }
 
 ## The progress of invitations
 

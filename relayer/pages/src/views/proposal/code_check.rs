@@ -5,7 +5,7 @@ use askama::Template;
 use folkmoot_api::action::Action;
 use folkmoot_journal::Proposal;
 
-use crate::recovery::short_code;
+use crate::recovery::has_code_of;
 use crate::request::RequestContext;
 
 #[derive(Template)]
@@ -21,24 +21,20 @@ impl askama::filters::HtmlSafe for CodeCheck<'_> {}
 impl<'a> CodeCheck<'a> {
     /// Returns `None` unless the proposal is pending and gives a seat a new key.
     pub(super) fn of(req: &'a RequestContext, proposal: &Proposal) -> Option<Self> {
-        let codes = proposal
+        let keys = proposal
             .content
             .actions
             .iter()
             .filter_map(|action| match action {
-                Action::RecoverSeat { wallet, .. } => Some(short_code(wallet)),
-                Action::SettleRecovery { wallet, .. } => wallet.as_ref().map(short_code),
+                Action::RecoverSeat { wallet, .. } => Some(wallet),
+                Action::SettleRecovery { wallet, .. } => wallet.as_ref(),
                 _ => None,
             });
-        let codes: Vec<_> = codes.collect();
+        let keys: Vec<_> = keys.collect();
         let typed = req.query_param("short-code");
-        let heard = typed.to_ascii_uppercase().replace(['-', ' '], "");
-        let heard = heard.replace('O', "0").replace(['I', 'L'], "1");
         // One right code mustn't vouch for a second key in the same proposal.
-        let is_match = codes
-            .iter()
-            .all(|code| heard.contains(&code.replace('-', "")));
-        (!codes.is_empty() && !proposal.view.status.is_final()).then_some(Self {
+        let is_match = keys.iter().all(|key| has_code_of(typed, key));
+        (!keys.is_empty() && !proposal.view.status.is_final()).then_some(Self {
             req,
             typed,
             is_match,

@@ -53,7 +53,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         ("outcome", Text::from(outcome).styled("lead")),
         // The status can differ from the outcome, after a veto or a failed payment.
         ("status", status::cell(req, decided)),
-        ("decided", req.words.instant(receipt.decided_at).into()),
+        ("decided", req.words.full_moment(receipt.decided_at).into()),
         ("version", Text::of(receipt.version)),
         ("hash", Text::code(&receipt.content_hash)),
     ];
@@ -98,7 +98,7 @@ fn origin(req: &RequestContext, group: &Group, proposal: &Proposal) -> [(&'stati
             )
         }
     };
-    [by, ("opened", req.words.instant(view.opened_at).into())]
+    [by, ("opened", req.words.full_moment(view.opened_at).into())]
 }
 
 /// The signature is added only on request, because released readers of a record refuse unknown fields.

@@ -171,7 +171,7 @@ fn former_voters<'a>(
             words,
             "former-holder",
             seat = seat.0,
-            date = words.instant(since.at)
+            date = words.full_date(since.at)
         );
         Some(Text::link(
             name,

@@ -1,7 +1,7 @@
 // Two members of a private group use the command line, while the others use a browser.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 import { gunzipSync } from 'node:zlib';
@@ -102,6 +102,18 @@ step('links that are mailed or printed on the command line work in a browser', a
     await member.press('Join with a passkey');
     await member.sees(`You have joined ${GROUP}`);
   }
+});
+
+step('the latest inviter exports the register, and a member exports and erases his data', async () => {
+  await assert.rejects(ben('register', 'export', group), /doesn't offer this to your key/);
+  assert.ok((await ann('register', 'export', group)).includes(`"${BEN.name}","${BEN.email}"`));
+  await assert.rejects(ben('register', 'erase', group), /nothing was erased/);
+  assert.equal((await json(ben, 'register', 'my-data')).groups[0].email, BEN.email);
+  await ben('register', 'erase', group, '--yes');
+  await ann('register', 'archive', group, 'archive.json');
+  const archive = readFileSync(join(home, 'archive.json'), 'utf8');
+  assert.deepEqual([CLEO, BEN].flatMap(Object.values).filter((text) => archive.includes(text)), Object.values(CLEO));
+  await assert.rejects(ann('register', 'archive', group, 'archive.json'), /exists/);
 });
 
 step('none of the private texts has reached the chain', async () => {

@@ -34,6 +34,7 @@ mod names;
 mod objection;
 mod propose;
 mod recovery;
+mod register;
 mod relay;
 mod restore;
 mod role;
@@ -111,6 +112,7 @@ pub enum Command {
     Delegate(delegate::DelegateArgs),
     /// View a group's money, pay in, manage stakes and pay out claims
     Treasury(treasury::TreasuryArgs),
+    Register(register::RegisterArgs),
     Books(books::BooksArgs),
     Simulate(Box<simulate::SimulateArgs>),
     Count(count::CountArgs),
@@ -188,6 +190,7 @@ async fn run_async(
         Command::Document(args) => document::run(args, output).await,
         Command::Seat(args) => seat::run(args, output).await,
         Command::Invitation(args) => invitation::run(args, output).await,
+        Command::Register(args) => register::run(args, output).await,
         Command::Books(args) => books::run(args, output).await,
         Command::Recovery(args) => recovery::run(args, output).await,
         Command::Cancel(args) => cancel::run(args, output).await,

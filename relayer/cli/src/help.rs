@@ -36,6 +36,7 @@ const SECTIONS: [(&str, &[&str]); 8] = [
             "deploy",
             "seat",
             "invitation",
+            "register",
             "role",
             "charter",
             "treasury",

@@ -5,3 +5,4 @@ pub mod file;
 pub mod relayed;
 pub mod relayer_draft;
 pub mod submit;
+pub mod web_app;

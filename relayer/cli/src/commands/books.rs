@@ -4,7 +4,6 @@ mod bank_details;
 mod income;
 mod request;
 mod status;
-pub mod web_app;
 
 use std::path::PathBuf;
 
@@ -17,13 +16,13 @@ use folkmoot_protocol::reference::Reference;
 use folkmoot_words::Denomination;
 use serde::Serialize;
 
-use self::web_app::{OnSite, SignInArgs, WebApp};
 use crate::args::{ActingArgs, ChainArgs};
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
 use crate::chain::transaction::Transaction;
 use crate::names::NameCache;
 use crate::output::Report;
+use crate::signing::web_app::{OnSite, SignInArgs, WebApp};
 use crate::{CliError, Output, display, parse};
 
 /// Keep the books of money that a group holds in a bank

@@ -38,8 +38,13 @@ pub(super) enum Source {
 
 /// Returns a group's movements, each with the number of identical payments before it in the same block and proposal.
 pub(super) fn with_repeats(group: &Group) -> impl Iterator<Item = (&Movement, usize)> {
+    count_repeats(&group.history.movements)
+}
+
+/// Like [`with_repeats`], for the movements of whole blocks.
+pub(super) fn count_repeats(movements: &[Movement]) -> impl Iterator<Item = (&Movement, usize)> {
     let mut seen = HashMap::new();
-    group.history.movements.iter().map(move |one| {
+    movements.iter().map(move |one| {
         if one.is_incoming || !is_booked(&one.coin) {
             return (one, 0);
         }

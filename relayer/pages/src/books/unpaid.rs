@@ -2,7 +2,9 @@
 
 use std::collections::HashSet;
 
-use folkmoot_journal::{Group, Proposal};
+use folkmoot_api::action::Action;
+use folkmoot_api::books::is_booked;
+use folkmoot_journal::{Group, Movement, Proposal};
 
 use super::{lines, payments};
 use crate::error::Refusal;
@@ -38,9 +40,34 @@ impl Unpaid {
         Self::load(req, &groups).await
     }
 
-    pub(crate) fn contains(&self, group: &Group, proposal: &Proposal) -> bool {
-        self.0
-            .contains(&paths::proposal(group.address(), proposal.view.proposal))
+    /// Whether one proposal is unpaid. It reads only the movements between the proposal's opening and its execution.
+    pub(crate) async fn check(
+        req: &RequestContext,
+        group: &Group,
+        proposal: &Proposal,
+    ) -> Result<bool, Refusal> {
+        let pays = |action: &Action| action.coins().iter().any(is_booked);
+        if req.member_of(group).is_err() || !proposal.content.actions.iter().any(pays) {
+            return Ok(false);
+        }
+        let (all, view) = (&group.history.movements, &proposal.view);
+        let later = &all[all.partition_point(|one| one.height < view.opened_height.0)..];
+        let mut blocks = later.chunk_by(|one, next| one.height == next.height);
+        let is_own =
+            |one: &Movement| one.proposal == Some(view.proposal) && payments::is_payment(one);
+        let block = blocks
+            .find(|block| block.iter().any(is_own))
+            .unwrap_or_default();
+        let own = lines::count_repeats(block).filter(|(one, _)| is_own(one));
+        let keys = Vec::from_iter(own.map(|(one, repeat)| payments::key(one, repeat)));
+        for key in keys {
+            let row = sqlx::query("SELECT at FROM payments_made WHERE grp = $1 AND payment = $2");
+            let row = row.bind(group.address()).bind(key);
+            if row.fetch_optional(req.site.db.readers()).await?.is_none() {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     pub(crate) fn chip(req: &RequestContext) -> Chip {

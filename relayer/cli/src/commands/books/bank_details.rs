@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::web_app::{WebApp, read_json};
 use crate::output::Report;
+use crate::signing::web_app::{WebApp, read_json};
 use crate::{CliError, display};
 
 #[derive(Serialize, Deserialize)]

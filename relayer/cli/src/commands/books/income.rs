@@ -6,8 +6,8 @@ use folkmoot_words::spreadsheet_time;
 
 use super::request::check_amount;
 use super::status::page;
-use super::web_app::{WebApp, read_json};
 use crate::CliError;
+use crate::signing::web_app::{WebApp, read_json};
 
 pub struct Income<'a> {
     pub group: &'a str,

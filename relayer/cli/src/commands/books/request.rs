@@ -9,12 +9,12 @@ use folkmoot_api::msg::{ExecuteMsg, ProposalId, ProposalSpec, SeatId, Text};
 use folkmoot_protocol::reference::Reference;
 use serde::Serialize;
 
-use super::web_app::{SignInArgs, WebApp, read_json};
 use crate::args::ActingArgs;
 use crate::chain::events;
 use crate::chain::session::Session;
 use crate::chain::transaction::Transaction;
 use crate::output::Report;
+use crate::signing::web_app::{SignInArgs, WebApp, read_json};
 use crate::{CliError, display, parse};
 
 /// Ask to be repaid, or request a payment to another member or a supplier

@@ -4,9 +4,9 @@ use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 
-use super::web_app::{WebApp, read_json};
 use crate::CliError;
 use crate::output::{Report, indent};
+use crate::signing::web_app::{WebApp, read_json};
 
 #[derive(Serialize, Deserialize)]
 pub struct Status {

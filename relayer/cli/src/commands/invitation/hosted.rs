@@ -16,8 +16,8 @@ use crate::args::ActingArgs;
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
 use crate::chain::transaction::Transaction;
-use crate::commands::books::web_app::{SignInArgs, WebApp, read_json};
 use crate::output::Report;
+use crate::signing::web_app::{SignInArgs, WebApp, read_json};
 use crate::{CliError, Output, display, input, parse};
 
 /// As the inviter, have the site email a link to each person in a batch who needs one

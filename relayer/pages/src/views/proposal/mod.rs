@@ -77,8 +77,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (words, view) = (&req.words, &proposal.view);
     let mut page = Page::new(req, words.foreign(&view.title));
     page.shows_section = false;
-    let is_unpaid = view.status == Status::Executed
-        && Unpaid::load(req, &[group]).await?.contains(group, proposal);
+    let is_unpaid = view.status == Status::Executed && Unpaid::check(req, group, proposal).await?;
     let results = Results::of(req, group, proposal, is_unpaid);
     let results = page.live_region(polling(req, group, proposal), &results);
     if !req.query_param("shown").is_empty() {

@@ -7,7 +7,7 @@ use clap::Args;
 use folkmoot_chain::keystore::EthereumSigner;
 use folkmoot_chain::{LocalSigner, Signer};
 use folkmoot_wallets::{sign_adr036, sign_eip191};
-use reqwest::header::{CONTENT_TYPE, COOKIE, LOCATION, SET_COOKIE};
+use reqwest::header::{ACCEPT, CONTENT_TYPE, COOKIE, LOCATION, SET_COOKIE};
 use reqwest::redirect::Policy;
 use reqwest::{RequestBuilder, Response, StatusCode, Url};
 use serde::Deserialize;
@@ -95,6 +95,11 @@ impl Key {
 struct Challenge {
     challenge: String,
     text: String,
+}
+
+#[derive(Deserialize, Default)]
+struct Problem {
+    detail: String,
 }
 
 pub struct WebApp {
@@ -241,31 +246,22 @@ impl WebApp {
         output.line(&format!("\u{feff}{rows}"))
     }
 
-    /// Returns the message that a signing page shows.
-    pub async fn text_to_sign(&self, path: &str) -> Result<String, CliError> {
-        let html = self.get(path).await?.text().await.map_err(request_failed)?;
-        texts_between(&html, "<pre lang=\"en\">", "</pre>")
-            .pop()
-            .ok_or_else(not_offered)
-    }
-
     fn url(&self, path: &str) -> String {
         format!("{}/{}", self.origin, path.trim_start_matches('/'))
     }
 
     async fn send(&self, request: RequestBuilder) -> Result<Response, CliError> {
-        let request = request.header(COOKIE, self.cookies.join("; "));
+        let request = request
+            .header(COOKIE, self.cookies.join("; "))
+            .header(ACCEPT, "application/problem+json");
         let response = request.send().await.map_err(request_failed)?;
         let status = response.status();
         if status.is_success() || status == StatusCode::SEE_OTHER {
             return Ok(response);
         }
-        let html = response.text().await.map_err(request_failed)?;
-        let mut errors = texts_between(&html, "class=\"fault\">", "</strong>");
-        if errors.is_empty() {
-            errors = texts_between(&html, "role=\"alert\">", "</p>");
-        }
-        Err(CliError::refused(match (errors.join(" ").trim(), status) {
+        // A proxy in front of the site may have answered with a page of its own.
+        let Problem { detail } = read_json(response).await.unwrap_or_default();
+        Err(CliError::refused(match (detail.as_str(), status) {
             ("", StatusCode::FORBIDDEN) => format!(
                 "the site doesn't know {} as a member of this group: choose a member's key with --key",
                 self.key.address()?
@@ -315,21 +311,6 @@ fn not_offered() -> CliError {
 
 fn request_failed(error: reqwest::Error) -> CliError {
     CliError::other("the site can't be reached", error)
-}
-
-/// Returns the plain text between each pair of markers in one of the web app's pages.
-fn texts_between(html: &str, start: &str, end: &str) -> Vec<String> {
-    let plain = |inner: &str| {
-        let text: String = inner.split(['<', '>']).step_by(2).collect();
-        // The ampersand comes last, so that nothing is unescaped twice.
-        ["\"", "'", "<", ">", "&"].iter().fold(text, |text, one| {
-            text.replace(&format!("&#{};", one.as_bytes()[0]), one)
-        })
-    };
-    html.split(start)
-        .skip(1)
-        .filter_map(|rest| Some(plain(rest.split_once(end)?.0)))
-        .collect()
 }
 
 #[cfg(test)]

@@ -11,6 +11,8 @@ pub(crate) enum Answer {
     Html(StatusCode, String),
     /// A page whose policy lets it run the voting booth's WebAssembly.
     HtmlWithWasm(StatusCode, String),
+    /// Why a request failed, for a program that asked for problem details (RFC 9457).
+    Problem(StatusCode, String),
     /// An export to save under this name, which ends in `.csv` or `.json`.
     File(String, Vec<u8>),
     /// A file that a member uploaded, with the name that they gave it.

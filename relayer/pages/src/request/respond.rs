@@ -24,7 +24,15 @@ const HEADERS: [(&str, &str); 4] = [
     ("vary", "accept-encoding, accept-language, cookie"),
 ];
 
+const PROBLEM: &str = "application/problem+json";
+
 impl RequestContext {
+    pub(crate) fn wants_problem_details(&self) -> bool {
+        self.headers
+            .get(header::ACCEPT)
+            .is_some_and(|kind| kind == PROBLEM)
+    }
+
     pub(crate) fn respond(&self, reply: Reply) -> Response {
         let answer = reply.or_else(|refusal| {
             let mut page = Page::new(self, say!(self.words, "page-problem"));
@@ -44,6 +52,10 @@ impl RequestContext {
             }
             Ok(Answer::Html(status, html) | Answer::HtmlWithWasm(status, html)) => {
                 (status, self.body("text/html; charset=utf-8", html.into())).into_response()
+            }
+            Ok(Answer::Problem(status, detail)) => {
+                let problem = serde_json::json!({ "status": status.as_u16(), "detail": detail });
+                (status, self.body(PROBLEM, problem.to_string().into())).into_response()
             }
             Ok(Answer::File(name, bytes)) => {
                 let kind = if name.ends_with(".csv") {

@@ -167,6 +167,9 @@ impl Page<'_> {
     }
 
     pub(crate) fn html(&self) -> Reply {
+        if !self.status.is_success() && self.req.wants_problem_details() {
+            return Ok(Answer::Problem(self.status, self.error_text()));
+        }
         let html = Layout::around(self).render();
         let html = html.map_err(|error| {
             Refusal::new(StatusCode::INTERNAL_SERVER_ERROR, "try-later").because(error)

@@ -40,6 +40,12 @@ impl Alert {
             language,
         }
     }
+
+    pub(super) fn plain_text(&self) -> String {
+        format!("{} {}", self.sentence, self.detail)
+            .trim_end()
+            .to_owned()
+    }
 }
 
 impl HtmlSafe for Notice<'_> {}

@@ -55,6 +55,7 @@ pub(crate) struct Page<'v> {
     /// The number of things that need the visitor, if the page knows it. Otherwise the frame counts those on the chain.
     pub(crate) waiting: Option<usize>,
     pub(super) notices: Vec<Notice<'v>>,
+    field_errors: Vec<String>,
     /// The HTML of the page's screen.
     pub(super) screen: Option<String>,
     pub(super) exports: Vec<Export>,
@@ -80,6 +81,7 @@ impl<'v> Page<'v> {
             shows_section: true,
             waiting: None,
             notices: Vec::new(),
+            field_errors: Vec::new(),
             screen: None,
             exports: Vec::new(),
             is_live: false,
@@ -146,6 +148,7 @@ impl<'v> Page<'v> {
     /// Reports a form's errors at the top of the page. Call this for each form that a screen shows.
     pub(crate) fn check(&mut self, form: &Form<'_>) {
         if form.has_errors() {
+            self.field_errors.extend(form.errors());
             self.refusal(&Refusal::new(StatusCode::UNPROCESSABLE_ENTITY, "form"));
         }
         self.is_live |= form.is_checked_live;
@@ -157,6 +160,18 @@ impl<'v> Page<'v> {
         self.status = refusal.status;
         let alert = Alert::new(words, refusal.sentence(words), &refusal.detail);
         self.notices.insert(0, Notice::Alert(alert));
+    }
+
+    /// Returns the page's most specific errors as plain text.
+    pub(super) fn error_text(&self) -> String {
+        if !self.field_errors.is_empty() {
+            return self.field_errors.join(" ");
+        }
+        let alerts = self.notices.iter().filter_map(|notice| match notice {
+            Notice::Alert(alert) => Some(alert.plain_text()),
+            _ => None,
+        });
+        Vec::from_iter(alerts).join(" ")
     }
 
     /// Handles the result of an action. Success replaces this page, and an error is shown on it.

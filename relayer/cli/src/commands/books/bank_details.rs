@@ -32,7 +32,7 @@ pub async fn run(
                 None,
             )
             .await?;
-        let text = app.text_to_sign(&next).await?;
+        let text: String = read_json(app.get(&format!("{next}?format=json")).await?).await?;
         let is_expected = text.split_once("\n\n").is_some_and(|(head, body)| {
             head.starts_with("Folkmoot bank details\n") && head.contains(group) && body == details
         });

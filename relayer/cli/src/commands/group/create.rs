@@ -34,7 +34,9 @@ const MAX_DRY_RUN_BYTES: usize = 1_000_000;
 /// Found a group
 #[derive(Args, Debug)]
 #[command(
-    after_help = "Example:\n  folkmoot group create --name 'Swim Buddies' --preset majority --member Joe=wasm1… --member Bob=0x…"
+    after_help = "Example:\n  folkmoot group create --name 'Swim Buddies' --preset majority --member Joe=wasm1… --member Bob=0x…\n\n\
+                  Names given with --member, --members-file or --file go on the chain, permanently. To keep names private,\n\
+                  use --invite, or create the group in the web app."
 )]
 pub struct CreateArgs {
     /// A JSON file with `name`, `charter` and `seats` in the contract's format. Each field is optional

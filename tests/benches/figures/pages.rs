@@ -177,9 +177,13 @@ pub async fn measure_pages() -> Result<(), Failure> {
         Process::start(folder.path(), &task).await?,
         reqwest::Client::new(),
     );
-    for group in &groups {
+    // One proposal's record doesn't imply that the earlier ones have theirs.
+    let records = groups
+        .iter()
+        .flat_map(|group| (2..=6).map(move |id| format!("{group}/proposals/{id}/record")));
+    for record in records {
         while !http
-            .get(format!("{}/groups/{group}/proposals/6/record", relayer.api))
+            .get(format!("{}/groups/{record}", relayer.api))
             .send()
             .await?
             .status()

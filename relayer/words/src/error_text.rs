@@ -7,9 +7,12 @@
 use std::cmp::Reverse;
 use std::sync::LazyLock;
 
-use crate::Language;
+use cosmwasm_std::{Coin, Uint256};
+use folkmoot_api::books::is_booked;
+
 use crate::argument::Argument;
 use crate::words::Words;
+use crate::{Language, say};
 
 /// How deeply errors may be nested within errors.
 const MAX_DEPTH: usize = 5;
@@ -121,6 +124,9 @@ impl Words {
     fn reword(&self, text: &str, depth: usize) -> Option<String> {
         let depth = depth.checked_sub(1)?;
         let (template, values) = Template::matching(text)?;
+        if template.key == "why-too-little" {
+            return self.shortfall(&values);
+        }
         let key = format!("plain-{}", template.key);
         if self.knows(&key) {
             return Some(self.fill_template(&key, template, values, depth));
@@ -129,6 +135,26 @@ impl Words {
             "reason" | "refusal" => self.reword(values.last()?, depth),
             _ => None,
         }
+    }
+
+    /// Rewords a lack of funds, whose amounts the contract gives in the currency's smallest unit.
+    fn shortfall(&self, values: &[&str]) -> Option<String> {
+        let [_fund, has, denom, needed] = values else {
+            return None;
+        };
+        let coin = |units: &str| Some(Coin::new(units.parse::<Uint256>().ok()?, *denom));
+        let (has, needed) = (coin(has)?, coin(needed)?);
+        let key = if is_booked(&has) {
+            "shortfall-in-books"
+        } else {
+            "shortfall"
+        };
+        Some(say!(
+            self,
+            key,
+            has = self.money(&has),
+            needed = self.money(&needed)
+        ))
     }
 
     /// Converts the UTC timestamps in errors from the commons to the reader's zone.
@@ -346,6 +372,19 @@ mod tests {
         assert_eq!(
             words.reason("'My reply: no' is taken"),
             "'My reply: no' is taken"
+        );
+    }
+
+    #[test]
+    fn a_lack_of_funds_is_shown_in_the_groups_currency() {
+        let plain = |error| Words::default().reason_for_members(error).0;
+        assert!(
+            plain("reply: the common fund has 0 books~EUR, 4250 are asked for")
+                .starts_with("This needs €42.50, but the books have €0 available. Record")
+        );
+        assert_eq!(
+            plain("the free stake of seat 4 has 4000 ustake, 4001 are asked for"),
+            "This needs 4,001 ustake, but only 4,000 ustake is available."
         );
     }
 

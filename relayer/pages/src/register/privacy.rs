@@ -28,7 +28,7 @@ struct Screen<'a> {
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, mut page) = (req.group()?, Page::named(req, "privacy"));
     let own = req.seat_in(group).filter(|_| req.signed_in().is_some());
-    let keeps_register = own.is_some_and(|own| keepers(group, req.now()).contains(&own.seat));
+    let keeps_register = keeps_register(req, group);
     if own.is_some() && req.query_param("download") == "texts" {
         return texts(req, group).await;
     }
@@ -54,6 +54,12 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         may_move: own.is_some_and(|own| may_move(group, own, req.now())),
     });
     page.finish()
+}
+
+/// Whether the visitor may download the register.
+pub(crate) fn keeps_register(req: &RequestContext, group: &Group) -> bool {
+    let own = req.seat_in(group).filter(|_| req.signed_in().is_some());
+    own.is_some_and(|own| keepers(group, req.now()).contains(&own.seat))
 }
 
 /// Returns who may see all email addresses: the secretaries and membership officers, or the latest inviter while the group

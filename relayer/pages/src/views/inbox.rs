@@ -3,6 +3,7 @@
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::{LinkState, SeatView};
 use folkmoot_journal::{Group, InboxItem, Matter, RecoveryNeed, Topic};
+use folkmoot_rules::Status;
 use folkmoot_words::{Words, say};
 
 use super::cards;
@@ -47,6 +48,7 @@ pub(crate) async fn all(req: &RequestContext) -> Result<Vec<Item>, Refusal> {
     let mut all: Vec<_> = on_chain.map(|item| Item::on_chain(req, &item)).collect();
     for (group, seat) in req.seats() {
         all.extend(offers(req, group));
+        all.extend(open_nominations(req, group, seat));
         if req.signed_in().is_some() {
             all.extend(open_polls(req, group, seat).await?);
             all.extend(upcoming_meetings(req, group).await?);
@@ -154,6 +156,35 @@ impl Item {
         }
         item
     }
+}
+
+/// Returns the elections that are open for nominations, except those in which the member has been nominated.
+fn open_nominations(req: &RequestContext, group: &Group, seat: &SeatView) -> Vec<Item> {
+    let open = (group.proposals())
+        .filter(|one| one.view.status == Status::Open && one.electorate.contains(seat.seat));
+    let items = open.filter_map(|proposal| {
+        let rules = proposal.formalities()?;
+        let mut nominees = proposal
+            .box_vote()
+            .into_iter()
+            .flat_map(|vote| &vote.candidates);
+        let is_open =
+            rules.election.is_some() && rules.runoff_of.is_none() && req.now() < rules.opens_at;
+        if !is_open || nominees.any(|one| one.seat == seat.seat) {
+            return None;
+        }
+        let about = Link {
+            label: req.words.foreign(&proposal.view.title),
+            href: paths::proposal(group.address(), proposal.view.proposal),
+        };
+        let mut item = Item::chore(req, group, "candidates", "", about);
+        let at = req.words.moment(rules.opens_at, req.now());
+        item.card.details.push(say!(req.words, "until", at = at));
+        // The news has announced the election, so it isn't mailed again as a task.
+        (item.kind, item.until) = (Kind::Vote, rules.opens_at);
+        Some(item)
+    });
+    items.collect()
 }
 
 /// Returns the batches that the member has yet to send. The latest inviter also gets requests to join, and the purpose

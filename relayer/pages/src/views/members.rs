@@ -8,6 +8,7 @@ use folkmoot_words::say;
 use super::seats::standing;
 use crate::paths;
 use crate::query::Query;
+use crate::register::privacy::keeps_register;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Avatar, Chip, EmptyState, Icon, Link, Page, Pager, ProposalCard, Text, Tone};
 
@@ -16,6 +17,7 @@ use crate::ui::{Avatar, Chip, EmptyState, Icon, Link, Page, Pager, ProposalCard,
 struct Screen<'a> {
     req: &'a RequestContext,
     path: String,
+    keeps_register: bool,
     heading: String,
     members: Vec<ProposalCard>,
     pager: Pager,
@@ -45,6 +47,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     page.screen(&Screen {
         req,
         path: paths::group(group.address()),
+        keeps_register: keeps_register(req, group),
         heading,
         members: cards(current),
         pager,

@@ -3,6 +3,8 @@
 //! It stores nothing. Each step's form carries the other steps' answers in hidden fields, and a request without a `step`
 //! field answers every step at once.
 
+use std::collections::BTreeSet;
+
 use askama::Template;
 use axum::http::StatusCode;
 use folkmoot_founding::FOUNDING_WAIT;
@@ -117,6 +119,31 @@ fn next_step(form: &Form<'_>, sent_step: Option<usize>) -> (usize, bool) {
     }
 }
 
+/// Lists the invited people. A founder often pastes a spreadsheet that has their own row, so this points that out.
+fn invited(words: &Words, new: &NewGroup) -> String {
+    let mut names = new.invitees.iter().map(|one| &one.name);
+    let mut lines = vec![named(words, names.clone())];
+    let members: BTreeSet<_> = new
+        .group
+        .seats
+        .iter()
+        .map(|seat| seat.name.to_lowercase())
+        .collect();
+    if let Some(name) = names.find(|name| members.contains(&name.to_lowercase())) {
+        lines.push(say!(
+            words,
+            "wizard-invites-member",
+            name = words.foreign(name)
+        ));
+    }
+    lines.push(say!(
+        words,
+        "wizard-waits",
+        time = words.time(FOUNDING_WAIT)
+    ));
+    lines.join("\n")
+}
+
 impl Summary {
     fn of(form: &Form<'_>, new: &NewGroup, wallet: &str) -> Self {
         let (
@@ -133,13 +160,7 @@ impl Summary {
         if !group.seats.iter().any(|seat| seat.brings(wallet)) {
             members = format!("{members}\n{}", say!(words, "wizard-without-you"));
         }
-        let invited = (!invitees.is_empty()).then(|| {
-            let names = named(words, invitees.iter().map(|one| &one.name));
-            format!(
-                "{names}\n{}",
-                say!(words, "wizard-waits", time = words.time(FOUNDING_WAIT))
-            )
-        });
+        let invited = (!invitees.is_empty()).then(|| invited(words, new));
         let everyday = group
             .charter
             .procedures

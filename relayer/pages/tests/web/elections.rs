@@ -40,6 +40,17 @@ async fn vote(club: &Club, page: &str, ballots: &[&str]) {
 }
 
 #[tokio::test]
+async fn home_shows_an_election_while_nominations_are_open() {
+    let (club, invitation) = (call("up-to").await, "or nominate somebody");
+    let mut hal = club.visit("Hal", ELECTION).await;
+    hal.open("/").await.shows(200, invitation);
+    let mut candidate = club.visit("Eve", ELECTION).await;
+    candidate.open("/").await.lacks(invitation);
+    club.skip(1).await;
+    hal.open("/").await.lacks(invitation);
+}
+
+#[tokio::test]
 async fn an_election_seats_its_winner_and_a_tie_leads_to_a_run_off() {
     let club = call("up-to").await;
     club.signs("Eve", ELECTION, "nominate-candidate", &[("nominee", "4")])

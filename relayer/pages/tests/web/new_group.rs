@@ -74,6 +74,12 @@ async fn members_need_real_names_and_the_founder_need_not_be_one() {
         ("Eve", String::new(), 200, "<dd>Eve</dd>"),
         ("Eve", format!("Evelyn, {own}"), 200, "<dd>Evelyn</dd>"),
         ("", format!("Jo, {other}"), 200, "t be a member.</dd>"),
+        (
+            "Eve",
+            "eve, eve@example.org".into(),
+            200,
+            "eve is already a member",
+        ),
     ] {
         let fields = [
             ("name", "Elm"),

@@ -103,6 +103,18 @@ async fn strangers_see_member_numbers_where_only_names_are_private() {
 }
 
 #[tokio::test]
+async fn the_members_page_offers_the_register_to_its_keeper_only() {
+    let (mut coop, mut members) = Coop::with_members("members").await;
+    let (page, link) = (coop.at("seats"), "privacy?table=register");
+    coop.eve.open(&page).await.shows(200, link);
+    members[0]
+        .open(&page)
+        .await
+        .shows(200, "Bo Marsh")
+        .lacks(link);
+}
+
+#[tokio::test]
 async fn a_member_who_has_left_exports_and_erases_their_data_and_decisions_still_verify() {
     let (mut coop, mut members) = Coop::with_members("members").await;
     let (proposal, register) = (

@@ -53,6 +53,7 @@ problem-receipts-of-group = This group has no room for more receipts. Send the r
 to-pay = To pay
 nothing-to-pay = No approved payment is waiting.
 field-bank-reference = Reference of the transfer
+hint-bank-reference = Make the transfer first. Marking it as paid can't be undone.
 submit-mark-paid = Mark as paid
 marked-paid = Marked as paid.
 need-pay = Make an approved payment

@@ -65,6 +65,7 @@ wizard-named = { $others ->
    *[other] { $names } and { $others } more
   }
 wizard-without-you = You won't be a member.
+wizard-invites-member = { $name } is already a member. If this is the same person, go back and delete that row, or they could join twice.
 wizard-everyday = Everyday decisions
 wizard-voting = { $rule } Voting lasts up to { $time }.
 wizard-closing = If the group closes

@@ -53,6 +53,7 @@ problem-receipts-of-group = Este grupo no tiene espacio para más recibos. Enví
 to-pay = Por pagar
 nothing-to-pay = No hay pagos aprobados pendientes.
 field-bank-reference = Referencia de la transferencia
+hint-bank-reference = Haz primero la transferencia. Marcarla como pagada no se puede deshacer.
 submit-mark-paid = Marcar como pagado
 marked-paid = Marcado como pagado.
 need-pay = Haz un pago aprobado

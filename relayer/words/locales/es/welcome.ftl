@@ -65,6 +65,7 @@ wizard-named = { $others ->
    *[other] { $names } y { $others } más
   }
 wizard-without-you = Tú no serás miembro.
+wizard-invites-member = { $name } ya es miembro. Si es la misma persona, vuelve atrás y borra esa fila, o podría unirse dos veces.
 wizard-everyday = Decisiones cotidianas
 wizard-voting = { $rule } La votación dura como máximo { $time }.
 wizard-closing = Si el grupo cierra

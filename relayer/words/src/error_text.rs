@@ -79,6 +79,8 @@ impl Template {
                     Some([vec![&rest[..at]], others].concat())
                 })
             }
+            // These are numbers. A phrase that ends in one mustn't swallow the rest of a longer error.
+            (["seat" | "cycle"], _) if rest.contains(' ') => None,
             _ => split_by(rest, between),
         }
     }

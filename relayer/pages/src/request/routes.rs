@@ -192,6 +192,10 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
     {
         return response;
     }
+    let req = RequestContext::new(&pages, &head);
+    if req.wants_problem_details() {
+        return response;
+    }
     let is_too_large = response.status() == StatusCode::PAYLOAD_TOO_LARGE;
     let problem = axum::body::to_bytes(response.into_body(), MAX_PROBLEM)
         .await
@@ -201,7 +205,7 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
     if is_too_large && upload.is_none() && Upload::group(&head).is_some() {
         refusal = Refusal::new(refusal.status, "upload-signed-out").because(refusal.detail);
     }
-    RequestContext::new(&pages, &head).respond(Err(refusal))
+    req.respond(Err(refusal))
 }
 
 /// Queues a request behind earlier ones from its address, and then runs its handler.

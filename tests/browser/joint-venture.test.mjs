@@ -58,7 +58,7 @@ test('a Cosmos, an Ethereum and a passkey member decide with a club of fifty, an
   await bob.finds(`${committee}/treasury`, 'Balance €79.50');
   await bob.sees(/Combined barbecue.*420\.50/s);
   await bob.press('Combined barbecue', 'Decision record');
-  await bob.sees('passed', 'Done', /CES?T/);
+  await bob.sees('passed', 'Done', '(Europe/Madrid)');
   const record = await (await fetch(`${site}${bob.path}.json`)).text();
   writeFileSync(`${home}/record.json`, record);
   assert.match(folkmoot('verify', 'record.json'), /: valid\n.*Combined barbecue/);

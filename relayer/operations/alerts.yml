@@ -39,7 +39,7 @@ groups:
       summary: "{{ $value }} groups can't be read"
       runbook: docs/hosting/monitoring.md#folkmootgroupunread
   - alert: FolkmootLowBalance
-    # some 90 votes at a price of 0.025 a unit of gas: write your own chain's figure here
+    # Enough for about 80 votes at a gas price of 0.025. Adjust it to your chain's price.
     expr: folkmoot_account_balance < 525000
     for: 5m
     labels: {severity: ticket}

@@ -8,12 +8,13 @@ import { gunzipSync } from 'node:zlib';
 import { GROUP, encodings, invite, linkFor, setUp, step } from './lib/cooperative.mjs';
 import { Person } from './lib/person.mjs';
 import { PHONE } from './lib/screen.mjs';
-import { home, hosted } from './lib/site.mjs';
+import { folkmoot, home, hosted, relayer, secondRelayer } from './lib/site.mjs';
 import { passkey } from './lib/wallets.mjs';
 
 const person = (name) => ({ name, email: `${name.split(' ')[0].toLowerCase()}@example.org` });
 const [ANN, BEN, CLEO, DANI] = ['Ann Ashgrove', 'Ben Birchwood', 'Cleo Cedarholm', 'Dani Núñez'].map(person);
 const BANK = `Ann & "Ben" O'Neill, DE89 3704`;
+const CODE = /([0-9A-Z]{5} ){11}[0-9A-Z]{5}/;
 const host = await hosted();
 
 /** Doesn't block, because the mail server runs in this process. */
@@ -116,8 +117,73 @@ step('the latest inviter exports the register, and a member exports and erases h
   await assert.rejects(ann('register', 'archive', group, 'archive.json'), /exists/);
 });
 
+step('requests to join are listed, declined and approved', async () => {
+  const queue = (...more) => json(ann, 'invitation', 'requests', group, ...more);
+  assert.deepEqual(await queue(), { link: null, requests: [] });
+  await assert.rejects(ann('invitation', 'approve', group, '--all'), /no request to join is waiting/);
+  const { link } = await queue('--link', 'on');
+  const [fay, gus, hal] = ['Fay Firth', 'Gus Gorse', 'Hal Hazel'].map(person);
+  const visitor = await Person.new(passkey('Visitor'), host.site);
+  for (const row of [fay, gus, hal]) {
+    await visitor.open(link);
+    await visitor.fill(row);
+    await visitor.press('Send request');
+  }
+  await assert.rejects(run('invitation', 'requests', group), /as a member of this group/);
+  await assert.rejects(ann('invitation', 'decline', group, fay.email, BEN.email), /no request from "ben@/);
+  assert.match(await ann('invitation', 'decline', group, gus.email.toUpperCase()), /2 requests waiting.*Fay Firth.*Hal Hazel/s);
+  assert.equal((await json(ann, 'invitation', 'approve', group, '--all', '--dry-run')).count, 2);
+  assert.equal((await json(ann, 'invitation', 'approve', group, fay.email)).count, 1);
+  await secretary.finds(`${page}/proposals/5`, fay.name);
+  const left = await queue('--link', 'off');
+  assert.deepEqual([left.link, left.requests.map((one) => one.name)], [null, [hal.name]]);
+});
+
 step('none of the private texts has reached the chain', async () => {
   const chain = gunzipSync(await (await fetch(`${host.site}/chain/export`)).arrayBuffer());
   const texts = [GROUP, 'Flour for the open day', 'Membership share', 'Millstone', BANK, ...[ANN, BEN, CLEO, DANI].flatMap(Object.values)];
   assert.deepEqual(texts.filter((text) => encodings(text).some((one) => chain.includes(one))), [GROUP]);
+});
+
+step('a recovery code from the browser works on the command line, and the other way round', async () => {
+  await secretary.open(`${page}/backup`);
+  await secretary.push('Create a recovery code');
+  await secretary.sees(CODE);
+  writeFileSync(join(home, 'code.txt'), await secretary.page.locator('#new-code').innerText());
+  await secretary.press('I have saved it');
+  await secretary.signs();
+  const [anns] = (await ann('recovery', 'new-code', group)).match(CODE);
+  await host.skip(8);
+  await secretary.finds(`${page}/backup`, 'This is set up.');
+
+  const { address } = await json(run, 'keys', 'new', 'laptop');
+  assert.match(await run('recovery', 'enter-code', group, address, '--code-file', 'code.txt', '--key', 'laptop'), /started by the recovery code/);
+  const phone = await Person.new(passkey('New phone'), host.site, PHONE);
+  await phone.open('/recover');
+  await phone.press('Create a new passkey');
+  await phone.page.getByLabel('Recovery code').fill(anns);
+  await phone.press('Use the code');
+  await phone.finds('/recover', 'has started');
+});
+
+step('an archive is imported on another host', async () => {
+  const { site } = await relayer();
+  const { address } = JSON.parse(folkmoot('keys', 'new', 'ida', '--ethereum', '--json'));
+  const joe = await Person.with(passkey('Joe'), site);
+  await joe.open('/found/group');
+  await joe.founds('Night Bakery', 'worker-cooperative', [joe.wallet, { name: 'Ida Ivy', address }], 'members');
+  const register = (at, command, ...more) => folkmoot('register', command, basename(joe.group), ...more, '--relayer', at, '--key', 'ida');
+  register(site, 'erase', '--yes');
+  register(site, 'archive', 'bakery.json');
+  assert.throws(() => register(site, 'import', 'bakery.json'), /ask them to add 0x/);
+
+  const next = await secondRelayer(address);
+  const visitor = await Person.new(passkey('Visitor'), next);
+  await visitor.finds(joe.group, 'Night Bakery');
+  assert.throws(() => register(next, 'import', 'people.csv'), /isn't a complete archive/);
+  assert.throws(() => register(next, 'import', 'bakery.json'), /add --allow-missing/);
+  assert.match(register(next, 'import', 'bakery.json', '--allow-missing'), /Imported/);
+  assert.throws(() => register(next, 'import', 'bakery.json', '--allow-missing'), /nothing was imported/);
+  register(next, 'archive', 'moved.json');
+  assert.match(readFileSync(join(home, 'moved.json'), 'utf8'), /"Joe"/);
 });

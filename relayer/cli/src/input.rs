@@ -1,12 +1,13 @@
 //! Reads the text, JSON and TOML that people give to commands.
 
-use std::io::{IsTerminal, stdin};
+use std::io::{self, IsTerminal, stdin};
 use std::path::Path;
 
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_input::document::{Document, DocumentError, Format};
 use folkmoot_input::{clean, read_file};
 use serde::de::DeserializeOwned;
+use zeroize::Zeroizing;
 
 use crate::{CliError, display, output};
 
@@ -83,6 +84,16 @@ pub fn read_charter(path: &Path) -> Result<CharterSpec, CliError> {
     read_document(path, Format::Json, "rules file", |file| {
         file.read_nested("charter")
     })
+}
+
+/// Reads a secret from a file, a hidden prompt or one line of standard input. An error leaves out the path, in case the
+/// secret itself was typed there.
+pub fn read_secret(file: Option<&Path>, prompt: &str) -> io::Result<Zeroizing<String>> {
+    Ok(Zeroizing::new(match file {
+        Some(path) => read_file(path)?.text,
+        None if stdin().is_terminal() => rpassword::prompt_password(prompt)?,
+        None => stdin().lines().next().transpose()?.unwrap_or_default(),
+    }))
 }
 
 /// Asks a yes-or-no question. Without a terminal, the answer is no.

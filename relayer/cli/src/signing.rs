@@ -2,6 +2,7 @@
 
 pub mod draft;
 pub mod file;
+pub mod recovery_code;
 pub mod relayed;
 pub mod relayer_draft;
 pub mod submit;

@@ -30,6 +30,7 @@ fn every_help_fits_a_screen_and_has_an_example() {
         let help = Cli::try_parse_from(asked).unwrap_err().to_string();
         // The top level is exempt: it has a line for each command, grouped under headings.
         let fits = path.len() == 1 || help.lines().count() <= SCREEN;
+        assert!(help.matches("\nOptions:").count() <= 1, "{path:?}:\n{help}");
         assert!(fits, "{path:?}:\n{help}");
         assert!(help.contains("Example:\n  folkmoot "), "{path:?}:\n{help}");
     }
@@ -89,6 +90,7 @@ fn every_command_that_sends_can_say_what_would_happen() {
         "recovery complete GROUP 3",
         "cancel order.json",
         "invitation create GROUP F",
+        "invitation approve GROUP --all",
         "invitation issue F",
         "invitation resend F Ann",
         "invitation revoke F --all",

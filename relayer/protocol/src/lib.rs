@@ -2,6 +2,9 @@
 //!
 //! [`reader`] queries a group's contract. [`intake`] defines how signed ballots and orders are prepared and submitted.
 
+pub mod election;
 pub mod intake;
+pub mod minutes;
 pub mod reader;
 pub mod reference;
+pub mod site;

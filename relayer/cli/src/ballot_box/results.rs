@@ -30,15 +30,11 @@ pub fn winners(result: &ElectionResult, name: Namer<'_>) -> Vec<String> {
         .collect()
 }
 
-/// Counts the ballots that are known to be blank. Secret totals reveal them only if a ballot has at most one mark.
-pub fn blank_ballots<'a>(vote: &VoteView, ballots: impl Iterator<Item = &'a BallotContent>) -> u64 {
-    match &vote.question {
-        Some(asked) if asked.max_marks == 1 => {
-            u64::from(vote.turnout).saturating_sub(vote.totals.iter().sum())
-        }
-        _ => ballots
-            .filter(|ballot| matches!(ballot, BallotContent::Open(marks) if marks.is_empty()))
-            .count() as u64,
+/// Returns the candidates on a ballot, unless it is secret.
+pub fn open_marks(ballot: &BallotContent) -> Option<&[SeatId]> {
+    match ballot {
+        BallotContent::Open(marks) => Some(marks),
+        BallotContent::Secret(_) => None,
     }
 }
 
@@ -47,11 +43,11 @@ pub fn figures(vote: &VoteView, count: &ElectionCount, blank: u64, name: Namer<'
     let support = vote.candidates.iter().zip(&count.result.support);
     let mut lines: Vec<String> = support
         .map(|(one, ballots)| {
-            format!(
-                "{}: on {}",
-                name(one.seat),
-                display::count(*ballots, "ballot")
-            )
+            let name = name(one.seat);
+            match count.stv {
+                Some(_) => format!("{name}: ranked on {}", display::count(*ballots, "ballot")),
+                None => format!("{name}: {}", display::count(*ballots, "vote")),
+            }
         })
         .collect();
     lines.extend((blank > 0).then(|| display::count(blank, "blank ballot")));

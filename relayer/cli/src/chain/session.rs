@@ -6,7 +6,7 @@ use std::time::Duration;
 use cosmos_sdk_proto::Any;
 use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
 use folkmoot_api::ballot_box::Request;
-use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_api::msg::{ExecuteMsg, WalletSignature};
 use folkmoot_chain::clock::SystemClock;
 use folkmoot_chain::{
     Account, Client, Draft, GasPrice, Job, LocalSigner, Node, Signer, Simulation, Writer,
@@ -19,6 +19,7 @@ use super::transaction::{Cost, DryRunResult, Sent};
 use super::{errors, events, secrecy};
 use crate::args::{ActingArgs, SignArgs};
 use crate::signing::draft::draft_order;
+use crate::signing::file::SignedFile;
 use crate::signing::relayed::{ORDER_LIFETIME, RelayedSigner};
 use crate::{CliError, display, keystore};
 
@@ -171,6 +172,22 @@ impl Session {
             .signable()
             .map_err(|error| CliError::refused(error.to_string()))?;
         let signature = sign_adr036(&*payer.signer, &payer.config.prefix, &signable.text).await?;
+        self.carry_order(file, signature).await
+    }
+
+    /// Submits an order that any key has signed. A dry run sends nothing, because a node could submit what it simulates.
+    pub async fn carry_order(
+        &self,
+        file: SignedFile,
+        signature: WalletSignature,
+    ) -> Result<Sent, CliError> {
+        if self.dry_run {
+            return Ok(Sent::Unsigned);
+        }
+        if let Route::Relayer(relayer) = &self.route {
+            return relayer.submit_signed(&self.client, &file, signature).await;
+        }
+        let group = file.group.as_str();
         let orders = Vec::from_iter(file.order.map(|order| order.signed(vec![signature])));
         let call = execute(
             &self.address,

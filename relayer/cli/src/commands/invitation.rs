@@ -6,6 +6,7 @@ mod issue;
 mod list;
 mod people;
 mod published;
+mod requests;
 mod status;
 
 use std::path::{Path, PathBuf};
@@ -29,6 +30,7 @@ use crate::chain::transaction::Transaction;
 use crate::commands::propose;
 use crate::names::NameCache;
 use crate::output::Report;
+use crate::signing::web_app::{OnSite, WebApp};
 use crate::{CliError, Output, display, parse};
 
 pub use self::list::InvitationList;
@@ -59,6 +61,34 @@ enum Command {
         sign: Box<ActingArgs>,
     },
     Send(Box<hosted::SendArgs>),
+    /// As a core member, list the people who have asked to join on the group's site
+    #[command(after_help = "Example:\n  folkmoot invitation requests wasm1… --link on")]
+    Requests {
+        #[command(flatten)]
+        site: OnSite,
+        /// Turn the link for asking to join on or off. Turning it on again makes a new link
+        #[arg(long, value_name = "STATE", value_parser = ["on", "off"])]
+        link: Option<String>,
+    },
+    /// As a core member, propose to invite people who have asked to join. A membership officer needs no vote
+    #[command(after_help = "Example:\n  folkmoot invitation approve wasm1… ben@example.org")]
+    Approve {
+        /// The group, by its address or name
+        #[arg(value_parser = parse::address)]
+        group: String,
+        #[command(flatten)]
+        people: requests::Applicants,
+        #[command(flatten)]
+        sign: Box<ActingArgs>,
+    },
+    /// As a core member, delete requests to join. The people aren't notified
+    #[command(after_help = "Example:\n  folkmoot invitation decline wasm1… ben@example.org")]
+    Decline {
+        #[command(flatten)]
+        site: OnSite,
+        #[command(flatten)]
+        people: requests::Applicants,
+    },
     /// Propose to invite people from a list that stays on your computer. A membership officer needs no vote
     #[command(after_help = "Example:\n  folkmoot invitation create wasm1… people.csv")]
     Create {
@@ -169,6 +199,19 @@ pub async fn run(args: InvitationArgs, output: &mut Output) -> Result<(), CliErr
             output.tell(&hosted::upload(&group, &file, &sign).await?)
         }
         Command::Send(args) => hosted::send(&args, output).await,
+        Command::Requests { site, link } => {
+            let work = async |app: &WebApp| requests::list(app, &site.group, link.as_deref()).await;
+            site.report(output, work).await
+        }
+        Command::Approve {
+            group,
+            people,
+            sign,
+        } => output.tell(&requests::approve(&group, &people, &sign).await?),
+        Command::Decline { site, people } => {
+            let work = async |app: &WebApp| requests::decline(app, &site.group, &people).await;
+            site.report(output, work).await
+        }
         Command::Create { group, file, sign } => {
             output.tell(&create::create(&group, &file, &sign).await?)
         }

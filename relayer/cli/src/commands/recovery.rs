@@ -1,5 +1,9 @@
 //! `folkmoot recovery`.
 
+mod printed_code;
+
+use std::path::PathBuf;
+
 use clap::{Args, Subcommand};
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::{ExecuteMsg, Initiator, KeysView, RecoveryPlan, SeatId};
@@ -10,10 +14,11 @@ use serde::Serialize;
 use crate::args::{ActingArgs, ChainArgs};
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
-use crate::chain::transaction::Transaction;
+use crate::chain::transaction::{Sent, Transaction};
 use crate::commands::propose;
 use crate::names::NameCache;
 use crate::output::Report;
+use crate::signing::recovery_code::RecoveryCode;
 use crate::{CliError, Output, display, parse};
 
 const NOT_STARTED: &str = "No recovery has started yet. It takes the same wallet from more than half of the guardians \
@@ -23,6 +28,7 @@ const WOULD_END: &str = "The recovery would end. You would keep your wallets.";
 const COMPLETED: &str = "The recovery is complete. Your new wallet is now your only wallet.";
 const WOULD_COMPLETE: &str =
     "The recovery would be complete. Your new wallet would be your only wallet.";
+const KEEP_CODE: &str = "Print it or write it down now, because it isn't saved. Anybody who has it can start a recovery of your membership.";
 const HOW_TO_SETTLE: &str = "The member's money is frozen until a decision settles this. Any member can propose a settlement with `folkmoot recovery settle`.";
 
 /// Get your membership back after losing your keys, prepare for that, or contest it
@@ -55,13 +61,21 @@ enum Command {
         #[command(flatten)]
         plan: PlanArgs,
     },
+    /// Print a recovery code to keep on paper. It replaces your old code after the notice, and your guardians stay
+    #[command(after_help = "Example:\n  folkmoot recovery new-code wasm1…")]
+    NewCode(OwnSeat),
+    /// Start the recovery of your membership with a printed code from `new-code` or the web app
+    #[command(
+        after_help = "Example:\n  folkmoot recovery enter-code wasm1… wasm1newphone… --key newphone --relayer https://vote.example.org"
+    )]
+    EnterCode(EnterCode),
     /// Propose a new wallet for a member who has lost their keys
     #[command(after_help = "Example:\n  folkmoot recovery propose wasm1… Ann wasm1newphone…")]
     Propose(NewWallet),
     /// As a guardian or a member of a small group, approve a new wallet; first check it with the member in person or by voice
     #[command(after_help = "Example:\n  folkmoot recovery approve wasm1… Ann wasm1newphone…")]
     Approve(NewWallet),
-    /// Start the recovery of your membership, signing with the key of your recovery code
+    /// Start the recovery of your membership, signing with the key that you gave to `plan --code-key`
     #[command(
         after_help = "Example:\n  folkmoot recovery use-code wasm1… Ann wasm1newphone… --key code --relayer https://relay.example.org"
     )]
@@ -125,6 +139,21 @@ struct NewWallet {
 }
 
 #[derive(Args, Debug)]
+struct EnterCode {
+    #[command(flatten)]
+    own: OwnSeat,
+    /// Your new wallet
+    #[arg(value_parser = parse::wallet)]
+    wallet: Wallet,
+    /// A file that contains only the code [default: a prompt, or standard input]
+    #[arg(long, value_name = "FILE")]
+    code_file: Option<PathBuf>,
+    /// Your member number. Needed only if several members have the same code
+    #[arg(long)]
+    seat: Option<SeatId>,
+}
+
+#[derive(Args, Debug)]
 #[group(required = true)]
 struct PlanArgs {
     /// Another member; name 2 to 10. More than half of them, and at least 2, must approve a recovery
@@ -161,6 +190,8 @@ struct Status {
     group: String,
     seat: SeatId,
     keys: Option<KeysView>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    recovery_code: Option<String>,
     #[serde(flatten)]
     transaction: Option<Transaction>,
     #[serde(skip)]
@@ -175,6 +206,8 @@ pub async fn run(args: RecoveryArgs, output: &mut Output) -> Result<(), CliError
             output.tell(&Status::read(&reader, target.seat, None).await?)
         }
         Command::Plan { own, plan } => send_own(own, plan.message(), output).await,
+        Command::NewCode(own) => output.tell(&new_code(own).await?),
+        Command::EnterCode(args) => output.tell(&enter_code(args).await?),
         Command::Contest(own) => send_own(own, ExecuteMsg::ContestRecovery {}, output).await,
         Command::Approve(args) => {
             let (seat, wallet) = (args.target.seat, args.wallet);
@@ -220,6 +253,22 @@ pub async fn run(args: RecoveryArgs, output: &mut Output) -> Result<(), CliError
     }
 }
 
+async fn new_code(own: OwnSeat) -> Result<Status, CliError> {
+    let (session, code) = (Session::acting(&own.sign).await?, RecoveryCode::random());
+    let (seat, sent) = printed_code::save(&session, &own.group, &code).await?;
+    let mut status = Status::after(&session, &own.group, seat, &sent).await?;
+    status.recovery_code = (!session.dry_run).then(|| code.printed());
+    Ok(status)
+}
+
+async fn enter_code(args: EnterCode) -> Result<Status, CliError> {
+    let code = printed_code::read(args.code_file.as_deref())?;
+    let (session, group) = (Session::acting(&args.own.sign).await?, &args.own.group);
+    let (seat, sent) =
+        printed_code::recover(&session, group, &code, args.seat, args.wallet).await?;
+    Status::after(&session, group, seat, &sent).await
+}
+
 async fn send_own(own: OwnSeat, message: ExecuteMsg, output: &mut Output) -> Result<(), CliError> {
     let session = Session::acting(&own.sign).await?;
     let reader = Reader::new(&session.client, &own.group);
@@ -245,8 +294,7 @@ async fn send(
             .is_some_and(|recovery| recovery.initiator == Initiator::AllOthers);
     let completes = matches!(message, ExecuteMsg::CompleteRecovery { .. });
     let sent = session.act(&target.group, message).await?;
-    let transaction = Some(Transaction::from(&sent));
-    let mut status = Status::read(&reader, target.seat, transaction).await?;
+    let mut status = Status::after(session, &target.group, target.seat, &sent).await?;
     let is_gone = status
         .keys
         .as_ref()
@@ -279,6 +327,16 @@ async fn open(
 }
 
 impl Status {
+    async fn after(
+        session: &Session,
+        group: &str,
+        seat: SeatId,
+        sent: &Sent,
+    ) -> Result<Self, CliError> {
+        let reader = Reader::new(&session.client, group);
+        Self::read(&reader, seat, Some(Transaction::from(sent))).await
+    }
+
     async fn read(
         reader: &Reader<'_>,
         seat: SeatId,
@@ -291,6 +349,7 @@ impl Status {
             group: reader.address().to_owned(),
             seat,
             keys,
+            recovery_code: None,
             transaction,
             lines,
         })
@@ -323,6 +382,9 @@ impl Report for Status {
     fn words(&self) -> String {
         let mut lines = self.lines.clone();
         lines.extend(self.transaction.iter().map(Transaction::words));
+        if let Some(code) = &self.recovery_code {
+            lines.push(format!("\nYour recovery code:\n\n  {code}\n\n{KEEP_CODE}"));
+        }
         lines.join("\n")
     }
 }

@@ -35,6 +35,19 @@ enum Command {
         /// The file to create
         file: PathBuf,
     },
+    /// As the secretary, upload an archive to the group's new host. This can be done only once
+    #[command(
+        after_help = "Example:\n  folkmoot register import wasm1… archive.json --relayer https://new.example.org"
+    )]
+    Import {
+        #[command(flatten)]
+        site: OnSite,
+        /// The archive, from `register archive` or the web app
+        file: PathBuf,
+        /// Accept an archive that lacks some private texts, as it does after a member has erased their data
+        #[arg(long)]
+        allow_missing: bool,
+    },
     /// Print your data in all of the site's groups, as JSON
     #[command(after_help = "Example:\n  folkmoot register my-data")]
     MyData(Box<SignInArgs>),
@@ -64,6 +77,7 @@ struct Membership {
 #[serde(rename_all = "snake_case")]
 enum Done {
     Saved(PathBuf),
+    Imported(PathBuf),
     /// Member numbers. Somebody who left and came back has several.
     Erased(Vec<u32>),
 }
@@ -77,6 +91,14 @@ pub async fn run(args: RegisterArgs, output: &mut Output) -> Result<(), CliError
         }
         Command::Archive { site, file } => {
             let work = async |app: &WebApp| archive(app, &site.group, &file).await;
+            site.report(output, work).await
+        }
+        Command::Import {
+            site,
+            file,
+            allow_missing,
+        } => {
+            let work = async |app: &WebApp| import(app, &site.group, &file, allow_missing).await;
             site.report(output, work).await
         }
         Command::MyData(sign_in) => {
@@ -117,6 +139,26 @@ async fn archive(app: &WebApp, group: &str, path: &Path) -> Result<Done, CliErro
     Ok(Done::Saved(path.to_owned()))
 }
 
+async fn import(
+    app: &WebApp,
+    group: &str,
+    path: &Path,
+    allow_missing: bool,
+) -> Result<Done, CliError> {
+    let page = format!("/groups/{group}/move");
+    let is_allowed: bool = read_json(app.get(&format!("{page}?format=json")).await?).await?;
+    if !is_allowed {
+        return Err(CliError::refused(format!(
+            "the site's host must allow the import: ask them to add {} to the site's `founders`",
+            app.wallet()?
+        )));
+    }
+    let mut fields = vec![("form", "import-group")];
+    fields.extend(allow_missing.then_some(("button", "import-anyway")));
+    app.submit(&page, &fields, Some(path)).await?;
+    Ok(Done::Imported(path.to_owned()))
+}
+
 async fn erase(app: &WebApp, group: &str) -> Result<Done, CliError> {
     let MyData { groups } = read_json(app.get(MY_DATA).await?).await?;
     let own = groups.iter().filter(|one| one.address == group);
@@ -139,6 +181,10 @@ impl Report for Done {
         match self {
             Self::Saved(file) => format!(
                 "Saved {}. It contains personal data, so keep it private.",
+                file.display()
+            ),
+            Self::Imported(file) => format!(
+                "Imported {}. It contains personal data, so delete it once you have checked the new site.",
                 file.display()
             ),
             Self::Erased(_) => {

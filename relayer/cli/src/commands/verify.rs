@@ -124,6 +124,7 @@ fn verdict(path: PathBuf, trusted: Trusted<'_>, tracking_code: Option<&str>) -> 
             "no account signs a vote's record: leave out --signed-by",
         ))),
         None => tracking_code.map(|_| {
+            folkmoot_input::read_file(&verdict.file).map_err(CliError::file(&verdict.file))?;
             Err(CliError::refused(
                 "--tracking-code needs the record of a secret vote",
             ))

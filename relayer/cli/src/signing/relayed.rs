@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_api::msg::{ExecuteMsg, WalletSignature};
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::keystore::{KeyInfo, KeyKind};
 use folkmoot_chain::{Client, Event, Node};
@@ -98,14 +98,8 @@ impl RelayedSigner {
     /// # Errors
     /// Fails if no relayer was given, the relayer or the group rejects it, or an order isn't confirmed in time.
     pub async fn submit(&self, client: &Client, file: &SignedFile) -> Result<Sent, CliError> {
-        let what = file.order.as_ref().map_or("ballot", |_| "signed action");
-        let relayer = self.relayer.as_deref().ok_or_else(|| {
-            CliError::refused(format!(
-                "key {} is an Ethereum key: choose a relayer to submit its {what} with --relayer or FOLKMOOT_RELAYER",
-                self.key.name
-            ))
-        })?;
-        let api = RelayerApi::at(relayer)?;
+        // Fail before asking for the passphrase.
+        self.api(file)?;
         let signable = file.signable();
         let signable = signable.map_err(|error| CliError::refused(error.to_string()))?;
         let (keys, name) = (self.keys.open()?, &self.key.name);
@@ -113,6 +107,28 @@ impl RelayedSigner {
             KeyKind::Ethereum => sign_eip712(&keys.load_ethereum(name)?, &signable.digest)?,
             KeyKind::Cosmos => sign_adr036(&keys.load(name)?, &self.prefix, &signable.text).await?,
         };
+        self.submit_signed(client, file, signature).await
+    }
+
+    fn api(&self, file: &SignedFile) -> Result<RelayerApi, CliError> {
+        let relayer = self.relayer.as_deref().ok_or_else(|| {
+            CliError::refused(format!(
+                "key {} is an Ethereum key: choose a relayer to submit its {} with --relayer or FOLKMOOT_RELAYER",
+                self.key.name,
+                noun(file)
+            ))
+        })?;
+        RelayerApi::at(relayer)
+    }
+
+    /// Like [`Self::submit`], with a signature from any key.
+    pub async fn submit_signed(
+        &self,
+        client: &Client,
+        file: &SignedFile,
+        signature: WalletSignature,
+    ) -> Result<Sent, CliError> {
+        let (api, what) = (self.api(file)?, noun(file));
         let number = submit_file(&api, file, vec![signature]).await?;
         let receipt = api.receipt(&number, self.wait).await?;
         if let Some(reason) = receipt.refusal() {
@@ -150,6 +166,10 @@ impl RelayedSigner {
         };
         Ok(Sent::Relayed { receipt, events })
     }
+}
+
+fn noun(file: &SignedFile) -> &'static str {
+    file.order.as_ref().map_or("ballot", |_| "signed action")
 }
 
 /// Fetches the events of a receipt's transaction, waiting for the node to get its block. A failure only loses the

@@ -167,6 +167,10 @@ impl WebApp {
         Ok(app)
     }
 
+    pub fn wallet(&self) -> Result<String, CliError> {
+        self.key.address()
+    }
+
     /// Returns the signature in hex. The caller must check a text that came from the site, which could be an order.
     pub async fn sign(&self, text: &str) -> Result<String, CliError> {
         let signed = match &self.key {

@@ -106,6 +106,46 @@ fn guardians_recover_a_seat_and_everything_pending_is_in_the_inbox() {
 }
 
 #[test]
+fn a_printed_code_keeps_the_guardians_and_recovers_its_seat_after_the_notice() {
+    let net = Net::start();
+    let (group, new) = (&trio(&net), &net.address(4));
+    net.json(
+        2,
+        &["recovery", "plan", group, "--guardian=1", "--guardian=3"],
+    );
+    let dry_run = net.json(2, &["recovery", "new-code", group, "--dry-run"]);
+    assert!(dry_run.get("recovery_code").is_none());
+    let [replaced, code] = [(); 2].map(|()| {
+        let made = net.json(2, &["recovery", "new-code", group]);
+        made["recovery_code"].as_str().unwrap().to_owned()
+    });
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let path = file.path().to_str().unwrap();
+    let enter = |code: &str, more: &[&str]| {
+        std::fs::write(path, code).unwrap();
+        let arguments = ["recovery", "enter-code", group, new, "--code-file", path];
+        net.run(4, &[&arguments[..], more].concat())
+    };
+    assert_has(&enter(&code, &[]).error(), &["doesn't work until"]);
+    forward(&net, "8d");
+    assert_has(&enter(&replaced, &[]).error(), &["no member"]);
+    assert_has(&enter(&code[1..], &[]).error(), &["has 60", "has 59"]);
+    let keys = &enter(&code, &["--dry-run", "--json"]).json()["keys"];
+    assert!(keys["recovery"].is_null());
+    assert_eq!(keys["plan"]["guardians"], serde_json::json!([1, 3]));
+    let copied = keys["plan"]["code"]["passkey"].as_str().unwrap();
+    net.json(1, &["recovery", "plan", group, "--code-key", copied]);
+    forward(&net, "8d");
+    assert_has(&enter(&code, &[]).error(), &["members 1 and 2"]);
+    assert_has(
+        &enter(&code, &["--seat", "2"]).text(),
+        &["Ben", "started by the recovery code"],
+    );
+    forward(&net, "8d");
+    net.json(4, &["recovery", "complete", group, "Ben"]);
+}
+
+#[test]
 fn proposer_and_voters_are_warned_when_a_seat_with_money_changes_hands() {
     let net = Net::start();
     let group = &trio(&net);

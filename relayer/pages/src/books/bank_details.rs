@@ -3,9 +3,9 @@
 
 use folkmoot_api::msg::{SeatView, WalletSignature};
 use folkmoot_journal::Group;
+use folkmoot_protocol::site::BankDetails;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
-use serde::Serialize;
 use serde_json::json;
 
 use crate::error::Refusal;
@@ -16,27 +16,18 @@ use crate::{paths, signing};
 /// The longest bank details, in bytes.
 pub(super) const MAX_DETAILS: usize = 500;
 
-#[derive(Default, Serialize)]
-pub(super) struct Saved {
-    /// Empty if the member has erased them.
-    pub(super) current: Option<String>,
-    /// When an announced change takes effect, in Unix seconds.
-    pub(super) changes_at: Option<u64>,
-    announced: String,
-}
-
 /// Returns the details that a current key of the seat has signed. A recovery therefore clears what a thief has set.
 pub(super) async fn load(
     req: &RequestContext,
     group: &Group,
     seat: &SeatView,
-) -> Result<Saved, Refusal> {
+) -> Result<BankDetails, Refusal> {
     let rows = sqlx::query_as(
         "SELECT holds_from, details, wallet FROM bank_details WHERE grp = $1 AND seat = $2 ORDER BY holds_from",
     );
     let rows = rows.bind(group.address()).bind(i64::from(seat.seat.0));
     let rows: Vec<(i64, String, String)> = rows.fetch_all(req.site.db.readers()).await?;
-    let mut saved = Saved::default();
+    let mut saved = BankDetails::default();
     for (from, details, _) in rows
         .into_iter()
         .filter(|(.., key)| seat.holder.keys().contains(&key.as_str()))

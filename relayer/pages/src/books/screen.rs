@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use askama::Template;
 use folkmoot_journal::Group;
-use serde::Serialize;
+use folkmoot_protocol::site::{BankComparison, BooksItem, BooksStatus};
 use serde_json::json;
 
 use super::debts::{self, Debt};
@@ -22,20 +22,9 @@ struct Screen<'a> {
     pending: Vec<Pending<'a>>,
     due: Vec<Due<'a>>,
     debts: Vec<Debt<'a>>,
-    bank: Option<Bank>,
+    bank: Option<BankComparison>,
     /// `None` unless the visitor keeps the books.
     forms: Option<Forms<'a>>,
-}
-
-#[derive(Serialize)]
-struct Bank {
-    agrees: bool,
-    summary: String,
-    /// The income and the payments that only the bank shows. Only those who keep the books see them.
-    missing: Vec<String>,
-    unexplained: Vec<String>,
-    /// What only the books show.
-    absent: Vec<String>,
 }
 
 struct Forms<'a> {
@@ -88,7 +77,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             found.unexplained.clear();
         }
         let missing = found.missing.items.iter();
-        Bank {
+        BankComparison {
             agrees: found.agrees,
             summary: found.summary,
             missing: missing
@@ -109,7 +98,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         forms,
     };
     if req.wants_json() && req.posted.is_empty() {
-        return Ok(screen.as_json());
+        return Ok(screen.into_json());
     }
     page.screen(&screen);
     page.finish()
@@ -117,22 +106,27 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 
 impl Screen<'_> {
     /// Returns the screen's contents for `folkmoot books status`.
-    fn as_json(&self) -> Answer {
-        let to_confirm = self.pending.iter().map(
-            |one| json!({ "id": one.reference, "heading": one.heading, "details": one.items }),
-        );
-        let to_pay = self.due.iter().map(|one| {
-            let links = one.links.iter().map(|link| &link.text);
-            let details = Vec::from_iter(links.chain(&one.bank_details).chain(&one.warning));
-            json!({ "id": one.key, "heading": one.heading, "details": details })
+    fn into_json(self) -> Answer {
+        let to_confirm = self.pending.into_iter().map(|one| BooksItem {
+            id: one.reference,
+            heading: one.heading,
+            details: one.items,
         });
-        let status = json!({
-            "to_confirm": Vec::from_iter(to_confirm),
-            "to_pay": Vec::from_iter(to_pay),
-            "debts": Vec::from_iter(self.debts.iter().map(|one| &one.text)),
-            "bank": self.bank,
+        let to_pay = self.due.into_iter().map(|one| {
+            let links = one.links.into_iter().map(|link| link.text);
+            BooksItem {
+                id: one.key,
+                heading: one.heading,
+                details: links.chain(one.bank_details).chain(one.warning).collect(),
+            }
         });
-        Answer::Document("application/json", status.to_string())
+        let status = BooksStatus {
+            to_confirm: to_confirm.collect(),
+            to_pay: to_pay.collect(),
+            debts: self.debts.into_iter().map(|one| one.text).collect(),
+            bank: self.bank,
+        };
+        Answer::Document("application/json", json!(status).to_string())
     }
 }
 

@@ -3,10 +3,10 @@
 use axum::http::StatusCode;
 use folkmoot_api::msg::WalletSignature;
 use folkmoot_journal::{Group, Proposal};
+use folkmoot_protocol::minutes::signed_text;
 use folkmoot_rules::{ProposalId, SeatId};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use sha2::{Digest, Sha256};
 
 use super::posts::add_post;
 use super::store::{Kind, Post};
@@ -130,14 +130,11 @@ impl MeetingRecord {
             .collect()
     }
 
-    /// Returns the text that a member signs, if they are the chair or the secretary. Its format can never change.
+    /// Returns the text that a member signs, if they are the chair or the secretary.
     pub(super) fn message(&self, group: &Group, seat: SeatId) -> Option<String> {
         let minutes = self.minutes.as_ref()?;
         let (office, _) = minutes.signers.iter().find(|(_, signer)| *signer == seat)?;
-        let (group, hash) = (group.address(), Sha256::digest(&minutes.text));
-        Some(format!(
-            "Folkmoot minutes\nGroup: {group}\nSeat: {seat}\nSigned as: {office}\nSHA-256: {hash:x}"
-        ))
+        Some(signed_text(group.address(), seat, office, &minutes.text))
     }
 
     /// Returns a member's signature of the current minutes.

@@ -6,6 +6,7 @@ use askama::Template;
 use folkmoot_api::ballot_box::{ElectionResult, VoteStage, VoteView};
 use folkmoot_api::bylaws::Method;
 use folkmoot_journal::{Group, Proposal};
+use folkmoot_protocol::election::blank_ballots;
 use folkmoot_rules::{Outcome, Status};
 use folkmoot_words::say;
 
@@ -134,7 +135,8 @@ fn result_notes(
     let needed = found
         .min_support
         .map(|share| status::share_of(vote.turnout.into(), share));
-    let blank = blank_ballots(proposal, vote);
+    let ballots = proposal.box_ballots().iter();
+    let blank = blank_ballots(vote, ballots.flat_map(|one| &one.candidates));
     let notes = [
         about("took-office", &result.elected).filter(|_| is_done),
         about("left-office", &result.leaving).filter(|_| is_done),
@@ -149,20 +151,6 @@ fn result_notes(
         needed.map(|count| say!(words, "support-needed", count = count, all = vote.turnout)),
     ];
     notes.into_iter().flatten().collect()
-}
-
-/// Counts the ballots that are known to be blank. Secret totals reveal them only if a ballot has at most one mark.
-fn blank_ballots(proposal: &Proposal, vote: &VoteView) -> u64 {
-    let open = proposal
-        .box_ballots()
-        .iter()
-        .flat_map(|one| &one.candidates);
-    match &vote.question {
-        Some(asked) if asked.max_marks == 1 => {
-            u64::from(vote.turnout).saturating_sub(vote.totals.iter().sum())
-        }
-        _ => open.filter(|marks| marks.is_empty()).count() as u64,
-    }
 }
 
 fn stage_note(

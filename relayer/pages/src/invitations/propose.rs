@@ -7,6 +7,7 @@ use folkmoot_api::action::Action;
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text as Written};
 use folkmoot_journal::Group;
+use folkmoot_protocol::site::{Applicant, JoinQueue, StoredList};
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 use serde_json::json;
@@ -65,6 +66,9 @@ impl<'a> Invite<'a> {
         page.check(&form);
         let token = Some(req.profile(group).request_token).filter(|token| !token.is_empty());
         let link = token.map(|token| format!("{}/ask-to-join/{token}", req.site.settings.origin));
+        if req.wants_json() && req.posted.is_empty() {
+            page.attempt(Ok(queue_as_json(&waiting, link.clone())));
+        }
         Ok(Self {
             req,
             about: req.t(if is_officer {
@@ -78,6 +82,17 @@ impl<'a> Invite<'a> {
                 .map(|link| (link.clone(), Figure::qr_code(req.t("scan-to-ask"), &link))),
         })
     }
+}
+
+/// Responds to `folkmoot invitation requests`.
+fn queue_as_json(waiting: &[JoinRequest], link: Option<String>) -> Answer {
+    let requests = Vec::from_iter(waiting.iter().map(|one| Applicant {
+        id: one.id.clone(),
+        name: one.name.clone(),
+        email: one.email.clone(),
+    }));
+    let queue = json!(JoinQueue { link, requests });
+    Answer::Document("application/json", queue.to_string())
 }
 
 /// Reads the list, without the people who are members or invited already. The member has to confirm leaving those out.
@@ -137,7 +152,10 @@ async fn ask_for(
     let invitations = list.spec(own);
     if req.wants_json() {
         let hides_names = req.profile(group).privacy.hides_names();
-        let stored = json!({ "spec": invitations, "hides_names": hides_names });
+        let stored = json!(StoredList {
+            spec: invitations,
+            hides_names
+        });
         return Ok(Answer::Document("application/json", stored.to_string()));
     }
     if is_officer {

@@ -38,7 +38,12 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         return Ok(Answer::File("group-archive.json".to_owned(), file));
     }
     let key = req.signed_in().unwrap_or_default();
-    let import = match req.site.may_import(key) {
+    let may_import = req.site.may_import(key);
+    // `folkmoot register import` checks this before it uploads a large file.
+    if req.wants_json() {
+        return Ok(Answer::Document("application/json", may_import.to_string()));
+    }
+    let import = match may_import {
         true => Some(import_form(&mut page, group).await),
         false => None,
     };
@@ -75,12 +80,11 @@ async fn import_form<'a>(page: &mut Page<'a>, group: &Group) -> Form<'a> {
                         .map(|()| Answer::redirect(next)),
                 );
             } else {
-                let error = say!(
-                    req.words,
-                    "fault-archive-missing",
-                    missing = missing,
-                    all = all
-                );
+                let key = match req.wants_problem_details() {
+                    true => "cli-archive-missing",
+                    false => "fault-archive-missing",
+                };
+                let error = say!(req.words, key, missing = missing, all = all);
                 form.add_error("file", error);
                 form.button(IMPORT_ANYWAY);
             }

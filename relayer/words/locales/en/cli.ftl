@@ -114,3 +114,7 @@ cli-record-seats = { $count ->
     }
 cli-record-weight = a weight of { $weight }
 cli-record-answers = { $counts }, of { $of }: { $part } of all weight took part
+
+## Errors that the site words for the command line
+
+cli-archive-missing = The archive lacks { $missing } of the { $all } private texts that the chain refers to. If members have erased their data, add --allow-missing. Otherwise, use a fresh archive.

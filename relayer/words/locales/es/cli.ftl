@@ -111,3 +111,7 @@ cli-record-seats = { $count ->
     }
 cli-record-weight = un peso de { $weight }
 cli-record-answers = { $counts }, de { $of }: participó el { $part } del peso total
+
+## Errors that the site words for the command line
+
+cli-archive-missing = Al archivo le faltan { $missing } de los { $all } textos privados a los que remite la cadena. Si algún miembro ha borrado sus datos, añade --allow-missing. Si no, usa un archivo reciente.

@@ -1,24 +1,17 @@
 //! `folkmoot books bank-details`.
 
-use serde::{Deserialize, Serialize};
+use folkmoot_protocol::site::BankDetails;
 
 use crate::output::Report;
 use crate::signing::web_app::{WebApp, read_json};
 use crate::{CliError, display};
-
-#[derive(Serialize, Deserialize)]
-pub struct Saved {
-    current: Option<String>,
-    changes_at: Option<u64>,
-    announced: String,
-}
 
 pub async fn run(
     app: &WebApp,
     group: &str,
     details: Option<&str>,
     keep: bool,
-) -> Result<Saved, CliError> {
+) -> Result<BankDetails, CliError> {
     let page = format!("/groups/{group}/bank-details");
     if keep {
         app.submit(&page, &[("form", "keep-bank-details")], None)
@@ -59,7 +52,7 @@ pub async fn run(
     read_json(app.get(&format!("{page}?format=json")).await?).await
 }
 
-impl Report for Saved {
+impl Report for BankDetails {
     fn words(&self) -> String {
         let current = self.current.as_deref().filter(|text| !text.is_empty());
         let current = format!("Your bank details: {}", current.unwrap_or("none"));

@@ -2,41 +2,17 @@
 
 use std::path::Path;
 
-use serde::{Deserialize, Serialize};
+use folkmoot_protocol::site::BooksStatus;
 
 use crate::CliError;
 use crate::output::{Report, indent};
 use crate::signing::web_app::{WebApp, read_json};
 
-#[derive(Serialize, Deserialize)]
-pub struct Status {
-    to_confirm: Vec<Item>,
-    to_pay: Vec<Item>,
-    debts: Vec<String>,
-    bank: Option<Bank>,
-}
-
-#[derive(Serialize, Deserialize)]
-struct Item {
-    id: String,
-    heading: String,
-    details: Vec<String>,
-}
-
-#[derive(Serialize, Deserialize)]
-struct Bank {
-    agrees: bool,
-    summary: String,
-    missing: Vec<String>,
-    unexplained: Vec<String>,
-    absent: Vec<String>,
-}
-
 pub fn page(group: &str) -> String {
     format!("/groups/{group}/books")
 }
 
-pub async fn read(app: &WebApp, group: &str) -> Result<Status, CliError> {
+pub async fn read(app: &WebApp, group: &str) -> Result<BooksStatus, CliError> {
     read_json(app.get(&format!("{}?format=json", page(group))).await?).await
 }
 
@@ -45,7 +21,7 @@ pub async fn mark_paid(
     group: &str,
     id: &str,
     reference: &str,
-) -> Result<Status, CliError> {
+) -> Result<BooksStatus, CliError> {
     if !read(app, group)
         .await?
         .to_pay
@@ -66,13 +42,13 @@ pub async fn mark_paid(
     read(app, group).await
 }
 
-pub async fn import(app: &WebApp, group: &str, file: &Path) -> Result<Status, CliError> {
+pub async fn import(app: &WebApp, group: &str, file: &Path) -> Result<BooksStatus, CliError> {
     app.submit(&page(group), &[("form", "import-statement")], Some(file))
         .await?;
     read(app, group).await
 }
 
-impl Report for Status {
+impl Report for BooksStatus {
     fn words(&self) -> String {
         let mut lines = Vec::new();
         for (label, items) in [("To confirm", &self.to_confirm), ("To pay", &self.to_pay)] {

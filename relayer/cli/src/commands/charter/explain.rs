@@ -40,7 +40,7 @@ pub struct ExplainArgs {
     number: Option<u32>,
     #[command(flatten)]
     preset: PresetArgs,
-    #[command(flatten, next_help_heading = "Options")]
+    #[command(flatten, next_help_heading = None)]
     chain: ChainArgs,
 }
 

@@ -33,7 +33,7 @@ pub struct ShowArgs {
     number: Option<u32>,
     #[command(flatten)]
     preset: PresetArgs,
-    #[command(flatten, next_help_heading = "Options")]
+    #[command(flatten, next_help_heading = None)]
     chain: ChainArgs,
 }
 

@@ -2,10 +2,11 @@
 
 use clap::Args;
 use folkmoot_api::action::Action;
-use folkmoot_api::ballot_box::{BallotContent, Candidate, VoteStage, VoteView};
+use folkmoot_api::ballot_box::{Candidate, VoteStage, VoteView};
 use folkmoot_api::msg::{ProposalId, ProposalView};
 use folkmoot_booth::{ElectionCount, count_election};
 use folkmoot_chain::Client;
+use folkmoot_protocol::election::blank_ballots;
 use serde::Serialize;
 
 use crate::args::{ChainArgs, ProposalArgs};
@@ -74,12 +75,15 @@ async fn count(
                 .await?
         }
     };
-    let rankings = ballots.iter().filter_map(|ballot| match &ballot.content {
-        BallotContent::Open(ranking) => Some(ranking.as_slice()),
-        BallotContent::Secret(_) => None,
-    });
-    let blank = results::blank_ballots(vote, ballots.iter().map(|one| &one.content));
-    Ok((count_election(vote, &Vec::from_iter(rankings))?, blank))
+    let rankings = Vec::from_iter(
+        ballots
+            .iter()
+            .filter_map(|one| results::open_marks(&one.content)),
+    );
+    Ok((
+        count_election(vote, &rankings)?,
+        blank_ballots(vote, &rankings),
+    ))
 }
 
 impl Shown {

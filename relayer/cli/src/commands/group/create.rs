@@ -59,7 +59,7 @@ pub struct CreateArgs {
     bylaws: bool,
     #[command(flatten)]
     preset: PresetArgs,
-    #[command(flatten, next_help_heading = "Options")]
+    #[command(flatten, next_help_heading = None)]
     code: CodeArgs,
     /// Any text. Use a new value to create another group with the same name
     #[arg(
@@ -67,10 +67,10 @@ pub struct CreateArgs {
         value_name = "TEXT",
         default_value = "",
         hide_default_value = true,
-        help_heading = "Options"
+        help_heading = None
     )]
     salt: String,
-    #[command(flatten, next_help_heading = "Options")]
+    #[command(flatten, next_help_heading = None)]
     sign: SignArgs,
 }
 

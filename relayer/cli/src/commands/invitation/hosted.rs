@@ -6,11 +6,12 @@ use clap::Args;
 use cosmwasm_std::HexBinary;
 use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_protocol::site::{DraftInvitations, InvitationLink, StoredList, Unclaimed};
 use folkmoot_words::csv;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
 use super::create::{Created, ask_for_approval};
-use super::issue::{Link, print_links};
+use super::issue::print_links;
 use super::people::read_people;
 use crate::args::ActingArgs;
 use crate::chain::reader::Reader;
@@ -19,6 +20,9 @@ use crate::chain::transaction::Transaction;
 use crate::output::Report;
 use crate::signing::web_app::{SignInArgs, WebApp, read_json};
 use crate::{CliError, Output, display, input, parse};
+
+pub const NAMES_ARE_PUBLIC: &str =
+    "This group is public, so each name goes on the chain permanently when that person joins.";
 
 /// As the inviter, have the site email a link to each person in a batch who needs one
 #[derive(Args, Debug)]
@@ -44,43 +48,19 @@ pub struct SendArgs {
     sign: ActingArgs,
 }
 
-#[derive(Deserialize)]
-struct Stored {
-    spec: BatchSpec,
-    hides_names: bool,
-}
-
-/// The people in a batch who haven't joined.
-#[derive(Deserialize)]
-struct Waiting {
-    can_mail: bool,
-    invitees: Vec<Invitee>,
-}
-
-#[derive(Deserialize)]
-struct Invitee {
-    place: u32,
-    name: String,
-    email: String,
-    needs_link: bool,
-}
-
-#[derive(Deserialize)]
-struct Draft {
-    revision: u32,
-    root: HexBinary,
-    links: Vec<Link>,
-}
-
 #[derive(Serialize)]
 struct Issued {
     count: usize,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    links: Vec<Link>,
+    links: Vec<InvitationLink>,
     #[serde(flatten)]
     transaction: Option<Transaction>,
     #[serde(skip)]
     verb: &'static str,
+}
+
+pub fn page(group: &str) -> String {
+    format!("/groups/{group}/invitations?format=json")
 }
 
 pub async fn upload(group: &str, file: &Path, sign: &ActingArgs) -> Result<Created, CliError> {
@@ -104,16 +84,13 @@ pub async fn upload(group: &str, file: &Path, sign: &ActingArgs) -> Result<Creat
             ("form", "invite"),
             ("members", list.trim_start_matches('\u{feff}')),
         ];
-        let page = format!("/groups/{group}/invitations?format=json");
-        let stored: Stored = WebApp::with(&SignInArgs::from(sign), async |app| {
+        let page = page(group);
+        let stored: StoredList = WebApp::with(&SignInArgs::from(sign), async |app| {
             read_json(app.post(&page, &fields, None).await?).await
         })
         .await?;
         if !stored.hides_names {
-            input::warn(
-                file,
-                "This group is public, so each name goes on the chain permanently when that person joins.",
-            );
+            input::warn(file, NAMES_ARE_PUBLIC);
         }
         // The site can narrow the batch, but never widen it.
         if stored.spec.count < spec.count {
@@ -148,7 +125,7 @@ pub async fn send(args: &SendArgs, output: &mut Output) -> Result<(), CliError> 
         transaction: None,
         verb,
     };
-    if let Some(Draft {
+    if let Some(DraftInvitations {
         revision,
         root,
         links,
@@ -170,12 +147,12 @@ async fn prepare(
     app: &WebApp,
     args: &SendArgs,
     button: &str,
-) -> Result<(usize, Option<Draft>), CliError> {
+) -> Result<(usize, Option<DraftInvitations>), CliError> {
     let page = format!(
         "/groups/{}/invitations/{}?format=json",
         args.group, args.batch
     );
-    let Waiting {
+    let Unclaimed {
         can_mail,
         mut invitees,
     } = read_json(app.get(&page).await?).await?;

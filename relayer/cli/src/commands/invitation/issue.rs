@@ -6,10 +6,11 @@ use std::path::PathBuf;
 use clap::Args;
 use folkmoot_api::invitation::Invitation;
 use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_protocol::site::InvitationLink;
 use folkmoot_wallets::InvitationKey;
 use folkmoot_words::{csv, spreadsheet_time};
 use reqwest::Url;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
 use super::list::{InvitationList, Revision};
 use super::published::{public_folder, publish};
@@ -50,19 +51,11 @@ struct Changed {
     count: usize,
     public_folder: PathBuf,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    links: Vec<Link>,
+    links: Vec<InvitationLink>,
     #[serde(flatten)]
     transaction: Option<Transaction>,
     #[serde(skip)]
     verb: &'static str,
-}
-
-#[derive(Serialize, Deserialize)]
-pub struct Link {
-    name: String,
-    email: String,
-    link: String,
-    expires: u64,
 }
 
 pub fn parse_site(text: &str) -> Result<String, &'static str> {
@@ -149,7 +142,11 @@ impl Change {
 }
 
 /// Gives each place a new key, which replaces any that it had.
-fn make_links(list: &InvitationList, state: &mut BatchState, places: &BTreeSet<u32>) -> Vec<Link> {
+fn make_links(
+    list: &InvitationList,
+    state: &mut BatchState,
+    places: &BTreeSet<u32>,
+) -> Vec<InvitationLink> {
     let seed = rand::random();
     let expires = InvitationKey::LIFETIME
         .after(state.now)
@@ -166,7 +163,7 @@ fn make_links(list: &InvitationList, state: &mut BatchState, places: &BTreeSet<u
         };
         state.revision.issued.insert(index, invitation);
         state.revision.revoked.remove(&index);
-        links.push(Link {
+        links.push(InvitationLink {
             name: person.name,
             email: person.email,
             link: key.link(&list.site, &invitee.token),
@@ -202,7 +199,7 @@ async fn send_root(
 /// If there are links, stdout gets only their CSV, so that it can be piped to a mail program.
 pub fn print_links(
     report: &impl Report,
-    links: &[Link],
+    links: &[InvitationLink],
     output: &mut Output,
 ) -> Result<(), CliError> {
     if output.is_json() || links.is_empty() {
@@ -212,7 +209,7 @@ pub fn print_links(
     print_stderr(
         "Send each person their own link. The links aren't saved, and anybody who has one can join with it.",
     );
-    let row = |one: &Link| {
+    let row = |one: &InvitationLink| {
         [
             display::line(&one.name),
             display::line(&one.email),

@@ -1,13 +1,12 @@
 //! What stays on a teller's device: the code, the confirmation of warnings, and the memory of earlier steps.
 
 use std::fs;
-use std::io::{self, IsTerminal, Write, stdin};
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
 use folkmoot_booth::{Memory, Prepared, TellerCode};
 use tempfile::NamedTempFile;
-use zeroize::Zeroizing;
 
 use crate::ballot_box::sender::SenderArgs;
 use crate::output::{print_stderr, sanitize};
@@ -31,19 +30,8 @@ pub struct DeviceArgs {
 
 impl DeviceArgs {
     pub fn code(&self) -> Result<TellerCode, CliError> {
-        let text = match &self.code_file {
-            Some(path) => folkmoot_input::read_file(path).map(|file| file.text),
-            None if stdin().is_terminal() => rpassword::prompt_password("Your teller's code: "),
-            None => stdin()
-                .lines()
-                .next()
-                .transpose()
-                .map(Option::unwrap_or_default),
-        };
-        // The error leaves out the path, in case the code itself was typed there.
-        let text = Zeroizing::new(
-            text.map_err(|error| CliError::other("the teller's code can't be read", error))?,
-        );
+        let text = input::read_secret(self.code_file.as_deref(), "Your teller's code: ")
+            .map_err(|error| CliError::other("the teller's code can't be read", error))?;
         let line = text.trim().lines().next().ok_or_else(|| {
             CliError::refused("no teller's code: use --code-file, standard input or a terminal. A new teller gets one from `folkmoot teller new-code`")
         })?;

@@ -3,11 +3,11 @@
 use std::path::Path;
 
 use folkmoot_api::msg::{SeatId, WalletSignature};
+use folkmoot_protocol::minutes::signed_text;
 use folkmoot_rules::wallet_formats::eip191_digest;
 use folkmoot_wallets::check_signature;
 use serde::Deserialize;
 use serde_json::Value;
-use sha2::{Digest, Sha256};
 
 use crate::display;
 
@@ -28,10 +28,13 @@ struct Signer {
 
 /// Returns the minutes' text and signers, or the reason that they are invalid. Returns `None` for any other file.
 pub fn check(path: &Path, signed_by: Option<&str>) -> Option<Result<String, String>> {
-    let text = folkmoot_input::read_file(path).ok()?.text;
-    let file: Value = serde_json::from_str(&text).ok()?;
+    check_json(&folkmoot_input::read_file(path).ok()?.text, signed_by)
+}
+
+fn check_json(text: &str, signed_by: Option<&str>) -> Option<Result<String, String>> {
+    let file: Value = serde_json::from_str(text).ok()?;
     file.get("chair").or_else(|| file.get("secretary"))?;
-    Some(match serde_json::from_str::<Minutes>(&text) {
+    Some(match serde_json::from_str::<Minutes>(text) {
         Ok(_) if signed_by.is_some() => {
             Err("no group account signs minutes: leave out --signed-by".to_owned())
         }
@@ -56,10 +59,8 @@ impl Minutes {
     fn check_signer(&self, office: &str, signer: Option<&Signer>) -> Result<String, String> {
         let signer = signer.filter(|signer| !signer.signatures.is_empty());
         let signer = signer.ok_or_else(|| format!("the {office} has not signed"))?;
-        let (group, seat, hash) = (&self.group, signer.seat, Sha256::digest(&self.text));
-        let message = format!(
-            "Folkmoot minutes\nGroup: {group}\nSeat: {seat}\nSigned as: {office}\nSHA-256: {hash:x}"
-        );
+        let seat = signer.seat;
+        let message = signed_text(&self.group, seat, office, &self.text);
         if signer.message != message {
             return Err(format!("the file was changed after the {office} signed it"));
         }
@@ -73,3 +74,6 @@ impl Minutes {
         Ok(format!("Signed as {office} by member {seat}, with {keys}."))
     }
 }
+
+#[cfg(test)]
+mod tests;

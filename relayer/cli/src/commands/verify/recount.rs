@@ -6,6 +6,7 @@ use clap::Args;
 use folkmoot_api::msg::{ProposalId, ProposalView, SeatId};
 use folkmoot_booth::{Record, Verified};
 use folkmoot_chain::Client;
+use folkmoot_protocol::election::blank_ballots;
 use folkmoot_protocol::reference::Reference;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
@@ -147,11 +148,10 @@ impl Recount {
 
 fn describe(record: &Record, verified: &Verified, tracked: Option<SeatId>) -> Vec<String> {
     let name = |seat: SeatId| match record.electorate.iter().find(|member| member.seat == seat) {
-        Some(member) if Reference::parse(&member.name).is_some() => {
-            format!("{seat} (name is private)")
+        Some(member) if Reference::parse(&member.name).is_none() => {
+            format!("{} (member {seat})", display::line(&member.name))
         }
-        Some(member) => format!("{seat} ({})", display::line(&member.name)),
-        None => seat.to_string(),
+        _ => format!("member {seat}"),
     };
     let title = record.display_title.as_ref().unwrap_or(&record.title);
     let mut lines = vec![
@@ -160,16 +160,17 @@ fn describe(record: &Record, verified: &Verified, tracked: Option<SeatId>) -> Ve
             record.proposal, record.group, record.chain
         )),
         format!(
-            "{} from {}.",
-            display::count(verified.ballots, "valid ballot"),
+            "{} of {} voted. Every ballot is valid.",
+            verified.ballots,
             display::count(record.vote.voters, "member")
         ),
     ];
     match (&verified.election, verified.totals.as_deref()) {
         (Some(count), _) => {
             lines.push("The recount matches the published result:".to_owned());
-            let blank =
-                results::blank_ballots(&record.vote, record.ballots.iter().map(|one| &one.content));
+            let ballots = record.ballots.iter();
+            let open = ballots.filter_map(|one| results::open_marks(&one.content));
+            let blank = blank_ballots(&record.vote, open);
             let result = [
                 results::figures(&record.vote, count, blank, &name),
                 results::winners(&count.result, &name),
@@ -192,7 +193,7 @@ fn describe(record: &Record, verified: &Verified, tracked: Option<SeatId>) -> Ve
         .map_or("is in the box", |_| "was counted");
     lines.extend(tracked.map(|seat| {
         format!(
-            "The ballot with this tracking code {state}, for member {}.",
+            "The ballot with this tracking code {state}, for {}.",
             name(seat)
         )
     }));

@@ -99,7 +99,13 @@ fn a_ranked_election_shows_its_rounds_and_seats_the_winner() {
         "Winners: 4 (Di)",
     ];
     coop.says(1, "election show G 2", &count);
-    coop.says(1, "verify --group G --proposal 2", &count);
+    let recount = [
+        "1 blank ballot",
+        "Round 2: excluding Eve (member 5)",
+        "4.00000  Di (member 4)",
+        "Winners: Di (member 4)",
+    ];
+    coop.says(1, "verify --group G --proposal 2", &recount);
     coop.says(1, "execute G 2", &["Winners: 4 (Di)"]);
     coop.says(1, "role list G", &["(Di)"]);
     coop.withholds(1, "election call G chair", "--outgoing");

@@ -60,7 +60,7 @@ fn a_secret_election_is_counted_and_verified() {
     coop.says(
         0,
         "election show G 3",
-        &["5 (Eve): on 4 ballots", "Winners: 5 (Eve)"],
+        &["5 (Eve): 4 votes", "Winners: 5 (Eve)"],
     );
     verify_election(&coop, &by_proxy, &replaced);
 }
@@ -69,7 +69,7 @@ fn verify_election(coop: &Coop, by_proxy: &Value, replaced: &Value) {
     coop.says(
         0,
         "verify --group G --proposal 3 --save record.json",
-        &["6 valid ballots"],
+        &["6 of 9 members voted", "Eve (member 5): 4 votes"],
     );
     let track = |ballot: &Value| {
         coop.run(
@@ -82,8 +82,10 @@ fn verify_election(coop: &Coop, by_proxy: &Value, replaced: &Value) {
     };
     assert_has(
         &track(by_proxy).text(),
-        &["was counted, for member 9 (Ida)"],
+        &["was counted, for Ida (member 9)"],
     );
+    let no_file = coop.run(0, "verify missing.json --tracking-code X");
+    assert_has(&no_file.stdout, &["No such file"]);
     let missing = track(replaced);
     assert_eq!(missing.code, 1);
     assert_has(&missing.stdout, &["json: valid", "1 blank ballot"]);

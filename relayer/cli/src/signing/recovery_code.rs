@@ -1,0 +1,146 @@
+//! A printed recovery code, in the format of the web app's `recovery-code.js`.
+//!
+//! A code is the first 5 bytes of a P-256 public key's x coordinate, followed by the private key, in Crockford's base 32.
+//! The contract knows the key as a passkey.
+
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use folkmoot_api::msg::WalletSignature;
+use folkmoot_api::wallet::Wallet;
+use p256::ecdsa::signature::Signer;
+use p256::ecdsa::{Signature, SigningKey};
+use rand::rngs::OsRng;
+use serde_json::json;
+use sha2::{Digest, Sha256};
+use zeroize::Zeroizing;
+
+use crate::CliError;
+
+const ALPHABET: &str = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+const LENGTH: usize = 60;
+const PREFIX_BYTES: usize = 5;
+/// A passkey's signature must name an origin, but the contract accepts any.
+const ORIGIN: &str = "folkmoot:recovery-code";
+/// The flags "user present" and "user verified", and a counter of zero.
+const FLAGS_AND_COUNTER: [u8; 5] = [0x05, 0, 0, 0, 0];
+
+pub struct RecoveryCode(SigningKey);
+
+impl RecoveryCode {
+    pub fn random() -> Self {
+        Self(SigningKey::random(&mut OsRng))
+    }
+
+    /// Ignores case, spaces and punctuation. No error quotes the code.
+    pub fn parse(typed: &str) -> Result<Self, CliError> {
+        let characters = typed.chars().filter(char::is_ascii_alphanumeric);
+        let count = characters.clone().count();
+        if count != LENGTH {
+            return Err(CliError::refused(format!(
+                "a recovery code has {LENGTH} letters and digits, but this one has {count}"
+            )));
+        }
+        let mistyped = || CliError::refused("the recovery code is mistyped: check each character");
+        let mut bytes = Zeroizing::new([0_u8; PREFIX_BYTES + 32]);
+        for character in characters {
+            let digit = ALPHABET.find(match character.to_ascii_uppercase() {
+                'O' => '0',
+                'I' | 'L' => '1',
+                other => other,
+            });
+            // Multiply by 32 and add the digit.
+            let mut carry = digit.ok_or_else(mistyped)? as u8;
+            for byte in bytes.iter_mut().rev() {
+                (*byte, carry) = ((*byte << 5) | carry, *byte >> 3);
+            }
+        }
+        let (prefix, secret) = bytes.split_at(PREFIX_BYTES);
+        let code = SigningKey::from_slice(secret).ok().map(Self);
+        code.filter(|code| code.public_key()[1..].starts_with(prefix))
+            .ok_or_else(mistyped)
+    }
+
+    /// Returns the code in groups of five characters.
+    pub fn printed(&self) -> String {
+        let mut bytes = self.public_key()[1..=PREFIX_BYTES].to_vec();
+        bytes.extend(self.0.to_bytes());
+        let mut text = String::new();
+        for place in 0..LENGTH {
+            // Divide by 32 and keep the remainder.
+            let mut digit = 0_u8;
+            for byte in &mut bytes {
+                (*byte, digit) = ((digit << 3) | (*byte >> 5), *byte & 31);
+            }
+            if place > 0 && place.is_multiple_of(5) {
+                text.insert(0, ' ');
+            }
+            text.insert(0, ALPHABET.as_bytes()[usize::from(digit)].into());
+        }
+        text
+    }
+
+    pub fn wallet(&self) -> Wallet {
+        Wallet::Passkey(hex::encode(self.public_key()))
+    }
+
+    /// Signs a text as a passkey would.
+    pub fn sign(&self, text: &str) -> Result<WalletSignature, CliError> {
+        let challenge = BASE64_URL_SAFE_NO_PAD.encode(Sha256::digest(text));
+        let client =
+            format!(r#"{{"type":"webauthn.get","challenge":"{challenge}","origin":"{ORIGIN}"}}"#);
+        let authenticator = [&Sha256::digest(ORIGIN)[..], &FLAGS_AND_COUNTER].concat();
+        let message = [&authenticator[..], &Sha256::digest(&client)].concat();
+        let signature: Signature = self.0.sign(&message);
+        let assertion = json!({
+            "authenticator_data": hex::encode(authenticator),
+            "client_data": client,
+            "signature": hex::encode(signature.to_bytes()),
+        });
+        let wallet = self.wallet();
+        let proof = folkmoot_wallets::unchecked_proof(&wallet, &assertion)
+            .map_err(|error| CliError::other("the recovery code can't sign", error))?;
+        Ok(WalletSignature {
+            wallet,
+            signature: proof.into(),
+        })
+    }
+
+    fn public_key(&self) -> Vec<u8> {
+        let point = self.0.verifying_key().to_encoded_point(true);
+        point.as_bytes().into()
+    }
+}
+
+#[cfg(test)]
+pub mod tests {
+    use super::*;
+
+    /// Encoded by the web app's script.
+    pub const CODE: &str =
+        "1FMTH 057Z7 W6T20 RGK3X CPD2Z TN0RN DD05D 3QX7H PARBG 8PD2Q BC2PR F02G8";
+    const KEY: &str = "02be9a880a7f5334a8e50bd701bd38c6def25369c7084b5be4d5b1022886835212";
+
+    #[test]
+    fn codes_have_the_format_of_the_web_app() {
+        let sloppy = CODE.to_lowercase().replace('0', "o").replace('1', "l");
+        for typed in [CODE, &sloppy, &CODE.replace(' ', "-\r\n")] {
+            let code = RecoveryCode::parse(typed).unwrap();
+            assert_eq!(code.wallet().key(), KEY);
+            assert_eq!(code.printed(), CODE);
+        }
+    }
+
+    #[test]
+    fn a_typing_error_never_yields_another_key() {
+        for place in 0..CODE.len() {
+            for wrong in ["", "0", "Z", "U", "77", "é"] {
+                let mut typed = CODE.to_owned();
+                typed.replace_range(place..=place, wrong);
+                if let Ok(code) = RecoveryCode::parse(&typed) {
+                    assert_eq!(code.wallet().key(), KEY, "{typed}");
+                }
+            }
+        }
+        assert!(RecoveryCode::parse(&"0".repeat(LENGTH)).is_err());
+    }
+}

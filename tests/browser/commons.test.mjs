@@ -42,6 +42,7 @@ async function decides(person, path) {
   await does(person, path, 'Put to a vote');
   await person.signs();
   await person.press('View proposal');
+  assert.match(await person.page.innerText('main h1'), /^(Approve (an exchange|mutual aid)|Pay €45\.50 for an exchange)$/);
   await othersVote(site, person.path, person.others);
   await person.votes('yes');
 }

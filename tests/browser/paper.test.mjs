@@ -31,6 +31,9 @@ test('printed invitations are used with a wallet, with an existing passkey, and 
   await ann.press('Open the invitations to print');
   await ann.sees('Ben Roy', 'Cy Núñez', 'Di Park');
   assert.equal(await ann.page.locator('.slips .qr').count(), 3);
+  await ann.page.evaluate(() => void (window.print = () => (document.title = 'Printing')));
+  await ann.push(/^Print$/);
+  assert.equal(await ann.page.title(), 'Printing');
   const links = await ann.page.locator('.slips .code').allInnerTexts();
   await audit(ann, { slips: ann.path });
 

@@ -59,7 +59,7 @@ test('a cancelled prompt or a lost connection sends nothing, and the member can 
   await joe.sees('0 of 3 voted');
 
   await pat.press(VOTE);
-  await pat.sees('You voted no.', 'We should sell it', '1 of 3 voted');
+  await pat.sees('You voted no.', 'We should sell it', '1 of 3 voted', 'minimum of 2');
 });
 
 test('a vote on a proposal that has just closed is explained, and asks for no passkey', async () => {
@@ -101,7 +101,13 @@ for (const [payee, title, to] of [['a member', 'Repay Joe for the shelves', joe.
       await pat.sees(title);
       await look();
     }
+    await pat.open(`${path}/record`);
+    await look();
     assert.deepEqual(seen, []);
+    await pat.page.emulateMedia({ media: 'print' });
+    assert.ok((await visibleCodes(pat.page)).includes(group.split('/').at(-1)), "a printed record has the group's address");
+    assert.doesNotMatch(await pat.text(), /today,/);
+    await pat.page.emulateMedia({ media: null });
   });
 }
 
@@ -114,6 +120,13 @@ test('the rules and the health page show no address until it is unfolded', async
     assert.notDeepEqual(await visibleCodes(pat.page), []);
   }
   await audit(pat, { 'folded-rules': `${group}/charter`, 'folded-health': `${group}/health` });
+});
+
+test('only members are offered the discussion and the polls', async () => {
+  const [own, anonymous] = await Promise.all([pat.context.request.get(group), fetch(site + group)].map(async (response) => (await response).text()));
+  for (const tab of ['talk', 'polls']) {
+    assert.deepEqual([own, anonymous].map((html) => html.includes(`href="${group}/${tab}"`)), [true, false], tab);
+  }
 });
 
 test('a private group takes its names and discussion to another host', async () => {

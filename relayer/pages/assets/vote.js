@@ -3,3 +3,9 @@ import { onSubmit, signInPlace } from './in-place.js';
 
 const form = /** @type {HTMLFormElement} */ (document.getElementById('form-vote'));
 onSubmit(form, () => signInPlace(form));
+
+// Changing a vote signs again, so an outside payee's address is shown again.
+const change = form.closest('details');
+change?.addEventListener('toggle', () => {
+  for (const payee of document.querySelectorAll('[data-payee]')) payee.toggleAttribute('open', change.open);
+});

@@ -78,6 +78,7 @@ const ASSETS: &[Asset] = &[
     },
     asset!("picker.js", SCRIPT),
     asset!("copy.js", SCRIPT),
+    asset!("print.js", SCRIPT),
     asset!("typed-text.js", SCRIPT),
     asset!("zone.js", SCRIPT),
     asset!("wallets.js", SCRIPT),

@@ -98,7 +98,8 @@ impl Words {
 
     /// Warns voters where a seat's money goes if the seat is removed or handed to another person.
     pub fn departure(&self, seat: SeatId, coins: &[Coin], address: Option<&str>) -> String {
-        let (seat, coins) = (self.seat(seat), self.coins(coins));
+        let seat = self.seat(seat);
+        let coins = self.list(coins.iter().map(|coin| self.rule_amount(coin)));
         match address.map(|address| self.foreign(address)) {
             Some(to) => say!(self, "stake-leaves", seat = seat, coins = coins, to = to),
             None => say!(self, "stake-locked", seat = seat, coins = coins),

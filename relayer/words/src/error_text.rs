@@ -10,9 +10,9 @@ use std::sync::LazyLock;
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::is_booked;
 
+use crate::Language;
 use crate::argument::Argument;
 use crate::words::Words;
-use crate::{Language, say};
 
 /// How deeply errors may be nested within errors.
 const MAX_DEPTH: usize = 5;
@@ -20,6 +20,9 @@ const MAX_DEPTH: usize = 5;
 const MARK: &str = " (unix seconds)";
 /// The prefixes that mark the error's other times.
 const LEADS: [&str; 3] = ["it is ", "after ", "not at "];
+
+/// The variables that count the smallest unit of their error's `denom`.
+const UNITS: [&str; 4] = ["there", "asked", "reserved", "balance"];
 
 /// All that a contract learns, and can report, when the bank refuses a payment for lack of funds.
 const INSUFFICIENT_FUNDS: &str = "codespace: sdk, code: 5";
@@ -103,22 +106,25 @@ impl Words {
     /// add.
     #[must_use]
     pub fn reason(&self, text: &str) -> String {
-        dated(&self.in_local_time(&unwrapped(text)), |at| self.instant(at))
+        with_times(&unwrapped(text), |at| self.instant(at))
     }
 
-    /// Like [`Words::reason`], in the reader's language. Returns `None` for English, or if the catalogs don't have the
-    /// error.
+    /// Like [`Words::reason`], in the reader's language and formats. Returns `None` for English, or if the catalogs don't
+    /// have the error.
     pub fn translated_reason(&self, text: &str) -> Option<String> {
-        (self.language != Language::English)
-            .then(|| self.translate(&self.in_local_time(&unwrapped(text)), MAX_DEPTH))?
+        (self.language != Language::English).then(|| self.translate(&unwrapped(text), MAX_DEPTH))?
     }
 
     /// Returns an error as the web app shows it, and its language, which is English if the catalogs don't have the error.
     pub fn reason_for_members(&self, text: &str) -> (String, Language) {
-        let plain = self.reword(&unwrapped(text), MAX_DEPTH);
-        match plain.or_else(|| self.translated_reason(text)) {
+        let text = unwrapped(text);
+        let plain = self.reword(&text, MAX_DEPTH);
+        match plain.or_else(|| self.translate(&text, MAX_DEPTH)) {
             Some(reason) => (reason, self.language),
-            None => (self.reason(text), Language::English),
+            None => (
+                with_times(&text, |at| self.full_moment(at)),
+                Language::English,
+            ),
         }
     }
 
@@ -126,12 +132,9 @@ impl Words {
     fn reword(&self, text: &str, depth: usize) -> Option<String> {
         let depth = depth.checked_sub(1)?;
         let (template, values) = Template::matching(text)?;
-        if template.key == "why-too-little" {
-            return self.shortfall(&values);
-        }
         let key = format!("plain-{}", template.key);
         if self.knows(&key) {
-            return Some(self.fill_template(&key, template, values, depth));
+            return Some(self.fill_template(&key, template, &values, depth));
         }
         match *template.variables.last()? {
             "reason" | "refusal" => self.reword(values.last()?, depth),
@@ -139,74 +142,90 @@ impl Words {
         }
     }
 
-    /// Rewords a lack of funds, whose amounts the contract gives in the currency's smallest unit.
-    fn shortfall(&self, values: &[&str]) -> Option<String> {
-        let [_fund, has, denom, needed] = values else {
-            return None;
-        };
-        let coin = |units: &str| Some(Coin::new(units.parse::<Uint256>().ok()?, *denom));
-        let (has, needed) = (coin(has)?, coin(needed)?);
-        let key = if is_booked(&has) {
-            "shortfall-in-books"
-        } else {
-            "shortfall"
-        };
-        Some(say!(
-            self,
-            key,
-            has = self.money(&has),
-            needed = self.money(&needed)
-        ))
-    }
-
-    /// Converts the UTC timestamps in errors from the commons to the reader's zone.
-    fn in_local_time(&self, text: &str) -> String {
-        let local = |word: &str| {
-            let time = word.trim_end_matches([' ', ',', ';']);
-            let at = time.parse::<jiff::Timestamp>().ok()?.as_second();
-            Some(self.instant(at.try_into().ok()?) + &word[time.len()..])
-        };
-        text.split_inclusive(' ')
-            .map(|word| local(word).unwrap_or_else(|| word.to_owned()))
-            .collect()
-    }
-
     fn translate(&self, text: &str, depth: usize) -> Option<String> {
         let depth = depth.checked_sub(1)?;
         let (template, values) = Template::matching(text)?;
-        Some(self.fill_template(template.key, template, values, depth))
+        Some(self.fill_template(template.key, template, &values, depth))
     }
 
-    /// Formats the message `key` with the translated values of a template's variables.
+    /// Formats the message `key` with a template's values, in the reader's language and formats.
+    ///
+    /// A plain message gets [`UNITS`] as money, and so leaves out `$denom`. Its `$funds` is `books` or `coins`.
     fn fill_template(
         &self,
         key: &str,
         template: &Template,
-        values: Vec<&str>,
+        values: &[&str],
         depth: usize,
     ) -> String {
-        let values = values
-            .into_iter()
-            .zip(&template.variables)
-            .zip(&template.words);
-        let said: Vec<_> = values
-            .map(|((value, name), before)| {
-                let said = match *name {
-                    // Never translate text that a member wrote.
-                    "name" | "title" => None,
-                    _ if before.ends_with('\'') => None,
-                    _ if name.ends_with("_at") => value.parse().ok().map(|at| self.instant(at)),
-                    _ => self.translate(value, depth),
+        let named = template
+            .variables
+            .iter()
+            .copied()
+            .zip(values.iter().copied());
+        let is_plain = key != template.key;
+        let denom = named.clone().find(|(name, _)| is_plain && *name == "denom");
+        let coin = |units: &str| Some(Coin::new(units.parse::<Uint256>().ok()?, denom?.1));
+        let funds = if coin("0").as_ref().is_some_and(is_booked) {
+            "books"
+        } else {
+            "coins"
+        };
+        let said: Vec<_> = named
+            .zip(&template.words)
+            .map(|((name, value), before)| {
+                // Never translate text that a member wrote.
+                let said = if matches!(name, "name" | "title") || before.ends_with('\'') {
+                    value.to_owned()
+                } else if name.ends_with("_at")
+                    && let Ok(at) = value.parse()
+                {
+                    self.full_moment(at)
+                } else if UNITS.contains(&name)
+                    && let Some(coin) = coin(value)
+                {
+                    self.money(&coin)
+                } else {
+                    self.reformat_money(value)
+                        .or_else(|| self.translate(value, depth))
+                        .unwrap_or_else(|| with_times(value, |at| self.full_moment(at)))
                 };
-                (*name, said.unwrap_or_else(|| value.to_owned()))
+                (name, said)
             })
+            .chain([("funds", funds.to_owned())])
             .collect();
         let arguments: Vec<_> = said
             .iter()
             .map(|(name, value)| (*name, value as &dyn Argument))
             .collect();
-        self.message(&key, &arguments)
+        self.message(&key, &arguments).replace(MARK, "")
     }
+
+    /// Formats the contract's `12500000ueur`, or the commons' `12.50 EUR`. Returns `None` for any other text.
+    fn reformat_money(&self, text: &str) -> Option<String> {
+        let Some((number, currency)) = text.split_once(' ') else {
+            let coin: Coin = text.parse().ok()?;
+            return self.known(&coin.denom).map(|_| self.money(&coin));
+        };
+        let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
+        let units = [whole, fraction].concat().parse().ok()?;
+        let is_currency =
+            currency.len() == 3 && currency.bytes().all(|byte| byte.is_ascii_uppercase());
+        is_currency.then(|| self.price(units, fraction.len(), currency))
+    }
+}
+
+/// Formats the contract's Unix times and the commons' RFC 3339 timestamps with `date`.
+fn with_times(text: &str, date: impl Fn(u64) -> String) -> String {
+    let local = |word: &str| {
+        let time = word.trim_end_matches([' ', ',', ';']);
+        let at = time.parse::<jiff::Timestamp>().ok()?.as_second();
+        Some(date(at.try_into().ok()?) + &word[time.len()..])
+    };
+    dated(text, &date)
+        .split_inclusive(' ')
+        .map(|word| local(word).unwrap_or_else(|| word.to_owned()))
+        .collect()
 }
 
 fn unwrapped(text: &str) -> String {
@@ -322,7 +341,7 @@ mod tests {
                 "failed to execute message; message index: 0: {}: execute wasm contract failed",
                 one.words.join("7")
             );
-            let (time, number) = (spanish.instant(7), "7".to_owned());
+            let (time, number) = (spanish.full_moment(7), "7".to_owned());
             let value = |name: &str| -> &dyn Argument {
                 if name.ends_with("_at") {
                     &time
@@ -388,6 +407,31 @@ mod tests {
             plain("the free stake of seat 4 has 4000 ustake, 4001 are asked for"),
             "This needs 4,001 ustake, but only 4,000 ustake is available."
         );
+    }
+
+    #[test]
+    fn members_get_times_and_money_in_their_own_formats() {
+        let words = Words {
+            denominations: ["ueur:6:EUR".parse().unwrap()].into(),
+            ..Words::default()
+        };
+        for (error, expected) in [
+            (
+                "role 'Cook' may spend 12500000ueur until 1800000000 (unix seconds), not 13000000ueur",
+                "€12.50 until 15 January 2027, 8 am UTC, not €13",
+            ),
+            (
+                "max_cost is -1200.50 EUR, and must be 0 or more",
+                "-€1,200.50",
+            ),
+            (
+                "unheard of before 2027-01-15T08:00:00Z",
+                "before 15 January 2027, 8 am UTC",
+            ),
+        ] {
+            let (shown, _) = words.reason_for_members(error);
+            assert!(shown.contains(expected), "{shown}");
+        }
     }
 
     #[test]

@@ -18,6 +18,7 @@ mod resource;
 mod resources;
 mod steps;
 mod terms;
+pub(crate) mod title;
 mod todo;
 mod trail;
 

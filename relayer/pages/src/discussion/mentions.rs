@@ -128,7 +128,7 @@ impl Found<'_> {
             avatar: Some(Avatar::person(&author)),
             details: vec![format!("{author}: {}", words.quoted(&excerpt))],
             ..ProposalCard::new(Link {
-                label: words.foreign(&view.title),
+                label: req.proposal_title(self.group, self.proposal),
                 href: format!("{path}#comment-{}", self.post.id),
             })
         }

@@ -34,7 +34,7 @@ pub(super) fn write(
             title = words.foreign(&meeting.title)
         ),
         words.foreign(group.name()),
-        words.instant(meeting.at),
+        words.full_moment(meeting.at),
         format!("{}: {chair}", req.t("field-chair")),
         format!("{}: {secretary}", req.t("field-secretary")),
     ];
@@ -57,14 +57,17 @@ fn item(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<String>
             .content
             .actions
             .iter()
-            .map(|one| say!(words, "minutes-action", action = words.action(one))),
+            .map(|one| say!(words, "minutes-action", action = words.action_summary(one))),
     );
     lines.extend(status::kind(req, proposal));
     lines.extend(status::recusal(req, group, proposal));
     if let Some(receipt) = &proposal.receipt {
         let outcome = status::outcome(words, group, proposal)
             .unwrap_or_else(|| words.term("outcome", receipt.outcome.as_str()));
-        lines.push(format!("{outcome} ({})", words.instant(receipt.decided_at)));
+        lines.push(format!(
+            "{outcome} ({})",
+            words.full_moment(receipt.decided_at)
+        ));
         lines.push(say!(
             words,
             "count-voted",

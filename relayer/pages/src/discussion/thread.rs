@@ -72,7 +72,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let screen = Screen {
         req,
         proposal: Link {
-            label: req.words.foreign(&proposal.view.title),
+            label: req.proposal_title(group, proposal),
             href: paths::proposal(group.address(), id),
         },
         discussion: Discussion::of_proposal(&mut page, group, proposal).await?,

@@ -108,17 +108,17 @@ pub(super) fn steps(req: &RequestContext, group: &Group) -> [Step; 4] {
     });
     let ceremony = req.link("page-tellers", paths::below(group.address(), "tellers"));
     let role = req.propose_link(group, "role", &[("filling", "decision")]);
+    let mut propose_bylaws = form("bylaws");
+    if has_bylaws(group) {
+        propose_bylaws.text = req.t("bylaws-change");
+    }
     let step = |name, is_done, action| Step {
         name,
         is_done,
         action,
     };
     [
-        step(
-            "bylaws",
-            has_bylaws(group),
-            bylaws.or_else(|| Some(form("bylaws"))),
-        ),
+        step("bylaws", has_bylaws(group), bylaws.or(Some(propose_bylaws))),
         step("role", roles(group).next().is_some(), Some(role)),
         step(
             "tellers",

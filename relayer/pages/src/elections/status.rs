@@ -76,7 +76,7 @@ pub(crate) fn meters(words: &Words, proposal: &Proposal) -> Vec<Meter> {
     let bar = Bar::new(&[("abstain", voted)], all);
     let (needs, bar) = match needed {
         Some(needed) => (
-            say!(words, "meter-needs", needed = needed),
+            Meter::minimum(words, voted, needed),
             bar.with_mark(needed, all),
         ),
         None => (String::new(), bar),

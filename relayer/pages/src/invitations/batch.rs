@@ -7,6 +7,7 @@ use cosmwasm_std::HexBinary;
 use folkmoot_api::invitation::Batch;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::Group;
+use folkmoot_protocol::site::{DraftInvitations, InvitationLink, Unclaimed, UnclaimedInvitee};
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 use serde_json::json;
@@ -122,7 +123,11 @@ impl<'a> Invitations<'a> {
         match self.leaves.0.get(&invitee.place) {
             Some(Leaf::Revoked) => Status::Revoked,
             _ if !self.group.is_open(self.batch, now) => Status::Expired,
-            None => Status::NotSent,
+            None
+            | Some(Leaf::Issued {
+                awaits_printing: true,
+                ..
+            }) => Status::NotSent,
             Some(Leaf::Issued { expires, .. }) if *expires <= now => Status::Expired,
             Some(Leaf::Issued {
                 is_printed: true, ..
@@ -146,6 +151,23 @@ impl<'a> Invitations<'a> {
     fn unsent(&self, now: u64) -> Vec<&Invitee> {
         let needs_link = |one: &&Invitee| self.status(one, now).needs_link();
         self.invitees.iter().filter(needs_link).collect()
+    }
+
+    /// Returns how many links this browser can print, and who needs a new link. An unopened sheet comes first, because
+    /// new links would replace it.
+    fn next_to_send(&self, req: &RequestContext) -> (usize, Vec<&Invitee>) {
+        let (sheet, now) = (printable(req, self), req.now());
+        let is_unopened = sheet
+            .iter()
+            .any(|(one, _)| self.status(one, now) == Status::NotSent);
+        (
+            sheet.len(),
+            if is_unopened {
+                Vec::new()
+            } else {
+                self.unsent(now)
+            },
+        )
     }
 
     /// Prepares the order that mails, prints or revokes the posted invitation, or all that are unsent.
@@ -177,6 +199,7 @@ impl<'a> Invitations<'a> {
                     key: seed.public_key(*place),
                     expires,
                     is_printed,
+                    awaits_printing: is_printed && !req.wants_json(),
                 },
             };
             leaves.0.insert(*place, leaf);
@@ -225,16 +248,18 @@ impl<'a> Invitations<'a> {
         expires: u64,
     ) -> Answer {
         let resolver = req.resolver();
-        let links = Vec::from_iter(printed.iter().map(|one| {
-            json!({
-                "name": resolver.shown(&one.name),
-                "email": one.email,
-                "link": seed.link(&req.site.settings.origin, one),
-                "expires": expires,
-            })
+        let links = Vec::from_iter(printed.iter().map(|one| InvitationLink {
+            name: resolver.shown(&one.name),
+            email: one.email.clone(),
+            link: seed.link(&req.site.settings.origin, one),
+            expires,
         }));
-        let draft = json!({ "revision": self.batch.revision, "root": root, "links": links });
-        Answer::Document("application/json", draft.to_string())
+        let draft = DraftInvitations {
+            revision: self.batch.revision,
+            root: root.clone(),
+            links,
+        };
+        Answer::Document("application/json", json!(draft).to_string())
     }
 
     /// Responds to `folkmoot invitation send`, which first asks who hasn't joined.
@@ -247,16 +272,15 @@ impl<'a> Invitations<'a> {
         }
         let (resolver, all) = (req.resolver(), self.invitees.iter());
         let unclaimed = all.filter(|one| !self.claims.contains_key(&one.place));
-        let invitees = Vec::from_iter(unclaimed.map(|one| {
-            json!({
-                "place": one.place,
-                "name": resolver.shown(&one.name),
-                "email": one.email,
-                "needs_link": self.status(one, req.now()).needs_link(),
-            })
+        let invitees = Vec::from_iter(unclaimed.map(|one| UnclaimedInvitee {
+            place: one.place,
+            name: resolver.shown(&one.name),
+            email: one.email.clone(),
+            needs_link: self.status(one, req.now()).needs_link(),
         }));
-        let waiting = json!({ "can_mail": req.site.settings.mail.is_some(), "invitees": invitees });
-        Ok(Answer::Document("application/json", waiting.to_string()))
+        let can_mail = req.site.settings.mail.is_some();
+        let unclaimed = json!(Unclaimed { can_mail, invitees });
+        Ok(Answer::Document("application/json", unclaimed.to_string()))
     }
 
     /// Returns the invitee whom the form names, with any correction of their address. It is stored after the inviter has signed.
@@ -362,7 +386,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         ("batch", &*batch.batch.to_string()),
         ("title", &req.t("propose-cancel-invitations")),
     ];
-    let (unsent, can_mail) = (all.unsent(now), req.site.settings.mail.is_some());
+    let (printable, unsent) = all.next_to_send(req);
+    let can_mail = req.site.settings.mail.is_some();
     page.screen(&Screen {
         req,
         progress: progress(req, batch),
@@ -378,7 +403,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             .iter()
             .filter(|one| can_mail && !one.email.is_empty())
             .count(),
-        printable: printable(req, &all).len(),
+        printable,
         rows: shown
             .iter()
             .map(|(one, name)| all.row(req, one, name, may_send))
@@ -387,6 +412,22 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         cancel: is_open.then(|| req.propose_link(group, "cancel-invitations", &cancel)),
     });
     page.finish()
+}
+
+/// Counts the people in an open batch whose invitation was neither mailed nor printed.
+pub(crate) async fn count_undelivered(
+    req: &RequestContext,
+    group: &Group,
+    batch: &Batch,
+) -> Result<usize, Refusal> {
+    if batch.revision == 0 {
+        return Ok(batch.spec.count as usize);
+    }
+    let all = Invitations::load(req, group, batch).await?;
+    let statuses = all.invitees.iter().map(|one| all.status(one, req.now()));
+    Ok(statuses
+        .filter(|status| matches!(status, Status::NotSent | Status::Failed))
+        .count())
 }
 
 pub(super) fn seed(req: &RequestContext) -> Option<Seed> {
@@ -412,6 +453,7 @@ pub(super) fn printable<'a>(
             key,
             expires,
             is_printed: true,
+            ..
         } if *key == seed.public_key(one.place) => Some((one, all.batch.until.min(*expires))),
         _ => None,
     });

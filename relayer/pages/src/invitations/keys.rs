@@ -43,6 +43,9 @@ pub(super) enum Leaf {
         /// In Unix seconds.
         expires: u64,
         is_printed: bool,
+        /// Set from asking for a link on paper until the inviter opens the sheet. The root doesn't cover it.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        awaits_printing: bool,
     },
     Revoked,
 }

@@ -67,15 +67,17 @@ fn dates(req: &RequestContext, group: &Group) -> Vec<CalendarEvent> {
             ..CalendarEvent::default()
         });
     };
-    for (view, at) in group
+    for (proposal, at) in group
         .proposals()
-        .filter_map(|one| Some((&one.view, one.until()?)))
+        .filter_map(|one| Some((one, one.until()?)))
     {
+        let view = &proposal.view;
+        let title = say!(words, "quoted", text = req.proposal_title(group, proposal));
         let page = format!("proposals/{}", view.proposal);
         add(
             page.clone(),
             at,
-            say!(words, "date-deadline", title = words.quoted(&view.title)),
+            say!(words, "date-deadline", title = title),
             &page,
             view.version.saturating_sub(1),
         );

@@ -34,6 +34,7 @@ impl Subscription {
     /// the event.
     fn due(
         &self,
+        site: &Site,
         words: &Words,
         model: &Model,
         inbox: &[Item],
@@ -65,7 +66,7 @@ impl Subscription {
         });
         fresh
             .filter(|one| is_new(&one.key(), one.at) && super::is_among(&self.groups, one.group))
-            .map(|one| (one.key(), super::headline(words, &one)))
+            .map(|one| (one.key(), super::headline(site.hub.as_deref(), words, &one)))
             .chain(tasks.map(|item| (item.key.clone(), line(item))))
             .collect()
     }
@@ -162,7 +163,7 @@ impl Site {
     ) -> Result<bool, Refusal> {
         let words = to.words();
         let (keys, lines): (Vec<_>, Vec<_>) = to
-            .due(&words, model, inbox, is_included)
+            .due(self, &words, model, inbox, is_included)
             .into_iter()
             .unzip();
         let subject = match lines.as_slice() {

@@ -88,7 +88,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 }
 
 /// Returns the plan in force, the latest plan, and the time from which that one applies.
-fn plans(group: &Group, seat: SeatId) -> (RecoveryPlan, RecoveryPlan, u64) {
+pub(super) fn plans(group: &Group, seat: SeatId) -> (RecoveryPlan, RecoveryPlan, u64) {
     let keys = group.state.seats.keys(seat);
     let current = keys.map(|keys| keys.plan.clone()).unwrap_or_default();
     let mut pending = keys.iter().flat_map(|keys| &keys.pending);

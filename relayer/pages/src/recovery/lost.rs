@@ -6,7 +6,7 @@ use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 
-use super::{code, progress, short_code};
+use super::{code, progress, reminder, short_code};
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::{self, NewPasskey};
 use crate::ui::{Form, Icon, Page};
@@ -93,9 +93,12 @@ async fn under_way<'a>(
                 ExecuteMsg::CompleteRecovery { seat },
                 "submit-complete-recovery",
             );
-            page.attempt(
-                signing::order(req, group, wallet, act, name.to_owned(), Vec::new()).await,
-            );
+            page.attempt(match reminder::set(req, group).await {
+                Ok(()) => {
+                    signing::order(req, group, wallet, act, name.to_owned(), Vec::new()).await
+                }
+                Err(refusal) => Err(refusal),
+            });
         }
         all.push((progress::for_new_key(req, group, recovery), form));
     }

@@ -5,6 +5,7 @@ mod code;
 pub(crate) mod lost;
 pub(crate) mod new_address;
 pub(crate) mod progress;
+pub(crate) mod reminder;
 pub(crate) mod restore;
 pub(crate) mod settlement;
 mod short_code;

@@ -24,7 +24,7 @@ const HEADERS: [(&str, &str); 4] = [
     ("vary", "accept-encoding, accept-language, cookie"),
 ];
 
-const PROBLEM: &str = "application/problem+json";
+pub(super) const PROBLEM: &str = "application/problem+json";
 
 impl RequestContext {
     pub(crate) fn wants_problem_details(&self) -> bool {

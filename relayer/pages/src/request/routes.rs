@@ -12,6 +12,7 @@ use axum::routing::{MethodFilter, get, on};
 use super::answer::Answer;
 use super::context::RequestContext;
 use super::renderer::poll_on_blocking_threads;
+use super::respond::PROBLEM;
 use crate::commons::account;
 use crate::discussion::files::Upload;
 use crate::error::Refusal;
@@ -188,7 +189,7 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
     if response
         .headers()
         .get(header::CONTENT_TYPE)
-        .is_none_or(|kind| kind != "application/problem+json")
+        .is_none_or(|kind| kind != PROBLEM)
     {
         return response;
     }

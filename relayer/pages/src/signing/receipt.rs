@@ -90,7 +90,9 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
 fn outcome(req: &RequestContext, group: Option<&Group>, act: &ExecuteMsg, name: &str) -> String {
     match act {
         ExecuteMsg::Propose { proposal } => {
-            let title = req.words.quoted(&req.resolver().shown(&proposal.title));
+            let title = req
+                .words
+                .quoted(&req.resolver().shown(&req.draft_title(proposal)));
             say!(req.words, "receipt-proposed", title = title)
         }
         ExecuteMsg::BallotBox {
@@ -137,7 +139,7 @@ fn links(req: &RequestContext, model: &Model, receipt: &Receipt) -> Vec<Link> {
     let mut subjects = inbox.map(|item| {
         let mut subject = crate::views::inbox::subject(&req.words, &item);
         subject.text = match item.proposal() {
-            Some(proposal) => req.words.foreign(&proposal.view.title),
+            Some(proposal) => req.proposal_title(item.group, proposal),
             None => req.words.term("need", item.topic.as_str()),
         };
         subject
@@ -205,7 +207,7 @@ fn seat_of(receipt: &Receipt) -> Option<SeatId> {
 fn vote(req: &RequestContext, model: &Model, receipt: &Receipt) -> Option<String> {
     let (words, group, id) = (&req.words, model.group(&receipt.group)?, receipt.proposal?);
     let proposal = group.proposal(id)?;
-    let title = words.quoted(&proposal.view.title);
+    let title = say!(words, "quoted", text = req.proposal_title(group, proposal));
     let counted = || {
         let seat = seat_of(receipt)?;
         let (_, last) = group.ballot_transaction(id, seat)?;

@@ -43,7 +43,7 @@ pub(super) fn summarise<'v>(
                 "vote-is-final"
             };
             Summary {
-                subject: Some(words.foreign(&proposal.view.title)),
+                subject: Some(req.proposal_title(group, proposal)),
                 choice: Some(words.choice(ballot.choice, proposal.view.ballot_options)),
                 facts: req.facts([("reason", Text::quote(&req.resolver().shown(&ballot.reason)))]),
                 effects: Some(Effects::of(req, group, proposal)),

@@ -130,20 +130,21 @@ impl Section {
         };
         let has_oversight = !about.houses.is_empty() || !about.reviewed.is_empty();
         let has_delegation = about.charter.charter.delegation != Delegating::Nowhere;
+        let is_member = req.seat_in(group).is_some();
         let pages = [
             ("proposals", true),
             ("seats", true),
             ("treasury", true),
-            ("talk", true),
+            ("talk", is_member),
             ("charter", true),
             ("roles", !about.roles.is_empty()),
             ("elections", about.group.group_electorate.seats == 0),
-            ("polls", true),
+            ("polls", is_member),
             ("house", has_oversight),
             ("delegations", has_delegation),
             ("health", true),
             ("privacy", true),
-            ("logo", req.seat_in(group).is_some()),
+            ("logo", is_member),
         ];
         let mut tabs = vec![req.nav_link("page-overview", paths::group(group.address()))];
         let pages = pages.into_iter().filter(|(_, has_it)| *has_it);

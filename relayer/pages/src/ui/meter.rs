@@ -98,9 +98,19 @@ impl Meter {
                 part = voted,
                 all = all
             ),
-            needs: say!(words, "meter-needs", needed = needed),
+            needs: Self::minimum(words, present / counted.unit, needed),
             bar: Bar::new(&[("abstain", present)], counted.all).with_mark(needed, all),
         }
+    }
+
+    /// Describes the turnout that a vote requires, and whether it has been reached.
+    pub(crate) fn minimum(words: &Words, voted: u128, needed: u128) -> String {
+        let key = if voted >= needed {
+            "meter-minimum-reached"
+        } else {
+            "meter-minimum"
+        };
+        say!(words, key, needed = needed)
     }
 
     fn consent(words: &Words, Counted { measure, all, .. }: &Counted<'_>) -> Self {

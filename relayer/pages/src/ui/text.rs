@@ -161,9 +161,12 @@ impl RequestContext {
     }
 
     pub(crate) fn instant(&self, at: u64) -> Text {
-        Text::from(self.words.moment(at, self.now()))
-            .valued(rfc3339(at))
-            .exported("utc", spreadsheet_time(at))
+        timestamp(self.words.moment(at, self.now()), at)
+    }
+
+    /// Like [`Self::instant`], with the year and the zone, for a page that may be printed.
+    pub(crate) fn full_instant(&self, at: u64) -> Text {
+        timestamp(self.words.full_moment(at), at)
     }
 
     /// Formats a time and its distance from now for use in a sentence.
@@ -266,9 +269,14 @@ impl RequestContext {
         named.noted(address.to_owned())
     }
 
-    pub(crate) fn proposal_link(&self, group: &Group, Proposal { view, .. }: &Proposal) -> Text {
+    pub(crate) fn proposal_link(&self, group: &Group, proposal: &Proposal) -> Text {
+        let view = &proposal.view;
         Text::link(
-            format!("#{} {}", view.proposal, self.words.foreign(&view.title)),
+            format!(
+                "#{} {}",
+                view.proposal,
+                self.proposal_title(group, proposal)
+            ),
             paths::proposal(group.address(), view.proposal),
         )
     }
@@ -282,6 +290,12 @@ impl RequestContext {
     pub(crate) fn status_chip(&self, status: Status) -> Chip {
         Chip::new(self.words.term("status", status.as_str()), tone(status))
     }
+}
+
+fn timestamp(shown: String, at: u64) -> Text {
+    Text::from(shown)
+        .valued(rfc3339(at))
+        .exported("utc", spreadsheet_time(at))
 }
 
 pub(crate) fn tone(status: Status) -> Tone {

@@ -50,7 +50,7 @@ pub(crate) fn proposal(req: &RequestContext, group: &Group, proposal: &Proposal)
     ProposalCard {
         avatar: None,
         title: Link {
-            label: words.foreign(&view.title),
+            label: req.proposal_title(group, proposal),
             href: paths::proposal(group.address(), view.proposal),
         },
         details: stage(req, proposal)

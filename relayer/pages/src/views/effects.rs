@@ -30,6 +30,8 @@ pub(crate) struct Effects<'a> {
     heading: Option<String>,
     actions: Vec<Effect<'a>>,
     notes: Vec<Text>,
+    /// The full text of the notes whose addresses are folded away.
+    exact_notes: Vec<String>,
     /// Whether addresses are folded away. They are shown to a member who may sign for them.
     folds_addresses: bool,
 }
@@ -113,6 +115,7 @@ impl<'a> Effects<'a> {
             heading: None,
             actions: actions.chain(statement).collect(),
             notes: Vec::new(),
+            exact_notes: Vec::new(),
             folds_addresses: false,
         }
     }
@@ -121,6 +124,13 @@ impl<'a> Effects<'a> {
         self.folds_addresses = true;
         for action in &mut self.actions {
             action.fold_summary(self.req);
+        }
+        for note in &mut self.notes {
+            let short = Sentence::folded(&self.req.words, note.text.clone()).text;
+            if short != note.text {
+                self.exact_notes
+                    .push(std::mem::replace(&mut note.text, short));
+            }
         }
         let nested = self.actions.iter_mut().flat_map(|one| &mut one.proposes);
         nested.for_each(|(_, effects)| effects.fold_addresses());
@@ -198,16 +208,21 @@ impl<'a> Effect<'a> {
         let words = &req.words;
         let answers = document.answers.iter();
         self.details = answers.map(|one| words.answer(one).into()).collect();
-        let is_here = document.uri == paths::documents(&req.site.settings.origin, group);
-        (self.details).extend((!is_here).then(|| Text::uri(&document.uri)));
+        let (origin, uri) = (&req.site.settings.origin, &document.uri);
+        if uri.starts_with(&format!("{origin}/commons/")) {
+            self.details.push(req.link("read-full-text", uri));
+        } else if *uri != paths::documents(origin, group) {
+            self.details.push(Text::uri(uri));
+        }
         let (kind, title) = (
             words.document(&document.kind),
             words.quoted(&document.title),
         );
         self.shorten(match document.kind {
-            DocumentKind::Other(ref name)
-                if *name == document.title || name.starts_with(Motion::PREFIX) =>
-            {
+            DocumentKind::Other(ref name) if name.starts_with(Motion::PREFIX) => {
+                req.t("adopt-terms")
+            }
+            DocumentKind::Other(ref name) if *name == document.title => {
                 say!(words, "adopt-document", title = title)
             }
             _ => say!(words, "adopt-document-as", title = title, kind = kind),

@@ -66,7 +66,13 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             true => paths::proposal(group.address(), one.proposal),
             false => Text::uri(&one.uri).href,
         };
-        Text::link(words.foreign(&one.title), href)
+        let title = match group.proposal(one.proposal) {
+            Some(proposal) if proposal.view.title == one.title => {
+                req.proposal_title(group, proposal)
+            }
+            _ => words.foreign(&one.title),
+        };
+        Text::link(title, href)
     });
     page.screen(&Screen {
         req,

@@ -145,7 +145,10 @@ fn past_card(req: &RequestContext, house: &Group, notice: &Notice) -> ProposalCa
     ProposalCard {
         avatar: Some(Avatar::group(&name)),
         title: Link {
-            label: words.foreign(&view.title),
+            label: found.map_or_else(
+                || words.foreign(&view.title),
+                |(group, proposal)| req.proposal_title(group, proposal),
+            ),
             href: found.map_or_else(
                 || paths::below(house.address(), "house"),
                 |_| paths::proposal(&view.group, view.proposal),
@@ -170,7 +173,7 @@ fn card(
     ProposalCard {
         avatar: None,
         title: Link {
-            label: req.words.foreign(&proposal.view.title),
+            label: req.proposal_title(group, proposal),
             href: paths::proposal(group.address(), proposal.view.proposal),
         },
         details,

@@ -54,6 +54,13 @@ pub(crate) async fn all(req: &RequestContext) -> Result<Vec<Item>, Refusal> {
             all.extend(upcoming_meetings(req, group).await?);
             all.extend(comments(req, group, seat).await?);
             all.extend(admissions(req, group, seat).await?);
+            if recovery::reminder::is_due(req, group, seat.seat).await? {
+                let link = req.nav_link(
+                    "backup-was-cleared",
+                    paths::below(group.address(), "backup"),
+                );
+                all.push(Item::chore(req, group, "new-backup", "", link));
+            }
             for link in minutes::unsigned(req, group, seat.seat).await? {
                 all.push(Item::chore(req, group, "sign-minutes", "", link));
             }
@@ -124,7 +131,14 @@ impl Item {
     fn on_chain(req: &RequestContext, need: &InboxItem<'_>) -> Self {
         let (words, deadline) = (&req.words, need.deadline(req.now()));
         let Text { text, href, .. } = subject(words, need);
-        let about = Link { label: text, href };
+        let label = match need.proposal() {
+            Some(one) => text.replace(
+                &words.foreign(&one.view.title),
+                &req.proposal_title(need.group, one),
+            ),
+            None => text,
+        };
+        let about = Link { label, href };
         let mut item = Self::task(req, need.group, need.topic.as_str(), about, deadline);
         item.key = format!("{}/{}", item.key, need.subject());
         item.until = need.until;
@@ -138,7 +152,7 @@ impl Item {
                 Some(found) if found.opens_at > proposal.view.opened_at => Kind::Task,
                 _ => Kind::Vote,
             };
-            card.title.label = words.foreign(&proposal.view.title);
+            card.title.label = req.proposal_title(need.group, proposal);
             card.details.extend(cards::stage(req, proposal));
             card.details.extend(status::kind(req, proposal));
             (card.details).extend(deadline.map(|at| say!(words, "closes", at = at)));
@@ -202,14 +216,14 @@ async fn admissions(
         .batches()
         .iter()
         .filter(|batch| batch.spec.inviter == seat.seat);
-    let unsent = own.filter(|batch| batch.revision == 0 && group.is_open(batch, req.now()));
-    let mut all = Vec::from_iter(unsent.map(|batch| {
-        let link = people(
-            batch.spec.count as usize,
-            invitations::batch::path(group, batch),
-        );
-        Item::chore(req, group, "send-invitations", "", link)
-    }));
+    let mut all = Vec::new();
+    for batch in own.filter(|batch| group.is_open(batch, req.now())) {
+        let count = invitations::batch::count_undelivered(req, group, batch).await?;
+        if count > 0 {
+            let link = people(count, invitations::batch::path(group, batch));
+            all.push(Item::chore(req, group, "send-invitations", "", link));
+        }
+    }
     let inviter = group.batches().last().map(|batch| batch.spec.inviter);
     if let Some(href) =
         invitations::overview::purpose_form(req, group).filter(|_| inviter == Some(seat.seat))

@@ -108,7 +108,7 @@ impl Entry {
         };
         let reason = match one.proposal.and_then(|id| group.proposal(id)) {
             Some(it) => Text::link(
-                words.foreign(&it.view.title),
+                req.proposal_title(group, it),
                 paths::proposal(group.address(), it.view.proposal),
             ),
             None => description(req, line),

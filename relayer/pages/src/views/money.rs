@@ -160,7 +160,7 @@ fn pending(req: &RequestContext, group: &Group) -> Vec<ProposalCard> {
         Some(ProposalCard {
             avatar: None,
             title: Link {
-                label: words.foreign(&one.view.title),
+                label: req.proposal_title(group, one),
                 href: paths::proposal(group.address(), one.view.proposal),
             },
             details,

@@ -38,7 +38,7 @@ impl<'a> Preview<'a> {
             .unwrap_or_default();
         Self {
             req,
-            title: req.words.foreign(&spec.title),
+            title: req.words.foreign(&req.draft_title(&spec)),
             description: Description::quoted(req, &spec.text),
             effects: Effects::proposed(req, group, &spec.actions),
             requirements: match first {

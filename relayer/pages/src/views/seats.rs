@@ -44,7 +44,7 @@ struct Screen<'a> {
 struct Pending {
     warnings: Vec<String>,
     actions: Buttons,
-    /// Says how a recovery ends.
+    /// Says how a recovery or an offer ends.
     help: Option<String>,
     /// The key that is being added or removed, which is folded away.
     key: Option<String>,
@@ -100,15 +100,14 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         _ => (Avatar::person(&seat.name), None),
     };
     let summary = [
-        words.term("standing", seat.standing.as_str()),
-        say!(words, "count-votes", count = seat.weight),
+        membership(req, seat),
         say!(
             words,
             "member-joined",
             day = words.day(seat.since, req.now())
         ),
     ];
-    let mut pending = wallet_changes(req, group, seat);
+    let mut pending = wallet_changes(req, group, seat, is_own);
     pending.extend((keys.into_iter()).flat_map(|keys| key_changes(req, group, keys, is_own)));
     page.screen(&Screen {
         req,
@@ -139,6 +138,14 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         technical: req.facts([("wallet", words.holder(&seat.holder).into())]),
     });
     page.finish()
+}
+
+fn membership(req: &RequestContext, seat: &SeatView) -> String {
+    match seat.left_at {
+        Some(_) => req.t("member-former"),
+        None if seat.standing.is_core() => say!(req.words, "member-voting", count = seat.weight),
+        None => req.words.term("standing", seat.standing.as_str()),
+    }
 }
 
 fn actions(req: &RequestContext, group: &Group, seat: &SeatView, is_own: bool) -> Buttons {
@@ -178,14 +185,38 @@ fn restore_link(req: &RequestContext, group: &Group, seat: SeatId) -> Option<Tex
 }
 
 /// Lists the wallets that are being added or removed.
-fn wallet_changes(req: &RequestContext, group: &Group, seat: &SeatView) -> Vec<Pending> {
+fn wallet_changes(
+    req: &RequestContext,
+    group: &Group,
+    seat: &SeatView,
+    is_own: bool,
+) -> Vec<Pending> {
     let (words, number) = (&req.words, seat.seat.to_string());
     let offered = seat.offered.iter().map(|wallet| {
         let fields = [("seat", number.as_str()), ("wallet", wallet.key())];
-        Pending::new(
-            say!(words, "wallet-is-offered"),
-            Some(req.action_link(group, "confirm-wallet", &fields)),
-        )
+        let confirm = req.action_link(group, "confirm-wallet", &fields);
+        let cancel =
+            is_own.then(|| req.action_link(group, "drop-wallet", &[("wallet", wallet.key())]));
+        let mut changes = group
+            .state
+            .seats
+            .keys(seat.seat)
+            .into_iter()
+            .flat_map(|keys| &keys.pending);
+        let offer = changes
+            .find(|one| matches!(one, PendingChange::Offer { wallet: new, .. } if new == wallet));
+        Pending {
+            warnings: vec![req.t("wallet-is-offered")],
+            actions: Buttons::new([confirm].into_iter().chain(cancel)),
+            help: offer.map(|one| {
+                say!(
+                    words,
+                    "wallet-offer-ends",
+                    at = words.moment(one.until(), req.now())
+                )
+            }),
+            key: None,
+        }
         .about(wallet)
     });
     let dropped = seat.dropping.iter().map(|dropping| {
@@ -202,34 +233,32 @@ fn wallet_changes(req: &RequestContext, group: &Group, seat: &SeatView) -> Vec<P
 /// Lists a recovery, its approvals and other delayed changes. The member gets a button to stop each.
 fn key_changes(req: &RequestContext, group: &Group, keys: &KeysView, is_own: bool) -> Vec<Pending> {
     let words = req.words.within(group.address());
-    let changes = keys.pending.iter().map(|change| {
-        let stop = is_own.then(|| match change {
-            PendingChange::Offer { wallet, .. } => {
-                req.action_link(group, "drop-wallet", &[("wallet", wallet.key())])
+    let changes = keys.pending.iter().filter_map(|change| {
+        let (warning, stop) = match change {
+            // `wallet_changes` lists offers, because groups of earlier releases have them too.
+            PendingChange::Offer { .. } => return None,
+            PendingChange::Plan { plan, from } => {
+                let (at, plan) = (
+                    words.moment(*from, req.now()),
+                    new_plan(req, group, &keys.plan, plan),
+                );
+                (
+                    say!(words, "recovery-plan-from", at = at, plan = plan),
+                    "keep-recovery-plan",
+                )
             }
-            PendingChange::PayOut { .. } => req.action_link(group, "keep-pay-out", &[]),
-            PendingChange::Plan { .. } => req.action_link(group, "keep-recovery-plan", &[]),
-        });
-        let at = words.moment(change.until(), req.now());
-        let warning = match change {
-            PendingChange::Plan { plan, .. } => say!(
-                words,
-                "recovery-plan-from",
-                at = at,
-                plan = new_plan(req, group, &keys.plan, plan)
-            ),
-            PendingChange::Offer { wallet, .. } => {
-                return Pending::new(say!(words, "wallet-can-be-added", at = at), stop)
-                    .about(wallet);
+            PendingChange::PayOut { address, from } => {
+                let (to, at) = (words.foreign(address), words.full_moment(*from));
+                (
+                    say!(words, "pending-pay-out", to = to, at = at),
+                    "keep-pay-out",
+                )
             }
-            PendingChange::PayOut { address, from } => say!(
-                words,
-                "pending-pay-out",
-                to = words.foreign(address),
-                at = words.full_moment(*from)
-            ),
         };
-        Pending::new(warning, stop)
+        Some(Pending::new(
+            warning,
+            is_own.then(|| req.action_link(group, stop, &[])),
+        ))
     });
     let recoveries = (keys.recovery.iter()).map(|one| recovery(req, group, keys, one, is_own));
     recoveries
@@ -338,7 +367,7 @@ fn votes(page: &mut Page<'_>, group: &Group, seat: &SeatView) -> (Vec<ProposalCa
         ProposalCard {
             avatar: None,
             title: Link {
-                label: words.foreign(&view.title),
+                label: req.proposal_title(group, proposal),
                 href: paths::proposal(group.address(), view.proposal),
             },
             details: details.chain(reason.map(|it| words.quoted(it))).collect(),

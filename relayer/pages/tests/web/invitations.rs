@@ -219,6 +219,12 @@ async fn a_person_without_an_email_address_is_invited_on_paper() {
         .shows(200, "2 people need")
         .shows(200, "Email 1 invitation");
     coop.mail_invitations(1, &[], 1).await;
+    let task = "Send the invitations";
+    coop.eve
+        .open("/")
+        .await
+        .shows(200, task)
+        .shows(200, "1 person");
     let (page, sheet) = (coop.at("invitations/1"), coop.at("invitations/1/print"));
     coop.eve
         .open(&page)
@@ -228,6 +234,12 @@ async fn a_person_without_an_email_address_is_invited_on_paper() {
     coop.eve.send("issue", &[("button", "print")]).await;
     coop.club.while_polling(coop.eve.sign()).await;
     let receipt = coop.eve.path.clone();
+    coop.eve.open("/").await.shows(200, task);
+    coop.eve
+        .open(&page)
+        .await
+        .shows(200, &sheet)
+        .lacks("1 person needs");
     coop.eve
         .open(&receipt)
         .await
@@ -237,6 +249,7 @@ async fn a_person_without_an_email_address_is_invited_on_paper() {
         .shows(200, "Di Wu")
         .lacks("Ada Quill");
     let link = format!("/join/{}", between(&coop.eve.html, "/join/", "<"));
+    coop.eve.open("/").await.lacks(task);
     let mut di = coop.join(&link, "Di").await;
     for (list, answer) in [
         (

@@ -36,7 +36,16 @@ async fn completes(coop: &Coop, phone: &mut Browser) {
         .await
         .shows(200, "set them up again")
         .shows(200, &coop.at("backup"));
-    phone.open("/").await.shows(200, "Ada Quill");
+    let reminder = "Set up a new recovery code";
+    phone
+        .open("/")
+        .await
+        .shows(200, "Ada Quill")
+        .shows(200, reminder);
+    let guardians = [("guardian-1", "3"), ("guardian-2", "4")];
+    coop.act(phone, "backup", "name-guardians", &guardians)
+        .await;
+    phone.open("/").await.lacks(reminder);
 }
 
 #[tokio::test]

@@ -257,7 +257,7 @@ async fn the_warning_of_a_departure_formats_the_amount_and_says_whose_address_is
     let mut fay = Browser::of(&club.relay, "Fay").await;
     fay.open(&club.at("proposals/2"))
         .await
-        .shows(200, &format!("owns 12.50 EUR, which will be paid to {ann}"))
+        .shows(200, &format!("owns €12.50, which will be paid to {ann}"))
         .shows(200, "belongs to the member who is leaving");
 }
 

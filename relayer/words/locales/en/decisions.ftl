@@ -87,6 +87,8 @@ meter-turnout-members = { $part } of { $all } voted
 meter-turnout-groups = { $part } of { $all } voted
 meter-turnout-votes = { $part } of { $all } votes cast
 meter-needs = needs { $needed }
+meter-minimum = minimum of { $needed }
+meter-minimum-reached = minimum of { $needed } reached
 meter-consent = decided by consent
 
 ## Joint decisions
@@ -175,6 +177,11 @@ verify-group = Verify this group's address
 
 search-members = Search members
 member-joined = Joined { $day }
+member-former = Former member
+member-voting = { $count ->
+        [one] Voting member
+       *[other] Member with { $count } votes
+    }
 member-left = Left { $day }
 add-members = Add members
 add-members-how = Paste names and email addresses. The group decides once on the whole list, and each person gets a link.
@@ -210,6 +217,19 @@ pay-from-round = { $payment }, from funding round { $cycle }
 admit-member = Add { $name } as a voting member
 adopt-document = Adopt the document { $title }
 adopt-document-as = Adopt { $title } as { $kind }
+adopt-terms = Agree to the terms
+motion-join = Start sharing resources with other groups
+motion-change = Change our arrangements for shared resources
+motion-approve = Approve { $subject }
+motion-pay = Pay for { $subject }
+motion-pay-amount = Pay { $amount } for { $subject }
+motion-about-booking = a booking
+motion-about-exchange = an exchange
+motion-about-aid = mutual aid
+motion-about-work = work
+motion-about-investment = a joint investment
+motion-about-dispute = the resolution of a dispute
+motion-about-agreement = an agreement
 read-full-text = Read the full text
 recover-summary = After a waiting period, replace the passkeys of { $name } with a new one
 uphold-summary = Move the account of { $name } to a new passkey

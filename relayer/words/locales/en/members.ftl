@@ -84,6 +84,8 @@ waiting-for-founders = { $joined } of { $count } founding members have joined. P
 need-send-invitations = Send the invitations
 need-join-requests = People have asked to join
 need-purpose = Propose the group's purpose
+need-new-backup = Set up a new recovery code or guardians
+backup-was-cleared = Any that you had ended with your recovery
 
 ## A batch of invitations
 
@@ -110,7 +112,7 @@ open-to-print = { $count ->
         [one] Open { $count } invitation to print
        *[other] Open { $count } invitations to print
     }
-print-how = Print this page from your browser's menu and cut it up, or copy each link into a private message. Whoever has a link can join with it.
+print-how = Print this page and cut it up, or copy each link into a private message. Whoever has a link can join with it.
 scan-to-join = Scan with your phone's camera to join
 problem-nothing-to-print = This browser has no invitations to print. Go back, and print new ones.
 problem-cannot-send-invitations = Only the inviter can send these invitations, before they end, and only if this site has the list.

@@ -55,6 +55,7 @@ table-proposals = Newest first
 none-proposals = No proposals found.
 proposals-unreadable = { $group } has proposals that this site can't read or show: { $proposals }. They may be open for your vote. Ask the site's administrator to update the site.
 table-ballots = Votes
+table-ballot-transactions = Vote transactions
 table-silent = Who hasn't voted
 table-objections = Objections
 table-steps = History
@@ -88,6 +89,8 @@ table-circle = Speaking order
 
 col-about = About
 col-address = Address
+col-chain = Chain
+col-recorded-title = Recorded title
 col-agreement = Agreement
 col-allowance = Left to spend
 col-amount = Amount
@@ -216,7 +219,7 @@ relation-founded = Created by us
 link-linked = agreed
 link-offered = offered, not yet accepted
 last-change = Latest rule change
-wallet-can-be-added = A new passkey or wallet can be added to this account. The offer ends { $at }.
+wallet-offer-ends = The offer ends { $at }.
 wallet-is-offered = A passkey or wallet is being added to this account. Confirm with it to finish.
 wallet-is-dropped = A passkey or wallet will be removed on { $at }.
 seat-frozen = This account is frozen until its recovery is completed or cancelled. The member can still vote and make proposals. They can't move money, leave, or change their passkeys, wallets or payment details.
@@ -266,8 +269,11 @@ until = until { $at }
 waits-for-blocks = The deadline has passed. The rules also require a minimum number of blocks on the blockchain, which hasn't been reached yet.
 is-in-fallback = The objections weren't resolved, so everyone votes again and the count decides.
 execution-failed = This decision couldn't be completed, and no money was moved. It can be retried until it expires, unless the group cancels it. The reason:
-shortfall = This needs { $needed }, but only { $has } is available.
-shortfall-in-books = This needs { $needed }, but the books have { $has } available. Record the opening balance or other income, and have a second member confirm it.
+plain-why-too-little = { $funds ->
+        [books] This needs { $asked }, but the books have { $there } available. Record the opening balance or other income, and have a second member confirm it.
+       *[coins] This needs { $asked }, but only { $there } is available.
+    }
+plain-why-reserved = Nothing is paid, because only { $balance } would be left, and { $reserved } is set aside for stakes, funding rounds, claims and deposits.
 test-met = ✓ met: { $detail }
 test-unmet = ✗ not met: { $detail }
 is-certain = the remaining votes can't change the outcome: { $outcome }
@@ -299,6 +305,8 @@ objection-lapsed = about an earlier version
 after-the-vote = After the vote
 the-count = Vote count
 how-to-verify = Anyone can check this result. Download the receipt, which has the proposal, its rule and every vote, and run “folkmoot verify FILE”. The check works offline.
+verify-record = Verify this record: receipt, history and hashes
+proposer-outside = Someone outside the group
 download-record = Download the receipt
 
 ## Joint proposals

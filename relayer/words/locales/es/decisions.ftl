@@ -87,6 +87,8 @@ meter-turnout-members = Han votado { $part } de { $all }
 meter-turnout-groups = Han votado { $part } de { $all }
 meter-turnout-votes = { $part } de { $all } votos emitidos
 meter-needs = necesita { $needed }
+meter-minimum = mínimo de { $needed }
+meter-minimum-reached = mínimo de { $needed } alcanzado
 meter-consent = se decide por consentimiento
 
 ## Joint decisions
@@ -175,6 +177,11 @@ verify-group = Verificar la dirección de este grupo
 
 search-members = Buscar miembros
 member-joined = Alta: { $day }
+member-former = Antiguo miembro
+member-voting = { $count ->
+        [one] Miembro con voto
+       *[other] Miembro con { $count } votos
+    }
 member-left = Baja: { $day }
 add-members = Añadir miembros
 add-members-how = Pega nombres y direcciones de correo. El grupo decide una sola vez sobre toda la lista, y cada persona recibe un enlace.
@@ -210,6 +217,19 @@ pay-from-round = { $payment }, de la ronda de financiación { $cycle }
 admit-member = Añadir a { $name } como miembro con voto
 adopt-document = Adoptar el documento { $title }
 adopt-document-as = Adoptar { $title } como { $kind }
+adopt-terms = Aceptar las condiciones
+motion-join = Empezar a compartir recursos con otros grupos
+motion-change = Cambiar nuestras condiciones para compartir recursos
+motion-approve = Aprobar { $subject }
+motion-pay = Pagar por { $subject }
+motion-pay-amount = Pagar { $amount } por { $subject }
+motion-about-booking = una reserva
+motion-about-exchange = un intercambio
+motion-about-aid = una ayuda mutua
+motion-about-work = un trabajo
+motion-about-investment = una inversión conjunta
+motion-about-dispute = la resolución de una disputa
+motion-about-agreement = un acuerdo
 read-full-text = Leer el texto completo
 recover-summary = Tras un periodo de espera, sustituir las llaves de acceso de { $name } por una nueva
 uphold-summary = Pasar la cuenta de { $name } a una nueva llave de acceso

@@ -84,6 +84,8 @@ waiting-for-founders = Se han unido { $joined } de { $count } miembros fundadore
 need-send-invitations = Envía las invitaciones
 need-join-requests = Hay solicitudes para unirse
 need-purpose = Propón el propósito del grupo
+need-new-backup = Configura de nuevo cómo recuperar tu cuenta
+backup-was-cleared = La recuperación anuló lo que tenías configurado
 
 ## A batch of invitations
 
@@ -110,7 +112,7 @@ open-to-print = { $count ->
         [one] Abrir { $count } invitación para imprimir
        *[other] Abrir { $count } invitaciones para imprimir
     }
-print-how = Imprime esta página desde el menú del navegador y recórtala, o copia cada enlace en un mensaje privado. Quien tenga un enlace puede unirse con él.
+print-how = Imprime esta página y recórtala, o copia cada enlace en un mensaje privado. Quien tenga un enlace puede unirse con él.
 scan-to-join = Escanea con la cámara del móvil para unirte
 problem-nothing-to-print = Este navegador no tiene invitaciones que imprimir. Vuelve atrás e imprime otras nuevas.
 problem-cannot-send-invitations = Solo quien invita puede enviar estas invitaciones, antes de que caduquen y si este sitio tiene la lista.

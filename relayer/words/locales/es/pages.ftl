@@ -55,6 +55,7 @@ table-proposals = Las más recientes primero
 none-proposals = No se han encontrado propuestas.
 proposals-unreadable = { $group } tiene propuestas que este sitio no puede leer y que por eso no muestra: { $proposals }. Puede que esperen tu voto. Pide a quien administra el sitio que lo actualice.
 table-ballots = Votos
+table-ballot-transactions = Transacciones de los votos
 table-silent = Quién no ha votado
 table-objections = Objeciones
 table-steps = Historial
@@ -88,6 +89,8 @@ table-circle = Orden de palabra
 
 col-about = Asunto
 col-address = Dirección
+col-chain = Cadena
+col-recorded-title = Título registrado
 col-agreement = Acuerdo
 col-allowance = Queda por gastar
 col-amount = Importe
@@ -216,7 +219,7 @@ relation-founded = Creado por nuestro grupo
 link-linked = acordado
 link-offered = ofrecido, aún sin aceptar
 last-change = Último cambio de reglas
-wallet-can-be-added = Se puede añadir una nueva llave de acceso o cartera a esta cuenta. Fin del plazo: { $at }.
+wallet-offer-ends = Fin del plazo: { $at }.
 wallet-is-offered = Se está añadiendo una llave de acceso o cartera a esta cuenta. Confirma con ella para terminar.
 wallet-is-dropped = Una llave de acceso o cartera se quitará el { $at }.
 seat-frozen = Esta cuenta está congelada hasta que su recuperación se complete o se cancele. El miembro aún puede votar y hacer propuestas. No puede mover dinero, darse de baja ni cambiar sus llaves de acceso, carteras o datos de cobro.
@@ -266,8 +269,11 @@ until = hasta el { $at }
 waits-for-blocks = El plazo ha terminado. Las reglas también exigen un mínimo de bloques en la cadena, que aún no se ha alcanzado.
 is-in-fallback = No se resolvieron las objeciones, así que todos votan de nuevo y decide el recuento.
 execution-failed = No se pudo realizar esta decisión y no se movió dinero. Puede reintentarse hasta que caduque, salvo que el grupo la cancele. El motivo:
-shortfall = Se necesitan { $needed }, pero solo hay { $has } disponibles.
-shortfall-in-books = Se necesitan { $needed }, pero en la contabilidad hay { $has } disponibles. Registra el saldo inicial u otro ingreso y pide a otro miembro que lo confirme.
+plain-why-too-little = { $funds ->
+        [books] Se necesitan { $asked }, pero en la contabilidad hay { $there } disponibles. Registra el saldo inicial u otro ingreso y pide a otro miembro que lo confirme.
+       *[coins] Se necesitan { $asked }, pero solo hay { $there } disponibles.
+    }
+plain-why-reserved = No se paga nada, porque solo quedarían { $balance } y hay { $reserved } reservados para aportaciones, rondas de financiación, cobros pendientes y fianzas.
 test-met = ✓ se cumple: { $detail }
 test-unmet = ✗ no se cumple: { $detail }
 is-certain = ningún voto pendiente puede cambiar el resultado: { $outcome }
@@ -299,6 +305,8 @@ objection-lapsed = sobre una versión anterior
 after-the-vote = Después de la votación
 the-count = Recuento
 how-to-verify = Cualquiera puede comprobar este resultado. Descarga el recibo, que contiene la propuesta, su regla y todos los votos, y ejecuta «folkmoot verify ARCHIVO». La comprobación funciona sin conexión.
+verify-record = Verificar esta decisión: recibo, historial y hashes
+proposer-outside = Alguien de fuera del grupo
 download-record = Descargar el recibo
 
 ## Joint proposals

@@ -137,7 +137,7 @@ impl Words {
         } else {
             "ending-heir"
         };
-        let sunset = sunset.map(|at| say!(self, "ending-sunset", at = self.instant(at)));
+        let sunset = sunset.map(|at| say!(self, "ending-sunset", at = self.full_moment(at)));
         sunset
             .into_iter()
             .chain(heir.map(|heir| match is_nobody(heir) {

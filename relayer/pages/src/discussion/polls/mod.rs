@@ -84,7 +84,7 @@ pub(crate) async fn fill_in(
         words,
         "poll-quoted",
         title = words.quoted(&title),
-        at = words.instant(poll.details.closes_at)
+        at = words.full_moment(poll.details.closes_at)
     );
     let rows = poll
         .result()

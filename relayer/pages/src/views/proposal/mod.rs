@@ -74,8 +74,8 @@ struct Permission {
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, proposal) = req.proposal()?;
-    let (words, view) = (&req.words, &proposal.view);
-    let mut page = Page::new(req, words.foreign(&view.title));
+    let (title, view) = (req.proposal_title(group, proposal), &proposal.view);
+    let mut page = Page::new(req, title.clone());
     page.shows_section = false;
     let is_unpaid = view.status == Status::Executed && Unpaid::check(req, group, proposal).await?;
     let results = Results::of(req, group, proposal, is_unpaid);
@@ -93,11 +93,11 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         effects.fold_addresses();
     }
     let mut requirements = tables::requirements(req, proposal);
-    (requirements.0).push((req.t("col-hash"), Text::code(&view.content_hash)));
+    (requirements.0).extend(req.facts(tables::identifiers(req, proposal)).0);
     let screen = Screen {
         req,
         group: cards::group_link(req, group),
-        title: words.foreign(&view.title),
+        title,
         code_check: code_check::CodeCheck::of(req, proposal),
         number: view.proposal.to_string(),
         chips: chips(req, proposal, vote.as_ref(), is_unpaid),

@@ -27,6 +27,9 @@ struct Screen<'a> {
     requirements: Facts,
     aftermath: Aftermath<'a>,
     ballots: [Table; 2],
+    /// This and the fields below are folded under "Verify".
+    identifiers: Facts,
+    transactions: Table,
     steps: Table,
 }
 
@@ -42,31 +45,39 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         .unwrap_or_else(|| req.words.term("status", receipt.outcome.as_str()));
     let head = [
         ("proposal", req.proposal_link(group, decided)),
-        (
-            "group",
-            req.group_link(group.address()).noted(format!(
-                "{} · {}",
-                receipt.chain_id,
-                group.address()
-            )),
-        ),
+        ("group", req.group_link(group.address())),
         ("outcome", Text::from(outcome).styled("lead")),
         // The status can differ from the outcome, after a veto or a failed payment.
         ("status", status::cell(req, decided)),
         ("decided", req.words.full_moment(receipt.decided_at).into()),
         ("version", Text::of(receipt.version)),
-        ("hash", Text::code(&receipt.content_hash)),
     ];
+    let identifiers = [
+        ("chain", Text::code(&receipt.chain_id)),
+        ("address", Text::code(group.address())),
+    ];
+    let mut effects = Effects::of(req, group, decided);
+    effects.fold_addresses();
+    // The record shows the status that the chain can prove.
+    let mut results = Results::of(req, group, decided, false);
+    results.record = None;
+    let aftermath = Aftermath::of(&mut page, group, decided);
+    let [cast, silent, transactions] = tables::ballots(&mut page, group, decided);
     let screen = Screen {
         req,
         facts: req.facts(head.into_iter().chain(origin(req, group, decided))),
         description: Description::of(req, group, decided),
-        effects: Effects::of(req, group, decided),
-        // The record shows the status that the chain can prove.
-        results: Results::of(req, group, decided, false),
+        effects,
+        results,
         requirements: tables::requirements(req, decided),
-        aftermath: Aftermath::of(&mut page, group, decided),
-        ballots: tables::ballots(&mut page, group, decided),
+        aftermath,
+        ballots: [cast, silent],
+        identifiers: req.facts(
+            identifiers
+                .into_iter()
+                .chain(tables::identifiers(req, decided)),
+        ),
+        transactions,
         steps: tables::steps(&mut page, group, decided),
     };
     page.screen(&screen);
@@ -78,7 +89,7 @@ fn origin(req: &RequestContext, group: &Group, proposal: &Proposal) -> [(&'stati
     let view = &proposal.view;
     let by = match &view.origin {
         Origin::Own { seat } => ("proposer", req.seat_link(group, *seat)),
-        Origin::Outside { proposer } => ("proposer", Text::code(proposer)),
+        Origin::Outside { .. } => ("proposer", req.say("proposer-outside")),
         Origin::Mirror {
             group, proposal, ..
         }

@@ -25,7 +25,7 @@ pub(super) struct Results<'a> {
     meters: Vec<Meter>,
     /// The CSS class and the count of each choice.
     key: Vec<(&'static str, String)>,
-    record: Option<Link>,
+    pub(super) record: Option<Link>,
     tree: Option<Node>,
     count: Option<Count>,
 }

@@ -128,12 +128,12 @@ fn box_row(
     [name, status::ballot(req, group, ballot).into()]
 }
 
-/// Returns tables of the ballots, with their transactions, and of the members who didn't vote.
-pub(super) fn ballots(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> [Table; 2] {
+/// Returns tables of the ballots, the members who didn't vote, and the ballots' transactions.
+pub(super) fn ballots(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> [Table; 3] {
     let req = page.req;
     let (ballots, former) = (group.ballots(proposal), former_voters(req, group, proposal));
     let counting: Vec<_> = ballots.iter().filter(|ballot| !ballot.lapsed).collect();
-    let cast = match proposal.uses_box() {
+    let mut cast = match proposal.uses_box() {
         true => page.table("ballots", BOX_COLUMNS, proposal.box_ballots(), |one| {
             box_row(req, group, &former, one)
         }),
@@ -144,7 +144,12 @@ pub(super) fn ballots(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -
     let silent = page.table("silent", ["member"], silent(proposal, &counting), |seat| {
         [req.seat_link(group, seat)]
     });
-    [cast, silent]
+    let transactions = cast.split_off(
+        BALLOT_COLUMNS.len() - 1,
+        "ballot-transactions",
+        req.t("table-ballot-transactions"),
+    );
+    [cast, silent, transactions]
 }
 
 /// `ballots` are in order of their seats.
@@ -193,7 +198,7 @@ fn ballot_row(
         req.words.cast(&ballot.cast, view.ballot_options).into(),
         Text::of(ballot.weight),
         Text::quote(&ballot.reason),
-        req.instant(ballot.at),
+        req.full_instant(ballot.at),
         place
             .map(|(height, tx)| req.transaction(height, tx))
             .unwrap_or_default(),
@@ -218,11 +223,23 @@ pub(super) fn requirements(req: &RequestContext, proposal: &Proposal) -> Facts {
         };
         (test.name, say!(words, key, detail = test.detail).into())
     });
+    Facts([rule].into_iter().chain(tests).collect())
+}
+
+/// Returns the title as it was proposed, the content hash, and the address of a proposer who isn't a member.
+pub(super) fn identifiers(
+    req: &RequestContext,
+    Proposal { view, .. }: &Proposal,
+) -> [(&'static str, Text); 3] {
     let proposer = match &view.origin {
-        Origin::Outside { proposer } => Some((req.t("col-proposer"), Text::code(proposer))),
-        _ => None,
+        Origin::Outside { proposer } => Text::code(proposer),
+        _ => Text::default(),
     };
-    Facts([rule].into_iter().chain(tests).chain(proposer).collect())
+    [
+        ("recorded-title", req.words.foreign(&view.title).into()),
+        ("hash", Text::code(&view.content_hash)),
+        ("proposer", proposer),
+    ]
 }
 
 pub(super) fn objections(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> Table {
@@ -271,7 +288,7 @@ pub(super) fn steps(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> 
             });
             let (sender, tx) = place.unwrap_or_default();
             [
-                req.instant(step.at),
+                req.full_instant(step.at),
                 status::step(req, proposal, step.kind).into(),
                 sender,
                 tx,

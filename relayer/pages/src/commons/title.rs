@@ -1,0 +1,82 @@
+//! Titles for proposals about shared resources. The stored titles are in English, and most end in a reference.
+
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::{ContentView, ProposalSpec, Text, TextView};
+use folkmoot_commons::Kind;
+use folkmoot_hub::Hub;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_words::{Words, say};
+
+use crate::request::RequestContext;
+
+impl RequestContext {
+    /// Returns the title to show for any proposal. Exports keep the stored title.
+    pub(crate) fn proposal_title(&self, group: &Group, proposal: &Proposal) -> String {
+        let hub = (self.site.hub.as_deref()).filter(|_| self.query_param("table").is_empty());
+        let original = hub.and_then(|_| self.model.original(group, proposal));
+        let content = &original.map_or(proposal, |(_, original)| original).content;
+        (self.words).foreign(&localised(hub, &self.words, &proposal.view.title, content))
+    }
+
+    /// Returns the title of a proposal that is being made. Pass it through `Words::foreign` or `Words::quoted`.
+    pub(crate) fn draft_title(&self, spec: &ProposalSpec) -> String {
+        let text = match &spec.text {
+            Text::Linked { uri, sha256 } => TextView::Linked {
+                uri: uri.clone(),
+                sha256: sha256.clone(),
+            },
+            _ => TextView::None {},
+        };
+        let content = ContentView {
+            text,
+            actions: spec.actions.clone(),
+        };
+        localised(self.site.hub.as_deref(), &self.words, &spec.title, &content)
+    }
+}
+
+/// Returns a title such as "Pay €8.33 for a booking" if the commons generated `stored`, and otherwise `stored` itself.
+/// Anybody can read a title, so it doesn't name the resource or the member.
+pub(crate) fn localised(
+    hub: Option<&Hub>,
+    words: &Words,
+    stored: &str,
+    content: &ContentView,
+) -> String {
+    hub.and_then(|hub| describe(hub, words, stored, content))
+        .unwrap_or_else(|| stored.to_owned())
+}
+
+fn describe(hub: &Hub, words: &Words, stored: &str, content: &ContentView) -> Option<String> {
+    let (id, _) = folkmoot_hub::cited(content)?;
+    if !stored.ends_with(&format!(" {:.8})", id.to_string())) {
+        // Only the title records whether the cooperative had already joined.
+        return match stored {
+            "Start sharing resources with other groups" => Some(say!(words, "motion-join")),
+            "Change our arrangements for shared resources" => Some(say!(words, "motion-change")),
+            _ => None,
+        };
+    }
+    let subject = match hub.read(|state| Some(state.get(id)?.kind()))? {
+        Kind::Booking => "booking",
+        Kind::Exchange => "exchange",
+        Kind::MutualAid => "aid",
+        Kind::Labour => "work",
+        Kind::Investment => "investment",
+        Kind::Dispute => "dispute",
+        Kind::Cooperative | Kind::Member | Kind::Resource => "agreement",
+    };
+    let subject = words.term("motion-about", subject);
+    let coins = Vec::from_iter(content.actions.iter().flat_map(Action::coins));
+    Some(match coins[..] {
+        [] => say!(words, "motion-approve", subject = subject),
+        // An amount in an unknown denomination would be in its smallest unit.
+        [coin] if words.denomination(&coin.denom) != coin.denom => say!(
+            words,
+            "motion-pay-amount",
+            amount = words.money(coin),
+            subject = subject
+        ),
+        _ => say!(words, "motion-pay", subject = subject),
+    })
+}

@@ -52,6 +52,7 @@ struct Screen<'a> {
 }
 
 struct Summary {
+    warning: Option<String>,
     /// Labels and values.
     lines: Vec<(String, String)>,
     rules: Rules,
@@ -119,29 +120,23 @@ fn next_step(form: &Form<'_>, sent_step: Option<usize>) -> (usize, bool) {
     }
 }
 
-/// Lists the invited people. A founder often pastes a spreadsheet that has their own row, so this points that out.
 fn invited(words: &Words, new: &NewGroup) -> String {
+    let names = named(words, new.invitees.iter().map(|one| &one.name));
+    let wait = say!(words, "wizard-waits", time = words.time(FOUNDING_WAIT));
+    format!("{names}\n{wait}")
+}
+
+/// Warns if a member is also invited. A founder often pastes a spreadsheet that has their own row.
+fn duplicate_warning(words: &Words, new: &NewGroup) -> Option<String> {
+    let seats = new.group.seats.iter();
+    let members: BTreeSet<_> = seats.map(|seat| seat.name.to_lowercase()).collect();
     let mut names = new.invitees.iter().map(|one| &one.name);
-    let mut lines = vec![named(words, names.clone())];
-    let members: BTreeSet<_> = new
-        .group
-        .seats
-        .iter()
-        .map(|seat| seat.name.to_lowercase())
-        .collect();
-    if let Some(name) = names.find(|name| members.contains(&name.to_lowercase())) {
-        lines.push(say!(
-            words,
-            "wizard-invites-member",
-            name = words.foreign(name)
-        ));
-    }
-    lines.push(say!(
+    let name = names.find(|name| members.contains(&name.to_lowercase()))?;
+    Some(say!(
         words,
-        "wizard-waits",
-        time = words.time(FOUNDING_WAIT)
-    ));
-    lines.join("\n")
+        "wizard-invites-member",
+        name = words.foreign(name)
+    ))
 }
 
 impl Summary {
@@ -193,6 +188,7 @@ impl Summary {
             .into_iter()
             .filter_map(|(key, value)| Some((say!(words, key), value?)));
         Self {
+            warning: duplicate_warning(words, new),
             lines: lines.collect(),
             rules: Rules::new(words, &group.charter),
             addresses: Vec::new(),

@@ -145,7 +145,7 @@ step('none of the private texts has reached the chain', async () => {
   assert.deepEqual(texts.filter((text) => encodings(text).some((one) => chain.includes(one))), [GROUP]);
 });
 
-step('a recovery code from the browser works on the command line, and the other way round', async () => {
+step('a recovery code from the browser works on the command line, and the other way round, even if its key was copied', async () => {
   await secretary.open(`${page}/backup`);
   await secretary.push('Create a recovery code');
   await secretary.sees(CODE);
@@ -153,6 +153,8 @@ step('a recovery code from the browser works on the command line, and the other 
   await secretary.press('I have saved it');
   await secretary.signs();
   const [anns] = (await ann('recovery', 'new-code', group)).match(CODE);
+  const [, key] = (await ann('recovery', 'show', group, '2', '--json')).match(/"passkey":"(\w+)"/);
+  await ben('recovery', 'plan', group, '--code-key', key);
   await host.skip(8);
   await secretary.finds(`${page}/backup`, 'This is set up.');
 
@@ -162,8 +164,12 @@ step('a recovery code from the browser works on the command line, and the other 
   await phone.open('/recover');
   await phone.press('Create a new passkey');
   await phone.page.getByLabel('Recovery code').fill(anns);
+  await phone.push('Use the code');
+  await phone.sees('More than one membership has this code');
+  await phone.page.getByLabel('Your membership').selectOption(`${group}/2`);
   await phone.press('Use the code');
   await phone.finds('/recover', 'has started');
+  assert.match(await ann('recovery', 'show', group, '2'), /started by the recovery code/);
 });
 
 step('an archive is imported on another host', async () => {

@@ -61,17 +61,20 @@ async function create(form) {
 async function use(form) {
   const bytes = decode(field(form, 'recovery-code').value);
   if (!bytes) return form.dataset.malformed;
-  const body = new URLSearchParams({ csrf: field(form, 'csrf').value, form: 'find-code', prefix: hex(bytes.slice(0, PREFIX_BYTES)) });
-  const { candidates, problem } = await (await fetch(form.action, { method: 'POST', body })).json();
-  for (const { token, key, message } of candidates) {
-    const signature = await signWith(key, toBase64Url(bytes.slice(PREFIX_BYTES)), new Uint8Array(message));
-    if (!signature) continue;
-    field(form, 'token').value = token;
-    field(form, 'signature').value = signature;
-    form.submit();
-    return undefined;
+  const [prefix, picker] = [hex(bytes.slice(0, PREFIX_BYTES)), field(form, 'recovery-seat')];
+  const body = new URLSearchParams({ csrf: field(form, 'csrf').value, form: 'find-code', prefix, seat: picker.value });
+  const { order, seats, problem } = await (await fetch(form.action, { method: 'POST', body })).json();
+  if (seats) {
+    picker.replaceChildren(new Option());
+    for (const { id, label } of seats) picker.append(new Option(label, id));
+    element('seat-choice').hidden = false;
   }
-  return problem;
+  const signature = order && (await signWith(order.key, toBase64Url(bytes.slice(PREFIX_BYTES)), new Uint8Array(order.message)));
+  if (!signature) return problem;
+  field(form, 'token').value = order.token;
+  field(form, 'signature').value = signature;
+  form.submit();
+  return undefined;
 }
 
 const saving = document.forms.namedItem('form-save-code');

@@ -22,8 +22,6 @@ use crate::token::Expiring;
 
 /// A code begins with this many hex digits of its public key's x coordinate, by which its seat is found.
 const PREFIX_DIGITS: usize = 10;
-/// The most seats that are tried for one prefix.
-const MAX_CANDIDATES: usize = 5;
 /// The flags "user present" and "user verified", and a counter of zero.
 const FLAGS_AND_COUNTER: [u8; 5] = [0x05, 0, 0, 0, 0];
 
@@ -56,20 +54,22 @@ fn assertion(req: &RequestContext, text: &str) -> (Vec<u8>, String) {
     )
 }
 
-/// Responds with what to sign for each seat whose code has the posted prefix, or with a problem.
+/// Responds with what to sign for the seat whose code has the posted prefix, or with a problem.
+///
+/// A code's public key is on the chain, so another member can copy it into their own plan. If several seats match, the
+/// response lists them for the visitor to choose from.
 pub(super) async fn prepare(req: &RequestContext, wallet: &Wallet) -> Reply {
     let prefix = req.form_value("prefix");
     let code_of = |plan: &RecoveryPlan| {
         let has_prefix = |code: &Wallet| matches!(code, Wallet::Passkey(key) if key.get(2..2 + PREFIX_DIGITS) == Some(prefix));
         plan.code.clone().filter(has_prefix)
     };
-    let (mut candidates, mut problem) = (Vec::new(), req.t("recovery-code-wrong"));
+    let (mut seats, mut problem) = (Vec::new(), req.t("recovery-code-wrong"));
     for group in req.chain.groups.values() {
         for keys in group.state.seats.all_keys() {
-            if let Some(code) = code_of(&keys.plan).filter(|_| candidates.len() < MAX_CANDIDATES) {
-                let (seat, wallet) = (keys.seat, wallet.clone());
-                let act = ExecuteMsg::RecoverWithCode { seat, wallet };
-                candidates.push(candidate(req, group.address(), code, act).await?);
+            if let Some(code) = code_of(&keys.plan) {
+                let id = format!("{}/{}", group.address(), keys.seat);
+                seats.push((id, group, keys.seat, code));
             }
             for change in &keys.pending {
                 if let PendingChange::Plan { plan, from } = change
@@ -84,11 +84,30 @@ pub(super) async fn prepare(req: &RequestContext, wallet: &Wallet) -> Reply {
             }
         }
     }
-    let body = json!({ "candidates": candidates, "problem": problem });
+    let chosen = seats
+        .iter()
+        .find(|(id, ..)| seats.len() == 1 || id == req.form_value("seat"));
+    let body = match chosen {
+        Some((_, group, seat, code)) => {
+            let (seat, wallet) = (*seat, wallet.clone());
+            let act = ExecuteMsg::RecoverWithCode { seat, wallet };
+            let order = unsigned_order(req, group.address(), code.clone(), act).await?;
+            json!({ "order": order, "problem": problem })
+        }
+        None if seats.is_empty() => json!({ "problem": problem }),
+        None => {
+            let choices = seats.iter().map(|(id, group, seat, _)| {
+                let member = say!(req.words, "member-number", seat = seat.to_string());
+                let label = format!("{}: {member}", req.words.foreign(group.name()));
+                json!({ "id": id, "label": label })
+            });
+            json!({ "seats": Vec::from_iter(choices), "problem": req.t("recovery-code-shared") })
+        }
+    };
     Ok(Answer::Document("application/json", body.to_string()))
 }
 
-async fn candidate(
+async fn unsigned_order(
     req: &RequestContext,
     group: &str,
     code: Wallet,

@@ -45,6 +45,8 @@ fn a_joint_vote_that_opened_on_a_site_ends_on_four_validators() {
     (2..4).for_each(|node| network.restart(node).unwrap());
     assert!(eventually(|| network.progress(3).unwrap().height > 0));
     wait_until_ready(started["admin"].as_str().unwrap());
+    let checks = home.operator(&["relay", "check"]).to_string();
+    assert_has(&checks, &["needs no coins"]);
 
     let url = started["api"].as_str().unwrap();
     let mut pia = Member::visit(url, Kind::Passkey, "Pia");

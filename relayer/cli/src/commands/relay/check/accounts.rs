@@ -141,7 +141,12 @@ async fn check_balance(config: &Config, client: &Client, who: &str, address: &st
         Ok(balance) => balance,
         Err(error) => return Check::broken("balance", error.to_string(), "check the node"),
     };
-    let (votes, needed) = votes(config, balance);
+    let Some((votes, needed)) = votes(config, balance) else {
+        return Check::ok(
+            "balance",
+            format!("{who}, {address}, needs no coins: the gas price is 0"),
+        );
+    };
     let found =
         format!("{who}, {address}, has {balance} {denom}: enough to submit {votes} group votes");
     let fix = format!("send it {needed} {denom}");

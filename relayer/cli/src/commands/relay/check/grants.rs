@@ -70,10 +70,10 @@ pub async fn check(
 fn assess(config: &Config, limits: &Limits, who: String, fix: String) -> Check {
     let denom = config.fees.gas_price.denom();
     let mut found = who;
-    let (enough, needed) = match limits.amount {
+    let budget = limits.amount.and_then(|amount| votes(config, amount));
+    let (enough, needed) = match limits.amount.zip(budget) {
         None => (true, 0),
-        Some(amount) => {
-            let (votes, needed) = votes(config, amount);
+        Some((amount, (votes, needed))) => {
             let again = if limits.is_periodic {
                 " per period"
             } else {

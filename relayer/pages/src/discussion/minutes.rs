@@ -49,7 +49,7 @@ fn item(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<String>
     let (words, view) = (&req.words, &proposal.view);
     let mut lines = vec![format!(
         "{} (#{})",
-        words.foreign(&view.title),
+        req.proposal_title(group, proposal),
         view.proposal
     )];
     lines.extend(

@@ -67,10 +67,8 @@ fn dates(req: &RequestContext, group: &Group) -> Vec<CalendarEvent> {
             ..CalendarEvent::default()
         });
     };
-    for (proposal, at) in group
-        .proposals()
-        .filter_map(|one| Some((one, one.until()?)))
-    {
+    for proposal in group.proposals() {
+        let Some(at) = proposal.until() else { continue };
         let view = &proposal.view;
         let title = say!(words, "quoted", text = req.proposal_title(group, proposal));
         let page = format!("proposals/{}", view.proposal);

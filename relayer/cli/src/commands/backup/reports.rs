@@ -99,7 +99,7 @@ impl Report for BackupReport {
         }
         lines.push(match self.encrypted {
             true => "The backup is encrypted.".to_owned(),
-            false => "The backup is not encrypted: anybody who has it can read members' comments and addresses. \
+            false => "The backup is not encrypted: anybody who has it can read members' names, addresses, comments and bank details. \
                       To encrypt one, use --recipient or --backup-passphrase-file."
                 .to_owned(),
         });

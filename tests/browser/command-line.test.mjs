@@ -153,7 +153,7 @@ step('a recovery code from the browser works on the command line, and the other 
   await secretary.press('I have saved it');
   await secretary.signs();
   const [anns] = (await ann('recovery', 'new-code', group)).match(CODE);
-  const [, key] = (await ann('recovery', 'show', group, '2', '--json')).match(/"passkey":"(\w+)"/);
+  const [, key] = (await run('recovery', 'show', group, '2', '--json')).match(/"passkey":"(\w+)"/);
   await ben('recovery', 'plan', group, '--code-key', key);
   await host.skip(8);
   await secretary.finds(`${page}/backup`, 'This is set up.');
@@ -169,7 +169,7 @@ step('a recovery code from the browser works on the command line, and the other 
   await phone.page.getByLabel('Your membership').selectOption(`${group}/2`);
   await phone.press('Use the code');
   await phone.finds('/recover', 'has started');
-  assert.match(await ann('recovery', 'show', group, '2'), /started by the recovery code/);
+  assert.match(await run('recovery', 'show', group, '2'), /started by the recovery code/);
 });
 
 step('an archive is imported on another host', async () => {

@@ -268,3 +268,11 @@ impl folkmoot_words::Names for Never {
         unreachable!()
     }
 }
+
+const _: () = {
+    const fn is_unwind_safe<T: std::panic::UnwindSafe + std::panic::RefUnwindSafe>() {}
+    is_unwind_safe::<folkmoot_commons::State>();
+    is_unwind_safe::<folkmoot_journal::Model>();
+    is_unwind_safe::<folkmoot_journal::Need<'_>>();
+    is_unwind_safe::<folkmoot_journal::News<'_>>();
+};

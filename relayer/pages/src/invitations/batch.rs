@@ -218,12 +218,13 @@ impl<'a> Invitations<'a> {
                 revision: self.batch.revision,
                 root: root.clone(),
             };
+            let count = chosen.len();
             let whom = match &one {
-                Some(one) => req.words.foreign(&req.resolver().shown(&one.name)),
-                None => say!(req.words, "count-people", count = chosen.len()),
+                Some(one) => ("name", req.words.foreign(&req.resolver().shown(&one.name))),
+                None => ("invitees", say!(req.words, "count-people", count = count)),
             };
             let name = format!("act-{how}-invitations");
-            signing::order(req, self.group, wallet, act, name, vec![("invitees", whom)]).await?
+            signing::order(req, self.group, wallet, act, name, vec![whom]).await?
         };
         match (how, &mut answer) {
             ("mail", _) => {

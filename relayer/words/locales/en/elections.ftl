@@ -169,7 +169,7 @@ check-now = Check now
 check-running = Checking…
 check-valid = Ballots checked: %. All are valid.
 check-correct = The result matches the ballots.
-check-missing = No ballot has this tracking code. Each time you vote, you get a new code. If this is your latest, vote again and tell the tellers.
+check-missing = No ballot has this tracking code. Check it for typing mistakes. Each time you vote, you get a new code. If this is your latest, tell the tellers, and vote again if voting is still open.
 check-independently = Check with your own copy of the booth
 
 # Tellers
@@ -191,7 +191,7 @@ key-step-submit = Finish step { $step }
 key-next-step = Take the next step
 key-fingerprint = If a teller or a voter asks, the key's fingerprint is:
 teller-code = Your teller's code
-teller-code-hint = The 32 letters and digits on your sheet. They stay on this device.
+teller-code-hint = The 32 letters and digits on your sheet. They aren't saved or sent.
 teller-code-of = Teller's code of { $name }, { $group }, { $day }
 teller-code-keep = Print this code or write it down. If you leave this page before finishing the step, you get a different code. You need it for every count, and nobody can restore it. Show it to nobody, not even another teller. Destroy it after your last count.
 teller-code-print = Print

@@ -169,7 +169,7 @@ check-now = Comprobar ahora
 check-running = Comprobando…
 check-valid = Papeletas comprobadas: %. Todas son válidas.
 check-correct = El resultado coincide con las papeletas.
-check-missing = Ninguna papeleta tiene este código. Cada vez que votas recibes uno nuevo. Si este es el último, vota otra vez y avisa a los escrutadores.
+check-missing = Ninguna papeleta tiene este código. Comprueba que lo has escrito bien. Cada vez que votas recibes uno nuevo. Si este es el último, avisa a los escrutadores y vota otra vez si la votación sigue abierta.
 check-independently = Comprobar con tu propia copia de la cabina
 
 # Tellers
@@ -191,7 +191,7 @@ key-step-submit = Terminar el paso { $step }
 key-next-step = Dar el siguiente paso
 key-fingerprint = Si un escrutador o un votante te la pide, la huella de la clave es:
 teller-code = Tu código de escrutador
-teller-code-hint = Las 32 letras y cifras de tu hoja. No salen de este dispositivo.
+teller-code-hint = Las 32 letras y cifras de tu hoja. No se guardan ni se envían.
 teller-code-of = Código de escrutador de { $name }, { $group }, { $day }
 teller-code-keep = Imprime o anota este código. Si sales de esta página antes de terminar el paso, recibirás otro distinto. Lo necesitas en cada recuento y nadie puede recuperarlo. No se lo enseñes a nadie, ni a otro escrutador. Destrúyelo tras tu último recuento.
 teller-code-print = Imprimir

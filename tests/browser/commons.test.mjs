@@ -53,7 +53,7 @@ test('an exchange is proposed, voted on by both, executed and paid', async () =>
   const path = await does(baker, baker.path, 'Propose an exchange', { 'what-for': HOSTILE, 'first-day': '2026-09-01', 'last-day': '2026-09-03', money: '45.50' });
   await decides(baker, path);
   await joiner.open(path);
-  await joiner.sees('awaiting vote', HOSTILE, '€45.50');
+  await joiner.sees('awaiting vote', HOSTILE, '€45.50', '1 September 2026 – 3 September 2026');
   if (!postgres) await audit(joiner, { 'commons-deciding': path });
   await decides(joiner, path);
   await both((person) => does(person, path, 'Confirm the next step'));

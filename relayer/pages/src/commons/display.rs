@@ -1,6 +1,6 @@
 //! Displays the aggregates, amounts, periods and statuses of the commons.
 
-use chrono::{DateTime, Utc};
+use chrono::{DateTime, NaiveDate, Utc};
 use folkmoot_commons::{
     Aggregate, Body, Currency, ExchangeProposal, Head, Money, Period, Resource, Status, Unit, Uuid,
 };
@@ -114,6 +114,14 @@ impl RequestContext {
         self.words.day(unix(at), self.now())
     }
 
+    /// Shows a date that is the same in every time zone.
+    pub(super) fn calendar_date(&self, date: NaiveDate) -> Text {
+        match self.words.read_date(&date.to_string()) {
+            Some(start) => Text::of(date).shown_as(self.words.full_date(start)),
+            None => Text::of(date),
+        }
+    }
+
     /// Formats the time of day without a zone, for places that name the zone once.
     pub(super) fn clock_time(&self, at: DateTime<Utc>) -> String {
         let time = self.words.time_of_day(unix(at));
@@ -157,8 +165,12 @@ impl RequestContext {
         };
         let id = proposal.resource_id;
         let zone = self.read_commons(|state| state.get(id)?.resource()?.time_zone());
-        Text::from(format!("{} – {}", days.start_date, days.end_date))
-            .noted(zone.unwrap_or("UTC").to_owned())
+        let [first, last] =
+            [days.start_date, days.end_date].map(|day| self.calendar_date(day).text);
+        let zone = zone.unwrap_or("UTC");
+        Text::from(format!("{first} – {last}"))
+            .noted(zone.to_owned())
+            .valued(format!("{} – {}; {zone}", days.start_date, days.end_date))
             .exported("date", days.start_date)
             .exported("end_date", days.end_date)
     }
@@ -190,7 +202,8 @@ impl RequestContext {
             Body::Booking(booking) => (self.period(booking.request.period), amount),
             Body::Exchange(exchange) => (self.exchange_days(&exchange.proposal), amount),
             Body::Labour(labour) => (
-                Text::of(labour.date).exported("date", labour.date),
+                self.calendar_date(labour.date)
+                    .exported("date", labour.date),
                 Text::from(say!(
                     self.words,
                     "commons-minutes",

@@ -57,7 +57,11 @@ pub(super) fn terms(ctx: &PageContext<'_>, one: &Aggregate) -> Facts {
         Body::MutualAid(aid) => of_aid(req, one, aid),
         Body::Labour(it) => vec![(
             "when",
-            Text::of(it.date).noted(say!(req.words, "commons-minutes", minutes = it.minutes)),
+            req.calendar_date(it.date).noted(say!(
+                req.words,
+                "commons-minutes",
+                minutes = it.minutes
+            )),
         )],
         Body::Investment(it) => {
             let tranches = ticked(

@@ -112,11 +112,13 @@ pub(super) fn notice(form: &mut Form<'_>, house: &Group) -> Option<(String, Prop
         house.state.notices.iter().filter(|one| one.is_open()),
     );
     let options = open.map(|one| {
+        let title = (req.model.group(&one.view.group))
+            .and_then(|group| Some(req.proposal_title(group, group.proposal(one.view.proposal)?)));
         let label = format!(
             "{}: #{} {}",
             req.group_link(&one.view.group).text,
             one.view.proposal,
-            req.words.foreign(&one.view.title)
+            title.unwrap_or_else(|| req.words.foreign(&one.view.title))
         );
         (
             (one.view.group.clone(), one.view.proposal),

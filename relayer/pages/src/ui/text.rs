@@ -164,6 +164,16 @@ impl RequestContext {
         timestamp(self.words.moment(at, self.now()), at)
     }
 
+    /// Shows a month such as `2026-11` by its name.
+    pub(crate) fn month(&self, month: &str) -> Text {
+        let named = month.split_once('-').and_then(|(year, number)| {
+            let number: u32 = number.parse().ok()?;
+            let name = say!(self.words, "format-month", number = number);
+            Some(format!("{name} {year}"))
+        });
+        Text::of(month).shown_as(named.unwrap_or_else(|| month.to_owned()))
+    }
+
     /// Like [`Self::instant`], with the year and the zone, for a page that may be printed.
     pub(crate) fn full_instant(&self, at: u64) -> Text {
         timestamp(self.words.full_moment(at), at)

@@ -54,7 +54,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
 }
 
 fn months(page: &mut Page<'_>, group: &Group) -> Table {
-    let words = &page.req.words;
+    let (req, words) = (page.req, &page.req.words);
     let mut months = BTreeMap::<_, Vec<_>>::new();
     for receipt in group.proposals().filter_map(|one| one.receipt.as_ref()) {
         months
@@ -75,7 +75,7 @@ fn months(page: &mut Page<'_>, group: &Group) -> Table {
                 )
             };
             [
-                month.into(),
+                req.month(&month),
                 Text::of(all.len()),
                 rate(|one| **one != Outcome::NoQuorum),
                 rate(|one| matches!(one, Outcome::Rejected | Outcome::Blocked)),

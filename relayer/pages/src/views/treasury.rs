@@ -137,7 +137,7 @@ pub(super) fn calendar(page: &mut Page<'_>, group: &Group) -> Table {
 fn calendar_row(req: &RequestContext, (at, what, coin): Due) -> [Text; 5] {
     let (month, denom) = (req.words.month(at), req.words.denomination(&coin.denom));
     [
-        month.into(),
+        req.month(&month),
         req.when(at),
         what,
         req.amount(&coin),

@@ -317,7 +317,7 @@ async fn an_exchange_is_listed_with_the_days_that_it_holds() {
     hand.sign_in("/commons").await;
     hand.open("/commons/exchanges?zone=America/Los_Angeles")
         .await
-        .shows(200, &format!("{first} – {last}"))
+        .shows(200, "9 January 2026 – 11 January 2026")
         .shows(200, "Auckland")
         .shows(200, "No set days");
     hand.open("/commons/exchanges?table=dealings&format=csv")

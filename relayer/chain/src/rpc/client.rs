@@ -7,6 +7,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use cosmos_sdk_proto::cosmos::tx::v1beta1::{SimulateRequest, SimulateResponse};
+use futures::future::BoxFuture;
 use prost::Message;
 use tendermint::block::Height as BlockHeight;
 use tendermint_rpc::Order;
@@ -185,31 +186,42 @@ impl Client {
         path: &str,
         request: &Q,
     ) -> Result<R, ChainError> {
-        let request =
-            abci_query::Request::new(Some(path.to_owned()), request.encode_to_vec(), None, false);
-        let highest_seen = self.shared.highest_seen.load(Ordering::Relaxed);
-        let timeout = match self.shared.nodes.are_several() {
-            true => LAG_TIMEOUTS.1,
-            false => LAG_TIMEOUTS.0,
-        };
-        let ask = |node: Arc<Endpoint>| {
-            let request = request.clone();
-            async move { node.query_at_least(request, highest_seen, timeout).await }
-        };
-        let answer = self.shared.nodes.any(self.lane, ask).await?;
-        if answer.code.is_err() {
-            return Err(ChainError::Refused {
-                path: path.to_owned(),
-                refusal: Refusal {
-                    code: answer.code.value(),
-                    codespace: answer.codespace,
-                    log: answer.log,
-                },
-            });
-        }
-        R::decode(answer.value.as_slice()).map_err(|error| ChainError::Decode {
+        let answer = self.query_bytes(path, request.encode_to_vec()).await?;
+        R::decode(answer.as_slice()).map_err(|error| ChainError::Decode {
             what: path.to_owned(),
             reason: error.to_string(),
+        })
+    }
+
+    /// Boxed, so that the retry and failover code is compiled once, and not for each type of query in each crate.
+    fn query_bytes<'a>(
+        &'a self,
+        path: &'a str,
+        request: Vec<u8>,
+    ) -> BoxFuture<'a, Result<Vec<u8>, ChainError>> {
+        Box::pin(async move {
+            let request = abci_query::Request::new(Some(path.to_owned()), request, None, false);
+            let highest_seen = self.shared.highest_seen.load(Ordering::Relaxed);
+            let timeout = match self.shared.nodes.are_several() {
+                true => LAG_TIMEOUTS.1,
+                false => LAG_TIMEOUTS.0,
+            };
+            let ask = |node: Arc<Endpoint>| {
+                let request = request.clone();
+                async move { node.query_at_least(request, highest_seen, timeout).await }
+            };
+            let answer = self.shared.nodes.any(self.lane, ask).await?;
+            if answer.code.is_err() {
+                return Err(ChainError::Refused {
+                    path: path.to_owned(),
+                    refusal: Refusal {
+                        code: answer.code.value(),
+                        codespace: answer.codespace,
+                        log: answer.log,
+                    },
+                });
+            }
+            Ok(answer.value)
         })
     }
 

@@ -4,13 +4,13 @@
 //! passes each struct's field names to the deserializer, so this one drops all other fields first. An unknown enum
 //! variant is still an error, because it must not be mistaken for a known one.
 
-use serde::de::value::{MapDeserializer, SeqDeserializer};
+use serde::de::value::{MapDeserializer, SeqDeserializer, StringDeserializer};
 use serde::de::{
     DeserializeOwned, DeserializeSeed, Deserializer, EnumAccess, Error as _, IntoDeserializer,
     VariantAccess, Visitor,
 };
 use serde::forward_to_deserialize_any;
-use serde_json::{Error, Value};
+use serde_json::{Error, Map, Value};
 
 /// Deserializes JSON bytes, ignoring unknown fields.
 pub(super) fn from_slice<T: DeserializeOwned>(json: &[u8]) -> Result<T, Error> {
@@ -27,7 +27,18 @@ pub fn from_value_lenient<T: DeserializeOwned>(value: Value) -> Result<T, Error>
 }
 
 /// A deserializer that hides the fields a struct doesn't declare.
+///
+/// Its methods are compiled once for each type. They iterate through plain functions and never delegate to [`Value`],
+/// because a closure or a second deserializer would multiply that code.
 struct Lenient(Value);
+
+fn entries(fields: Map<String, Value>) -> impl Iterator<Item = (String, Lenient)> {
+    fields.into_iter().map(|(key, value)| (key, Lenient(value)))
+}
+
+fn keep_only(known: &[&str], fields: &mut Map<String, Value>) {
+    fields.retain(|key, _| known.contains(&key.as_str()));
+}
 
 impl IntoDeserializer<'_, Error> for Lenient {
     type Deserializer = Self;
@@ -49,13 +60,15 @@ impl<'de> Deserializer<'de> for Lenient {
                 Ok(value)
             }
             Value::Object(fields) => {
-                let fields = fields.into_iter().map(|(key, value)| (key, Lenient(value)));
-                let mut fields = MapDeserializer::new(fields);
+                let mut fields = MapDeserializer::new(entries(fields));
                 let value = visitor.visit_map(&mut fields)?;
                 fields.end()?;
                 Ok(value)
             }
-            plain => plain.deserialize_any(visitor),
+            Value::Null => visitor.visit_unit(),
+            Value::Bool(value) => visitor.visit_bool(value),
+            Value::Number(number) => number.deserialize_any(visitor),
+            Value::String(text) => visitor.visit_string(text),
         }
     }
 
@@ -81,15 +94,15 @@ impl<'de> Deserializer<'de> for Lenient {
         visitor: V,
     ) -> Result<V::Value, Error> {
         if let Value::Object(fields) = &mut self.0 {
-            fields.retain(|key, _| known.contains(&key.as_str()));
+            keep_only(known, fields);
         }
         self.deserialize_any(visitor)
     }
 
     fn deserialize_enum<V: Visitor<'de>>(
         self,
-        name: &'static str,
-        variants: &'static [&'static str],
+        _: &'static str,
+        _: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, Error> {
         match self.0 {
@@ -98,7 +111,8 @@ impl<'de> Deserializer<'de> for Lenient {
                 let (name, value) = field.ok_or_else(|| Error::custom("an empty object"))?;
                 visitor.visit_enum(Variant { name, value })
             }
-            plain => plain.deserialize_enum(name, variants, visitor),
+            Value::String(name) => visitor.visit_enum(StringDeserializer::new(name)),
+            other => Self(other).deserialize_any(visitor),
         }
     }
 
@@ -119,7 +133,7 @@ impl<'de> EnumAccess<'de> for Variant {
     type Variant = Lenient;
 
     fn variant_seed<S: DeserializeSeed<'de>>(self, seed: S) -> Result<(S::Value, Lenient), Error> {
-        let name = seed.deserialize(Value::String(self.name))?;
+        let name = seed.deserialize(StringDeserializer::<Error>::new(self.name))?;
         Ok((name, Lenient(self.value)))
     }
 }

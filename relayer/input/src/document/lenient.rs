@@ -3,7 +3,7 @@
 //! It doesn't accept `1.000` for a string: the parser has already turned that into 1, and the writer may have meant 1000.
 
 use serde::de::value::{MapAccessDeserializer, MapDeserializer, SeqDeserializer, StrDeserializer};
-use serde::de::{Deserializer, IntoDeserializer, Visitor};
+use serde::de::{Deserializer, Error as _, IgnoredAny, IntoDeserializer, Visitor};
 use serde_json::{Error, Map, Value};
 
 #[derive(Clone, Copy)]
@@ -29,7 +29,11 @@ impl<'de> Deserializer<'de> for Lenient<'de> {
                 SeqDeserializer::new(items.iter().map(Lenient)).deserialize_any(visitor)
             }
             Value::Object(map) => entries(map).deserialize_any(visitor),
-            scalar => scalar.deserialize_any(visitor),
+            // Delegating these to `Value` would compile every type's deserializer a second time.
+            Value::Null => visitor.visit_unit(),
+            Value::Bool(value) => visitor.visit_bool(*value),
+            Value::Number(number) => number.deserialize_any(visitor),
+            Value::String(text) => visitor.visit_borrowed_str(text),
         }
     }
 
@@ -88,7 +92,11 @@ impl<'de> Deserializer<'de> for Lenient<'de> {
                     meant.copied().unwrap_or(text),
                 ))
             }
-            other => other.deserialize_enum(name, variants, visitor),
+            Value::String(text) => visitor.visit_enum(StrDeserializer::<Error>::new(text)),
+            // No other value is a variant. `Value` words the error.
+            other => other
+                .deserialize_enum(name, variants, IgnoredAny)
+                .and(Err(Error::custom("not a variant"))),
         }
     }
 

@@ -7,7 +7,8 @@ use axum::extract::{Request, State};
 use axum::http::{StatusCode, header};
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse, Response};
-use axum::routing::{MethodFilter, get, on};
+use axum::routing::{MethodFilter, MethodRouter, get, on};
+use futures::future::BoxFuture;
 
 use super::answer::Answer;
 use super::context::RequestContext;
@@ -29,12 +30,20 @@ use crate::{
 /// The largest problem details body that is read, in bytes.
 const MAX_PROBLEM: usize = 4_096;
 
+/// All pages share this one type, so the code that routes and runs them is compiled once.
+type Handler = fn(RequestContext) -> BoxFuture<'static, Response>;
+
+fn get_or_post(page: Handler) -> MethodRouter<Pages> {
+    on(
+        MethodFilter::GET.or(MethodFilter::POST),
+        move |req: RequestContext| render(req, page),
+    )
+}
+
 /// Routes both GET and POST to a handler. A page handles its own forms, so errors appear next to the input.
 macro_rules! page {
     ($show:path $(, $wait:tt)?) => {
-        on(MethodFilter::GET.or(MethodFilter::POST), |req: RequestContext| {
-            render(req, |req| async move { req.respond($show(&req)$(.$wait)?) })
-        })
+        get_or_post(|req| Box::pin(async move { req.respond($show(&req)$(.$wait)?) }))
     };
 }
 
@@ -42,69 +51,72 @@ impl Pages {
     /// Returns the router for all pages. `guarded` wraps it in the caller's limits, whose rejections are shown as pages
     /// too.
     pub fn routes(&self, guarded: impl FnOnce(Router) -> Router) -> Router {
-        let pages = Router::new()
-            .route("/", page!(home::show, await))
-            .route("/wallet", page!(signing::choose_wallet, await))
-            .route("/groups", page!(groups::show))
-            .route("/search", page!(search::show, await))
-            .route("/components", page!(gallery::show))
-            .route("/account", page!(crate::views::account::show, await))
-            .route("/preferences", page!(preferences::show))
-            .route("/playground", page!(playground::show, await))
-            .route("/demo", page!(crate::demo::enter, await))
-            .route("/setup/{token}", page!(setup::address))
-            .route("/setup/{token}/founder", page!(setup::founder, await))
-            .route("/found", page!(wizards::menu))
-            .route("/found/group", page!(wizards::group, await))
-            .route("/found/joint", page!(wizards::joint, await))
-            .route("/found/partnership", page!(wizards::partnership, await))
-            .route("/notifications", page!(notifications::settings, await))
-            .route(
-                "/members/{member}/feed.atom",
-                page!(notifications::member_feed, await),
-            )
-            .route(
-                "/members/{member}/calendar.ics",
-                page!(notifications::member_calendar, await),
-            )
-            .route(
-                "/mail/{token}",
-                get(redirect_to_stop).post(notifications::stop_at_one_click),
-            )
-            .route(
-                "/mail/{token}/confirm",
-                page!(notifications::confirm, await),
-            )
-            .route("/mail/{token}/stop", page!(notifications::stop, await))
-            .route(account::CALLBACK, page!(account::callback, await))
-            .route("/commons", page!(crate::commons::show, await))
-            .route("/commons/{id}", page!(crate::commons::show, await))
-            .route("/commons/{id}/{part}", page!(crate::commons::show, await))
-            .route("/join/{token}", page!(invitations::join::show, await))
-            .route(
-                "/ask-to-join/{token}",
-                page!(invitations::requests::ask, await),
-            )
-            .route("/recover", page!(recovery::lost::show, await))
-            .route(
-                paths::NEW_ADDRESS,
-                page!(recovery::new_address::show, await),
-            )
-            .route("/booth.html", get(elections::files::booth))
-            .route("/my-data", page!(register::personal_data::show, await))
-            .route("/my-words", page!(discussion::own, await))
-            .route("/files/{id}", page!(discussion::files::download, await))
-            .route("/logos/{id}", page!(discussion::logo::image, await))
-            .route("/sign/{token}", page!(signing::sign, await))
-            .route("/receipts/{id}", page!(signing::receipt, await))
-            .route(&format!("{}/{{name}}", *assets::FOLDER), get(assets::serve))
-            .nest("/groups/{group}", group_routes())
-            .fallback(|req: RequestContext| async move {
-                req.respond(Err(Refusal::missing("no-such-path")))
-            });
-        guarded(pages.with_state(self.clone()))
+        guarded(site_routes().with_state(self.clone()))
             .layer(from_fn_with_state(self.clone(), around_limits))
     }
+}
+
+fn site_routes() -> Router<Pages> {
+    Router::new()
+        .route("/", page!(home::show, await))
+        .route("/wallet", page!(signing::choose_wallet, await))
+        .route("/groups", page!(groups::show))
+        .route("/search", page!(search::show, await))
+        .route("/components", page!(gallery::show))
+        .route("/account", page!(crate::views::account::show, await))
+        .route("/preferences", page!(preferences::show))
+        .route("/playground", page!(playground::show, await))
+        .route("/demo", page!(crate::demo::enter, await))
+        .route("/setup/{token}", page!(setup::address))
+        .route("/setup/{token}/founder", page!(setup::founder, await))
+        .route("/found", page!(wizards::menu))
+        .route("/found/group", page!(wizards::group, await))
+        .route("/found/joint", page!(wizards::joint, await))
+        .route("/found/partnership", page!(wizards::partnership, await))
+        .route("/notifications", page!(notifications::settings, await))
+        .route(
+            "/members/{member}/feed.atom",
+            page!(notifications::member_feed, await),
+        )
+        .route(
+            "/members/{member}/calendar.ics",
+            page!(notifications::member_calendar, await),
+        )
+        .route(
+            "/mail/{token}",
+            get(redirect_to_stop).post(notifications::stop_at_one_click),
+        )
+        .route(
+            "/mail/{token}/confirm",
+            page!(notifications::confirm, await),
+        )
+        .route("/mail/{token}/stop", page!(notifications::stop, await))
+        .route(account::CALLBACK, page!(account::callback, await))
+        .route("/commons", page!(crate::commons::show, await))
+        .route("/commons/{id}", page!(crate::commons::show, await))
+        .route("/commons/{id}/{part}", page!(crate::commons::show, await))
+        .route("/join/{token}", page!(invitations::join::show, await))
+        .route(
+            "/ask-to-join/{token}",
+            page!(invitations::requests::ask, await),
+        )
+        .route("/recover", page!(recovery::lost::show, await))
+        .route(
+            paths::NEW_ADDRESS,
+            page!(recovery::new_address::show, await),
+        )
+        .route("/booth.html", get(elections::files::booth))
+        .route("/my-data", page!(register::personal_data::show, await))
+        .route("/my-words", page!(discussion::own, await))
+        .route("/files/{id}", page!(discussion::files::download, await))
+        .route("/logos/{id}", page!(discussion::logo::image, await))
+        .route("/sign/{token}", page!(signing::sign, await))
+        .route("/receipts/{id}", page!(signing::receipt, await))
+        .route(&format!("{}/{{name}}", *assets::FOLDER), get(assets::serve))
+        .nest("/groups/{group}", group_routes())
+        .fallback(|req: RequestContext| async move {
+            req.respond(Err(Refusal::missing("no-such-path")))
+        })
 }
 
 /// The pages under `/groups/{group}`.
@@ -210,10 +222,7 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
 }
 
 /// Queues a request behind earlier ones from its address, and then runs its handler.
-async fn render<F>(req: RequestContext, page: impl FnOnce(RequestContext) -> F) -> Response
-where
-    F: Future<Output = Response> + Send + 'static,
-{
+async fn render(req: RequestContext, page: Handler) -> Response {
     let site = Arc::clone(&req.site);
     let permits = match site.renderer.admit(req.from).await {
         Ok(permits) => permits,

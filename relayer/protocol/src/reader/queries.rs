@@ -1,5 +1,7 @@
 //! Pairs each query with the type of its answer, and each list with its pagination key.
 
+use std::pin::Pin;
+
 use folkmoot_api::books::PendingEntry;
 use folkmoot_api::bylaws::{BylawsView, Formalities};
 use folkmoot_api::document::DocumentKind;
@@ -15,13 +17,24 @@ use folkmoot_chain::{ChainError, Page};
 
 use super::{GroupReader, QueryError};
 
+/// The result of each query's `send` function. That function isn't generic or async, so the answer's deserializer is
+/// compiled here once, and not in every crate that makes the query.
+type Answer<'a, T> = Pin<Box<dyn Future<Output = Result<T, ChainError>> + Send + 'a>>;
+
+/// Builds the query for a page from the last entry so far and the page size.
+type PageQuery<'a, T> = &'a (dyn Fn(Option<&T>, u32) -> QueryMsg + Sync);
+
 /// Defines a method for each query with a single answer. Its parameters are the query's fields.
 macro_rules! queries {
     ($($(#[$doc:meta])+ fn $name:ident($($field:ident: $kind:ty),*) -> $answer:ty = $query:ident;)+) => {
         impl<E: QueryError> GroupReader<'_, E> {$(
             $(#[$doc])+
             pub async fn $name(&self, $($field: $kind),*) -> Result<$answer, E> {
-                self.query(QueryMsg::$query { $($field: $field.to_owned()),* }).await
+                fn send<'a>(reader: GroupReader<'a>, query: &'a QueryMsg) -> Answer<'a, $answer> {
+                    Box::pin(reader.client.smart(reader.address, query))
+                }
+                let query = QueryMsg::$query { $($field: $field.to_owned()),* };
+                self.map_error(send(self.with_error(), &query).await).await
             }
         )+}
     };
@@ -33,12 +46,15 @@ macro_rules! lists {
         impl<E: QueryError> GroupReader<'_, E> {$(
             $(#[$doc])+
             pub async fn $name(&self, $($field: $kind),*) -> Result<Vec<$entry>, E> {
+                fn send<'a>(reader: GroupReader<'a>, page: PageQuery<'a, $entry>) -> Answer<'a, Vec<$entry>> {
+                    Box::pin(reader.client.list(reader.address, usize::MAX, page))
+                }
                 let page = |last: Option<&$entry>, limit| QueryMsg::$query {
                     start_after: last.map($key),
                     limit: Some(limit),
                     $($field: $field.to_owned(),)*
                 };
-                self.list(page).await
+                self.map_error(send(self.with_error(), &page).await).await
             }
         )+}
     };

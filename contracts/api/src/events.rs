@@ -123,7 +123,7 @@ fn written(names: Names, place: usize, values: &[&dyn Attribute]) -> ChainEvent 
 /// An event about the group, its seats or its proposals. Each field becomes an attribute of the same name.
 #[expect(
     missing_docs,
-    reason = "the fields bear the names of domain.md and of the messages"
+    reason = "the fields have the same names and meanings as in the messages"
 )]
 #[derive(folkmoot_wire::Event, Clone, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case")]

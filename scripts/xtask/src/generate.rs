@@ -1,4 +1,5 @@
-//! Generates the files in `schema/` from the code. With `--check`, reports the files that are out of date.
+//! Generates the files in `schema/` from the code, and the gRPC code from its schema. With `--check`,
+//! reports the files that are out of date.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -8,33 +9,53 @@ use anyhow::{Context, Result, bail};
 use folkmoot_api::ballot_box::{BoxBallot, BoxQuery, CeremonyView, ElectionResult, VoteView};
 use folkmoot_api::events;
 use folkmoot_api::msg::{BallotResult, ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg};
+use protox::prost::Message as _;
 use schemars::schema_for;
 use serde_json::{Value, json, to_value};
 
 /// Writes or checks every generated file.
 pub fn run(root: &Path, check: bool) -> Result<()> {
     let mut drifted = Vec::new();
-    for (path, text) in files(root)? {
-        let file = root.join("schema").join(&path);
-        if fs::read_to_string(&file).ok().as_deref() == Some(text.as_str()) {
+    let schemas = schemas(root)?
+        .into_iter()
+        .map(|(path, text)| (format!("schema/{path}"), text.into_bytes()));
+    for (path, content) in schemas.chain(grpc(root)?) {
+        let file = root.join(&path);
+        if fs::read(&file).is_ok_and(|stored| stored == content) {
             continue;
         }
         drifted.push(path);
         if !check {
             fs::create_dir_all(file.parent().context("a file in a folder")?)?;
-            fs::write(&file, text).with_context(|| format!("writing {}", file.display()))?;
+            fs::write(&file, content).with_context(|| format!("writing {}", file.display()))?;
         }
     }
     if check && !drifted.is_empty() {
         bail!(
-            "schema/ has drifted, run `cargo xtask gen`: {}",
+            "generated files are out of date, run `cargo xtask gen`: {}",
             drifted.join(", ")
         );
     }
     Ok(())
 }
 
-fn files(root: &Path) -> Result<BTreeMap<String, String>> {
+/// Returns the gateway's gRPC code and its descriptors. They are committed so that building the binary needs no protobuf
+/// compiler.
+fn grpc(root: &Path) -> Result<[(String, Vec<u8>); 2]> {
+    let descriptors = protox::compile(["icn.proto"], [root.join("schema/icn")])?;
+    let encoded = descriptors.encode_to_vec();
+    let folder = tempfile::tempdir()?;
+    tonic_prost_build::configure()
+        .codec_path("crate::grpc::codec::Bounded")
+        .emit_rerun_if_changed(false)
+        .out_dir(folder.path())
+        .compile_fds(descriptors)?;
+    let code = fs::read(folder.path().join("icn.rs"))?;
+    Ok([("icn.rs", code), ("icn.bin", encoded)]
+        .map(|(name, content)| (format!("relayer/gateway/generated/{name}"), content)))
+}
+
+fn schemas(root: &Path) -> Result<BTreeMap<String, String>> {
     let mut files = BTreeMap::new();
     let mut put = |path: &str, value: &Value| -> Result<()> {
         let text = format!("{}\n", serde_json::to_string_pretty(value)?);

@@ -8,7 +8,7 @@ use crate::msg::{ProposalId, SeatId};
 /// An event about a role or a deposit. Each field becomes an attribute of the same name.
 #[expect(
     missing_docs,
-    reason = "the fields bear the names of domain.md and of the messages"
+    reason = "the fields have the same names and meanings as in the messages"
 )]
 #[derive(Event, Clone, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case")]

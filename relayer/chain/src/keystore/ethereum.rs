@@ -2,8 +2,7 @@
 
 use std::fmt;
 
-use ethers_core::types::H256;
-use ethers_signers::{LocalWallet, Signer as _};
+use ethers_core::utils::secret_key_to_address;
 use k256::ecdsa::SigningKey;
 use secrecy::SecretString;
 
@@ -15,7 +14,7 @@ pub const ETHEREUM_PATH: &str = "m/44'/60'/0'/0/0";
 /// An Ethereum private key held in memory. Its `Debug` output shows only the address.
 #[derive(Clone)]
 pub struct EthereumSigner {
-    wallet: LocalWallet,
+    key: SigningKey,
 }
 
 impl fmt::Debug for EthereumSigner {
@@ -39,24 +38,24 @@ impl EthereumSigner {
 
     /// Wraps an existing private key.
     pub fn from_key(key: SigningKey) -> Self {
-        Self {
-            wallet: LocalWallet::from(key),
-        }
+        Self { key }
     }
 
     /// Returns the address as `0x` and 40 lower-case hexadecimal digits.
     pub fn address(&self) -> String {
-        format!("{:#x}", self.wallet.address())
+        format!("{:#x}", secret_key_to_address(&self.key))
     }
 
     /// Signs a digest, and returns r, a low s, and v (27 or 28).
     pub fn sign_digest(&self, digest: &[u8; 32]) -> Result<[u8; 65], SignerError> {
-        let signed = self
-            .wallet
-            .sign_hash(H256::from(*digest))
+        let (signature, recovery) = self
+            .key
+            .sign_prehash_recoverable(digest)
             .map_err(|error| SignerError::Refused(error.to_string()))?;
-        <[u8; 65]>::try_from(signed.to_vec().as_slice())
-            .map_err(|error| SignerError::Refused(error.to_string()))
+        let mut bytes = [0; 65];
+        bytes[..64].copy_from_slice(&signature.to_bytes());
+        bytes[64] = 27 + recovery.to_byte();
+        Ok(bytes)
     }
 }
 

@@ -34,7 +34,8 @@ use crate::parsing::{bearer, parse};
 /// Messages, servers and clients of `schema/icn/icn.proto`.
 #[allow(unused_qualifications, clippy::unwrap_used, reason = "generated")]
 pub mod icn {
-    tonic::include_proto!("icn");
+    // `cargo xtask gen` writes this file.
+    include!("../../generated/icn.rs");
 }
 
 const TIMEOUT: Duration = Duration::from_secs(30);
@@ -59,7 +60,7 @@ pub async fn serve(
     };
     let reflection = || {
         tonic_reflection::server::Builder::configure()
-            .register_encoded_file_descriptor_set(tonic::include_file_descriptor_set!("icn"))
+            .register_encoded_file_descriptor_set(include_bytes!("../../generated/icn.bin"))
             .register_encoded_file_descriptor_set(tonic_health::pb::FILE_DESCRIPTOR_SET)
     };
     let mut server = Server::builder().timeout(TIMEOUT);

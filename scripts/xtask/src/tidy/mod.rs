@@ -24,8 +24,8 @@ const CODE: [&str; 6] = [
     "tests",
     ".ci",
 ];
-/// Folders that hold no sources.
-const SKIPPED: [&str; 4] = [".git", "artifacts", "node_modules", "target"];
+/// Folders that hold no hand-written sources.
+const SKIPPED: [&str; 5] = [".git", "artifacts", "generated", "node_modules", "target"];
 
 /// Checks the whole tree and reports every problem.
 pub fn run(root: &Path) -> Result<()> {

@@ -2,6 +2,7 @@
 //! formats that wallets return to the contract's format.
 
 mod account;
+mod assertion;
 mod compat;
 mod curves;
 mod der;
@@ -12,12 +13,15 @@ mod sign_in;
 mod verify;
 
 pub use account::{Account, AccountError, passkey, wallet_of};
+pub use assertion::Assertion;
 #[doc(hidden)]
 pub use compat::*;
 pub use invitation::InvitationKey;
-pub use normalize::{NormalizeError, normalize_signature, passkeys_of, unchecked_proof};
+pub use normalize::{
+    NormalizeError, normalize_signature, normalize_text_signature, passkeys_of, unchecked_proof,
+};
 pub use sign::{sign_adr036, sign_eip191, sign_eip712};
-pub use sign_in::SignIn;
+pub use sign_in::{SignIn, SignInService};
 pub use verify::{SignatureError, check_and_mark_signature, check_signature, signs_typed_data};
 
 #[cfg(test)]

@@ -83,6 +83,19 @@ impl From<SignatureError> for NormalizeError {
     }
 }
 
+/// Like [`normalize_signature`], for a text that has no typed data.
+///
+/// # Errors
+/// Fails if the wallet or the response is malformed, or the signature is from another wallet or over another text.
+pub fn normalize_text_signature(
+    wallet: &Wallet,
+    answer: &Value,
+    text: &str,
+) -> Result<WalletSignature, NormalizeError> {
+    // The unused digest must be unpredictable, because signatures of some digests can be forged.
+    normalize_signature(wallet, answer, &rand::random(), text)
+}
+
 /// Converts a wallet's response to the contract's format, and verifies it against the typed data's digest or the text.
 ///
 /// # Errors

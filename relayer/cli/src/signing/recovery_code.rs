@@ -3,15 +3,12 @@
 //! A code is the first 5 bytes of a P-256 public key's x coordinate, followed by the private key, in Crockford's base 32.
 //! The contract knows the key as a passkey.
 
-use base64::Engine;
-use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use folkmoot_api::msg::WalletSignature;
 use folkmoot_api::wallet::Wallet;
+use folkmoot_wallets::{Assertion, normalize_text_signature};
+use p256::ecdsa::SigningKey;
 use p256::ecdsa::signature::Signer;
-use p256::ecdsa::{Signature, SigningKey};
 use rand::rngs::OsRng;
-use serde_json::json;
-use sha2::{Digest, Sha256};
 use zeroize::Zeroizing;
 
 use crate::CliError;
@@ -21,8 +18,6 @@ const LENGTH: usize = 60;
 const PREFIX_BYTES: usize = 5;
 /// A passkey's signature must name an origin, but the contract accepts any.
 const ORIGIN: &str = "folkmoot:recovery-code";
-/// The flags "user present" and "user verified", and a counter of zero.
-const FLAGS_AND_COUNTER: [u8; 5] = [0x05, 0, 0, 0, 0];
 
 pub struct RecoveryCode(SigningKey);
 
@@ -85,24 +80,10 @@ impl RecoveryCode {
 
     /// Signs a text as a passkey would.
     pub fn sign(&self, text: &str) -> Result<WalletSignature, CliError> {
-        let challenge = BASE64_URL_SAFE_NO_PAD.encode(Sha256::digest(text));
-        let client =
-            format!(r#"{{"type":"webauthn.get","challenge":"{challenge}","origin":"{ORIGIN}"}}"#);
-        let authenticator = [&Sha256::digest(ORIGIN)[..], &FLAGS_AND_COUNTER].concat();
-        let message = [&authenticator[..], &Sha256::digest(&client)].concat();
-        let signature: Signature = self.0.sign(&message);
-        let assertion = json!({
-            "authenticator_data": hex::encode(authenticator),
-            "client_data": client,
-            "signature": hex::encode(signature.to_bytes()),
-        });
-        let wallet = self.wallet();
-        let proof = folkmoot_wallets::unchecked_proof(&wallet, &assertion)
-            .map_err(|error| CliError::other("the recovery code can't sign", error))?;
-        Ok(WalletSignature {
-            wallet,
-            signature: proof.into(),
-        })
+        let assertion = Assertion::new(ORIGIN, text);
+        let answer = assertion.answer(&self.0.sign(&assertion.message()));
+        normalize_text_signature(&self.wallet(), &answer, text)
+            .map_err(|error| CliError::other("the recovery code can't sign", error))
     }
 
     fn public_key(&self) -> Vec<u8> {

@@ -6,7 +6,8 @@ use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::clock::Clock;
 use folkmoot_commons::wire::{Challenge, Grant, Tokens};
 use folkmoot_commons::{Actor, Aggregate, Caller, Member, Refusal, Role, Rule, ensure};
-use folkmoot_wallets::SignIn;
+use folkmoot_rules::Seconds;
+use folkmoot_wallets::SignInService;
 use serde_json::json;
 use uuid::Uuid;
 
@@ -167,20 +168,14 @@ impl Authenticator {
     /// Challenges aren't stored, so requesting many can't evict anyone else's.
     pub fn challenge(&self, wallet: &str) -> Result<Challenge, Refusal> {
         let (wallet, now) = (parse_wallet(wallet)?, self.clock.now());
-        let text = self.sign_in_text(&wallet, &self.sessions.key.nonce(now)?, now);
+        let text = self
+            .sign_in()
+            .challenge(Some(&wallet), &self.sessions.key.nonce(now)?, now);
         Ok(Challenge { text })
     }
 
-    fn sign_in_text(&self, wallet: &Wallet, nonce: &str, issued: u64) -> String {
-        SignIn {
-            wallet,
-            origin: &self.origin,
-            chain_id: self.chain.chain_id(),
-            nonce,
-            issued,
-            expires: issued + CHALLENGE_SECS,
-        }
-        .to_string()
+    fn sign_in(&self) -> SignInService<'_> {
+        SignInService::new(&self.origin, self.chain.chain_id(), Seconds(CHALLENGE_SECS))
     }
 
     /// Returns the time at which a challenge was issued, if it is still valid.
@@ -213,15 +208,11 @@ impl Authenticator {
                 cooperative,
                 bind,
             } => {
-                let nonce = text
-                    .lines()
-                    .find_map(|line| line.strip_prefix("Nonce: "))
-                    .unwrap_or_default();
-                let wallet = parse_wallet(text.lines().nth(1).unwrap_or_default())?;
+                let (account, nonce) = SignInService::account_and_nonce(&text);
+                let wallet = parse_wallet(account)?;
                 let issued = self.check_nonce(nonce).await?;
-                let text = self.sign_in_text(&wallet, nonce, issued);
-                // A sign-in has no typed data, so pass a random digest that nobody can have signed.
-                folkmoot_wallets::normalize_signature(&wallet, &signature, &rand::random(), &text)
+                self.sign_in()
+                    .verify(Some(&wallet), nonce, issued, &signature)
                     .map_err(|error| Rule::SignedOut.because(error))?;
                 let signing_in = async {
                     let caller = self.caller(wallet.key(), cooperative)?;

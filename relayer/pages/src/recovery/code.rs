@@ -3,17 +3,15 @@
 //! The code is a P-256 private key, which the contract knows as a passkey. `assets/recovery-code.js` signs with it, so it
 //! never reaches the server. The server supplies the rest of a `WebAuthn` assertion.
 
-use base64::Engine;
-use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use folkmoot_api::msg::{ExecuteMsg, PendingChange, RecoveryPlan, SignedOrder};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_protocol::intake::{OrderRequest, Submission};
 use folkmoot_rules::Seconds;
+use folkmoot_wallets::{Assertion, normalize_text_signature};
 use folkmoot_words::say;
 use p256::ecdsa::Signature;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use sha2::{Digest, Sha256};
 
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
@@ -22,8 +20,6 @@ use crate::token::Expiring;
 
 /// A code begins with this many hex digits of its public key's x coordinate, by which its seat is found.
 const PREFIX_DIGITS: usize = 10;
-/// The flags "user present" and "user verified", and a counter of zero.
-const FLAGS_AND_COUNTER: [u8; 5] = [0x05, 0, 0, 0, 0];
 
 #[derive(Serialize, Deserialize)]
 struct Unsigned {
@@ -36,22 +32,6 @@ struct Unsigned {
 impl Expiring for Unsigned {
     const KIND: &'static str = "recovery-code";
     const LIFETIME: Seconds = Seconds::minutes(10);
-}
-
-/// Returns the authenticator data and the client data with which a passkey of this site would sign a text.
-fn assertion(req: &RequestContext, text: &str) -> (Vec<u8>, String) {
-    let (origin, challenge) = (
-        &req.site.settings.origin,
-        BASE64_URL_SAFE_NO_PAD.encode(Sha256::digest(text)),
-    );
-    let client = format!(
-        r#"{{"type":"webauthn.get","challenge":"{challenge}","origin":{}}}"#,
-        json!(origin)
-    );
-    (
-        [&Sha256::digest(origin)[..], &FLAGS_AND_COUNTER].concat(),
-        client,
-    )
 }
 
 /// Responds with what to sign for the seat whose code has the posted prefix, or with a problem.
@@ -126,8 +106,7 @@ async fn unsigned_order(
         .order_form(group, &request)
         .await?;
     let (order, text) = (form.unsigned(request), form.message.text);
-    let (authenticator, client) = assertion(req, &text);
-    let message = [&authenticator[..], &Sha256::digest(client)].concat();
+    let message = Assertion::new(&req.site.settings.origin, &text).message();
     let key = public_point(&hex::decode(code.key()).unwrap_or_default());
     let unsigned = Unsigned {
         group: group.to_owned(),
@@ -159,13 +138,8 @@ pub(super) async fn submit(req: &RequestContext) -> Reply {
     let wrong = || Refusal::forbidden("signature-foreign");
     let signature = hex::decode(req.form_value("signature")).map_err(|_| wrong())?;
     let signature = Signature::from_slice(&signature).map_err(|_| wrong())?;
-    let (authenticator, client) = assertion(req, &text);
-    let answer = json!({
-        "authenticatorData": hex::encode(authenticator),
-        "clientDataJSON": hex::encode(client),
-        "signature": hex::encode(signature.to_der()),
-    });
-    let signature = folkmoot_wallets::normalize_signature(&code, &answer, &rand::random(), &text);
+    let answer = Assertion::new(&req.site.settings.origin, &text).answer(&signature);
+    let signature = normalize_text_signature(&code, &answer, &text);
     let signed = Submission::Order(order).with_signatures(vec![signature.map_err(|_| wrong())?]);
     let receipt = req.site.intake.service().submit(&group, signed).await?;
     Ok(Answer::redirect(format!(

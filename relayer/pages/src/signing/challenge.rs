@@ -4,13 +4,11 @@ use axum::http::StatusCode;
 use folkmoot_api::msg::WalletSignature;
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
-use folkmoot_rules::{Proof, Seconds};
-use folkmoot_wallets::{normalize_signature, passkeys_of};
+use folkmoot_rules::Seconds;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use url::Url;
 
-use super::prepare::{SIGN_IN_LIFETIME, sign_in_text};
+use super::prepare::{SIGN_IN_LIFETIME, sign_in_service};
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::token::{Expiring, random_token};
@@ -24,7 +22,8 @@ struct Challenge {
     browser: String,
     /// `None` for an existing passkey, which doesn't reveal its key before it signs.
     wallet: Option<Wallet>,
-    text: String,
+    nonce: String,
+    issued: u64,
 }
 
 impl Expiring for Challenge {
@@ -47,28 +46,28 @@ pub(super) async fn issue(req: &RequestContext) -> Reply {
             Refusal::new(StatusCode::UNPROCESSABLE_ENTITY, "refused").because(fault)
         })?),
     };
-    let text = match &wallet {
-        Some(wallet) => sign_in_text(req, wallet),
-        None => format!(
-            "Sign in to {}\nNonce: {}",
-            req.site.settings.origin,
-            random_token()
-        ),
-    };
+    let (nonce, issued) = (random_token(), req.clock());
+    let text = sign_in_service(req).challenge(wallet.as_ref(), &nonce, issued);
     let challenge = Challenge {
         browser: req.browser_id(),
         wallet,
-        text,
+        nonce,
+        issued,
     };
     let tokens = &req.site.tokens;
     let token = tokens.put(&challenge, req.from, req.clock()).await?;
-    let body = json!({ "challenge": token, "text": challenge.text });
+    let body = json!({ "challenge": token, "text": text });
     Ok(Answer::Document("application/json", body.to_string()))
 }
 
 /// Uses up the posted challenge, and verifies the posted signature of it.
 pub(super) async fn verify(req: &RequestContext) -> Result<Signer, Refusal> {
-    let Challenge { wallet, text, .. } = take(req).await?;
+    let Challenge {
+        wallet,
+        nonce,
+        issued,
+        ..
+    } = take(req).await?;
     let signature = req.form_value("signature");
     let answer = (serde_json::from_str(signature).ok())
         .filter(Value::is_object)
@@ -78,12 +77,10 @@ pub(super) async fn verify(req: &RequestContext) -> Result<Signer, Refusal> {
         _ => "signature-foreign",
     });
     let mut keys = Vec::new();
-    for key in wallet.map_or_else(|| passkeys_of(&answer), |one| vec![one]) {
-        // No typed data was signed. Its digest must be unpredictable, because signatures of some digests can be forged.
-        if let Ok(verified) = normalize_signature(&key, &answer, &rand::random(), &text) {
-            check_origin(req, &verified)?;
-            keys.push(key);
-        }
+    let signers = sign_in_service(req).verify(wallet.as_ref(), &nonce, issued, &answer);
+    for verified in signers.unwrap_or_default() {
+        check_origin(req, &verified)?;
+        keys.push(verified.wallet);
     }
     match keys.as_slice() {
         [] => Err(refusal),
@@ -105,26 +102,14 @@ async fn take(req: &RequestContext) -> Result<Challenge, Refusal> {
     tokens.take(token, now).await?.ok_or_else(expired)
 }
 
-/// Checks that a passkey's verified signature was made on this site. A passkey doesn't show the text that it signs, so the
-/// origin in that text protects nobody. Other wallets pass.
+/// Refuses a passkey's signature that was made on another site.
 pub(super) fn check_origin(
     req: &RequestContext,
     verified: &WalletSignature,
 ) -> Result<(), Refusal> {
-    let Wallet::Passkey(key) = &verified.wallet else {
-        return Ok(());
-    };
-    let key = hex::decode(key).unwrap_or_default();
-    let proof = Proof::parse(&folkmoot_rules::Signer::Passkey(&key), &verified.signature);
-    let Ok(Proof::Passkey { after_origin, .. }) = proof else {
-        return Err(Refusal::forbidden("signature-foreign"));
-    };
-    let signed = after_origin.split(|byte| *byte == b'"').next();
-    let own = &req.site.settings.origin;
-    let origin = Url::parse(own).map(|url| url.origin().ascii_serialization());
-    match origin.is_ok_and(|origin| signed == Some(origin.as_bytes())) {
+    match sign_in_service(req).is_own_origin(verified) {
         true => Ok(()),
-        false => Err(Refusal::forbidden("other-origin").because(own)),
+        false => Err(Refusal::forbidden("other-origin").because(&req.site.settings.origin)),
     }
 }
 

@@ -5,6 +5,7 @@ use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_journal::Group;
 use folkmoot_protocol::intake::{BallotRequest, Message, OrderRequest};
 use folkmoot_rules::{Choice, ProposalId, Seconds};
+use folkmoot_wallets::SignInService;
 
 use super::request::{SigningKind, SigningRequest};
 use crate::error::Refusal;
@@ -89,25 +90,16 @@ pub(crate) async fn order(
     store_and_redirect(req, kind, Some(group), wallet, message, form.signatures).await
 }
 
-/// Returns a new sign-in message (EIP-4361, which CAIP-122 extends to other wallets).
-pub(super) fn sign_in_text(req: &RequestContext, wallet: &Wallet) -> String {
-    let (settings, now) = (&req.site.settings, req.clock());
-    folkmoot_wallets::SignIn {
-        wallet,
-        origin: &settings.origin,
-        chain_id: &settings.chain_id,
-        nonce: &random_token(),
-        issued: now,
-        expires: SIGN_IN_LIFETIME.after(now),
-    }
-    .to_string()
+pub(super) fn sign_in_service(req: &RequestContext) -> SignInService<'_> {
+    let settings = &req.site.settings;
+    SignInService::new(&settings.origin, &settings.chain_id, SIGN_IN_LIFETIME)
 }
 
 /// Prepares a sign-in, and redirects to the page for signing it.
 pub(super) async fn sign_in(req: &RequestContext, wallet: &Wallet) -> Reply {
     let (expires, text) = (
         SIGN_IN_LIFETIME.after(req.clock()),
-        sign_in_text(req, wallet),
+        sign_in_service(req).challenge(Some(wallet), &random_token(), req.clock()),
     );
     let kind = SigningKind::SignIn { expires };
     store_and_redirect(req, kind, None, wallet, text_message(text), 1).await

@@ -1,10 +1,17 @@
 //! Matches text against what a visitor typed into a search box.
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 
 use folkmoot_chain::folded;
 use folkmoot_input::clean;
 use unicode_normalization::UnicodeNormalization;
+
+/// The most characters in a term of the full-text index. A longer word is indexed by its start.
+const MAX_TERM_CHARS: usize = 40;
+/// The most terms that one search looks up in the index.
+const MAX_QUERY_TERMS: usize = 32;
+/// Where Thai begins. Several scripts from here on put no spaces between words.
+const FIRST_UNSPACED: char = '\u{e00}';
 
 /// Words that must all occur, in any order. Case and accents don't matter.
 pub(crate) struct Query(Vec<String>);
@@ -20,6 +27,13 @@ impl Query {
 
     pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
+    }
+
+    /// Returns the prefixes to look up in a full-text index. Check the results with [`Self::matches`].
+    pub(crate) fn terms(&self) -> Vec<String> {
+        let mut terms = terms_of(&self.0.join(" "));
+        terms.truncate(MAX_QUERY_TERMS);
+        terms
     }
 
     /// Whether each word occurs in at least one of the texts. An empty query matches everything.
@@ -39,6 +53,22 @@ pub(crate) fn words_of(text: &str) -> HashSet<String> {
         .filter(|word| !word.is_empty())
         .map(str::to_owned)
         .collect()
+}
+
+/// Returns a text's distinct terms for a full-text index: its words, and each emoji or character of a script without
+/// spaces. The terms are stored, so a change here needs a migration that clears them.
+pub(crate) fn terms_of(text: &str) -> Vec<String> {
+    let text = simplified(text);
+    let words = text
+        .split(|one: char| one >= FIRST_UNSPACED || !one.is_alphanumeric())
+        .filter(|word| !word.is_empty())
+        .map(|word| word.chars().take(MAX_TERM_CHARS).collect::<String>());
+    let characters = text
+        .chars()
+        .filter(|one| *one >= FIRST_UNSPACED && !one.is_whitespace());
+    Vec::from_iter(BTreeSet::from_iter(
+        words.chain(characters.map(String::from)),
+    ))
 }
 
 fn simplified(text: &str) -> String {

@@ -16,6 +16,7 @@ pub(crate) mod minutes;
 mod my_posts;
 pub(crate) mod polls;
 mod posts;
+mod search;
 mod store;
 mod thread;
 mod topics;

@@ -10,12 +10,9 @@ use sqlx::{AnyExecutor, AssertSqlSafe, FromRow};
 use super::anchors;
 use crate::database::Database;
 use crate::error::Refusal;
-use crate::query::Query;
 
 /// The most posts that one seat can make in 24 hours.
 const MAX_POSTS_PER_DAY: i64 = 100;
-/// How many comments a search reads at a time. One long read would keep SQLite's writers waiting.
-const SEARCH_BATCH: i64 = 1_000;
 /// An identical post within this time counts as the same form, sent again.
 pub(super) const REPEAT_SECONDS: i64 = 600;
 
@@ -300,30 +297,6 @@ impl Database {
         let mut posts: Vec<Post> = posts.fetch_all(self.readers()).await?;
         posts.retain(|post| post.belongs_to(group));
         Ok(posts)
-    }
-
-    /// Searches all of a group's comments on proposals, and returns the newest `limit` that match.
-    pub(super) async fn search_comments(
-        &self,
-        group: &Group,
-        sought: &Query,
-        limit: usize,
-    ) -> Result<Vec<Post>, Refusal> {
-        let (mut found, mut before) = (Vec::new(), (i64::MAX, i64::MAX));
-        while found.len() < limit {
-            let batch = sqlx::query_as(
-                "SELECT * FROM posts WHERE grp = $1 AND thread LIKE 'proposal-%' AND kind = 'remark' AND text != '' \
-                 AND at <= $2 AND (at < $2 OR id < $3) ORDER BY at DESC, id DESC LIMIT $4",
-            );
-            let batch = batch.bind(group.address()).bind(before.0).bind(before.1);
-            let mut batch: Vec<Post> = batch.bind(SEARCH_BATCH).fetch_all(self.readers()).await?;
-            let Some(oldest) = batch.last() else { break };
-            before = (oldest.at.cast_signed(), oldest.id);
-            batch.retain(|post| sought.matches(&[&post.text]) && post.belongs_to(group));
-            found.append(&mut batch);
-        }
-        found.truncate(limit);
-        Ok(found)
     }
 
     /// Returns the logos of all groups, oldest first.

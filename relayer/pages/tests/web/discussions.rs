@@ -82,3 +82,53 @@ async fn a_search_finds_a_comment_that_thousands_have_followed() {
         .await
         .shows(200, "Ask José first");
 }
+
+#[tokio::test]
+async fn a_search_reads_any_script_and_treats_query_syntax_as_text() {
+    let club = Club::open().await;
+    let mut eve = club.member("Eve").await;
+    let long = "z".repeat(90);
+    let text =
+        format!("Found: Ann’s Straße, ПАЛАТКА, 新しいiPhoneを買う 🎪 (a*b) or \"near\" {long}");
+    eve.open(&club.at("proposals/1")).await;
+    eve.send("post", &[("words", &text)]).await;
+    for (typed, is_found) in [
+        ("strasse ann's", true),
+        ("палат", true),
+        ("iphone 買う", true),
+        ("🎪", true),
+        ("(a*b) OR \"NEAR\"", true),
+        (&long, true),
+        ("う買", false),
+        ("ann OR diesel", false),
+        ("ann':* | 'x", false),
+        ("\\", false),
+    ] {
+        let query = serde_urlencoded::to_string([("search", typed)]).unwrap();
+        eve.open(&format!("/search?{query}")).await.shows(200, "");
+        assert_eq!(eve.html.contains("Found:"), is_found, "{typed}");
+    }
+}
+
+#[tokio::test]
+async fn a_deleted_comment_leaves_no_word_in_the_search_index() {
+    let club = Club::on_files().await;
+    let (mut eve, proposal) = (club.member("Eve").await, club.at("proposals/1"));
+    let is_on_disk = || {
+        let bytes = std::fs::read(club.config.database.with_extension("pages.sqlite")).unwrap();
+        String::from_utf8_lossy(&bytes).contains("uixotic")
+    };
+    for text in ["A quixotic plan", "A sound plan"] {
+        eve.open(&proposal)
+            .await
+            .send("post", &[("words", text)])
+            .await;
+    }
+    eve.open("/search?search=plan").await.shows(200, "quixotic");
+    assert!(is_on_disk());
+    eve.open(&proposal).await.send("delete1", &[]).await;
+    assert!(!is_on_disk());
+    eve.open("/search?search=plan")
+        .await
+        .shows(200, "A sound plan");
+}

@@ -450,3 +450,27 @@ async fn home_lists_a_request_for_help_that_the_member_can_answer() {
         .await
         .shows(200, "A pump");
 }
+
+#[tokio::test]
+async fn a_feed_translates_the_title_of_a_joint_decision_about_an_exchange() {
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let id = cluster.exchange(0, 1).await;
+    let message = ExecuteMsg::ProposeUpstream {
+        group: cluster.network.clone(),
+        proposal: cluster.proposal(0, id).unwrap(),
+    };
+    cluster
+        .world
+        .call("bakery", &cluster.groups[0], &message)
+        .await
+        .unwrap();
+    cluster.settle().await;
+    let mut hand = Browser::of(cluster.relay(0), "bakery's hand").await;
+    hand.open(&format!(
+        "/groups/{}/feed.atom?language=es",
+        cluster.groups[1]
+    ))
+    .await
+    .shows(200, "Aprobar un intercambio")
+    .lacks("(ref.");
+}

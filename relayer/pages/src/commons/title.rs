@@ -1,10 +1,10 @@
 //! Titles for proposals about shared resources. The stored titles are in English, and most end in a reference.
 
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{ContentView, ProposalSpec, Text, TextView};
+use folkmoot_api::msg::{ContentView, NoticeView, ProposalSpec, Text, TextView};
 use folkmoot_commons::Kind;
 use folkmoot_hub::Hub;
-use folkmoot_journal::{Group, Proposal};
+use folkmoot_journal::{Group, Model, Proposal};
 use folkmoot_words::{Words, say};
 
 use crate::request::RequestContext;
@@ -13,9 +13,15 @@ impl RequestContext {
     /// Returns the title to show for any proposal. Exports keep the stored title.
     pub(crate) fn proposal_title(&self, group: &Group, proposal: &Proposal) -> String {
         let hub = (self.site.hub.as_deref()).filter(|_| self.query_param("table").is_empty());
-        let original = hub.and_then(|_| self.model.original(group, proposal));
-        let content = &original.map_or(proposal, |(_, original)| original).content;
-        (self.words).foreign(&localised(hub, &self.words, &proposal.view.title, content))
+        (self.words).foreign(&title_of(hub, &self.model, &self.words, group, proposal))
+    }
+
+    /// Returns the title of the proposal that an oversight group was notified of.
+    pub(crate) fn notice_title(&self, notice: &NoticeView) -> String {
+        let title =
+            |group: &Group| Some(self.proposal_title(group, group.proposal(notice.proposal)?));
+        (self.model.group(&notice.group).and_then(title))
+            .unwrap_or_else(|| self.words.foreign(&notice.title))
     }
 
     /// Returns the title of a proposal that is being made. Pass it through `Words::foreign` or `Words::quoted`.
@@ -35,14 +41,22 @@ impl RequestContext {
     }
 }
 
+/// Returns the unescaped title of a proposal. A mirror has no content of its own, so it is described by its original's.
+pub(crate) fn title_of(
+    hub: Option<&Hub>,
+    model: &Model,
+    words: &Words,
+    group: &Group,
+    proposal: &Proposal,
+) -> String {
+    let original = hub.and_then(|_| model.original(group, proposal));
+    let content = &original.map_or(proposal, |(_, original)| original).content;
+    localised(hub, words, &proposal.view.title, content)
+}
+
 /// Returns a title such as "Pay €8.33 for a booking" if the commons generated `stored`, and otherwise `stored` itself.
 /// Anybody can read a title, so it doesn't name the resource or the member.
-pub(crate) fn localised(
-    hub: Option<&Hub>,
-    words: &Words,
-    stored: &str,
-    content: &ContentView,
-) -> String {
+fn localised(hub: Option<&Hub>, words: &Words, stored: &str, content: &ContentView) -> String {
     hub.and_then(|hub| describe(hub, words, stored, content))
         .unwrap_or_else(|| stored.to_owned())
 }

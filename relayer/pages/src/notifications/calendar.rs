@@ -82,10 +82,11 @@ fn dates(req: &RequestContext, group: &Group) -> Vec<CalendarEvent> {
     }
     let open_notices = group.state.notices.iter().filter(|one| one.is_open());
     for view in open_notices.map(|one| &one.view) {
+        let title = say!(words, "quoted", text = req.notice_title(view));
         add(
             format!("notice/{}/{}", view.group, view.proposal),
             view.ends.at,
-            say!(words, "date-deadline", title = words.quoted(&view.title)),
+            say!(words, "date-deadline", title = title),
             "house",
             0,
         );

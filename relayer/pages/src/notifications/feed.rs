@@ -69,7 +69,7 @@ pub(crate) async fn of_member(req: &RequestContext) -> Reply {
 fn feed(req: &RequestContext, title: String, mut news: Vec<News<'_>>, inbox: Vec<Item>) -> Answer {
     news.sort_by_key(|one| one.at);
     let entries = news.iter().rev().take(MAX_ENTRIES).map(|one| {
-        let (title, path) = super::headline(req.site.hub.as_deref(), &req.words, one);
+        let (title, path) = super::headline(req.site.hub.as_deref(), &req.model, &req.words, one);
         Entry {
             key: one.key(),
             title,

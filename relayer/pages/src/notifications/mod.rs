@@ -16,7 +16,7 @@ use folkmoot_hub::Hub;
 use folkmoot_journal::{Group, Model, News, NewsKind};
 use folkmoot_words::{Words, say};
 
-use crate::commons::title::localised;
+use crate::commons::title::title_of;
 use crate::elections::status;
 use crate::paths;
 use crate::views::inbox::Item;
@@ -63,7 +63,7 @@ fn news_for<'a>(model: &'a Model, wallet: &str) -> Vec<News<'a>> {
 }
 
 /// Returns a sentence about the news, and the path of its page.
-fn headline(hub: Option<&Hub>, words: &Words, news: &News<'_>) -> (String, String) {
+fn headline(hub: Option<&Hub>, model: &Model, words: &Words, news: &News<'_>) -> (String, String) {
     let (group, address) = (words.foreign(news.group.name()), news.group.address());
     let (key, proposal) = match news.what {
         NewsKind::Opened(one) if one.is_in_notice() => ("news-notice", one),
@@ -93,7 +93,7 @@ fn headline(hub: Option<&Hub>, words: &Words, news: &News<'_>) -> (String, Strin
         words,
         key,
         group = group,
-        title = words.quoted(&localised(hub, words, &view.title, &proposal.content)),
+        title = words.quoted(&title_of(hub, model, words, news.group, proposal)),
         from = words.full_moment(status::opens_at(proposal).unwrap_or(view.opened_at)),
         at = words.full_moment(proposal.closes_at()),
         outcome = outcome

@@ -66,7 +66,12 @@ impl Subscription {
         });
         fresh
             .filter(|one| is_new(&one.key(), one.at) && super::is_among(&self.groups, one.group))
-            .map(|one| (one.key(), super::headline(site.hub.as_deref(), words, &one)))
+            .map(|one| {
+                (
+                    one.key(),
+                    super::headline(site.hub.as_deref(), model, words, &one),
+                )
+            })
             .chain(tasks.map(|item| (item.key.clone(), line(item))))
             .collect()
     }

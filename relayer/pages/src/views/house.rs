@@ -145,10 +145,7 @@ fn past_card(req: &RequestContext, house: &Group, notice: &Notice) -> ProposalCa
     ProposalCard {
         avatar: Some(Avatar::group(&name)),
         title: Link {
-            label: found.map_or_else(
-                || words.foreign(&view.title),
-                |(group, proposal)| req.proposal_title(group, proposal),
-            ),
+            label: req.notice_title(view),
             href: found.map_or_else(
                 || paths::below(house.address(), "house"),
                 |_| paths::proposal(&view.group, view.proposal),

@@ -71,7 +71,11 @@ impl Bench {
     pub(super) async fn searching(&self) -> Result<(), Failure> {
         let client = self.client();
         type Query = fn(usize) -> Search;
-        let kinds: [(_, Query); 4] = [
+        let kinds: [(_, Query); 5] = [
+            ("a word that every resource has", |_| Search {
+                q: Some("key".to_owned()),
+                ..Search::default()
+            }),
             ("an hour", |nth| by_time(upcoming(nth, 1))),
             ("a week", |nth| by_time(upcoming(nth, 7 * 24))),
             ("words and an hour", by_words),

@@ -48,7 +48,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: page, instance: "a:8080"}
       exp_annotations:
-        summary: "A group's vote is still not carried up, and 51% of the time for it has passed"
+        summary: "A group's vote hasn't reached its joint group, and 51% of the time for it has passed"
         runbook: docs/hosting/monitoring.md#folkmoothalfthebufferused
   - {eval_time: 34m, alertname: FolkmootDutyUndone, exp_alerts: []}
   - eval_time: 36m
@@ -56,7 +56,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: ticket, instance: "a:8080", kind: roll_up}
       exp_annotations:
-        summary: "A duty of kind roll_up has been due for 36m 0s"
+        summary: "A job of kind roll_up has been due for 36m 0s"
         runbook: docs/hosting/monitoring.md#folkmootdutyundone
   - eval_time: 15m
     alertname: FolkmootGroupUnread

@@ -21,7 +21,7 @@ groups:
     expr: folkmoot_relay_buffer_used_ratio > 0.5
     labels: {severity: page}
     annotations:
-      summary: "A group's vote is still not carried up, and {{ $value | humanizePercentage }} of the time for it has passed"
+      summary: "A group's vote hasn't reached its joint group, and {{ $value | humanizePercentage }} of the time for it has passed"
       runbook: docs/hosting/monitoring.md#folkmoothalfthebufferused
   - alert: FolkmootDutyUndone
     # a decision that can't be carried out yet is the members' business for a day
@@ -29,7 +29,7 @@ groups:
     for: 5m
     labels: {severity: ticket}
     annotations:
-      summary: "A duty of kind {{ $labels.kind }} has been due for {{ $value | humanizeDuration }}"
+      summary: "A job of kind {{ $labels.kind }} has been due for {{ $value | humanizeDuration }}"
       runbook: docs/hosting/monitoring.md#folkmootdutyundone
   - alert: FolkmootGroupUnread
     expr: folkmoot_groups_unread > 0

@@ -97,7 +97,7 @@ pub enum Part {
     Relayer,
     /// The groups' events.
     Journal,
-    /// Comments, files, polls, drafts and mail subscriptions.
+    /// Private registers, books, comments, files, polls, drafts and mail subscriptions.
     Pages,
     /// Shared resources.
     Commons,

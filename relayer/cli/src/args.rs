@@ -117,7 +117,7 @@ pub struct ActingArgs {
     #[command(flatten)]
     /// Options for sending a transaction or doing a dry run.
     pub sign: SignArgs,
-    /// The relayer that submits the message when you sign with an Ethereum key, and the site for commands that sign in
+    /// The relayer that submits the message when you sign with an Ethereum key or a key without an account, and the site for commands that sign in
     #[arg(
         long,
         env = "FOLKMOOT_RELAYER",

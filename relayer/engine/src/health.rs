@@ -139,7 +139,8 @@ fn groups(now: &ChainStatus) -> Part {
     let (followed, unread) = (&now.followed, &now.unread);
     let all = followed.union(&unread.keys().cloned().collect()).count();
     if unread.is_empty() {
-        return Part::passed(format!("{all} groups are followed{}", newer(now)));
+        let subject = if all == 1 { "group is" } else { "groups are" };
+        return Part::passed(format!("{all} {subject} followed{}", newer(now)));
     }
     let named = unread.iter().map(|(group, why)| format!("{group}: {why}"));
     Part::failed(format!(

@@ -40,7 +40,7 @@ impl Metrics {
         let to = &mut registry;
         to.register(
             "database_uses",
-            "How often the database was asked",
+            "Database operations",
             database_uses.clone(),
         );
         let mut times = |name, help, shortest| {
@@ -49,25 +49,29 @@ impl Metrics {
             histogram
         };
         Self {
-            answering: times("answering_seconds", "How long HTTP answers took", 0.002),
+            answering: times("answering_seconds", "HTTP response times", 0.002),
             deciding: times(
                 "deciding_seconds",
-                "From a motion to the decisions that carry it",
+                "Time from a motion to its approval",
                 1_200.0,
             ),
             database_uses,
             topic_lag: add(to, "topic_lag", "Events that a broker has not acknowledged"),
-            responses: add(to, "responses", "HTTP answers"),
+            responses: add(to, "responses", "HTTP responses"),
             events: add(to, "events", "Events in the log"),
-            projection_lag: add(to, "projection_lag", "Events that the read models lack"),
-            disputes_open: add(to, "disputes_open", "Disputes that are not over"),
+            projection_lag: add(
+                to,
+                "projection_lag",
+                "Events that the read models haven't processed",
+            ),
+            disputes_open: add(to, "disputes_open", "Open disputes"),
             oldest_motion: add(
                 to,
                 "oldest_motion_seconds",
                 "How long terms or a payment have waited for their decisions",
             ),
             peer_up: add(to, "peer_up", "Whether a server's feed was read to its end"),
-            refusals: add(to, "refusals", "Refusals"),
+            refusals: add(to, "refusals", "Refused requests"),
             registry,
         }
     }

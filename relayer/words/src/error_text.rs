@@ -22,7 +22,7 @@ const MARK: &str = " (unix seconds)";
 const LEADS: [&str; 3] = ["it is ", "after ", "not at "];
 
 /// The variables that count the smallest unit of their error's `denom`.
-const UNITS: [&str; 4] = ["there", "asked", "reserved", "balance"];
+const UNITS: [&str; 6] = ["there", "asked", "reserved", "balance", "amount", "max"];
 
 /// All that a contract learns, and can report, when the bank refuses a payment for lack of funds.
 const INSUFFICIENT_FUNDS: &str = "codespace: sdk, code: 5";
@@ -408,6 +408,10 @@ mod tests {
         assert_eq!(
             plain("the free stake of seat 4 has 4000 ustake, 4001 are asked for"),
             "This needs 4,001 ustake, but only 4,000 ustake is available."
+        );
+        assert_eq!(
+            plain("1050 books~EUR is more than the books can hold, which is 1000"),
+            "€10.50 is too large to record. The limit is €10."
         );
     }
 

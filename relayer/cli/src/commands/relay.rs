@@ -28,7 +28,7 @@ pub use config::ConfigArgs;
 #[derive(Args, Debug)]
 #[command(
     args_conflicts_with_subcommands = true,
-    after_help = "Example:\n  folkmoot relay --config relayer.toml"
+    after_help = "Example:\n  folkmoot relay --config relay.toml"
 )]
 pub struct RelayArgs {
     #[command(flatten)]
@@ -74,7 +74,7 @@ enum Command {
         config: ConfigArgs,
     },
     /// Show the relayer's progress
-    #[command(after_help = "Example:\n  folkmoot relay status --config relayer.toml")]
+    #[command(after_help = "Example:\n  folkmoot relay status --config relay.toml")]
     Status {
         #[command(flatten)]
         config: ConfigArgs,

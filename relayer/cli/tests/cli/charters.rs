@@ -17,7 +17,9 @@ fn every_preset_is_listed_shown_and_explained() {
     let words = run(&folder, "charter presets").text();
     for preset in listed["presets"].as_array().unwrap() {
         let name = preset["name"].as_str().unwrap();
-        assert!(words.contains(preset["for_whom"].as_str().unwrap()));
+        assert!(preset["for_whom"].as_str().unwrap().starts_with("For "));
+        let description = words.lines().skip_while(|line| *line != name).nth(1);
+        assert!(description.unwrap().ends_with('.'), "{name}: {words}");
 
         // `explain` accepts the output of `show`, either whole or just its charter.
         let shown = run(&folder, &format!("charter show --preset {name} --json")).json();

@@ -104,7 +104,7 @@ settings! {
     code_id: Option<u64>, Nothing 1;
     /// Groups to stop showing and serving. Applies to groups created in the web app, and to their subgroups.
     dropped_groups: Vec<String>, Default [];
-    /// The SMTP server for email to members who opt in. The URL contains a password, so prefer the environment variable
+    /// The SMTP server for invitations and notifications. The URL contains a password, so prefer the environment variable
     /// FOLKMOOT_MAIL_SERVER.
     mail_server: Option<String>, Nothing "smtps://USER:PASSWORD@mail.example.org";
     /// The sender address for email.
@@ -157,7 +157,7 @@ settings! {
     max_acts_per_day: u32, Default 100;
     /// The maximum number of open connections. Further clients wait. One IP address can use at most a quarter.
     max_connections: u32, Default 1_000;
-    /// Requests that are worked on at once, counted separately for the API, the web app and the chain; others wait.
+    /// The maximum number of concurrent requests, counted separately for the API, the web app and the chain. Others wait.
     max_requests_at_once: u32, Default 200;
     /// The time allowed for a client to send a request's headers, and again for its body, in seconds.
     client_timeout_s: u64, Default 10;
@@ -208,12 +208,12 @@ settings! {
     /// The client that the OpenID Connect provider has assigned to this server, for all its cooperatives. Without it, each
     /// cooperative needs a public client that is named after its domain.
     oidc_client_id: Option<String>, Nothing "folkmoot";
-    /// That client's secret, if it has one; or file: and the file that has the secret.
+    /// The client's secret, if any. Write `file:NAME` to read it from a file.
     oidc_client_secret: Option<String>, Nothing "file:oidc-secret";
-    /// How many seconds after it was issued a token of the provider is accepted, however long it lasts. 600 if it is not given.
+    /// The maximum age of a provider's token in seconds, even if it expires later. The default is 600.
     oidc_max_token_age_s: Option<u64>, Nothing 3_600;
-    /// The chain's RPC address for members' wallets. Set it and `public_rest` if Keplr doesn't know the chain: the pages then
-    /// offer to add the chain to Keplr. Everyone who opens the pages can read both addresses.
+    /// The chain's RPC address for members' wallets. Set it and `public_rest` if Keplr doesn't know the chain: the web app then
+    /// offers to add the chain to Keplr. Every visitor can read both addresses.
     public_rpc: Option<String>, Nothing "https://rpc.example.org";
     /// The chain's REST address for members' wallets.
     public_rest: Option<String>, Nothing "https://rest.example.org";

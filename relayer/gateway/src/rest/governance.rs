@@ -22,7 +22,7 @@ pub(super) struct Page {
     limit: Option<u32>,
 }
 
-/// Create proposal
+/// Open a proposal
 #[utoipa::path(post, path = "/api/v1/proposals", request_body = NewProposal, responses((status = OK, body = Signing), (status = CREATED, body = Signing)))]
 pub(super) async fn create_proposal(
     State(hub): HubState,
@@ -50,7 +50,7 @@ pub(super) async fn proposals(
     Ok(response::page(found, &uri, next))
 }
 
-/// Vote
+/// Vote on a proposal
 #[utoipa::path(post, path = "/api/v1/proposals/{id}/vote", params(Id), request_body = NewVote, responses((status = OK, body = Signing), (status = CREATED, body = Signing)))]
 pub(super) async fn vote(
     State(hub): HubState,

@@ -80,15 +80,18 @@ fn delegate(form: &mut Form<'_>, group: &Group) -> Option<Act> {
         form.add_error("seat", error);
     }
     let until = form.date("until");
-    let names = group
-        .state
-        .about
-        .charter
-        .charter
-        .procedures
-        .iter()
-        .map(|one| one.name.as_str());
-    let procedure = form.optional(|form| form.name_among("procedure", names.chain([UPSTREAM])));
+    let words = &form.req.words;
+    let procedures = group.state.about.charter.charter.procedures.iter();
+    let options = procedures
+        .map(|one| {
+            (
+                one.name.clone(),
+                words.foreign(&words.preset_text(&one.name)),
+            )
+        })
+        .chain([(UPSTREAM.to_owned(), say!(words, "upstream"))])
+        .map(|(name, label)| (name.clone(), name, label));
+    let procedure = form.optional(|form| form.choice("procedure", options));
     Some(Act::Delegate {
         to: Some(to?),
         procedures: procedure.into_iter().collect(),

@@ -118,3 +118,19 @@ cli-record-answers = { $counts }, of { $of }: { $part } of all weight took part
 ## Errors that the site words for the command line
 
 cli-archive-missing = The archive lacks { $missing } of the { $all } private texts that the chain refers to. If members have erased their data, add --allow-missing. Otherwise, use a fresh archive.
+
+## Presets
+
+cli-preset-equal-partnership = For a few groups that work together as equals. Each has one vote, whatever its size. If there are two, both must agree.
+cli-preset-proportional-joint-venture = For groups of different sizes. Each gets one vote per member. Changes to the rules or the membership also need most of the groups.
+cli-preset-joint-venture-double-majority = For groups of very different sizes, such as 50 members and 4. A decision needs most of the members and most of the groups.
+cli-preset-worker-cooperative = For people who work together, with one vote each. A majority makes everyday decisions. Budgets, membership and rules need 66%.
+cli-preset-consumer-cooperative = For a shop or service that its customers own. A majority makes everyday decisions and admits members. Budgets and rules need two thirds. A quarter of the members must vote.
+cli-preset-housing-cooperative = For people who own their homes together, with one vote per household. A majority makes everyday decisions. Budgets need two thirds, and membership and rules need three quarters. A neighbour can vote for an absent member.
+cli-preset-association = For a club or association whose members take turns as chair, secretary and treasurer. A majority decides, and rule changes need two thirds.
+cli-preset-consensus-community = For people who live or work closely together. One block stops a proposal, with a week to resolve it. Only membership and joint decisions fall back to a three-quarters vote.
+cli-preset-sociocratic-circle = For a team that works by consent. A proposal passes if nobody objects. An objection must give a reason, so that the proposal can be improved.
+cli-preset-cell = For a core team of fewer than ten that works by consent. Contributors can propose but not vote. An oversight group can review its budgets and rules.
+cli-preset-stakeholder-group = For the people that a team serves, as its oversight group. A majority has a week to veto or ratify the team's decision. Its own decisions pass unless two members block.
+cli-preset-federation = For independent groups that decide a few things together, with one vote each. Membership and rules need two thirds. Representatives decide small payments, if the rules set a limit for them.
+cli-preset-plain = One rule for every decision: { $rule }.

@@ -273,6 +273,7 @@ plain-why-too-little = { $funds ->
         [books] This needs { $asked }, but the books have { $there } available. Record the opening balance or other income, and have a second member confirm it.
        *[coins] This needs { $asked }, but only { $there } is available.
     }
+plain-why-too-much = { $amount } is too large to record. The limit is { $max }.
 plain-why-reserved = Nothing is paid, because only { $balance } would be left, and { $reserved } is set aside for stakes, funding rounds, claims and deposits.
 test-met = ✓ met: { $detail }
 test-unmet = ✗ not met: { $detail }

@@ -115,3 +115,19 @@ cli-record-answers = { $counts }, de { $of }: participó el { $part } del peso t
 ## Errors that the site words for the command line
 
 cli-archive-missing = Al archivo le faltan { $missing } de los { $all } textos privados a los que remite la cadena. Si algún miembro ha borrado sus datos, añade --allow-missing. Si no, usa un archivo reciente.
+
+## Presets
+
+cli-preset-equal-partnership = Para unos pocos grupos que colaboran como iguales. Cada uno tiene un voto, sea cual sea su tamaño. Si son dos, ambos deben estar de acuerdo.
+cli-preset-proportional-joint-venture = Para grupos de distinto tamaño. Cada uno tiene un voto por miembro. Cambiar las reglas o los miembros requiere además la mayoría de los grupos.
+cli-preset-joint-venture-double-majority = Para grupos de tamaño muy distinto, como 50 miembros y 4. Una decisión requiere la mayoría de los miembros y de los grupos.
+cli-preset-worker-cooperative = Para personas que trabajan juntas, con un voto cada una. La mayoría decide el día a día. Presupuestos, miembros y reglas requieren el 66 %.
+cli-preset-consumer-cooperative = Para una tienda o un servicio de sus propios clientes. La mayoría decide el día a día y admite miembros. Presupuestos y reglas requieren dos tercios. Debe votar una cuarta parte de los miembros.
+cli-preset-housing-cooperative = Para personas que comparten la propiedad de sus viviendas, con un voto por hogar. La mayoría decide el día a día. Los presupuestos requieren dos tercios, y los miembros y las reglas, tres cuartos. Un vecino puede votar por quien se ausente.
+cli-preset-association = Para un club o asociación cuyos miembros se turnan en la presidencia, la secretaría y la tesorería. Decide la mayoría, y cambiar las reglas requiere dos tercios.
+cli-preset-consensus-community = Para personas que conviven o trabajan muy unidas. Un bloqueo detiene una propuesta, con una semana para resolverlo. Solo las decisiones conjuntas y sobre miembros pasan a una votación por tres cuartos.
+cli-preset-sociocratic-circle = Para un equipo que decide por consentimiento. Una propuesta se aprueba si nadie objeta. Toda objeción debe dar un motivo, para poder mejorar la propuesta.
+cli-preset-cell = Para un equipo de menos de diez personas que decide por consentimiento. Los colaboradores proponen, pero no votan. Un grupo de supervisión puede revisar sus presupuestos y reglas.
+cli-preset-stakeholder-group = Para las personas a las que sirve un equipo, como su grupo de supervisión. La mayoría tiene una semana para vetar o ratificar una decisión del equipo. Sus propias decisiones se aprueban salvo que bloqueen dos miembros.
+cli-preset-federation = Para grupos independientes que deciden algunas cosas juntos, con un voto cada uno. Los miembros y las reglas requieren dos tercios. Los representantes deciden los pagos pequeños, si las reglas les fijan un límite.
+cli-preset-plain = Una sola regla para todas las decisiones: { $rule }.

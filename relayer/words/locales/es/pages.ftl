@@ -273,6 +273,7 @@ plain-why-too-little = { $funds ->
         [books] Se necesitan { $asked }, pero en la contabilidad hay { $there } disponibles. Registra el saldo inicial u otro ingreso y pide a otro miembro que lo confirme.
        *[coins] Se necesitan { $asked }, pero solo hay { $there } disponibles.
     }
+plain-why-too-much = { $amount } es demasiado para registrarlo. El límite es { $max }.
 plain-why-reserved = No se paga nada, porque solo quedarían { $balance } y hay { $reserved } reservados para aportaciones, rondas de financiación, cobros pendientes y fianzas.
 test-met = ✓ se cumple: { $detail }
 test-unmet = ✗ no se cumple: { $detail }

@@ -20,16 +20,16 @@ const fn only(release: &'static str, row: Deliberate) -> Deliberate {
     }
 }
 
-const NAMES: &str = "each says what it is";
+const NAMES: &str = "each node reports its own name";
 const NO_MODULES: &str =
     "the embedded chain has no staking, minting and distribution, whose events fill every block";
 const DECODER: &str =
-    "the words of the library that reads Protobuf; code and codespace are the same";
-const JSON: &str = "the words of the library that reads JSON; code and message are the same";
-const GAS: &str = "the embedded chain estimates gas: it runs out at another place";
+    "the Protobuf library words the error differently; code and codespace are the same";
+const JSON: &str = "the JSON library words the error differently; code and message are the same";
+const GAS: &str = "the embedded chain estimates gas, so it runs out at a different point";
 const AUTHORITY: &str = "CometBFT 0.39 has one more consensus parameter, which is empty; the embedded chain answers as 0.38 does";
-const TYPO: &str = "SDK 0.53 has a typing error there";
-const NO_HISTORY: &str = "the embedded chain keeps the latest state alone, and says so";
+const TYPO: &str = "SDK 0.53 has a typo in this message";
+const NO_HISTORY: &str = "the embedded chain keeps only the latest state, and returns an error";
 
 /// Differences in CometBFT's RPC methods.
 pub const METHODS: &[Deliberate] = &[
@@ -75,7 +75,7 @@ pub const METHODS: &[Deliberate] = &[
     row(
         "OPTIONS by a browser",
         "http",
-        "200 with the same headers: a browser takes any success",
+        "200 with the same headers: a browser accepts any success status",
     ),
     only("0.70", row("*", "*.authority", AUTHORITY)),
 ];
@@ -85,7 +85,7 @@ pub const QUERIES: &[Deliberate] = &[
     row(
         "ContractInfo known",
         "body.result.response.value.understood whole",
-        "wasmd gives every contract a port of IBC, in a field that the Rust types don't have; no IBC here",
+        "wasmd gives every contract an IBC port, in a field that the Rust types don't have; no IBC here",
     ),
     row("Simulate garbage", "body.result.response.log", DECODER),
     row(
@@ -141,7 +141,7 @@ pub const SOCKET: &[Deliberate] = &[
 /// Renders the table that `docs/development/embedded-chain.md` must contain.
 fn table() -> String {
     let mut lines = vec![
-        "| in | case | place | wasmd | why |".to_owned(),
+        "| Suite | Case | Field | wasmd | Reason |".to_owned(),
         "|---|---|---|---|---|".to_owned(),
     ];
     for (kind, rows) in [

@@ -45,7 +45,8 @@ fn contents(manifest: &Manifest) -> Vec<String> {
         (Part::Journal, "the journal".to_owned()),
         (
             Part::Pages,
-            "comments, files, polls, drafts and mail subscriptions".to_owned(),
+            "private registers, books, comments, files, polls, drafts and mail subscriptions"
+                .to_owned(),
         ),
         (Part::Commons, "shared resources".to_owned()),
         (

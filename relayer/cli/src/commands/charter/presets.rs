@@ -2,10 +2,11 @@
 
 use clap::Args;
 use folkmoot_presets::Preset;
+use folkmoot_words::say;
 use serde::Serialize;
 
 use crate::output::{Report, bold};
-use crate::{CliError, Output};
+use crate::{CliError, Output, display};
 
 /// List the ready-made sets of rules (presets) and who each one suits
 #[derive(Args, Debug)]
@@ -23,12 +24,24 @@ struct Presets {
 struct Listed {
     name: String,
     for_whom: String,
+    #[serde(skip)]
+    description: String,
+}
+
+/// Describes a preset for people. The JSON keeps the released wording of [`Preset::for_whom`].
+pub(super) fn describe(preset: Preset) -> String {
+    let (words, name) = (display::locale(), preset.name());
+    match preset {
+        Preset::Made(_) => words.term("cli-preset", &name),
+        Preset::Plain(_) => say!(words, "cli-preset-plain", rule = name.replace('-', " ")),
+    }
 }
 
 pub fn run(PresetsArgs {}: &PresetsArgs, output: &mut Output) -> Result<(), CliError> {
     let presets = Preset::all().map(|preset| Listed {
         name: preset.name(),
         for_whom: preset.for_whom(),
+        description: describe(preset),
     });
     output.tell(&Presets {
         presets: presets.collect(),
@@ -40,7 +53,7 @@ impl Report for Presets {
         let lines = self
             .presets
             .iter()
-            .map(|Listed { name, for_whom }| format!("{}\n  {for_whom}", bold(name)));
+            .map(|one| format!("{}\n  {}", bold(&one.name), one.description));
         lines.collect::<Vec<_>>().join("\n")
     }
 }

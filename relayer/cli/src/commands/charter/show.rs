@@ -50,6 +50,8 @@ struct CharterReport {
 struct PresetReport {
     preset: String,
     for_whom: String,
+    #[serde(skip)]
+    description: String,
     charter: CharterSpec,
     #[serde(skip)]
     named: Words,
@@ -61,6 +63,7 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
         return output.tell(&PresetReport {
             preset: preset.name(),
             for_whom: preset.for_whom(),
+            description: super::presets::describe(preset),
             named: NameCache::groups_at(&args.chain.node, &charter).await,
             charter,
         });
@@ -92,7 +95,7 @@ impl Report for PresetReport {
         let head = bold(&format!("Preset {}", self.preset));
         format!(
             "{head}. {}\n{}",
-            self.for_whom,
+            self.description,
             display::charter(&self.named, &self.charter)
         )
     }

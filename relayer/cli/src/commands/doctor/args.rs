@@ -9,7 +9,7 @@ use crate::chain::code::CodeArgs;
 
 /// Check the node, contract code, keys, balances, database and clock, and suggest fixes
 #[derive(Args, Debug)]
-#[command(after_help = "Example:\n  folkmoot doctor --config relayer.toml")]
+#[command(after_help = "Example:\n  folkmoot doctor --config relay.toml")]
 pub struct DoctorArgs {
     /// Check the setup of the relayer that uses this configuration file
     #[arg(

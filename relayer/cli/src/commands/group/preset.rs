@@ -61,7 +61,7 @@ pub struct PresetArgs {
     /// Give each member as many votes as they pledged in this denomination to the latest funding cycle
     #[arg(long, value_name = "DENOM", conflicts_with = "weighting")]
     pub by_contribution: Option<String>,
-    /// Where members can delegate their vote: nowhere, in-votes (not in consent rounds) or everywhere [default: nowhere]
+    /// Where members can delegate their vote: nowhere, in-votes (not in consent rounds) or everywhere [default: the preset's]
     #[arg(long, value_enum, ignore_case = true, hide_possible_values = true)]
     pub delegation: Option<DelegationArg>,
     /// An account that a relayer operates for the group; may be repeated

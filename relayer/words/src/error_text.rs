@@ -85,7 +85,9 @@ impl Template {
             // These are numbers. A phrase that ends in one mustn't swallow the rest of a longer error.
             (["seat" | "cycle"], _) if rest.contains(' ') => None,
             // Likewise, an error that starts with a number mustn't swallow the error that wraps it.
-            (["reserved" | "amount", ..], _) if !rest.starts_with(|c: char| c.is_ascii_digit()) => {
+            (["reserved" | "amount", ..], _)
+                if first.is_empty() && !rest.starts_with(|c: char| c.is_ascii_digit()) =>
+            {
                 None
             }
             _ => split_by(rest, between),

@@ -2,10 +2,11 @@
 
 use std::fmt;
 
+use reqwest::StatusCode;
 use tendermint_rpc::error::ErrorDetail;
 use thiserror::Error;
 
-use crate::node_url::{no_connection, redact_urls};
+use crate::node_url::redact_urls;
 
 /// An error returned by the chain's application, with its ABCI code, codespace and log.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -228,27 +229,31 @@ impl ChainError {
                         .unwrap_or_default(),
                 }
             }
-            ErrorDetail::HttpRequestFailed(answer) if answer.status.is_client_error() => {
-                Self::TurnedAway {
-                    node,
-                    is_limit: answer.status.as_u16() == 429,
-                    reason: format!("HTTP status {}", answer.status),
-                }
-            }
             ErrorDetail::Serde(_) | ErrorDetail::Parse(_) | ErrorDetail::Tendermint(_) => {
                 Self::Decode {
                     what: format!("a request to node {node}"),
                     reason: one_line(error),
                 }
             }
-            ErrorDetail::Http(_) => Self::Transport {
-                reason: no_connection(&node),
-                node,
-            },
             _ => Self::Transport {
                 node,
                 reason: one_line(error),
             },
+        }
+    }
+
+    /// Classifies a response other than 200 OK, which usually comes from a proxy in front of the node.
+    pub(super) fn of_http_status(node: &str, status: StatusCode) -> Self {
+        let (node, reason) = (node.to_owned(), format!("HTTP status {status}"));
+        if status.is_client_error() {
+            let is_limit = status == StatusCode::TOO_MANY_REQUESTS;
+            Self::TurnedAway {
+                node,
+                is_limit,
+                reason,
+            }
+        } else {
+            Self::Transport { node, reason }
         }
     }
 

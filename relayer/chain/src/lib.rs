@@ -40,8 +40,8 @@ pub use tx::{
     store_code, tx_outcome,
 };
 pub use types::{
-    Account, BlockView, Checksum, CodeInfo, ContractInfo, Event, Simulation, Status, TxHash,
-    TxHashError, TxResult, attribute,
+    Account, BlockView, Checksum, CodeInfo, ContractInfo, Event, Retention, Simulation, Status,
+    TxHash, TxHashError, TxResult, attribute,
 };
 pub use writer::{
     BroadcastHook, Gas, GasPriceTooHigh, Included, Job, PendingTx, Prices, SimulationCheck,

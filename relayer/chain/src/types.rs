@@ -25,6 +25,16 @@ pub struct Status {
     pub is_embedded: bool,
 }
 
+/// How much history a node can serve.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Retention {
+    /// The height of the oldest block that the node still has.
+    pub earliest: u64,
+    /// Whether the node indexes transactions.
+    pub is_indexed: bool,
+}
+
 impl Status {
     /// Whether the node's height says nothing about the chain's yet, so that a low height is no sign of a rollback.
     ///

@@ -10,10 +10,11 @@ use cosmos_sdk_proto::cosmos::tx::v1beta1::{SimulateRequest, SimulateResponse};
 use futures::future::BoxFuture;
 use prost::Message;
 use tendermint::block::Height as BlockHeight;
+use tendermint::node::info::TxIndexStatus;
 use tendermint_rpc::Order;
 use tendermint_rpc::SimpleRequest;
 use tendermint_rpc::endpoint::{
-    abci_info, abci_query, block, block_results, broadcast::tx_sync, tx, tx_search,
+    abci_info, abci_query, block, block_results, broadcast::tx_sync, status, tx, tx_search,
 };
 use tendermint_rpc::query::Query;
 
@@ -23,7 +24,8 @@ use super::failover::NodePool;
 use super::rate_limit::Lane;
 use crate::clock::{Clock, SystemClock};
 use crate::{
-    Account, BlockView, ChainError, Event, Node, Refusal, Simulation, Status, TxHash, TxResult,
+    Account, BlockView, ChainError, Event, Node, Refusal, Retention, Simulation, Status, TxHash,
+    TxResult,
 };
 
 /// How long to wait for a node whose application lags: first with a single node, then with another node to fall back
@@ -178,6 +180,16 @@ impl Client {
     async fn has_applied(&self, height: u64) -> Result<bool, ChainError> {
         let info = self.ask(abci_info::Request {}).await?.response;
         Ok(info.last_block_height.value() >= height)
+    }
+
+    /// Returns the active node's status, and how much history it can serve.
+    pub async fn describe_node(&self) -> Result<(Status, Retention), ChainError> {
+        let answer = self.ask(status::Request).await?;
+        let retention = Retention {
+            earliest: answer.sync_info.earliest_block_height.value(),
+            is_indexed: answer.node_info.other.tx_index == TxIndexStatus::On,
+        };
+        Ok((decode::status(&answer), retention))
     }
 
     /// Sends a protobuf ABCI query to the application and decodes the response.

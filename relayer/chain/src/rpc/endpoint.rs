@@ -5,16 +5,18 @@ use std::num::NonZeroU32;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
+use reqwest::header::CONTENT_TYPE;
+use reqwest::{StatusCode, Url};
 use tendermint_rpc::endpoint::abci_query::{self, AbciQuery};
 use tendermint_rpc::endpoint::status;
-use tendermint_rpc::{Client as _, HttpClient, HttpClientUrl, Method, SimpleRequest};
+use tendermint_rpc::{Method, Response as _, SimpleRequest};
 use tokio::sync::{OnceCell, SemaphorePermit};
 
 use super::decode;
 use super::http::http;
 use super::rate_limit::{Lane, RateLimiter};
 use crate::clock::Backoff;
-use crate::node_url::{no_scheme, redact_urls, redacted};
+use crate::node_url::{no_connection, no_scheme, redacted};
 use crate::{ChainError, Status};
 
 /// How long a request may take before the node counts as unreachable.
@@ -29,7 +31,8 @@ pub(super) struct Endpoint {
     url: String,
     /// The URL without its API key or password, for errors and logs.
     redacted: String,
-    http: HttpClient,
+    parsed: Url,
+    http: reqwest::Client,
     /// Set once the node has reported the expected chain id.
     checked: OnceCell<()>,
     limiter: RateLimiter,
@@ -44,23 +47,14 @@ impl Endpoint {
             url: redacted(url),
             reason,
         };
-        // `tendermint-rpc` accepts the `tcp://` scheme that Cosmos tools use, but then can't connect to it.
         if let Some(reason) = no_scheme(url) {
             return Err(unusable(reason));
         }
-        let address =
-            |error: tendermint_rpc::Error| unusable(redact_urls(&error.detail().to_string()));
-        let parsed: HttpClientUrl = url.parse().map_err(address)?;
-        let client =
-            http(REQUEST_TIMEOUT).map_err(|error| address(tendermint_rpc::Error::http(error)))?;
-        let http = HttpClient::builder(parsed)
-            .client(client)
-            .build()
-            .map_err(address)?;
         Ok(Self {
             url: url.to_owned(),
             redacted: redacted(url),
-            http,
+            parsed: Url::parse(url).map_err(|error| unusable(error.to_string()))?,
+            http: http(REQUEST_TIMEOUT).map_err(|error| unusable(error.to_string()))?,
             checked: OnceCell::new(),
             limiter: RateLimiter::at(max_per_second),
             requests: Mutex::default(),
@@ -99,14 +93,33 @@ impl Endpoint {
         *count = count.saturating_add(1);
     }
 
-    pub(super) async fn ask<R: SimpleRequest>(&self, request: R) -> Result<R::Output, ChainError> {
+    /// Sends a JSON-RPC request, and returns the response's body. Credentials in the URL are sent as basic authentication.
+    async fn post(&self, method: Method, json: String) -> Result<Vec<u8>, ChainError> {
         self.throttle().await;
-        let method = request.method();
         self.count(method.as_str());
+        // reqwest's own errors include the URL, which may contain an API key.
+        let unreachable = |_| ChainError::Transport {
+            node: self.redacted.clone(),
+            reason: no_connection(&self.redacted),
+        };
+        let request = self.http.post(self.parsed.clone()).body(json);
+        let request = request.header(CONTENT_TYPE, "application/json");
+        let response = request.send().await.map_err(unreachable)?;
+        let status = response.status();
+        let body = response.bytes().await.map_err(unreachable)?;
+        match status {
+            StatusCode::OK => Ok(body.into()),
+            _ => Err(ChainError::of_http_status(&self.redacted, status)),
+        }
+    }
+
+    pub(super) async fn ask<R: SimpleRequest>(&self, request: R) -> Result<R::Output, ChainError> {
+        let method = request.method();
+        let body = self.post(method, request.into_json()).await?;
         // A block may contain undecodable data. Any other undecodable response, such as a login page, isn't from a
         // node.
         let is_of_a_block = matches!(method, Method::Block | Method::BlockResults | Method::Tx);
-        let answer = self.http.perform(request).await;
+        let answer = R::Response::from_string(body).map(Into::into);
         answer.map_err(|error| match ChainError::of_rpc(&self.redacted, &error) {
             ChainError::Decode { reason, .. } if !is_of_a_block => ChainError::Transport {
                 node: self.redacted.clone(),

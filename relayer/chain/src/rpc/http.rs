@@ -13,6 +13,8 @@ const IDLE: Duration = Duration::from_secs(5);
 pub fn http(timeout: Duration) -> Result<reqwest::Client, reqwest::Error> {
     reqwest::Client::builder()
         .user_agent(concat!("folkmoot/", env!("CARGO_PKG_VERSION")))
+        // A websocket can only be opened over HTTP/1.1.
+        .http1_only()
         .timeout(timeout)
         .pool_idle_timeout(IDLE)
         .build()

@@ -9,6 +9,7 @@ mod lenient_json;
 mod pagination;
 mod queries;
 mod rate_limit;
+pub(crate) mod websocket;
 
 pub use client::Client;
 pub use http::http;

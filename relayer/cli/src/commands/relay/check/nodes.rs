@@ -1,9 +1,8 @@
 //! Checks each configured node, and compares it with the others.
 
-use folkmoot_chain::{Client, FeeMarket};
+use folkmoot_chain::{ChainError, Client, FeeMarket};
 use folkmoot_daemon::config::Config;
 use folkmoot_store::Store;
-use tendermint_rpc::{Client as _, HttpClient};
 
 use crate::commands::doctor::report::Check;
 use crate::commands::relay::storage::existing_database;
@@ -30,7 +29,7 @@ pub async fn check(config: &Config, checks: &mut Vec<Check>) -> Option<Client> {
             Ok(node) => node,
             Err(error) => {
                 let fix = "wait for it, or name another one under `nodes`";
-                checks.push(Check::broken("node", error, fix));
+                checks.push(Check::broken("node", error.to_string(), fix));
                 continue;
             }
         };
@@ -60,19 +59,15 @@ pub async fn check(config: &Config, checks: &mut Vec<Check>) -> Option<Client> {
     best.map(|node| node.client)
 }
 
-async fn query_status(url: &str) -> Result<NodeStatus, String> {
-    // The client's errors don't reveal an API key in the URL, so they are safe to show.
-    let client = Client::connect(url)
-        .await
-        .map_err(|error| error.to_string())?;
-    let unclear = || format!("{} did not return a readable status", client.node_host());
-    let http = HttpClient::new(url).map_err(|_| unclear())?;
-    let status = http.status().await.map_err(|_| unclear())?;
+/// The client's errors don't reveal an API key in the URL, so they are safe to show.
+async fn query_status(url: &str) -> Result<NodeStatus, ChainError> {
+    let client = Client::connect(url).await?;
+    let (status, retention) = client.describe_node().await?;
     Ok(NodeStatus {
-        height: status.sync_info.latest_block_height.value(),
-        catching_up: status.sync_info.catching_up,
-        earliest: status.sync_info.earliest_block_height.value(),
-        is_indexed: status.node_info.other.tx_index == tendermint::node::info::TxIndexStatus::On,
+        height: status.height,
+        catching_up: status.catching_up,
+        earliest: retention.earliest,
+        is_indexed: retention.is_indexed,
         client,
     })
 }

@@ -18,7 +18,7 @@ use super::entry::{Entry, Tip};
 use super::limits::estimate_cost;
 use super::log::Log;
 use super::memory::Memory;
-use crate::blocking::{lock, offload_if};
+use crate::blocking::{DedicatedThreads, lock};
 use crate::database::DatabaseError;
 
 /// The most jobs in one transaction.
@@ -53,6 +53,7 @@ impl Writer {
     pub async fn open(log: Log, archive: Arc<dyn Archive>) -> Result<Self, DatabaseError> {
         let task = WriterTask {
             log,
+            thread: DedicatedThreads::new("commons-writer", 1),
             memory: Arc::new(RwLock::new(Memory::new(archive))),
             tip: watch::Sender::default(),
             is_busy: watch::Sender::default(),
@@ -107,6 +108,7 @@ impl Writer {
 
 struct WriterTask {
     log: Log,
+    thread: DedicatedThreads,
     memory: Arc<RwLock<Memory>>,
     tip: watch::Sender<Tip>,
     is_busy: watch::Sender<bool>,
@@ -209,7 +211,7 @@ impl WriterTask {
             .new
             .into_iter()
             .map(|(place, one)| (place, one.aggregate));
-        offload_if(plan.is_slow, || {
+        self.thread.run_if(plan.is_slow, || {
             lock_for_writing(&self.memory).load(changed)
         });
         self.tip.send_replace(plan.tip);
@@ -246,7 +248,8 @@ impl WriterTask {
     async fn plan(&self, jobs: &[Job], previous: Option<&Plan>) -> Result<Plan, DatabaseError> {
         let known = self.known(jobs, previous).await?;
         let is_slow = cost(jobs) >= OFFLOAD_COST || previous.is_some_and(|plan| plan.is_slow);
-        offload_if(is_slow, || self.decide(jobs, known, previous))
+        self.thread
+            .run_if(is_slow, || self.decide(jobs, known, previous))
     }
 
     fn decide(
@@ -309,7 +312,7 @@ impl WriterTask {
             return Err(DatabaseError::Shortened(last.position));
         }
         let load = |batch: Vec<_>| {
-            offload_if(batch.len() >= OFFLOAD_COST, || {
+            self.thread.run_if(batch.len() >= OFFLOAD_COST, || {
                 let mut memory = lock_for_writing(&self.memory);
                 memory.load(batch);
                 // Later on, the index can't find these aggregates yet. At startup nobody looks for them.

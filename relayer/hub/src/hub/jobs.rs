@@ -8,7 +8,7 @@ use futures::future::BoxFuture;
 use tracing::warn;
 
 use super::Hub;
-use crate::blocking::offloaded;
+use crate::blocking::{DedicatedThreads, offloaded};
 
 /// The longest delay before a failed background job is retried.
 const MAX_BACKOFF: Duration = Duration::from_secs(30);
@@ -22,7 +22,9 @@ impl Hub {
 
     async fn work(&self) {
         let federate = || self.federation_client.sync();
-        let project = || self.projector.project();
+        let bulk = DedicatedThreads::new("commons-bulk", 1);
+        let project = || bulk.drive(self.projector.project());
+        let flush_index = || bulk.drive(self.store.flush_index());
         let sync_sessions = || self.authenticator.sync_sessions();
         let work = async {
             let mut models = self.chain.subscribe();
@@ -31,9 +33,7 @@ impl Hub {
                 self.every("concluding", Duration::from_secs(1), || self.conclude()),
                 self.every("federating", Duration::from_secs(3), federate),
                 self.every("projecting", Duration::from_millis(200), project),
-                self.every("indexing", Duration::from_secs(1), || self
-                    .store
-                    .flush_index()),
+                self.every("indexing", Duration::from_secs(1), flush_index),
                 self.every("auditing", Duration::from_secs(1), || self.audit.flush()),
                 self.every("syncing sessions", Duration::from_secs(1), sync_sessions),
                 self.every("reconciling", Duration::from_secs(60), || self.maintain()),
@@ -99,7 +99,7 @@ impl Hub {
     ///
     /// Only a few such requests compute at once, and the others queue. A request that waits for the database or another server
     /// doesn't count. Calls must not be nested.
-    pub async fn run_heavy<F: Future>(&self, request: F) -> F::Output {
+    pub async fn run_heavy<T: Send>(&self, request: impl Future<Output = T> + Send) -> T {
         self.heavy.run(request).await
     }
 }

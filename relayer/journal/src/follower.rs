@@ -292,14 +292,15 @@ impl Follower {
         {
             self.backfill(address).await?;
         }
+        let shared = self.groups.get_mut(address).and_then(FollowedGroup::shared);
         let (now, Some(group)) = (self.cursor.now(), self.groups.get(address)) else {
             return Ok(());
         };
         let mut stale = group.stale.clone();
         stale.all |= group.state.is_none();
         let before = group.state.as_ref().filter(|_| !stale.all);
-        if let Some(state) = before {
-            stale.mark_for_elapsed_time(state, &group.history, group.stamp.at, now);
+        if let Some((state, shared)) = before.zip(shared) {
+            stale.mark_for_elapsed_time(&shared, group.stamp.at, now);
             // A contract emits no event when its admin is removed.
             stale.about |= stale.notices && !state.about.group.sealed;
             stale.notices &= stale.about || !state.about.reviewed.is_empty();

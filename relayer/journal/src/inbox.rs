@@ -63,7 +63,7 @@ fn matters<'a>(
 ) -> impl Iterator<Item = (Matter<'a>, u64)> {
     let seat = own.seat;
     let proposals = group
-        .proposals()
+        .unfinished()
         .filter_map(move |one| match one.view.status {
             _ if one.waits_for(seat) => Some((Matter::Vote(one), one.closes_at())),
             Status::Resolving { until } if one.view.origin == (Origin::Own { seat }) => {
@@ -95,8 +95,8 @@ fn matters<'a>(
 /// Unfinished proposals that affect a seat, each with its most serious effect. A proposal that can be executed is due now.
 fn seat_proposals<'a>(group: &'a Group, own: &SeatView, now: u64) -> Vec<(Topic<'a>, u64)> {
     group
-        .proposals()
-        .filter(|one| !one.view.status.is_final() && one.mirrors().is_none())
+        .unfinished()
+        .filter(|one| one.mirrors().is_none())
         .filter_map(|one| {
             let actions = one.content.actions.iter();
             let effect = actions

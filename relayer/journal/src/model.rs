@@ -8,6 +8,7 @@ pub(crate) mod content_hash;
 pub(crate) mod dues;
 pub(crate) mod freeze;
 pub(crate) mod history;
+pub(crate) mod indexes;
 pub(crate) mod invitations;
 pub(crate) mod private;
 pub(crate) mod seats;
@@ -152,9 +153,8 @@ impl Group {
 
     /// Returns this group's latest mirror of another group's proposal.
     pub fn mirror_of(&self, group: &str, proposal: ProposalId) -> Option<&Proposal> {
-        self.proposals()
-            .rev()
-            .find(|one| one.mirrors() == Some((group, proposal)))
+        self.referring_to(proposal)
+            .rfind(|one| one.mirrors() == Some((group, proposal)))
     }
 
     /// Returns the notice that this oversight group has of another group's decision.
@@ -167,7 +167,7 @@ impl Group {
 
     /// Returns this group's proposals to veto another group's decision.
     pub fn vetoes(&self, group: &str, proposal: ProposalId) -> impl Iterator<Item = &Proposal> {
-        self.proposals()
+        self.referring_to(proposal)
             .filter(move |one| one.content.veto() == Some((group, proposal)))
     }
 }

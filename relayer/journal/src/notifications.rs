@@ -55,11 +55,16 @@ impl News<'_> {
 impl Group {
     /// Returns the notifications that are due by `now`. With a seat, they include that seat's reminders.
     pub fn news(&self, seat: Option<SeatId>, now: u64) -> Vec<News<'_>> {
+        self.recent_news(seat, 0, now)
+    }
+
+    /// Like [`Group::news`], without the proposals that ended before `since`.
+    pub fn recent_news(&self, seat: Option<SeatId>, since: u64, now: u64) -> Vec<News<'_>> {
         let before = |since: u64, end: u64, lead: Seconds| {
             end.saturating_sub(lead.0.min(end.saturating_sub(since) / 2))
         };
         let mut all = Vec::new();
-        for one in self.proposals() {
+        for one in self.changed_since(since) {
             let view = &one.view;
             let last = |kind| {
                 Some(

@@ -1,5 +1,7 @@
 //! Presents on-chain proposals and their votes in the format of the commons API.
 
+use std::collections::HashMap;
+use std::ops::Bound::{Excluded, Unbounded};
 use std::sync::Arc;
 
 use folkmoot_api::charter::Delegating;
@@ -12,7 +14,7 @@ use serde_json::json;
 use uuid::Uuid;
 
 use super::content::{adopted_motion, cited};
-use crate::chain::{ChainReader, GroupAccounts};
+use crate::chain::{ChainReader, GroupAccounts, GroupCache};
 use crate::event_store::EventStore;
 use crate::time::utc;
 
@@ -29,10 +31,24 @@ pub fn proposal_id(group: &str, proposal: u64) -> Uuid {
     )
 }
 
+/// The proposals that cite each aggregate, oldest first.
+type Citations = HashMap<Uuid, Vec<ProposalId>>;
+
+fn citations(group: &Group) -> Citations {
+    let mut all = Citations::new();
+    for one in group.proposals() {
+        if let Some((about, _)) = cited(&one.content) {
+            all.entry(about).or_default().push(one.view.proposal);
+        }
+    }
+    all
+}
+
 pub(crate) struct Proposals {
     chain: Arc<ChainReader>,
     accounts: Arc<GroupAccounts>,
     store: Arc<EventStore>,
+    citations: GroupCache<Citations>,
 }
 
 impl Proposals {
@@ -45,6 +61,7 @@ impl Proposals {
             chain: Arc::clone(chain),
             accounts: Arc::clone(accounts),
             store: Arc::clone(store),
+            citations: GroupCache::default(),
         }
     }
 
@@ -64,12 +81,14 @@ impl Proposals {
     /// Lists the proposals of the caller's group after a proposal number, oldest first.
     pub fn list(&self, caller: &Caller, after: u64, limit: usize) -> Result<Vec<Results>, Refusal> {
         let (model, own) = (self.chain.model(), self.own_group(caller)?);
-        let all = model
-            .group(&own)
-            .into_iter()
-            .flat_map(|group| group.proposals().map(move |one| (group, one)));
+        let all = model.group(&own).into_iter().flat_map(|group| {
+            let later = group
+                .state
+                .proposals
+                .range((Excluded(ProposalId(after)), Unbounded));
+            later.map(move |(_, one)| (group, one))
+        });
         Ok(all
-            .filter(|(_, one)| one.view.proposal.0 > after)
             .take(limit)
             .map(|(group, one)| self.results_of(group, one))
             .collect())
@@ -82,13 +101,12 @@ impl Proposals {
         let addresses = parties.filter_map(|party| self.store.group_of(*party).ok());
         let mut found = Vec::new();
         for address in addresses.chain([self.chain.network.clone()]) {
-            let Some(group) = model.group(&address) else {
+            let Some(group) = model.groups.get(&address) else {
                 continue;
             };
-            let about = group
-                .proposals()
-                .rev()
-                .filter(|one| cited(&one.content).is_some_and(|(about, _)| about == id));
+            let citations = self.citations.get(group, citations);
+            let newest_first = citations.get(&id).into_iter().flatten().rev();
+            let about = newest_first.filter_map(|number| group.proposal(*number));
             found.extend(
                 about
                     .take(MAX_LISTED)

@@ -6,6 +6,7 @@ use crate::event::{Event, names};
 use crate::model::Group;
 use crate::model::ballot_archive::Patterns;
 use crate::model::history::History;
+use crate::model::indexes::Indexes;
 use crate::model::state::State;
 use crate::reader::stale::Stale;
 use crate::store::Row;
@@ -72,10 +73,12 @@ impl FollowedGroup {
     pub(super) fn shared(&mut self) -> Option<Arc<Group>> {
         let state = self.state.as_ref()?;
         let group = || {
-            Arc::new(Group {
-                state: state.clone(),
-                history: self.history.clone(),
-            })
+            let (state, mut history) = (state.clone(), self.history.clone());
+            // Only `Follower::resume` archives. A program that uses `Follower::open` may edit its copy of a group.
+            if self.is_archived {
+                history.indexes = Indexes::cached();
+            }
+            Arc::new(Group { state, history })
         };
         Some(Arc::clone(self.cached.get_or_insert_with(group)))
     }

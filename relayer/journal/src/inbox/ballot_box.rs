@@ -14,7 +14,7 @@ pub(super) fn tasks(
     now: u64,
 ) -> impl Iterator<Item = (Topic<'_>, u64)> {
     let open = group
-        .proposals()
+        .unfinished()
         .filter(|one| one.view.status == Status::Open);
     let step = key_step(group, seat).map(|step| (Topic::KeyStep(step), now));
     open.filter_map(move |one| task(one, seat)).chain(step)

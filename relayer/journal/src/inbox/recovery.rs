@@ -46,8 +46,7 @@ pub(crate) fn tasks<'a>(group: &'a Group, wallet: &str, now: u64) -> Vec<InboxIt
 
 fn is_being_settled(group: &Group, recovered: SeatId) -> bool {
     group
-        .proposals()
-        .filter(|one| !one.view.status.is_final())
+        .unfinished()
         .flat_map(|one| &one.content.actions)
         .any(|action| matches!(action, Action::SettleRecovery { seat, .. } if *seat == recovered))
 }
@@ -156,7 +155,7 @@ fn changed_holder_since(group: &Group, guardian: SeatId, height: u64) -> bool {
         _ => false,
     };
     group
-        .proposals()
+        .handovers()
         .filter(|one| one.content.actions.iter().any(hands_over))
         .filter_map(|one| group.timeline(one.view.proposal))
         .flat_map(|timeline| &timeline.steps)

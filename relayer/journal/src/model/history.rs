@@ -15,6 +15,7 @@ use crate::event::{Event, Place, names};
 use crate::model::ballot_archive::{Ballots, Transactions};
 use crate::model::books::{self, RecordedEntry};
 use crate::model::claim::Claim;
+use crate::model::indexes::Indexes;
 use crate::model::private::Revealed;
 
 /// A group's history. Cloning it is cheap.
@@ -43,6 +44,8 @@ pub struct History {
     /// Set only in a copy from [`Group::reveal`](crate::Group::reveal).
     #[serde(skip)]
     pub(crate) revealed: Option<Revealed>,
+    #[serde(skip)]
+    pub(crate) indexes: Indexes,
 }
 
 /// An event that replaces or cancels a seat's pending recovery plan.

@@ -24,7 +24,7 @@ impl Group {
     pub fn successions(&self) -> BTreeMap<SeatId, Succession> {
         let mut all: Vec<(SeatId, Succession)> = Vec::new();
         let executed = self
-            .proposals()
+            .handovers()
             .filter(|one| one.view.status == Status::Executed && one.mirrors().is_none());
         for Proposal { view, content, .. } in executed {
             for action in &content.actions {

@@ -6,8 +6,8 @@ use folkmoot_rules::{Moment, ProposalId, SeatId};
 use serde::{Deserialize, Serialize};
 
 use crate::event::{Event, names};
-use crate::model::history::History;
-use crate::model::state::{Proposal, State};
+use crate::model::Group;
+use crate::model::state::Proposal;
 
 /// Events that change their proposal and nothing else.
 const BALLOT_EVENTS: [&str; 7] = [
@@ -124,13 +124,8 @@ impl Stale {
     }
 
     /// Marks the parts that may have changed between `read`, in Unix seconds, and `now`.
-    pub(crate) fn mark_for_elapsed_time(
-        &mut self,
-        state: &State,
-        history: &History,
-        read: u64,
-        now: Moment,
-    ) {
+    pub(crate) fn mark_for_elapsed_time(&mut self, group: &Group, read: u64, now: Moment) {
+        let Group { state, history } = group;
         let has_passed = |instant: u64| read < instant && instant <= now.at;
         let changes = history.pay_out_changes.iter().copied();
         self.treasury |= changes
@@ -165,10 +160,7 @@ impl Stale {
                 || vote.is_some_and(|vote| vote.is_outdated(view, now.at))
                 || (!view.status.is_final() && view.at(now).course.status != view.status)
         };
-        let changed = state
-            .proposals
-            .iter()
-            .filter(|(_, proposal)| has_changed(proposal));
-        self.proposals.extend(changed.map(|(id, _)| *id));
+        let changed = group.unsettled_at(read).filter(|one| has_changed(one));
+        self.proposals.extend(changed.map(|one| one.view.proposal));
     }
 }

@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use folkmoot_api::action::Action;
 use folkmoot_api::books::is_booked;
 use folkmoot_journal::{Group, Movement, Proposal};
+use folkmoot_rules::Status;
 
 use super::{lines, payments};
 use crate::error::Refusal;
@@ -16,38 +17,42 @@ use crate::ui::{Chip, ProposalCard, Tone};
 pub(crate) struct Unpaid(HashSet<String>);
 
 impl Unpaid {
-    /// Skips the groups that the visitor isn't a signed-in member of, because the books are private.
-    pub(crate) async fn load(req: &RequestContext, groups: &[&Group]) -> Result<Self, Refusal> {
-        let mut all = HashSet::new();
-        for group in groups {
-            if req.member_of(group).is_err()
-                || !group.history.movements.iter().any(payments::is_payment)
-            {
-                continue;
+    /// Checks the proposals that a page shows.
+    pub(crate) async fn among(
+        req: &RequestContext,
+        shown: &[(&Group, &Proposal)],
+    ) -> Result<Self, Refusal> {
+        let mut unpaid = HashSet::new();
+        for (group, proposal) in shown {
+            if Self::check(req, group, proposal).await? {
+                unpaid.insert(paths::proposal(group.address(), proposal.view.proposal));
             }
-            let made = payments::made(req, group).await?;
-            let due = lines::with_repeats(group)
-                .filter(|(one, repeat)| payments::is_due(one, *repeat, &made));
-            all.extend(
-                due.filter_map(|(one, _)| Some(paths::proposal(group.address(), one.proposal?))),
-            );
         }
-        Ok(Self(all))
+        Ok(Self(unpaid))
     }
 
-    pub(crate) async fn in_own_groups(req: &RequestContext) -> Result<Self, Refusal> {
-        let groups = Vec::from_iter(req.seats().into_iter().map(|(group, _)| group));
-        Self::load(req, &groups).await
+    pub(crate) async fn in_group(
+        req: &RequestContext,
+        group: &Group,
+        shown: &[&Proposal],
+    ) -> Result<Self, Refusal> {
+        let shown: Vec<_> = shown.iter().map(|one| (group, *one)).collect();
+        Self::among(req, &shown).await
     }
 
     /// Whether one proposal is unpaid. It reads only the movements between the proposal's opening and its execution.
+    ///
+    /// The books are private, so this is false unless the visitor is a signed-in member.
     pub(crate) async fn check(
         req: &RequestContext,
         group: &Group,
         proposal: &Proposal,
     ) -> Result<bool, Refusal> {
         let pays = |action: &Action| action.coins().iter().any(is_booked);
-        if req.member_of(group).is_err() || !proposal.content.actions.iter().any(pays) {
+        if proposal.view.status != Status::Executed
+            || !proposal.content.actions.iter().any(pays)
+            || req.member_of(group).is_err()
+        {
             return Ok(false);
         }
         let (all, view) = (&group.history.movements, &proposal.view);

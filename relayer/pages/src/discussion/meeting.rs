@@ -66,7 +66,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     } else if ["agenda", "minutes"].contains(&req.form_value("form")) {
         page.refusal(&Refusal::forbidden("meeting-not-editable"));
     }
-    let unpaid = Unpaid::load(req, &[group]).await?;
+    let agenda = record.agenda(group);
+    let unpaid = Unpaid::in_group(req, group, &agenda).await?;
     let sign_form = sign(&mut page, group, id, &record, own).await;
     let signers = record
         .minutes
@@ -78,7 +79,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         title: page.title.clone(),
         when: req.when(meeting.at),
         link: Text::uri(&meeting.link),
-        agenda: (record.agenda(group).into_iter())
+        agenda: agenda
+            .into_iter()
             .map(|one| unpaid.mark(req, cards::proposal(req, group, one)))
             .collect(),
         minutes: record.minutes.as_ref().map(|minutes| minutes.text.as_str()),

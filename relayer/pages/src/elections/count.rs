@@ -184,10 +184,7 @@ fn links(req: &RequestContext, group: &Group, proposal: &Proposal, vote: &VoteVi
     let (id, path) = (proposal.view.proposal, |id| {
         paths::proposal(group.address(), id)
     });
-    let runoff = group.proposals().rfind(|one| {
-        one.formalities()
-            .is_some_and(|found| found.runoff_of == Some(id))
-    });
+    let runoff = group.runoff_of(id);
     let is_due = vote.stage == VoteStage::Counting
         && req
             .seat_in(group)

@@ -83,8 +83,8 @@ pub(super) fn pending(
     is_it: fn(&Action) -> bool,
 ) -> Option<Text> {
     let found = group
-        .proposals()
-        .rfind(|one| !one.view.status.is_final() && one.content.actions.iter().any(is_it))?;
+        .unfinished()
+        .rfind(|one| one.content.actions.iter().any(is_it))?;
     Some(req.link(
         "see-open-proposal",
         paths::proposal(group.address(), found.view.proposal),

@@ -86,13 +86,13 @@ fn above(form: &mut Form<'_>, own: &Group) -> Option<String> {
     form.group_among(own.state.about.uplinks.iter().map(|link| &link.group))
 }
 
-/// A choice among the group's proposals that match `may_be`.
+/// A choice among the group's unfinished proposals that match `may_be`.
 pub(super) fn proposal(
     form: &mut Form<'_>,
     group: &Group,
     may_be: impl Fn(&Proposal) -> bool,
 ) -> Option<ProposalId> {
-    let (req, all) = (form.req, group.proposals().filter(|one| may_be(one)));
+    let (req, all) = (form.req, group.unfinished().filter(|one| may_be(one)));
     form.choice(
         "proposal",
         all.map(|one| {
@@ -195,9 +195,7 @@ fn cancel_invitations(form: &mut Form<'_>, group: &Group) -> Option<Action> {
 }
 
 fn rescind(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let is_pending = |one: &Proposal| {
-        one.receipt.is_some() && !one.view.status.is_final() && one.mirrors().is_none()
-    };
+    let is_pending = |one: &Proposal| one.receipt.is_some() && one.mirrors().is_none();
     Some(Action::Rescind {
         proposal: proposal(form, group, is_pending)?,
     })
@@ -394,7 +392,7 @@ fn withdraw_upstream(form: &mut Form<'_>, own: &Group) -> Option<Action> {
             .of(own.address())
             .map(|seat| Origin::Own { seat: seat.seat });
         above
-            .proposals()
+            .unfinished()
             .filter(move |one| one.is_undecided() && Some(&one.view.origin) == origin.as_ref())
             .map(|one| {
                 let link = req.proposal_link(above, one);

@@ -98,10 +98,9 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
 /// Whether a kind of proposal has anything to act on. The forms of the others still open at their addresses.
 fn applies(kind: &str, group: &Group) -> bool {
     let about = &group.state.about;
-    let is_pending =
-        |one: &Proposal| one.view.outcome == Outcome::Passed && !one.view.status.is_final();
+    let is_pending = |one: &Proposal| one.view.outcome == Outcome::Passed;
     match kind {
-        "rescind" => group.proposals().any(is_pending),
+        "rescind" => group.unfinished().any(is_pending),
         "cancel-invitations" => !group.batches().is_empty(),
         "settle-recovery" => crate::recovery::settlement::contested(group)
             .next()

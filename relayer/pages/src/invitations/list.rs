@@ -194,7 +194,7 @@ pub(super) async fn invited(
     group: &Group,
     now: u64,
 ) -> Result<Vec<Invitee>, sqlx::Error> {
-    let proposals = group.proposals().filter(|one| !one.view.status.is_final());
+    let proposals = group.unfinished();
     let proposed =
         proposals
             .flat_map(|one| &one.content.actions)

@@ -169,8 +169,8 @@ pub(crate) fn pending_proposal(
     is_it: impl Fn(&Action) -> bool,
 ) -> Option<Text> {
     let found = group
-        .proposals()
-        .rfind(|one| !one.view.status.is_final() && one.content.actions.iter().any(&is_it))?;
+        .unfinished()
+        .rfind(|one| one.content.actions.iter().any(&is_it))?;
     Some(
         req.proposal_link(group, found)
             .noted(req.status(found.view.status).text),

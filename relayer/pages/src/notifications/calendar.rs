@@ -67,7 +67,7 @@ fn dates(req: &RequestContext, group: &Group) -> Vec<CalendarEvent> {
             ..CalendarEvent::default()
         });
     };
-    for proposal in group.proposals() {
+    for proposal in group.unfinished() {
         let Some(at) = proposal.until() else { continue };
         let view = &proposal.view;
         let title = say!(words, "quoted", text = req.proposal_title(group, proposal));

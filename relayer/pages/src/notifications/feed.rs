@@ -2,7 +2,7 @@
 //! under a revocable token has their whole inbox.
 
 use askama::Template;
-use folkmoot_journal::News;
+use folkmoot_journal::{Group, News};
 
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::rfc3339;
@@ -33,7 +33,7 @@ pub(crate) fn of_group(req: &RequestContext) -> Reply {
     Ok(feed(
         req,
         req.words.foreign(group.name()),
-        group.news(None, req.now()),
+        group.recent_news(None, horizon(group, req.now()), req.now()),
         Vec::new(),
     ))
 }
@@ -54,7 +54,7 @@ pub(crate) async fn of_member(req: &RequestContext) -> Reply {
         None => RequestContext::about_wallet(&req.site, wallet, &req.words),
     };
     let (mut news, mut items) = (
-        super::news_for(&reader.model, wallet),
+        super::news_for(&reader.model, wallet, |group| horizon(group, req.now())),
         inbox::all(&reader).await?,
     );
     // The news already has the votes.
@@ -64,6 +64,12 @@ pub(crate) async fn of_member(req: &RequestContext) -> Reply {
         items.retain(|item| super::covers(groups, item));
     }
     Ok(feed(req, "Folkmoot".to_owned(), news, items))
+}
+
+/// Returns a time since which the group has opened enough proposals to fill a feed, or else 0.
+fn horizon(group: &Group, now: u64) -> u64 {
+    let opened = group.proposals().rev().map(|one| one.view.opened_at);
+    opened.filter(|at| *at <= now).nth(MAX_ENTRIES).unwrap_or(0)
 }
 
 fn feed(req: &RequestContext, title: String, mut news: Vec<News<'_>>, inbox: Vec<Item>) -> Answer {

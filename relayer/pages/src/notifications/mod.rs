@@ -56,9 +56,9 @@ fn covers(groups: &str, item: &Item) -> bool {
     (item.group.as_ref()).is_none_or(|group| groups.split(' ').any(|one| one == group))
 }
 
-fn news_for<'a>(model: &'a Model, wallet: &str) -> Vec<News<'a>> {
+fn news_for<'a>(model: &'a Model, wallet: &str, since: impl Fn(&Group) -> u64) -> Vec<News<'a>> {
     seats(model, wallet)
-        .flat_map(|(group, seat)| group.news(Some(seat.seat), model.now.at))
+        .flat_map(|(group, seat)| group.recent_news(Some(seat.seat), since(group), model.now.at))
         .collect()
 }
 

@@ -60,7 +60,7 @@ impl Subscription {
             .since
             .map_or(now, i64::cast_unsigned)
             .max(now.saturating_sub(MAX_NEWS_AGE.0));
-        let news = super::news_for(model, &self.wallet).into_iter();
+        let news = super::news_for(model, &self.wallet, |_| since).into_iter();
         let fresh = news.filter(|one| {
             one.at > since || matches!(one.what, NewsKind::Closing(_) | NewsKind::OfficeEnding(..))
         });

@@ -91,8 +91,7 @@ pub(super) fn before_start(req: &RequestContext, key: &str) -> Vec<String> {
         let seats = group.state.seats.all_keys().iter();
         let counts = seats.filter_map(|keys| approvals(req, group, keys.seat, key));
         all.extend(counts.map(|count| format!("{name} · {count}")));
-        let pending = group.proposals().filter(|one| !one.view.status.is_final());
-        let mut actions = pending.flat_map(|one| &one.content.actions);
+        let mut actions = group.unfinished().flat_map(|one| &one.content.actions);
         if actions
             .any(|one| matches!(one, Action::RecoverSeat { wallet, .. } if wallet.key() == key))
         {

@@ -424,9 +424,9 @@ fn what_is_left(req: &RequestContext, group: &Group, actions: &[Action]) -> Vec<
         .group()
         .is_ok_and(|here| here.address() != group.address());
     let (treasury, mut notes) = (&group.state.treasury, Vec::new());
-    let others = group.proposals().filter(|one| {
-        let is_pending = one.view.outcome == Outcome::Passed && !one.view.status.is_final();
-        is_pending && !std::ptr::eq(one.content.actions.as_slice(), actions)
+    let others = group.unfinished().filter(|one| {
+        one.view.outcome == Outcome::Passed
+            && !std::ptr::eq(one.content.actions.as_slice(), actions)
     });
     let promised = spending(others.flat_map(|one| &one.content.actions));
     for ((denom, cycle), amount) in spending(actions) {

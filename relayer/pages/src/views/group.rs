@@ -46,13 +46,21 @@ struct Tile {
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
-    let unpaid = Unpaid::load(req, &[req.group()?]).await?;
     let (group, words) = (req.group()?, &req.words);
     let (about, mut page) = (&group.state.about, Page::named(req, "overview"));
     proposals::unreadable(&mut page, group);
-    let latest = group.proposals().rev();
-    let open: Vec<_> = latest.clone().filter(|one| one.until().is_some()).collect();
-    let decided = latest.filter(|one| one.until().is_none()).take(MAX_DECIDED);
+    let open: Vec<_> = group
+        .unfinished()
+        .rev()
+        .filter(|one| one.until().is_some())
+        .collect();
+    let decided: Vec<_> = group
+        .proposals()
+        .rev()
+        .filter(|one| one.until().is_none())
+        .take(MAX_DECIDED)
+        .collect();
+    let unpaid = Unpaid::in_group(req, group, &decided).await?;
     proposals::export(&mut page, "open", group, open.iter().copied());
     let (open, pager) = page.paginate("open", open);
     let related = federation::related(&mut page, group);
@@ -60,20 +68,6 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let charter = &about.charter.charter;
     let usual = charter.procedures.last().and_then(|last| last.round());
     let feed = |key, file| req.nav_link(key, req.feed_url(&paths::below(group.address(), file)));
-    let here = paths::documents(&req.site.settings.origin, group.address());
-    let documents = about.documents.iter().map(|one| {
-        let href = match one.uri == here {
-            true => paths::proposal(group.address(), one.proposal),
-            false => Text::uri(&one.uri).href,
-        };
-        let title = match group.proposal(one.proposal) {
-            Some(proposal) if proposal.view.title == one.title => {
-                req.proposal_title(group, proposal)
-            }
-            _ => words.foreign(&one.title),
-        };
-        Text::link(title, href)
-    });
     page.screen(&Screen {
         req,
         path: paths::group(group.address()),
@@ -90,6 +84,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             action: None,
         },
         decided: decided
+            .into_iter()
             .map(|one| unpaid.mark(req, cards::proposal(req, group, one)))
             .collect(),
         map: MapNode::of(req, group),
@@ -98,7 +93,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             .map(|at| say!(words, "group-ends", at = words.moment(at, req.now()))),
         officers: officers(req, group),
         related,
-        documents: documents.collect(),
+        documents: document_links(req, group),
         feeds: [
             feed("col-feed", "feed.atom"),
             feed("col-calendar", "calendar.ics"),
@@ -212,4 +207,22 @@ fn export_documents(page: &mut Page<'_>, group: &Group) {
             Text::uri(&one.agreement),
         ]
     });
+}
+
+fn document_links(req: &RequestContext, group: &Group) -> Vec<Text> {
+    let here = paths::documents(&req.site.settings.origin, group.address());
+    let documents = group.state.about.documents.iter().map(|one| {
+        let href = match one.uri == here {
+            true => paths::proposal(group.address(), one.proposal),
+            false => Text::uri(&one.uri).href,
+        };
+        let title = match group.proposal(one.proposal) {
+            Some(proposal) if proposal.view.title == one.title => {
+                req.proposal_title(group, proposal)
+            }
+            _ => req.words.foreign(&one.title),
+        };
+        Text::link(title, href)
+    });
+    documents.collect()
 }

@@ -82,6 +82,6 @@ pub(super) fn export(page: &mut Page<'_>) {
 }
 
 fn open_proposals(group: &Group) -> usize {
-    let proposals = group.proposals();
+    let proposals = group.unfinished();
     proposals.filter(|one| one.until().is_some()).count()
 }

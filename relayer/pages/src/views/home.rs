@@ -69,8 +69,12 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     };
     page.waiting = Some(inbox.len());
     let (inbox, pager) = page.paginate("needs", inbox);
-    let unpaid = Unpaid::in_own_groups(req).await?;
-    let (decided, mark_seen) = decided(&mut page, &unpaid);
+    let (decided, mark_seen) = decided(&mut page);
+    let unpaid = Unpaid::among(req, &decided).await?;
+    let decided = decided
+        .into_iter()
+        .map(|(group, one)| unpaid.mark(req, cards::proposal_with_group(req, group, one)))
+        .collect();
     export(&mut page, wallet.key(), &items);
     page.screen(&Screen {
         req,
@@ -106,12 +110,12 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 }
 
 /// Returns the latest decisions that the member hasn't marked as seen, and the form for doing so.
-fn decided<'a>(page: &mut Page<'a>, unpaid: &Unpaid) -> (Vec<ProposalCard>, Option<Form<'a>>) {
+fn decided<'a>(page: &mut Page<'a>) -> (Vec<(&'a Group, &'a Proposal)>, Option<Form<'a>>) {
     let req = page.req;
     let seen: u64 = req.cookie("seen").parse().unwrap_or_default();
     let all = req.seats().into_iter().flat_map(|(group, _)| {
         let decided = move |one: &'a Proposal| Some((one.receipt.as_ref()?.decided_at, group, one));
-        group.proposals().filter_map(decided)
+        group.changed_since(seen).filter_map(decided)
     });
     let mut new: Vec<(u64, &Group, &Proposal)> = all.filter(|(at, ..)| *at > seen).collect();
     new.sort_by_key(|(at, ..)| Reverse(*at));
@@ -141,12 +145,7 @@ fn decided<'a>(page: &mut Page<'a>, unpaid: &Unpaid) -> (Vec<ProposalCard>, Opti
         form
     });
     let latest = new.iter().take(MAX_LISTED);
-    (
-        latest
-            .map(|(_, group, one)| unpaid.mark(req, cards::proposal_with_group(req, group, one)))
-            .collect(),
-        form,
-    )
+    (latest.map(|&(_, group, one)| (group, one)).collect(), form)
 }
 
 /// Lists the member's next meetings, and the ends of their terms, delegations and funding cycles.

@@ -183,7 +183,7 @@ fn card(
 /// Lists the group's decisions that an oversight group is reviewing.
 fn referred(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
     let req = page.req;
-    let referred = group.proposals().filter_map(|one| {
+    let referred = group.unfinished().filter_map(|one| {
         let current = one.view.stages.iter().rfind(|it| it.begun.is_some())?;
         match (one.view.status, &current.stage) {
             (Status::Referred { until }, LaterStage::Refer(refer)) => {

@@ -174,7 +174,7 @@ impl Item {
 
 /// Returns the elections that are open for nominations, except those in which the member has been nominated.
 fn open_nominations(req: &RequestContext, group: &Group, seat: &SeatView) -> Vec<Item> {
-    let open = (group.proposals())
+    let open = (group.unfinished())
         .filter(|one| one.view.status == Status::Open && one.electorate.contains(seat.seat));
     let items = open.filter_map(|proposal| {
         let rules = proposal.formalities()?;
@@ -323,8 +323,7 @@ async fn comments(
 /// Returns the offers of a place in a joint group, until somebody proposes to accept them.
 fn offers<'a>(req: &'a RequestContext, group: &'a Group) -> impl Iterator<Item = Item> {
     let is_proposed = move |above: &Group| {
-        let pending = group.proposals().filter(|one| !one.view.status.is_final());
-        let mut actions = pending.flat_map(|one| &one.content.actions);
+        let mut actions = group.unfinished().flat_map(|one| &one.content.actions);
         actions
             .any(|action| matches!(action, Action::Join { group, .. } if group == above.address()))
     };

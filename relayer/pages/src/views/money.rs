@@ -147,9 +147,8 @@ fn other_actions(req: &RequestContext, group: &Group) -> Vec<Text> {
 
 /// Lists the proposals that would pay something and haven't ended, newest first.
 fn pending(req: &RequestContext, group: &Group) -> Vec<ProposalCard> {
-    let (words, proposals) = (&req.words, group.proposals());
-    let pending = proposals.filter(|one| !one.view.status.is_final());
-    let cards = pending.filter_map(|one| {
+    let words = &req.words;
+    let cards = group.unfinished().filter_map(|one| {
         let sums = spending(&one.content.actions).into_iter();
         let mut details: Vec<_> =
             (sums.map(|((denom, _), amount)| words.money(&Coin::new(amount, denom)))).collect();

@@ -29,7 +29,6 @@ struct Screen<'a> {
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
-    let unpaid = Unpaid::load(req, &[req.group()?]).await?;
     let group = req.group()?;
     let mut page = Page::named(req, "proposals");
     unreadable(&mut page, group);
@@ -68,6 +67,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         export(&mut page, "proposals", group, titled);
     }
     let (shown, pager) = page.paginate("proposals", found);
+    let unpaid = Unpaid::in_group(req, group, &shown).await?;
     page.screen(&Screen {
         req,
         propose: paths::below(group.address(), "propose"),

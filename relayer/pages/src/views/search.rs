@@ -19,7 +19,6 @@ struct Screen<'a> {
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
-    let unpaid = Unpaid::in_own_groups(req).await?;
     let mut page = Page::named(req, "search");
     let sought = Query::new(req.query_param("search"));
     let (mut decisions, mut comments, mut polls) = (Vec::new(), Vec::new(), Vec::new());
@@ -36,6 +35,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     decisions.sort_by_key(|(_, one)| std::cmp::Reverse(one.view.opened_at));
     let (decisions, decision_pages) = page.paginate("decisions", decisions);
+    let unpaid = Unpaid::among(req, &decisions).await?;
     let decisions = decisions
         .into_iter()
         .map(|(group, one)| unpaid.mark(req, cards::proposal_with_group(req, group, one)));

@@ -86,7 +86,7 @@ pub(super) fn is_approved(proposal: &Proposal) -> bool {
 
 /// Returns how much of the common fund approved proposals will spend.
 pub(super) fn promised(group: &Group, denom: &str) -> Coin {
-    let approved = group.proposals().filter(|one| is_approved(one));
+    let approved = group.unfinished().filter(|one| is_approved(one));
     let sums = spending(approved.flat_map(|one| &one.content.actions));
     Coin::new(sums.get(&(denom, None)).copied().unwrap_or_default(), denom)
 }
@@ -174,7 +174,7 @@ pub(super) fn upcoming(req: &RequestContext, group: &Group) -> Vec<Due> {
             ));
         }
     }
-    for one in group.proposals().filter(|one| is_approved(one)) {
+    for one in group.unfinished().filter(|one| is_approved(one)) {
         for ((denom, _), amount) in spending(&one.content.actions) {
             due.push((
                 one.until().unwrap_or(req.now()),

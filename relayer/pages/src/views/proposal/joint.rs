@@ -228,7 +228,9 @@ pub(super) fn own_votes<'a>(
         let vote = match own.address() == group.address() {
             true => proposal,
             false if proposal.asks.is_empty() && proposal.view.stages.is_empty() => return None,
-            false => own.proposals().rfind(leads_here)?,
+            false => own
+                .changed_since(proposal.view.opened_at)
+                .rfind(leads_here)?,
         };
         vote.electorate
             .contains(seat.seat)

@@ -77,7 +77,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (title, view) = (req.proposal_title(group, proposal), &proposal.view);
     let mut page = Page::new(req, title.clone());
     page.shows_section = false;
-    let is_unpaid = view.status == Status::Executed && Unpaid::check(req, group, proposal).await?;
+    let is_unpaid = Unpaid::check(req, group, proposal).await?;
     let results = Results::of(req, group, proposal, is_unpaid);
     let results = page.live_region(polling(req, group, proposal), &results);
     if !req.query_param("shown").is_empty() {
@@ -188,7 +188,7 @@ fn permission(req: &RequestContext, group: &Group, proposal: &Proposal) -> Optio
         let above = req.model.group(above)?;
         let seat = above.state.seats.last_of(group.address())?.seat;
         let mut later = above
-            .proposals()
+            .changed_since(proposal.view.opened_at)
             .filter(|one| one.view.opened_at >= proposal.view.opened_at);
         let joint = later
             .find(|one| one.view.origin == Origin::Own { seat } && one.view.title == spec.title)?;

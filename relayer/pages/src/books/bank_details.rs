@@ -110,10 +110,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     let (saved, mut form) = (load(req, group, own).await?, Form::new(req, "review"));
     if req.wants_json() {
-        return Ok(Answer::Document(
-            "application/json",
-            json!(saved).to_string(),
-        ));
+        return Ok(Answer::json(saved));
     }
     form.preset("bank-details", saved.current.as_deref().unwrap_or_default());
     let details = form.lines("bank-details", MAX_DETAILS);

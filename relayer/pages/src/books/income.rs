@@ -75,8 +75,7 @@ impl Income {
         };
         req.keep_private(group.address(), &[text]).await?;
         if req.wants_json() {
-            let entry = serde_json::json!(entry).to_string();
-            return Ok(Answer::Document("application/json", entry));
+            return Ok(Answer::json(entry));
         }
         let items = self
             .items

@@ -8,7 +8,6 @@ use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, SeatView, Text as Written};
 use folkmoot_journal::Group;
 use folkmoot_words::say;
-use serde_json::json;
 
 use super::bank_details::{self, MAX_DETAILS};
 use super::records::{Party, Payment};
@@ -240,7 +239,7 @@ impl Request {
             let mut act = ExecuteMsg::Propose { proposal };
             if req.wants_json() {
                 seal(req, group, &mut act).await?;
-                return Ok(Answer::Document("application/json", json!(act).to_string()));
+                return Ok(Answer::json(act));
             }
             let name = "page-propose".to_owned();
             return signing::order(req, group, wallet, act, name, Vec::new()).await;

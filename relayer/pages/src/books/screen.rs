@@ -5,7 +5,6 @@ use std::collections::HashMap;
 use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site::{BankComparison, BooksItem, BooksStatus};
-use serde_json::json;
 
 use super::debts::{self, Debt};
 use super::income::{self, Pending, date_of};
@@ -126,7 +125,7 @@ impl Screen<'_> {
             debts: self.debts.into_iter().map(|one| one.text).collect(),
             bank: self.bank,
         };
-        Answer::Document("application/json", json!(status).to_string())
+        Answer::json(status)
     }
 }
 

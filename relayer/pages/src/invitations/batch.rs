@@ -10,7 +10,6 @@ use folkmoot_journal::Group;
 use folkmoot_protocol::site::{DraftInvitations, InvitationLink, Unclaimed, UnclaimedInvitee};
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
-use serde_json::json;
 
 use super::Invitee;
 use super::keys::{LINK_LIFETIME, Leaf, Leaves, Seed};
@@ -260,7 +259,7 @@ impl<'a> Invitations<'a> {
             root: root.clone(),
             links,
         };
-        Answer::Document("application/json", json!(draft).to_string())
+        Answer::json(draft)
     }
 
     /// Responds to `folkmoot invitation send`, which first asks who hasn't joined.
@@ -280,8 +279,7 @@ impl<'a> Invitations<'a> {
             needs_link: self.status(one, req.now()).needs_link(),
         }));
         let can_mail = req.site.settings.mail.is_some();
-        let unclaimed = json!(Unclaimed { can_mail, invitees });
-        Ok(Answer::Document("application/json", unclaimed.to_string()))
+        Ok(Answer::json(Unclaimed { can_mail, invitees }))
     }
 
     /// Returns the invitee whom the form names, with any correction of their address. It is stored after the inviter has signed.

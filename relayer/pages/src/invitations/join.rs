@@ -149,7 +149,7 @@ impl<'a> Open<'a> {
             "invitation": self.invitation,
             "proof": self.proof,
         });
-        Answer::Document("application/json", claim.to_string())
+        Answer::json(claim)
     }
 
     fn offer<'r>(&self, req: &'r RequestContext, name: &str) -> Offer<'r> {

@@ -10,7 +10,6 @@ use folkmoot_journal::Group;
 use folkmoot_protocol::site::{Applicant, JoinQueue, StoredList};
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
-use serde_json::json;
 
 use super::requests::{self, JoinRequest};
 use super::{NewList, Person, list};
@@ -91,8 +90,7 @@ fn queue_as_json(waiting: &[JoinRequest], link: Option<String>) -> Answer {
         name: one.name.clone(),
         email: one.email.clone(),
     }));
-    let queue = json!(JoinQueue { link, requests });
-    Answer::Document("application/json", queue.to_string())
+    Answer::json(JoinQueue { link, requests })
 }
 
 /// Reads the list, without the people who are members or invited already. The member has to confirm leaving those out.
@@ -152,11 +150,10 @@ async fn ask_for(
     let invitations = list.spec(own);
     if req.wants_json() {
         let hides_names = req.profile(group).privacy.hides_names();
-        let stored = json!(StoredList {
+        return Ok(Answer::json(StoredList {
             spec: invitations,
-            hides_names
-        });
-        return Ok(Answer::Document("application/json", stored.to_string()));
+            hides_names,
+        }));
     }
     if is_officer {
         let summary = vec![("invitees", say!(words, "count-people", count = count))];

@@ -84,7 +84,7 @@ pub(super) async fn prepare(req: &RequestContext, wallet: &Wallet) -> Reply {
             json!({ "seats": Vec::from_iter(choices), "problem": req.t("recovery-code-shared") })
         }
     };
-    Ok(Answer::Document("application/json", body.to_string()))
+    Ok(Answer::json(body))
 }
 
 async fn unsigned_order(

@@ -1,6 +1,8 @@
 //! The responses that a page handler can return.
 
 use axum::http::StatusCode;
+use serde::Serialize;
+use serde_json::json;
 
 use crate::error::Refusal;
 
@@ -28,6 +30,10 @@ pub(crate) enum Answer {
 }
 
 impl Answer {
+    pub(crate) fn json(body: impl Serialize) -> Self {
+        Self::Document("application/json", json!(body).to_string())
+    }
+
     pub(crate) fn redirect(path: impl Into<String>) -> Self {
         Self::Redirect(path.into(), Vec::new())
     }

@@ -56,8 +56,7 @@ pub(super) async fn issue(req: &RequestContext) -> Reply {
     };
     let tokens = &req.site.tokens;
     let token = tokens.put(&challenge, req.from, req.clock()).await?;
-    let body = json!({ "challenge": token, "text": text });
-    Ok(Answer::Document("application/json", body.to_string()))
+    Ok(Answer::json(json!({ "challenge": token, "text": text })))
 }
 
 /// Uses up the posted challenge, and verifies the posted signature of it.

@@ -33,8 +33,7 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
         kind => matches!(kind, SigningKind::SignIn { .. }),
     };
     if req.wants_json() {
-        let text = json!(request.message.text).to_string();
-        return Ok(Answer::Document("application/json", text));
+        return Ok(Answer::json(&request.message.text));
     }
     let mut page = Page::named(req, if is_sign_in { "sign-in" } else { "sign" });
     let mut form = Form::new(req, "sign");

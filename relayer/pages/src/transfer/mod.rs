@@ -41,7 +41,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let may_import = req.site.may_import(key);
     // `folkmoot register import` checks this before it uploads a large file.
     if req.wants_json() {
-        return Ok(Answer::Document("application/json", may_import.to_string()));
+        return Ok(Answer::json(may_import));
     }
     let import = match may_import {
         true => Some(import_form(&mut page, group).await),

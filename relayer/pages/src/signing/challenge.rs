@@ -6,9 +6,10 @@ use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::prepare::{SIGN_IN_LIFETIME, sign_in_service};
+use super::request::parse_answer;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::token::{Expiring, random_token};
@@ -67,10 +68,7 @@ pub(super) async fn verify(req: &RequestContext) -> Result<Signer, Refusal> {
         issued,
         ..
     } = take(req).await?;
-    let signature = req.form_value("signature");
-    let answer = (serde_json::from_str(signature).ok())
-        .filter(Value::is_object)
-        .unwrap_or_else(|| signature.into());
+    let answer = parse_answer(req.form_value("signature"));
     let refusal = Refusal::forbidden(match wallet {
         Some(Wallet::Ethereum(_)) => "cannot-sign",
         _ => "signature-foreign",

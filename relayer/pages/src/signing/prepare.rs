@@ -164,12 +164,9 @@ fn signatures_needed(holder: &Holder) -> usize {
     }
 }
 
-/// There is no typed data, so its digest must be unpredictable. Anyone who knows a wallet's public key can forge
-/// signatures for some digests, such as zero.
 fn text_message(text: String) -> Message {
     Message {
         text,
-        digest: random_token() + &random_token(),
         ..Message::default()
     }
 }

@@ -6,6 +6,7 @@ use folkmoot_api::msg::{SignedBallot, SignedOrder, WalletSignature};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_protocol::intake::{self, Message};
 use folkmoot_rules::{ProposalId, SeatId, Seconds};
+use folkmoot_wallets::{normalize_signature, normalize_text_signature};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -89,21 +90,19 @@ impl SigningRequest {
 
     /// Extracts the signature from a wallet's response, and checks that it is from a wallet that may sign.
     pub(super) fn read(&self, answer: &str) -> Result<WalletSignature, Refusal> {
-        let answer = serde_json::from_str(answer)
-            .ok()
-            .filter(Value::is_object)
-            .unwrap_or_else(|| answer.into());
+        let (answer, text) = (parse_answer(answer), &self.message.text);
         let mut refusal = Refusal::forbidden("signature-foreign");
-        let mut digest = [0; 32];
-        hex::decode_to_slice(&self.message.digest, &mut digest)
-            .map_err(|error| refusal.clone().because(error))?;
         for wallet in &self.wallets {
-            match folkmoot_wallets::normalize_signature(
-                wallet,
-                &answer,
-                &digest,
-                &self.message.text,
-            ) {
+            let verified = match self.kind {
+                SigningKind::Ballot { .. } | SigningKind::Order { .. } => {
+                    let mut digest = [0; 32];
+                    hex::decode_to_slice(&self.message.digest, &mut digest)
+                        .map_err(|error| refusal.clone().because(error))?;
+                    normalize_signature(wallet, &answer, &digest, text)
+                }
+                _ => normalize_text_signature(wallet, &answer, text),
+            };
+            match verified {
                 Ok(signature) => return Ok(signature),
                 Err(error) => refusal = refusal.because(format!("wallet {wallet}: {error}")),
             }
@@ -117,4 +116,12 @@ impl SigningRequest {
             self.signatures.push(signature);
         }
     }
+}
+
+/// Parses a wallet's response, which is either a JSON object or an encoded signature.
+pub(super) fn parse_answer(answer: &str) -> Value {
+    serde_json::from_str(answer)
+        .ok()
+        .filter(Value::is_object)
+        .unwrap_or_else(|| answer.into())
 }

@@ -97,11 +97,9 @@ pub(super) fn sign_in_service(req: &RequestContext) -> SignInService<'_> {
 
 /// Prepares a sign-in, and redirects to the page for signing it.
 pub(super) async fn sign_in(req: &RequestContext, wallet: &Wallet) -> Reply {
-    let (expires, text) = (
-        SIGN_IN_LIFETIME.after(req.clock()),
-        sign_in_service(req).challenge(Some(wallet), &random_token(), req.clock()),
-    );
-    let kind = SigningKind::SignIn { expires };
+    let (nonce, issued) = (random_token(), req.clock());
+    let text = sign_in_service(req).challenge(Some(wallet), &nonce, issued);
+    let kind = SigningKind::SignIn { nonce, issued };
     store_and_redirect(req, kind, None, wallet, text_message(text), 1).await
 }
 

@@ -48,7 +48,8 @@ pub(super) enum SigningKind {
         summary: Vec<(String, String)>,
     },
     SignIn {
-        expires: u64,
+        nonce: String,
+        issued: u64,
     },
     BankDetails {
         seat: SeatId,

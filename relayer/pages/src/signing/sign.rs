@@ -8,7 +8,8 @@ use sha2::{Digest, Sha256};
 use super::advice::wallet_apps;
 use super::buttons::wallet_buttons;
 use super::challenge::check_origin;
-use super::request::{SigningKind, SigningRequest};
+use super::prepare::{SIGN_IN_LIFETIME, sign_in_service};
+use super::request::{SigningKind, SigningRequest, parse_answer};
 use super::screens::{Manual, SignScreen};
 use super::session::{back, start_session};
 use super::summary::summarise;
@@ -27,7 +28,9 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
     let mut request: SigningRequest = tokens.get(token, now).await?.ok_or_else(expired)?;
     let is_elsewhere = request.author != req.browser_id();
     let is_sign_in = match &request.kind {
-        SigningKind::SignIn { expires, .. } if is_elsewhere || *expires <= now => {
+        SigningKind::SignIn { issued, .. }
+            if is_elsewhere || SIGN_IN_LIFETIME.after(*issued) <= now =>
+        {
             return Err(expired());
         }
         kind => matches!(kind, SigningKind::SignIn { .. }),
@@ -41,13 +44,8 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
     match form
         .submitted(answer)
         .filter(|_| request.missing() > 0)
-        .map(|answer| {
-            let signature = request.read(&answer)?;
-            if is_sign_in {
-                check_origin(req, &signature)?;
-            }
-            Ok(signature)
-        }) {
+        .map(|answer| verify(req, &request, &answer))
+    {
         Some(Ok(signature)) if is_sign_in => return begin_session(req, &signature).await,
         Some(Ok(signature)) => {
             let add = |request: &mut SigningRequest| request.add(signature);
@@ -83,6 +81,26 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
         page.warning(say!(req.words, "prepared-elsewhere"));
     }
     show(page, &request, form)
+}
+
+/// Verifies a wallet's response. A sign-in gets the same checks as one that the page's script posts.
+fn verify(
+    req: &RequestContext,
+    request: &SigningRequest,
+    answer: &str,
+) -> Result<WalletSignature, Refusal> {
+    let SigningKind::SignIn { nonce, issued } = &request.kind else {
+        return request.read(answer);
+    };
+    let invalid = || Refusal::forbidden("signature-foreign");
+    let wallet = request.wallets.first().ok_or_else(invalid)?;
+    let signature = sign_in_service(req)
+        .verify(Some(wallet), nonce, *issued, &parse_answer(answer))
+        .map_err(|error| invalid().because(format!("wallet {wallet}: {error}")))?
+        .pop()
+        .ok_or_else(invalid)?;
+    check_origin(req, &signature)?;
+    Ok(signature)
 }
 
 /// Starts a session. The signing request is removed, so a sign-in message works only once.

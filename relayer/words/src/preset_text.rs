@@ -19,6 +19,11 @@ impl Words {
         }
     }
 
+    /// Like [`Words::preset_text`], but the result is safe to show on one line.
+    pub fn preset_label(&self, text: &str) -> String {
+        self.foreign(&self.preset_text(text))
+    }
+
     /// Puts the name of a procedure or a role in quotation marks, translated if it comes from a preset.
     pub fn quoted_name(&self, name: &str) -> String {
         self.quoted(&self.preset_text(name))

@@ -64,7 +64,7 @@ pub(crate) fn tabs(req: &RequestContext, group: &Group) -> Vec<(Text, bool)> {
         let href = req
             .propose_link(group, "election", &[("role", &one.name)])
             .href;
-        let name = req.words.foreign(&req.words.preset_text(&one.name));
+        let name = req.words.preset_label(&one.name);
         (Text::link(name, href), role(req, group) == Some(one))
     });
     tabs.collect()

@@ -83,12 +83,7 @@ fn delegate(form: &mut Form<'_>, group: &Group) -> Option<Act> {
     let words = &form.req.words;
     let procedures = group.state.about.charter.charter.procedures.iter();
     let options = procedures
-        .map(|one| {
-            (
-                one.name.clone(),
-                words.foreign(&words.preset_text(&one.name)),
-            )
-        })
+        .map(|one| (one.name.clone(), words.preset_label(&one.name)))
         .chain([(UPSTREAM.to_owned(), say!(words, "upstream"))])
         .map(|(name, label)| (name.clone(), name, label));
     let procedure = form.optional(|form| form.choice("procedure", options));

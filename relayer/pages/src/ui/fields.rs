@@ -159,13 +159,8 @@ impl Form<'_> {
         let words = &self.req.words;
         self.choice(
             name,
-            all.into_iter().map(|one| {
-                (
-                    one.to_owned(),
-                    one.to_owned(),
-                    words.foreign(&words.preset_text(one)),
-                )
-            }),
+            all.into_iter()
+                .map(|one| (one.to_owned(), one.to_owned(), words.preset_label(one))),
         )
     }
 

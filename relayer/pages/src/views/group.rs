@@ -158,7 +158,7 @@ fn officers(req: &RequestContext, group: &Group) -> Vec<ProposalCard> {
                 label,
                 href: paths::seat(group.address(), holder.seat),
             },
-            details: [words.foreign(&words.preset_text(&role.role.name))]
+            details: [words.preset_label(&role.role.name)]
                 .into_iter()
                 .chain(until)
                 .collect(),

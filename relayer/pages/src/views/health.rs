@@ -105,7 +105,7 @@ fn majorities(page: &mut Page<'_>, group: &Group) -> Table {
                 .map(|count| count.map(Text::of).unwrap_or_default());
             [
                 Text::from(words.foreign(&procedure.name))
-                    .shown_as(words.foreign(&words.preset_text(&procedure.name))),
+                    .shown_as(words.preset_label(&procedure.name)),
                 Text::of(weights.len()),
                 quorum,
                 pass,

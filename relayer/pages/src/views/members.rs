@@ -73,7 +73,7 @@ fn card(req: &RequestContext, group: &Group, seat: &SeatView) -> ProposalCard {
         .iter()
         .filter(|role| role.holders.iter().any(|holder| holder.seat == seat.seat));
     let mut roles: Vec<_> = roles
-        .map(|role| words.foreign(&words.preset_text(&role.role.name)))
+        .map(|role| words.preset_label(&role.role.name))
         .collect();
     roles.extend(
         about

@@ -105,12 +105,11 @@ impl Role {
         let nominees = (view.nominations.iter()).map(|one| nominee(req, group, &role.name, one));
         let left = view.allowance.as_ref().map(|it| words.money(&it.left));
         let notes = [
-            Some(words.foreign(&words.preset_text(&role.commitment)))
-                .filter(|text| !text.is_empty()),
+            Some(words.preset_label(&role.commitment)).filter(|text| !text.is_empty()),
             left.map(|amount| say!(words, "roles-left", amount = amount)),
         ];
         Self {
-            name: words.foreign(&words.preset_text(&role.name)),
+            name: words.preset_label(&role.name),
             vacancies: (view.vacancies > 0).then(|| {
                 Chip::new(
                     say!(words, "roles-vacancies", count = view.vacancies),

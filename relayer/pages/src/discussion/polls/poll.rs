@@ -80,11 +80,7 @@ impl Details {
 
     pub(super) fn title(&self, words: &Words, post: &Post) -> String {
         match self.is_election {
-            true => say!(
-                words,
-                "election-of",
-                role = words.foreign(&words.preset_text(&post.text))
-            ),
+            true => say!(words, "election-of", role = words.preset_label(&post.text)),
             false => words.foreign(&post.text),
         }
     }

@@ -258,10 +258,6 @@ fn payments(
         let amount = req.money(payment.amount).text;
         ProposalCard {
             avatar: Some(Avatar::group(&from)),
-            title: Link {
-                label: link.text,
-                href: link.href,
-            },
             details: vec![say!(
                 req.words,
                 "share-payment",
@@ -269,9 +265,7 @@ fn payments(
                 from = from,
                 to = to
             )],
-            bar: None,
-            chip: None,
-            action: None,
+            ..ProposalCard::new(Link::from(link))
         }
     });
     List {

@@ -67,10 +67,7 @@ impl<'a> Layout<'a> {
             }),
             section: section.or_else(|| {
                 let (name, links) = page.sections.clone()?;
-                let links = links.into_iter().map(|link| Link {
-                    label: link.text,
-                    href: link.href,
-                });
+                let links = links.into_iter().map(Link::from);
                 Some(Section {
                     purpose: Some(name.note).filter(|note| !note.is_empty()),
                     ..Section::new(name.text, links.collect())

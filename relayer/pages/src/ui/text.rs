@@ -120,6 +120,15 @@ impl Text {
     }
 }
 
+impl From<Text> for Link {
+    fn from(text: Text) -> Self {
+        Self {
+            label: text.text,
+            href: text.href,
+        }
+    }
+}
+
 impl RequestContext {
     /// Returns a message that takes no arguments. Templates call this.
     pub(crate) fn t(&self, key: &str) -> String {

@@ -17,6 +17,27 @@ pub(super) fn group_link(req: &RequestContext, group: &Group) -> Link {
     }
 }
 
+pub(super) fn title_link(req: &RequestContext, group: &Group, proposal: &Proposal) -> Link {
+    Link {
+        label: req.proposal_title(group, proposal),
+        href: paths::proposal(group.address(), proposal.view.proposal),
+    }
+}
+
+/// Builds a row with the proposal's title and status, and the given details.
+pub(super) fn with_details(
+    req: &RequestContext,
+    group: &Group,
+    proposal: &Proposal,
+    details: Vec<String>,
+) -> ProposalCard {
+    ProposalCard {
+        details,
+        chip: Some(req.status_chip(proposal.view.status)),
+        ..ProposalCard::new(title_link(req, group, proposal))
+    }
+}
+
 pub(super) fn is_joint(proposal: &Proposal) -> bool {
     proposal.mirrors().is_some() || !proposal.asks.is_empty()
 }
@@ -49,10 +70,7 @@ pub(crate) fn proposal(req: &RequestContext, group: &Group, proposal: &Proposal)
     };
     ProposalCard {
         avatar: None,
-        title: Link {
-            label: req.proposal_title(group, proposal),
-            href: paths::proposal(group.address(), view.proposal),
-        },
+        title: title_link(req, group, proposal),
         details: stage(req, proposal)
             .into_iter()
             .chain(status::kind(req, proposal))

@@ -4,10 +4,10 @@ use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
-use crate::paths;
+use super::cards::group_link;
 use crate::query::Query;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Chip, EmptyState, Icon, Link, Page, Pager, ProposalCard, Text, Tone};
+use crate::ui::{Chip, EmptyState, Icon, Page, Pager, ProposalCard, Text, Tone};
 
 #[derive(Template)]
 #[template(path = "screens/groups.html")]
@@ -55,10 +55,7 @@ pub(super) fn card(req: &RequestContext, group: &Group) -> ProposalCard {
     let (words, members) = (&req.words, group.state.seats.held().count());
     ProposalCard {
         avatar: Some(req.group_avatar(group)),
-        title: Link {
-            label: words.foreign(group.name()),
-            href: paths::group(group.address()),
-        },
+        title: group_link(req, group),
         details: vec![
             say!(words, "count-members", count = members),
             say!(words, "count-open", count = open_proposals(group)),

@@ -8,6 +8,7 @@ use folkmoot_journal::{Group, Notice, Proposal};
 use folkmoot_rules::{ReviewMode, Status};
 use folkmoot_words::say;
 
+use super::cards;
 use super::effects::Effects;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
@@ -161,25 +162,6 @@ fn past_card(req: &RequestContext, house: &Group, notice: &Notice) -> ProposalCa
     }
 }
 
-fn card(
-    req: &RequestContext,
-    group: &Group,
-    proposal: &Proposal,
-    details: Vec<String>,
-) -> ProposalCard {
-    ProposalCard {
-        avatar: None,
-        title: Link {
-            label: req.proposal_title(group, proposal),
-            href: paths::proposal(group.address(), proposal.view.proposal),
-        },
-        details,
-        bar: None,
-        chip: Some(req.status_chip(proposal.view.status)),
-        action: None,
-    }
-}
-
 /// Lists the group's decisions that an oversight group is reviewing.
 fn referred(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
     let req = page.req;
@@ -206,7 +188,7 @@ fn referred(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
         let details = vec![name, say!(req.words, "oversight-until", time = time)];
         ProposalCard {
             avatar,
-            ..card(req, group, one, details)
+            ..cards::with_details(req, group, one, details)
         }
     });
     cards.collect()
@@ -217,13 +199,14 @@ impl Review {
         let (words, view) = (&req.words, &notice.view);
         let blocks = view.ends.height.0.saturating_sub(req.model.now.height.0);
         let mirror = view.mirror.and_then(|id| house.proposal(id));
-        let mirror = mirror.map(|it| card(req, house, it, vec![req.t("col-ratification")]));
+        let mirror =
+            mirror.map(|it| cards::with_details(req, house, it, vec![req.t("col-ratification")]));
         let vetoes = house.vetoes(&view.group, view.proposal).filter_map(|veto| {
             let [Action::Veto { ground, .. }] = veto.content.actions[..] else {
                 return None;
             };
             let details = vec![req.t("col-veto"), words.term("ground", ground.as_str())];
-            Some(card(req, house, veto, details))
+            Some(cards::with_details(req, house, veto, details))
         });
         let notes = [
             (notice.is_open() && blocks > 0).then(|| say!(words, "blocks-left", count = blocks)),

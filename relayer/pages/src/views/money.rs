@@ -8,7 +8,7 @@ use folkmoot_journal::Group;
 use super::budgets::{self, Budget};
 use super::effects::spending;
 use super::ledger::{self, Ledger};
-use super::treasury;
+use super::{cards, treasury};
 use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Avatar, Link, Page, Pager, Progress, ProposalCard, StepChart, Text, Timeline};
@@ -156,17 +156,7 @@ fn pending(req: &RequestContext, group: &Group) -> Vec<ProposalCard> {
             return None;
         }
         details.extend(one.until().map(|until| words.time_left(until, req.now())));
-        Some(ProposalCard {
-            avatar: None,
-            title: Link {
-                label: req.proposal_title(group, one),
-                href: paths::proposal(group.address(), one.view.proposal),
-            },
-            details,
-            bar: None,
-            chip: Some(req.status_chip(one.view.status)),
-            action: None,
-        })
+        Some(cards::with_details(req, group, one, details))
     });
     let mut cards: Vec<_> = cards.collect();
     cards.reverse();

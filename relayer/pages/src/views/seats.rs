@@ -10,13 +10,14 @@ use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
+use super::cards::title_link;
 use super::holdings::holdings;
 use crate::error::Refusal;
 use crate::paths;
 use crate::recovery::{progress, short_code};
 use crate::request::{Reply, RequestContext};
 use crate::ui::{
-    Avatar, Buttons, Chip, EmptyState, Facts, Icon, Link, Page, Pager, ProposalCard, Text, Tone,
+    Avatar, Buttons, Chip, EmptyState, Facts, Icon, Page, Pager, ProposalCard, Text, Tone,
 };
 
 #[derive(Template)]
@@ -365,18 +366,12 @@ fn votes(page: &mut Page<'_>, group: &Group, seat: &SeatView) -> (Vec<ProposalCa
         );
         let details = [words.day(ballot.at, req.now())].into_iter();
         ProposalCard {
-            avatar: None,
-            title: Link {
-                label: req.proposal_title(group, proposal),
-                href: paths::proposal(group.address(), view.proposal),
-            },
             details: details.chain(reason.map(|it| words.quoted(it))).collect(),
-            bar: None,
             chip: Some(Chip::new(
                 words.cast(&ballot.cast, view.ballot_options),
                 Tone::Neutral,
             )),
-            action: None,
+            ..ProposalCard::new(title_link(req, group, proposal))
         }
     });
     (cards.collect(), pager)

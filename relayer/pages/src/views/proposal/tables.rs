@@ -63,10 +63,7 @@ pub(super) fn voters(page: &mut Page<'_>, group: &Group, proposal: &Proposal) ->
         let vote = ballot.map(|ballot| words.cast(&ballot.cast, proposal.view.ballot_options));
         Voter {
             avatar: Avatar::person(&name.text),
-            name: Link {
-                label: name.text,
-                href: name.href,
-            },
+            name: Link::from(name),
             vote: Chip::new(vote.unwrap_or_else(|| req.t("has-not-voted")), tone),
             reason: Text::quote(ballot.map_or("", |ballot| &ballot.reason)),
         }
@@ -102,10 +99,7 @@ fn box_voters(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> Voters
         });
         Voter {
             avatar: Avatar::person(&name.text),
-            name: Link {
-                label: name.text,
-                href: name.href,
-            },
+            name: Link::from(name),
             vote: Chip::new(req.t(key), tone),
             reason: ballot
                 .map(|one| Text::from(status::ballot(req, group, one)).styled("quote"))

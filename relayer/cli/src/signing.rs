@@ -6,4 +6,5 @@ pub mod recovery_code;
 pub mod relayed;
 pub mod relayer_draft;
 pub mod submit;
+pub mod text_signer;
 pub mod web_app;

@@ -4,15 +4,13 @@ use std::path::Path;
 use std::time::Duration;
 
 use clap::Args;
-use folkmoot_chain::keystore::EthereumSigner;
-use folkmoot_chain::{LocalSigner, Signer};
-use folkmoot_wallets::{sign_adr036, sign_eip191};
 use reqwest::header::{ACCEPT, CONTENT_TYPE, COOKIE, LOCATION, SET_COOKIE};
 use reqwest::redirect::Policy;
 use reqwest::{RequestBuilder, Response, StatusCode, Url};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
+use super::text_signer::TextSigner;
 use crate::args::{ActingArgs, ChainArgs, SignerArgs};
 use crate::output::{Report, sanitize};
 use crate::{CliError, Output, display, parse};
@@ -67,30 +65,6 @@ impl OnSite {
     }
 }
 
-enum Key {
-    /// With the chain's address prefix.
-    Cosmos(Box<LocalSigner>, String),
-    Ethereum(Box<EthereumSigner>),
-}
-
-impl Key {
-    fn load(SignInArgs { signer, chain, .. }: &SignInArgs) -> Result<Self, CliError> {
-        Ok(match signer.is_ethereum()? {
-            true => Self::Ethereum(Box::new(
-                signer.keys.open()?.load_ethereum(&signer.key()?.name)?,
-            )),
-            false => Self::Cosmos(Box::new(signer.signer()?), chain.prefix.clone()),
-        })
-    }
-
-    fn address(&self) -> Result<String, CliError> {
-        Ok(match self {
-            Self::Cosmos(key, prefix) => key.address(prefix)?,
-            Self::Ethereum(key) => key.address(),
-        })
-    }
-}
-
 #[derive(Deserialize)]
 struct Challenge {
     challenge: String,
@@ -105,7 +79,7 @@ struct Problem {
 pub struct WebApp {
     origin: String,
     http: reqwest::Client,
-    key: Key,
+    key: TextSigner,
     csrf: String,
     cookies: Vec<String>,
 }
@@ -140,7 +114,7 @@ impl WebApp {
         let mut app = Self {
             origin: url.origin().ascii_serialization(),
             http: http.build().map_err(request_failed)?,
-            key: Key::load(args)?,
+            key: TextSigner::load(&args.signer, &args.chain.prefix)?,
             // The cookie's name depends on whether the site's public address uses HTTPS.
             cookies: vec![format!("folkmoot-csrf={csrf}; __Host-folkmoot-csrf={csrf}")],
             csrf,
@@ -173,10 +147,7 @@ impl WebApp {
 
     /// Returns the signature in hex. The caller must check a text that came from the site, which could be an order.
     pub async fn sign(&self, text: &str) -> Result<String, CliError> {
-        let signed = match &self.key {
-            Key::Cosmos(key, prefix) => sign_adr036(&**key, prefix, text).await?,
-            Key::Ethereum(key) => sign_eip191(key, text)?,
-        };
+        let signed = self.key.sign(text).await?;
         Ok(hex::encode(signed.signature.as_slice()))
     }
 

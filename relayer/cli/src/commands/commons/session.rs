@@ -4,17 +4,16 @@ use std::time::Duration;
 
 use chrono::{DateTime, Utc};
 use clap::{Args, Subcommand};
-use folkmoot_chain::keystore::EthereumSigner;
-use folkmoot_chain::{LocalSigner, Signer};
 use folkmoot_client::Client;
 use folkmoot_commons::wire::{
     Accepted, AggregateQuery, EventQuery, GovernanceEvent, Grant, NewProposal, Request, Signature,
 };
 use folkmoot_commons::{Aggregate, Complaint, Fact, Kind, Nothing, Status, Uuid};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::reports::{AcceptedReport, Message, RecordReport};
 use crate::args::SignerArgs;
+use crate::signing::text_signer::TextSigner;
 use crate::{CliError, Output, display, relayer_api};
 
 #[derive(Debug, Args)]
@@ -40,28 +39,6 @@ pub(super) struct ServerArgs {
     signer: SignerArgs,
 }
 
-enum Wallet {
-    Cosmos(LocalSigner, String),
-    Ethereum(EthereumSigner),
-}
-
-impl Wallet {
-    fn address(&self) -> Result<String, CliError> {
-        Ok(match self {
-            Self::Cosmos(key, prefix) => key.address(prefix)?,
-            Self::Ethereum(key) => key.address(),
-        })
-    }
-
-    async fn sign(&self, text: &str) -> Result<Value, CliError> {
-        let signed = match self {
-            Self::Cosmos(key, prefix) => folkmoot_wallets::sign_adr036(key, prefix, text).await?,
-            Self::Ethereum(key) => folkmoot_wallets::sign_eip191(key, text)?,
-        };
-        Ok(json!(signed.signature))
-    }
-}
-
 pub(super) struct CommonsSession<'o> {
     pub client: Client,
     pub output: &'o mut Output,
@@ -69,21 +46,13 @@ pub(super) struct CommonsSession<'o> {
     pub key: String,
     /// The cooperative that `--as` named.
     acting_for: Option<Uuid>,
-    wallet: Wallet,
+    wallet: TextSigner,
 }
 
 impl ServerArgs {
     pub async fn sign_in(self, output: &mut Output) -> Result<CommonsSession<'_>, CliError> {
         relayer_api::check_address(&self.relayer)?;
-        let wallet = match self.signer.is_ethereum()? {
-            true => Wallet::Ethereum(
-                self.signer
-                    .keys
-                    .open()?
-                    .load_ethereum(&self.signer.key()?.name)?,
-            ),
-            false => Wallet::Cosmos(self.signer.signer()?, self.prefix),
-        };
+        let wallet = TextSigner::load(&self.signer, &self.prefix)?;
         let http = folkmoot_chain::http(Duration::from_secs(60))
             .map_err(|error| CliError::other("can't create the HTTP client", error))?;
         let key = self
@@ -154,7 +123,7 @@ impl CommonsSession<'_> {
     ) -> Result<String, CliError> {
         let text = self.client.challenge(&self.wallet.address()?).await?;
         let grant = Grant::Wallet {
-            signature: self.wallet.sign(&text).await?,
+            signature: json!(self.wallet.sign(&text).await?.signature),
             text,
             cooperative,
             bind,
@@ -363,7 +332,7 @@ impl CommonsSession<'_> {
             )));
         }
         new.signed = Some(Signature {
-            signature: self.wallet.sign(&signing.text).await?,
+            signature: json!(self.wallet.sign(&signing.text).await?.signature),
             expires: signing.expires,
         });
         let receipt = self.client.propose(&new).await?.receipt;

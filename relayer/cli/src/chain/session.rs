@@ -185,7 +185,10 @@ impl Session {
             return Ok(Sent::Unsigned);
         }
         if let Route::Relayer(relayer) = &self.route {
-            return relayer.submit_signed(&self.client, &file, signature).await;
+            let api = relayer.api(&file)?;
+            return relayer
+                .submit_signed(api, &self.client, &file, signature)
+                .await;
         }
         let group = file.group.as_str();
         let orders = Vec::from_iter(file.order.map(|order| order.signed(vec![signature])));

@@ -99,7 +99,7 @@ impl RelayedSigner {
     /// Fails if no relayer was given, the relayer or the group rejects it, or an order isn't confirmed in time.
     pub async fn submit(&self, client: &Client, file: &SignedFile) -> Result<Sent, CliError> {
         // Fail before asking for the passphrase.
-        self.api(file)?;
+        let api = self.api(file)?;
         let signable = file.signable();
         let signable = signable.map_err(|error| CliError::refused(error.to_string()))?;
         let (keys, name) = (self.keys.open()?, &self.key.name);
@@ -107,10 +107,11 @@ impl RelayedSigner {
             KeyKind::Ethereum => sign_eip712(&keys.load_ethereum(name)?, &signable.digest)?,
             KeyKind::Cosmos => sign_adr036(&keys.load(name)?, &self.prefix, &signable.text).await?,
         };
-        self.submit_signed(client, file, signature).await
+        self.submit_signed(api, client, file, signature).await
     }
 
-    fn api(&self, file: &SignedFile) -> Result<RelayerApi, CliError> {
+    /// Creates the relayer's client. Fails if its URL is missing or invalid.
+    pub fn api(&self, file: &SignedFile) -> Result<RelayerApi, CliError> {
         let relayer = self.relayer.as_deref().ok_or_else(|| {
             CliError::refused(format!(
                 "key {} is an Ethereum key: choose a relayer to submit its {} with --relayer or FOLKMOOT_RELAYER",
@@ -124,11 +125,12 @@ impl RelayedSigner {
     /// Like [`Self::submit`], with a signature from any key.
     pub async fn submit_signed(
         &self,
+        api: RelayerApi,
         client: &Client,
         file: &SignedFile,
         signature: WalletSignature,
     ) -> Result<Sent, CliError> {
-        let (api, what) = (self.api(file)?, noun(file));
+        let what = noun(file);
         let number = submit_file(&api, file, vec![signature]).await?;
         let receipt = api.receipt(&number, self.wait).await?;
         if let Some(reason) = receipt.refusal() {

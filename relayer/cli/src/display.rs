@@ -19,8 +19,8 @@ pub use locale::{denominations, locale, use_site_denominations};
 pub use numbers::{coins, count, instant, sums, treasury, until};
 pub use oversight::house;
 pub use proposal::{
-    choices, describe_roll_up, outcome, proposal_title, proposal_title_in, record_tally, status,
-    tally,
+    choices, describe_roll_up, numbered_title, outcome, proposal_title, proposal_title_in,
+    record_tally, status, tally,
 };
 pub use sanitize::{inline_text, line, sanitized, text};
 pub use seat::{claimant, seat, uplink};

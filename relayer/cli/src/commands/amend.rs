@@ -79,11 +79,7 @@ pub async fn run(args: AmendArgs, output: &mut Output) -> Result<(), CliError> {
 impl Report for Amended {
     fn words(&self) -> String {
         let did = self.transaction.tense("would be", "is");
-        let title = bold(&format!(
-            "#{} {}",
-            self.proposal,
-            display::line(&self.title)
-        ));
+        let title = bold(&display::numbered_title(self.proposal, &self.title));
         let mut lines = vec![format!(
             "{title} {did} version {} in {}. Earlier ballots no longer count: everyone votes again, for a full voting \
              period.",

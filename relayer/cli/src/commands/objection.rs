@@ -148,11 +148,7 @@ fn objection(named: &Words, view: &ObjectionView) -> String {
 
 impl Report for ObjectionList {
     fn words(&self) -> String {
-        let title = bold(&format!(
-            "#{} {}",
-            self.proposal,
-            display::line(&self.title)
-        ));
+        let title = bold(&display::numbered_title(self.proposal, &self.title));
         if self.objections.is_empty() {
             return format!(
                 "Nobody in {} has objected to {title}.",

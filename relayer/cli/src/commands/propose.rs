@@ -438,11 +438,7 @@ async fn procedure(reader: &Reader<'_>, actions: &[Action]) -> Result<Option<Pro
 impl Report for Opened {
     fn words(&self) -> String {
         let head = self.transaction.tense("would be opened", "is open");
-        let title = bold(&format!(
-            "#{} {}",
-            self.proposal,
-            display::line(&self.title)
-        ));
+        let title = bold(&display::numbered_title(self.proposal, &self.title));
         let mut lines = vec![format!(
             "{title} {head} in {}.",
             display::line(&self.group_name)

@@ -99,11 +99,7 @@ pub async fn run(args: WithdrawArgs, output: &mut Output) -> Result<(), CliError
 impl Report for Withdrawn {
     fn words(&self) -> String {
         let did = self.transaction.tense("would be", "is");
-        let title = bold(&format!(
-            "#{} {}",
-            self.proposal,
-            display::line(&self.title)
-        ));
+        let title = bold(&display::numbered_title(self.proposal, &self.title));
         format!(
             "{title} {did} withdrawn in {}: none of its actions will be executed.\n{}",
             display::line(&self.group_name),

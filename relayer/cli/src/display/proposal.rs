@@ -2,13 +2,19 @@
 
 use folkmoot_api::msg::{Origin, ProposalView};
 use folkmoot_rules::{
-    BallotOptions, Choice, Count, Electorate, Measure, Outcome, Phase, Rule, Status, Tally,
+    BallotOptions, Choice, Count, Electorate, Measure, Outcome, Phase, ProposalId, Rule, Status,
+    Tally,
 };
 use folkmoot_words::{Words, say};
 
 use super::locale::locale;
 use super::numbers::until;
 use super::sanitize;
+
+/// Formats a title such as `#4 Buy a van`, made safe for the terminal.
+pub fn numbered_title(proposal: ProposalId, title: &str) -> String {
+    format!("#{proposal} {}", sanitize::line(title))
+}
 
 /// Formats a proposal's number and title, and where it came from.
 pub fn proposal_title(view: &ProposalView) -> String {
@@ -17,7 +23,7 @@ pub fn proposal_title(view: &ProposalView) -> String {
 
 /// Like [`proposal_title`], with the group names that `named` knows.
 pub fn proposal_title_in(named: &Words, view: &ProposalView) -> String {
-    let title = format!("#{} {}", view.proposal, sanitize::line(&view.title));
+    let title = numbered_title(view.proposal, &view.title);
     let origin = match &view.origin {
         Origin::Own { .. } => return title,
         Origin::Outside { proposer } => say!(named, "cli-origin-outside", proposer = proposer),

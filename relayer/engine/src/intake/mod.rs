@@ -85,6 +85,19 @@ impl Intake {
         (intake, task)
     }
 
+    /// Runs a signature check on a blocking thread, once a processor is free.
+    async fn verify_blocking<T: Send + 'static>(
+        &self,
+        check: impl FnOnce() -> Result<T, Problem> + Send + 'static,
+    ) -> Result<T, Problem> {
+        let permit = Arc::clone(&self.verifiers).acquire_owned().await;
+        let checking = tokio::task::spawn_blocking(move || {
+            let _permit = permit;
+            check()
+        });
+        checking.await.map_err(|_| problems::starting())?
+    }
+
     /// Runs a query at most once per block, however many clients need its result.
     async fn cached<T: Clone + Send + Sync + 'static>(
         &self,

@@ -295,12 +295,7 @@ async fn check_all(
         tokio::task::yield_now().await;
         return check();
     }
-    let permit = Arc::clone(&intake.verifiers).acquire_owned().await;
-    let checking = tokio::task::spawn_blocking(move || {
-        let _permit = permit;
-        check()
-    });
-    checking.await.map_err(|_| problems::starting())?
+    intake.verify_blocking(check).await
 }
 
 fn bad_signature(error: SignatureError) -> Problem {

@@ -1,7 +1,5 @@
 //! Accepts signed orders for submission.
 
-use std::sync::Arc;
-
 use folkmoot_api::msg::{SignedOrder, WalletSignature};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_protocol::intake::{Accepted, Code, Problem};
@@ -14,7 +12,7 @@ use super::body::{Written, unreadable};
 use super::validator::{OrderValidator, ToSign};
 use crate::intake::ballots::{WrittenWallet, wallet_of};
 use crate::intake::batch::{Results, accepted, single_result};
-use crate::intake::problems::{self, store_error};
+use crate::intake::problems::store_error;
 use crate::intake::signable::Signable;
 use crate::intake::{Batch, Intake, admission, signatures};
 use crate::peers;
@@ -188,15 +186,11 @@ async fn check_all(
     answers: Vec<(Wallet, Value)>,
     to_sign: ToSign,
 ) -> Result<Vec<WalletSignature>, Problem> {
-    let permit = Arc::clone(&intake.verifiers).acquire_owned().await;
-    let checking = tokio::task::spawn_blocking(move || {
-        let _permit = permit;
-        match (check_format(&answers, &to_sign.plain), &to_sign.payment) {
-            (Err(_), Some(payment)) => check_format(&answers, payment),
-            (checked, _) => checked,
-        }
-    });
-    checking.await.unwrap_or_else(|_| Err(problems::starting()))
+    let check = move || match (check_format(&answers, &to_sign.plain), &to_sign.payment) {
+        (Err(_), Some(payment)) => check_format(&answers, payment),
+        (checked, _) => checked,
+    };
+    intake.verify_blocking(check).await
 }
 
 fn check_format(

@@ -35,7 +35,7 @@ pub(crate) fn openapi() -> Value {
     components["schemas"]["Problem"] = json!(Problem::schema());
     components["schemas"]["Kind"] = json!(Kind::schema());
     components["responses"]["Problem"] = json!({
-        "description": "A refusal. After 429 and 503, try again with the same key.",
+        "description": "An error, in the format of RFC 9457. After 429 and 503, try again with the same idempotency key.",
         "content": { "application/problem+json": { "schema": { "$ref": "#/components/schemas/Problem" } } },
     });
     for (_, operation) in fields(&mut api["paths"]).flat_map(|(_, path)| fields(path)) {
@@ -103,7 +103,7 @@ fn asyncapi() -> Value {
             "messages": { "EconomicEvent": { "name": "EconomicEvent", "payload": { "$ref": "#/components/schemas/EconomicEvent" } } },
             "schemas": {
                 "EconomicEvent": {
-                    "description": "It may come twice. On an economic topic it also has the other fields of OpenAPI's Event.",
+                    "description": "An event may be delivered more than once. On an economic topic it also has the other fields of OpenAPI's Event.",
                     "type": "object",
                     "required": ["event_id", "event_type", "aggregate_id", "timestamp", "event_data"],
                     "properties": {

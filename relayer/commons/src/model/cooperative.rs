@@ -7,7 +7,7 @@ use crate::error::string_enum;
 use crate::{Currency, Money};
 
 string_enum! {
-    /// The five decision models that the ICN defines. The on-chain charter has the exact rule.
+    /// The general way in which a cooperative decides. The on-chain charter has the exact rule.
     GovernanceModel {
         /// Passes if nobody blocks.
         Consensus = "consensus",

@@ -1,4 +1,4 @@
-//! Exchanges: the use of a resource in return for money, barter or hours, as in appendix A of the ICN document.
+//! Exchanges: the use of a resource in return for money, barter or hours.
 
 use chrono::{Datelike, NaiveDate, TimeDelta};
 use chrono_tz::Tz;

@@ -1,4 +1,4 @@
-//! The statistics that the ICN requires of a pilot, computed from events alone.
+//! A network's statistics, computed from events alone.
 
 use std::collections::{BTreeMap, BTreeSet};
 

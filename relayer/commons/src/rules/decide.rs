@@ -198,7 +198,7 @@ fn execute(
         ..ctx.head
     };
     let event = build_event(command, now, &head);
-    // ICN, section 4: any intercooperative event requires governance proof from all affected cooperatives.
+    // An event between cooperatives needs proof of a decision by every cooperative that it affects.
     if let Some(lacking) = event.unproven().filter(|_| event.participants.len() > 1) {
         ensure!(
             !matches!(event.valueflows, ValueFlows::Commitment | ValueFlows::Event),

@@ -106,7 +106,7 @@ pub struct Vote {
     pub cast_at: DateTime<Utc>,
 }
 
-/// A proposal's rule in the terms of the ICN document.
+/// A summary of the rule that decides a proposal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct GovernanceRules {
     /// The model closest to the exact rule.

@@ -27,15 +27,15 @@ use broker::{Broker, BrokerError, Message, TIMEOUT};
 pub const TOPICS: [(&str, &str); 6] = [
     (
         "icn.events.economic.proposed",
-        "Intents: what is wished for, and binds nobody.",
+        "Intents: offers and requests that are not yet binding.",
     ),
     (
         "icn.events.economic.approved",
-        "Commitments: what was agreed, and its cancellation or annulment.",
+        "Commitments: agreements, and their cancellation or annulment.",
     ),
     (
         "icn.events.economic.executed",
-        "Economic events: what was done or paid.",
+        "Economic events: completed actions and payments.",
     ),
     ("icn.events.economic.disputed", "Disputes and corrections."),
     (

@@ -61,7 +61,7 @@ impl Client {
         folkmoot_commons::ensure!(
             is_for(host) || is_for(&host.replace("127.0.0.1:", "localhost:")),
             Invalid,
-            "{} asks for a signature that is no sign-in to it: {:?}",
+            "{} asked you to sign something other than its own sign-in message: {:?}",
             self.origin,
             text.lines().next().unwrap_or_default()
         );

@@ -27,7 +27,7 @@ pub enum EngineError {
     #[error(transparent)]
     Signer(#[from] SignerError),
     /// The HTTP client for other relayers can't be created.
-    #[error("the system offers no connections to other relayers: {0}")]
+    #[error("can't set up connections to other relayers: {0}")]
     Peers(#[from] reqwest::Error),
     /// The groups' state can't be read.
     #[error(transparent)]

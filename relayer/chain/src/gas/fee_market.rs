@@ -77,7 +77,7 @@ impl FeeMarket {
         for atomics in reported {
             let units = atomics.parse().map_err(|_| ChainError::Decode {
                 what: "the price of gas".to_owned(),
-                reason: format!("{atomics} is no number"),
+                reason: format!("{atomics} is not a number"),
             })?;
             let dynamic = GasPrice::of_atomics(units, &self.denom);
             if price.as_ref().is_none_or(|price| dynamic.is_above(price)) {

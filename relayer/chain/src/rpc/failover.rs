@@ -282,7 +282,7 @@ impl NodePool {
             |before| before.backoff,
         );
         let wait = backoff.step().as_secs();
-        warn!(node = node.redacted(), %error, wait_s = wait, "this node is passed over");
+        warn!(node = node.redacted(), %error, wait_s = wait, "skipping this node");
         *cooldown = Some(Cooldown {
             since: now,
             until: now.saturating_add(wait),
@@ -372,7 +372,7 @@ impl NodePool {
             info!(
                 node = node.redacted(),
                 height = highest,
-                "this node is asked from now on"
+                "switching to this node"
             );
         }
         before != best

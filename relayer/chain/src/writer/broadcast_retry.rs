@@ -57,7 +57,7 @@ impl<N: Node> Delivery<'_, N> {
             Err(ChainError::Refused { refusal, .. }) => return self.rejected(refusal),
             Err(error) if is_certainly_rejected(&error) => return Err(error.into()),
             Err(error) => {
-                warn!(account = self.address, %hash, %error, "sent, perhaps: looking for it");
+                warn!(account = self.address, %hash, %error, "the transaction may have been sent; looking it up");
                 // Poll instead. A rebroadcast may be needed, and the feed would show that only once the transaction
                 // expires.
                 blocks = None;
@@ -151,7 +151,7 @@ impl<N: Node> Delivery<'_, N> {
             Ok(TxOutcome::Lost) => Ok(Some(Delivered::Lost)),
             Ok(TxOutcome::Pending) => Ok(None),
             Err(error) if error.is_retry() => {
-                warn!(%hash, %error, "looking again");
+                warn!(%hash, %error, "transaction lookup failed; retrying");
                 Ok(None)
             }
             Err(error) => Err(error.into()),

@@ -78,7 +78,7 @@ fn keys_where_earlier_versions_kept_them_are_named() {
     let said = CommandOutput::of(&new.env("FOLKMOOT_HOME", &elsewhere).output().unwrap());
     let error = said.error();
     assert!(
-        error.contains("lies where earlier versions kept it"),
+        error.contains("is in an earlier version's location"),
         "{error}"
     );
     assert!(!elsewhere.exists(), "no second keystore is begun");

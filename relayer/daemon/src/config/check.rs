@@ -32,7 +32,7 @@ impl UncheckedConfig {
         let listen = check_listen("listen", &self.listen)?;
         let admin_listen = check_listen("admin_listen", &self.admin_listen)?;
         if admin_listen == listen && listen.port() != 0 {
-            let expected = "another address or port than that of listen";
+            let expected = "a different address or port from listen";
             return Err(invalid("admin_listen", admin_listen, expected));
         }
         let pages = Site::of(&self)?;
@@ -143,13 +143,13 @@ fn check_peers(peers: Vec<String>, own: Option<String>) -> Result<PeerAddresses,
         .transpose()?;
     match own {
         None if !others.is_empty() => {
-            let expected = "this relayer's address as its peers have it, by which they take turns";
+            let expected = "this relayer's address as its peers list it, which determines its turn";
             Err(invalid("public_url", "missing", expected))
         }
         Some(own) if others.contains(&own) => Err(invalid(
             "peers",
             own,
-            "other relayers than the one of public_url",
+            "addresses other than this relayer's own public_url",
         )),
         own => Ok(PeerAddresses {
             own: own.unwrap_or_default(),

@@ -169,7 +169,7 @@ impl Commons {
                 Err(invalid(
                     "commons",
                     "missing",
-                    "it where grpc_listen, broker, oidc_issuer or federation is set",
+                    "a value, because grpc_listen, broker, oidc_issuer or federation is set",
                 ))
             } else {
                 Ok(None)

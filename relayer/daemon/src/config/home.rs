@@ -25,7 +25,7 @@ pub enum HomeError {
     Unknown,
     /// A file that belongs in the home folder is in the working directory.
     #[error(
-        "{left} lies where earlier versions kept it, and belongs to {home} now: stop what uses it, then `{command}`; or name it where it is"
+        "{left} is in an earlier version's location, and now belongs in {home}: stop any process that uses it, then run `{command}`; or give its path explicitly"
     )]
     Left {
         /// The file's current path.

@@ -57,7 +57,7 @@ impl Site {
                 return Err(invalid(
                     key,
                     "missing",
-                    "it where there are founders: the carrier founds groups of that code",
+                    "a value, because founders is set: the carrier creates groups from that code",
                 ));
             }
         }
@@ -69,7 +69,7 @@ impl Site {
             return Err(invalid(
                 "public_url",
                 url,
-                "a host without a path where there are pages",
+                "a host without a path when the web app is on",
             ));
         }
         let from = config.mail_from.as_deref().unwrap_or("missing");
@@ -99,7 +99,7 @@ fn dropped(config: &UncheckedConfig) -> Result<BTreeSet<String>, ConfigError> {
             true => Err(invalid(
                 key,
                 address,
-                "a group that is not among groups too",
+                "a group that is not also listed in groups",
             )),
             false => Ok(address.to_ascii_lowercase()),
         }

@@ -31,7 +31,7 @@ pub enum RelayError {
     #[error(transparent)]
     Signer(#[from] SignerError),
     /// The HTTP client for other relayers can't be created.
-    #[error("the system offers no connections to other relayers: {0}")]
+    #[error("can't set up connections to other relayers: {0}")]
     Peers(#[from] reqwest::Error),
     /// The journal can't be opened or updated.
     #[error(transparent)]

@@ -36,9 +36,9 @@ pub(super) async fn watch(engine: Handle) -> Result<(), Infallible> {
         let mut backoff = Backoff::new(Duration::from_secs(1), INTERVAL);
         let mut is_group = BTreeMap::new();
         loop {
-            let found = host_all(&engine, &mut is_group).await.inspect_err(
-                |error| warn!(%error, "the groups that were founded here are not known"),
-            );
+            let found = host_all(&engine, &mut is_group)
+                .await
+                .inspect_err(|error| warn!(%error, "can't read the list of hosted groups"));
             context
                 .clock
                 .sleep(found.map_or_else(|_| backoff.step(), |()| interval))

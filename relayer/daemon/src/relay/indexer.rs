@@ -183,7 +183,7 @@ impl Indexer {
                 if now == seen {
                     clock.sleep(POLL_INTERVAL).await;
                 } else if let Err(error) = self.catch_up().await {
-                    warn!(%error, "the journal is behind, and so are the pages");
+                    warn!(%error, "can't update the journal, so the web app is out of date");
                     clock.sleep(backoff.step()).await;
                 } else {
                     backoff.reset();

@@ -42,7 +42,7 @@ pub(crate) async fn watch(context: Context, stop: CancellationToken) -> Result<(
                         context.accounts.prices().hear(price);
                         priced_at = Some(now);
                     }
-                    Err(error) => debug!(%error, "what gas costs is not known"),
+                    Err(error) => debug!(%error, "can't read the gas price"),
                 }
             }
             let payers = context.accounts.payers();
@@ -70,7 +70,7 @@ async fn poll(context: &Context, address: &str) -> bool {
             true
         }
         Err(error) => {
-            debug!(address, %error, "what the account has left is not known");
+            debug!(address, %error, "can't read the account's balance");
             false
         }
     }

@@ -89,7 +89,7 @@ impl Context {
                     self.metrics.spent(&part.group, &part.kind, part.amount);
                 }
             }
-            Err(error) => warn!(hash, %error, "a fee was paid and is not counted"),
+            Err(error) => warn!(hash, %error, "can't record a paid fee in the budget"),
         }
     }
 }

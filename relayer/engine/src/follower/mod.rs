@@ -277,7 +277,7 @@ impl BlockFollower {
             }
             _ => {
                 let wait = self.attempts.1.step();
-                warn!(%error, wait_ms = wait.as_millis(), "a block can't be read; looking again");
+                warn!(%error, wait_ms = wait.as_millis(), "can't read a block; retrying");
                 self.context.clock.sleep(wait).await;
             }
         }

@@ -45,7 +45,7 @@ impl BlockFollower {
         warn!(
             from,
             to = height,
-            "the chain was set back, or another one took its place: all groups are read anew"
+            "the chain was rolled back or replaced; reloading all groups"
         );
         self.history = BlockHistory::default();
         self.time = ChainTime::default();

@@ -162,7 +162,7 @@ impl GroupCache {
         for ballot in &stored {
             match convert::waiting_ballot(ballot) {
                 Some(found) => waiting.push(found),
-                None => warn!(receipt = %ballot.receipt, "a kept ballot can't be read"),
+                None => warn!(receipt = %ballot.receipt, "can't read a stored ballot"),
             }
         }
         let contract = Contract::new(&context.client, address);

@@ -36,7 +36,7 @@ impl FailedReads {
             .map_or_else(|| Backoff::new(BACKOFF.0, BACKOFF.1), |before| before.waits);
         let wait = waits.step().as_secs();
         let (group, proposal) = (&key.0, key.1.map(u64::from));
-        warn!(group, proposal, %error, wait_s = wait, "can't be read; to be looked at again");
+        warn!(group, proposal, %error, wait_s = wait, "read failed; will retry");
         let failed = Failed {
             waits,
             waits_in: now..now.saturating_add(wait),

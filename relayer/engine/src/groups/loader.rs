@@ -271,7 +271,7 @@ impl List {
                     }
                 }
                 Listed::Newer(_) => {
-                    warn!(group = contract.address(), proposal = %number, "newer than this program: left alone");
+                    warn!(group = contract.address(), proposal = %number, "skipping a proposal that needs a newer version of Folkmoot");
                     self.newer.insert(number);
                 }
             }
@@ -338,7 +338,7 @@ pub(super) async fn one(
         Err(error @ ChainError::Decode { .. }) => {
             // Fail instead if the whole group is unreadable.
             contract.group().await?;
-            warn!(group = contract.address(), %proposal, %error, "left alone");
+            warn!(group = contract.address(), %proposal, %error, "skipping an unreadable proposal");
             Ok(None)
         }
         found => found.map(Some),

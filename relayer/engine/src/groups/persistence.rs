@@ -64,7 +64,7 @@ impl GroupCache {
                 knowledge,
             }),
             Err(error) => {
-                warn!(group, %error, "what was learnt can't be written down: it is read anew at the next start");
+                warn!(group, %error, "can't save the group cache; the group will be reloaded at the next start");
                 None
             }
         }
@@ -115,7 +115,7 @@ impl GroupCache {
             self.followed.insert(address.clone());
             self.groups.insert(address, known);
         }
-        info!(groups = self.groups.len(), "known from before");
+        info!(groups = self.groups.len(), "restored groups from the cache");
         Ok(())
     }
 }

@@ -140,7 +140,7 @@ impl CarryBallots {
                 Err(JobError::Retry(Reason::Write(error)))
                     if error.is_too_large() && part.len() > 1 =>
                 {
-                    info!(ballots = part.len(), %error, "half of them go first");
+                    info!(ballots = part.len(), %error, "splitting the batch in half");
                     part = part.get(..part.len() / 2).unwrap_or_default();
                     then_roll_up = false;
                 }
@@ -170,7 +170,7 @@ impl CarryBallots {
             messages.push(call(&own, &self.group, &roll_up)?);
             match context.write(&own, key, messages, receipts.clone()).await {
                 Err(JobError::Retry(Reason::Write(WriteError::Simulated(refusal)))) => {
-                    info!(%refusal, "the ballots go without the roll-up");
+                    info!(%refusal, "submitting the ballots without the roll-up");
                 }
                 other => return other,
             }

@@ -30,7 +30,7 @@ impl BroadcastHook for TxRecorder {
             Ok(is_allowed) => is_allowed?,
             Err(error) if !self.receipts.is_empty() => return Err(error.to_string()),
             // The contract applies other messages only once, so sending twice is better than sending late.
-            Err(error) => warn!(%error, "a transaction leaves without a note in the book"),
+            Err(error) => warn!(%error, "can't record a transaction; sending it anyway"),
         }
         if matches!(self.purpose, Purpose::Job(_)) {
             self.context.faults.reach(FaultPoint::Signed).await;

@@ -29,11 +29,11 @@ pub(crate) async fn recover(context: &Context, duty: &Duty) {
             Ok(()) => return,
             Err(error) if error.is_retry() => {
                 let wait = backoff.step();
-                warn!(%error, wait_ms = wait.as_millis(), "looking again");
+                warn!(%error, wait_ms = wait.as_millis(), "transaction lookup failed; retrying");
                 context.clock.sleep(wait).await;
             }
             Err(error) => {
-                warn!(%error, "the contract's state has to tell");
+                warn!(%error, "can't look up the transaction; relying on the contract's state");
                 return;
             }
         }
@@ -72,7 +72,7 @@ async fn write_results(
     let results = match decode_results(&tx.hash, &found.data, tx.place, ballots.len()) {
         Ok(results) => results,
         Err(error) => {
-            warn!(%error, "the group's record has to tell");
+            warn!(%error, "can't recover the ballots' results; relying on the group's state");
             return Ok(());
         }
     };

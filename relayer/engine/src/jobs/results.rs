@@ -73,7 +73,7 @@ pub(super) fn decode_results(
     match results.len() == ballots {
         true => Ok(results),
         false => {
-            let detail = format!("it tells of {} ballots, not of {ballots}", results.len());
+            let detail = format!("it reports {} ballots instead of {ballots}", results.len());
             Err(unreadable(detail).into())
         }
     }

@@ -36,7 +36,7 @@ pub(crate) async fn watch(
             if role.is_leader()
                 && let Err(error) = sweep(&context, &context.pulse.now()).await
             {
-                warn!(%error, "stray ballots are looked at later");
+                warn!(%error, "can't check for orphaned ballots; will retry");
             }
         }
     };
@@ -89,7 +89,7 @@ async fn close_ballots(
             group,
             proposal,
             ballots = results.len(),
-            "these won't be carried"
+            "these ballots won't be submitted"
         );
         settle(context, results).await?;
     }

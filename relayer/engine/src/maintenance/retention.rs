@@ -23,8 +23,8 @@ pub(crate) async fn watch(context: Context, stop: CancellationToken) -> Result<(
         loop {
             match delete_expired(&context).await {
                 Ok(0) => {}
-                Ok(forgotten) => info!(forgotten, "what is long over was forgotten"),
-                Err(error) => warn!(%error, "what is long over can't be forgotten now"),
+                Ok(forgotten) => info!(forgotten, "deleted old records"),
+                Err(error) => warn!(%error, "can't delete old records"),
             }
             context.clock.sleep(INTERVAL).await;
         }

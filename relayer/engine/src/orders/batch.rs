@@ -40,7 +40,7 @@ pub(super) async fn submit_all(
         submit_in_batches(&context, &group, orders, &mut wasted, proposal_id).await
     };
     if let Err(error) = submitting.await {
-        warn!(group, %error, "orders wait to be carried");
+        warn!(group, %error, "can't submit orders; will retry");
     }
     wasted
 }
@@ -108,7 +108,7 @@ async fn submit_in_batches(
                 settle(context, vec![(order, outcome)]).await?;
             }
             [order] => {
-                warn!(group, receipt = %order.receipt, %error, "an order is to be tried again");
+                warn!(group, receipt = %order.receipt, %error, "an order failed; will retry");
                 wasted.extend(is_paid.then(|| order.receipt.clone()));
                 held.insert(order.seat);
             }

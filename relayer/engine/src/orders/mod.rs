@@ -90,7 +90,7 @@ impl OrderSubmitter {
                 match waiting(&context).await {
                     Ok(_) if !role.is_leader() => work.start_due(&context, Vec::new(), proposal_id),
                     Ok(orders) => work.start_due(&context, orders, proposal_id),
-                    Err(error) => warn!(%error, "the orders that wait can't be read"),
+                    Err(error) => warn!(%error, "can't read the pending orders"),
                 }
                 self.running.send_replace(work.in_flight.len());
                 drop(scans);
@@ -215,7 +215,7 @@ impl Work {
     /// Schedules a retry for the orders of a task that has ended, in case they are still pending.
     fn ended(&mut self, ended: Result<(Id, Vec<ReceiptId>), JoinError>, now: u64) {
         let (id, wasted) = ended.unwrap_or_else(|error| {
-            warn!(%error, "carrying orders broke off");
+            warn!(%error, "the task that submits orders failed");
             (error.id(), Vec::new())
         });
         let (_, receipts) = self.in_flight.remove(&id).unwrap_or_default();

@@ -74,7 +74,7 @@ impl Peers {
         }
         let passing = self.others().iter().map(|peer| async move {
             if let Err(error) = self.send_to(peer, path, body.to_vec(), FRESH).await {
-                warn!(peer, %error, "what was handed in is kept here alone for now: another relayer did not take it");
+                warn!(peer, %error, "can't copy a submission to a peer; it is stored locally");
             }
         });
         futures::future::join_all(passing).await;
@@ -115,7 +115,9 @@ impl Peers {
             let answer = request.header(FROM_PEER, FRESH).send().await;
             match answer.and_then(reqwest::Response::error_for_status) {
                 Ok(answer) => return answer.json().await.ok(),
-                Err(error) => debug!(peer, error = %error.without_url(), "no receipt from there"),
+                Err(error) => {
+                    debug!(peer, error = %error.without_url(), "can't get the receipt from a peer")
+                }
             }
         }
         None

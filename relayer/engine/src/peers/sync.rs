@@ -41,7 +41,7 @@ async fn sync_peer(context: &Context, peer: &str) {
         context.clock.sleep(INTERVAL).await;
         match waiting(context).await {
             Ok(waiting) => taken = send_missing(context, peer, waiting, &taken).await,
-            Err(error) => debug!(%error, "what waits is handed over later"),
+            Err(error) => debug!(%error, "can't sync pending submissions; will retry"),
         }
     }
 }
@@ -61,7 +61,7 @@ async fn send_missing(
         match context.peers.resend(peer, &one.path, body).await {
             Ok(()) => there.push(one),
             Err(error) => {
-                debug!(peer, receipt = %one.receipt, %error, "to be handed over later");
+                debug!(peer, receipt = %one.receipt, %error, "can't sync with a peer; will retry");
                 if matches!(error.status(), None | Some(StatusCode::TOO_MANY_REQUESTS)) {
                     break;
                 }

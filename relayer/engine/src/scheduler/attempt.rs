@@ -101,9 +101,9 @@ fn classify(
                 }
             };
             match tried.before {
-                Some(_) => debug!(%error, "still in vain"),
+                Some(_) => debug!(%error, "job is still failing"),
                 None => {
-                    warn!(%error, wait_s = until.saturating_sub(since), "to be tried again");
+                    warn!(%error, wait_s = until.saturating_sub(since), "job failed; will retry");
                     context.metrics.duty_failed(kind);
                 }
             }
@@ -123,7 +123,7 @@ fn classify(
             (ending, progress)
         }
         Err(error) => {
-            warn!(%error, "given up until something changes");
+            warn!(%error, "job failed; no retry until something changes");
             context.metrics.duty_failed(kind);
             let reason = error.to_string();
             // The scheduler fills in the height that it has read to.

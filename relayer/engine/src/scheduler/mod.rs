@@ -194,7 +194,7 @@ impl Scheduler {
     /// Refreshes stale groups, plans with the state that could be read, and starts the jobs that are due.
     async fn work(&mut self) -> Result<(), JobError> {
         if let Err(error) = self.follower.check().await {
-            debug!(%error, "the chain can't be looked at");
+            debug!(%error, "can't read the chain");
         }
         if self.follower.take_rolled_back() {
             self.cache.reset();
@@ -257,7 +257,7 @@ impl Scheduler {
         let ballots = store.ballots().set_back(rollback.to, since).await?;
         let orders = store.orders().set_back(rollback.to, time).await?;
         store.save().await?;
-        info!(ballots, orders, "what was carried is looked for again");
+        info!(ballots, orders, "rechecking submitted ballots and orders");
         self.cache.find_ballots(&self.context).await?;
         self.reopened = Some(rollback);
         Ok(())
@@ -399,11 +399,11 @@ impl Scheduler {
 
     fn apply_request(&mut self, request: OperatorRequest) {
         for key in request.retry {
-            info!(%key, "to be tried again, as the operator asks");
+            info!(%key, "retrying at the operator's request");
             self.tracker.forget(&key);
         }
         if let Some(from) = request.replay {
-            info!(from, "reading the chain again, as the operator asks");
+            info!(from, "rereading the chain at the operator's request");
             self.follower.read_again(from);
             self.cache.invalidate_all();
         }

@@ -22,7 +22,7 @@ pub(super) async fn close_all(
     for key in found(tracker, view, unread, now) {
         let closed = async {
             let ending = ending(context, &key).await?;
-            info!(%key, ?ending, "nothing asks for it any more");
+            info!(%key, ?ending, "the job is no longer needed");
             Ok::<_, JobError>(write(context, &key.to_string(), &ending).await?)
         };
         match closed.await {

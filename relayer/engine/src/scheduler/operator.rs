@@ -62,7 +62,7 @@ impl OperatorRequests {
             match found {
                 Ok(Some(request)) => return request,
                 Ok(None) => {}
-                Err(error) => debug!(%error, "the book can't be read"),
+                Err(error) => debug!(%error, "can't read the job records"),
             }
         }
     }
@@ -92,7 +92,7 @@ impl OperatorRequests {
         if is_news {
             info!(
                 skipped = skipped.len(),
-                "the operator has changed which duties are left alone"
+                "the operator changed which jobs are skipped"
             );
             self.skipped = skipped;
         }

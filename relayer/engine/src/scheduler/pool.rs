@@ -147,7 +147,7 @@ impl JobPool {
 
     /// Treats a job that panicked as a failed attempt.
     async fn broken(&self, key: Key, error: &JoinError) -> Finished {
-        warn!(%key, %error, "a duty broke off");
+        warn!(%key, %error, "a job ended unexpectedly");
         let since = self.context.clock.now();
         let tries = self.tries.get(&key).copied().unwrap_or(1);
         let until = since.saturating_add(retry::after_free(tries));
@@ -169,7 +169,7 @@ impl JobPool {
         if waiting == 0 {
             return;
         }
-        info!(waiting, "letting duties end");
+        info!(waiting, "waiting for running jobs to finish");
         let clock = self.context.clock.clone();
         tokio::select! {
             () = async { while self.tasks.join_next().await.is_some() {} } => {}

@@ -129,7 +129,7 @@ pub(super) async fn claim_jobs(
             if unrecorded.is_empty() {
                 return Err(error);
             }
-            warn!(%error, duties = unrecorded.len(), "going on without the book");
+            warn!(%error, duties = unrecorded.len(), "can't record jobs in the database; continuing");
             let jobs = unrecorded.into_iter().map(|duty| ClaimedJob {
                 key: duty.key(chain),
                 duty,
@@ -204,7 +204,7 @@ pub(super) async fn close(context: &Context, key: &str, ending: &AttemptResult) 
             Ok(()) => return,
             Err(error @ (StoreError::Conflict { .. } | StoreError::Unknown { .. })) => {
                 // An operator has changed the job by hand.
-                warn!(key, %error, "left as it is in the book");
+                warn!(key, %error, "can't update the job's record");
                 return;
             }
             Err(error) => {

@@ -36,7 +36,7 @@ impl RepeatGuard {
         if wait == 0 {
             return finished;
         }
-        warn!(key = %finished.key, times, wait_s = wait, "done again and again, and still asked for");
+        warn!(key = %finished.key, times, wait_s = wait, "a job is still due after repeated successes");
         let until = now.saturating_add(wait);
         Finished {
             progress: Some(Progress::BackingOff { since: now, until }),

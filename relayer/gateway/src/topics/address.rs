@@ -41,7 +41,7 @@ impl FromStr for Address {
         let (servers, query) = rest.split_once('?').unwrap_or((rest, ""));
         let kind = match (scheme, query) {
             ("nats" | "tls", "") => Kind::Nats,
-            ("nats" | "tls", _) => return Err("no options behind the servers of NATS"),
+            ("nats" | "tls", _) => return Err("no options after the NATS servers"),
             ("kafka" | "kafka+tls", "" | "sasl=scram-sha-512") => {
                 Kind::Kafka(Mechanism::ScramSha512)
             }
@@ -51,7 +51,7 @@ impl FromStr for Address {
                 return Err("kafka+tls:// with sasl=plain, which sends the password as it is");
             }
             ("kafka" | "kafka+tls", _) => {
-                return Err("sasl=scram-sha-512, sasl=scram-sha-256 or sasl=plain behind the ?");
+                return Err("sasl=scram-sha-512, sasl=scram-sha-256 or sasl=plain after the ?");
             }
             _ => return Err("it to start with nats://, tls://, kafka:// or kafka+tls://"),
         };

@@ -97,7 +97,7 @@ async fn accept(listener: &TcpListener) -> (TcpStream, IpAddr) {
         match listener.accept().await {
             Ok((stream, from)) => return (stream, from.ip().to_canonical()),
             Err(error) => {
-                warn!(%error, "a connection can't be taken");
+                warn!(%error, "can't accept a connection");
                 sleep(ACCEPT_RETRY).await;
             }
         }

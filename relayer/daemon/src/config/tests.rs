@@ -72,7 +72,7 @@ fn a_value_that_makes_no_sense_is_named_with_its_key() {
         ),
         (
             "admin_listen = \"127.0.0.1:8080\"",
-            "admin_listen is 127.0.0.1:8080, expected another address or port",
+            "admin_listen is 127.0.0.1:8080, expected a different address or port",
         ),
         (
             "proxies = [\"::1\", \"nginx\"]",

@@ -6,6 +6,7 @@
 //! - `small`: a relayer of five groups on a rate-limited node.
 //! - `crowd [SECONDS]`: voting during a flood of junk requests, for ten minutes by default.
 //! - `journal`, `pages`: building the journal, and serving the web app.
+//! - `history PROPOSALS`: the web app for a group with a long history.
 //! - `commons [EVENTS]`, `memory EVENTS`, `search [RESOURCES]`: the commons' event store, memory and search.
 //!
 //! Votes are measured end to end. A transaction is sent over JSON-RPC, decoded, verified, executed and included in a
@@ -45,6 +46,7 @@ async fn main() -> Result<(), Failure> {
         ["town"] => relayer::measure_town().await,
         ["journal"] => pages::measure_journal().await,
         ["pages"] => pages::measure_pages().await,
+        ["history", proposals] => pages::measure_history(proposals.parse()?).await,
         ["commons"] => commons::measure(1_000_000).await,
         ["commons", events] => commons::measure(events.parse()?).await,
         ["memory", events] => commons::measure_memory(events.parse()?).await,
@@ -54,6 +56,6 @@ async fn main() -> Result<(), Failure> {
         ["ballots"] => ballots::measure_many().await,
         ["crowd"] => crowd::measure(STORM).await,
         ["crowd", seconds] => crowd::measure(Duration::from_secs(seconds.parse()?)).await,
-        _ => Err("say nothing, or: town, small, journal, pages, commons [EVENTS], memory EVENTS, search [RESOURCES], ballots, crowd [SECONDS]".into()),
+        _ => Err("say nothing, or: town, small, journal, pages, history PROPOSALS, commons [EVENTS], memory EVENTS, search [RESOURCES], ballots, crowd [SECONDS]".into()),
     }
 }

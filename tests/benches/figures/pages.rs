@@ -1,16 +1,18 @@
 //! Benchmarks the journal and the web app at the sizes that they are designed for.
 
 use std::collections::BTreeSet;
+use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use folkmoot_chain::keystore::EthereumSigner;
 use folkmoot_chain::{Client, LocalSigner, Signer, execute};
 use folkmoot_group::limits::MAX_BATCH;
-use folkmoot_group::msg::{ExecuteMsg, ProposalId, ProposalSpec, QueryMsg, Text};
+use folkmoot_group::msg::{ExecuteMsg, ProposalId, ProposalSpec, ProposalView, QueryMsg, Text};
 use folkmoot_group::wallet::Wallet;
 use folkmoot_journal::{Follower, SqliteStore, Store};
 use folkmoot_localnet::{BlockMode, Config, Handle, spawn};
+use folkmoot_rules::Status;
 use folkmoot_rules::wallet_formats::eip191_digest;
 use tokio::task::JoinSet;
 
@@ -19,6 +21,7 @@ use crate::process::{Process, Task, accounts, seal};
 
 /// The number of concurrent page requests.
 const READERS: usize = 4;
+const POLL: Duration = Duration::from_millis(200);
 
 struct Town {
     chain: Handle,
@@ -110,6 +113,73 @@ impl Town {
         }
         Ok(group)
     }
+
+    async fn serve(&self, folder: &Path, groups: &[String]) -> Result<Process, Failure> {
+        let task = Task {
+            node: self.chain.rpc_url(),
+            groups: groups.to_vec(),
+            requests_per_second: None,
+            poll_interval: POLL,
+            has_pages: true,
+        };
+        Process::start(folder, &task).await
+    }
+
+    async fn status(&self, group: &str, proposal: ProposalId) -> Result<Status, Failure> {
+        let view: ProposalView = self
+            .client
+            .smart(group, &QueryMsg::ProposalView { proposal })
+            .await?;
+        Ok(view.status)
+    }
+}
+
+async fn wait_for(http: &reqwest::Client, url: &str) -> Result<(), Failure> {
+    while !http.get(url).send().await?.status().is_success() {
+        tokio::time::sleep(POLL).await;
+    }
+    Ok(())
+}
+
+/// Measures the pages of one group that has this many past proposals, and one open one.
+pub async fn measure_history(proposals: u64) -> Result<(), Failure> {
+    let (town, folder) = (Town::with(accounts(1)?).await?, tempfile::tempdir()?);
+    let group = town.group(0..100, proposals).await?;
+    seal(folder.path())?;
+    let relayer = town
+        .serve(folder.path(), std::slice::from_ref(&group))
+        .await?;
+    let http = reqwest::Client::new();
+    for id in (2..proposals + 2).map(ProposalId) {
+        // A close vote stays open for the founder's ballot.
+        if town.status(&group, id).await? == Status::Open {
+            continue;
+        }
+        while !town.status(&group, id).await?.is_final() {
+            tokio::time::sleep(POLL).await;
+        }
+        wait_for(
+            &http,
+            &format!("{}/groups/{group}/proposals/{id}/record", relayer.api),
+        )
+        .await?;
+    }
+    say(&format!(
+        "{proposals} past proposals: {} MB",
+        relayer.memory()?.0
+    ));
+    let visits: Vec<_> = (0..200).map(|nth| (group.as_str(), nth % 100)).collect();
+    for page in [
+        "/",
+        "",
+        "/proposals/1",
+        "/proposals",
+        "/proposals?search=paragraph+17",
+        "/health",
+    ] {
+        read(&http, &relayer.api, &visits, page).await?;
+    }
+    Ok(())
 }
 
 pub async fn measure_journal() -> Result<(), Failure> {
@@ -165,38 +235,25 @@ pub async fn measure_pages() -> Result<(), Failure> {
         groups.push(town.group(nth * 100..(nth + 1) * 100, 5).await?);
     }
     seal(folder.path())?;
-    let task = Task {
-        node: town.chain.rpc_url(),
-        groups: groups.clone(),
-        requests_per_second: None,
-        poll_interval: Duration::from_millis(200),
-        has_pages: true,
-    };
-    let (begun, relayer, http) = (
-        Instant::now(),
-        Process::start(folder.path(), &task).await?,
-        reqwest::Client::new(),
-    );
+    let (begun, http) = (Instant::now(), reqwest::Client::new());
+    let relayer = town.serve(folder.path(), &groups).await?;
     // One proposal's record doesn't imply that the earlier ones have theirs.
     let records = groups
         .iter()
         .flat_map(|group| (2..=6).map(move |id| format!("{group}/proposals/{id}/record")));
     for record in records {
-        while !http
-            .get(format!("{}/groups/{record}", relayer.api))
-            .send()
-            .await?
-            .status()
-            .is_success()
-        {
-            tokio::time::sleep(Duration::from_millis(200)).await;
-        }
+        wait_for(&http, &format!("{}/groups/{record}", relayer.api)).await?;
     }
     say(&format!(
         "200 groups, 20,000 members, 100,000 ballots: all shown after {:.0?}, {} MB",
         begun.elapsed(),
         relayer.memory()?.0
     ));
+    let visits: Vec<_> = groups
+        .iter()
+        .map(String::as_str)
+        .zip((0..).step_by(100))
+        .collect();
     for page in [
         "/",
         "",
@@ -209,7 +266,7 @@ pub async fn measure_pages() -> Result<(), Failure> {
         "/charter",
         "/health",
     ] {
-        read(&http, &relayer.api, &groups, page).await?;
+        read(&http, &relayer.api, &visits, page).await?;
     }
     let mut streams = Vec::new();
     for group in groups.iter().cycle().take(2_000) {
@@ -261,15 +318,15 @@ fn cookies(member: usize) -> Result<String, Failure> {
     ))
 }
 
-/// Loads `page` for every group as one of its members, and prints the latency and size.
+/// Loads `page` for each pair of a group and a member, and prints the latency and size.
 async fn read(
     http: &reqwest::Client,
     site: &str,
-    groups: &[String],
+    visits: &[(&str, usize)],
     page: &str,
 ) -> Result<(), Failure> {
     let (mut reading, mut answers) = (JoinSet::new(), Vec::new());
-    for (nth, group) in groups.iter().enumerate() {
+    for &(group, member) in visits {
         let url = if page == "/" {
             site.to_owned()
         } else {
@@ -278,7 +335,7 @@ async fn read(
         let request = http
             .get(url)
             .header("accept-encoding", "gzip")
-            .header("cookie", cookies(nth * 100)?);
+            .header("cookie", cookies(member)?);
         reading.spawn(async move {
             let begun = Instant::now();
             request

@@ -90,7 +90,56 @@ fn socket_url(rpc_url: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use tendermint_rpc::query::EventType;
+    use tokio::net::{TcpListener, TcpStream};
+    use tokio_tungstenite::tungstenite::handshake::server::{Request, Response};
+
     use super::*;
+
+    /// Subscribes to a server that expects a password, and returns both ends.
+    async fn connect() -> (Socket, WebSocketStream<TcpStream>) {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let url = format!("http://ann:p%40ss@{}", listener.local_addr().unwrap());
+        #[expect(clippy::result_large_err, reason = "tungstenite chooses the type")]
+        let check = |request: &Request, response: Response| {
+            assert_eq!(request.headers()["authorization"], "Basic YW5uOnBAc3M=");
+            Ok(response)
+        };
+        let accept = async {
+            let (stream, _) = listener.accept().await.unwrap();
+            let mut node = tokio_tungstenite::accept_hdr_async(stream, check)
+                .await
+                .unwrap();
+            let request = node.next().await.unwrap().unwrap();
+            assert!(request.to_text().unwrap().contains("tm.event = 'NewBlock'"));
+            let accepted = r#"{"jsonrpc":"2.0","id":1,"result":{}}"#;
+            node.send(Message::text(accepted)).await.unwrap();
+            node
+        };
+        let (socket, node) =
+            tokio::join!(Socket::subscribe(&url, EventType::NewBlock.into()), accept);
+        (socket.unwrap(), node)
+    }
+
+    #[tokio::test]
+    async fn a_cancelled_subscription_is_an_error() {
+        let (mut socket, mut node) = connect().await;
+        let cancelled = r#"{"jsonrpc":"2.0","id":1,"error":{"code":-32000,"message":"Server error","data":"too slow"}}"#;
+        node.send(Message::text(cancelled)).await.unwrap();
+        let error = socket.next_event().await.unwrap_err();
+        assert!(error.to_string().contains("too slow"), "{error}");
+    }
+
+    #[tokio::test]
+    async fn a_silent_node_is_pinged_and_then_dropped() {
+        let (mut socket, mut node) = connect().await;
+        tokio::time::pause();
+        assert!(matches!(
+            socket.next_event().await,
+            Err(SocketError::Silent)
+        ));
+        assert!(node.next().await.unwrap().unwrap().is_ping());
+    }
 
     #[test]
     fn the_socket_is_below_the_rpc_path() {

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use folkmoot_journal::Snapshot;
+use folkmoot_journal::{Proposal, Snapshot};
 
 use super::*;
 
@@ -31,6 +31,10 @@ impl Club {
         let expected = self.journal(&name, &self.world.client).await.group().await;
         assert_eq!(found.history.movements, expected.history.movements);
         assert_eq!(found.proposals().count(), expected.proposals().count());
+        let unfinished = expected
+            .proposals()
+            .filter(|one| !one.view.status.is_final());
+        assert_eq!(ids(found.unfinished()), ids(unfinished));
         for (one, plain) in found.proposals().zip(expected.proposals()) {
             let id = plain.view.proposal;
             assert_eq!(one.view, plain.view);
@@ -50,6 +54,42 @@ impl Club {
         }
         kept.assert_consistent().await;
     }
+}
+
+fn ids<'a>(proposals: impl Iterator<Item = &'a Proposal>) -> Vec<ProposalId> {
+    proposals.map(|one| one.view.proposal).collect()
+}
+
+#[tokio::test]
+async fn indexes_follow_a_proposal_that_ends_by_its_deadline() {
+    let club = Club::founded().await;
+    let mut kept = club.resume("live").await;
+    let open = club.world.propose("Ann", &club.group, "Open", vec![]).await;
+    let old = club.pays(30).await;
+    club.world.advance(600).await;
+    let since = club.world.now().await;
+    let recent = club.pays(5).await;
+    let group = kept.group().await;
+    assert_eq!(ids(group.unfinished()), [open]);
+    assert_eq!(ids(group.changed_since(0)), [open, old, recent]);
+    assert_eq!(ids(group.changed_since(since)), [open, recent]);
+
+    let deadline = group.proposal(open).unwrap().view.deadline;
+    club.world.advance(deadline - since).await;
+    assert_eq!(ids(kept.group().await.unfinished()), []);
+    assert_eq!(ids(group.unfinished()), [open], "a snapshot never changes");
+}
+
+#[tokio::test]
+async fn a_program_can_edit_its_copy_of_a_group() {
+    let club = Club::founded().await;
+    let open = club.world.propose("Ann", &club.group, "Open", vec![]).await;
+    let mut kept = club.journal("plain", &club.world.client).await;
+    let mut group = Group::clone(&*kept.group().await);
+    assert_eq!(ids(group.unfinished()), [open]);
+    let proposal = Arc::make_mut(group.state.proposals.get_mut(&open).unwrap());
+    proposal.view.status = folkmoot_rules::Status::Rejected;
+    assert_eq!(ids(group.unfinished()), []);
 }
 
 #[tokio::test]

@@ -141,7 +141,7 @@ async fn a_web_page_can_read_but_not_steer() {
     ] {
         let (_, body) = get("folkmoot_mine", headers).await;
         assert!(
-            body.contains("a web page may not steer"),
+            body.contains("a web page may not control"),
             "{headers}: {body}"
         );
         assert_eq!(get("status", headers).await.0, 200);

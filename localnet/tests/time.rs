@@ -191,7 +191,11 @@ async fn a_chain_survives_in_its_file() {
     assert!(load(&broken).await.contains("missing field"));
     let text = std::fs::read_to_string(&other).unwrap();
     std::fs::write(&broken, text.replace("folkmoot-local-1", "another-1")).unwrap();
-    assert!(load(&broken).await.contains("it is of chain another-1"));
+    assert!(
+        load(&broken)
+            .await
+            .contains("it belongs to chain another-1")
+    );
     std::fs::write(&broken, text.replace("\"format\":1", "\"format\":2")).unwrap();
     assert!(load(&broken).await.contains("format is 2, expected 1"));
     assert_eq!(net.smart::<u64>(&counter, &Ask::Count {}).await, 7);

@@ -37,7 +37,7 @@ impl Source {
     pub fn admit(self, method: Method) -> Result<Method, RpcError> {
         if self == Self::WebPage && method.is_dev_method() {
             return Err(RpcError::invalid_request(
-                "a web page may not steer the chain: use `folkmoot localnet` or another program",
+                "a web page may not control the chain: use `folkmoot localnet` or another program",
             ));
         }
         Ok(method)

@@ -68,7 +68,7 @@ pub enum ChainError {
         reason: String,
     },
     /// The node or its proxy rejected the request without processing it.
-    #[error("node {node} turns requests away: {reason}")]
+    #[error("node {node} is rejecting requests: {reason}")]
     TurnedAway {
         /// The node's redacted URL.
         node: String,

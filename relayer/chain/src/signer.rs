@@ -29,7 +29,7 @@ pub enum SignerError {
         reason: String,
     },
     /// The text isn't a valid hexadecimal private key.
-    #[error("the private key is not 64 hexadecimal digits that make a key")]
+    #[error("the private key is not 64 hexadecimal digits that form a valid key")]
     Hex,
     /// The bech32 address prefix is invalid.
     #[error("address prefix {prefix} can't be used: {reason}")]

@@ -213,7 +213,7 @@ impl Client {
     async fn send<T: DeserializeOwned>(&self, request: RequestBuilder) -> Result<T, Refusal> {
         let unreachable = |cause: &dyn std::fmt::Display| {
             Rule::Unavailable.because(format!(
-                "no server of the commons answers at {}: {cause}",
+                "can't reach the shared resources server at {}: {cause}",
                 self.origin
             ))
         };

@@ -38,7 +38,7 @@ pub enum LogError {
         reason: String,
     },
     /// Logging has already been started.
-    #[error("the log was started already")]
+    #[error("logging has already been started")]
     Started,
 }
 

@@ -162,7 +162,7 @@ fn newer(now: &ChainStatus) -> String {
         return String::new();
     }
     format!(
-        "; proposals that are newer than this relayer are left alone, update it: {}",
+        "; proposals that are newer than this relayer are skipped until you update it: {}",
         named.join(", ")
     )
 }
@@ -188,14 +188,14 @@ fn chain(status: Option<&Status>, now: &ChainStatus, clock: u64) -> Part {
     let height = status.height;
     if !now.trail.agrees(status) {
         return Part::failed(format!(
-            "read up to height {read}, and block {height} is another one than was read: the chain was set back or begun \
-             anew, or the node belongs to a fork of it; the groups are read anew at once"
+            "read up to height {read}, but block {height} has changed since it was read: the chain was rolled back or \
+             reset, or the node is on a fork; the groups will be reloaded immediately"
         ));
     }
     if read > height {
         return Part::failed(format!(
-            "read up to height {read}, and the node is at {height}: it lags behind, or the chain was set back or begun \
-             anew; if no node of `nodes` gets further, the groups are read anew within half a minute"
+            "read up to height {read}, and the node is at {height}: the node is lagging, or the chain was rolled back \
+             or reset; unless a node in `nodes` catches up, the groups will be reloaded within 30 seconds"
         ));
     }
     let recent = |back: &&Rollback| {
@@ -203,14 +203,15 @@ fn chain(status: Option<&Status>, now: &ChainStatus, clock: u64) -> Part {
     };
     if let Some(Rollback { from, to, .. }) = now.set_back.as_ref().filter(recent) {
         return Part::failed(format!(
-            "the chain was set back or begun anew: it had been read up to height {from} and was found at {to}; the groups \
-             were read anew, and what has a receipt is carried again; tell members who voted by transaction to look"
+            "the chain was rolled back or reset: it had been read up to height {from} and was found at {to}; the \
+             groups were reloaded, and ballots and orders with a receipt are submitted again; ask members who voted by \
+             transaction to check their votes"
         ));
     }
     if let Some((idle, interval)) = now.trail.stalled_for(clock) {
         return Part::failed(format!(
-            "no block for {idle} s, where there was one every {interval} s: the chain stands still, or the node does; \
-             compare it with others, and add one of them to `nodes`"
+            "no block for {idle} s, but one is expected every {interval} s: the chain or the node has stalled; \
+             compare the node with others, and add one of them to `nodes`"
         ));
     }
     let behind = height.saturating_sub(read);
@@ -220,7 +221,7 @@ fn chain(status: Option<&Status>, now: &ChainStatus, clock: u64) -> Part {
     }
     match &now.blindness {
         Some(why) => Part::passed(format!(
-            "{detail}; blocks can't be read, so the groups are read now and then instead, and all is done later: {why}"
+            "{detail}; blocks can't be read, so the groups are reloaded periodically instead, which delays all jobs: {why}"
         )),
         None => Part::passed(detail),
     }

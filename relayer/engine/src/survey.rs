@@ -73,7 +73,7 @@ pub async fn survey(
         let numbers: Vec<String> = proposals.iter().map(ToString::to_string).collect();
         let numbers = numbers.join(", ");
         unread.entry(group).or_insert(format!(
-            "these proposals are newer than this relayer, and are left alone: {numbers}; update folkmoot"
+            "these proposals are newer than this relayer, and are skipped: {numbers}; update folkmoot"
         ));
     }
     Ok(Survey {

@@ -68,7 +68,7 @@ impl Disputes {
             .store
             .try_read(|state| Ok(state.get(command.event_id).is_none()))?
         {
-            warn!(dispute = %command.event_id, %about, "a difference was found");
+            warn!(dispute = %command.event_id, %about, "found a discrepancy");
             self.store.append(vec![command]).await?;
         }
         Ok(())

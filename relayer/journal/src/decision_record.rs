@@ -35,10 +35,10 @@ pub struct Record {
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RecordError {
     /// The content doesn't have this hash.
-    #[error("title, text and actions are not those of the receipt's content hash {0}")]
+    #[error("the title, text and actions don't match the receipt's content hash {0}")]
     Content(HexBinary),
     /// This seat's ballot is duplicated or out of order.
-    #[error("the ballot of seat {0} is there twice, or out of order")]
+    #[error("the ballot of seat {0} appears twice, or is out of order")]
     Doubled(SeatId),
     /// A ballot can't be added to the tally.
     #[error("the ballots can't be counted: {0}")]
@@ -47,7 +47,7 @@ pub enum RecordError {
     #[error("the ballots don't add up to the receipt's tally")]
     Tally,
     /// The tally gives a different outcome.
-    #[error("by its rule the tally makes it {computed}, the receipt says {told}")]
+    #[error("under the proposal's rule the result is {computed}, but the receipt says {told}")]
     Outcome {
         /// The outcome under the record's rule.
         computed: Outcome,

@@ -19,18 +19,18 @@ pub enum JournalError {
     #[error("the journal's database: {0}")]
     Database(#[from] sqlx::Error),
     /// Stored JSON can't be decoded.
-    #[error("the journal holds something that can't be read: {0}")]
+    #[error("the journal contains data that can't be read: {0}")]
     Form(#[from] serde_json::Error),
     /// The hash chain is broken.
     #[error(
-        "the journal was altered: event {position} is missing, or is not the one that was written; move the file away, and it is made anew from the chain"
+        "the journal was altered: event {position} is missing or has changed; move the file away, and the journal will be rebuilt from the chain"
     )]
     Altered {
         /// The position of the first event that fails the check.
         position: u64,
     },
     /// The journal belongs to a different chain than the node.
-    #[error("the journal is of chain {kept}, the node of chain {found}")]
+    #[error("the journal belongs to chain {kept}, but the node is on chain {found}")]
     OtherChain {
         /// The chain id in the journal.
         kept: String,
@@ -38,7 +38,7 @@ pub enum JournalError {
         found: String,
     },
     /// The node didn't return a block that it should have, or returned blocks that don't link up.
-    #[error("block {height} can't be had just now")]
+    #[error("block {height} is temporarily unavailable")]
     NoBlock {
         /// The height of the block.
         height: u64,

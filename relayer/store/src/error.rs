@@ -33,7 +33,9 @@ pub enum StoreError {
         source: std::io::Error,
     },
     /// Another process holds the database's lock.
-    #[error("database {path} is in use by {holder}: stop that one, or use another database file")]
+    #[error(
+        "database {path} is in use by {holder}: stop that process, or use another database file"
+    )]
     InUse {
         /// The database file.
         path: PathBuf,

@@ -72,12 +72,12 @@ impl ChainClient {
         command: impl FnOnce(oneshot::Sender<T>) -> Command,
     ) -> Result<T, RpcError> {
         let (reply, answer) = oneshot::channel();
-        let ended = || RpcError::internal("the chain has ended");
+        let ended = || RpcError::internal("the chain has stopped");
         self.commands.send(command(reply)).map_err(|_| ended())?;
         match tokio::time::timeout(REQUEST_TIMEOUT, answer).await {
             Ok(Ok(answer)) => Ok(answer),
             Ok(Err(_)) => Err(RpcError::internal(
-                "the chain gave no answer: it has ended, or this request made it panic",
+                "the chain did not respond: it has stopped, or this request made it panic",
             )),
             Err(_) => {
                 let seconds = REQUEST_TIMEOUT.as_secs();
@@ -277,7 +277,7 @@ mod tests {
         let error = client(commands).call(Method::Health {}).await.unwrap_err();
         assert_eq!(
             (error.code, error.data.as_str()),
-            (-32603, "the chain has ended")
+            (-32603, "the chain has stopped")
         );
     }
 
@@ -286,7 +286,7 @@ mod tests {
         let (commands, received) = mpsc::channel();
         let actor = std::thread::spawn(move || drop(received.recv()));
         let error = client(commands).call(Method::Health {}).await.unwrap_err();
-        assert!(error.data.contains("gave no answer"), "{error}");
+        assert!(error.data.contains("did not respond"), "{error}");
         actor.join().unwrap();
     }
 }

@@ -190,7 +190,7 @@ impl Actor {
     /// Handles a command, and keeps the chain running if it panics. The sender then sees its reply channel close.
     fn handle_catching_panics(&mut self, command: Command) {
         if catch_unwind(AssertUnwindSafe(|| self.handle(command))).is_err() {
-            tracing::error!("a request ended in a panic; its changes are undone");
+            tracing::error!("a request panicked; its changes were rolled back");
             self.parts.machine.abandon();
             self.restore_latest_block();
         }

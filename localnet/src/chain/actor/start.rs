@@ -42,7 +42,7 @@ pub enum StartError {
     #[error("chain thread: {0}")]
     Thread(#[from] std::io::Error),
     /// The thread ended during start-up.
-    #[error("chain thread ended while it started")]
+    #[error("the chain's thread exited during startup")]
     Ended,
 }
 

@@ -45,7 +45,7 @@ impl Identity {
             return Ok(());
         }
         let (theirs, ours) = (&self.chain_id, &expected.chain_id);
-        let reason = format!("it is of chain {theirs}, this one is {ours}");
+        let reason = format!("it belongs to chain {theirs}, not to {ours}");
         Err(FileError::Invalid(reason))
     }
 }

@@ -99,12 +99,12 @@ fn run(
         line.map_err(malformed)
     };
     let Line::Start(start) = next()? else {
-        return Err(malformed("its first line is not the start"));
+        return Err(malformed("its first line is not a header"));
     };
     let mut replayer = Replayer::new(start, codes, heights)?;
     loop {
         match next()? {
-            Line::Start(_) => return Err(malformed("it starts twice")),
+            Line::Start(_) => return Err(malformed("it has two headers")),
             Line::Block {
                 mut nanos,
                 txs,
@@ -227,7 +227,7 @@ impl<'a> Replayer<'a> {
         let mut result = machine.deliver(&tx, &[], index).map_err(refused)?;
         if (result.code, result.data.as_slice()) != (claimed.code, claimed.data.as_slice()) {
             return Err(format!(
-                "transaction {index} has another result than the recorded one (code {}, recorded {})",
+                "transaction {index} has a different result from the recorded one (code {}, recorded {})",
                 result.code, claimed.code
             ));
         }

@@ -78,10 +78,13 @@ async fn subscribe(client: Client, shared: Shared, clock: Arc<dyn Clock>) {
         let Err(ended) = listen(url, &shared, &mut backoff).await;
         shared.is_connected.store(false, Ordering::Relaxed);
         match ended {
-            SocketError::Closed => debug!(node, "the socket for new blocks ended"),
+            SocketError::Closed => debug!(node, "the WebSocket for new blocks closed"),
             error => {
                 let error = redact_urls(&error.to_string());
-                info!(node, error, "no socket for new blocks; polling goes on");
+                info!(
+                    node,
+                    error, "can't subscribe to new blocks; polling instead"
+                );
             }
         }
         clock.sleep(backoff.step()).await;

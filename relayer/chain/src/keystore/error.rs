@@ -50,7 +50,9 @@ pub enum KeystoreError {
         found: KeyKind,
     },
     /// The key has no mnemonic from which to derive further accounts.
-    #[error("key {name} has no mnemonic, and so no account {number}: it was imported as digits")]
+    #[error(
+        "key {name} has no mnemonic, and so no account {number}: it was imported as a private key"
+    )]
     NoAccounts {
         /// The key's name.
         name: KeyName,

@@ -343,7 +343,7 @@ impl Node for Client {
         let answer: SimulateResponse = answer.map_err(explain_missing_simulation)?;
         let gas = answer.gas_info.ok_or_else(|| ChainError::Decode {
             what: PATH.to_owned(),
-            reason: "it names no gas".to_owned(),
+            reason: "it has no gas estimate".to_owned(),
         })?;
         let events = answer.result.unwrap_or_default().events.into_iter();
         let events = events.map(|event| Event {

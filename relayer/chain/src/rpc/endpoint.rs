@@ -179,7 +179,7 @@ impl Endpoint {
                 return Err(ChainError::Transport {
                     node: self.redacted.clone(),
                     reason: format!(
-                        "it answers out of height {found}, and the chain is at {height}"
+                        "its response is from height {found}, but the chain is at {height}"
                     ),
                 });
             }

@@ -227,7 +227,7 @@ impl NodePool {
             answer = asked => answer,
             () = self.clock.sleep(timeout) => Err(ChainError::Transport {
                 node: node.redacted().to_owned(),
-                reason: format!("it said nothing for {} s", timeout.as_secs()),
+                reason: format!("it did not respond for {} s", timeout.as_secs()),
             }),
         }
     }

@@ -144,7 +144,7 @@ impl<'de> VariantAccess<'de> for Lenient {
     fn unit_variant(self) -> Result<(), Error> {
         match self.0 {
             Value::Null => Ok(()),
-            _ => Err(Error::custom("a variant holds more than is known of it")),
+            _ => Err(Error::custom("a variant has unexpected data")),
         }
     }
 
@@ -227,7 +227,7 @@ mod tests {
         for (input, why) in [
             (json!("unheard"), "unknown variant `unheard`"),
             (json!({"unheard": 1}), "unknown variant `unheard`"),
-            (json!({"plain": {"but": 1}}), "more than is known"),
+            (json!({"plain": {"but": 1}}), "unexpected data"),
             (json!({"holding": {}}), "missing field `count`"),
             (json!({"pair": [1, {"count": 1}, 2]}), "invalid length"),
             (json!({"holding": 1, "named": 2}), "invalid"),

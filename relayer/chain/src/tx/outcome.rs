@@ -48,7 +48,7 @@ pub(crate) async fn search<N: Node>(
             // retry.
             return Err(ChainError::Transport {
                 node: "in use".to_owned(),
-                reason: format!("block {height} is not there yet"),
+                reason: format!("block {height} does not exist yet"),
             });
         };
         if let Some(found) = block.txs.into_iter().find(|tx| tx.hash == hash) {

@@ -153,7 +153,7 @@ pub(super) struct QueuedJob {
 impl QueuedJob {
     pub(super) fn end(self, answer: Result<Included, WriteError>) {
         if self.answer.send(answer).is_err() {
-            debug!("nobody waits for this answer any more");
+            debug!("the caller is no longer waiting for this result");
         }
     }
 }

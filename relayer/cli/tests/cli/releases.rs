@@ -78,7 +78,7 @@ async fn relay_check_fails_and_names_the_group_and_the_remedy() {
     setup.proxy.clear();
     setup.proxy.set(Fault::Unheard { proposal: 1 });
     setup.assert_reported(
-        "are newer than this relayer, and are left alone: 1",
+        "are newer than this relayer, and are skipped: 1",
         "update folkmoot",
     );
 }

@@ -40,7 +40,9 @@ impl FromStr for Currency {
         iso_currency::Currency::from_code(code)
             .map(Self)
             .ok_or_else(|| {
-                Rule::Invalid.because(format!("{code:?} is no currency of ISO 4217, such as EUR"))
+                Rule::Invalid.because(format!(
+                    "{code:?} is not an ISO 4217 currency code, such as EUR"
+                ))
             })
     }
 }
@@ -171,7 +173,7 @@ impl FromStr for Money {
 
     fn from_str(text: &str) -> Result<Self, Refusal> {
         let unreadable =
-            || Rule::Invalid.because(format!("{text:?} is no amount such as 12.50EUR"));
+            || Rule::Invalid.because(format!("{text:?} is not an amount such as 12.50EUR"));
         let (number, code) = text.split_at(text.find(char::is_alphabetic).ok_or_else(unreadable)?);
         let number = number.trim();
         let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));

@@ -15,7 +15,7 @@ pub(crate) fn zone(name: &str) -> Result<Tz, Refusal> {
         .ok()
         .or_else(|| TZ_VARIANTS.iter().copied().find(is_named))
         .ok_or_else(|| {
-            Rule::Invalid.because(format!("{name:?} is no time zone such as Europe/Madrid"))
+            Rule::Invalid.because(format!("{name:?} is not a time zone such as Europe/Madrid"))
         })
 }
 

@@ -113,14 +113,14 @@ impl Tls {
                 return Err(invalid(
                     "tls_certificate",
                     "missing",
-                    "it together with tls_key",
+                    "a value, because tls_key is set",
                 ));
             }
             (Some(_), None) => {
                 return Err(invalid(
                     "tls_key",
                     "missing",
-                    "it together with tls_certificate",
+                    "a value, because tls_certificate is set",
                 ));
             }
             (certificate, key) => certificate.zip(key).map(Into::into),

@@ -20,7 +20,7 @@ pub struct Home(PathBuf);
 pub enum HomeError {
     /// No option or environment variable gives its location.
     #[error(
-        "there is no folder for keys and database, because HOME is not set: name one with --home or FOLKMOOT_HOME"
+        "there is no folder for the keys and the database, because HOME is not set: name one with --home or FOLKMOOT_HOME"
     )]
     Unknown,
     /// A file that belongs in the home folder is in the working directory.

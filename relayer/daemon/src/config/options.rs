@@ -63,7 +63,7 @@ impl Options {
             return Err(invalid(
                 "oidc_client_id",
                 "missing",
-                "it together with oidc_client_secret",
+                "a value, because oidc_client_secret is set",
             ));
         }
         if let Some(age) = written

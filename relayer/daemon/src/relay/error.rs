@@ -76,7 +76,7 @@ impl From<EngineError> for RelayError {
             EngineError::Signer(error) => Self::Signer(error),
             EngineError::Peers(error) => Self::Peers(error),
             EngineError::Unreadable(error) => Self::Unseen(error),
-            EngineError::Stopped => Self::Ended("it was told to".to_owned()),
+            EngineError::Stopped => Self::Ended("a shutdown was requested".to_owned()),
         }
     }
 }

@@ -276,7 +276,7 @@ async fn assert_recovers(behind: &ProxiedChain, relay: &Relay) {
     assert_eq!(behind.status(&behind.south, id).await, Status::Executed);
     let (status, health) = behind.ready(relay).await;
     let detail = health["chain"]["detail"].as_str().unwrap();
-    assert!(status == 503 && detail.contains("set back"), "{health}");
+    assert!(status == 503 && detail.contains("rolled back"), "{health}");
     behind.wait_for_retry(relay).await;
     assert_eq!(behind.ready(relay).await.0, 200);
 }
@@ -316,7 +316,7 @@ async fn a_chain_that_took_the_place_of_another_is_known_after_a_restart() {
     assert_eq!(behind.status(&behind.south, id).await, Status::Executed);
     let (status, health) = behind.ready(&relay).await;
     let detail = health["chain"]["detail"].as_str().unwrap();
-    assert!(status == 503 && detail.contains("set back"), "{health}");
+    assert!(status == 503 && detail.contains("rolled back"), "{health}");
 }
 
 #[tokio::test]
@@ -332,7 +332,7 @@ async fn a_chain_that_makes_no_blocks_any_more_is_not_ready() {
     behind.world.clock.advance(Duration::from_secs(25));
     let (status, health) = behind.ready(&relay).await;
     let detail = health["chain"]["detail"].as_str().unwrap();
-    assert!(status == 503 && detail.contains("stands still"), "{health}");
+    assert!(status == 503 && detail.contains("has stalled"), "{health}");
 }
 
 #[tokio::test]

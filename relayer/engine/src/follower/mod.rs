@@ -269,7 +269,7 @@ impl BlockFollower {
         match status {
             Ok(status) if error.is_block_gone() || self.attempts.0 >= MAX_ATTEMPTS => {
                 let height = self.reader.next_height();
-                warn!(height, %error, "a block can't be read; the groups are read instead");
+                warn!(height, %error, "can't read a block; reloading the groups instead");
                 self.attempts = (0, Backoff::new(BACKOFF.0, BACKOFF.1));
                 self.skip_to_head(&status);
                 self.missed.missed_a_block(error);
@@ -293,7 +293,7 @@ impl BlockFollower {
         }
         info!(
             next,
-            missing, "too many blocks to read; the groups are read instead"
+            missing, "too many blocks to read; reloading the groups instead"
         );
         // The last block read shows whether this is still the same chain.
         if let Ok(Some(block)) = self

@@ -139,7 +139,7 @@ impl Scheduler {
             }
         }
         if let Err(error) = self.save().await {
-            warn!(%error, "the cursor is not saved; blocks will be read again");
+            warn!(%error, "can't save the cursor; blocks will be read again");
         }
         tokio::select! {
             () = self.pool.shut_down() => {}

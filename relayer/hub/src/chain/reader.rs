@@ -15,7 +15,7 @@ use super::seal::check_signature;
 use crate::time::utc;
 
 fn node_unreachable(error: ChainError) -> Refusal {
-    tracing::warn!(%error, "the chain can't be asked");
+    tracing::warn!(%error, "can't query the chain");
     Rule::Unavailable.because("the server's node does not answer; try again soon")
 }
 

@@ -135,7 +135,7 @@ impl FederationClient {
                 .get_or_create(&label)
                 .set(pulled.is_ok().into());
             if let (Err(error), false) = (pulled, was_down) {
-                warn!(server, %error, "its feed waits");
+                warn!(server, %error, "can't import the server's feed; will retry");
             }
         }
         Ok(())

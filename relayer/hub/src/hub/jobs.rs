@@ -57,7 +57,7 @@ impl Hub {
             self.clock.sleep(backoff.step()).await;
             match offloaded(work()).await {
                 Ok(()) => backoff.reset(),
-                Err(error) => warn!(job, %error, "to be tried again"),
+                Err(error) => warn!(job, %error, "background job failed; will retry"),
             }
         }
     }

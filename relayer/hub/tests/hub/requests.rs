@@ -149,7 +149,7 @@ async fn a_bad_parameter_is_refused_with_its_name_its_value_and_what_is_allowed(
         ("within_km=5", "go together; add latitude, longitude"),
         (
             "max_cost=abc",
-            r#"max_cost can't be read: "abc" is no amount such as"#,
+            r#"max_cost can't be read: "abc" is not an amount such as"#,
         ),
         (
             "max_cost=-5EUR",

@@ -94,7 +94,7 @@ impl Follower {
                 }
                 Err(error) if error.is_retry() => return Err(error.into()),
                 Err(error) => {
-                    warn!(group = address, %error, "the journal can't hold a group's movements against the bank");
+                    warn!(group = address, %error, "the journal can't reconcile a group's movements with its balance");
                     self.failures.entry(address.clone()).or_default().reason = error.to_string();
                 }
             }

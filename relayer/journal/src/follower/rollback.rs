@@ -81,7 +81,7 @@ impl Follower {
         }
         let (from, to) = (self.cursor.now().height, cursor.now().height);
         if to < from {
-            warn!(%from, %to, "the chain was set back: the journal reads on from there");
+            warn!(%from, %to, "the chain was rolled back; the journal resumes from the earlier height");
             let event = self.journal_event("", names::CHAIN_SET_BACK, "", [("to", to.to_string())]);
             self.store
                 .append(&[event], Some(&serde_json::to_string(&cursor)?))

@@ -166,6 +166,6 @@ impl<'de> Deserialize<'de> for Transactions {
         let records: Option<_> = bytes.chunks(size_of::<Record>()).map(record).collect();
         records
             .map(Self)
-            .ok_or_else(|| D::Error::custom("a transaction record is cut short"))
+            .ok_or_else(|| D::Error::custom("a transaction record is truncated"))
     }
 }

@@ -98,7 +98,7 @@ impl Mail {
                 true => Failure::NeedsUtf8,
                 false => classify(&error, &transport),
             };
-            warn!(reason, ?failure, "a mail was not sent");
+            warn!(reason, ?failure, "can't send an email");
             failure
         })
     }

@@ -114,11 +114,11 @@ why-commons-role-cant-be-given-only = the role { $role } can't be given, only me
 
 ## Money
 
-why-commons-no-currency-of-iso-4217 = { $code } is no currency of ISO 4217, such as EUR
+why-commons-no-currency-of-iso-4217 = { $code } is not an ISO 4217 currency code, such as EUR
 why-commons-at-most-are-allowed = { $what } is { $amount }, at most { $most } are allowed
 why-commons-only-correction-may-be-negative = { $what } is { $amount }; only a correction may be negative
 why-commons-must-be-in = { $what } is { $amount }, and must be in { $taken }
-why-commons-no-amount-such-as-12 = { $text } is no amount such as 12.50EUR
+why-commons-no-amount-such-as-12 = { $text } is not an amount such as 12.50EUR
 why-commons-has-more-than-decimals-of = { $text } has more than the { $decimals } decimals of { $currency }
 
 ## Motions
@@ -160,7 +160,7 @@ why-commons-rule-time-unreadable = { $name } has { $value }, and needs a date or
 why-commons-rule-day-unreadable = BYDAY has { $value }, and needs a list such as MO,TU,WE or 2TU,-1FR
 why-commons-rule-too-frequent = FREQ is { $frequency }, and must be DAILY, WEEKLY, MONTHLY or YEARLY; give one rule for each time of day
 why-commons-rule-time-differs = { $part } is { $given }, and must be { $own } because the first period starts at { $start } in { $zone }; remove it or change the start, and give one rule for each time of day
-why-commons-no-time-zone-such-as = { $name } is no time zone such as Europe/Madrid
+why-commons-no-time-zone-such-as = { $name } is not a time zone such as Europe/Madrid
 
 ## Search
 

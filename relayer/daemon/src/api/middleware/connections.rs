@@ -68,7 +68,7 @@ pub(super) async fn serve(
         };
         let Some(token) = counts.take(client_network(from), most) else {
             metrics.refused("connections");
-            debug!(%from, most, "a connection is refused: its address has too many");
+            debug!(%from, most, "refused a connection: too many are open from its address");
             continue;
         };
         let (routes, time_limit, stop) = (routes.clone(), limits.client_timeout, stop.clone());

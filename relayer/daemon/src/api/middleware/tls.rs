@@ -28,11 +28,12 @@ pub(crate) fn acceptor(tls: &Tls) -> Result<Option<TlsAcceptor>, ConfigError> {
         .with_no_client_auth()
         .with_single_cert(chain, key);
     Ok(Some(
-        Arc::new(
-            config.map_err(|error| {
-                unusable("tls_certificate", &format!("that of tls_key ({error})"))
-            })?,
-        )
+        Arc::new(config.map_err(|error| {
+            unusable(
+                "tls_certificate",
+                &format!("a certificate that matches tls_key ({error})"),
+            )
+        })?)
         .into(),
     ))
 }

@@ -149,7 +149,10 @@ pub fn run(
         Command::Relay(args) => runtime::build()?.block_on(relay::run(args, output)),
         Command::Serve(args) => runtime::build()?.block_on(serve::run(args, output)),
         other => {
-            runtime::start_log()?;
+            runtime::start_log(match &other {
+                Command::Demo(_) => runtime::DEMO_LOG_FILTER,
+                _ => runtime::DEFAULT_LOG_FILTER,
+            })?;
             display::denominations()?;
             runtime::build()?.block_on(run_async(other, program, output))
         }

@@ -7,7 +7,9 @@ use folkmoot_daemon::traces::Traces;
 use crate::CliError;
 
 /// The default log filter for commands other than servers.
-const DEFAULT_LOG_FILTER: &str = "warn";
+pub const DEFAULT_LOG_FILTER: &str = "warn";
+/// Some stories make a job fail on purpose. Each story checks its own results, so the relayer's warning is only noise.
+pub const DEMO_LOG_FILTER: &str = "warn,folkmoot_engine::scheduler::attempt=error";
 
 pub fn build() -> Result<tokio::runtime::Runtime, CliError> {
     tokio::runtime::Builder::new_multi_thread()
@@ -16,10 +18,10 @@ pub fn build() -> Result<tokio::runtime::Runtime, CliError> {
         .map_err(|error| CliError::other("the program can't start its threads", error))
 }
 
-/// Starts logging to stderr, with the filter in `FOLKMOOT_LOG`.
-pub fn start_log() -> Result<(), CliError> {
+/// Starts logging to stderr. `FOLKMOOT_LOG` overrides the default filter.
+pub fn start_log(default_filter: &str) -> Result<(), CliError> {
     let wanted = std::env::var("FOLKMOOT_LOG");
-    let filter = log::filter(wanted.as_deref().unwrap_or(DEFAULT_LOG_FILTER))?;
+    let filter = log::filter(wanted.as_deref().unwrap_or(default_filter))?;
     Ok(log::start(LogFormat::Text, filter, None)?)
 }
 

@@ -78,11 +78,9 @@ fn the_demo_tells_people_in_plain_lines_where_there_is_no_terminal() {
 #[test]
 fn another_story_is_told_by_its_name() {
     let told = folkmoot(&["demo", "--once", "--story", "two-houses"]);
-    assert!(
-        told.status.success(),
-        "{}",
-        String::from_utf8_lossy(&told.stderr)
-    );
+    let log = String::from_utf8_lossy(&told.stderr);
+    assert!(told.status.success(), "{log}");
+    assert!(!log.contains("job failed"), "{log}");
     let words = String::from_utf8(told.stdout).unwrap();
     let words = words.split_whitespace().collect::<Vec<_>>().join(" ");
     for part in [

@@ -6,7 +6,7 @@ use crate::event::{Event, names};
 use crate::model::Group;
 use crate::model::ballot_archive::Patterns;
 use crate::model::history::History;
-use crate::model::indexes::Indexes;
+use crate::model::index_cache::Indexes;
 use crate::model::state::State;
 use crate::reader::stale::Stale;
 use crate::store::Row;

@@ -15,7 +15,7 @@ use crate::event::{Event, Place, names};
 use crate::model::ballot_archive::{Ballots, Transactions};
 use crate::model::books::{self, RecordedEntry};
 use crate::model::claim::Claim;
-use crate::model::indexes::Indexes;
+use crate::model::index_cache::Indexes;
 use crate::model::private::Revealed;
 
 /// A group's history. Cloning it is cheap.

@@ -2,12 +2,12 @@
 
 use std::borrow::Cow;
 use std::ops::RangeInclusive;
-use std::sync::{Arc, OnceLock};
 
 use folkmoot_api::action::Action;
 use folkmoot_rules::ProposalId;
 
 use super::Group;
+use super::index_cache::Index;
 use super::state::Proposal;
 
 /// What an index is sorted by.
@@ -25,30 +25,6 @@ enum Key {
 
 /// Sorts after every time.
 const UNFINISHED: u64 = u64::MAX;
-
-type Index = Vec<(u64, ProposalId)>;
-
-/// One index for each [`Key`], built on first use.
-///
-/// By default nothing is cached, because a program may edit a group's public fields.
-#[derive(Debug, Clone, Default)]
-pub(crate) struct Indexes(Option<Arc<[OnceLock<Index>; 4]>>);
-
-impl Indexes {
-    /// For a group whose proposals and timelines won't change, except for their texts.
-    pub(crate) fn cached() -> Self {
-        Self(Some(Arc::default()))
-    }
-}
-
-/// Indexes are derived data, so they never make two histories differ.
-impl PartialEq for Indexes {
-    fn eq(&self, _: &Self) -> bool {
-        true
-    }
-}
-
-impl Eq for Indexes {}
 
 impl Key {
     fn of(self, group: &Group, proposal: &Proposal) -> Option<u64> {

@@ -76,7 +76,7 @@ async fn indexes_follow_a_proposal_that_ends_by_its_deadline() {
 
     let deadline = group.proposal(open).unwrap().view.deadline;
     club.world.advance(deadline - since).await;
-    assert_eq!(ids(kept.group().await.unfinished()), []);
+    assert_eq!(kept.group().await.unfinished().count(), 0);
     assert_eq!(ids(group.unfinished()), [open], "a snapshot never changes");
 }
 
@@ -88,8 +88,8 @@ async fn a_program_can_edit_its_copy_of_a_group() {
     let mut group = Group::clone(&*kept.group().await);
     assert_eq!(ids(group.unfinished()), [open]);
     let proposal = Arc::make_mut(group.state.proposals.get_mut(&open).unwrap());
-    proposal.view.status = folkmoot_rules::Status::Rejected;
-    assert_eq!(ids(group.unfinished()), []);
+    proposal.view.status = Status::Rejected;
+    assert_eq!(group.unfinished().count(), 0);
 }
 
 #[tokio::test]

@@ -7,6 +7,7 @@ use reqwest::header::{CONNECTION, SEC_WEBSOCKET_KEY, SEC_WEBSOCKET_VERSION, UPGR
 use reqwest::{StatusCode, Upgraded};
 use tendermint_rpc::Response as _;
 use tendermint_rpc::endpoint::subscribe;
+use tendermint_rpc::error::ErrorDetail;
 use tendermint_rpc::query::Query;
 use tendermint_rpc::request::RequestMessage as _;
 use tokio::time::timeout;
@@ -63,7 +64,10 @@ impl Socket {
     pub(crate) async fn next_event(&mut self) -> Result<(), SocketError> {
         subscribe::Response::from_string(self.next_text().await?.as_str())
             .map(drop)
-            .map_err(|error| SocketError::Rejected(error.detail().to_string()))
+            .map_err(|error| match error.detail() {
+                ErrorDetail::Response(answer) => SocketError::Rejected(answer.source.to_string()),
+                other => SocketError::Rejected(other.to_string()),
+            })
     }
 
     async fn next_text(&mut self) -> Result<Utf8Bytes, SocketError> {

@@ -270,7 +270,7 @@ fn files_lie_in_the_home_folder_and_what_lies_elsewhere_is_named() {
             let error = Config::read(None, &home).unwrap_err().to_string();
             let left = stands.join(left.trim_end_matches("/relay.age"));
             assert!(
-                error.contains(&format!("{} lies where", left.display())),
+                error.contains(&format!("{} is in an earlier", left.display())),
                 "{error}"
             );
             assert!(error.contains("mv '"), "{error}");

@@ -4,13 +4,13 @@ use std::borrow::Cow;
 use std::ops::RangeInclusive;
 
 use folkmoot_api::action::Action;
-use folkmoot_rules::ProposalId;
+use folkmoot_rules::{Outcome, ProposalId};
 
 use super::Group;
 use super::index_cache::Index;
 use super::state::Proposal;
 
-/// What an index is sorted by.
+/// The sort key of an index.
 #[derive(Clone, Copy)]
 enum Key {
     /// The last time at which the clock alone can change a proposal, or [`UNFINISHED`].
@@ -76,8 +76,14 @@ impl Key {
 /// Each method returns proposals oldest first.
 impl Group {
     /// Returns the proposals whose status isn't final.
-    pub fn unfinished(&self) -> impl DoubleEndedIterator<Item = &Proposal> + Clone {
+    pub fn unfinished(&self) -> impl DoubleEndedIterator<Item = &Proposal> {
         self.lookup(Key::SettledAt, UNFINISHED..=UNFINISHED)
+    }
+
+    /// Returns the proposals that have passed and can still be executed.
+    pub fn approved(&self) -> impl Iterator<Item = &Proposal> {
+        self.unfinished()
+            .filter(|one| one.view.outcome == Outcome::Passed)
     }
 
     /// Returns the unfinished proposals, and those to which anything happened at this Unix time or later.
@@ -113,7 +119,7 @@ impl Group {
         &self,
         key: Key,
         range: RangeInclusive<u64>,
-    ) -> impl DoubleEndedIterator<Item = &Proposal> + Clone {
+    ) -> impl DoubleEndedIterator<Item = &Proposal> {
         let index = match &self.history.indexes.0 {
             Some(cache) => Cow::Borrowed(cache[key as usize].get_or_init(|| self.build_index(key))),
             None => Cow::Owned(self.build_index(key)),

@@ -2,8 +2,7 @@
 
 use askama::Template;
 use folkmoot_api::msg::LinkState;
-use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::Outcome;
+use folkmoot_journal::Group;
 
 use super::actions::KINDS;
 use crate::paths;
@@ -98,9 +97,8 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
 /// Whether a kind of proposal has anything to act on. The forms of the others still open at their addresses.
 fn applies(kind: &str, group: &Group) -> bool {
     let about = &group.state.about;
-    let is_pending = |one: &Proposal| one.view.outcome == Outcome::Passed;
     match kind {
-        "rescind" => group.unfinished().any(is_pending),
+        "rescind" => group.approved().next().is_some(),
         "cancel-invitations" => !group.batches().is_empty(),
         "settle-recovery" => crate::recovery::settlement::contested(group)
             .next()

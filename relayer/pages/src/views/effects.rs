@@ -12,7 +12,7 @@ use folkmoot_api::msg::SeatSpec;
 use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_commons::Motion;
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::{Outcome, Status};
+use folkmoot_rules::Status;
 use folkmoot_words::say;
 
 use super::description::Description;
@@ -424,10 +424,9 @@ fn what_is_left(req: &RequestContext, group: &Group, actions: &[Action]) -> Vec<
         .group()
         .is_ok_and(|here| here.address() != group.address());
     let (treasury, mut notes) = (&group.state.treasury, Vec::new());
-    let others = group.unfinished().filter(|one| {
-        one.view.outcome == Outcome::Passed
-            && !std::ptr::eq(one.content.actions.as_slice(), actions)
-    });
+    let others = group
+        .approved()
+        .filter(|one| !std::ptr::eq(one.content.actions.as_slice(), actions));
     let promised = spending(others.flat_map(|one| &one.content.actions));
     for ((denom, cycle), amount) in spending(actions) {
         let (source, has) = match cycle {

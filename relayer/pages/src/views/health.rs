@@ -30,7 +30,9 @@ struct Screen<'a> {
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
     let (group, mut page) = (req.group()?, Page::named(req, "health"));
-    let at_risk = (group.unfinished()).filter(|one| is_near_deadlock(one, req.now()));
+    let at_risk = group
+        .unfinished()
+        .filter(|one| is_near_deadlock(one, req.now()));
     let mut payees = Facts::default();
     let screen = Screen {
         req,

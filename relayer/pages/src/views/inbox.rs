@@ -174,7 +174,8 @@ impl Item {
 
 /// Returns the elections that are open for nominations, except those in which the member has been nominated.
 fn open_nominations(req: &RequestContext, group: &Group, seat: &SeatView) -> Vec<Item> {
-    let open = (group.unfinished())
+    let open = group
+        .unfinished()
         .filter(|one| one.view.status == Status::Open && one.electorate.contains(seat.seat));
     let items = open.filter_map(|proposal| {
         let rules = proposal.formalities()?;

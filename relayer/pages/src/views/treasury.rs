@@ -4,8 +4,7 @@ use std::collections::BTreeSet;
 
 use cosmwasm_std::Coin;
 use folkmoot_api::msg::{ClaimView, Claimant, TreasurySum};
-use folkmoot_journal::{Group, Proposal, Treasury};
-use folkmoot_rules::Outcome;
+use folkmoot_journal::{Group, Treasury};
 use folkmoot_words::say;
 
 use super::effects::spending;
@@ -79,15 +78,9 @@ pub(super) fn sums(group: &Group) -> Vec<TreasurySum> {
     sums
 }
 
-/// Whether a proposal has passed, but hasn't been executed yet.
-pub(super) fn is_approved(proposal: &Proposal) -> bool {
-    proposal.view.outcome == Outcome::Passed && !proposal.view.status.is_final()
-}
-
 /// Returns how much of the common fund approved proposals will spend.
 pub(super) fn promised(group: &Group, denom: &str) -> Coin {
-    let approved = group.unfinished().filter(|one| is_approved(one));
-    let sums = spending(approved.flat_map(|one| &one.content.actions));
+    let sums = spending(group.approved().flat_map(|one| &one.content.actions));
     Coin::new(sums.get(&(denom, None)).copied().unwrap_or_default(), denom)
 }
 
@@ -174,7 +167,7 @@ pub(super) fn upcoming(req: &RequestContext, group: &Group) -> Vec<Due> {
             ));
         }
     }
-    for one in group.unfinished().filter(|one| is_approved(one)) {
+    for one in group.approved() {
         for ((denom, _), amount) in spending(&one.content.actions) {
             due.push((
                 one.until().unwrap_or(req.now()),

@@ -70,11 +70,11 @@ test("the SDK's example books the van once", async () => {
 test('an account at Keycloak counts once a wallet of its own cooperative has bound it', async () => {
   await addUser('icn', 'ana', { attributes: { cooperative: ['bakery.example'] }, realmRoles: ['coordinator'] });
   const { access_token, refresh_token } = await logIn('bakery.example', 'ana');
-  await assert.rejects(me(access_token), /bound to no seat/);
+  await assert.rejects(me(access_token), /not linked to a seat/);
   await assert.rejects(signIn(site, wallet('Farm 4'), access_token), /the seat is in farm.example/);
   await signIn(site, wallet('Bakery 4'), access_token);
   assert.deepEqual((await me(access_token)).roles, ['guest', 'member', 'coordinator']);
-  await assert.rejects(me(`${access_token.slice(0, -8)}AAAAAAAA`), /not good/);
+  await assert.rejects(me(`${access_token.slice(0, -8)}AAAAAAAA`), /is invalid/);
   const refresh = () => tokens({ grant_type: 'refresh_token', client_id: 'bakery.example', refresh_token });
   assert.deepEqual([(await refresh()).expires_in <= 600, (await refresh()).error], [true, 'invalid_grant']);
 });

@@ -37,7 +37,7 @@ macro_rules! string_enum {
 
             fn from_str(word: &str) -> Result<Self, Self::Err> {
                 let found = Self::ALL.iter().copied().find(|one| one.as_str() == word);
-                found.ok_or_else(|| $crate::Rule::Invalid.because(format!("{word:?} is none of {}", [$($word),+].join(", "))))
+                found.ok_or_else(|| $crate::Rule::Invalid.because(format!("{word:?} is not one of {}", [$($word),+].join(", "))))
             }
         }
     };

@@ -39,7 +39,7 @@ pub(crate) fn check_input(input: &impl Serialize) -> Result<(), Refusal> {
     ensure!(
         bytes <= MAX_FACT,
         Invalid,
-        "the texts have {bytes} bytes together, at most {MAX_FACT} are allowed"
+        "the text fields total {bytes} bytes, which exceeds the limit of {MAX_FACT}"
     );
     Ok(())
 }

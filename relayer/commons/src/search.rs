@@ -79,7 +79,7 @@ impl Search {
         ensure!(
             self.free_from.is_some() == self.free_until.is_some(),
             Invalid,
-            "free_from and free_until go together"
+            "free_from and free_until must be given together"
         );
         self.free_from
             .zip(self.free_until)
@@ -107,7 +107,7 @@ impl Search {
                 ];
                 let missing: Vec<_> = missing.into_iter().flatten().collect();
                 Err(Rule::Invalid.because(format!(
-                    "latitude, longitude and within_km go together; add {}",
+                    "latitude, longitude and within_km must be given together; add {}",
                     missing.join(", ")
                 )))
             }

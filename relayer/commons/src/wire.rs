@@ -202,7 +202,7 @@ impl Personal {
                     .is_some_and(|(name, host)| !name.is_empty() && host.contains('.'))
                     && !email.contains(' '),
                 Invalid,
-                "email is no address such as ana@bakery.coop"
+                "email must be an address such as ana@bakery.coop"
             );
         }
         self.skills

@@ -180,7 +180,7 @@ impl Commands {
         ensure!(
             seat.is_none_or(|seat| initiator.member != Some(Member::id(home, seat.seat.0))),
             OwnLabour,
-            "{title:?} is your own work; somebody else confirms it"
+            "{title:?} is your own work; another member must confirm it"
         );
         Ok(())
     }
@@ -236,7 +236,7 @@ impl Commands {
         let (group, wallet) = (&registration.group, &caller.wallet);
         let seat = self.accounts.seat_of(group, wallet).ok_or_else(|| {
             Rule::Forbidden.because(format!(
-                "{wallet} has no seat in group {group}, or this server does not work for it"
+                "{wallet} has no seat in group {group}, or this server does not serve that group"
             ))
         })?;
         ensure!(
@@ -248,7 +248,7 @@ impl Commands {
         ensure!(
             folkmoot_chain::is_denom(&registration.tender.denom),
             Invalid,
-            "denom is {:?}, which no coin can have",
+            "denom is {:?}, which is not a valid denomination",
             registration.tender.denom
         );
         // Peers would ignore a server that can't sign for the group.

@@ -9,10 +9,10 @@ fn a_title_that_contains_the_words_of_the_error_stays_whole() {
         ..Words::default()
     };
     let translated = |title: &str| {
-        let error = format!("{title:?} is cancelled, and booking_returned is not its next step");
+        let error = format!("{title:?} is cancelled, so booking_returned is not possible now");
         spanish.translated_reason(&error).unwrap()
     };
-    for title in ["The roof is leaking", "It is old, and it is slow"] {
+    for title in ["The roof is leaking", "It is old, so it is slow"] {
         assert_eq!(translated(title), translated("Van").replace("Van", title));
     }
 }

@@ -90,7 +90,7 @@ fn a_steward_offers_books_proposes_and_reads_the_log() {
         "no resource has a price in “CHF”",
     );
     let book = format!("booking request {van} 2026-07-06T09:00 2026-07-06T11:00");
-    says(&book, "requires: A driving licence");
+    says(&book, ": A driving licence");
     let [booking, again] = [(); 2].map(|()| {
         says(
             &format!(
@@ -264,7 +264,7 @@ fn returns_damaged(home: &Path, says: impl Fn(&str, &str) -> String) {
         &format!("{back} baker --damage 20EUR"),
         "damage of 20.00 EUR",
     );
-    says(&format!("{back} farmer"), "name the same damage to agree");
+    says(&format!("{back} farmer"), "enter the same amount to agree");
     says(
         &format!("{back} farmer --damage 12EUR"),
         "The other side stated damage of 20.00 EUR. Your amount replaces theirs, so they must confirm the return again.",

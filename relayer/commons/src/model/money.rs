@@ -131,7 +131,7 @@ impl Money {
         ensure!(
             (-MAX_CENTS..=MAX_CENTS).contains(&self.cents),
             Invalid,
-            "{what} is {self}, at most {} are allowed",
+            "{what} is {self}, which exceeds the limit of {}",
             self.currency.cents(MAX_CENTS)
         );
         Ok(self)
@@ -183,7 +183,7 @@ impl FromStr for Money {
         ensure!(
             fraction.len() <= decimals,
             Invalid,
-            "{text:?} has more than the {decimals} decimals of {currency}"
+            "{text:?} has more than the {decimals} decimal places that {currency} allows"
         );
         format!("{whole}{fraction:0<decimals$}")
             .parse()

@@ -102,7 +102,7 @@ impl Motion {
         ensure!(
             proof.sha256 == self.sha256,
             Unproven,
-            "cooperative {decider} adopted the hash {}, and the terms have {}",
+            "cooperative {decider} adopted the hash {}, but the hash of the terms is {}",
             proof.sha256,
             self.sha256
         );

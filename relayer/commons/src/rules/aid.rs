@@ -27,7 +27,7 @@ impl MutualAid {
                 ensure!(
                     ctx.acting_cooperative() != home,
                     OtherSide,
-                    "help is offered by others than {}, which asks for it",
+                    "{} can't offer help on its own request",
                     ctx.name_of(home)
                 );
                 check_name("help", &offer.help)?;

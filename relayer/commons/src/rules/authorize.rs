@@ -60,12 +60,12 @@ impl Caller {
         ensure!(
             permission != Permission::Conclude,
             Forbidden,
-            "only a server records this, once the decisions or confirmations are there"
+            "only the server can record this event, once it has the required decisions or confirmations"
         );
         ensure!(
             permission != Permission::TakePart || self.roles != [Role::Guest].into(),
             Forbidden,
-            "{} is a guest; become a member on the page Profile, or by `folkmoot coop enrol`",
+            "{} is a guest; become a member on the Profile page or with `folkmoot coop enrol`",
             self.wallet
         );
         ensure!(

@@ -35,7 +35,7 @@ impl BookingRequest {
         ensure!(
             !period.is_past(ctx.now),
             Invalid,
-            "the period {} is past, it is {}",
+            "the period {} is in the past; it is now {}",
             period.in_zone(zone),
             time_in(zone, ctx.now)
         );
@@ -47,7 +47,7 @@ impl BookingRequest {
         ensure!(
             self.meets_requirements || resource.requirements.is_empty(),
             Invalid,
-            "say that you meet what {name} requires: {}",
+            "confirm that you meet the requirements for {name}: {}",
             resource.requirements.join("; ")
         );
         Ok(())
@@ -59,8 +59,10 @@ fn closed_error(resource: &Resource, period: Period, next: Option<Period>) -> Re
     let (name, zone) = (&resource.name, resource.zone());
     let asked = period.in_zone(zone);
     Rule::Closed.because(match next.map(|open| open.in_zone(zone)) {
-        Some(open) => format!("{name} is not offered all the time {asked}; it is open {open}"),
-        None => format!("{name} is not offered all the time {asked}"),
+        Some(open) => {
+            format!("{name} is not available for the whole period {asked}; it is open {open}")
+        }
+        None => format!("{name} is not available for the whole period {asked}"),
     })
 }
 
@@ -101,7 +103,7 @@ impl Booking {
                 ensure!(
                     resource.access_model != Access::ByExchange || booker == owner,
                     Unproven,
-                    "{name} is booked only under an exchange; propose one"
+                    "{name} can only be booked under an exchange; propose one"
                 );
                 let zone = ctx.zone_of(offer.id);
                 ctx.head.amount = booking
@@ -144,7 +146,7 @@ impl Booking {
         self.apply_mandates(&mut ctx, Some(whole))
             .map_err(|Refusal { rule, detail }| {
                 rule.because(format!(
-                    "the series exceeds a mandate at its date {}; counted up to there, {detail}",
+                    "the series exceeds a mandate with the booking {}; up to that date, {detail}",
                     self.local_period(&ctx)
                 ))
             })
@@ -258,7 +260,7 @@ impl Booking {
         ensure!(
             period.start - ctx.now <= early,
             OutOfTurn,
-            "{} is booked {}, and is handed over at most {} hours before",
+            "{} is booked {}, and can't be handed over more than {} hours early",
             ctx.head.title,
             self.local_period(ctx),
             early.num_hours()
@@ -317,7 +319,7 @@ impl Booking {
             ensure!(
                 damage.cents <= deposit.cents,
                 Invalid,
-                "damage is {damage}, and the deposit {deposit}; raise a dispute for more"
+                "the damage of {damage} exceeds the deposit of {deposit}; raise a dispute to claim more"
             );
         }
         if damage != self.damage {

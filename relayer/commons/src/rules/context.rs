@@ -98,7 +98,7 @@ impl Context<'_> {
         ensure!(
             allowed.contains(&self.acting_cooperative()),
             OtherSide,
-            "{} is for {} to say, not for {}",
+            "{} can only be recorded by {}, not by {}",
             self.command.fact.name(),
             names(),
             self.name_of(self.acting_cooperative())
@@ -116,7 +116,7 @@ impl Context<'_> {
     pub fn out_of_turn(&self) -> Refusal {
         let Head { title, status, .. } = &self.head;
         Rule::OutOfTurn.because(format!(
-            "{title:?} is {status}, and {} is not its next step",
+            "{title:?} is {status}, so {} is not possible now",
             self.command.fact.name()
         ))
     }
@@ -243,14 +243,14 @@ impl Context<'_> {
             let (proof, mandate) = mandate_of(self.state, id, named)?;
             let mandate = mandate.ok_or_else(|| {
                 Rule::Unproven.because(format!(
-                    "{name} decides each dealing by a vote; propose an exchange"
+                    "{name} requires a vote on every agreement; propose an exchange"
                 ))
             })?;
             if let Some(most) = liability(id).filter(|most| most.cents > 0) {
                 ensure!(
                     most.currency == mandate.currency && most.cents <= mandate.cents,
                     Unproven,
-                    "it may cost {name} {most}, and its members may commit {mandate} without a vote; propose an exchange"
+                    "this could cost {name} {most}, but its members can commit only {mandate} without a vote; propose an exchange"
                 );
             }
             self.head.proofs.push(proof.clone());

@@ -124,14 +124,14 @@ impl Registration {
             ensure!(
                 other.group != self.group,
                 Duplicate,
-                "group {} takes part already, as {}",
+                "group {} has already joined as {}",
                 self.group,
                 other.legal_name
             );
             ensure!(
                 other.domain != self.domain,
                 Duplicate,
-                "the domain {} is that of {}",
+                "the domain {} is already used by {}",
                 self.domain,
                 other.legal_name
             );

@@ -58,7 +58,7 @@ pub fn decide(state: &State, command: &Command, now: DateTime<Utc>) -> Result<De
         && let Some(named) = before.booking().and_then(|booking| booking.damage)
     {
         return Err(Rule::Invalid.because(format!(
-            "damage of {named} was named; name the same damage to agree, or another, which may be 0"
+            "damage of {named} was reported; enter the same amount to agree, or a different amount, which may be 0"
         )));
     }
     if let Some(booking) = decided
@@ -108,7 +108,7 @@ fn check_disputes(state: &State, command: &Command, after: &Aggregate) -> Result
     let mut concerned = state.get(head.id).into_iter().chain(exchange);
     match concerned.find_map(|one| state.held_by(one)) {
         Some(dispute) => Err(Rule::Disputed.because(format!(
-            "{:?} waits until dispute {dispute} is resolved",
+            "{:?} is suspended until dispute {dispute} is resolved",
             head.title
         ))),
         None => Ok(()),
@@ -181,7 +181,7 @@ fn execute(
         Permission::Conclude => ensure!(
             actor.member.is_none() && actor.cooperative == ctx.head.home,
             Forbidden,
-            "only the server of {} records {}",
+            "only the server of {} can record {}",
             ctx.name_of(ctx.head.home),
             fact.name()
         ),
@@ -189,7 +189,7 @@ fn execute(
             actor.member.is_some()
                 || matches!(fact, Fact::DisputeRaised(_) | Fact::RolesAssigned(_)),
             Forbidden,
-            "only a member asks for {}",
+            "only a member can submit {}",
             fact.name()
         ),
     }
@@ -203,7 +203,7 @@ fn execute(
         ensure!(
             !matches!(event.valueflows, ValueFlows::Commitment | ValueFlows::Event),
             Unproven,
-            "{} lacks the decision of cooperative {lacking}",
+            "{} needs a decision by cooperative {lacking}",
             fact.name()
         );
     }
@@ -238,7 +238,7 @@ fn check_form(state: &State, command: &Command, now: DateTime<Utc>) -> Result<()
     ensure!(
         is_own,
         Invalid,
-        "the id {event_id} does not follow from actor and key"
+        "the id {event_id} does not match the actor and the idempotency key"
     );
     ensure!(
         (2000..=9999).contains(&now.year()),
@@ -346,7 +346,7 @@ fn apply(ctx: &mut Context<'_>, mut body: Body) -> Result<Body, Refusal> {
         Fact::BookingConfirmed(_) | Fact::BookingOffered(_) => ensure!(
             !is_over,
             OutOfTurn,
-            "the hold on {} has lapsed",
+            "the hold on {} has expired",
             ctx.head.title
         ),
         _ => {}

@@ -45,7 +45,7 @@ impl Dispute {
                 ensure!(
                     ctx.head.initiator.member.is_some(),
                     OutOfTurn,
-                    "a difference that a server has found ends only by a decision"
+                    "a dispute raised by a server can't be withdrawn; propose a resolution instead"
                 );
                 ctx.transition_to(Status::Withdrawn);
             }
@@ -101,7 +101,7 @@ impl Correction {
         ensure!(
             (1..=ctx.head.version).contains(&self.version),
             Invalid,
-            "version is {}, and the events are 1 to {}",
+            "version is {}, and must be between 1 and {}",
             self.version,
             ctx.head.version
         );
@@ -114,7 +114,9 @@ impl Correction {
                 ctx.require_status(&[Status::Recorded, Status::Confirmed])?;
                 labour.set_minutes(ctx, minutes)
             }
-            (Some(_), _) => Err(Rule::Invalid.because("only labour has minutes")),
+            (Some(_), _) => {
+                Err(Rule::Invalid.because("minutes can only be corrected on a labour record"))
+            }
         }
     }
 }

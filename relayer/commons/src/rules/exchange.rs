@@ -15,13 +15,13 @@ impl Days {
         ensure!(
             self.count() <= MAX_DAYS,
             Invalid,
-            "an exchange lasts at most {MAX_DAYS} days, and {first} to {last} are {}",
+            "an exchange can last at most {MAX_DAYS} days, but {first} to {last} is {} days",
             self.count()
         );
         ensure!(
             last >= today,
             Invalid,
-            "end_date {last} is past, it is {today} in {zone}"
+            "end_date {last} is in the past; today is {today} in {zone}"
         );
         ensure!(
             (first - today).num_days() <= MAX_DAYS_AHEAD,

@@ -19,7 +19,11 @@ impl Investment {
             whole.cents += tranche.check("a tranche", whole.currency)?.cents;
             whole.check_size("the sum of the tranches")?;
         }
-        ensure!(whole.cents > 0, Invalid, "the tranches add up to nothing");
+        ensure!(
+            whole.cents > 0,
+            Invalid,
+            "the tranches must add up to more than 0"
+        );
         ctx.head.amount = Some(whole);
         ctx.propose("investment", proposal);
         Ok(Self {

@@ -18,7 +18,7 @@ impl Labour {
         ensure!(
             (self.date - ctx.now.date_naive()).num_days() <= 1,
             Invalid,
-            "date is {}, which is still to come",
+            "date is {}, which is in the future",
             self.date
         );
         ensure!(
@@ -47,7 +47,7 @@ impl Labour {
         ensure!(
             ctx.command.actor == ctx.head.initiator,
             Forbidden,
-            "only whoever did the work says how long it took"
+            "only the member who did the work can correct its minutes"
         );
         self.minutes = minutes;
         ctx.transition_to(Status::Recorded);
@@ -62,7 +62,7 @@ impl Labour {
                 ensure!(
                     ctx.command.actor != ctx.head.initiator,
                     OwnLabour,
-                    "{:?} is your own work; somebody else confirms it",
+                    "{:?} is your own work; another member must confirm it",
                     self.work
                 );
                 ctx.confirm()?;

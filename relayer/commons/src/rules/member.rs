@@ -31,7 +31,7 @@ impl Member {
                     ensure!(
                         matches!(role, Role::Member | Role::Coordinator),
                         Invalid,
-                        "the role {role} can't be given, only member and coordinator"
+                        "the role {role} can't be assigned; choose member or coordinator"
                     );
                 }
                 self.roles.clone_from(roles);

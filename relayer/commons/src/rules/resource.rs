@@ -30,7 +30,7 @@ impl Resource {
             ensure!(
                 hex::decode(photo).is_ok_and(|hash| hash.len() == 32),
                 Invalid,
-                "the photo {photo:?} is no sha-256 of 64 hex digits"
+                "the photo {photo:?} is not a SHA-256 hash of 64 hex digits"
             );
         }
         if let Some(cost) = self.cost_model {
@@ -42,7 +42,7 @@ impl Resource {
             ensure!(
                 percent <= 100,
                 Invalid,
-                "fee_percent is {percent}, at most 100 are allowed"
+                "fee_percent is {percent}, which exceeds the limit of 100"
             );
         }
         ctx.head.public = self.access_model != Access::Internal;
@@ -57,7 +57,7 @@ impl Resource {
                 ensure!(
                     (old == Access::Internal) == (new == Access::Internal),
                     Invalid,
-                    "access_model can't go from {old} to {new}; withdraw the resource and register it anew"
+                    "access_model can't change from {old} to {new}; withdraw the resource and register it again"
                 );
                 *self = revised.create(ctx)?;
             }

@@ -40,13 +40,13 @@ impl Command {
         ensure!(
             now <= until,
             Stale,
-            "the command was good until {until:?}, it is {now:?}; send it again"
+            "the command expired at {until:?}, and it is now {now:?}; send it again"
         );
         if let Some(resource) = self.booked_resource(state) {
             ensure!(
                 cost_model == resource.cost_model,
                 Stale,
-                "the terms of {} have changed; look at them, and book again",
+                "the terms of {} have changed; review them and book again",
                 resource.name
             );
         }

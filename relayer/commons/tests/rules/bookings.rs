@@ -507,7 +507,7 @@ fn a_mandate_limits_the_whole_of_a_series() {
     let command = scene.command(1, "booking_requested", None, last);
     let refusal = folkmoot_commons::decide(&scene.state, &command, scene.now).unwrap_err();
     let said = format!(
-        "date {}; counted up to there, it may cost Coop 100.05 EUR",
+        "booking {}; up to that date, this could cost Coop 100.05 EUR",
         hours(96, 97)
     );
     assert!(refusal.detail.contains(&said), "{refusal}");

@@ -110,7 +110,7 @@ async fn check_gas(
     let context = &intake.context;
     let Ok(writer) = context.any_writer(group) else {
         let detail = format!(
-            "this relayer follows group {group} and carries nothing for it: hand it in to the group's own relayer"
+            "this relayer follows group {group} but does not submit its ballots or orders; use the group's own relayer"
         );
         return Err(Problem::new(Code::NoCarrier, detail).with("group", group));
     };
@@ -203,7 +203,7 @@ pub(super) fn check_margin(intake: &Intake, until: u64) -> Result<(), Problem> {
         return match context.pulse.stands_still(context.clock.now()) {
             Some(idle) if left.saturating_sub(idle) <= needed => {
                 let detail = format!(
-                    "the relayer has seen no block for {idle} seconds: by now it may be too late"
+                    "the relayer has seen no block for {idle} seconds, so the deadline may have passed"
                 );
                 Err(Problem::new(Code::NodeGone, detail))
             }
@@ -211,7 +211,7 @@ pub(super) fn check_margin(intake: &Intake, until: u64) -> Result<(), Problem> {
         };
     }
     let detail = format!(
-        "{left} seconds are left until {until}, and it takes up to {needed} to carry it: it might come too late"
+        "only {left} seconds are left until {until}, and submitting can take up to {needed} seconds, so it might arrive too late"
     );
     Err(Problem::new(Code::TooLate, detail)
         .with("until", until)

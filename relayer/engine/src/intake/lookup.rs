@@ -28,11 +28,11 @@ pub(super) async fn followed(intake: &Intake, group: &str) -> Result<Arc<Roster>
     }
     if now.unread.contains_key(group) {
         let detail = format!(
-            "this relayer can't read group {group} now, and looks again; so a ballot might not be carried"
+            "this relayer can't read group {group} at the moment, so it might fail to submit a ballot; try again soon"
         );
         return Err(Problem::new(Code::GroupUnreadable, detail).with("group", group));
     }
-    let detail = format!("this relayer does not follow a group {group}");
+    let detail = format!("this relayer does not follow group {group}");
     Err(Problem::new(Code::GroupNotFollowed, detail).with("group", group))
 }
 

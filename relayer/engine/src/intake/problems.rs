@@ -22,7 +22,7 @@ pub fn node_error(error: ChainError) -> Problem {
     tracing::warn!(%error, "a request could not be answered");
     Problem::new(
         Code::NodeGone,
-        "the relayer's node does not answer; try again soon",
+        "the relayer's node is not responding; try again soon",
     )
 }
 
@@ -36,6 +36,6 @@ pub fn store_error(error: StoreError) -> Problem {
 pub(super) fn database_unavailable() -> Problem {
     Problem::new(
         Code::DatabaseUnavailable,
-        "the relayer's database does not answer; try again soon, the same ballot has the same receipt",
+        "the relayer's database is not responding; try again soon, as resending a ballot returns the same receipt",
     )
 }

@@ -35,7 +35,7 @@ impl SeatQuota {
         self.seats.take(&(group.to_owned(), seat), 1).map_err(|wait| {
             self.metrics.refused(Code::TooManyActs.label());
             let detail = format!(
-                "this relayer takes {limit} ballots and orders a day of seat {seat}; others may carry more"
+                "this relayer accepts at most {limit} ballots and orders a day from seat {seat}; try again later, or use another relayer"
             );
             Problem::new(Code::TooManyActs, detail)
                 .with("limit", limit.get())

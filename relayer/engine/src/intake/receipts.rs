@@ -32,7 +32,7 @@ impl Intake {
         let unknown = || {
             Problem::new(
                 Code::ReceiptUnknown,
-                "there is no receipt of this number here",
+                "this relayer has no receipt with this number",
             )
         };
         let id: ReceiptId = id.parse().map_err(|_| unknown())?;

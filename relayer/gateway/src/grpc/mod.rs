@@ -134,7 +134,7 @@ impl Services {
                 one.event_data.len()
             );
             let data: Value = serde_json::from_slice(&one.event_data).map_err(|error| {
-                Rule::Invalid.because(format!("event_data is no JSON: {error}"))
+                Rule::Invalid.because(format!("event_data is not valid JSON: {error}"))
             })?;
             let fact = parse(
                 "the event",

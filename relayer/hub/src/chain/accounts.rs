@@ -54,7 +54,7 @@ impl GroupAccounts {
     pub async fn seal(&self, group: &str, text: &str) -> Result<Seal, Refusal> {
         let (signer, model) = (self.signer(group), self.chain.model());
         let (signer, known) = signer.zip(model.group(group)).ok_or_else(|| {
-            Rule::Forbidden.because(format!("this server has no account of group {group}"))
+            Rule::Forbidden.because(format!("this server has no account for group {group}"))
         })?;
         let signed = folkmoot_wallets::sign_adr036(&*signer, &self.prefix, text)
             .await

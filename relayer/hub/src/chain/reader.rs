@@ -16,7 +16,7 @@ use crate::time::utc;
 
 fn node_unreachable(error: ChainError) -> Refusal {
     tracing::warn!(%error, "can't query the chain");
-    Rule::Unavailable.because("the server's node does not answer; try again soon")
+    Rule::Unavailable.because("the server's node is not responding; try again soon")
 }
 
 /// A read-only view of the chain, centred on the network's group.
@@ -160,7 +160,7 @@ impl ChainReader {
         ensure!(
             charter.as_ref().is_some_and(names),
             Forbidden,
-            "{} is no account of group {}",
+            "{} is not an account of group {}",
             seal.account,
             seal.group
         );
@@ -180,7 +180,7 @@ impl ChainReader {
         ensure!(
             !groups.is_empty(),
             Forbidden,
-            "no group of the network {} has sealed this",
+            "no group in the network {} has signed this request",
             self.network
         );
         Ok(groups)

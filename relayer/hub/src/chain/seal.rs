@@ -13,7 +13,7 @@ pub(crate) fn check_signature(seal: &Seal, text: &str) -> Result<(), Refusal> {
     };
     folkmoot_wallets::check_signature(&signed, &[0; 32], text).map_err(|error| {
         Rule::Forbidden.because(format!(
-            "the seal of group {} is broken: {error}",
+            "the signature of group {} is invalid: {error}",
             seal.group
         ))
     })

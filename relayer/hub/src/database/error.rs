@@ -34,6 +34,6 @@ impl From<DatabaseError> for Refusal {
     fn from(error: DatabaseError) -> Self {
         tracing::warn!(%error, "the database can't be used");
         Rule::Unavailable
-            .because("the server's database can't be used just now; try again with the same key")
+            .because("the server's database is unavailable; try again with the same key")
     }
 }

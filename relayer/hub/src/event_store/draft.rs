@@ -125,7 +125,7 @@ impl Draft<'_> {
             ensure!(
                 is_same,
                 KeyReused,
-                "this idempotency key made event {}, which says something else",
+                "this idempotency key was already used for a different request, which created event {}",
                 known.event_id
             );
             return Ok(known.clone());

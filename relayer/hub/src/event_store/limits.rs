@@ -15,7 +15,7 @@ pub(crate) fn check_batch_size(commands: usize) -> Result<(), Refusal> {
     ensure!(
         (1..=MAX_BATCH).contains(&commands),
         Invalid,
-        "a batch has 1 to {MAX_BATCH} commands, not {commands}"
+        "a batch must have 1 to {MAX_BATCH} commands, not {commands}"
     );
     Ok(())
 }
@@ -24,7 +24,7 @@ pub(crate) fn check_idempotency_key(key: &str) -> Result<(), Refusal> {
     ensure!(
         (1..=MAX_NAME).contains(&key.len()),
         Invalid,
-        "an idempotency key has 1 to {MAX_NAME} bytes, not {}",
+        "an idempotency key must have 1 to {MAX_NAME} bytes, not {}",
         key.len()
     );
     Ok(())
@@ -39,7 +39,7 @@ pub(super) fn estimate_cost(facts: &[&Fact]) -> Result<usize, Refusal> {
     ensure!(
         bookings <= MAX_LIST,
         Invalid,
-        "a batch has at most {MAX_LIST} bookings, not {bookings}"
+        "a batch can have at most {MAX_LIST} bookings, not {bookings}"
     );
     let has_schedule = facts.iter().any(|fact| !fact.schedule().is_empty());
     offload_if(has_schedule, || {
@@ -49,7 +49,7 @@ pub(super) fn estimate_cost(facts: &[&Fact]) -> Result<usize, Refusal> {
             ensure!(
                 days <= MAX_SCHEDULE_DAYS,
                 Invalid,
-                "the schedules of this batch count through more than {MAX_SCHEDULE_DAYS} days; send smaller batches, or use UNTIL instead of COUNT"
+                "the schedules in this batch span more than {MAX_SCHEDULE_DAYS} days in total; send smaller batches, or use UNTIL instead of COUNT"
             );
         }
         Ok(facts.len() + days / DAYS_PER_COMMAND)

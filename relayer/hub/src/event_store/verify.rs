@@ -39,7 +39,7 @@ pub enum VerifyError {
     #[error("event {0} of the commons is against the rules: {1}")]
     Refused(u64, Refusal),
     /// This aggregate's snapshot doesn't match its events.
-    #[error("the snapshot of {0} is not what its events make")]
+    #[error("the snapshot of {0} does not match its events")]
     Snapshot(Uuid),
     /// A checkpoint doesn't match the named log at this position, or has no valid seals.
     #[error("the {0} up to event {1} is not what was signed")]
@@ -61,7 +61,7 @@ pub enum VerifyError {
     Dismissed,
     /// There is no checkpoint, so a truncated log can't be told from a complete one.
     #[error(
-        "the {0} events of the commons keep the rules, but no checkpoint shows that none was cut off; a running server signs one each minute"
+        "the {0} events of the commons follow the rules, but there is no checkpoint to prove that the log is complete; a running server signs one every minute"
     )]
     Unsigned(u64),
 }

@@ -93,7 +93,7 @@ impl FederationClient {
         response?;
         // Don't trust the response. Only events verified from the feed count.
         let unconfirmed = || {
-            Rule::Unavailable.because(format!("{server} has taken it, but its feed does not show it yet; try again with the same key"))
+            Rule::Unavailable.because(format!("{server} accepted the command, but its feed does not show it yet; try again with the same key"))
         };
         self.pull(server).await.map_err(|_| unconfirmed())?;
         let ids: Vec<_> = commands.iter().map(|command| command.event_id).collect();
@@ -172,7 +172,7 @@ impl FederationClient {
             ensure!(
                 checkpoint.server == server && checkpoint.log == COMMONS_LOG,
                 Forbidden,
-                "the checkpoint is of another log than that of {server}"
+                "the checkpoint is not for the log of {server}"
             );
             let groups = self
                 .chain

@@ -59,13 +59,13 @@ impl FederationServer {
         ensure!(
             request.server == *origin,
             Forbidden,
-            "the request is for {}, and this is {origin}",
+            "the request is addressed to {}, but this server is {origin}",
             request.server
         );
         ensure!(
             skew <= MAX_SKEW,
             Forbidden,
-            "the request's time is {skew} s off, at most {MAX_SKEW} are allowed"
+            "the request's time differs from this server's by {skew} seconds, and the limit is {MAX_SKEW}"
         );
         let groups = self
             .chain
@@ -111,14 +111,14 @@ impl FederationServer {
             ensure!(
                 is_a_member,
                 Forbidden,
-                "command {id} is not of a member of the cooperative that sealed it, or that is not known here yet"
+                "command {id} is not from a member of the cooperative that signed it, or this server does not know that cooperative yet"
             );
             ensure!(
                 self.store
                     .try_read(|state| self.accounts.home_server(state, command))?
                     .is_none(),
                 Unknown,
-                "what command {id} is about is not written by this server"
+                "command {id} is for a record that this server does not manage"
             );
         }
         let first = commands.first().and_then(|one| {

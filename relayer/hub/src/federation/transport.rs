@@ -61,7 +61,7 @@ impl Peers {
                 server.starts_with("https://")
             },
             Invalid,
-            "the server {server} is not reached by HTTPS on another machine"
+            "the server {server} must use HTTPS and be on another machine"
         );
         let mut response = self
             .http
@@ -80,7 +80,7 @@ impl Peers {
             ensure!(
                 bytes.len() <= MAX_RESPONSE_BYTES,
                 Unavailable,
-                "the server {server} answers with more than {MAX_RESPONSE_BYTES} bytes"
+                "the response from the server {server} exceeds the limit of {MAX_RESPONSE_BYTES} bytes"
             );
         }
         match response.status() {

@@ -137,7 +137,7 @@ impl GovernanceLog {
             ensure!(
                 self.chain.network_seat(&group).await?.is_none(),
                 Unavailable,
-                "the journal has not read yet that group {group} has joined the network"
+                "the journal does not show yet that group {group} has joined the network"
             );
         }
         Ok(())

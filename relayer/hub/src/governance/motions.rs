@@ -46,7 +46,7 @@ impl Motions {
             .filter(|motion| motion.deciders.contains(&cooperative));
         let motion = motion.ok_or_else(|| {
             Rule::OutOfTurn.because(format!(
-                "{:?} waits for no decision of cooperative {cooperative}",
+                "{:?} is not waiting for a decision by cooperative {cooperative}",
                 head.title
             ))
         })?;
@@ -58,7 +58,7 @@ impl Motions {
                 proposal, status, ..
             } = earlier.view;
             return Err(Rule::Duplicate.because(format!(
-                "proposal {proposal} is about this already, and is {status}"
+                "proposal {proposal} already covers this, and is {status}"
             )));
         }
         let title = self

@@ -73,7 +73,7 @@ impl Voting {
             ensure!(
                 proposal.text == Text::None,
                 Invalid,
-                "a payment has its terms as its text, and takes no description"
+                "a payment proposal can't have a description, because its terms are used as the text"
             );
             proposal.text = Text::Stored(text);
         }

@@ -136,7 +136,7 @@ impl Authenticator {
         ensure!(
             !roles.is_empty(),
             Forbidden,
-            "{wallet} has no seat in a group of the network that this server works for"
+            "{wallet} has no seat in any group of the network that this server serves"
         );
         Ok(Caller {
             wallet: wallet.to_owned(),
@@ -188,7 +188,7 @@ impl Authenticator {
         let issued = issued.filter(|issued| self.clock.now() < issued + CHALLENGE_SECS);
         issued.ok_or_else(|| {
             Rule::SignedOut.because(format!(
-                "the challenge is not this server's, or is older than {CHALLENGE_SECS} s"
+                "the challenge was not issued by this server, or is more than {CHALLENGE_SECS} seconds old"
             ))
         })
     }
@@ -240,7 +240,7 @@ impl Authenticator {
             .fetch_optional(self.store.database().pool(Service::Identity))
             .await
             .map_err(DatabaseError::from)?;
-        let (wallet, cooperative) = found.ok_or_else(|| Rule::Forbidden.because("this account is bound to no seat; sign in once by wallet, with this token as `bind`"))?;
+        let (wallet, cooperative) = found.ok_or_else(|| Rule::Forbidden.because("this account is not linked to a seat; sign in once with your wallet, and send this token as `bind`"))?;
         let seated = self
             .caller(&wallet, cooperative.parse().ok())
             .and_then(|caller| self.check_home(&caller, claims).map(|()| caller));
@@ -282,7 +282,7 @@ impl Authenticator {
             ensure!(
                 claimed == domain,
                 Forbidden,
-                "the token is for {claimed}, and the seat is in {domain}"
+                "the token is for {claimed}, but the seat is in {domain}"
             );
             Ok(())
         })

@@ -129,7 +129,7 @@ impl MemberKeys {
     pub async fn wrap(&self, member: Uuid, home: Uuid, key: &Key) -> Result<String, Refusal> {
         let group = self.store.group_of(home)?;
         let (account, address) = self.account_of(home).ok_or_else(|| {
-            Rule::Forbidden.because(format!("this server has no account of group {group}"))
+            Rule::Forbidden.because(format!("this server has no account for group {group}"))
         })?;
         let wrapping = Key::of_account(&*account, member).await?;
         Ok(format!(

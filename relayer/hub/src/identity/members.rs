@@ -171,7 +171,7 @@ impl Members {
                 caller.cooperative() == Some(member.head.home)
                     || caller.may_everywhere(Permission::AssignRoles),
                 Forbidden,
-                "member {id} is of another cooperative"
+                "member {id} belongs to another cooperative"
             );
         }
         Ok(member)

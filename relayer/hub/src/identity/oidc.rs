@@ -139,7 +139,7 @@ impl OidcClient {
     async fn verify_token(&self, token: &str, audiences: &[&str]) -> Result<Claims, Refusal> {
         let issuer = self.provider()?.issuer.trim_end_matches('/');
         let invalid = |error: jsonwebtoken::errors::Error| {
-            Rule::SignedOut.because(format!("the token of {issuer} is not good: {error}"))
+            Rule::SignedOut.because(format!("the token from {issuer} is invalid: {error}"))
         };
         let header = jsonwebtoken::decode_header(token).map_err(invalid)?;
         // Only public keys are loaded, and `decode` refuses an algorithm of another family than the key's.
@@ -160,7 +160,7 @@ impl OidcClient {
         ensure!(
             age <= max_age,
             SignedOut,
-            "the token was issued {age} s ago, and at most {max_age} are allowed; get a new one"
+            "the token was issued {age} seconds ago, and the limit is {max_age}; get a new one"
         );
         ensure!(
             claims.cooperative.is_some() || options.client_id.is_some(),

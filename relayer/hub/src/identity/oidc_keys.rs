@@ -103,7 +103,9 @@ impl KeyCache {
 
 pub(super) async fn fetch(request: reqwest::RequestBuilder) -> Result<Value, Refusal> {
     let unreachable = |error: reqwest::Error| {
-        Rule::Unavailable.because(format!("the identity provider can't be asked: {error}"))
+        Rule::Unavailable.because(format!(
+            "the request to the identity provider failed: {error}"
+        ))
     };
     let response = request.timeout(TIMEOUT).send().await.map_err(unreachable)?;
     let (status, body) = (response.status(), response.json::<Value>().await);

@@ -48,7 +48,8 @@ pub(super) struct TokenClaims {
 }
 
 fn invalid_token() -> Refusal {
-    Rule::SignedOut.because("the token has expired, or is not this server's; sign in again")
+    Rule::SignedOut
+        .because("the token has expired, or was not issued by this server; sign in again")
 }
 
 impl Sessions {
@@ -94,7 +95,7 @@ impl Sessions {
         ensure!(
             !inserted.as_ref().is_err_and(DatabaseError::is_conflict),
             SignedOut,
-            "this challenge was used before"
+            "this challenge has already been used"
         );
         ensure!(
             inserted?,

@@ -436,11 +436,7 @@ async fn a_sealed_booking_is_not_held_back_until_it_costs_more() {
     let late = sealed(2).await;
     cluster.world.advance(601).await;
     cluster.settle().await;
-    assert!(
-        refused(late)
-            .await
-            .starts_with("the command was good until")
-    );
+    assert!(refused(late).await.starts_with("the command expired at"));
 
     // The owner's server can't remove the caveats, and other servers notice if it ignores them.
     let unsealed = Command {

@@ -122,7 +122,10 @@ async fn a_batch_has_at_most_sixty_bookings() {
     let too_many = hub.submit_all(&courier, (0..61).map(booking).collect());
     let refused = too_many.await.map(drop).unwrap_err();
     assert_eq!(refused.rule, Rule::Invalid);
-    assert_eq!(refused.detail, "a batch has at most 60 bookings, not 61");
+    assert_eq!(
+        refused.detail,
+        "a batch can have at most 60 bookings, not 61"
+    );
     let allowed = hub.submit_all(&courier, (0..60).map(booking).collect());
     allowed.await.unwrap();
 }

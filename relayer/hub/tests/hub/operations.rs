@@ -27,7 +27,7 @@ async fn a_cooperative_is_read_and_not_registered_twice_until_the_rate_limit_is_
         .json(&bakery["details"]["registration"]);
     let refusal = again.send().await.unwrap().text().await.unwrap();
     assert!(
-        refusal.contains("takes part already, as bakery"),
+        refusal.contains("has already joined as bakery"),
         "{refusal}"
     );
     let answers = futures::future::join_all((0..20).map(|_| read())).await;

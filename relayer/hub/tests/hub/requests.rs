@@ -146,7 +146,10 @@ async fn a_bad_parameter_is_refused_with_its_name_its_value_and_what_is_allowed(
             "latitude=north",
             r#"latitude is "north", and must be a number between"#,
         ),
-        ("within_km=5", "go together; add latitude, longitude"),
+        (
+            "within_km=5",
+            "must be given together; add latitude, longitude",
+        ),
         (
             "max_cost=abc",
             r#"max_cost can't be read: "abc" is not an amount such as"#,

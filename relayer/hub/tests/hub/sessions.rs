@@ -57,7 +57,7 @@ async fn tokens_and_challenges_survive_a_restart() {
     for token in [&tokens.access_token, &next.access_token] {
         hub.authenticate(token).await.unwrap();
     }
-    assert_signed_out(answer(hub, &used).await, "used before");
+    assert_signed_out(answer(hub, &used).await, "already been used");
     answer(hub, &unused).await.unwrap();
 }
 
@@ -81,7 +81,7 @@ async fn two_processes_share_sessions_and_accept_each_grant_once() {
     let (one, other) = (cluster.hub(0), &twin.commons().unwrap().hub);
     let text = challenge(&cluster);
     let tokens = answer(other, &text).await.unwrap();
-    assert_signed_out(answer(one, &text).await, "used before");
+    assert_signed_out(answer(one, &text).await, "already been used");
     for hub in [one, other] {
         hub.authenticate(&tokens.access_token).await.unwrap();
     }
@@ -111,14 +111,17 @@ async fn an_altered_token_or_challenge_is_refused() {
     let unsigned = format!("{}{}", &nonce[..48], "0".repeat(128));
     for altered in [unsigned.as_str(), &nonce[..48], "00", "no hex"] {
         let refused = answer(hub, &text.replace(nonce, altered)).await;
-        assert_signed_out(refused, "not this server's");
+        assert_signed_out(refused, "not issued by this server");
     }
     let (baker, courier) = (
         cluster.token("bakery").await,
         cluster.token("couriers").await,
     );
     let altered = baker.replace(between(&baker, ".", "."), between(&courier, ".", "."));
-    assert_signed_out(hub.authenticate(&altered).await, "not this server's");
+    assert_signed_out(
+        hub.authenticate(&altered).await,
+        "not issued by this server",
+    );
 }
 
 #[tokio::test]
@@ -175,7 +178,7 @@ async fn a_restore_ends_all_sessions() {
     let hub = cluster.hub(0);
     assert_signed_out(hub.authenticate(&tokens.access_token).await, "has expired");
     assert_signed_out(refresh(hub, &tokens).await, "has expired");
-    assert_signed_out(answer(hub, &text).await, "not this server's");
+    assert_signed_out(answer(hub, &text).await, "not issued by this server");
 }
 
 #[tokio::test]

@@ -41,7 +41,7 @@ async fn what_is_changed_or_cut_off_is_found_offline() {
     for (change, found) in [
         (
             "UPDATE snapshots SET body = replace(body, '\"Van', '\"Car')",
-            "is not what its events make",
+            "does not match its events",
         ),
         (
             "UPDATE log SET body = replace(body, '\"Van', '\"Car')",

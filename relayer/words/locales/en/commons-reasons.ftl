@@ -1,13 +1,13 @@
 ## Permissions
 
-why-commons-only-server-records-this-once = only a server records this, once the decisions or confirmations are there
-why-commons-guest-become-member-on-page = { $wallet } is a guest; become a member on the page Profile, or by `folkmoot coop enrol`
+why-commons-only-server-records-this-once = only the server can record this event, once it has the required decisions or confirmations
+why-commons-guest-become-member-on-page = { $wallet } is a guest; become a member on the Profile page or with `folkmoot coop enrol`
 why-commons-permission-needs-one-of-roles = the permission { $permission } needs one of the roles { $roles }, and { $wallet } has none of them
 why-commons-has-no-seat-in-registered = { $wallet } has no seat in a registered cooperative of this server
 
 ## Mutual aid
 
-why-commons-help-offered-by-others-than = help is offered by others than { $cooperative }, which asks for it
+why-commons-help-offered-by-others-than = { $cooperative } can't offer help on its own request
 why-commons-has-made-no-offer = { $name } has made no offer
 why-commons-money-for-has-not-been = the money for { $title } has not been paid yet
 
@@ -16,20 +16,20 @@ why-commons-money-for-has-not-been = the money for { $title } has not been paid 
 why-commons-shares-needs-at-least-one = shares needs at least one entry, each with a weight of 1 or more
 why-commons-shares-names-cooperative-twice = shares names { $name } twice
 why-commons-period-more-than-days-ahead = the period { $period } is more than { $max_days_ahead } days ahead
-why-commons-period-past = the period { $period } is past, it is { $now }
-why-commons-series-exceeds-mandate = the series exceeds a mandate at its date { $period }; counted up to there, { $reason }
+why-commons-period-past = the period { $period } is in the past; it is now { $now }
+why-commons-series-exceeds-mandate = the series exceeds a mandate with the booking { $period }; up to that date, { $reason }
 why-commons-search-without-words = the search { $text } has no letters or digits
-why-commons-not-offered-but-open = { $name } is not offered all the time { $period }; it is open { $open }
-why-commons-not-offered-all-time = { $name } is not offered all the time { $period }
-why-commons-say-that-you-meet-what = say that you meet what { $name } requires: { $requirements }
+why-commons-not-offered-but-open = { $name } is not available for the whole period { $period }; it is open { $open }
+why-commons-not-offered-all-time = { $name } is not available for the whole period { $period }
+why-commons-say-that-you-meet-what = confirm that you meet the requirements for { $name }: { $requirements }
 why-commons-internal-so-no-other-cooperative = { $name } is internal, so no other cooperative can share its cost
-why-commons-booked-only-under-exchange-propose = { $name } is booked only under an exchange; propose one
+why-commons-booked-only-under-exchange-propose = { $name } can only be booked under an exchange; propose one
 why-commons-price = the price
 why-commons-exchange-must-be-approved = exchange { $id } is { $status }, and must be approved
 why-commons-exchange-about-another-resource-or = exchange { $id } is about another resource or between other cooperatives
 why-commons-exchange-does-not-cover-time = exchange { $id } does not cover the time { $period }
 why-commons-booked-choose-another-time-or = { $title } is booked { $booked }; choose another time, or join the waiting list
-why-commons-damage-deposit-raise-dispute-for = damage is { $damage }, and the deposit { $deposit }; raise a dispute for more
+why-commons-damage-deposit-raise-dispute-for = the damage of { $damage } exceeds the deposit of { $deposit }; raise a dispute to claim more
 
 ## Overlaps and changes to resources
 
@@ -48,44 +48,44 @@ why-commons-server-must-be-origin-such = server is { $server }, and must be an o
 why-commons-stewards-empty-needs-at-least = stewards is empty, and needs at least one seat
 why-commons-domain-must-be-in-lower = domain is { $domain }, and must be in lower case like bakery.coop
 why-commons-units-per-cent-0-must = units_per_cent is 0, and must be 1 or more
-why-commons-group-takes-part-already-as = group { $group } takes part already, as { $name }
-why-commons-domain-that-of = the domain { $domain } is that of { $name }
+why-commons-group-takes-part-already-as = group { $group } has already joined as { $name }
+why-commons-domain-that-of = the domain { $domain } is already used by { $name }
 why-commons-no-such-decision-of-cooperative = there is no such decision of cooperative { $id }
 
 ## Commands
 
-why-commons-damage-was-named = damage of { $named } was named; name the same damage to agree, or another, which may be 0
+why-commons-damage-was-named = damage of { $named } was reported; enter the same amount to agree, or a different amount, which may be 0
 why-commons-somebody-waiting-for = somebody is waiting for { $title } { $period }
 why-commons-somebody-waiting-for-from-to = somebody is waiting for { $title } from { $start } to { $end }
 why-commons-waiting-list-full-has-places = the waiting list is full: it has { $max_list } places
-why-commons-waits-until-dispute-resolved = { $title } waits until dispute { $dispute } is resolved
+why-commons-waits-until-dispute-resolved = { $title } is suspended until dispute { $dispute } is resolved
 why-commons-rules-give-event-other-participants = the rules give event { $event } other participants, proofs or another amount
 why-commons-has-version-not = { $id } has version { $version }, not { $expected }
-why-commons-only-server-of-records = only the server of { $cooperative } records { $fact }
-why-commons-only-member-asks-for = only a member asks for { $fact }
-why-commons-lacks-decision-of-cooperative = { $fact } lacks the decision of cooperative { $lacking }
-why-commons-id-does-not-follow-from = the id { $event_id } does not follow from actor and key
+why-commons-only-server-of-records = only the server of { $cooperative } can record { $fact }
+why-commons-only-member-asks-for = only a member can submit { $fact }
+why-commons-lacks-decision-of-cooperative = { $fact } needs a decision by cooperative { $lacking }
+why-commons-id-does-not-follow-from = the id { $event_id } does not match the actor and the idempotency key
 why-commons-time-not-in-years-2000 = the time { $now } is not in the years 2000 to 9999
 why-commons-evidence-has-null-character = evidence has a null character
 why-commons-creates-nothing-so-needs-aggregate = { $fact } creates nothing, so it needs an aggregate_id
-why-commons-hold-on-has-lapsed = the hold on { $title } has lapsed
+why-commons-hold-on-has-lapsed = the hold on { $title } has expired
 
 ## Disputes
 
 why-commons-agreement-empty = agreement is empty
-why-commons-difference-that-server-has-found = a difference that a server has found ends only by a decision
+why-commons-difference-that-server-has-found = a dispute raised by a server can't be withdrawn; propose a resolution instead
 why-commons-no-resolved-dispute = there is no resolved dispute { $id }
 why-commons-dispute-does-not-annul = dispute { $dispute } does not annul { $id }
-why-commons-version-events-are-1-to = version is { $version }, and the events are 1 to { $last }
-why-commons-only-labour-has-minutes = only labour has minutes
+why-commons-version-events-are-1-to = version is { $version }, and must be between 1 and { $last }
+why-commons-only-labour-has-minutes = minutes can only be corrected on a labour record
 
 ## Exchanges
 
 why-commons-exchange-between-two-cooperatives-on = an exchange is between two cooperatives, and { $cooperative } is on both sides
 why-commons-belongs-to-not-to = { $resource } belongs to { $owner }, not to { $giver }
 why-commons-end-date-before-start-date = end_date { $end_date } is before start_date { $start_date }
-why-commons-exchange-too-long = an exchange lasts at most { $most } days, and { $first } to { $last } are { $days }
-why-commons-exchange-past = end_date { $last } is past, it is { $today } in { $zone }
+why-commons-exchange-too-long = an exchange can last at most { $most } days, but { $first } to { $last } is { $days } days
+why-commons-exchange-past = end_date { $last } is in the past; today is { $today } in { $zone }
 why-commons-exchange-too-far-ahead = start_date { $first } is more than { $most } days ahead
 why-commons-step = a step
 why-commons-next-step-not = the next step is { $next }, not { $step }
@@ -94,46 +94,46 @@ why-commons-next-step-not = the next step is { $next }, not { $step }
 
 why-commons-tranche = a tranche
 why-commons-sum-of-tranches = the sum of the tranches
-why-commons-tranches-add-up-to-nothing = the tranches add up to nothing
+why-commons-tranches-add-up-to-nothing = the tranches must add up to more than 0
 
 ## Labour
 
-why-commons-date-which-still-to-come = date is { $date }, which is still to come
+why-commons-date-which-still-to-come = date is { $date }, which is in the future
 why-commons-date-too-early = date is { $date }, which is before the year { $year }
 why-commons-minutes-must-be-between-1 = minutes is { $minutes }, and must be between 1 and { $max_minutes }
-why-commons-only-whoever-did-work-says = only whoever did the work says how long it took
-why-commons-your-own-work-somebody-else = { $title } is your own work; somebody else confirms it
+why-commons-only-whoever-did-work-says = only the member who did the work can correct its minutes
+why-commons-your-own-work-somebody-else = { $title } is your own work; another member must confirm it
 
 ## Error codes
 
-why-commons-none-of = { $word } is none of { $known }
+why-commons-none-of = { $word } is not one of { $known }
 
 ## Members
 
-why-commons-role-cant-be-given-only = the role { $role } can't be given, only member and coordinator
+why-commons-role-cant-be-given-only = the role { $role } can't be assigned; choose member or coordinator
 
 ## Money
 
 why-commons-no-currency-of-iso-4217 = { $code } is not an ISO 4217 currency code, such as EUR
-why-commons-at-most-are-allowed = { $what } is { $amount }, at most { $most } are allowed
+why-commons-at-most-are-allowed = { $what } is { $amount }, which exceeds the limit of { $most }
 why-commons-only-correction-may-be-negative = { $what } is { $amount }; only a correction may be negative
 why-commons-must-be-in = { $what } is { $amount }, and must be in { $taken }
 why-commons-no-amount-such-as-12 = { $text } is not an amount such as 12.50EUR
-why-commons-has-more-than-decimals-of = { $text } has more than the { $decimals } decimals of { $currency }
+why-commons-has-more-than-decimals-of = { $text } has more than the { $decimals } decimal places that { $currency } allows
 
 ## Motions
 
 why-commons-cooperative-has-not-adopted = cooperative { $decider } has not adopted { $document }
-why-commons-cooperative-adopted-hash-terms-have = cooperative { $decider } adopted the hash { $adopted }, and the terms have { $expected }
+why-commons-cooperative-adopted-hash-terms-have = cooperative { $decider } adopted the hash { $adopted }, but the hash of the terms is { $expected }
 
 ## Resources
 
 why-commons-must-be-between = { $what } is { $degrees }, and must be between -{ $most } and { $most }
 why-commons-requirement = a requirement
 why-commons-availability-schedule-has-rules-at = availability_schedule has { $rules } rules, at most { $max_rules } are allowed
-why-commons-photo-no-sha-256-of = the photo { $photo } is no sha-256 of 64 hex digits
-why-commons-fee-percent-at-most-100 = fee_percent is { $percent }, at most 100 are allowed
-why-commons-access-model-cant-go-from = access_model can't go from { $old } to { $new }; withdraw the resource and register it anew
+why-commons-photo-no-sha-256-of = the photo { $photo } is not a SHA-256 hash of 64 hex digits
+why-commons-fee-percent-at-most-100 = fee_percent is { $percent }, which exceeds the limit of 100
+why-commons-access-model-cant-go-from = access_model can't change from { $old } to { $new }; withdraw the resource and register it again
 why-commons-word-on-request = on_request
 why-commons-word-by-exchange = by_exchange
 why-commons-word-internal = internal
@@ -164,8 +164,8 @@ why-commons-no-time-zone-such-as = { $name } is not a time zone such as Europe/M
 
 ## Search
 
-why-commons-free-from-free-until-go = free_from and free_until go together
-why-commons-latitude-longitude-within-km-go = latitude, longitude and within_km go together; add { $missing }
+why-commons-free-from-free-until-go = free_from and free_until must be given together
+why-commons-latitude-longitude-within-km-go = latitude, longitude and within_km must be given together; add { $missing }
 why-commons-max-cost-unreadable = max_cost can't be read: { $reason }
 why-commons-max-cost-negative = max_cost is { $amount }, and must be 0 or more
 why-commons-q-has-bytes-at-most = q has { $bytes } bytes, at most { $max_name } are allowed
@@ -181,21 +181,21 @@ why-commons-no-exchange = there is no exchange { $id }
 
 ## Limits and steps
 
-why-commons-for-to-say-not-for = { $fact } is for { $sides } to say, not for { $cooperative }
-why-commons-for-or-to-say-not = { $fact } is for { $first } or { $second } to say, not for { $cooperative }
-why-commons-not-its-next-step = { $title } is { $status }, and { $fact } is not its next step
-why-commons-decides-each-dealing-by-vote = { $name } decides each dealing by a vote; propose an exchange
-why-commons-may-cost-its-members-may = it may cost { $name } { $most }, and its members may commit { $mandate } without a vote; propose an exchange
+why-commons-for-to-say-not-for = { $fact } can only be recorded by { $sides }, not by { $cooperative }
+why-commons-for-or-to-say-not = { $fact } can only be recorded by { $first } or { $second }, not by { $cooperative }
+why-commons-not-its-next-step = { $title } is { $status }, so { $fact } is not possible now
+why-commons-decides-each-dealing-by-vote = { $name } requires a vote on every agreement; propose an exchange
+why-commons-may-cost-its-members-may = this could cost { $name } { $most }, but its members can commit only { $mandate } without a vote; propose an exchange
 why-commons-empty = { $what } is empty
 why-commons-has-bytes-at-most-are = { $what } has { $bytes } bytes, at most { $limit } are allowed
 why-commons-not-one-line-of-visible = { $what } is not one line of visible text
-why-commons-texts-have-bytes-together-at = the texts have { $bytes } bytes together, at most { $max_fact } are allowed
+why-commons-texts-have-bytes-together-at = the text fields total { $bytes } bytes, which exceeds the limit of { $max_fact }
 why-commons-has-control-character-or-direction = { $what } has a control character or a direction mark
 why-commons-has-entries-at-most-are = { $what } has { $entries } entries, at most { $max_list } are allowed
 
 ## Requests
 
-why-commons-email-no-address-such-as = email is no address such as ana@bakery.coop
+why-commons-email-no-address-such-as = email must be an address such as ana@bakery.coop
 why-commons-skill = a skill
 
 ## Statuses
@@ -217,17 +217,17 @@ why-commons-word-annulled = annulled
 ## Event store
 
 why-commons-servers-writer-has-stopped = the server's writer has stopped
-why-commons-this-idempotency-key-made-event = this idempotency key made event { $event }, which says something else
+why-commons-this-idempotency-key-made-event = this idempotency key was already used for a different request, which created event { $event }
 
 ## Proofs on chain
 
-why-commons-servers-node-does-not-answer = the server's node does not answer; try again soon
-why-commons-seal-of-group-broken = the seal of group { $group } is broken: { $error }
-why-commons-this-server-has-no-account = this server has no account of group { $group }
+why-commons-servers-node-does-not-answer = the server's node is not responding; try again soon
+why-commons-seal-of-group-broken = the signature of group { $group } is invalid: { $error }
+why-commons-this-server-has-no-account = this server has no account for group { $group }
 why-commons-charter-of-group-does-not = the charter of group { $group } does not name this server's account { $account }
-why-commons-no-account-of-group = { $account } is no account of group { $group }
-why-commons-waits-for-no-decision-of = { $title } waits for no decision of cooperative { $cooperative }
-why-commons-proposal-about-this-already = proposal { $proposal } is about this already, and is { $status }
+why-commons-no-account-of-group = { $account } is not an account of group { $group }
+why-commons-waits-for-no-decision-of = { $title } is not waiting for a decision by cooperative { $cooperative }
+why-commons-proposal-about-this-already = proposal { $proposal } already covers this, and is { $status }
 why-commons-no-cooperative = there is no cooperative { $cooperative }
 
 ## Eligibility
@@ -236,37 +236,37 @@ why-commons-mandate-lost = the chain no longer has the mandate of { $name }, whi
 
 ## Batches and idempotency keys
 
-why-commons-batch-has-1-to-commands = a batch has 1 to { $max_batch } commands, not { $found }
+why-commons-batch-has-1-to-commands = a batch must have 1 to { $max_batch } commands, not { $found }
 why-commons-commands-of-batch-must-be = the commands of a batch must be for one server
-why-commons-has-no-seat-in-group = { $wallet } has no seat in group { $group }, or this server does not work for it
+why-commons-has-no-seat-in-group = { $wallet } has no seat in group { $group }, or this server does not serve that group
 why-commons-group-has-not-taken-seat = group { $group } has not taken a seat in the network { $network }
-why-commons-denom-which-no-coin-can = denom is { $denom }, which no coin can have
-why-commons-batch-has-at-most-bookings = a batch has at most { $max_list } bookings, not { $dear }
+why-commons-denom-which-no-coin-can = denom is { $denom }, which is not a valid denomination
+why-commons-batch-has-at-most-bookings = a batch can have at most { $max_list } bookings, not { $dear }
 why-commons-no-event-was-written-try = no event was written; try again with the same key
-why-commons-idempotency-key-has-1-to = an idempotency key has 1 to { $limit } bytes, not { $bytes }
+why-commons-idempotency-key-has-1-to = an idempotency key must have 1 to { $limit } bytes, not { $bytes }
 
 ## Database
 
-why-commons-servers-database-cant-be-used = the server's database can't be used just now; try again with the same key
+why-commons-servers-database-cant-be-used = the server's database is unavailable; try again with the same key
 
 ## Requests to other servers
 
-why-commons-has-taken-but-its-feed = { $server } has taken it, but its feed does not show it yet; try again with the same key
+why-commons-has-taken-but-its-feed = { $server } accepted the command, but its feed does not show it yet; try again with the same key
 why-commons-server-cant-be-reached-just = the server { $server } can't be reached just now ({ $error }); try again with the same key
-why-commons-server-not-reached-by-https = the server { $server } is not reached by HTTPS on another machine
-why-commons-server-answers-with-more-than = the server { $server } answers with more than { $max_answer } bytes
-why-commons-no-group-of-network-has = no group of the network { $network } has sealed this
+why-commons-server-not-reached-by-https = the server { $server } must use HTTPS and be on another machine
+why-commons-server-answers-with-more-than = the response from the server { $server } exceeds the limit of { $max_answer } bytes
+why-commons-no-group-of-network-has = no group in the network { $network } has signed this request
 
 ## Requests from other servers
 
-why-commons-request-for-this = the request is for { $server }, and this is { $origin }
-why-commons-requests-time-s-off-at = the request's time is { $skew } s off, at most { $max_skew } are allowed
-why-commons-command-not-of-member-of = command { $id } is not of a member of the cooperative that sealed it, or that is not known here yet
-why-commons-what-command-about-not-written = what command { $id } is about is not written by this server
+why-commons-request-for-this = the request is addressed to { $server }, but this server is { $origin }
+why-commons-requests-time-s-off-at = the request's time differs from this server's by { $skew } seconds, and the limit is { $max_skew }
+why-commons-command-not-of-member-of = command { $id } is not from a member of the cooperative that signed it, or this server does not know that cooperative yet
+why-commons-what-command-about-not-written = command { $id } is for a record that this server does not manage
 
 ## Governance
 
-why-commons-payment-has-its-terms-as = a payment has its terms as its text, and takes no description
+why-commons-payment-has-its-terms-as = a payment proposal can't have a description, because its terms are used as the text
 why-commons-proposal-needs-title-or-aggregate = a proposal needs a title or an aggregate_id
 
 ## Server
@@ -276,23 +276,23 @@ why-commons-server-still-reading-chain-try = the server is still reading the cha
 ## Sign-in
 
 why-commons-has-no-seat-in-cooperative = { $wallet } has no seat in cooperative { $cooperative }
-why-commons-has-no-seat-in-group-of = { $wallet } has no seat in a group of the network that this server works for
+why-commons-has-no-seat-in-group-of = { $wallet } has no seat in any group of the network that this server serves
 why-commons-sign-in-first-send-access = sign in first, and send the access token as `Authorization: Bearer …`
-why-commons-challenge-not-this-servers-or = the challenge is not this server's, or is older than { $seconds } s
+why-commons-challenge-not-this-servers-or = the challenge was not issued by this server, or is more than { $seconds } seconds old
 
 ## OpenID providers
 
-why-commons-this-account-bound-to-no = this account is bound to no seat; sign in once by wallet, with this token as `bind`
-why-commons-token-for-seat-in = the token is for { $cooperative }, and the seat is in { $domain }
+why-commons-this-account-bound-to-no = this account is not linked to a seat; sign in once with your wallet, and send this token as `bind`
+why-commons-token-for-seat-in = the token is for { $cooperative }, but the seat is in { $domain }
 why-commons-this-server-has-no-identity = this server has no identity provider
-why-commons-token-of-not-good = the token of { $issuer } is not good: { $error }
+why-commons-token-of-not-good = the token from { $issuer } is invalid: { $error }
 why-commons-token-not-signed-by-key = the token is not signed by a key of { $issuer }
-why-commons-identity-provider-cant-be-asked = the identity provider can't be asked: { $error }
+why-commons-identity-provider-cant-be-asked = the request to the identity provider failed: { $error }
 
 ## Sessions
 
-why-commons-token-has-expired-or-not = the token has expired, or is not this server's; sign in again
-why-commons-this-challenge-was-used-before = this challenge was used before
+why-commons-token-has-expired-or-not = the token has expired, or was not issued by this server; sign in again
+why-commons-this-challenge-was-used-before = this challenge has already been used
 why-commons-has-signed-in-times-within = { $wallet } has signed in { $max_sessions } times within an hour
 why-commons-refresh-token-was-used-twice = a refresh token was used twice, so its session has ended; sign in again
 
@@ -302,7 +302,7 @@ why-commons-seat-has-ended = the seat has ended
 why-commons-another-member-has-this-email = another member has this email address
 why-commons-profile-cant-be-encrypted = the profile can't be encrypted
 why-commons-no-member = there is no member { $id }
-why-commons-member-of-another-cooperative = member { $id } is of another cooperative
+why-commons-member-of-another-cooperative = member { $id } belongs to another cooperative
 
 ## Queries
 
@@ -312,12 +312,12 @@ why-commons-trails-have-more-than-events = the trails have more than { $max_trai
 
 ## Hand-over, payments, departures and accounts
 
-why-commons-too-early = { $title } is booked { $period }, and is handed over at most { $hours } hours before
+why-commons-too-early = { $title } is booked { $period }, and can't be handed over more than { $hours } hours early
 why-commons-handed-over = { $name } says that it has handed { $title } over; confirm that, or raise a dispute
 why-commons-nobody-paid = no treasury has paid for { $document }
 why-commons-departed = { $name } has left the network
-why-commons-seal-expired = the command was good until { $until }, it is { $now }; send it again
-why-commons-terms-changed = the terms of { $title } have changed; look at them, and book again
+why-commons-seal-expired = the command expired at { $until }, and it is now { $now }; send it again
+why-commons-terms-changed = the terms of { $title } have changed; review them and book again
 why-commons-too-many-to-export = { $found } resources were found, and a file has at most { $most }; narrow the search
 why-commons-unknown-filter = the address has the unknown filter { $name }; remove it, or use one of { $known }
 why-commons-parameter-unreadable = the address has { $name }={ $value }; remove it, or set it to { $allowed }
@@ -329,14 +329,14 @@ why-commons-account-missing = this server lacks the account that your profile is
 
 why-commons-checkpoint-unknown-signer = a checkpoint is signed by { $account } for { $group }, and the journal has no cooperative's charter that names this account; run folkmoot journal check
 why-commons-checkpoint-dismissed-signers = a checkpoint is signed only by accounts that their groups have dismissed; let the server sign with a new one, or give an earlier answer with --against
-why-commons-checkpoint-other-log = the checkpoint is of another log than that of { $network }
-why-commons-checkpoint-missing = the { $events } events of the commons keep the rules, but no checkpoint shows that none was cut off; a running server signs one each minute
+why-commons-checkpoint-other-log = the checkpoint is not for the log of { $network }
+why-commons-checkpoint-missing = the { $events } events of the commons follow the rules, but there is no checkpoint to prove that the log is complete; a running server signs one every minute
 why-commons-checkpoint-differs = the { $log } up to event { $event } is not what was signed
 why-commons-log-not-as-signed = the log is not what was last signed; run folkmoot journal verify
 why-commons-signing-groups-changed = the groups that this server signs for have changed
 why-commons-event-against-rules = event { $event } of the commons is against the rules: { $error }
 why-commons-event-missing = event { $event } of the commons is missing, or is not the one that was written
-why-commons-snapshot-differs = the snapshot of { $id } is not what its events make
+why-commons-snapshot-differs = the snapshot of { $id } does not match its events
 why-commons-event-unreadable = an event can't be read, and may be of a newer version: { $error }
 why-commons-event-too-large = an event has { $bytes } bytes, at most { $limit } are allowed
 why-commons-event-ahead-of-node = event { $event } is ahead of the node, which is at block { $height }
@@ -348,7 +348,7 @@ why-commons-no-http-client = no connections to other servers can be made: { $err
 why-commons-nobody-to-dispute = no cooperative is registered here that could raise a dispute: { $error }
 why-commons-group-not-read = the commons have not read group { $group } yet
 why-commons-network-not-read = the commons have not read the network's group { $group } yet; try again soon
-why-commons-joining-not-read = the journal has not read yet that group { $group } has joined the network
+why-commons-joining-not-read = the journal does not show yet that group { $group } has joined the network
 why-commons-journal-unreadable = the server's journal can't be read; try again soon
 why-commons-journal-shortened = the journal no longer has event { $event }; restart the server after a restore
 why-commons-log-shortened = the commons' log no longer has event { $event }; start the server again after a restore
@@ -356,8 +356,8 @@ why-commons-database-corrupt = the commons' database holds something that can't 
 why-commons-database-failed = the commons' database: { $error }
 why-commons-provider-answered = the identity provider answered { $status } { $text }
 why-commons-token-without-cooperative = the token has no claim `cooperative`; add it at the provider, or set oidc_client_id
-why-commons-token-too-old = the token was issued { $age } s ago, and at most { $limit } are allowed; get a new one
-why-commons-batch-too-many-days = the schedules of this batch count through more than { $limit } days; send smaller batches, or use UNTIL instead of COUNT
+why-commons-token-too-old = the token was issued { $age } seconds ago, and the limit is { $limit }; get a new one
+why-commons-batch-too-many-days = the schedules in this batch span more than { $limit } days in total; send smaller batches, or use UNTIL instead of COUNT
 why-commons-bad-page-cursor = after is { $cursor }, and must be taken from the Link header of the previous page
 why-commons-no-receipt = there is no receipt { $id }
 why-commons-unknown-event-type = type is { $name }, and must be one of { $known }; or ask for governance events of the types { $governance }

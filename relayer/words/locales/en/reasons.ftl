@@ -618,14 +618,14 @@ why-signature-not-hexadecimal = the signature is not hexadecimal
 
 ## Ballot validation
 
-why-seat-needs-signatures-ballot-has = seat { $seat } needs { $needed } signatures, the ballot has { $found }
+why-seat-needs-signatures-ballot-has = seat { $seat } needs { $needed } signatures, but the ballot has { $found }
 why-reason-has-bytes-limit = the reason has { $bytes } bytes, the limit is { $max_reason }
 why-wallet-signed-ballot-twice = wallet { $wallet } signed the ballot twice
 why-ballot-expired-at-chains-time = the ballot expired at { $expires_at }, the chain's time is { $now_at }
-why-proposal-takes-no-ballots = proposal { $proposal } takes no ballots, it is { $status }
+why-proposal-takes-no-ballots = proposal { $proposal } is not accepting ballots, because it is { $status }
 why-wallet-does-not-belong-to = wallet { $wallet } does not belong to the seat of this ballot
 why-ballot-has-no-signature = the ballot has no signature
-why-seat-not-persons-votes-by = seat { $seat } is not a person's: it votes by itself
+why-seat-not-persons-votes-by = seat { $seat } is held by a group or contract, which can't vote with a signed ballot
 why-seat-has-no-vote-in = seat { $seat } has no vote in proposal { $proposal }
 
 ## Ballot forms
@@ -641,24 +641,24 @@ why-next-ballot-of-seat-has = the next ballot of seat { $seat } has revision { $
 ## Rate limits
 
 why-may-make-requests-minute = { $address } may make { $most } requests a minute
-why-this-relayer-takes-ballots-orders = this relayer takes { $most } ballots and orders a day of seat { $seat }; others may carry more
+why-this-relayer-takes-ballots-orders = this relayer accepts at most { $most } ballots and orders a day from seat { $seat }; try again later, or use another relayer
 why-body-has-more-than-bytes = the body has more than { $max_body } bytes
 why-body-was-not-after-s = the body was not there after { $patience } s
 why-this-relayer-has-too-much = this relayer has too much to do just now; try again soon, the same ballot has the same receipt
 
 ## Lookups
 
-why-this-relayer-does-not-follow = this relayer does not follow a group { $group }
+why-this-relayer-does-not-follow = this relayer does not follow group { $group }
 why-group-has-no-proposal = group { $group } has no proposal { $proposal }
 
 ## Order validation
 
-why-order-names-content-hash-what = the order names the content hash { $found }, and what it is about has { $current }
+why-order-names-content-hash-what = the order has the content hash { $found }, but the current hash is { $current }
 why-act = the act: { $error }
-why-no-notice-of-proposal-of = no notice of proposal { $proposal } of group { $group } was taken
+why-no-notice-of-proposal-of = no notice has been recorded for proposal { $proposal } of group { $group }
 why-order-expired-at-chains-time = the order expired at { $expires_at }, the chain's time is { $now_at }
-why-order-expires-by-not-at = an order expires by { $latest_at }, not at { $expires_at }
-why-order-carries-what-seat-does = an order carries what a seat does by transaction without coins, except voting
+why-order-expires-by-not-at = the order must expire by { $latest_at }, but expires at { $expires_at }
+why-order-carries-what-seat-does = an order can only contain a member's action, and can't cast a vote or attach coins
 
 ## Submitting orders
 
@@ -666,7 +666,7 @@ why-orders-not-list = orders is not a list
 why-order-cant-be-read = the order can't be read: { $reason }
 why-wallet-signed-order-twice = wallet { $wallet } signed the order twice
 why-order-has-no-signature = the order has no signature
-why-seat-needs-signatures-order-has = seat { $seat } needs { $needed } signatures, the order has { $found }
+why-seat-needs-signatures-order-has = seat { $seat } needs { $needed } signatures, but the order has { $found }
 why-wallet-does-not-belong-to-seat = wallet { $wallet } does not belong to the seat of this order
 
 ## Requests from the web app
@@ -676,24 +676,24 @@ why-this-relayers-code-id-no = this relayer's code_id is { $id }, and there is n
 
 ## HTTP errors
 
-why-relayers-database-does-not-answer = the relayer's database does not answer; try again soon, the same ballot has the same receipt
+why-relayers-database-does-not-answer = the relayer's database is not responding; try again soon, as resending a ballot returns the same receipt
 why-relayer-still-reading-its-groups = the relayer is still reading its groups; try again soon
-why-this-relayer-cant-read-group = this relayer can't read group { $group } now, and looks again; so a ballot might not be carried
-why-relayers-node-does-not-answer = the relayer's node does not answer; try again soon
+why-this-relayer-cant-read-group = this relayer can't read group { $group } at the moment, so it might fail to submit a ballot; try again soon
+why-relayers-node-does-not-answer = the relayer's node is not responding; try again soon
 why-nothing-at = there is nothing at { $path }
 why-does-not-take = { $path } does not take { $method }
 
 ## Delivery in time
 
-why-this-relayer-follows-group-carries = this relayer follows group { $group } and carries nothing for it: hand it in to the group's own relayer
+why-this-relayer-follows-group-carries = this relayer follows group { $group } but does not submit its ballots or orders; use the group's own relayer
 why-account-has-no-fee-grant = account { $address } has no fee grant from { $granter }
 why-account-which-pays-for-group = account { $address }, which pays for group { $group }, has { $balance } and needs { $needed }
-why-relayer-has-seen-no-block = the relayer has seen no block for { $idle } seconds: by now it may be too late
-why-seconds-are-left-until-takes = { $left } seconds are left until { $until_at }, and it takes up to { $needed } to carry it: it might come too late
+why-relayer-has-seen-no-block = the relayer has seen no block for { $idle } seconds, so the deadline may have passed
+why-seconds-are-left-until-takes = only { $left } seconds are left until { $until_at }, and submitting can take up to { $needed } seconds, so it might arrive too late
 
 ## Receipts
 
-why-no-receipt-of-this-number = there is no receipt of this number here
+why-no-receipt-of-this-number = this relayer has no receipt with this number
 
 ## Transactions
 

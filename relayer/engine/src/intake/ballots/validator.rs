@@ -143,7 +143,7 @@ impl<'a> BallotValidator<'a> {
             other => other.as_str(),
         };
         let detail = format!(
-            "proposal {} takes no ballots, it is {word}",
+            "proposal {} is not accepting ballots, because it is {word}",
             self.proposal.proposal
         );
         Err(Problem::new(Code::ProposalNotOpen, detail)
@@ -172,7 +172,10 @@ impl<'a> BallotValidator<'a> {
         match &seat.holder {
             Holder::Keys { signatures, .. } => Ok((seat, usize::from(*signatures))),
             Holder::Group { .. } | Holder::Contract { .. } => {
-                let detail = format!("seat {} is not a person's: it votes by itself", seat.seat);
+                let detail = format!(
+                    "seat {} is held by a group or contract, which can't vote with a signed ballot",
+                    seat.seat
+                );
                 Err(Problem::new(Code::NotAMember, detail))
             }
         }

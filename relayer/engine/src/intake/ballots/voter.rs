@@ -25,7 +25,7 @@ impl Voter {
         if found >= needed {
             return Ok(());
         }
-        let detail = format!("seat {seat} needs {needed} signatures, the ballot has {found}");
+        let detail = format!("seat {seat} needs {needed} signatures, but the ballot has {found}");
         Err(Problem::new(Code::SignatureCount, detail)
             .with("needed", needed)
             .with("found", found))

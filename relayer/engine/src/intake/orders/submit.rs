@@ -164,7 +164,7 @@ async fn check_signers(
     };
     if wallets.len() < needed {
         let (seat, found) = (order.seat, wallets.len());
-        let detail = format!("seat {seat} needs {needed} signatures, the order has {found}");
+        let detail = format!("seat {seat} needs {needed} signatures, but the order has {found}");
         return Err(Problem::new(Code::SignatureCount, detail)
             .with("needed", needed)
             .with("found", found));

@@ -52,7 +52,7 @@ impl<'a> OrderValidator<'a> {
             let hex = |hash: Option<&HexBinary>| hash.map(HexBinary::to_hex).unwrap_or_default();
             let (now, found) = (hex(content_hash.as_ref()), hex(order.content_hash.as_ref()));
             let detail = format!(
-                "the order names the content hash {found:?}, and what it is about has {now:?}"
+                "the order has the content hash {found:?}, but the current hash is {now:?}"
             );
             return Err(Problem::new(Code::OtherVersion, detail).with("content_hash", now));
         }
@@ -116,7 +116,8 @@ impl<'a> OrderValidator<'a> {
         proposal: ProposalId,
     ) -> Result<(String, Option<HexBinary>), Problem> {
         let unknown = || {
-            let detail = format!("no notice of proposal {proposal} of group {group} was taken");
+            let detail =
+                format!("no notice has been recorded for proposal {proposal} of group {group}");
             Problem::new(Code::NoticeUnknown, detail)
         };
         let reviewed = lookup::followed(self.intake, group).await?;
@@ -212,7 +213,7 @@ impl<'a> OrderValidator<'a> {
         }
         let latest = now.saturating_add(MAX_PERIOD_SECONDS);
         if expires > latest {
-            let detail = format!("an order expires by {latest}, not at {expires}");
+            let detail = format!("the order must expire by {latest}, but expires at {expires}");
             return Err(Problem::new(Code::OrderTooLong, detail).with("latest", latest));
         }
         Ok(())
@@ -228,6 +229,7 @@ fn signatures(seat: &SeatView) -> Option<usize> {
 }
 
 fn not_an_act() -> Problem {
-    let detail = "an order carries what a seat does by transaction without coins, except voting";
+    let detail =
+        "an order can only contain a member's action, and can't cast a vote or attach coins";
     Problem::new(Code::NotAnAct, detail)
 }

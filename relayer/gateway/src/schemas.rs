@@ -3,6 +3,7 @@
 use axum::http::StatusCode;
 use folkmoot_commons::wire::Problem;
 use folkmoot_commons::{Kind, Permission};
+use folkmoot_http::PROBLEM_JSON;
 use serde_json::{Value, json};
 use utoipa::PartialSchema;
 
@@ -36,7 +37,7 @@ pub(crate) fn openapi() -> Value {
     components["schemas"]["Kind"] = json!(Kind::schema());
     components["responses"]["Problem"] = json!({
         "description": "An error, in the format of RFC 9457. After 429 and 503, try again with the same idempotency key.",
-        "content": { "application/problem+json": { "schema": { "$ref": "#/components/schemas/Problem" } } },
+        "content": { PROBLEM_JSON: { "schema": { "$ref": "#/components/schemas/Problem" } } },
     });
     for (_, operation) in fields(&mut api["paths"]).flat_map(|(_, path)| fields(path)) {
         for (status, response) in fields(&mut operation["responses"]) {

@@ -69,6 +69,7 @@ const ARROWS: &[(&str, &[&str])] = &[
         &["folkmoot-api", "folkmoot-chain", "folkmoot-rules"],
     ),
     ("folkmoot-commons", &["folkmoot-rules"]),
+    ("folkmoot-http", &["folkmoot-commons", "folkmoot-protocol"]),
     ("folkmoot-client", &["folkmoot-commons"]),
     (
         "folkmoot-hub",
@@ -85,7 +86,12 @@ const ARROWS: &[(&str, &[&str])] = &[
     ),
     (
         "folkmoot-gateway",
-        &["folkmoot-commons", "folkmoot-hub", "folkmoot-journal"],
+        &[
+            "folkmoot-http",
+            "folkmoot-commons",
+            "folkmoot-hub",
+            "folkmoot-journal",
+        ],
     ),
     ("folkmoot-input", &["folkmoot-api", "folkmoot-rules"]),
     (
@@ -116,6 +122,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-pages",
         &[
+            "folkmoot-http",
             "folkmoot-audit",
             "folkmoot-booth",
             "folkmoot-counting",
@@ -181,6 +188,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-daemon",
         &[
+            "folkmoot-http",
             "folkmoot-database",
             "folkmoot-engine",
             "folkmoot-commons",

@@ -17,10 +17,10 @@ mod routes;
 mod state;
 
 pub use folkmoot_engine::intake::SignedReceipt;
+use folkmoot_http::ApiError;
 pub use folkmoot_protocol::intake::ReceiptProof;
 pub(crate) use local_client::LocalClient;
 pub(crate) use middleware::acceptor;
-pub use problem::ApiError;
 pub use routes::openapi;
 pub(crate) use routes::{serve, serve_operator};
 pub(crate) use state::AppState;

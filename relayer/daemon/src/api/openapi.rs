@@ -4,6 +4,7 @@
 
 use folkmoot_engine::health::Health;
 use folkmoot_engine::intake::{Ballots, Orders};
+use folkmoot_http::PROBLEM_JSON;
 use folkmoot_protocol::intake::{
     Accepted, BallotForm, BallotRequest, OrderForm, OrderRequest, Problem, Receipt,
     require_defaulted_fields,
@@ -13,7 +14,6 @@ use serde_json::{Value, json};
 use utoipa::openapi::OpenApi;
 
 use super::probes::Alive;
-use super::problem::MEDIA_TYPE;
 
 /// Builds the OpenAPI 3.1 document.
 pub(super) fn document(public: OpenApi, admin: OpenApi) -> Value {
@@ -48,7 +48,7 @@ pub(super) fn document(public: OpenApi, admin: OpenApi) -> Value {
             "schemas": schemas(),
             "responses": { "Problem": {
                 "description": "An error, in the format of RFC 9457. After 429 and 503, try again: the same ballot or order gets the same receipt.",
-                "content": { MEDIA_TYPE: { "schema": { "$ref": "#/components/schemas/Problem" } } },
+                "content": { PROBLEM_JSON: { "schema": { "$ref": "#/components/schemas/Problem" } } },
             } },
         },
     })

@@ -5,10 +5,10 @@ use std::sync::Arc;
 use axum::body::Bytes;
 use axum::extract::{FromRequest, FromRequestParts, Path, Query, Request, State};
 use axum::http::request::Parts;
-use axum::http::{HeaderMap, StatusCode, Uri, header};
+use axum::http::{HeaderMap, Uri, header};
 use axum::response::{IntoResponse, Response};
-use folkmoot_commons::wire::Problem;
 use folkmoot_commons::{Caller, Refusal, Rule};
+use folkmoot_http::ApiError;
 use folkmoot_hub::Hub;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -19,37 +19,7 @@ use crate::parsing::parse;
 
 pub(crate) type HubState = State<Arc<Hub>>;
 
-/// A refusal, sent as `application/problem+json`.
-pub(crate) struct ApiError(Refusal);
-
 pub(crate) type Reply<T = Response> = Result<T, ApiError>;
-
-impl From<Refusal> for ApiError {
-    fn from(refusal: Refusal) -> Self {
-        Self(refusal)
-    }
-}
-
-impl IntoResponse for ApiError {
-    fn into_response(self) -> Response {
-        let Self(refusal) = self;
-        let status = StatusCode::from_u16(refusal.rule.status())
-            .unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
-        let advice = match refusal.rule {
-            Rule::SignedOut => Some([(header::WWW_AUTHENTICATE, "Bearer")]),
-            Rule::Unavailable => Some([(header::RETRY_AFTER, "5")]),
-            _ => None,
-        };
-        (
-            status,
-            [(header::CONTENT_TYPE, "application/problem+json")],
-            advice,
-            axum::Extension(refusal.clone()),
-            Json(Problem::from(refusal)),
-        )
-            .into_response()
-    }
-}
 
 /// A JSON request or response body.
 pub(crate) struct Json<T>(pub T);

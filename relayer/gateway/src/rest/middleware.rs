@@ -5,10 +5,11 @@ use axum::http::{HeaderValue, Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use folkmoot_commons::Refusal;
+use folkmoot_http::ApiError;
 use sha2::{Digest, Sha256};
 use tracing::Instrument;
 
-use super::extract::{ApiError, HubState};
+use super::extract::HubState;
 use super::response::ChangesWithinVersion;
 use super::strict;
 use crate::parsing::bearer;

@@ -2,6 +2,7 @@
 
 use axum::http::{StatusCode, header};
 use axum::response::{AppendHeaders, IntoResponse, Redirect, Response};
+use folkmoot_http::{ApiError, PROBLEM_JSON};
 use folkmoot_words::say;
 
 use super::answer::{Answer, Reply};
@@ -24,13 +25,11 @@ const HEADERS: [(&str, &str); 4] = [
     ("vary", "accept-encoding, accept-language, cookie"),
 ];
 
-pub(super) const PROBLEM: &str = "application/problem+json";
-
 impl RequestContext {
     pub(crate) fn wants_problem_details(&self) -> bool {
         self.headers
             .get(header::ACCEPT)
-            .is_some_and(|kind| kind == PROBLEM)
+            .is_some_and(|kind| kind == PROBLEM_JSON)
     }
 
     pub(crate) fn respond(&self, reply: Reply) -> Response {
@@ -53,10 +52,7 @@ impl RequestContext {
             Ok(Answer::Html(status, html) | Answer::HtmlWithWasm(status, html)) => {
                 (status, self.body("text/html; charset=utf-8", html.into())).into_response()
             }
-            Ok(Answer::Problem(status, detail)) => {
-                let problem = serde_json::json!({ "status": status.as_u16(), "detail": detail });
-                (status, self.body(PROBLEM, problem.to_string().into())).into_response()
-            }
+            Ok(Answer::Problem(status, detail)) => ApiError::Page(status, detail).into_response(),
             Ok(Answer::File(name, bytes)) => {
                 let kind = if name.ends_with(".csv") {
                     "text/csv; charset=utf-8"

@@ -8,12 +8,12 @@ use axum::http::{StatusCode, header};
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{MethodFilter, MethodRouter, get, on};
+use folkmoot_http::PROBLEM_JSON;
 use futures::future::BoxFuture;
 
 use super::answer::Answer;
 use super::context::RequestContext;
 use super::renderer::poll_on_blocking_threads;
-use super::respond::PROBLEM;
 use crate::commons::account;
 use crate::discussion::files::Upload;
 use crate::error::Refusal;
@@ -201,7 +201,7 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
     if response
         .headers()
         .get(header::CONTENT_TYPE)
-        .is_none_or(|kind| kind != PROBLEM)
+        .is_none_or(|kind| kind != PROBLEM_JSON)
     {
         return response;
     }

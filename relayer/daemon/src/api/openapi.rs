@@ -11,47 +11,74 @@ use folkmoot_protocol::intake::{
 };
 use schemars::r#gen::{SchemaGenerator, SchemaSettings};
 use serde_json::{Value, json};
-use utoipa::openapi::OpenApi;
+use utoipa::openapi::{
+    ComponentsBuilder, Content, Info, LicenseBuilder, OpenApi, Ref, RefOr, Required,
+    ResponseBuilder, Server, ServerBuilder, ServerVariableBuilder,
+};
 
 use super::probes::Alive;
 
 /// Builds the OpenAPI 3.1 document.
-pub(super) fn document(public: OpenApi, admin: OpenApi) -> Value {
-    let operator_paths: Vec<String> = admin.paths.paths.keys().cloned().collect();
-    let mut paths = json!(public.merge_from(admin).paths);
-    let items = paths.as_object_mut().into_iter().flatten();
-    for (_, operation) in items.filter_map(|(_, item)| item.as_object_mut()).flatten() {
-        operation["responses"]["default"] = json!({ "$ref": "#/components/responses/Problem" });
-        if let Some(body) = operation.get_mut("requestBody") {
-            body["required"] = json!(true);
+pub(super) fn document(public: OpenApi, mut admin: OpenApi) -> Value {
+    for item in admin.paths.paths.values_mut() {
+        item.servers = Some(vec![operator_server()]);
+    }
+    let mut api = OpenApi::new(info(), public.merge_from(admin).paths);
+    api.servers = Some(vec![Server::new("/")]);
+    api.security = Some(Vec::new());
+    api.components = Some(
+        ComponentsBuilder::new()
+            .response("Problem", problem())
+            .build(),
+    );
+    for item in api.paths.paths.values_mut() {
+        let operations = [
+            &mut item.get,
+            &mut item.post,
+            &mut item.put,
+            &mut item.patch,
+            &mut item.delete,
+        ];
+        for operation in operations.into_iter().flatten() {
+            let problem = RefOr::Ref(Ref::from_response_name("Problem"));
+            let responses = &mut operation.responses.responses;
+            responses.insert("default".to_owned(), problem);
+            if let Some(RefOr::T(body)) = &mut operation.request_body {
+                body.required = Some(Required::True);
+            }
         }
     }
-    for path in operator_paths {
-        paths[path]["servers"] = json!([{
-            "url": "http://{admin_listen}",
-            "description": "The operator's address, which is not public.",
-            "variables": { "admin_listen": { "default": "127.0.0.1:8081" } },
-        }]);
-    }
-    json!({
-        "openapi": "3.1.0",
-        "info": {
-            "title": "Folkmoot relayer",
-            "description": "Get the message for a wallet to sign, submit the signature, and look up the result. No sign-in is needed. docs/api.md has examples and the problem types.",
-            "version": env!("CARGO_PKG_VERSION"),
-            "license": { "name": "Apache-2.0", "identifier": "Apache-2.0" },
-        },
-        "servers": [{ "url": "/" }],
-        "security": [],
-        "paths": paths,
-        "components": {
-            "schemas": schemas(),
-            "responses": { "Problem": {
-                "description": "An error, in the format of RFC 9457. After 429 and 503, try again: the same ballot or order gets the same receipt.",
-                "content": { PROBLEM_JSON: { "schema": { "$ref": "#/components/schemas/Problem" } } },
-            } },
-        },
-    })
+    let mut document = json!(api);
+    document["components"]["schemas"] = schemas();
+    document
+}
+
+fn info() -> Info {
+    let description = "Get the message for a wallet to sign, submit the signature, and look up the result. No sign-in is needed. docs/api.md has examples and the problem types.";
+    let license = LicenseBuilder::new()
+        .name("Apache-2.0")
+        .identifier(Some("Apache-2.0"));
+    let mut info = Info::new("Folkmoot relayer", env!("CARGO_PKG_VERSION"));
+    info.description = Some(description.to_owned());
+    info.license = Some(license.build());
+    info
+}
+
+fn operator_server() -> Server {
+    let address = ServerVariableBuilder::new().default_value("127.0.0.1:8081");
+    ServerBuilder::new()
+        .url("http://{admin_listen}")
+        .description(Some("The operator's address, which is not public."))
+        .parameter("admin_listen", address.build())
+        .build()
+}
+
+fn problem() -> ResponseBuilder {
+    let description = "An error, in the format of RFC 9457. After 429 and 503, try again: the same ballot or order gets the same receipt.";
+    let content = Content::new(Some(Ref::from_schema_name("Problem")));
+    ResponseBuilder::new()
+        .description(description)
+        .content(PROBLEM_JSON, content)
 }
 
 fn schemas() -> Value {

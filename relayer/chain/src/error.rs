@@ -244,7 +244,13 @@ impl ChainError {
 
     /// Classifies a response other than 200 OK, which usually comes from a proxy in front of the node.
     pub(super) fn of_http_status(node: &str, status: StatusCode) -> Self {
-        let (node, reason) = (node.to_owned(), format!("HTTP status {status}"));
+        let advice = match status {
+            StatusCode::FORBIDDEN => {
+                " (if this is a Folkmoot site, its node is at its address followed by /rpc)"
+            }
+            _ => "",
+        };
+        let (node, reason) = (node.to_owned(), format!("HTTP status {status}{advice}"));
         if status.is_client_error() {
             let is_limit = status == StatusCode::TOO_MANY_REQUESTS;
             Self::TurnedAway {
@@ -342,6 +348,13 @@ mod tests {
             message: "Internal error".to_owned(),
             data: format!(": {data}"),
         }
+    }
+
+    #[test]
+    fn only_a_forbidden_request_suggests_the_path_of_a_site() {
+        let message = |status| ChainError::of_http_status("n", status).to_string();
+        assert!(message(StatusCode::FORBIDDEN).contains("followed by /rpc"));
+        assert!(!message(StatusCode::TOO_MANY_REQUESTS).contains("/rpc"));
     }
 
     #[test]

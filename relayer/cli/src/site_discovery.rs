@@ -11,7 +11,6 @@ use folkmoot_chain::ChainError;
 use folkmoot_daemon::config::{Config, HOME_VARIABLE, Home};
 use folkmoot_site::{Running, Settings, SiteHome};
 use folkmoot_words::Denomination;
-use reqwest::StatusCode;
 
 use crate::CliError;
 use crate::args::{HomeArgs, SignArgs};
@@ -119,9 +118,6 @@ impl Discovery {
     pub fn hint(&self, error: &CliError) -> Option<String> {
         let is_site = self.running.is_some();
         let hint = match (error, &self.searched) {
-            (CliError::Chain(error), _) if is_forbidden(error) => {
-                "if this is a Folkmoot site, its node is at its address followed by /rpc"
-            }
             (
                 CliError::Chain(ChainError::NoNode { .. } | ChainError::Transport { .. }),
                 Some(folder),
@@ -142,12 +138,6 @@ impl Discovery {
         };
         Some(hint.to_owned())
     }
-}
-
-/// Whether the node responded with `403 Forbidden`. [`ChainError`] keeps the node's status line only as text.
-fn is_forbidden(error: &ChainError) -> bool {
-    matches!(error, ChainError::NoNode { reason, .. } | ChainError::TurnedAway { reason, .. }
-        if reason.contains(&StatusCode::FORBIDDEN.to_string()))
 }
 
 fn unchecked(command: Command) -> Command {

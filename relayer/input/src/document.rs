@@ -87,11 +87,12 @@ impl Document {
         let value = match format {
             Format::Json => serde_json::from_str::<UniqueKeys>(&text)
                 .and_then(|_| serde_json::from_str(&text))
-                .map_err(|error| (error.line(), json_message(&error))),
+                .map_err(|error| (error.line(), json_message(&error), Some(error))),
             Format::Toml => toml::from_str(&text).map(toml_to_json).map_err(|error| {
                 (
                     toml_line(&text, &error),
                     error.message().replace('\n', ", "),
+                    None,
                 )
             }),
         };
@@ -101,10 +102,10 @@ impl Document {
                 text,
                 value,
             }),
-            Err((line, message)) => Err(DocumentError {
+            Err((line, message, json)) => Err(DocumentError {
                 line: Some(line.max(1)),
                 path: Vec::new(),
-                remedy: syntax::remedy(format, &text, line, &message),
+                remedy: syntax::remedy(format, &text, line, &message, json.as_ref()),
                 message,
             }),
         }

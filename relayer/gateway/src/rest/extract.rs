@@ -1,8 +1,10 @@
 //! Extractors whose errors are problem responses that name the invalid part of the request.
 
+use std::error::Error as _;
 use std::sync::Arc;
 
 use axum::body::Bytes;
+use axum::extract::rejection::QueryRejection;
 use axum::extract::{FromRequest, FromRequestParts, Path, Query, Request, State};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, Uri, header};
@@ -54,15 +56,17 @@ impl<T: DeserializeOwned, S: Sync> FromRequestParts<S> for QueryParams<T> {
     async fn from_request_parts(head: &mut Parts, _: &S) -> Reply<Self> {
         Ok(Self(
             Query::try_from_uri(&head.uri)
-                .map_err(|error| unreadable_query(&head.uri, &error.body_text()))?
+                .map_err(|error| unreadable_query(&head.uri, &error))?
                 .0,
         ))
     }
 }
 
 /// Adds the value and the allowed values to axum's error, which names only the parameter.
-fn unreadable_query(uri: &Uri, error: &str) -> Refusal {
-    let error = error.trim_start_matches("Failed to deserialize query string: ");
+fn unreadable_query(uri: &Uri, rejection: &QueryRejection) -> Refusal {
+    let error = rejection
+        .source()
+        .map_or_else(|| rejection.body_text(), ToString::to_string);
     let (name, reason) = error.split_once(": ").unwrap_or_default();
     let pairs = Query::<Vec<(String, String)>>::try_from_uri(uri);
     let pairs = pairs.map(|query| query.0).unwrap_or_default();

@@ -55,10 +55,17 @@ pub fn straighten(format: Format, text: &str) -> String {
     plain
 }
 
-/// Suggests how to fix a syntax error on a line.
-pub fn remedy(format: Format, text: &str, line: usize, message: &str) -> Option<&'static str> {
+/// Suggests how to fix a syntax error on a line. The parsers distinguish most errors only by their message.
+pub fn remedy(
+    format: Format,
+    text: &str,
+    line: usize,
+    message: &str,
+    json: Option<&serde_json::Error>,
+) -> Option<&'static str> {
     // JSON reports a line break inside a string on the following line.
-    let back = if message.contains("column 0") { 2 } else { 1 };
+    let is_line_start = json.is_some_and(|error| error.column() == 0);
+    let back = if is_line_start { 2 } else { 1 };
     let line = text
         .lines()
         .nth(line.saturating_sub(back))
@@ -86,7 +93,7 @@ pub fn remedy(format: Format, text: &str, line: usize, message: &str) -> Option<
         (Format::Json, _) if line.starts_with(['/', '#']) || line.contains(" //") => {
             "remove the comment"
         }
-        (Format::Json, _) if message.contains("EOF") => "close every bracket and quote",
+        _ if json.is_some_and(serde_json::Error::is_eof) => "close every bracket and quote",
         (Format::Json, _) if message.contains("expected `,`") => "put a comma between items",
         (Format::Json, _) if message.contains("key must") || message.contains("expected value") => {
             "put keys and text in double quotes"

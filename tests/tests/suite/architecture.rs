@@ -226,6 +226,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-stories",
         &[
+            "folkmoot-words",
             "folkmoot-booth",
             "folkmoot-founding",
             "folkmoot-wallets",

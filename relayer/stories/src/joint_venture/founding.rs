@@ -9,7 +9,7 @@ use crate::client::group::Group;
 use crate::client::proposal::{Proposal, Turnout};
 use crate::error::{StoryResult, expect};
 use crate::narration::narrator::Narrator;
-use crate::narration::step::{Signed, Step, format_amount};
+use crate::narration::step::{Signed, Step, euros};
 use crate::people::Person;
 
 pub(super) async fn report_clubs(
@@ -36,9 +36,9 @@ pub(super) async fn report_clubs(
         let step = Step {
             step: "group_founded",
             told: format!(
-                "{} is a club of {seats} members, who have one vote each. It has {} EUR in its treasury.",
+                "{} is a club of {seats} members, who have one vote each. It has {} in its treasury.",
                 group.name,
-                format_amount(treasury)
+                euros(treasury)
             ),
             electorate: Some(seats.into()),
             amount: u64::try_from(treasury).ok(),

@@ -8,7 +8,7 @@ use super::summary::treasuries;
 use crate::client::proposal::Proposal;
 use crate::error::{Context, StoryResult, expect, expect_refused};
 use crate::narration::narrator::Narrator;
-use crate::narration::step::{Signed, Step, format_amount};
+use crate::narration::step::{Signed, Step, euros};
 
 pub(super) async fn pay_caterer(
     narrator: &Narrator<'_>,
@@ -89,10 +89,10 @@ pub(super) async fn report_balances(
     let step = Step {
         step: "done",
         told: format!(
-            "The committee has {} EUR left, Outdoor Enthusiasts of Maine has {} EUR, and Swim Buddies has {} EUR.",
-            held.committee,
-            format_amount(held.oem.into()),
-            held.swim_buddies
+            "The committee has {} left, Outdoor Enthusiasts of Maine has {}, and Swim Buddies has {}.",
+            euros(held.committee.into()),
+            euros(held.oem.into()),
+            euros(held.swim_buddies.into())
         ),
         treasuries: Some(held),
         ..narrator.step(&venture.committee).await?

@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 use folkmoot_rules::{Measure, ProposalId};
+use folkmoot_words::Words;
 use serde::{Serialize, Serializer};
 
 use crate::error::StoryResult;
@@ -175,17 +176,9 @@ impl Reporter for Recorder {
     }
 }
 
-/// Formats an amount with thousands separators, such as `2,600`.
-pub fn format_amount(amount: u128) -> String {
-    let digits = amount.to_string();
-    let mut text = String::new();
-    for (index, digit) in digits.chars().enumerate() {
-        if index > 0 && (digits.len() - index).is_multiple_of(3) {
-            text.push(',');
-        }
-        text.push(digit);
-    }
-    text
+/// Formats whole euros as `2,600 EUR`.
+pub fn euros(amount: u128) -> String {
+    Words::default().money(&cosmwasm_std::coin(amount, "EUR"))
 }
 
 #[cfg(test)]
@@ -209,8 +202,8 @@ mod tests {
 
     #[test]
     fn amounts_are_grouped_by_thousands() {
-        let text: Vec<_> = [0, 400, 2_600, 1_000_000].map(format_amount).into();
-        assert_eq!(text, ["0", "400", "2,600", "1,000,000"]);
+        let text: Vec<_> = [0, 400, 2_600, 1_000_000].map(euros).into();
+        assert_eq!(text, ["0 EUR", "400 EUR", "2,600 EUR", "1,000,000 EUR"]);
     }
 
     #[test]

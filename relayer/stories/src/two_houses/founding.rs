@@ -12,7 +12,7 @@ use crate::client::group::Group;
 use crate::client::treasury::to_u64;
 use crate::error::{StoryResult, expect};
 use crate::narration::narrator::Narrator;
-use crate::narration::step::{Signed, Step, format_amount, signed_by_member};
+use crate::narration::step::{Signed, Step, euros, signed_by_member};
 
 /// How long the cycle runs.
 const CYCLE: Seconds = Seconds::days(28);
@@ -147,10 +147,10 @@ pub(super) async fn stake_and_open_cycle(
     let step = Step {
         step: "staked",
         told: format!(
-            "Each of the five stakeholders deposits {} EUR with the Top Level Cell, and pledges {} EUR of it to the \
+            "Each of the five stakeholders deposits {} with the Top Level Cell, and pledges {} of it to the \
              next budget period. Until that period starts, they can take all of it back.",
-            format_amount(STAKE),
-            format_amount(PLEDGE)
+            euros(STAKE),
+            euros(PLEDGE)
         ),
         signed_by: Some(Signed::Members {
             by_transaction: world.stakeholders.len(),
@@ -211,9 +211,9 @@ pub(super) async fn report_balances(
         step: "done",
         told: format!(
             "The garden and the workshop have 20,000 EUR to work with. The four remaining stakeholders share the {} \
-             EUR left in the pool, and still have {} EUR that they never pledged.",
-            format_amount(held.pool.into()),
-            format_amount(held.free_stakes.into())
+             left in the pool, and still have {} that they never pledged.",
+            euros(held.pool.into()),
+            euros(held.free_stakes.into())
         ),
         signed_by: signed_by_member("anybody"),
         sums: BTreeMap::from([

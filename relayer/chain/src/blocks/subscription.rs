@@ -12,8 +12,8 @@ use tracing::{debug, info};
 
 use crate::Client;
 use crate::clock::{Backoff, Clock};
-use crate::node_url::{redact_urls, redacted};
-use crate::rpc::websocket::{Socket, SocketError};
+use crate::node_url::redact_urls;
+use crate::rpc::websocket::SocketError;
 
 /// The first and the longest delay before reconnecting.
 const RECONNECT_DELAYS: (Duration, Duration) = (Duration::from_secs(1), Duration::from_secs(60));
@@ -73,9 +73,8 @@ impl BlockSubscription {
 async fn subscribe(client: Client, shared: Shared, clock: Arc<dyn Clock>) {
     let mut backoff = Backoff::new(RECONNECT_DELAYS.0, RECONNECT_DELAYS.1);
     loop {
-        let url = client.throttle().await;
-        let node = redacted(url);
-        let Err(ended) = listen(url, &shared, &mut backoff).await;
+        let node = client.node_host();
+        let Err(ended) = listen(&client, &shared, &mut backoff).await;
         shared.is_connected.store(false, Ordering::Relaxed);
         match ended {
             SocketError::Closed => debug!(node, "the WebSocket for new blocks closed"),
@@ -92,11 +91,11 @@ async fn subscribe(client: Client, shared: Shared, clock: Arc<dyn Clock>) {
 }
 
 async fn listen(
-    url: &str,
+    client: &Client,
     shared: &Shared,
     backoff: &mut Backoff,
 ) -> Result<Infallible, SocketError> {
-    let mut socket = Socket::subscribe(url, EventType::NewBlock.into()).await?;
+    let mut socket = client.subscribe(EventType::NewBlock.into()).await?;
     backoff.reset();
     shared.is_connected.store(true, Ordering::Relaxed);
     loop {

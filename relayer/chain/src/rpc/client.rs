@@ -22,6 +22,7 @@ use super::decode;
 use super::endpoint::Endpoint;
 use super::failover::NodePool;
 use super::rate_limit::Lane;
+use super::websocket::{Socket, SocketError};
 use crate::clock::{Clock, SystemClock};
 use crate::{
     Account, BlockView, ChainError, Event, Node, Refusal, Retention, Simulation, Status, TxHash,
@@ -133,15 +134,10 @@ impl Client {
         self.shared.nodes.active().map_or("", Endpoint::redacted)
     }
 
-    /// Waits for the active node's rate limit and returns its URL, for a request that bypasses this client.
-    pub(crate) async fn throttle(&self) -> &str {
-        match self.shared.nodes.active() {
-            Some(node) => {
-                node.throttle().await;
-                node.url()
-            }
-            None => "",
-        }
+    /// Opens a websocket to the active node, within its rate limit.
+    pub(crate) async fn subscribe(&self, query: Query) -> Result<Socket, SocketError> {
+        let node = self.shared.nodes.active().ok_or(SocketError::Closed)?;
+        Socket::subscribe(node, query).await
     }
 
     /// Lists the nodes that are in cooldown, each as its redacted URL followed by the reason.

@@ -71,6 +71,11 @@ impl Endpoint {
         self.limiter.throttle().await;
     }
 
+    /// Returns the HTTP client. Its timeout covers a websocket's handshake, but not the open socket.
+    pub(super) fn http(&self) -> &reqwest::Client {
+        &self.http
+    }
+
     /// Returns the URL as configured, which may contain secrets.
     pub(super) fn url(&self) -> &str {
         &self.url

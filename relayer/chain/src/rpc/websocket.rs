@@ -16,7 +16,7 @@ use tokio_tungstenite::tungstenite::handshake::client::generate_key;
 use tokio_tungstenite::tungstenite::protocol::Role;
 use tokio_tungstenite::tungstenite::{self, Bytes, Message, Utf8Bytes};
 
-use super::http;
+use super::endpoint::Endpoint;
 
 /// A node that is silent for this long is pinged, and then has as long again to respond.
 const SILENCE: Duration = Duration::from_secs(15);
@@ -41,9 +41,11 @@ pub(crate) enum SocketError {
 pub(crate) struct Socket(WebSocketStream<Upgraded>);
 
 impl Socket {
-    pub(crate) async fn subscribe(rpc_url: &str, query: Query) -> Result<Self, SocketError> {
-        let request = http(SILENCE)?
-            .get(socket_url(rpc_url))
+    pub(super) async fn subscribe(node: &Endpoint, query: Query) -> Result<Self, SocketError> {
+        node.throttle().await;
+        let request = node
+            .http()
+            .get(socket_url(node.url()))
             .header(CONNECTION, "Upgrade")
             .header(UPGRADE, "websocket")
             .header(SEC_WEBSOCKET_VERSION, "13")
@@ -120,8 +122,11 @@ mod tests {
             node.send(Message::text(accepted)).await.unwrap();
             node
         };
-        let (socket, node) =
-            tokio::join!(Socket::subscribe(&url, EventType::NewBlock.into()), accept);
+        let endpoint = Endpoint::of(&url, None).unwrap();
+        let (socket, node) = tokio::join!(
+            Socket::subscribe(&endpoint, EventType::NewBlock.into()),
+            accept
+        );
         (socket.unwrap(), node)
     }
 

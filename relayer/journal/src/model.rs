@@ -12,6 +12,7 @@ pub(crate) mod index_cache;
 mod indexes;
 pub(crate) mod invitations;
 pub(crate) mod private;
+pub(crate) mod private_texts;
 pub(crate) mod seats;
 pub(crate) mod state;
 pub(crate) mod succession;
@@ -30,8 +31,9 @@ use folkmoot_rules::{Moment, ProposalId, SeatId};
 use folkmoot_words::Names;
 
 use self::content_hash::has_hash;
-use self::history::{History, Timeline};
-use self::state::{Notice, Proposal, State};
+pub use self::history::Group;
+use self::history::Timeline;
+use self::state::{Notice, Proposal};
 
 /// An immutable snapshot of the read models. The follower makes a new one after each change, which shares the unchanged
 /// data.
@@ -45,15 +47,6 @@ pub struct Model {
     pub groups: BTreeMap<String, Arc<Group>>,
     /// Groups whose latest read failed, with the reason. Their data in `groups` may be out of date.
     pub unread: BTreeMap<String, String>,
-}
-
-/// A group's current state and its history.
-#[derive(Debug, Clone)]
-pub struct Group {
-    /// Read from the contract.
-    pub state: State,
-    /// Built from the events.
-    pub history: History,
 }
 
 impl Group {

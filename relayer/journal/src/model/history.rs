@@ -1,7 +1,10 @@
 //! The read model built from events: when and in which transaction things happened, where coins went, and what earlier
 //! versions of proposals said.
+//!
+//! `Group`, `History` and `Revealed` contain each other, so all three are defined here.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
 use std::sync::Arc;
 
 use cosmwasm_std::{Coin, Uint256};
@@ -16,7 +19,17 @@ use crate::model::ballot_archive::{Ballots, Transactions};
 use crate::model::books::{self, RecordedEntry};
 use crate::model::claim::Claim;
 use crate::model::index_cache::Indexes;
-use crate::model::private::Revealed;
+use crate::model::private_texts::PrivateTexts;
+use crate::model::state::State;
+
+/// A group's current state and its history.
+#[derive(Debug, Clone)]
+pub struct Group {
+    /// Read from the contract.
+    pub state: State,
+    /// Built from the events.
+    pub history: History,
+}
 
 /// A group's history. Cloning it is cheap.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -41,12 +54,33 @@ pub struct History {
     /// Claimed invitations, oldest first.
     pub(crate) claims: Arc<Vec<Claim>>,
     pub(crate) entries: Arc<Vec<RecordedEntry>>,
-    /// Set only in a copy from [`Group::reveal`](crate::Group::reveal).
+    /// Set only in a copy from [`Group::reveal`].
     #[serde(skip)]
     pub(crate) revealed: Option<Revealed>,
     #[serde(skip)]
     pub(crate) indexes: Indexes,
 }
+
+/// What a copy with resolved references keeps of its source.
+#[derive(Clone)]
+pub(crate) struct Revealed {
+    pub(super) on_chain: Arc<Group>,
+    pub(super) texts: Arc<dyn PrivateTexts>,
+}
+
+impl fmt::Debug for Revealed {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Revealed").finish_non_exhaustive()
+    }
+}
+
+impl PartialEq for Revealed {
+    fn eq(&self, other: &Self) -> bool {
+        Arc::ptr_eq(&self.on_chain, &other.on_chain) && Arc::ptr_eq(&self.texts, &other.texts)
+    }
+}
+
+impl Eq for Revealed {}
 
 /// An event that replaces or cancels a seat's pending recovery plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -63,7 +97,7 @@ pub(crate) struct PlanChange {
 pub struct Timeline {
     /// Every event except ballots, in order.
     pub steps: Vec<Step>,
-    /// Each seat's ballots in order, by height and transaction. Use [`Group::ballot_transaction`](crate::Group::ballot_transaction)
+    /// Each seat's ballots in order, by height and transaction. Use [`Group::ballot_transaction`]
     /// to find archived ones too.
     pub ballots: BTreeMap<SeatId, Vec<(u64, TxHash)>>,
     /// The content of each version that the journal has seen, by content hash.

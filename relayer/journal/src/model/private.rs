@@ -1,45 +1,14 @@
 //! A private group puts references on the chain in place of names and texts. This module finds the fields that can hold
 //! one, and builds a copy of a group in which they are resolved.
 
-use std::fmt;
 use std::sync::Arc;
 
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::{BallotView, ContentView, ProposalSpec, Text, TextView};
-use folkmoot_rules::SeatId;
 
-use super::Group;
+use super::history::{Group, Revealed};
+use super::private_texts::PrivateTexts;
 use super::state::{Notice, Proposal};
-
-/// Resolves references for one reader. Each method returns `None` for an ordinary text, which stays as it is.
-pub trait PrivateTexts: Send + Sync {
-    /// Returns what to show for a title, a description or a reason.
-    fn text(&self, on_chain: &str) -> Option<String>;
-
-    /// Returns what to show for a member's name.
-    fn name(&self, seat: SeatId, on_chain: &str) -> Option<String>;
-}
-
-/// What a copy with resolved references keeps of its source.
-#[derive(Clone)]
-pub(crate) struct Revealed {
-    on_chain: Arc<Group>,
-    texts: Arc<dyn PrivateTexts>,
-}
-
-impl fmt::Debug for Revealed {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Revealed").finish_non_exhaustive()
-    }
-}
-
-impl PartialEq for Revealed {
-    fn eq(&self, other: &Self) -> bool {
-        Arc::ptr_eq(&self.on_chain, &other.on_chain) && Arc::ptr_eq(&self.texts, &other.texts)
-    }
-}
-
-impl Eq for Revealed {}
 
 impl Group {
     /// Returns a copy for display, with its references resolved. Hashes and signatures still cover the references.

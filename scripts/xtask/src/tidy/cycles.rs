@@ -13,7 +13,7 @@ use anyhow::{Context, Result, ensure};
 use super::imports::{Import, ItemPath, Outline, child};
 
 /// The cycles that are allowed because they are one recursive data type: the crate, the modules and the reason.
-const RECURSIVE: [(&str, &[&str], &str); 3] = [
+const RECURSIVE: [(&str, &[&str], &str); 2] = [
     (
         "contracts/api",
         &["action", "action::bill", "charter", "msg::specs"],
@@ -23,11 +23,6 @@ const RECURSIVE: [(&str, &[&str], &str); 3] = [
         "contracts/api",
         &["msg::execute", "msg::orders"],
         "a message may carry orders, and an order holds a message",
-    ),
-    (
-        "relayer/journal",
-        &["model", "model::history", "model::private"],
-        "a copy of a group with its private texts resolved holds the group that it was made from",
     ),
 ];
 

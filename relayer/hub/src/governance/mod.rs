@@ -15,7 +15,7 @@ use folkmoot_journal::Store;
 
 use self::events::GovernanceLog;
 use self::voting::Voting;
-use crate::chain::{ChainReader, GroupAccounts};
+use crate::chain::{ChainReader, GroupAccounts, GroupCache};
 use crate::event_store::EventStore;
 use crate::relayer::Relayer;
 
@@ -44,8 +44,9 @@ impl Governance {
         journal: &Arc<dyn Store>,
         relayer: &Arc<dyn Relayer>,
     ) -> Self {
-        let motions = Arc::new(Motions::new(origin, chain, store));
-        let proposals = Arc::new(Proposals::new(chain, accounts, store));
+        let indexes = Arc::new(GroupCache::default());
+        let motions = Arc::new(Motions::new(origin, chain, store, &indexes));
+        let proposals = Arc::new(Proposals::new(chain, accounts, store, &indexes));
         Self {
             proofs: Arc::new(Proofs::new(chain, store, &motions)),
             voting: Voting::new(store, &motions, &proposals, relayer),

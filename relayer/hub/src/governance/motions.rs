@@ -21,16 +21,21 @@ use crate::event_store::EventStore;
 
 pub(crate) struct Motions {
     origin: String,
-    indexes: GroupCache<ProposalIndex>,
+    indexes: Arc<GroupCache<ProposalIndex>>,
     chain: Arc<ChainReader>,
     store: Arc<EventStore>,
 }
 
 impl Motions {
-    pub fn new(origin: &str, chain: &Arc<ChainReader>, store: &Arc<EventStore>) -> Self {
+    pub(super) fn new(
+        origin: &str,
+        chain: &Arc<ChainReader>,
+        store: &Arc<EventStore>,
+        indexes: &Arc<GroupCache<ProposalIndex>>,
+    ) -> Self {
         Self {
             origin: origin.to_owned(),
-            indexes: GroupCache::default(),
+            indexes: Arc::clone(indexes),
             chain: Arc::clone(chain),
             store: Arc::clone(store),
         }

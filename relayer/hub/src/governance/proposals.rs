@@ -1,6 +1,5 @@
 //! Presents on-chain proposals and their votes in the format of the commons API.
 
-use std::collections::HashMap;
 use std::ops::Bound::{Excluded, Unbounded};
 use std::sync::Arc;
 
@@ -14,6 +13,7 @@ use serde_json::json;
 use uuid::Uuid;
 
 use super::content::{adopted_motion, cited};
+use super::proposal_index::ProposalIndex;
 use crate::chain::{ChainReader, GroupAccounts, GroupCache};
 use crate::event_store::EventStore;
 use crate::time::utc;
@@ -31,37 +31,25 @@ pub fn proposal_id(group: &str, proposal: u64) -> Uuid {
     )
 }
 
-/// The proposals that cite each aggregate, oldest first.
-type Citations = HashMap<Uuid, Vec<ProposalId>>;
-
-fn citations(group: &Group) -> Citations {
-    let mut all = Citations::new();
-    for one in group.proposals() {
-        if let Some((about, _)) = cited(&one.content) {
-            all.entry(about).or_default().push(one.view.proposal);
-        }
-    }
-    all
-}
-
 pub(crate) struct Proposals {
     chain: Arc<ChainReader>,
     accounts: Arc<GroupAccounts>,
     store: Arc<EventStore>,
-    citations: GroupCache<Citations>,
+    indexes: Arc<GroupCache<ProposalIndex>>,
 }
 
 impl Proposals {
-    pub fn new(
+    pub(super) fn new(
         chain: &Arc<ChainReader>,
         accounts: &Arc<GroupAccounts>,
         store: &Arc<EventStore>,
+        indexes: &Arc<GroupCache<ProposalIndex>>,
     ) -> Self {
         Self {
             chain: Arc::clone(chain),
             accounts: Arc::clone(accounts),
             store: Arc::clone(store),
-            citations: GroupCache::default(),
+            indexes: Arc::clone(indexes),
         }
     }
 
@@ -104,8 +92,8 @@ impl Proposals {
             let Some(group) = model.groups.get(&address) else {
                 continue;
             };
-            let citations = self.citations.get(group, citations);
-            let newest_first = citations.get(&id).into_iter().flatten().rev();
+            let index = self.indexes.get(group, ProposalIndex::of);
+            let newest_first = index.about(id).iter().rev();
             let about = newest_first.filter_map(|number| group.proposal(*number));
             found.extend(
                 about

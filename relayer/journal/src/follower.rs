@@ -292,15 +292,20 @@ impl Follower {
         {
             self.backfill(address).await?;
         }
-        let shared = self.groups.get_mut(address).and_then(FollowedGroup::shared);
         let (now, Some(group)) = (self.cursor.now(), self.groups.get(address)) else {
             return Ok(());
         };
         let mut stale = group.stale.clone();
         stale.all |= group.state.is_none();
         let before = group.state.as_ref().filter(|_| !stale.all);
-        if let Some((state, shared)) = before.zip(shared) {
-            stale.mark_for_elapsed_time(&shared, group.stamp.at, now);
+        if let Some(state) = before {
+            stale.mark_for_elapsed_time(
+                state,
+                &group.history,
+                &group.unsettled,
+                group.stamp.at,
+                now,
+            );
             // A contract emits no event when its admin is removed.
             stale.about |= stale.notices && !state.about.group.sealed;
             stale.notices &= stale.about || !state.about.reviewed.is_empty();
@@ -341,6 +346,7 @@ impl Follower {
         let group = self.followed(address).await?;
         group.is_balanced &= !stale.all;
         (group.history.ballots, group.is_archived) = (archived, false);
+        group.unsettled = state.unsettled_at(stamp.at);
         (group.state, group.stamp, group.stale, group.cached) =
             (Some(state), stamp, Stale::default(), None);
         self.apply_new_events().await

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use folkmoot_rules::ProposalId;
+
 use crate::event::{Event, names};
 use crate::model::Group;
 use crate::model::ballot_archive::Patterns;
@@ -23,6 +25,8 @@ pub(super) struct FollowedGroup {
     pub history: History,
     pub state: Option<State>,
     pub stamp: Stamp,
+    /// The proposals in `state` that the clock alone can change after `stamp`. Each block checks only these.
+    pub unsettled: Vec<ProposalId>,
     pub stale: Stale,
     /// The copy of `history` and `state` that models share. It is cleared when either changes.
     pub cached: Option<Arc<Group>>,
@@ -50,6 +54,7 @@ impl FollowedGroup {
         };
         Self {
             history,
+            unsettled: state.unsettled_at(stamp.at),
             state: Some(state),
             stamp,
             stale,

@@ -13,8 +13,8 @@ use super::state::Proposal;
 /// The sort key of an index.
 #[derive(Clone, Copy)]
 enum Key {
-    /// The last time at which the clock alone can change a proposal, or [`UNFINISHED`].
-    SettledAt,
+    /// A proposal's own number, if its status isn't final.
+    Unfinished,
     /// The time of the latest thing that happened to it, or [`UNFINISHED`].
     ChangedAt,
     /// The number of the proposal that it mirrors, vetoes or is a runoff of.
@@ -30,11 +30,8 @@ impl Key {
     fn of(self, group: &Group, proposal: &Proposal) -> Option<u64> {
         let (view, formalities) = (&proposal.view, proposal.formalities());
         match self {
-            Self::SettledAt | Self::ChangedAt if !view.status.is_final() => Some(UNFINISHED),
-            Self::SettledAt => {
-                let asked = proposal.asks.first().map(|_| view.ask_until);
-                asked.max(Some(view.deadline.max(proposal.closes_at())))
-            }
+            Self::Unfinished => (!view.status.is_final()).then_some(view.proposal.0),
+            Self::ChangedAt if !view.status.is_final() => Some(UNFINISHED),
             Self::ChangedAt => {
                 let steps = group
                     .timeline(view.proposal)
@@ -77,7 +74,7 @@ impl Key {
 impl Group {
     /// Returns the proposals whose status isn't final.
     pub fn unfinished(&self) -> impl DoubleEndedIterator<Item = &Proposal> {
-        self.lookup(Key::SettledAt, UNFINISHED..=UNFINISHED)
+        self.lookup(Key::Unfinished, 0..=u64::MAX)
     }
 
     /// Returns the proposals that have passed and can still be executed.
@@ -95,11 +92,6 @@ impl Group {
     pub fn runoff_of(&self, election: ProposalId) -> Option<&Proposal> {
         self.referring_to(election)
             .rfind(|one| one.formalities().and_then(|found| found.runoff_of) == Some(election))
-    }
-
-    /// Returns the proposals that the clock alone can change at this Unix time or later.
-    pub(crate) fn unsettled_at(&self, at: u64) -> impl Iterator<Item = &Proposal> {
-        self.lookup(Key::SettledAt, at..=UNFINISHED)
     }
 
     /// Returns the mirrors, vetoes and runoffs of the proposal with this number, in whichever group.

@@ -48,6 +48,16 @@ impl State {
             .collect()
     }
 
+    /// Returns the proposals that the clock alone can change at this Unix time or later.
+    pub(crate) fn unsettled_at(&self, at: u64) -> Vec<ProposalId> {
+        let unsettled = self.proposals.values().filter(|one| {
+            !one.view.status.is_final()
+                || one.view.deadline.max(one.closes_at()) >= at
+                || (!one.asks.is_empty() && one.view.ask_until >= at)
+        });
+        unsettled.map(|one| one.view.proposal).collect()
+    }
+
     /// Stores a proposal that was just read. `None` means that it couldn't be decoded, so the old copy is dropped as
     /// unreliable.
     pub(crate) fn put(&mut self, id: ProposalId, read: Option<Proposal>) {

@@ -6,8 +6,8 @@ use folkmoot_rules::{Moment, ProposalId, SeatId};
 use serde::{Deserialize, Serialize};
 
 use crate::event::{Event, names};
-use crate::model::Group;
-use crate::model::state::Proposal;
+use crate::model::history::History;
+use crate::model::state::{Proposal, State};
 
 /// Events that change their proposal and nothing else.
 const BALLOT_EVENTS: [&str; 7] = [
@@ -124,8 +124,14 @@ impl Stale {
     }
 
     /// Marks the parts that may have changed between `read`, in Unix seconds, and `now`.
-    pub(crate) fn mark_for_elapsed_time(&mut self, group: &Group, read: u64, now: Moment) {
-        let Group { state, history } = group;
+    pub(crate) fn mark_for_elapsed_time(
+        &mut self,
+        state: &State,
+        history: &History,
+        unsettled: &[ProposalId],
+        read: u64,
+        now: Moment,
+    ) {
         let has_passed = |instant: u64| read < instant && instant <= now.at;
         let changes = history.pay_out_changes.iter().copied();
         self.treasury |= changes
@@ -160,7 +166,8 @@ impl Stale {
                 || vote.is_some_and(|vote| vote.is_outdated(view, now.at))
                 || (!view.status.is_final() && view.at(now).course.status != view.status)
         };
-        let changed = group.unsettled_at(read).filter(|one| has_changed(one));
+        let proposals = unsettled.iter().filter_map(|id| state.proposals.get(id));
+        let changed = proposals.filter(|one| has_changed(one));
         self.proposals.extend(changed.map(|one| one.view.proposal));
     }
 }

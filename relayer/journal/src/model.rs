@@ -11,6 +11,7 @@ pub(crate) mod history;
 pub(crate) mod index_cache;
 mod indexes;
 pub(crate) mod invitations;
+mod movements;
 pub(crate) mod private;
 pub(crate) mod private_texts;
 pub(crate) mod seats;

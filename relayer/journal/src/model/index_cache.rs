@@ -1,4 +1,4 @@
-//! Holds the indexes of a group's proposals.
+//! Holds the indexes of a group's proposals and movements.
 
 use std::sync::{Arc, OnceLock};
 
@@ -6,14 +6,31 @@ use folkmoot_rules::ProposalId;
 
 pub(super) type Index = Vec<(u64, ProposalId)>;
 
-/// One index for each kind of key, built on first use.
+/// The number of keys by which proposals are indexed.
+pub(super) const KEYS: usize = 9;
+
+#[derive(Debug, Clone, Default)]
+pub(super) struct MovementSummary {
+    /// The position of each denomination's latest movement, newest first.
+    pub(super) latest: Vec<usize>,
+    pub(super) has_unexplained: bool,
+}
+
+/// Every reader's copy of a group shares this cache, so it must never hold a private text.
+#[derive(Debug, Default)]
+pub(super) struct Cache {
+    pub(super) proposals: [OnceLock<Index>; KEYS],
+    pub(super) movements: OnceLock<MovementSummary>,
+}
+
+/// A group's indexes, each built on first use.
 ///
 /// By default nothing is cached, because a program may edit a group's public fields.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Indexes(pub(super) Option<Arc<[OnceLock<Index>; 4]>>);
+pub(crate) struct Indexes(pub(super) Option<Arc<Cache>>);
 
 impl Indexes {
-    /// For a group whose proposals and timelines won't change, except for their texts.
+    /// For a group whose proposals and history won't change, except for their texts.
     pub(crate) fn cached() -> Self {
         Self(Some(Arc::default()))
     }

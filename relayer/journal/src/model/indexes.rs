@@ -4,10 +4,11 @@ use std::borrow::Cow;
 use std::ops::RangeInclusive;
 
 use folkmoot_api::action::Action;
+use folkmoot_api::document::DocumentKind;
 use folkmoot_rules::{Outcome, ProposalId};
 
 use super::Group;
-use super::index_cache::Index;
+use super::index_cache::{Index, KEYS};
 use super::state::Proposal;
 
 /// The sort key of an index.
@@ -21,7 +22,19 @@ enum Key {
     Subject,
     /// Its own number, if it gives a seat to a new holder.
     Handover,
+    /// The time of its decision.
+    DecidedAt,
+    /// The height of its latest step.
+    LastHeight,
+    /// Its own number, if it is an election.
+    Election,
+    /// Its own number, if its result has reached a joint group.
+    RolledUp,
+    /// Its own number, if it adopts a statement of purpose.
+    Purpose,
 }
+
+const _: () = assert!(Key::Purpose as usize + 1 == KEYS);
 
 /// Sorts after every time.
 const UNFINISHED: u64 = u64::MAX;
@@ -43,6 +56,17 @@ impl Key {
                     .chain(decided)
                     .chain([view.opened_at])
                     .max()
+            }
+            Self::DecidedAt => Some(proposal.receipt.as_ref()?.decided_at),
+            Self::LastHeight => {
+                let steps = group.timeline(view.proposal)?.steps.iter();
+                steps.map(|step| step.height).max()
+            }
+            Self::Election => formalities?.election.is_some().then_some(view.proposal.0),
+            Self::RolledUp => view.roll_up.is_some().then_some(view.proposal.0),
+            Self::Purpose => {
+                let mut actions = proposal.content.actions.iter();
+                actions.any(adopts_purpose).then_some(view.proposal.0)
             }
             Self::Subject => {
                 let foreign = proposal.mirrors().or_else(|| proposal.content.veto());
@@ -70,7 +94,11 @@ impl Key {
     }
 }
 
-/// Each method returns proposals oldest first.
+fn adopts_purpose(action: &Action) -> bool {
+    matches!(action, Action::AdoptDocument(one) if one.kind == DocumentKind::Purpose)
+}
+
+/// Each method returns proposals oldest first, unless it names another order.
 impl Group {
     /// Returns the proposals whose status isn't final.
     pub fn unfinished(&self) -> impl DoubleEndedIterator<Item = &Proposal> {
@@ -85,7 +113,34 @@ impl Group {
 
     /// Returns the unfinished proposals, and those to which anything happened at this Unix time or later.
     pub fn changed_since(&self, at: u64) -> impl DoubleEndedIterator<Item = &Proposal> {
-        self.lookup(Key::ChangedAt, at..=UNFINISHED)
+        let mut found = Vec::from_iter(self.lookup(Key::ChangedAt, at..=UNFINISHED));
+        found.sort_by_key(|one| one.view.proposal);
+        found.into_iter()
+    }
+
+    /// Returns the proposals that were decided at this Unix time or later, in the order of their decisions.
+    pub fn decided_since(&self, at: u64) -> impl DoubleEndedIterator<Item = &Proposal> {
+        self.lookup(Key::DecidedAt, at..=u64::MAX)
+    }
+
+    /// Returns the proposals that have a step at this height or later, in the order of their latest steps.
+    pub fn changed_from_height(&self, height: u64) -> impl Iterator<Item = &Proposal> {
+        self.lookup(Key::LastHeight, height..=u64::MAX)
+    }
+
+    /// Returns the open and past elections, including runoffs.
+    pub fn elections(&self) -> impl DoubleEndedIterator<Item = &Proposal> {
+        self.lookup(Key::Election, 0..=u64::MAX)
+    }
+
+    /// Returns the mirrors whose results have reached their joint groups.
+    pub fn rolled_up(&self) -> impl DoubleEndedIterator<Item = &Proposal> {
+        self.lookup(Key::RolledUp, 0..=u64::MAX)
+    }
+
+    /// Whether a statement of purpose has ever been proposed, whatever the outcome.
+    pub fn has_proposed_purpose(&self) -> bool {
+        self.lookup(Key::Purpose, 0..=u64::MAX).next().is_some()
     }
 
     /// Returns the latest runoff of an election.
@@ -107,22 +162,21 @@ impl Group {
         self.lookup(Key::Handover, 0..=u64::MAX)
     }
 
+    /// Returns proposals lazily, ordered by key and then by number.
     fn lookup(
         &self,
         key: Key,
         range: RangeInclusive<u64>,
     ) -> impl DoubleEndedIterator<Item = &Proposal> {
         let index = match &self.history.indexes.0 {
-            Some(cache) => Cow::Borrowed(cache[key as usize].get_or_init(|| self.build_index(key))),
+            Some(cache) => {
+                Cow::Borrowed(cache.proposals[key as usize].get_or_init(|| self.build_index(key)))
+            }
             None => Cow::Owned(self.build_index(key)),
         };
         let first = index.partition_point(|(value, _)| value < range.start());
-        let found = index[first..]
-            .iter()
-            .take_while(|(value, _)| range.contains(value));
-        let mut ids: Vec<_> = found.map(|(_, id)| *id).collect();
-        ids.sort();
-        ids.into_iter().filter_map(|id| self.proposal(id))
+        let end = index.partition_point(|(value, _)| value <= range.end());
+        (first..end).filter_map(move |place| self.proposal(index[place].1))
     }
 
     fn build_index(&self, key: Key) -> Index {

@@ -67,8 +67,24 @@ pub(super) fn count_repeats(movements: &[Movement]) -> impl Iterator<Item = (&Mo
 
 /// Returns the ledger, oldest first.
 pub(crate) fn itemise<'a>(req: &RequestContext, group: &'a Group) -> Vec<Line<'a>> {
-    let mut lines = Vec::with_capacity(group.history.movements.len());
-    for (movement, repeat) in with_repeats(group) {
+    lines_of(req, group, &group.history.movements)
+}
+
+/// Returns the ledger, newest first. It reads the private records of one block at a time.
+pub(crate) fn latest_lines<'a>(
+    req: &'a RequestContext,
+    group: &'a Group,
+) -> impl Iterator<Item = Line<'a>> {
+    let blocks = (group.history.movements).chunk_by(|one, next| one.height == next.height);
+    blocks
+        .rev()
+        .flat_map(move |block| lines_of(req, group, block).into_iter().rev())
+}
+
+/// `movements` must consist of whole blocks.
+fn lines_of<'a>(req: &RequestContext, group: &Group, movements: &'a [Movement]) -> Vec<Line<'a>> {
+    let mut lines = Vec::with_capacity(movements.len());
+    for (movement, repeat) in count_repeats(movements) {
         let plain = Line {
             movement: Cow::Borrowed(movement),
             party: None,

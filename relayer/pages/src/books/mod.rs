@@ -19,7 +19,7 @@ use folkmoot_api::msg::SeatView;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
-pub(crate) use lines::{Line, in_force, itemise};
+pub(crate) use lines::{Line, in_force, itemise, latest_lines};
 pub(crate) use records::Payment;
 pub(crate) use unpaid::Unpaid;
 

@@ -120,18 +120,20 @@ fn signer(
 async fn edit_agenda<'a>(page: &mut Page<'a>, group: &Group, record: &MeetingRecord) -> Form<'a> {
     let (req, agenda) = (page.req, record.agenda(group));
     let is_listed = |one: &Proposal| agenda.iter().any(|item| std::ptr::eq(*item, one));
-    let older = group.state.proposals.len().saturating_sub(RECENT_PROPOSALS);
+    let mut offered = agenda.clone();
+    offered.extend(group.proposals().rev().take(RECENT_PROPOSALS));
+    offered.extend(group.unfinished().filter(|one| one.is_undecided()));
+    offered.sort_by_key(|one| one.view.proposal);
+    offered.dedup_by_key(|one| one.view.proposal);
     let (mut form, mut options) = (Form::new(req, "agenda"), Vec::new());
-    for (index, one) in group.proposals().enumerate() {
-        if index >= older || one.is_undecided() || is_listed(one) {
-            let (id, label) = (one.view.proposal, req.proposal_link(group, one).text);
-            options.push((
-                (id, one.view.opened_at),
-                id.to_string(),
-                label,
-                is_listed(one),
-            ));
-        }
+    for one in offered {
+        let (id, label) = (one.view.proposal, req.proposal_link(group, one).text);
+        options.push((
+            (id, one.view.opened_at),
+            id.to_string(),
+            label,
+            is_listed(one),
+        ));
     }
     let chosen = form.checkboxes("agenda", options);
     if let Some(entry) = form.submitted(Some(Entry::Agenda(chosen))) {

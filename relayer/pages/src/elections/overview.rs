@@ -67,11 +67,7 @@ impl<'a> Obstacle<'a> {
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
     let (group, mut page) = (req.group()?, Page::named(req, "elections"));
-    let all = group
-        .proposals()
-        .rev()
-        .filter(|one| status::election(one).is_some());
-    let (shown, pager) = page.paginate("elections", all.collect());
+    let (shown, pager) = page.paginate_lazily("elections", group.elections().rev());
     page.screen(&Screen {
         req,
         call: setup::can_elect(group).then(|| req.propose_link(group, "election", &[])),

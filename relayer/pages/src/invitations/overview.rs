@@ -2,7 +2,6 @@
 
 use askama::Template;
 use folkmoot_api::action::Action;
-use folkmoot_api::document::DocumentKind;
 use folkmoot_api::invitation::Batch;
 use folkmoot_api::msg::{LinkState, SeatView};
 use folkmoot_api::wallet::Holder;
@@ -145,11 +144,7 @@ fn state(req: &RequestContext, group: &Group, seat: &SeatView) -> Option<Text> {
 pub(crate) fn purpose_form(req: &RequestContext, group: &Group) -> Option<String> {
     let profile = req.profile(group);
     let purpose = Some(profile.purpose.as_str()).filter(|it| !it.is_empty())?;
-    let adopts = |action: &Action| matches!(action, Action::AdoptDocument(one) if one.kind == DocumentKind::Purpose);
-    let is_proposed = group
-        .proposals()
-        .any(|one| one.content.actions.iter().any(adopts));
-    if is_proposed || super::waiting_notice(req, group).is_some() {
+    if group.has_proposed_purpose() || super::waiting_notice(req, group).is_some() {
         return None;
     }
     let title = req.t("purpose-title");

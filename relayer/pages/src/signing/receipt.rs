@@ -245,12 +245,12 @@ fn proposal(model: &Model, receipt: &Receipt) -> Option<String> {
         .iter()
         .filter_map(|link| model.group(&link.group));
     let mut touched = above.chain([group]).flat_map(|group| {
-        let found = group
-            .history
-            .timelines
-            .iter()
-            .filter(|(_, timeline)| timeline.steps.iter().any(is_it));
-        found.map(|(id, _)| paths::proposal(group.address(), *id))
+        let recent = group.changed_from_height(receipt.height.unwrap_or_default());
+        recent.filter_map(move |one| {
+            let id = one.view.proposal;
+            let is_touched = group.timeline(id)?.steps.iter().any(is_it);
+            is_touched.then(|| paths::proposal(group.address(), id))
+        })
     });
     touched.next().filter(|_| touched.next().is_none())
 }

@@ -233,7 +233,7 @@ impl Form<'_> {
     /// Returns the group's usual denomination, and those that it holds or has moved.
     fn denoms(req: &RequestContext, group: &Group) -> BTreeSet<String> {
         let held = group.state.treasury.sums.iter();
-        let moved = group.history.movements.iter().map(|one| &one.coin.denom);
+        let moved = group.history.latest_movements().map(|one| &one.coin.denom);
         let all: BTreeSet<_> = held.map(|sum| &sum.balance.denom).chain(moved).collect();
         all.into_iter()
             .cloned()

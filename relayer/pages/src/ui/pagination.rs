@@ -40,11 +40,40 @@ impl Page<'_> {
 
     /// Returns the items on the requested page, and links to the neighbouring pages.
     pub(crate) fn paginate<T>(&self, id: &str, items: Vec<T>) -> (Vec<T>, Pager) {
+        self.split(id, items, true)
+    }
+
+    /// Like [`Self::paginate`], but stops reading after the requested page. Only the last page shows the total.
+    pub(crate) fn paginate_lazily<T>(
+        &self,
+        id: &str,
+        items: impl IntoIterator<Item = T>,
+    ) -> (Vec<T>, Pager) {
+        let needed = self.rows_needed(id);
+        let items = Vec::from_iter(items.into_iter().take(needed));
+        let is_complete = items.len() < needed;
+        self.split(id, items, is_complete)
+    }
+
+    /// Returns how many items it takes to fill the requested page and to know whether another follows. An export
+    /// needs all of them.
+    pub(crate) fn rows_needed(&self, id: &str) -> usize {
+        if self.shows_all_rows || self.req.query_param("table") == id {
+            return usize::MAX;
+        }
+        self.first_row(id).saturating_add(PAGE_SIZE + 1)
+    }
+
+    fn first_row(&self, id: &str) -> usize {
+        self.req.query_param(id).parse().unwrap_or(0)
+    }
+
+    fn split<T>(&self, id: &str, items: Vec<T>, is_complete: bool) -> (Vec<T>, Pager) {
         let (req, all) = (self.req, items.len());
         if self.shows_all_rows || all <= PAGE_SIZE {
             return (items, Pager::default());
         }
-        let from = req.query_param(id).parse().unwrap_or(0).min(all - 1);
+        let from = self.first_row(id).min(all - 1);
         let to = all.min(from + PAGE_SIZE);
         let link = |key, from: usize| {
             req.link(
@@ -52,8 +81,12 @@ impl Page<'_> {
                 format!("{}#{id}", self.url_with(&[(id, &from.to_string())])),
             )
         };
+        let range = match is_complete {
+            true => say!(req.words, "rows", first = from + 1, last = to, all = all),
+            false => say!(req.words, "rows-range", first = from + 1, last = to),
+        };
         let links = [
-            Some(say!(req.words, "rows", first = from + 1, last = to, all = all).into()),
+            Some(range.into()),
             (from > 0).then(|| link("rows-before", from.saturating_sub(PAGE_SIZE))),
             (to < all).then(|| link("rows-next", to)),
         ];

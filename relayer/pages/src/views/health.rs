@@ -57,17 +57,24 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
 
 fn months(page: &mut Page<'_>, group: &Group) -> Table {
     let (req, words) = (page.req, &page.req.words);
-    let mut months = BTreeMap::<_, Vec<_>>::new();
-    for receipt in group.proposals().filter_map(|one| one.receipt.as_ref()) {
-        months
-            .entry(words.month(receipt.decided_at))
-            .or_default()
-            .push(receipt.outcome);
+    let receipts = group
+        .decided_since(0)
+        .rev()
+        .filter_map(|one| one.receipt.as_ref());
+    let (times, outcomes): (Vec<u64>, Vec<Outcome>) =
+        receipts.map(|one| (one.decided_at, one.outcome)).unzip();
+    // Months depend on the reader's time zone. A binary search finds each boundary without formatting every date.
+    let (mut months, mut start) = (Vec::new(), 0);
+    while let Some(latest) = times.get(start) {
+        let month = words.month(*latest);
+        let end = start + 1 + times[start + 1..].partition_point(|at| words.month(*at) == month);
+        months.push((month, &outcomes[start..end]));
+        start = end;
     }
     page.table(
         "months",
         ["month", "decisions", "quorum-rate", "rejection-rate"],
-        months.into_iter().rev(),
+        months,
         |(month, all)| {
             let rate = |is_it: fn(&&Outcome) -> bool| {
                 share(
@@ -120,7 +127,7 @@ fn majorities(page: &mut Page<'_>, group: &Group) -> Table {
 fn delays(page: &mut Page<'_>, group: &Group) -> Table {
     let (req, words) = (page.req, &page.req.words);
     let carried = group
-        .proposals()
+        .rolled_up()
         .rev()
         .filter_map(|one| Some((one, one.view.roll_up.as_ref()?.at)));
     page.table(

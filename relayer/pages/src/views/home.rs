@@ -113,11 +113,13 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 fn decided<'a>(page: &mut Page<'a>) -> (Vec<(&'a Group, &'a Proposal)>, Option<Form<'a>>) {
     let req = page.req;
     let seen: u64 = req.cookie("seen").parse().unwrap_or_default();
-    let all = req.seats().into_iter().flat_map(|(group, _)| {
-        let decided = move |one: &'a Proposal| Some((one.receipt.as_ref()?.decided_at, group, one));
-        group.changed_since(seen).filter_map(decided)
-    });
-    let mut new: Vec<(u64, &Group, &Proposal)> = all.filter(|(at, ..)| *at > seen).collect();
+    let mut new: Vec<(u64, &Group, &Proposal)> = Vec::new();
+    for (group, _) in req.seats() {
+        let unseen = group.decided_since(seen.saturating_add(1)).rev();
+        let latest = Vec::from_iter(unseen.take(page.rows_needed("decided")));
+        let dated = |one: &'a Proposal| Some((one.receipt.as_ref()?.decided_at, group, one));
+        new.extend(latest.into_iter().rev().filter_map(dated));
+    }
     new.sort_by_key(|(at, ..)| Reverse(*at));
     page.export(
         "decided",

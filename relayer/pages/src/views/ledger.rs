@@ -45,10 +45,9 @@ struct Entry {
 impl<'a> Ledger<'a> {
     pub(super) fn new(page: &mut Page<'a>, group: &'a Group) -> Self {
         let (req, words, history) = (page.req, &page.req.words, &group.history);
-        let lines = books::itemise(req, group);
-        export(page, group, &lines);
+        export(page, group);
         let sought = Query::new(req.query_param("search"));
-        // A group's whole history is searched, so names are looked up once, and amounts are formatted only for digits.
+        // A search may read the whole history, so names are looked up once, and amounts are formatted only for digits.
         let (mut parties, has_digit) = (
             HashMap::new(),
             req.query_param("search").contains(char::is_numeric),
@@ -66,13 +65,13 @@ impl<'a> Ledger<'a> {
                 || proposal.map_or_else(|| has(&cause(req, one).text), |it| has(&it.view.title))
                 || has_digit && (has(&words.coin(&one.coin)) || has(&words.money(&one.coin)))
         };
-        let found = (lines.iter().rev()).filter(|one| sought.is_empty() || matches(one));
-        let (shown, pager) = page.paginate("movements", found.collect());
-        let is_unexplained =
-            (history.movements.iter()).any(|one| one.cause == Movement::UNEXPLAINED);
+        let found = books::latest_lines(req, group).filter(|one| sought.is_empty() || matches(one));
+        let (shown, pager) = page.paginate_lazily("movements", found);
         let warnings = [
             (history.missing_to).map(|height| say!(words, "history-missing", height = height)),
-            is_unexplained.then(|| req.t("history-unexplained")),
+            history
+                .has_unexplained()
+                .then(|| req.t("history-unexplained")),
         ];
         let is_searchable = !history.movements.is_empty();
         Self {
@@ -82,7 +81,7 @@ impl<'a> Ledger<'a> {
             warnings: warnings.into_iter().flatten().collect(),
             is_searchable,
             entries: shown
-                .into_iter()
+                .iter()
                 .map(|one| Entry::new(req, group, one))
                 .collect(),
             pager,
@@ -166,10 +165,11 @@ fn cause(req: &RequestContext, one: &Movement) -> Text {
     req.words.term("cause", cause).into()
 }
 
-fn export(page: &mut Page<'_>, group: &Group, lines: &[Line<'_>]) {
+fn export(page: &mut Page<'_>, group: &Group) {
     let req = page.req;
     let columns = ["when", "who", "why", "in", "out", "balance", "denomination"];
-    page.export("movements", columns, lines.iter().rev(), |line| {
+    let lines = books::latest_lines(req, group);
+    page.export("movements", columns, lines, |line| {
         let one = line.movement.as_ref();
         let proposal = one.proposal.and_then(|id| group.proposal(id));
         let amount = |is_it: bool| {
@@ -183,7 +183,10 @@ fn export(page: &mut Page<'_>, group: &Group, lines: &[Line<'_>]) {
         [
             req.instant(one.at),
             (line.party.clone()).map_or_else(|| req.address_link(group, &one.other), Text::from),
-            proposal.map_or_else(|| description(req, line), |it| req.proposal_link(group, it)),
+            proposal.map_or_else(
+                || description(req, &line),
+                |it| req.proposal_link(group, it),
+            ),
             amount(one.is_incoming),
             amount(!one.is_incoming),
             balance.unwrap_or_default(),

@@ -41,32 +41,15 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let typed = form.line("search", usize::MAX).unwrap_or_default();
     let (sought, phrase) = (Query::new(&typed), folded(&typed));
     page.check(&form);
-    let own = req.seat_in(group).map(|seat| seat.seat);
-    let is_wanted = |one: &&Proposal| match wanted {
-        Some("open") => one.until().is_some(),
-        Some("unvoted") => own.is_some_and(|own| one.waits_for(own)),
-        Some("passed") => matches!(
-            one.view.status,
-            Status::Passed | Status::Executed | Status::ExecutionFailed
-        ),
-        Some("failed") => one.view.status.is_final() && one.view.status != Status::Executed,
-        Some(_) => cards::is_joint(one),
-        None => true,
-    };
-    let found = group.proposals().rev().filter(is_wanted);
-    let found: Vec<_> = match form.has_errors() {
-        true => Vec::new(),
-        false => found
-            .filter(|one| matches(req, group, one, &sought))
-            .collect(),
-    };
+    let mut found = Vec::new();
     if !form.has_errors() {
+        found = find(&page, group, wanted, &sought);
         // Programs rely on the export to search titles only.
         let titled = found.iter().copied();
         let titled = titled.filter(|one| folded(&one.view.title).contains(&phrase));
         export(&mut page, "proposals", group, titled);
     }
-    let (shown, pager) = page.paginate("proposals", found);
+    let (shown, pager) = page.paginate_lazily("proposals", found);
     let unpaid = Unpaid::in_group(req, group, &shown).await?;
     page.screen(&Screen {
         req,
@@ -84,6 +67,37 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         },
     });
     page.finish()
+}
+
+/// Returns as many matching proposals as the page needs, newest first.
+fn find<'a>(
+    page: &Page<'_>,
+    group: &'a Group,
+    wanted: Option<&str>,
+    sought: &Query,
+) -> Vec<&'a Proposal> {
+    let req = page.req;
+    let own = req.seat_in(group).map(|seat| seat.seat);
+    let is_wanted = |one: &&Proposal| match wanted {
+        Some("open") => one.until().is_some(),
+        Some("unvoted") => own.is_some_and(|own| one.waits_for(own)),
+        Some("passed") => matches!(
+            one.view.status,
+            Status::Passed | Status::Executed | Status::ExecutionFailed
+        ),
+        Some("failed") => one.view.status.is_final() && one.view.status != Status::Executed,
+        Some(_) => cards::is_joint(one),
+        None => true,
+    };
+    let candidates: Box<dyn Iterator<Item = &'a Proposal> + 'a> = match wanted {
+        Some("open" | "unvoted") => Box::new(group.unfinished().rev()),
+        _ => Box::new(group.proposals().rev()),
+    };
+    candidates
+        .filter(is_wanted)
+        .filter(|one| matches(req, group, one, sought))
+        .take(page.rows_needed("proposals"))
+        .collect()
 }
 
 /// Searches the title, the description, and the names of the members that the proposal admits.

@@ -26,7 +26,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     for (group, _) in seats.iter().filter(|_| !sought.is_empty()) {
         let found = group
             .proposals()
-            .filter(|one| proposals::matches(req, group, one, &sought));
+            .rev()
+            .filter(|one| proposals::matches(req, group, one, &sought))
+            .take(page.rows_needed("decisions"));
         decisions.extend(found.map(|one| (*group, one)));
         if req.signed_in().is_some() {
             comments.extend(mentions::matching(req, group, &sought).await?);
@@ -34,7 +36,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         }
     }
     decisions.sort_by_key(|(_, one)| std::cmp::Reverse(one.view.opened_at));
-    let (decisions, decision_pages) = page.paginate("decisions", decisions);
+    let (decisions, decision_pages) = page.paginate_lazily("decisions", decisions);
     let unpaid = Unpaid::among(req, &decisions).await?;
     let decisions = decisions
         .into_iter()

@@ -348,7 +348,8 @@ fn recovery(
 fn votes(page: &mut Page<'_>, group: &Group, seat: &SeatView) -> (Vec<ProposalCard>, Pager) {
     let (req, words, proposals) = (page.req, &page.req.words, group.proposals().rev());
     let ballots = proposals.filter_map(|one| Some((one, group.ballot(one, seat.seat)?)));
-    let (ballots, columns) = (Vec::from_iter(ballots), ["proposal", "vote", "reason"]);
+    let ballots = Vec::from_iter(ballots.take(page.rows_needed("ballots")));
+    let columns = ["proposal", "vote", "reason"];
     page.export("ballots", columns, &ballots, |(proposal, ballot)| {
         [
             req.proposal_link(group, proposal),
@@ -358,7 +359,7 @@ fn votes(page: &mut Page<'_>, group: &Group, seat: &SeatView) -> (Vec<ProposalCa
             Text::quote(&ballot.reason),
         ]
     });
-    let (shown, pager) = page.paginate("ballots", ballots);
+    let (shown, pager) = page.paginate_lazily("ballots", ballots);
     let cards = shown.into_iter().map(|(proposal, ballot)| {
         let (view, reason) = (
             &proposal.view,

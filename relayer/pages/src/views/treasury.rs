@@ -63,15 +63,13 @@ pub(super) fn export(page: &mut Page<'_>, group: &Group) {
 /// Returns the contract's sums, and the denominations that arrived only by plain transfers.
 pub(super) fn sums(group: &Group) -> Vec<TreasurySum> {
     let mut sums = group.state.treasury.sums.clone();
-    let mut listed: BTreeSet<&str> = (group.state.treasury.sums.iter())
+    let listed: BTreeSet<&str> = (group.state.treasury.sums.iter())
         .map(|sum| &*sum.balance.denom)
         .collect();
     let latest = group
         .history
-        .movements
-        .iter()
-        .rev()
-        .filter(|one| listed.insert(&one.coin.denom));
+        .latest_movements()
+        .filter(|one| !listed.contains(one.coin.denom.as_str()));
     let balances = latest.filter_map(|one| Some(Coin::new(one.balance?, &one.coin.denom)));
     let balances = balances.filter(|balance| !balance.amount.is_zero());
     sums.extend(balances.take(MAX_TRANSFERRED).map(Treasury::transferred));

@@ -6,6 +6,7 @@ may-be-old = We can't update this group right now, so this page may be out of da
 restored-site = This site was restored from a backup. Everything done here between { $backup } and { $restore } was lost, including votes, payments, comments and changes to members. Please do it again, and delete again anything that you deleted. If you use a private calendar link, create a new one.
 restored-relayer = This site was restored from a backup. Comments, files, polls and votes not yet counted from between { $backup } and { $restore } were lost. Counted votes and payments are safe. Please check your votes, and delete again anything that you deleted. If you use a private calendar link, create a new one.
 rows = { $first } to { $last } of { $all }
+rows-range = { $first } to { $last }
 rows-before = Previous
 rows-next = Next
 of = { $part } of { $all }

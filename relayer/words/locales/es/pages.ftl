@@ -6,6 +6,7 @@ may-be-old = Ahora mismo no podemos actualizar este grupo, así que esta página
 restored-site = Este sitio se restauró desde una copia de seguridad. Se perdió todo lo que se hizo aquí entre el { $backup } y el { $restore }, incluidos votos, pagos, comentarios y cambios de miembros. Vuelve a hacerlo y borra de nuevo lo que hubieras borrado. Si usas un enlace privado de calendario, crea uno nuevo.
 restored-relayer = Este sitio se restauró desde una copia de seguridad. Se perdieron los comentarios, archivos, encuestas y votos aún sin contar enviados entre el { $backup } y el { $restore }. Los votos contados y los pagos están a salvo. Revisa tus votos y borra de nuevo lo que hubieras borrado. Si usas un enlace privado de calendario, crea uno nuevo.
 rows = { $first } a { $last } de { $all }
+rows-range = { $first } a { $last }
 rows-before = Anteriores
 rows-next = Siguientes
 of = { $part } de { $all }

@@ -73,6 +73,12 @@ async fn indexes_follow_a_proposal_that_ends_by_its_deadline() {
     assert_eq!(ids(group.unfinished()), [open]);
     assert_eq!(ids(group.changed_since(0)), [open, old, recent]);
     assert_eq!(ids(group.changed_since(since)), [open, recent]);
+    assert_eq!(ids(group.decided_since(0)), [old, recent]);
+    assert_eq!(ids(group.decided_since(since)), [recent]);
+    let height = group.timeline(recent).unwrap().steps[0].height;
+    assert_eq!(ids(group.changed_from_height(height)), [recent]);
+    let last = group.history.movements.last().unwrap();
+    assert_eq!(Vec::from_iter(group.history.latest_movements()), [last]);
 
     let deadline = group.proposal(open).unwrap().view.deadline;
     club.world.advance(deadline - since).await;

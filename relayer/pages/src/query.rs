@@ -39,8 +39,10 @@ impl Query {
     /// Whether each word occurs in at least one of the texts. An empty query matches everything.
     pub(crate) fn matches(&self, texts: &[&str]) -> bool {
         self.is_empty() || {
-            let text = simplified(&texts.join(" "));
-            self.0.iter().all(|word| text.contains(word))
+            let texts = Vec::from_iter(texts.iter().copied().map(simplified));
+            self.0
+                .iter()
+                .all(|word| texts.iter().any(|text| text.contains(word)))
         }
     }
 }
@@ -75,6 +77,19 @@ fn simplified(text: &str) -> String {
     if text.is_ascii() {
         return text.to_ascii_lowercase();
     }
+    // Normalising is slow, and most words of a Latin script don't need it.
+    let mut all = String::with_capacity(text.len());
+    for word in text.split_inclusive(' ') {
+        match word.is_ascii() {
+            true => all.push_str(word),
+            false => all.push_str(&normalised(word)),
+        }
+    }
+    all.make_ascii_lowercase();
+    all
+}
+
+fn normalised(text: &str) -> String {
     // Only these marks are accents. Those of other scripts are often vowels.
     let is_accent = |mark: &char| ('\u{300}'..='\u{36f}').contains(mark);
     folded(text).nfd().filter(|one| !is_accent(one)).collect()
@@ -83,6 +98,18 @@ fn simplified(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn skipping_ascii_words_gives_the_same_text() {
+        for text in [
+            "Ann’s VAN",
+            "ΟΔΟΣ Σ ΟΔΟΣ A",
+            "A \u{301}B\nStraße İ",
+            "한글 OK",
+        ] {
+            assert_eq!(simplified(text), normalised(text));
+        }
+    }
 
     #[test]
     fn words_match_in_any_order_without_case_or_accents() {

@@ -22,6 +22,8 @@ enum Key {
     Subject,
     /// Its own number, if it gives a seat to a new holder.
     Handover,
+    /// The time at which its current version opened.
+    OpenedAt,
     /// The time of its decision.
     DecidedAt,
     /// The height of its latest step.
@@ -57,6 +59,7 @@ impl Key {
                     .chain([view.opened_at])
                     .max()
             }
+            Self::OpenedAt => Some(view.opened_at),
             Self::DecidedAt => Some(proposal.receipt.as_ref()?.decided_at),
             Self::LastHeight => {
                 let steps = group.timeline(view.proposal)?.steps.iter();
@@ -116,6 +119,11 @@ impl Group {
         let mut found = Vec::from_iter(self.lookup(Key::ChangedAt, at..=UNFINISHED));
         found.sort_by_key(|one| one.view.proposal);
         found.into_iter()
+    }
+
+    /// Returns all proposals, most recently opened first. An amendment opens a proposal again.
+    pub fn latest_opened(&self) -> impl Iterator<Item = &Proposal> {
+        self.lookup(Key::OpenedAt, 0..=u64::MAX).rev()
     }
 
     /// Returns the proposals that were decided at this Unix time or later, in the order of their decisions.

@@ -25,8 +25,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let seats = req.seats();
     for (group, _) in seats.iter().filter(|_| !sought.is_empty()) {
         let found = group
-            .proposals()
-            .rev()
+            .latest_opened()
             .filter(|one| proposals::matches(req, group, one, &sought))
             .take(page.rows_needed("decisions"));
         decisions.extend(found.map(|one| (*group, one)));

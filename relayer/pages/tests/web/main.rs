@@ -27,6 +27,7 @@ mod names;
 mod new_group;
 mod new_wallets;
 mod outages;
+mod pagination;
 mod payments;
 mod polls;
 mod postgres;

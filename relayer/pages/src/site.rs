@@ -11,6 +11,7 @@ use folkmoot_rules::Seconds;
 use folkmoot_words::Denomination;
 use tokio::sync::{Mutex, mpsc, oneshot, watch};
 
+use crate::books::OutstandingCache;
 use crate::database::{Database, DatabaseError};
 use crate::discussion::{LogoCache, anchor_older_posts};
 use crate::host::Host;
@@ -106,6 +107,7 @@ pub(crate) struct Site {
     pub(crate) tokens: Tokens,
     pub(crate) db: Database,
     pub(crate) logos: Arc<LogoCache>,
+    pub(crate) outstanding: OutstandingCache,
     pub(crate) registers: Arc<Registers>,
     /// Read once: a restore needs the site to be stopped.
     pub(crate) restores: Vec<Restore>,
@@ -162,6 +164,7 @@ impl Pages {
             tokens: Tokens::new(db.clone()),
             db,
             logos,
+            outstanding: OutstandingCache::default(),
             registers,
             streams: StreamLimits::new(settings.max_streams),
             is_stopping: watch::Sender::new(false),

@@ -11,11 +11,11 @@ mod voting;
 
 use std::sync::Arc;
 
-use folkmoot_journal::Store;
+use folkmoot_journal::{GroupCache, Store};
 
 use self::events::GovernanceLog;
 use self::voting::Voting;
-use crate::chain::{ChainReader, GroupAccounts, GroupCache};
+use crate::chain::{ChainReader, GroupAccounts};
 use crate::event_store::EventStore;
 use crate::relayer::Relayer;
 

@@ -8,7 +8,7 @@ use folkmoot_api::document::{DocumentKind, DocumentSpec};
 use folkmoot_api::msg::{ContentView, ExecuteMsg, ProposalSpec, ProposalView, Text};
 use folkmoot_commons::wire::{Decision, DecisionState, ToSign};
 use folkmoot_commons::{Head, Motion, Refusal, Rule, State};
-use folkmoot_journal::Proposal;
+use folkmoot_journal::{GroupCache, Proposal};
 use folkmoot_rules::{Outcome, Status};
 use uuid::Uuid;
 
@@ -16,7 +16,7 @@ use super::content::{adopted_motion, linked_hash};
 use super::proposal_index::ProposalIndex;
 use super::proposals::proposal_id;
 use super::titles::proposal_title;
-use crate::chain::{ChainReader, GroupCache};
+use crate::chain::ChainReader;
 use crate::event_store::EventStore;
 
 pub(crate) struct Motions {

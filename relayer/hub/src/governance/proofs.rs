@@ -7,13 +7,13 @@ use cosmwasm_std::HexBinary;
 use folkmoot_api::document::DocumentKind;
 use folkmoot_api::msg::{ContentView, Origin};
 use folkmoot_commons::{Motion, Proof, Refusal};
-use folkmoot_journal::Group;
+use folkmoot_journal::{Group, GroupCache};
 use folkmoot_rules::{Outcome, ProposalId, Status};
 use uuid::Uuid;
 
 use super::content::linked_hash;
 use super::motions::Motions;
-use crate::chain::{ChainReader, GroupCache};
+use crate::chain::ChainReader;
 use crate::event_store::EventStore;
 
 pub(crate) struct Proofs {

@@ -7,14 +7,14 @@ use folkmoot_api::charter::Delegating;
 use folkmoot_api::msg::{BallotView, Cast, ContentView, Origin, ProposalView, TextView};
 use folkmoot_commons::wire::{GovernanceRules, Results, Vote};
 use folkmoot_commons::{Caller, GovernanceModel, Member, Motion, Permission, Refusal, Rule};
-use folkmoot_journal::{Group, Proposal};
+use folkmoot_journal::{Group, GroupCache, Proposal};
 use folkmoot_rules::{ProposalId, Ratio, SeatId, Silence};
 use serde_json::json;
 use uuid::Uuid;
 
 use super::content::{adopted_motion, cited};
 use super::proposal_index::ProposalIndex;
-use crate::chain::{ChainReader, GroupAccounts, GroupCache};
+use crate::chain::{ChainReader, GroupAccounts};
 use crate::event_store::EventStore;
 use crate::time::utc;
 

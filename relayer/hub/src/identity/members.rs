@@ -8,14 +8,14 @@ use folkmoot_commons::{
     Actor, Aggregate, Caller, Command, Enrolment, Event, Fact, Head, Kind, Member, Nothing,
     Permission, Profile, Refusal, Role, Roles, Rule, State, ensure,
 };
-use folkmoot_journal::{Group, Model, Succession};
+use folkmoot_journal::{Group, GroupCache, Model, Succession};
 use folkmoot_rules::{SeatId, Seconds};
 use serde_json::json;
 use tokio::sync::Mutex;
 use uuid::Uuid;
 
 use super::member_keys::MemberKeys;
-use crate::chain::{ChainReader, GroupAccounts, GroupCache};
+use crate::chain::{ChainReader, GroupAccounts};
 use crate::database::{DatabaseError, Service};
 use crate::event_store::{EventStore, check_idempotency_key};
 use crate::hash::digest;

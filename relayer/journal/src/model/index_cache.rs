@@ -13,6 +13,8 @@ pub(super) const KEYS: usize = 10;
 pub(super) struct MovementSummary {
     /// The position of each denomination's latest movement, newest first.
     pub(super) latest: Vec<usize>,
+    /// The positions of the entries that wait for confirmation.
+    pub(super) pending_entries: Vec<usize>,
     pub(super) has_unexplained: bool,
 }
 

@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
+use super::books::RecordedEntry;
 use super::history::{History, Movement};
 use super::index_cache::MovementSummary;
 
@@ -13,6 +14,12 @@ impl History {
         places.filter_map(|place| self.movements.get(place))
     }
 
+    /// Returns the entries that wait for a second member's confirmation, oldest first.
+    pub fn pending_entries(&self) -> impl Iterator<Item = &RecordedEntry> {
+        let places = self.summary().into_owned().pending_entries.into_iter();
+        places.filter_map(|place| self.entries().get(place))
+    }
+
     /// Whether any movement has the cause [`Movement::UNEXPLAINED`].
     pub fn has_unexplained(&self) -> bool {
         self.summary().has_unexplained
@@ -20,21 +27,23 @@ impl History {
 
     fn summary(&self) -> Cow<'_, MovementSummary> {
         match &self.indexes.0 {
-            Some(cache) => {
-                Cow::Borrowed(cache.movements.get_or_init(|| summarise(&self.movements)))
-            }
-            None => Cow::Owned(summarise(&self.movements)),
+            Some(cache) => Cow::Borrowed(cache.movements.get_or_init(|| summarise(self))),
+            None => Cow::Owned(summarise(self)),
         }
     }
 }
 
-fn summarise(movements: &[Movement]) -> MovementSummary {
+fn summarise(history: &History) -> MovementSummary {
     let (mut summary, mut seen) = (MovementSummary::default(), BTreeSet::new());
-    for (place, one) in movements.iter().enumerate().rev() {
+    for (place, one) in history.movements.iter().enumerate().rev() {
         if seen.insert(&one.coin.denom) {
             summary.latest.push(place);
         }
         summary.has_unexplained |= one.cause == Movement::UNEXPLAINED;
     }
+    let entries = history.entries().iter().enumerate();
+    summary.pending_entries = entries
+        .filter_map(|(place, entry)| entry.ended.is_none().then_some(place))
+        .collect();
     summary
 }

@@ -6,8 +6,8 @@ use folkmoot_journal::{Group, Movement};
 use folkmoot_words::say;
 
 use super::lines::with_repeats;
+use super::payments;
 use super::records::describe;
-use super::{income, payments};
 use crate::request::RequestContext;
 use crate::signing;
 use crate::ui::{Form, Page};
@@ -41,7 +41,10 @@ fn unconfirmed<'a>(
     all.filter_map(move |(payment, repeat)| {
         let payee = req.chain.group(&payment.other)?;
         let entry = receipt(payer, payment, repeat);
-        let mut received = payee.history.movements.iter().filter(|one| one.is_incoming);
+        // A confirmation can only follow its payment, and usually does so soon.
+        let movements = &payee.history.movements;
+        let start = movements.partition_point(|one| one.height < payment.height);
+        let mut received = movements[start..].iter().filter(|one| one.is_incoming);
         let is_confirmed =
             received.any(|one| one.other == entry.reference && one.coin == entry.amount);
         (!is_confirmed && req.books_denom(payee)? == entry.amount.denom)
@@ -83,7 +86,10 @@ pub(super) async fn list<'a>(page: &mut Page<'a>, group: &Group, is_keeper: bool
         }
     }
     for (text, entry) in due {
-        let is_recorded = income::pending(group).any(|one| one.entry == entry);
+        let is_recorded = group
+            .history
+            .pending_entries()
+            .any(|one| one.entry == entry);
         let id = crate::token::id_of(&format!("{} {}", entry.reference, entry.amount));
         let form = (is_keeper && !is_recorded).then(|| Form::about(req, "record-received", id));
         if let Some(wallet) = req

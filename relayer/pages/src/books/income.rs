@@ -25,14 +25,6 @@ pub(super) struct Pending<'a> {
     pub(super) form: Option<Form<'a>>,
 }
 
-pub(super) fn pending(group: &Group) -> impl Iterator<Item = &RecordedEntry> {
-    group
-        .history
-        .entries()
-        .iter()
-        .filter(|one| one.ended.is_none())
-}
-
 pub(super) fn today(req: &RequestContext) -> String {
     date_of(req, req.now()).to_string()
 }
@@ -162,7 +154,7 @@ pub(super) async fn reversal_form<'a>(
 ) -> Option<Form<'a>> {
     const MAX_OFFERED: usize = 500;
     let (req, mut form) = (page.req, Form::new(page.req, "reverse"));
-    let waiting = pending(group).filter_map(|one| {
+    let waiting = group.history.pending_entries().filter_map(|one| {
         Income::find(req, group, &one.entry.reference, &one.entry.amount)?.reverses
     });
     let waiting: Vec<_> = waiting.collect();
@@ -210,7 +202,7 @@ pub(super) async fn to_confirm<'a>(
         seat,
         height,
         ..
-    } in pending(group)
+    } in group.history.pending_entries()
     {
         let items = match Income::find(req, group, &entry.reference, &entry.amount) {
             Some(income) => Vec::from_iter(

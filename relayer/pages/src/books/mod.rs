@@ -7,6 +7,7 @@ pub(crate) mod bank_details;
 mod debts;
 mod income;
 mod lines;
+mod outstanding;
 mod payments;
 mod records;
 pub(crate) mod request;
@@ -20,6 +21,7 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 pub(crate) use lines::{Line, in_force, itemise, latest_lines};
+pub(crate) use outstanding::OutstandingCache;
 pub(crate) use records::Payment;
 pub(crate) use unpaid::Unpaid;
 
@@ -78,7 +80,10 @@ pub(crate) async fn tasks(
             .iter()
             .flat_map(|role| &role.holders)
     };
-    for one in income::pending(group).filter(|one| one.seat != seat.seat && seat.standing.is_core())
+    for one in group
+        .history
+        .pending_entries()
+        .filter(|one| one.seat != seat.seat && seat.standing.is_core())
     {
         // Any core member can confirm, but in a group with officers only they are asked.
         let mut officers = holders()
@@ -93,16 +98,9 @@ pub(crate) async fn tasks(
         }
     }
     if is_keeper(req, group, seat) {
-        let made = payments::made(req, group).await?;
-        let due = lines::with_repeats(group)
-            .filter(|(one, repeat)| payments::is_due(one, *repeat, &made));
-        all.extend(due.map(|(one, repeat)| {
-            (
-                "pay",
-                payments::key(one, repeat),
-                link(words.money(&one.coin), "books"),
-            )
-        }));
+        for (key, coin) in outstanding::list(req, group.address()).await? {
+            all.push(("pay", key, link(words.money(&coin), "books")));
+        }
     }
     if let Some(from) = bank_details::load(req, group, seat).await?.changes_at {
         let label = say!(words, "backup-from", at = words.moment(from, req.now()));

@@ -13,7 +13,7 @@ use folkmoot_words::say;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
-use super::income::{self, date_of};
+use super::income::date_of;
 use super::lines::{Line, Source};
 use super::payments::{self, Made};
 use super::records::{Income, IncomeItem};
@@ -160,7 +160,10 @@ pub(super) async fn compare(
     made: &HashMap<String, Made>,
 ) -> Result<Option<Comparison>, Refusal> {
     let rows = load(req, group).await?;
-    let waiting = income::pending(group).filter(|one| !one.entry.reversal);
+    let waiting = group
+        .history
+        .pending_entries()
+        .filter(|one| !one.entry.reversal);
     let waiting =
         waiting.filter_map(|one| Income::find(req, group, &one.entry.reference, &one.entry.amount));
     let waiting: Vec<IncomeItem> = waiting.flat_map(|income| income.items).collect();

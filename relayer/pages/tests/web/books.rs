@@ -360,6 +360,8 @@ async fn identical_payments_in_one_proposal_are_marked_paid_one_by_one() {
     let (books, proposal) = (coop.at("books"), coop.at("proposals/1"));
     let eve = &mut coop.eve;
     for (due, reference) in [(2, "TX-1"), (1, "TX-2")] {
+        eve.open("/").await;
+        assert_eq!(eve.html.matches("Make an approved payment").count(), due);
         eve.open(&proposal).await.shows(200, "waiting for transfer");
         eve.open(&books).await;
         assert_eq!(eve.html.matches("id=\"form-mark-paid").count(), due);
@@ -368,6 +370,7 @@ async fn identical_payments_in_one_proposal_are_marked_paid_one_by_one() {
     }
     eve.shows(200, "No approved payment is waiting");
     eve.open(&proposal).await.lacks("waiting for transfer");
+    eve.open("/").await.lacks("Make an approved payment");
     eve.open(&format!("{books}?table=books&format=csv"))
         .await
         .shows(200, "TX-1")

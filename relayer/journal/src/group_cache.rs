@@ -1,17 +1,18 @@
-//! Caches a value that is computed from all of a group's proposals.
+//! Caches a value that is computed from a group's whole history.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 
-use folkmoot_journal::Group;
+use crate::model::Group;
 
 /// The journal keeps a group's `Arc` until the group changes, so the value is computed once for each change.
 #[derive(Default)]
-pub(crate) struct GroupCache<T>(Mutex<HashMap<String, Entry<T>>>);
+pub struct GroupCache<T>(Mutex<HashMap<String, Entry<T>>>);
 
 type Entry<T> = (Weak<Group>, Arc<T>);
 
 impl<T: Default> GroupCache<T> {
+    /// Returns the cached value, and computes it first if the group has changed.
     pub fn get(&self, group: &Arc<Group>, compute: impl FnOnce(&Group) -> T) -> Arc<T> {
         let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let (seen, value) = all.entry(group.address().to_owned()).or_default();

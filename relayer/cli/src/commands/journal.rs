@@ -156,6 +156,11 @@ impl Report for CheckReport {
                  kept,
                  found,
              }| {
+                // JSON output keeps the journal's own value.
+                let kept = match kept.as_str() {
+                    "less than nothing" => "a negative balance",
+                    other => other,
+                };
                 format!(
                     "{} {}",
                     bad("differs"),

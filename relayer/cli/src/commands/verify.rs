@@ -196,7 +196,11 @@ impl Verdict {
             None => format!("{path}: {}", good("valid")),
             Some(reason) => format!("{path}: {}: {}", bad("invalid"), display::line(reason)),
         }];
-        lines.extend(self.text.as_deref().map(indent));
+        // Only an order or a ballot expires, and its text must appear exactly as it is signed.
+        lines.extend(self.text.as_deref().map(|text| match self.expires {
+            Some(_) => indent(text),
+            None => indent(&download::plain_summary(text)),
+        }));
         let signers = self.signed_by.iter();
         lines.extend(signers.map(|one| format!("Signed by {} ({}).", one.wallet, one.format)));
         lines.join("\n")

@@ -128,14 +128,14 @@ impl Next {
             Self::Running => good("in progress"),
             Self::Waits { until, error } => format!(
                 "{} {}: {}",
-                warn("again"),
+                warn("next try"),
                 display::until(*until, SystemClock.now()),
                 display::line(error)
             ),
             Self::GivenUp { error } => {
                 format!(
                     "{}: {}",
-                    bad("given up until something changes"),
+                    bad("failed, and won't be retried until the group's state changes"),
                     display::line(error)
                 )
             }

@@ -99,7 +99,7 @@ impl Progress {
     fn troubles(&self) -> Vec<String> {
         let mut troubles: Vec<String> = self.node_error.iter().cloned().collect();
         match (&self.health, self.time) {
-            (Some(health), _) => troubles.extend(health.troubles().map(str::to_owned)),
+            (Some(health), _) => troubles.extend(health.troubles().map(plain_detail)),
             (None, Some(time)) => {
                 let now = SystemClock.now();
                 let made = display::until(time, now);
@@ -112,6 +112,11 @@ impl Progress {
         }
         troubles
     }
+}
+
+/// Rewords a detail of `/readyz` for the terminal. JSON output keeps the relayer's text.
+fn plain_detail(detail: &str) -> String {
+    detail.replace("; passed over: ", "; skipping node ")
 }
 
 impl Report for Progress {

@@ -11,6 +11,16 @@ use serde_json::Value;
 
 use crate::display;
 
+const CONSISTENT: &str = "Content hash, tally and outcome follow from the rest of the file.";
+const OFFLINE_LIMIT: &str = "Whether the chain has this receipt, this rule, these ballots and any link only a node can say.";
+
+/// Rewords a summary from [`check`] for the terminal. JSON output keeps the released sentences.
+pub fn plain_summary(summary: &str) -> String {
+    summary
+        .replace(CONSISTENT, "The content hash, tally and outcome match the rest of the file.")
+        .replace(OFFLINE_LIMIT, "This offline check can't confirm that the receipt, rule, ballots and any link are on the chain.")
+}
+
 /// The signers that a download is checked against: `--signed-by`, and the operators of a replayed chain.
 #[derive(Clone, Copy)]
 pub struct Trusted<'a> {
@@ -36,8 +46,7 @@ pub fn check(path: &Path, trusted: Trusted<'_>) -> Option<Result<String, String>
         let origin = match signature {
             Some(signature) => check_signature(&signature, kind, &file, trusted)?,
             None if kind == Download::Record && trusted.account.is_none() => {
-                let limit = "Whether the chain has this receipt, this rule, these ballots and any link only a node can say.";
-                return Ok(format!("{summary} {limit}"));
+                return Ok(format!("{summary} {OFFLINE_LIMIT}"));
             }
             None => {
                 return Err("it is not signed: download it again from a current server".to_owned());
@@ -94,7 +103,7 @@ fn summarise_record(record: &Record) -> Result<String, String> {
     record.check().map_err(|error| error.to_string())?;
     let tally = display::record_tally(&record.rule, &receipt.electorate, &receipt.tally);
     Ok(format!(
-        "#{} {title}, of group {} on {}: {} on {}.\n{tally}\nContent hash, tally and outcome follow from the rest of the file.",
+        "#{} {title}, of group {} on {}: {} on {}.\n{tally}\n{CONSISTENT}",
         receipt.proposal,
         receipt.group,
         receipt.chain_id,

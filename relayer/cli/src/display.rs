@@ -6,6 +6,7 @@ mod locale;
 mod numbers;
 mod oversight;
 mod proposal;
+mod reason;
 mod sanitize;
 mod seat;
 #[cfg(test)]
@@ -22,5 +23,6 @@ pub use proposal::{
     choices, describe_roll_up, numbered_title, outcome, proposal_title, proposal_title_in,
     record_tally, status, tally,
 };
+pub use reason::plain_reason;
 pub use sanitize::{inline_text, line, sanitized, text};
 pub use seat::{claimant, seat, uplink};

@@ -181,6 +181,23 @@ impl CliError {
         }
     }
 
+    /// Whether the message can contain an error from a contract, or from the validation that the contracts share.
+    pub(crate) const fn may_quote_contract(&self) -> bool {
+        matches!(
+            self,
+            Self::Founding(_)
+                | Self::Parse(_)
+                | Self::Content { .. }
+                | Self::Chain(_)
+                | Self::Write(_)
+                | Self::Action(_)
+                | Self::Failed(_)
+                | Self::Refused(_)
+                | Self::RelayerRefused { .. }
+                | Self::Other { .. }
+        )
+    }
+
     /// Joins the message and its causes with colons, leaving out causes that the text already contains.
     pub fn chain(&self) -> String {
         let mut text = self.to_string();

@@ -89,6 +89,8 @@ fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
         Err(error) => {
             let text = if json {
                 error.json().to_string()
+            } else if error.may_quote_contract() {
+                display::inline_text(&display::plain_reason(&error.chain()))
             } else {
                 display::inline_text(&error.chain())
             };

@@ -30,6 +30,9 @@ macro_rules! catalog {
     };
 }
 
+/// Plain English for the contracts' errors. Other languages need no such file.
+pub(crate) const CONTRACT_ERRORS: &str = include_str!("../locales/en/contract-errors.ftl");
+
 /// A language that has a complete catalog.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Language {
@@ -83,8 +86,11 @@ impl Language {
 
     /// Ignores syntax errors, because a test checks that the catalogs have none.
     fn load(self) -> FluentBundle<FluentResource> {
-        let resource = FluentResource::try_new(self.source().to_owned())
-            .unwrap_or_else(|(readable, _)| readable);
+        let mut source = self.source().to_owned();
+        if self == Self::English {
+            source.push_str(CONTRACT_ERRORS);
+        }
+        let resource = FluentResource::try_new(source).unwrap_or_else(|(readable, _)| readable);
         let mut bundle = FluentBundle::new_concurrent(self.code().parse().into_iter().collect());
         // Only members' text is isolated, and only where it contains right-to-left characters.
         bundle.set_use_isolating(false);

@@ -1,111 +1,33 @@
 //! Cleans up and translates error messages from the chain and the commons.
 //!
 //! Errors arrive as English text with times in Unix seconds. The English catalog has the same text under `why-…` keys,
-//! so matching an error against it gives the key and the arguments for a translation. Where that text is too technical
-//! for members, a `plain-why-…` message rewords it.
-
-use std::cmp::Reverse;
-use std::sync::LazyLock;
+//! so matching an error against it gives the key and the arguments for a translation. The contracts' text can't change,
+//! so `contract-errors.ftl` has its plain English. The web app prefers a `plain-why-…` message, which can omit details
+//! and refer to its pages.
 
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::is_booked;
 
 use crate::Language;
 use crate::argument::Argument;
+use crate::error_template::{MARK, Template};
 use crate::words::Words;
 
 /// How deeply errors may be nested within errors.
 const MAX_DEPTH: usize = 5;
-/// The suffix that follows one of the times in an error.
-const MARK: &str = " (unix seconds)";
 /// The prefixes that mark the error's other times.
 const LEADS: [&str; 3] = ["it is ", "after ", "not at "];
 
 /// The variables that count the smallest unit of their error's `denom`.
 const UNITS: [&str; 6] = ["there", "asked", "reserved", "balance", "amount", "max"];
 
+/// The variables in which a contract puts a phrase of its own, and never a member's text.
+const PHRASES: [&str; 9] = [
+    "what", "why", "status", "fund", "claimant", "only", "ending", "owner", "parties",
+];
+
 /// All that a contract learns, and can report, when the bank refuses a payment for lack of funds.
 const INSUFFICIENT_FUNDS: &str = "codespace: sdk, code: 5";
-
-/// The templates, with the longest literal text first so that the most specific one matches.
-static TEMPLATES: LazyLock<Vec<Template>> = LazyLock::new(|| {
-    let mut all: Vec<_> = Language::English
-        .source()
-        .lines()
-        .filter_map(Template::of)
-        .collect();
-    all.sort_by_cached_key(|one| Reverse(one.words.concat().len()));
-    all
-});
-
-/// An English error message, split into its variables and the literal text around them.
-struct Template {
-    key: &'static str,
-    words: Vec<&'static str>,
-    variables: Vec<&'static str>,
-}
-
-impl Template {
-    fn of(line: &'static str) -> Option<Self> {
-        let (key, text) = line
-            .split_once(" = ")
-            .filter(|(key, _)| key.starts_with("why-"))?;
-        let mut parts = text.split("{ $");
-        let first = parts.next()?;
-        let (variables, mut words): (_, Vec<_>) =
-            parts.filter_map(|part| part.split_once(" }")).unzip();
-        words.insert(0, first);
-        Some(Self {
-            key,
-            words,
-            variables,
-        })
-    }
-
-    fn matching(text: &str) -> Option<(&'static Self, Vec<&str>)> {
-        TEMPLATES
-            .iter()
-            .find_map(|one| Some((one, one.values(text)?)))
-    }
-
-    /// Returns the values of the variables, if `text` matches this template.
-    fn values<'t>(&self, text: &'t str) -> Option<Vec<&'t str>> {
-        let [first, between @ .., last] = &self.words[..] else {
-            return (self.words == [text]).then(Vec::new);
-        };
-        let rest = text.strip_prefix(first)?.strip_suffix(last)?;
-        match (&self.variables[..], between) {
-            // A member's title can contain the words that follow it, so the longest possible title wins.
-            (["title", ..], [next, later @ ..]) => {
-                rest.rmatch_indices(*next).find_map(|(at, _)| {
-                    let others = split_by(&rest[at + next.len()..], later)?;
-                    Some([vec![&rest[..at]], others].concat())
-                })
-            }
-            // These are numbers. A phrase that ends in one mustn't swallow the rest of a longer error.
-            (["seat" | "cycle"], _) if rest.contains(' ') => None,
-            // Likewise, an error that starts with a number mustn't swallow the error that wraps it.
-            (["reserved" | "amount", ..], _)
-                if first.is_empty() && !rest.starts_with(|c: char| c.is_ascii_digit()) =>
-            {
-                None
-            }
-            _ => split_by(rest, between),
-        }
-    }
-}
-
-/// Splits a text at the first occurrence of each separator in turn.
-fn split_by<'t>(mut text: &'t str, separators: &[&str]) -> Option<Vec<&'t str>> {
-    let mut values = Vec::new();
-    for separator in separators {
-        let (value, after) = text.split_once(separator)?;
-        values.push(value);
-        text = after;
-    }
-    values.push(text);
-    Some(values)
-}
 
 impl Words {
     /// Returns an error in English, with its times formatted and without the wrapping that the chain and its libraries
@@ -134,6 +56,34 @@ impl Words {
         }
     }
 
+    /// Rewords an error of the contracts in plain English. Its times may already be formatted by [`Words::reason`].
+    ///
+    /// Returns `None` for any other text, for an error that is already plain, and in other languages.
+    pub fn plain_contract_error(&self, text: &str) -> Option<String> {
+        self.plain_english("error", text, MAX_DEPTH)
+    }
+
+    /// Formats the message `{kind}-why-…` of `contract-errors.ftl` that rewords `text`.
+    fn plain_english(&self, kind: &str, text: &str, depth: usize) -> Option<String> {
+        let depth = depth.checked_sub(1)?;
+        let text = text.replace(MARK, "");
+        let (template, values) = Template::matching_unmarked(&text)?;
+        let key = format!("{kind}-{}", template.key);
+        if !self.knows(&key) {
+            return None;
+        }
+        let mut reworded = Vec::new();
+        for (name, value) in template.variables.iter().zip(values) {
+            let phrase = match PHRASES.contains(name) {
+                true => self.plain_english("phrase", value, depth),
+                false => None,
+            };
+            reworded.push(phrase.unwrap_or_else(|| value.to_owned()));
+        }
+        let values: Vec<_> = reworded.iter().map(String::as_str).collect();
+        Some(self.fill_template(&key, template, &values, depth))
+    }
+
     /// Returns the `plain-why-…` message of an error, or of the error that it wraps.
     fn reword(&self, text: &str, depth: usize) -> Option<String> {
         let depth = depth.checked_sub(1)?;
@@ -149,6 +99,9 @@ impl Words {
     }
 
     fn translate(&self, text: &str, depth: usize) -> Option<String> {
+        if let Some(plain) = self.plain_english("error", text, depth) {
+            return Some(plain);
+        }
         let depth = depth.checked_sub(1)?;
         let (template, values) = Template::matching(text)?;
         Some(self.fill_template(template.key, template, &values, depth))
@@ -294,6 +247,7 @@ mod tests {
     use regex::Regex;
 
     use super::*;
+    use crate::error_template::TEMPLATES;
 
     fn sources(path: &Path) -> String {
         match std::fs::read_dir(path) {

@@ -8,6 +8,7 @@ mod bylaws;
 mod catalog;
 mod denomination;
 mod diff;
+mod error_template;
 mod error_text;
 mod everyday;
 mod explain;

@@ -102,7 +102,8 @@ impl Progress {
 
     /// Describes the status, the turnout and any result.
     pub fn lines(&self, view: &ProposalView) -> Vec<String> {
-        let (mut lines, found) = (vec![self.status(view)], &self.formalities);
+        let mut lines = vec![display::plain_reason(&self.status(view))];
+        let found = &self.formalities;
         lines.extend(
             found
                 .runoff_of

@@ -66,7 +66,8 @@ pub struct ProposalWarning {
 impl ProposalWarning {
     /// Describes the warning in one line.
     pub fn words(&self) -> String {
-        let (action, reason) = (self.action, display::locale().reason(&self.reason));
+        let action = self.action;
+        let reason = display::plain_reason(&display::locale().reason(&self.reason));
         match self.what == folkmoot_api::msg::Hindrance::Stake.as_str() {
             true => {
                 format!("Warning: action {action} affects the current member's money: {reason}.")

@@ -340,7 +340,8 @@ impl Report for Carried {
                     format!("{path}: {}: {reason}. {what}", warn("not confirmed"))
                 }
                 (Some(reason), _) => {
-                    let reason = display::line(&display::locale().reason(reason));
+                    let reason =
+                        display::line(&display::plain_reason(&display::locale().reason(reason)));
                     format!("{path}: {}: {reason}. {what}", bad(not))
                 }
             });

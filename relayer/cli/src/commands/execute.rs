@@ -335,12 +335,13 @@ impl Report for StepReport {
             } = attention;
             let (what, reason) = (
                 what.replace('_', " "),
-                display::line(&display::locale().reason(reason)),
+                display::line(&display::plain_reason(&display::locale().reason(reason))),
             );
             warn(&format!("  {what} {subject}: {reason}"))
         }));
         if !dry {
-            lines.push(format!("  {}", display::status(&self.proposal, self.now)));
+            let status = display::status(&self.proposal, self.now);
+            lines.push(format!("  {}", display::plain_reason(&status)));
             let up = display::describe_roll_up(&self.named, &self.proposal, self.now);
             lines.extend(up.map(|up| format!("  {up}")));
             let pending = self.pending_joins.iter();

@@ -277,7 +277,7 @@ fn what_can_not_be_deployed_is_named_before_anything_is_sent() {
                     "[[groups.seats]]\ngroup = \"A\"\nlead_time = \"3d\"\n"
                 )
             ),
-            "group B: joint period 6 d < internal 3 d + relay buffer 4 d",
+            "group B: the voting period of 6 d is too short: member groups need 3 d to vote, plus a relay buffer of 4 d",
         ),
         (
             group("A", "representatives = [\"Sam\"]", &seat),

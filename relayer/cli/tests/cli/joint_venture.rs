@@ -41,7 +41,7 @@ fn by_hand(net: Net) {
     ];
     let error = net.error(0, &[joint.as_slice(), &members].concat());
     assert!(
-        error.contains("joint period 6 d < internal 3 d + relay buffer 4 d"),
+        error.contains("the voting period of 6 d is too short: member groups need 3 d"),
         "{error}"
     );
     let committee = net.create_group("Committee", &seats, &["--preset", "equal-partners"]);

@@ -175,7 +175,12 @@ fn dry_runs(net: Net) {
     let refused = ["vote", &address, "1", "no"];
     let tried = net.error(0, &[refused.as_slice(), &["--dry-run"]].concat());
     assert_eq!(tried, net.error(0, &refused));
-    assert!(tried.contains("seat 1 has voted on proposal 1"), "{tried}");
+    assert!(
+        tried.contains("member 1 has already voted on proposal 1"),
+        "{tried}"
+    );
+    let json = net.error(0, &[refused.as_slice(), &["--json"]].concat());
+    assert!(json.contains("seat 1 has voted on proposal 1"), "{json}");
 }
 
 fn failing(net: Net) {
@@ -232,7 +237,7 @@ fn refused(net: Net) {
         (
             4,
             &["propose", address, "--title", "Mine"],
-            format!("error: {stranger} holds no seat in this group\n"),
+            format!("error: {stranger} is not a member of this group\n"),
         ),
         (
             4,
@@ -252,7 +257,7 @@ fn refused(net: Net) {
         (
             0,
             &["execute", address, "1", "--roll-up"],
-            "proposal 1 is not a mirror".to_owned(),
+            "proposal 1 is not a vote on another group's proposal".to_owned(),
         ),
         (
             0,
@@ -322,7 +327,7 @@ fn leaving(net: Net) {
     assert_eq!(shown["group"]["core_seats"], 2);
     assert!(shown["seats"][2]["left_at"].is_u64());
     let error = net.error(2, &["propose", &address, "--title", "Too late"]);
-    assert!(error.contains("holds no seat"), "{error}");
+    assert!(error.contains("is not a member of this group"), "{error}");
 }
 
 fn objecting(net: Net) {

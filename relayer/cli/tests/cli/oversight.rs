@@ -32,7 +32,7 @@ fn oversight(net: Net) {
     let ground = ["--ground", "breach-of-agreement"];
     let error = net.error(1, &[&stop[..], &ground].concat());
     assert!(
-        error.contains("there is no notice of proposal 1"),
+        error.contains("has not been sent to this group for review"),
         "{error}"
     );
     let wrong = net.run(1, &[&stop[..], &["--ground", "envy"]].concat());

@@ -32,9 +32,9 @@ fn former_members(net: Net) {
         "{words}"
     );
     let error = net.error(3, &["execute", group, "1", "--count-absent", "2"]);
-    assert!(error.contains("seat 2"), "{error}");
+    assert!(error.contains("member 2"), "{error}");
     let error = net.error(3, &["seat", "refresh-weight", group, "1"]);
-    assert!(error.contains("seat 1"), "{error}");
+    assert!(error.contains("member 1"), "{error}");
 }
 
 /// Has each account vote yes on the proposal `opened`, and executes it.
@@ -120,7 +120,7 @@ fn above(net: Net) {
     // A group's stake can be reclaimed without a vote, but only once it has no members left.
     let back = ["treasury", "take-back", swim, committee, "35ustake"];
     let error = net.error(3, &back);
-    assert!(error.contains("the group goes on"), "{error}");
+    assert!(error.contains("the group is still active"), "{error}");
     net.json(0, &["leave", swim]);
     let words = net.text(3, &[&back[..], &["--dry-run"]].concat());
     let does =

@@ -101,7 +101,7 @@ fn guardians_recover_a_seat_and_everything_pending_is_in_the_inbox() {
     );
     assert_has(
         &net.error(4, &["recovery", "complete", group, "Ann"]),
-        &["the notice of the recovery ends"],
+        &["the recovery's waiting period lasts until"],
     );
 }
 
@@ -275,7 +275,7 @@ fn a_payment_that_the_relayer_reports_as_refused_can_not_be_made_later() {
         &carry(&relayer),
         &[
             "refused",
-            "the free stake of seat 2",
+            "the free stake of member 2",
             "is probably cancelled",
         ],
     );

@@ -132,7 +132,10 @@ fn subgroups(net: Net) {
     );
     // A group can't be wound up while it has voting members.
     let error = net.error(1, &["group", "wind-up", below]);
-    assert!(error.contains("the group goes on: 1 seats vote"), "{error}");
+    assert!(
+        error.contains("is still active: it has voting members (1)"),
+        "{error}"
+    );
     net.json(0, &["leave", below]);
     let wound_up = net.text(1, &["group", "wind-up", below]);
     assert!(

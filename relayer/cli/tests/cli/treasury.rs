@@ -26,7 +26,7 @@ fn warned_before_the_vote(net: &Net, group: &str) {
     let propose = ["propose", group, "--title", "Much", "--spend"];
     let words = net.text(0, &[&propose[..], &[much.as_str(), "--dry-run"]].concat());
     for part in [
-        "Warning: action 1 would fail if it were executed today: the common fund has 70 ustake, 40000 are asked for.",
+        "Warning: action 1 would fail if it were executed today: this needs 40,000 ustake, but the common fund has only 70 ustake.",
         &format!("“Joe” ({}), member 1", net.address(0)),
     ] {
         assert!(words.contains(part), "{part}: {words}");
@@ -82,7 +82,7 @@ fn from_stake_to_payment(net: Net) {
         assert!(stakes.contains(part), "{part}: {stakes}");
     }
     let error = net.error(2, &["treasury", "take", group, "31ustake"]);
-    let told = "the free stake of seat 3 has 30 ustake, 31 are asked for";
+    let told = "this needs 31 ustake, but the free stake of member 3 has only 30 ustake";
     assert!(error.contains(told), "{error}");
     net.json(2, &["leave", group]);
     let claims = net.text(0, &["treasury", "claims", group]);
@@ -90,7 +90,7 @@ fn from_stake_to_payment(net: Net) {
     assert!(claims.contains(&due), "{claims}");
     let error = net.error(0, &["treasury", "settle", group, "3", "ustake"]);
     assert!(
-        error.contains("has no share of an ended cycle of ustake"),
+        error.contains("has no share in a finished funding cycle of ustake"),
         "{error}"
     );
     let paid = net.text(0, &["treasury", "pay", group, "3", "ustake"]);

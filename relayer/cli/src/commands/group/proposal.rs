@@ -206,7 +206,10 @@ pub fn summary(
     if let Some(progress) = progress.filter(|progress| progress.replaces_tally()) {
         lines.push(indent(&progress.lines(view).join("\n")));
     } else {
-        lines.push(format!("  {}", display::status(view, now)));
+        lines.push(format!(
+            "  {}",
+            display::plain_reason(&display::status(view, now))
+        ));
         lines.push(indent(&display::tally(
             &view.rule,
             &view.electorate,
@@ -249,13 +252,16 @@ fn ask(named: &Words, ask: &AskView) -> String {
         AskState::Waiting {} => "not asked yet".to_owned(),
         AskState::Asked { at } => format!("asked {}", display::instant(*at)),
         AskState::Failed { reason } => {
-            let reason = display::line(reason);
+            let reason = display::line(&display::plain_reason(reason));
             format!("could not be asked: {reason}; it can be tried again")
         }
         AskState::NotAsked { reason: None } => "not asked".to_owned(),
         AskState::NotAsked {
             reason: Some(reason),
-        } => format!("not asked: {}", display::line(reason)),
+        } => format!(
+            "not asked: {}",
+            display::line(&display::plain_reason(reason))
+        ),
     };
     format!(
         "member {}, group {}: {state}",

@@ -1,0 +1,322 @@
+# Plain English for the errors of the contracts and of their shared validation.
+#
+# `error-why-…` and `phrase-why-…` reword the message `why-…`, and keep all of its values. Only English needs this
+# file, because its `why-…` messages must match the deployed contracts. Other languages can reword theirs directly.
+
+## Actions
+
+error-why-too-many = a proposal can have at most { $limit } actions, but this one has { $found }
+error-why-coin-count = an amount must have 1 to { $limit } currencies, but this one has { $found }
+error-why-too-long = a proposal's actions can take up at most { $limit } bytes, but these take up { $bytes }
+error-why-rescind-alone = cancelling a decision needs a proposal of its own, because it follows the same procedure as that decision
+error-why-veto-alone = a veto needs a proposal of its own, because opening it puts the decision on hold
+error-why-call-target = a proposal can't call { $contract }, { $why }
+error-why-code = code { $code_id } { $why }
+error-why-call-message = a call's message must be JSON, and any numbers in it must be whole numbers
+error-why-outdated = this is based on { $what } { $written }, but the current one is { $current }: propose it again
+error-why-written-on-charter-version-but = this is based on version { $written } of the rules, but the current version is { $current }: propose it again
+error-why-not-rescindable = proposal { $proposal } is { $status }: only a proposal that has passed and is waiting to be executed can be cancelled
+
+## Rules
+
+error-why-no-procedure = the rules need at least one procedure
+error-why-duplicate-procedure = procedure '{ $name }' appears twice in the rules
+error-why-procedure-name = a procedure's name must be 1 to { $limit } bytes long, but this one is { $bytes }
+error-why-bar = the payment threshold of procedure '{ $name }' must list at least one currency, and each currency only once
+error-why-first-stage = procedure '{ $name }' must start with its only 'decide' stage, followed by any reviews and delays
+error-why-escalation = { $name }: the fallback 'escalate' and a review in mode 'escalate' directly after the vote must be used together, and joint decisions can use neither
+error-why-early-with-revoting = { $name }: a vote can't finish early if members can change their ballots, so set early_finish or revoting, not both
+error-why-cap = the limit on a member's votes must be from 1 to { $limit }, not { $cap }
+error-why-no-contribution-denom = votes depend on contributions, so the rules must say which currency counts
+error-why-contribution-denom = the name of the contribution currency must be 1 to { $limit } bytes long, but this one is { $bytes }
+error-why-lead-time = this group would take { $own } to vote, but it has promised a joint group to vote within { $promised }
+error-why-house-twice = procedure '{ $name }' lists the oversight group { $house } more than once
+error-why-window = procedure '{ $name }' allows { $window } for a review, but the oversight group needs { $least }
+error-why-response-time = { $what } takes { $own }, but this oversight group has promised to respond within { $promised }
+error-why-veto-referred = procedure '{ $name }' decides vetoes, so it can't include a review by another oversight group
+error-why-blocks = a review in procedure '{ $name }' can wait for at most { $limit } blocks, not { $blocks }
+error-why-coin = { $name }: a currency's name must be 1 to { $limit } bytes long, and an amount can be at most { $max }
+error-why-unknown-version = there is no version { $version } of the rules
+error-why-sunset = the group's end date, { $sunset_at }, must be in the future (it is now { $now_at })
+error-why-no-heir = a group with an end date must name a beneficiary (heir) for its remaining money
+error-why-own-heir = a group can't be its own beneficiary (heir)
+error-why-heir = the beneficiary (heir) '{ $heir }' is not a valid address: { $reason }
+error-why-note = the admission note can be at most { $limit } bytes long, but this one is { $bytes }
+error-why-role-text = a role needs a name, and its { $what } can be at most { $limit } bytes long (found { $bytes })
+error-why-places = role '{ $role }' must have 1 to { $limit } places, not { $places }
+error-why-role = role '{ $role }' { $why }
+error-why-unknown-role = procedure '{ $procedure }' uses the role '{ $role }', which is not in the rules
+error-why-office-decides = procedure '{ $name }' can't let office holders decide { $what }: if the office became vacant, nobody could fill it
+error-why-spends-on-silence = procedure '{ $name }' covers { $what }, so its role can't be filled without a vote (by acclamation)
+error-why-core-limit = the limit on voting members must be above 0
+error-why-no-buffer = the time for passing votes between groups (relay buffer) must be above 0 s
+error-why-too-short = the voting period of { $period } is too short: member groups need { $max_lead_time } to vote, plus a relay buffer of { $buffer }
+error-why-ratio-zero = the ratio { $numerator }/{ $denominator } must be above 0
+error-why-zero-denominator = the ratio { $numerator }/0 is invalid, because it divides by 0
+error-why-strict-all = a strict threshold must be below 1, not { $threshold }, because support can't exceed 100%
+error-why-needs-resolving = a rule that lets a proposal pass despite objections (up to { $blocks }) needs a round for resolving them first
+error-why-nothing-to-resolve = only a consent rule can have a round for resolving objections
+error-why-fallback-by-consent = a fallback vote must use a threshold, not consent
+
+## Documents, subgroups and closing a group
+
+error-why-length = the { $what } must be 1 to { $limit } bytes long, but this one is { $bytes }
+error-why-hash = a document's sha-256 must be 32 bytes long, but this one is { $bytes }
+error-why-too-many-answers = a cell-state document can respond to at most { $limit } requirements, not { $found }
+error-why-answers-nothing = document '{ $kind }' can't respond to requirements: only a cell-state document can
+error-why-owner = document '{ $kind }' belongs to { $owner }, but this proposal is between { $parties }: give the document another name
+error-why-count = an agreement must have 2 to { $limit } parties, but this one has { $found }
+error-why-twice = member { $seat } is listed twice as a party
+error-why-no-party = member { $seat } can't be a party: only member groups that have joined and can vote are eligible
+error-why-acts = a proposal between some member groups can only adopt their own documents: the whole group must decide anything else
+error-why-rescind = proposal { $proposal } was decided by { $parties }, so only they can cancel it
+error-why-no-seat = subgroup '{ $name }' needs at least one voting member
+error-why-alive = the group is still active: it has voting members ({ $seats }), and { $ending }
+error-why-waits = the group can't be closed until { $until_at }, because it hasn't been able to make decisions yet (voting members: { $seats })
+error-why-cells-too-many = closing a group can pay out at most { $limit } currencies at a time, not { $found }
+error-why-nothing-left = no money is left for the beneficiary
+
+## Proposals and ballots
+
+error-why-empty-electorate = nobody could vote on this: the group had no voting members at the start of block { $height }
+error-why-empty-office = nobody could vote on this: { $office } was vacant at the start of block { $height }
+error-why-deposit-held = proposal { $proposal } is { $status }: its deposit can be returned only after it has ended
+error-why-not-open = proposal { $proposal } is { $status }, not open
+error-why-not-executable = proposal { $proposal } is { $status }, so it can't be executed
+error-why-resting = proposal { $proposal } is in its waiting period until { $until_at } (it is now { $now_at })
+error-why-undecided = proposal { $proposal } is undecided until { $until_at } (it is now { $now_at })
+error-why-not-resolving = proposal { $proposal } is { $status }: it can be amended only while objections to it are being resolved
+error-why-last-version = proposal { $proposal } has reached the limit of { $limit } versions
+error-why-other-parties = a new version can't change the parties to proposal { $proposal }: open another proposal
+error-why-other-procedure = a new version can't change the procedure from '{ $old }' to '{ $new }': open another proposal
+error-why-other-cycle = a new version can't add a funding cycle in { $denom } to proposal { $proposal }: open another proposal
+error-why-mirror = proposal { $proposal } is this group's vote on another group's proposal, so you can only submit its result
+error-why-not-a-mirror = proposal { $proposal } is not a vote on another group's proposal, so it has no result to submit
+error-why-upstream-undecided = the group hasn't decided its vote yet, so there is no result to submit
+error-why-deciding-too-long = the { $what } can be at most { $limit } bytes long, but this one is { $bytes }
+error-why-deciding-hash = a sha-256 must be 32 bytes long, but this one is { $bytes }
+error-why-asking-over = the deadline for asking member groups to vote was { $until_at } (it is now { $now_at })
+error-why-nobody-to-ask = there are no more member groups to ask about proposal { $proposal }
+error-why-too-many-in-a-call = one request can list at most { $limit } { $what }, but this one lists { $found }
+error-why-not-absent = member { $seat } can't be counted as absent: { $why }
+error-why-not-in-electorate = member { $seat } is not eligible to vote on proposal { $proposal }
+error-why-already-voted = member { $seat } has already voted on proposal { $proposal }, and its rules don't allow changing a vote
+error-why-reason = a reason can be at most { $limit } bytes long, but this one is { $bytes }
+error-why-no-objection = member { $seat } has no open objection to proposal { $proposal }
+error-why-while-resolving = while objections are being resolved, member { $seat } can change their objection only to yes or abstain, not to { $choice }
+error-why-batch = a batch must have 1 to { $limit } ballots, but this one has { $found }
+error-why-expired = the ballot expired at { $expires_at } (it is now { $now_at })
+error-why-revision = the next ballot of member { $seat } must have revision { $next }, but this one has { $revision }: vote again
+error-why-unsigned = the { $what } is not signed
+error-why-signatures = member { $seat } needs { $needed } signatures, but the { $what } has { $found }
+error-why-decision-about-seat-that-none = the decision is about somebody who is no longer a member
+
+## Delegation
+
+error-why-not-allowed = the group's rules don't allow members to delegate their vote
+error-why-delegate = member { $of } can't delegate to member { $seat }: { $why }
+error-why-procedure = the rules have no procedure '{ $name }' (for joint decisions, use 'upstream')
+error-why-until = a delegation must end after { $now_at } and no later than { $latest_at }, not at { $until_at }
+error-why-no-vote = member { $seat } has no vote to delegate
+error-why-full = member { $seat } can't vote for anybody else: the limit per delegate is { $limit }
+error-why-nobody = member { $seat } has no delegate
+
+## Creating a group
+
+error-why-not-founded = the setup of group '{ $name }' is not finished yet
+error-why-already-founded = group '{ $name }' is already set up, so adding members takes a proposal
+error-why-unsealed = an outside admin, { $admin }, can change this group: the contract's admin must be the group itself or nobody
+error-why-over = group '{ $name }' ended at { $sunset_at } (it is now { $now_at })
+error-why-too-many-seats = at most { $limit } founding members can be added at a time, not { $found }
+
+## Oversight
+
+error-why-houses-response-time = a response time must be from 1 s to { $limit }, not { $response_time }
+error-why-still-sits = the oversight group still has voting members ({ $seats }), so only its own decision can end the oversight
+error-why-unguarded = { $house } must review changes to the rules and the code, but hasn't reviewed proposal { $proposal } as the current rules require: propose it again
+error-why-not-reached = { $house } did not respond about proposal { $proposal }: send it for review from an account instead of a contract
+error-why-not-referred = proposal { $proposal } is { $status }, and is not waiting for an oversight group
+error-why-referred = an oversight group is reviewing proposal { $proposal } until { $until_at } (it is now { $now_at })
+error-why-window-over = the review period for proposal { $proposal } of { $group } has ended, so it can no longer be stopped
+error-why-no-notice = proposal { $proposal } of { $group } has not been sent to this group for review
+error-why-ratified = proposal { $proposal } of { $group } needs this group's approval, so vote on it instead of vetoing it
+error-why-text = a concern or an answer must be 1 to { $limit } bytes long, but this one is { $bytes }
+error-why-already-raised = member { $seat } has already raised a concern about proposal { $proposal }
+error-why-too-many-concerns = a proposal can have at most { $limit } concerns
+error-why-no-concern = member { $seat } has no open concern about proposal { $proposal }
+error-why-own-house = a group can't be its own oversight group
+error-why-same-was-vetoed-not-before = the same proposal was vetoed, and can't be sent for review again until { $until_at }
+error-why-window-shorter-than = the review period is shorter than { $response_time }
+
+## Members and permissions
+
+error-why-not-a-member = { $sender } is not a member of this group
+error-why-not-core = only voting members can do this, and the standing of member { $seat } is { $standing }
+error-why-not-linked = member group { $seat } has not joined yet
+error-why-needs-signatures = member { $seat } needs { $needed } signatures, but a transaction has only 1: collect the signatures on a ballot or signed action instead
+error-why-group-seat = member { $seat } is a group, so it can vote or leave only by a decision of its own members
+error-why-not-representative = member { $seat } is not a representative
+error-why-not-itself = { $sender } can't do this directly: it takes a proposal that the group has passed
+error-why-not-proposer = only the proposer, member { $proposer }, can do this, not member { $seat }
+error-why-may-not-propose = member { $seat } can't make proposals under procedure '{ $procedure }': only { $only } can
+error-why-not-in-role = member { $seat } does not hold role '{ $role }'
+error-why-unasked-coins = this request doesn't accept money, but { $coins } was sent: contribute or stake it instead
+error-why-no-coins = { $message } needs an amount of money, but none was sent
+error-why-api-unknown = there is no member { $seat }
+error-why-gone = member { $seat } has left or was removed
+error-why-taken = { $holder } already belongs to member { $seat }
+error-why-api-group-account = { $account } is a group account, so it can't be a member
+error-why-not-a-group = member { $seat } is not a group
+error-why-weight = a member must have 1 to { $limit } votes, not { $weight }
+error-why-total-weight = the members' votes add up to more than { $max }
+error-why-api-too-many = a group can have at most { $limit } { $what }
+error-why-too-many-to-weigh = this change would recalculate the votes of { $seats } members, but the limit for one decision is { $limit }
+error-why-change = member { $seat }: { $why }
+error-why-number-error = '{ $text }' is not a { $what } number: write a whole number up to { $most }
+
+## Links between groups
+
+error-why-api-code = { $address } runs code { $checksum }, which the group's rules don't list as trusted
+error-why-api-unsealed = an outside admin, { $admin }, can change { $address }: its admin must be the contract itself or nobody
+error-why-itself = a group can't be a member of itself
+error-why-api-decided = this group voted to open proposal { $proposal } in { $group }, so withdrawing it takes another vote
+error-why-offered = the link with { $group } is not active yet, because the other group hasn't agreed to it
+error-why-nothing-to-end = { $group } has already been notified of every ended link, and ending another takes a proposal while this group is active
+error-why-uncarried = the result of proposal { $mirror } must be submitted to that group first
+error-why-figures = the groups must agree on the { $what }: { $group } chose { $theirs }, but this group chose { $ours }
+error-why-api-lead-time = a lead time of { $lead_time } is too short: this group needs { $needed } to vote
+error-why-lead-time-bound = a lead time must be from 1 s to { $limit }, not { $lead_time }
+error-why-depth = a joint proposal can pass through at most { $limit } levels of member groups, but this is level { $depth }
+error-why-deadline = this group's vote would end at { $mirror_at }, too late for the joint proposal, which ends at { $joint_at }
+error-why-answer = { $group } did not respond like a Folkmoot group
+
+## Wallets and signed actions
+
+error-why-api-not-its-wallet = { $wallet } is not a wallet of member { $seat }
+error-why-not-offered = member { $seat } has not invited { $wallet }: add it with one of the member's current wallets first
+error-why-last-wallet = member { $seat } would have too few wallets ({ $left }, with a minimum of { $needed }): add another first
+error-why-not-an-account = wallet '{ $wallet }' has { $bytes } bytes, but an account has 20: a contract can't be a wallet
+error-why-wallet-count = a member must have 1 to { $limit } wallets, not { $found }
+error-why-wallet-twice = wallet '{ $wallet }' is listed twice for one member
+error-why-wallet-signatures = the number of signatures must be from 1 to the number of wallets ({ $wallets }), not { $needed }
+error-why-not-its-wallet = wallet { $wallet } does not belong to the member that this { $what } is for
+error-why-address-checksum = its capital letters don't match its checksum (EIP-55), so check it for typing mistakes: with these digits it would be { $checked }
+error-why-orders-batch = a batch must have 1 to { $limit } signed actions, but this one has { $found }
+error-why-not-an-act = this message can't be a signed action: use cast_ballots for votes and stake_for for stakes, and send messages that need no permission directly
+error-why-orders-expired = the signed action expired at { $expires_at } (it is now { $now_at })
+error-why-orders-too-long = a signed action must expire by { $latest_at }, not at { $expires_at }
+error-why-other-seat = the action is for member { $seat }, but was signed by member { $signers }
+error-why-carried = signed action { $number } of member { $seat } has already been submitted
+error-why-no-content = the signed action must include the content hash of proposal { $proposal }
+error-why-other-version = the action was signed for another version of proposal { $proposal }, which is now at version { $version }
+error-why-unasked-content = the signed action includes a content hash, but is not about an open proposal of this group
+error-why-order-cancelled = signed action { $number } of member { $seat } was cancelled: sign a new one
+
+## Recovery
+
+error-why-guardian-count = a recovery plan must have 2 to { $limit } guardians or none, but this one has { $found }
+error-why-guardian = member { $seat } can't be a guardian: choose other members, and list each only once
+error-why-no-plan-change = member { $seat } has no pending change to their recovery plan
+error-why-not-guardian = member { $by } is not a guardian of member { $seat }
+error-why-not-code = { $key } is not the recovery code of member { $seat }
+error-why-recovery-not-announced = no recovery has been started for member { $seat }
+error-why-not-new-wallet = { $key } is not the new wallet of member { $seat }
+error-why-recovery-too-early = the recovery's waiting period lasts until { $from_at } (it is now { $now_at })
+error-why-recovery-contested = the recovery of member { $seat } is contested, so the group must vote to settle it
+error-why-recovery-upheld = the group has already voted to uphold the recovery of member { $seat }
+error-why-recovery-not-contested = the recovery of member { $seat } was not contested before this proposal opened
+error-why-not-endorsed = { $wallet } must first be approved by the guardians or the recovery code of member { $seat }
+error-why-other-holder = membership { $seat } was transferred to somebody else after this proposal opened
+error-why-frozen = the money and wallets of member { $seat } are frozen while the membership is being recovered
+error-why-wallet-leaving = wallet { $key } is being removed, so it can't start a change
+error-why-stake-leaves = member { $seat } owns { $coins }, which will be paid to { $address }: if the member has only lost a key, recover the membership instead
+error-why-stake-locked = member { $seat } owns { $coins } and has no payout address, so that money will be locked: if the member has only lost a key, recover the membership instead
+
+## Roles
+
+error-why-roles-unknown = the group's rules have no role '{ $role }'
+error-why-apprentices = role '{ $role }' can have at most { $limit } apprentices
+error-why-not-held = member { $seat } doesn't hold { $office } and isn't nominated for it
+error-why-roles-group-seat = member { $seat } is a group, and only a person can hold an office
+error-why-nominated = member { $seat } has already been nominated for role '{ $role }', and can't be nominated again until { $from_at } (it is now { $now_at })
+error-why-too-many-nominations = role '{ $role }' can have at most { $limit } nominations at a time
+error-why-not-nominated = member { $seat } is not nominated for role '{ $role }'
+error-why-roles-window-over = the deadline for objections was { $until_at } (it is now { $now_at })
+error-why-window-open = members can still object until { $until_at } (it is now { $now_at })
+error-why-objected = member { $by } objected to the nomination of member { $seat } for role '{ $role }'
+error-why-roles-reason = a reason must be 1 to { $limit } bytes long, but this one is { $bytes }
+error-why-nobody-in-turn = no voting member is available to take a turn in role '{ $role }'
+error-why-roles-core-limit = the rules limit the number of voting members to { $limit }, but this would make { $count }
+
+## Money
+
+error-why-too-little = this needs { $asked }, but { $fund } has only { $there }
+error-why-too-much = { $amount } is too large to record: the limit is { $max }
+error-why-too-many-denoms = a member can stake at most { $limit } currencies
+error-why-cycle-end = a funding cycle must end after { $now_at } and no later than { $latest_at }, not at { $ends_at }
+error-why-nothing-to-settle = member { $seat } has no share in a finished funding cycle of { $denom }
+error-why-no-claim = the group owes no { $denom } to { $claimant }
+error-why-no-pay-out = member { $seat } must set a payout address first: any money owed to them is kept until then
+error-why-treasury-no-notice = member { $seat } has no pending change of payout address
+error-why-reserved = nothing is paid, because only { $balance } would be left, and { $reserved } is set aside for stakes, funding cycles, claims and deposits
+error-why-books-full = this entry is already waiting to be confirmed, or the limit of { $limit } waiting entries has been reached
+
+## Invitations
+
+error-why-invitation-count = a batch must have 1 to { $limit } invitations, but this one has { $found }
+error-why-invitation-founders = a group can invite founding members only once, and can't wait for them beyond { $latest_at }
+error-why-invitation-inviter = only member { $inviter } can issue the invitations of batch { $batch }
+error-why-invitation-signature = the request to join was not signed with this invitation's key
+error-why-invitation-used = the invitation has already been used by member { $seat }
+error-why-invitation-waiting = { $claimed } of { $count } founding members have joined: proposals can start once more than half have joined, or at { $until_at }
+
+## Elections and secret ballots
+
+error-why-bylaws-uses-box = this proposal is an election or a secret vote, so it needs a different kind of ballot
+error-why-bylaws-not-in-box = this step doesn't apply to this proposal
+error-why-bylaws-sunset = the group ends too soon: notice and counting take { $found } seconds, but only { $max } are available
+error-why-box-marks = you chose { $found } candidates, but the limit is { $limit }
+error-why-box-revision = this ballot is out of date (revision { $found }, which must be above { $last }): vote again
+error-why-box-proof = this ballot is damaged, or was made for another vote or member (invalid proof at index { $mark })
+error-why-box-malformed = the { $what } is damaged: it contains an invalid cryptographic value
+
+## Phrases that appear as the value of a variable
+
+phrase-why-seat = member { $seat }
+phrase-why-seats = members { $seats }
+phrase-why-word-seat = member
+phrase-why-word-seats = members
+phrase-why-word-all = the whole group
+phrase-why-word-houses = oversight groups
+phrase-why-word-order = signed action
+phrase-why-word-spends = payments
+phrase-why-word-resolving = in its round for resolving objections
+phrase-why-word-delayed = in its waiting period
+phrase-why-word-referred = under review
+phrase-why-word-execution-failed = approved but not completed
+phrase-why-word-no-quorum = closed without a quorum
+phrase-why-seats-name = member's name
+phrase-why-group-seats = member groups
+phrase-why-groups-above = joint groups
+phrase-why-its-sunset-at-unix-seconds = its end date is { $sunset_at }
+phrase-why-has-no-sunset = it has no end date
+phrase-why-appears-twice-in-charter = appears twice in the rules
+phrase-why-takes-turns-so-needs-term = is filled by rotation, so it needs a term
+phrase-why-has-allowance-of-nothing = must have an allowance above 0, or no allowance
+phrase-why-has-allowance-so-not-filled = has an allowance, so it can't be filled without a vote (by acclamation)
+phrase-why-still-seat = they are still a member
+phrase-why-its-ballot-counted = their ballot has been counted
+phrase-why-was-not-asked = they were not asked to vote
+phrase-why-had-no-vote = they had no vote
+phrase-why-in-words-that-only-groups = because this message is reserved for the group contract
+phrase-why-pool-of-cycle = funding cycle { $number }
+phrase-why-free-stake-of-seat = the free stake of member { $seat }
+phrase-why-group-joins-leaves-by-its = a group's membership can't be transferred, so remove the member and admit the new one
+phrase-why-seats-from-on = members with the standing { $standing } or higher
+phrase-why-groups-vote-its-own-decision = a member group must decide its own vote
+phrase-why-same = they are the same member
+phrase-why-only-seat-of-keys-has = a group or contract has no wallets or payout address
+phrase-why-its-removal-has-not-been = that wallet is not being removed
+phrase-why-has-stakes-or-claims-nowhere = they have a stake or are owed money, so they must set a payout address first
+phrase-why-this-groups-already = is already this group's code
+phrase-why-cant-be-this-groups-which = can't be used, because this group can't be upgraded

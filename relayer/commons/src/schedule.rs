@@ -8,7 +8,8 @@ mod period;
 mod recurrence;
 mod time_zone;
 
-pub(crate) use self::opening_hours::{OpeningHours, Window};
+pub(crate) use self::opening_hours::{Opening, OpeningHours, Window};
+pub(crate) use self::pattern::FilterPool;
 pub use self::period::Period;
 pub(crate) use self::period::{MAX_DAYS, MAX_DAYS_AHEAD, YEARS, time_in, without};
 pub use self::recurrence::Recurrence;

@@ -1,5 +1,6 @@
 //! Searches resources by text, type, owner, location, availability and price.
 
+mod chunk;
 mod index;
 mod scan;
 mod text;
@@ -11,7 +12,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 use uuid::Uuid;
 
-pub(crate) use self::index::{Index, Listing, ReservedPeriod};
+pub(crate) use self::chunk::{Listing, ReservedPeriod};
+pub(crate) use self::index::Index;
 pub use self::scan::{Matches, Scan};
 use crate::{
     Access, Aggregate, Caller, Location, MAX_NAME, Money, Period, Refusal, Rule, State, ensure,

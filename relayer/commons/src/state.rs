@@ -13,6 +13,7 @@ use uuid::Uuid;
 use self::aggregates::{Aggregates, Archive};
 use self::index_keys::{IndexKey, index_keys};
 use crate::error::not_found;
+use crate::schedule::{Opening, OpeningHours};
 use crate::search::{Index, Listing, ReservedPeriod};
 use crate::{
     Aggregate, BookingRequest, Cooperative, Head, Kind, Period, Refusal, Resource, Status,
@@ -156,6 +157,11 @@ impl State {
             .get(self.aggregates.known_place(resource)?)
     }
 
+    fn hours(&self, resource: Uuid) -> Option<OpeningHours<&[Opening]>> {
+        let place = self.aggregates.known_place(resource)?;
+        self.search_index.hours(place)
+    }
+
     fn listing_mut(&mut self, resource: Uuid) -> Option<&mut Listing> {
         let place = self.aggregates.known_place(resource)?;
         self.search_index.get_mut(place)
@@ -166,6 +172,7 @@ impl State {
         let resource = self.in_memory_at(place).and_then(reserved_resource);
         if let Some(listing) = resource.and_then(|id| self.listing_mut(id)) {
             listing.taken.retain(|taken| taken.place != place);
+            listing.taken.shrink_to(2 * listing.taken.len());
         }
         for key in self
             .in_memory_at(place)
@@ -336,12 +343,12 @@ impl State {
 
     /// Whether a resource is offered, and its opening hours cover a period.
     pub(crate) fn is_open(&self, resource: Uuid, period: Period) -> bool {
-        self.listing(resource)
-            .is_some_and(|one| one.hours.cover(period))
+        self.hours(resource)
+            .is_some_and(|hours| hours.cover(period))
     }
 
     pub(crate) fn next_opening(&self, resource: Uuid, period: Period) -> Option<Period> {
-        self.listing(resource)?.hours.next_opening(period.start)
+        self.hours(resource)?.next_opening(period.start)
     }
 
     pub(crate) fn zone(&self, resource: Uuid) -> Tz {

@@ -2,21 +2,19 @@
 
 use chrono::{DateTime, TimeDelta, Timelike, Utc};
 use chrono_tz::Tz;
-use smallvec::SmallVec;
 
 use super::Recurrence;
-use super::pattern::{Day, Pattern};
+use super::pattern::{Day, FilterPool, Pattern};
 use super::time_zone::{ByZone, DAY, Offsets};
 use crate::Period;
 
 /// The most that a zone's clocks change at once, in seconds.
 const MAX_CLOCK_CHANGE: i64 = 2 * 3_600;
 
-/// A resource's whole schedule.
+/// A resource's whole schedule. `R` holds its rules, or says where the search index keeps them.
 #[derive(Clone, Debug)]
-pub(crate) struct OpeningHours {
-    /// Stored inline, because a search spends most of its time waiting for memory if it has to follow a pointer.
-    rules: SmallVec<[Opening; 3]>,
+pub(crate) struct OpeningHours<R = Vec<Opening>> {
+    pub rules: R,
     /// The days that the rules examine outside any period.
     overhead: u32,
     is_always_open: bool,
@@ -26,7 +24,7 @@ pub(crate) struct OpeningHours {
 
 /// One rule of a schedule. Times are seconds in local time.
 #[derive(Clone, Debug)]
-struct Opening {
+pub(crate) struct Opening {
     pattern: Pattern,
     zone: Tz,
     time_of_day: i32,
@@ -44,7 +42,7 @@ impl OpeningHours {
                 length: (one.end - one.start).num_seconds() as i32,
             })
         };
-        let rules: SmallVec<[Opening; 3]> = schedule.iter().filter_map(opening).collect();
+        let rules: Vec<Opening> = schedule.iter().filter_map(opening).collect();
         let overhead =
             |one: &Opening| one.length as usize / DAY as usize + one.pattern.lookaround();
         Self {
@@ -55,9 +53,37 @@ impl OpeningHours {
         }
     }
 
+    /// Replaces the rules' filters with the pool's copies.
+    pub fn share_filters(&mut self, pool: &mut FilterPool) {
+        for rule in &mut self.rules {
+            pool.share(&mut rule.pattern);
+        }
+    }
+}
+
+impl<R> OpeningHours<R> {
+    /// Returns this schedule with the same rules in another form.
+    pub fn with_rules<T>(&self, rules: T) -> OpeningHours<T> {
+        OpeningHours {
+            rules,
+            overhead: self.overhead,
+            is_always_open: self.is_always_open,
+            closes_daily: self.closes_daily,
+        }
+    }
+}
+
+impl<R: AsRef<[Opening]>> OpeningHours<R> {
+    /// Lets the pool drop the filters that no other schedule shares.
+    pub fn release_filters(&self, pool: &mut FilterPool) {
+        for rule in self.rules.as_ref() {
+            pool.release(&rule.pattern);
+        }
+    }
+
     /// Returns an upper estimate of the days that are examined for a period of this many days.
     pub fn cost(&self, days: usize) -> usize {
-        self.rules.len() * days + self.overhead as usize
+        self.rules.as_ref().len() * days + self.overhead as usize
     }
 
     /// Returns the open parts of a period, in order and with neighbours joined.
@@ -118,18 +144,18 @@ impl Window {
         ((self.bounds.1 - self.bounds.0) / DAY) as usize + 2
     }
 
-    pub fn is_covered_by(&mut self, hours: &OpeningHours) -> bool {
+    pub fn is_covered_by(&mut self, hours: &OpeningHours<impl AsRef<[Opening]>>) -> bool {
         let (from, until) = self.bounds;
         let spans_closing = hours.closes_daily && until - from >= DAY;
         !spans_closing && self.openings(hours) == [(from, until)]
     }
 
-    fn openings(&mut self, hours: &OpeningHours) -> &[(i64, i64)] {
+    fn openings(&mut self, hours: &OpeningHours<impl AsRef<[Opening]>>) -> &[(i64, i64)] {
         let (from, until) = self.bounds;
         self.open.clear();
         self.open
             .extend(hours.is_always_open.then_some(self.bounds));
-        for rule in &hours.rules {
+        for rule in hours.rules.as_ref() {
             let offsets = self.offsets.around(rule.zone, self.period);
             let (time, length) = (i64::from(rule.time_of_day), i64::from(rule.length));
             let first = (from + offsets.least - length - time).div_euclid(DAY) + 1;

@@ -2,7 +2,9 @@
 //!
 //! The `rrule` crate parses rules, but can only iterate from the first date. The tests compare the two.
 
+use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
+use std::sync::Arc;
 
 use chrono::{Datelike, NaiveDate};
 use rrule::{Frequency, NWeekday, RRule, Unvalidated};
@@ -57,10 +59,40 @@ pub(super) struct Pattern {
     needs_calendar: bool,
     /// None for most daily and weekly rules. Following this pointer is the slowest part of a search, so the fields above
     /// say when it is needed.
-    filters: Option<Box<Filters>>,
+    filters: Option<Arc<Filters>>,
 }
 
-#[derive(Clone, Debug, Default, PartialEq)]
+/// Keeps one copy of equal filters, such as "the first Saturday" or a list of holidays, and counts the patterns that use it.
+#[derive(Debug, Default)]
+pub(crate) struct FilterPool(BTreeMap<Arc<Filters>, usize>);
+
+impl FilterPool {
+    pub(super) fn share(&mut self, pattern: &mut Pattern) {
+        if let Some(filters) = &mut pattern.filters {
+            let entry = self.0.entry(Arc::clone(filters));
+            *filters = Arc::clone(entry.key());
+            *entry.or_default() += 1;
+        }
+    }
+
+    pub(super) fn release(&mut self, pattern: &Pattern) {
+        if let Some(filters) = &pattern.filters
+            && let Some(users) = self.0.get_mut(filters)
+        {
+            *users -= 1;
+            if *users == 0 {
+                self.0.remove(filters);
+            }
+        }
+    }
+
+    #[cfg(test)]
+    pub fn count(&self) -> usize {
+        self.0.len()
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 struct Filters {
     month_days: Positions,
     year_days: Positions,
@@ -75,7 +107,7 @@ struct Filters {
 }
 
 /// A sorted list in which 1 means the first and -1 the last. An empty list allows everything.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 struct Positions(SmallVec<[i32; 4]>);
 
 impl Positions {
@@ -118,7 +150,7 @@ impl Pattern {
             excluded_within: (HORIZON, HORIZON),
             set_depth: depths.max().unwrap_or_default() as u16,
             needs_calendar: filters.needs_calendar(),
-            filters: (filters != Filters::default()).then(|| Box::new(filters)),
+            filters: (filters != Filters::default()).then(|| Arc::new(filters)),
         };
         pattern.first_cycle = pattern.cycle(pattern.start);
         if let Some(count) = rule.get_count() {
@@ -127,7 +159,7 @@ impl Pattern {
         }
         // Exclusions are applied after `COUNT`, because excluded dates count towards it.
         if !excluded.is_empty() {
-            let days = &mut pattern.filters.get_or_insert_default().excluded;
+            let days = &mut Arc::make_mut(pattern.filters.get_or_insert_default()).excluded;
             days.extend(excluded.iter().copied().map(day_of));
             days.sort_unstable();
             pattern.excluded_within = (days[0], days[days.len() - 1]);

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use chrono::{DateTime, TimeDelta, Utc};
 use uuid::Uuid;
 
-use super::index::Listing;
+use super::chunk::{Chunk, Listing};
 use super::text::Query;
 use super::{Found, Search};
 use crate::schedule::{ByZone, Window, days_started};
@@ -21,7 +21,7 @@ const MAX_TYPES: usize = 1_000;
 
 /// A checked search with its own snapshot of the resources. It runs without the [`State`], so no lock is needed.
 pub struct Scan {
-    chunks: Vec<Arc<Vec<Listing>>>,
+    chunks: Vec<Arc<Chunk>>,
     filter: Filter,
     types: usize,
     after: Option<usize>,
@@ -130,8 +130,10 @@ impl Scan {
         let mut types = vec![0_u64; self.types];
         let mut owners = vec![0; self.filter.owners.len()];
         let (mut access, mut page) = (vec![0; Access::ALL.len()], Vec::new());
-        for listing in self.chunks.iter().flat_map(|chunk| chunk.iter()) {
-            let is_match = self.filter.matches(listing);
+        let all = (self.chunks.iter())
+            .flat_map(|chunk| chunk.listings().iter().map(move |one| (chunk, one)));
+        for (chunk, listing) in all {
+            let is_match = self.filter.matches(chunk, listing);
             ensure!(
                 self.filter.steps + self.filter.bytes / STEP_BYTES <= MAX_STEPS,
                 Invalid,
@@ -202,7 +204,8 @@ fn named<T: Clone, M: FromIterator<(T, u64)>>(
 
 impl Filter {
     /// The cheapest checks come first.
-    fn matches(&mut self, listing: &Listing) -> bool {
+    fn matches(&mut self, chunk: &Chunk, listing: &Listing) -> bool {
+        let words = || chunk.words(listing);
         self.owners[listing.owner as usize][usize::from(listing.access == Access::Internal)]
             && self
                 .resource_type
@@ -210,8 +213,10 @@ impl Filter {
             && self.access.is_none_or(|access| access == listing.access)
             && self.is_near(listing)
             && self.is_affordable(listing)
-            && self.words.matches(&listing.text, &mut self.bytes)
-            && self.is_free(listing)
+            && self
+                .words
+                .matches(listing.word_starts, words, &mut self.bytes)
+            && self.is_free(chunk, listing)
     }
 
     fn is_near(&self, listing: &Listing) -> bool {
@@ -235,16 +240,17 @@ impl Filter {
         price.cents == 0 || price.currency == most.currency && price.cents <= most.cents
     }
 
-    fn is_free(&mut self, listing: &Listing) -> bool {
+    fn is_free(&mut self, chunk: &Chunk, listing: &Listing) -> bool {
         let Some(time) = self.time else {
             return true;
         };
         self.steps += listing.taken.len();
+        let hours = chunk.hours(listing);
         let mut taken = listing.taken.iter();
         !taken.any(|taken| taken.period.overlaps(time) && taken.excludes(self.cooperative))
             && self.windows.iter_mut().all(|window| {
-                self.steps += listing.hours.cost(window.days());
-                window.is_covered_by(&listing.hours)
+                self.steps += hours.cost(window.days());
+                window.is_covered_by(&hours)
             })
     }
 }

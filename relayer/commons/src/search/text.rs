@@ -19,12 +19,11 @@ const MIN_SINGULAR: usize = 3;
 const JOINERS: [char; 7] = ['-', '\u{2010}', '\u{2011}', '\'', '’', 'ʻ', 'ʼ'];
 
 /// The searchable words of a resource.
-#[derive(Clone, Debug)]
 pub(super) struct Text {
     /// Each word has a space before and after it.
-    words: Box<str>,
+    pub words: String,
     /// A Bloom filter of the words' starts, so that most texts are ruled out without being read.
-    starts: u128,
+    pub starts: u128,
 }
 
 impl Text {
@@ -40,7 +39,7 @@ impl Text {
         all.dedup();
         Self {
             starts: all.iter().fold(0, |bits, word| bits | start_bits(word)),
-            words: format!(" {} ", all.join(" ")).into(),
+            words: format!(" {} ", all.join(" ")),
         }
     }
 }
@@ -65,13 +64,15 @@ impl Query {
         self.0.is_empty()
     }
 
-    /// Adds the number of bytes that it reads to `read`.
-    pub fn matches(&self, text: &Text, read: &mut usize) -> bool {
-        let may_appear = |form: &Form| text.starts & form.start == form.start;
+    /// Takes the parts of a [`Text`], and calls `words` only if `starts` allows a match. Adds the number of bytes that it
+    /// reads to `read`.
+    pub fn matches<'t>(&self, starts: u128, words: impl Fn() -> &'t str, read: &mut usize) -> bool {
+        let may_appear = |form: &Form| starts & form.start == form.start;
         let mut appears = |form: &Form| {
             may_appear(form) && {
-                *read += text.words.len();
-                text.words.contains(&form.text)
+                let text = words();
+                *read += text.len();
+                text.contains(&form.text)
             }
         };
         self.0.iter().all(|forms| forms.iter().any(may_appear))

@@ -112,6 +112,12 @@ impl State {
         self.aggregates.fetch(ids);
     }
 
+    /// Returns copies of the aggregates that exist, in no particular order. Unlike [`State::get`], it doesn't cache the
+    /// evicted ones, so it suits a job that reads many aggregates once.
+    pub fn read_uncached(&self, ids: impl IntoIterator<Item = Uuid>) -> Vec<Aggregate> {
+        self.aggregates.read_uncached(ids)
+    }
+
     /// Saves lookups in the archive for aggregates that the caller knows not to exist, until the next eviction.
     pub fn assume_absent(&self, ids: impl IntoIterator<Item = Uuid>) {
         self.aggregates.assume_absent(ids);

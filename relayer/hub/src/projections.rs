@@ -251,18 +251,17 @@ fn may_change_a_row(event: &Event) -> bool {
         )
 }
 
-/// Returns those of the aggregates whose kind has a table.
+/// Returns those of the aggregates whose kind has a table, in the order of their ids.
 fn with_rows(state: &State, ids: &BTreeSet<Uuid>) -> Vec<Aggregate> {
-    state.prefetch(ids.iter().copied());
-    (ids.iter().filter_map(|id| state.get(*id)))
-        .filter(|one| {
-            matches!(
-                one.kind(),
-                Kind::Cooperative | Kind::Member | Kind::Resource
-            )
-        })
-        .cloned()
-        .collect()
+    let mut all = state.read_uncached(ids.iter().copied());
+    all.retain(|one| {
+        matches!(
+            one.kind(),
+            Kind::Cooperative | Kind::Member | Kind::Resource
+        )
+    });
+    all.sort_unstable_by_key(|one| one.head.id);
+    all
 }
 
 /// Returns the proposals of `groups` that `others` lacks or has in another version, each with its group and number. Returns

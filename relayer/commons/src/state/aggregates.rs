@@ -143,6 +143,23 @@ impl Aggregates {
         }
     }
 
+    pub(super) fn read_uncached(&self, ids: impl IntoIterator<Item = Uuid>) -> Vec<Aggregate> {
+        let (mut all, mut missing) = (Vec::new(), Vec::new());
+        for id in ids {
+            match self.find_in_memory(id) {
+                Some((_, one)) => all.push(one.clone()),
+                None => missing.push(id),
+            }
+        }
+        if !missing.is_empty()
+            && let Some(mut found) = self.ask(|archive| archive.find(&missing))
+        {
+            found.retain(|(place, _)| *place < self.base);
+            all.extend(found.into_iter().map(|(_, one)| one));
+        }
+        all
+    }
+
     /// Returns the disputes about an aggregate that are only in the archive.
     pub(super) fn evicted_disputes(&self, about: Uuid) -> Vec<(usize, &Aggregate)> {
         let stored = self.fetched_disputes.get(&about).or_else(|| {

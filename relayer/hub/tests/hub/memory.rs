@@ -69,6 +69,18 @@ async fn closed_aggregates_leave_memory_and_are_still_found() {
 }
 
 #[tokio::test]
+async fn an_uncached_read_finds_open_and_evicted_aggregates() {
+    let cluster = Cluster::shared().await;
+    let closed = withdrawn(&cluster, "Flour").await;
+    let open = cluster.exchange(0, 1).await;
+    cluster.settle().await;
+    assert!(!is_in_memory(&cluster, closed));
+    let found = (cluster.hub(0)).read(|state| state.read_uncached([open, closed, Uuid::max()]));
+    let ids: Vec<_> = found.iter().map(|one| one.head.id).collect();
+    assert_eq!(ids, [open, closed]);
+}
+
+#[tokio::test]
 async fn a_key_is_recognised_after_its_event_id_has_left_memory() {
     let cluster = Cluster::shared().await;
     let (hub, baker) = (cluster.hub(0), cluster.caller(0, "bakery"));

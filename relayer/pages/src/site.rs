@@ -4,14 +4,14 @@ use std::path::PathBuf;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
+use cosmwasm_std::Coin;
 use folkmoot_api::wallet::Wallet;
 use folkmoot_database::Source;
-use folkmoot_journal::Model;
+use folkmoot_journal::{GroupCache, Model};
 use folkmoot_rules::Seconds;
 use folkmoot_words::Denomination;
 use tokio::sync::{Mutex, mpsc, oneshot, watch};
 
-use crate::books::OutstandingCache;
 use crate::database::{Database, DatabaseError};
 use crate::discussion::{LogoCache, anchor_older_posts};
 use crate::host::Host;
@@ -107,7 +107,8 @@ pub(crate) struct Site {
     pub(crate) tokens: Tokens,
     pub(crate) db: Database,
     pub(crate) logos: Arc<LogoCache>,
-    pub(crate) outstanding: OutstandingCache,
+    /// The key and amount of each payment that was unpaid at the last check.
+    pub(crate) outstanding: GroupCache<Mutex<Vec<(String, Coin)>>>,
     pub(crate) registers: Arc<Registers>,
     /// Read once: a restore needs the site to be stopped.
     pub(crate) restores: Vec<Restore>,
@@ -164,7 +165,7 @@ impl Pages {
             tokens: Tokens::new(db.clone()),
             db,
             logos,
-            outstanding: OutstandingCache::default(),
+            outstanding: GroupCache::default(),
             registers,
             streams: StreamLimits::new(settings.max_streams),
             is_stopping: watch::Sender::new(false),

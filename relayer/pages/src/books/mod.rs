@@ -21,7 +21,6 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 pub(crate) use lines::{Line, in_force, itemise, latest_lines};
-pub(crate) use outstanding::OutstandingCache;
 pub(crate) use records::Payment;
 pub(crate) use unpaid::Unpaid;
 

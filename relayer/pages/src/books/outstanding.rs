@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use cosmwasm_std::Coin;
-use folkmoot_journal::{Group, GroupCache};
+use folkmoot_journal::Group;
 use serde_json::Value;
 use sqlx::AssertSqlSafe;
 use tokio::sync::Mutex;
@@ -16,10 +16,9 @@ use crate::request::RequestContext;
 /// Each payment's [key](payments::key) and amount, oldest first.
 type Payments = Vec<(String, Coin)>;
 
-/// The payments that were unpaid at the last check. Marking one as paid is permanent, so only these need checking again.
-pub(crate) type OutstandingCache = GroupCache<Mutex<Payments>>;
-
 /// Returns a group's approved payments that haven't been marked as paid, by this or another process.
+///
+/// That mark is permanent, so only the payments that were unpaid at the last check are looked up.
 pub(super) async fn list(req: &RequestContext, address: &str) -> Result<Payments, Refusal> {
     let Some(group) = req.chain.groups.get(address) else {
         return Ok(Vec::new());

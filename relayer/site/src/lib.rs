@@ -3,6 +3,7 @@
 //! [`Site::start`] creates whatever the [`SiteHome`] lacks and starts everything. Other commands
 //! find the running site through [`SiteHome::running`].
 
+mod contracts;
 mod error;
 pub mod genesis;
 mod home;
@@ -12,6 +13,7 @@ mod server;
 mod settings;
 mod setup;
 
+pub use contracts::Contracts;
 pub use error::SiteError;
 pub use home::{Running, SiteHome};
 pub use keys::{OPERATOR_KEY, RELAYER_KEY};

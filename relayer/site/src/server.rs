@@ -20,7 +20,7 @@ use tokio::sync::Notify;
 use crate::keys::Keys;
 use crate::routes::routes;
 use crate::setup::SiteHost;
-use crate::{Running, Settings, SetupLink, SiteError, SiteHome};
+use crate::{Contracts, Running, Settings, SetupLink, SiteError, SiteHome};
 
 /// The coins from which the operator issues opening balances. No site will run out of them.
 const RESERVE: u128 = 10_u128.pow(24);
@@ -84,12 +84,16 @@ struct Parts {
 
 impl Site {
     /// Starts the site in `home`, creating it if this is the first start.
-    pub async fn start(home: SiteHome, options: &ServeOptions) -> Result<Self, SiteError> {
+    pub async fn start(
+        home: SiteHome,
+        options: &ServeOptions,
+        contracts: &Contracts,
+    ) -> Result<Self, SiteError> {
         let lock = home.lock().await?;
         let settings = options.settings(&home)?;
         let config = settings.relayer_config(&home, NO_NODE_YET)?;
         let keys = Keys::open(&home, &config)?;
-        let chain = start_chain(&home, &settings, &keys).await?;
+        let chain = start_chain(&home, &settings, &keys, contracts).await?;
         settings.write(&home)?;
 
         let chain_file = home.chain_file();
@@ -247,28 +251,31 @@ async fn start_chain(
     home: &SiteHome,
     settings: &Settings,
     keys: &Keys,
+    contracts: &Contracts,
 ) -> Result<Handle, SiteError> {
     let operators = vec![
         (keys.operator_address.clone(), RESERVE),
         (keys.relayer_address.clone(), 0),
     ];
-    let (config, options) = chain_setup(home, settings, operators);
+    let (config, options) = chain_setup(home, settings, contracts, operators);
     Ok(folkmoot_localnet::spawn_with(config, options).await?)
 }
 
 pub(crate) fn chain_setup(
     home: &SiteHome,
     settings: &Settings,
+    contracts: &Contracts,
     operators: Vec<(String, u128)>,
 ) -> (folkmoot_localnet::Config, Options) {
     let config = folkmoot_localnet::Config {
         chain_id: settings.chain_id.clone(),
         accounts: 0,
-        codes: vec![folkmoot_embedded::group_code()],
+        codes: vec![contracts.group.clone()],
         state: Some(home.chain_file()),
         ..Default::default()
     };
-    let mut options = folkmoot_embedded::chain_options();
+    let mut options = Options::default();
+    options.uploadable = vec![contracts.ballot_box.clone()];
     options.idle_blocks = Some(Options::USUAL_BLOCK_TIME);
     options.hosted = Some(Hosted { operators });
     (config, options)

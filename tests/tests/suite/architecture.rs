@@ -215,7 +215,6 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-backup",
             "folkmoot-chain",
             "folkmoot-daemon",
-            "folkmoot-embedded",
             "folkmoot-input",
             "folkmoot-journal",
             "folkmoot-localnet",

@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 use std::path::PathBuf;
 
 use clap::Args;
-use folkmoot_site::{ServeOptions, Site, SiteHome};
+use folkmoot_site::{Contracts, ServeOptions, Site, SiteHome};
 use serde::Serialize;
 
 use crate::args::HomeArgs;
@@ -55,6 +55,15 @@ struct Started {
     resumed_at: Option<u64>,
 }
 
+pub(super) fn contracts() -> Contracts {
+    Contracts {
+        group: folkmoot_embedded::group_code(),
+        ballot_box: folkmoot_embedded::ballot_box_code(),
+        group_wasm: folkmoot_embedded::GROUP_WASM,
+        ballot_box_wasm: folkmoot_embedded::BALLOT_BOX_WASM,
+    }
+}
+
 /// Runs the site until Ctrl-C or SIGTERM.
 pub async fn run(args: ServeArgs, output: &mut Output) -> Result<(), CliError> {
     let home = SiteHome::new(args.home.find()?);
@@ -65,12 +74,13 @@ pub async fn run(args: ServeArgs, output: &mut Output) -> Result<(), CliError> {
     options.commons = args.commons;
     options.daily_backups = args.daily_backups;
     let config = options.relayer_config(&home)?;
+    let contracts = contracts();
     let serve = async {
         let stop = stop_signal();
         tokio::pin!(stop);
         // Startup waits for an unreachable database, so it must be interruptible.
         let site = tokio::select! {
-            site = Site::start(home.clone(), &options) => site?,
+            site = Site::start(home.clone(), &options, &contracts) => site?,
             stopped = &mut stop => return stopped,
         };
         output.tell(&Started::of(&site, &home))?;

@@ -35,8 +35,9 @@ impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for Json<T> {
             .map_err(|error| Rule::Invalid.because(error))?;
         // Files that are saved on Windows often start with a byte order mark.
         let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes);
-        let value: serde_json::Value = serde_json::from_slice(bytes)
-            .map_err(|error| Rule::Invalid.because(format!("the body is not valid JSON: {error}")))?;
+        let value: serde_json::Value = serde_json::from_slice(bytes).map_err(|error| {
+            Rule::Invalid.because(format!("the body is not valid JSON: {error}"))
+        })?;
         Ok(Self(parse("the body", value)?))
     }
 }

@@ -5,7 +5,6 @@ use base64::prelude::BASE64_STANDARD;
 use cosmos_sdk_proto::cosmwasm::wasm::v1::{
     AbsoluteTxPosition, ContractCodeHistoryEntry, ContractInfo,
 };
-use folkmoot_embedded::{BALLOT_BOX_NAME, BALLOT_BOX_WASM, GROUP_WASM};
 use folkmoot_localnet::ChainFile;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
@@ -13,26 +12,28 @@ use sha2::{Digest, Sha256};
 use super::GenesisError;
 use super::template::Template;
 use super::validators::Validator;
+use crate::Contracts;
 
 /// Returns the addresses of all contracts except ballot boxes.
-pub(super) fn groups(chain: &ChainFile) -> impl Iterator<Item = String> {
+pub(super) fn groups(chain: &ChainFile, built_in: &Contracts) -> impl Iterator<Item = String> {
     let contracts = chain.contracts().into_iter();
     contracts
-        .filter(|(_, info)| !is_ballot_box(chain, info.code_id))
+        .filter(|(_, info)| !is_ballot_box(chain, built_in, info.code_id))
         .map(|(address, _)| address)
 }
 
-fn is_ballot_box(chain: &ChainFile, code: u64) -> bool {
-    chain.code_name(code).as_deref() == Some(BALLOT_BOX_NAME)
+fn is_ballot_box(chain: &ChainFile, built_in: &Contracts, code: u64) -> bool {
+    chain.code_name(code).as_deref() == Some(built_in.ballot_box.name.as_str())
 }
 
 /// Writes every code and contract, and returns the number of groups.
 pub(super) fn write(
     template: &mut Template,
     chain: &ChainFile,
+    built_in: &Contracts,
     validators: &[Validator],
 ) -> Result<usize, GenesisError> {
-    let (codes, contracts) = (codes(chain), chain.contracts());
+    let (codes, contracts) = (codes(chain, built_in), chain.contracts());
     // Contracts are never deleted, so no address was derived from a higher instance number than their count.
     let sequences = json!([
         sequence("lastCodeId", codes.len() as u64 + 1),
@@ -47,7 +48,7 @@ pub(super) fn write(
         ("wasm/contracts", records.collect()),
         ("wasm/sequences", sequences),
     ])?;
-    Ok(groups(chain).count())
+    Ok(groups(chain, built_in).count())
 }
 
 fn sequence(name: &str, next: u64) -> Value {
@@ -56,17 +57,19 @@ fn sequence(name: &str, next: u64) -> Value {
 
 /// A site runs the current release of a contract under every code id, so each id gets the current wasm. The ballot box is
 /// added if the site never needed it, because only validators can upload code to the network.
-fn codes(chain: &ChainFile) -> Vec<Value> {
+fn codes(chain: &ChainFile, built_in: &Contracts) -> Vec<Value> {
     let stored = chain.codes();
     let codes = stored
         .iter()
-        .map(|(id, info)| match is_ballot_box(chain, *id) {
-            true => code(*id, &info.creator, BALLOT_BOX_WASM),
-            false => code(*id, &info.creator, GROUP_WASM),
+        .map(|(id, info)| match is_ballot_box(chain, built_in, *id) {
+            true => code(*id, &info.creator, built_in.ballot_box_wasm),
+            false => code(*id, &info.creator, built_in.group_wasm),
         });
-    let has_box = stored.iter().any(|(id, _)| is_ballot_box(chain, *id));
+    let has_box = stored
+        .iter()
+        .any(|(id, _)| is_ballot_box(chain, built_in, *id));
     let last = stored.last().filter(|_| !has_box);
-    let added = last.map(|(id, info)| code(id + 1, &info.creator, BALLOT_BOX_WASM));
+    let added = last.map(|(id, info)| code(id + 1, &info.creator, built_in.ballot_box_wasm));
     codes.chain(added).collect()
 }
 

@@ -10,7 +10,7 @@ use folkmoot_localnet::ChainFile;
 
 use super::{GenesisError, contracts};
 use crate::server::chain_setup;
-use crate::{Settings, SiteError, SiteHome};
+use crate::{Contracts, Settings, SiteError, SiteHome};
 
 /// Reads the blocks and groups that the journal missed before the site stopped, and returns its read models.
 ///
@@ -18,14 +18,15 @@ use crate::{Settings, SiteError, SiteHome};
 pub(super) async fn complete(
     home: &SiteHome,
     settings: &Settings,
+    built_in: &Contracts,
     config: &Config,
 ) -> Result<Model, GenesisError> {
     let path = home.chain_file();
     let file = ChainFile::open(&path).map_err(SiteError::file(&path))?;
-    let groups: BTreeSet<String> = contracts::groups(&file).collect();
+    let groups: BTreeSet<String> = contracts::groups(&file, built_in).collect();
     drop(file);
 
-    let (chain_config, mut options) = chain_setup(home, settings, Vec::new());
+    let (chain_config, mut options) = chain_setup(home, settings, built_in, Vec::new());
     options.idle_blocks = None;
     let chain = folkmoot_localnet::spawn_with(chain_config, options).await;
     let chain = chain.map_err(SiteError::from)?;

@@ -24,7 +24,7 @@ use sha2::{Digest, Sha256};
 use tempfile::NamedTempFile;
 
 use crate::home::write_private;
-use crate::{Settings, SiteError, SiteHome};
+use crate::{Contracts, Settings, SiteError, SiteHome};
 pub use accounts::LeftOut;
 pub use error::GenesisError;
 use template::Template;
@@ -71,6 +71,7 @@ pub struct Moved {
 /// and inputs give the same bytes. The site is not marked if an input is refused.
 pub async fn export(
     home: &SiteHome,
+    built_in: &Contracts,
     validators: &Path,
     template: &Path,
     file: &Path,
@@ -90,7 +91,7 @@ pub async fn export(
     let nodes: Vec<&str> = nodes.collect();
     let config = settings.relayer_config_for(home, &nodes)?;
 
-    let model = history::complete(home, &settings, &config).await?;
+    let model = history::complete(home, &settings, built_in, &config).await?;
     let chain = open_chain(home)?;
     if model.now.height.0 != chain.height() {
         let (journal, chain) = (model.now.height.0, chain.height());
@@ -99,8 +100,8 @@ pub async fn export(
     refuse_uncounted_ballots(&model)?;
     write_network(&mut template, &chain, &validators)?;
     let accounts = accounts::write(&mut template, &chain, &validators)?;
-    let groups = contracts::write(&mut template, &chain, &validators)?;
-    let addresses = contracts::groups(&chain);
+    let groups = contracts::write(&mut template, &chain, built_in, &validators)?;
+    let addresses = contracts::groups(&chain, built_in);
     let relay_text = relay_config::text(home, &settings, &config, &nodes, addresses)?;
     chain.check()?;
     let (staged, sha256) = stage(&template, file).map_err(SiteError::file(file))?;

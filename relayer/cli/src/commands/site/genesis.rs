@@ -6,6 +6,7 @@ use clap::Args;
 use folkmoot_site::genesis::{self, LeftOut, Moved};
 
 use crate::args::HomeArgs;
+use crate::commands::serve::contracts;
 use crate::display::{count, instant};
 use crate::output::{Report, bold};
 use crate::{CliError, Output, site_discovery};
@@ -40,7 +41,14 @@ pub struct GenesisArgs {
 
 pub async fn run(args: GenesisArgs, output: &mut Output) -> Result<(), CliError> {
     let home = site_discovery::existing(&args.home)?;
-    let moved = genesis::export(&home, &args.validators, &args.template, &args.file).await;
+    let moved = genesis::export(
+        &home,
+        &contracts(),
+        &args.validators,
+        &args.template,
+        &args.file,
+    )
+    .await;
     output.tell(&moved.map_err(|error| CliError::refused(error.to_string()))?)
 }
 

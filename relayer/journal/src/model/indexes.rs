@@ -26,7 +26,7 @@ enum Key {
     OpenedAt,
     /// The time of its decision.
     DecidedAt,
-    /// The height of its latest step.
+    /// The height of its latest step that came from a transaction.
     LastHeight,
     /// Its own number, if it is an election.
     Election,
@@ -63,7 +63,10 @@ impl Key {
             Self::DecidedAt => Some(proposal.receipt.as_ref()?.decided_at),
             Self::LastHeight => {
                 let steps = group.timeline(view.proposal)?.steps.iter();
-                steps.map(|step| step.height).max()
+                steps
+                    .filter(|step| step.place.is_some())
+                    .map(|step| step.height)
+                    .max()
             }
             Self::Election => formalities?.election.is_some().then_some(view.proposal.0),
             Self::RolledUp => view.roll_up.is_some().then_some(view.proposal.0),
@@ -131,7 +134,7 @@ impl Group {
         self.lookup(Key::DecidedAt, at..=u64::MAX)
     }
 
-    /// Returns the proposals that have a step at this height or later, in the order of their latest steps.
+    /// Returns the proposals that a transaction advanced at this height or later, ordered by the latest such step.
     pub fn changed_from_height(&self, height: u64) -> impl Iterator<Item = &Proposal> {
         self.lookup(Key::LastHeight, height..=u64::MAX)
     }

@@ -361,7 +361,10 @@ async fn identical_payments_in_one_proposal_are_marked_paid_one_by_one() {
     let eve = &mut coop.eve;
     for (due, reference) in [(2, "TX-1"), (1, "TX-2")] {
         eve.open("/").await;
-        assert_eq!(eve.html.matches("Make an approved payment").count(), due);
+        assert_eq!(
+            eve.html.matches(">Make an approved payment</a>").count(),
+            due
+        );
         eve.open(&proposal).await.shows(200, "waiting for transfer");
         eve.open(&books).await;
         assert_eq!(eve.html.matches("id=\"form-mark-paid").count(), due);

@@ -99,7 +99,7 @@ async fn a_token_of_an_hour_is_accepted_for_its_first_ten_minutes() {
     assert!(caller.roles.contains(&Role::Coordinator));
     let elsewhere = json!({ "aud": "other", "cooperative": "bakery.example" });
     for (token, reason) in [
-        (token(&issuer, 900, claims.clone()), "at most 600"),
+        (token(&issuer, 900, claims.clone()), "the limit is 600"),
         (token("https://other.example/", 0, claims), "InvalidIssuer"),
         (token(&issuer, 0, elsewhere), "InvalidAudience"),
         (

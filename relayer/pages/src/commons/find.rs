@@ -218,7 +218,7 @@ fn found(ctx: &PageContext<'_>, mut search: Search) -> Result<Found, Refusal> {
     ensure!(
         found.total <= MAX_EXPORT,
         Invalid,
-        "{} resources were found, and a file has at most {MAX_EXPORT}; narrow the search",
+        "{} resources were found, but a download can have at most {MAX_EXPORT}; narrow the search",
         found.total
     );
     while let Some(next) = found.next.take() {

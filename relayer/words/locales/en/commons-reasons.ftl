@@ -318,7 +318,7 @@ why-commons-nobody-paid = no treasury has paid for { $document }
 why-commons-departed = { $name } has left the network
 why-commons-seal-expired = the command expired at { $until }, and it is now { $now }; send it again
 why-commons-terms-changed = the terms of { $title } have changed; review them and book again
-why-commons-too-many-to-export = { $found } resources were found, and a file has at most { $most }; narrow the search
+why-commons-too-many-to-export = { $found } resources were found, but a download can have at most { $most }; narrow the search
 why-commons-unknown-filter = the address has the unknown filter { $name }; remove it, or use one of { $known }
 why-commons-parameter-unreadable = the address has { $name }={ $value }; remove it, or set it to { $allowed }
 why-commons-resource-id = the ID of a resource

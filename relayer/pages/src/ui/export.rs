@@ -33,7 +33,11 @@ impl Page<'_> {
     }
 
     pub(super) fn offer_export(&mut self, id: &str) {
-        let url = |format| self.url_with(&[("table", id), ("format", format)]);
+        let url = |format| {
+            let mut query = vec![("table", id), ("format", format)];
+            query.extend_from_slice(&self.export_parameters);
+            self.url_with(&query)
+        };
         let export = Export {
             title: self.req.words.term("table", id),
             csv: url("csv"),

@@ -59,6 +59,8 @@ pub(crate) struct Page<'v> {
     /// The HTML of the page's screen.
     pub(super) screen: Option<String>,
     pub(super) exports: Vec<Export>,
+    /// Added to the query of each export link.
+    pub(crate) export_parameters: Vec<(&'static str, &'static str)>,
     pub(super) is_live: bool,
     /// Whether the page needs permission to run WebAssembly.
     pub(crate) runs_booth: bool,
@@ -84,6 +86,7 @@ impl<'v> Page<'v> {
             field_errors: Vec::new(),
             screen: None,
             exports: Vec::new(),
+            export_parameters: Vec::new(),
             is_live: false,
             runs_booth: false,
             shows_all_rows: false,

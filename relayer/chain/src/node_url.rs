@@ -28,8 +28,10 @@ pub fn no_scheme(url: &str) -> Option<String> {
         Some((_, rest)) => rest,
         None => url,
     };
+    // Any other path could hold an API key.
+    let path = if rest.ends_with("/rpc") { "/rpc" } else { "" };
     Some(format!(
-        "it must begin with http:// or https://, such as http://{}",
+        "it must begin with http:// or https://, such as http://{}{path}",
         host_and_port(rest)
     ))
 }

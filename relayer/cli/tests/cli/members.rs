@@ -215,6 +215,7 @@ fn failing(net: Net) {
 fn a_node_that_cannot_be_reached_is_told_with_what_to_check() {
     for (node, told) in [
         ("localhost:1", "must begin with http://"),
+        ("localhost:1/rpc", "such as http://localhost:1/rpc"),
         ("http://127.0.0.1:1", "check that it runs"),
     ] {
         let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_folkmoot"));

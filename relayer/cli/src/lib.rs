@@ -23,11 +23,15 @@ mod runtime;
 mod signing;
 mod site_discovery;
 
+use std::error::Error;
 use std::ffi::OsString;
 use std::num::{IntErrorKind, ParseIntError};
 use std::process::ExitCode;
+use std::str::FromStr;
 
 use clap::{CommandFactory, FromArgMatches, Parser};
+use folkmoot_commons::Uuid;
+use folkmoot_rules::NumberError;
 
 use commands::Command;
 use site_discovery::Discovery;
@@ -105,13 +109,13 @@ fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
 
 /// Prints help and the version on stdout, and usage errors on stderr, as JSON if `json` is set.
 fn report_usage_error(error: &clap::Error, json: bool) -> ExitCode {
-    let cause = std::error::Error::source(error);
-    let number = cause.and_then(|cause| cause.downcast_ref::<ParseIntError>());
-    let number = number.filter(|number| *number.kind() == IntErrorKind::InvalidDigit);
-    if error.use_stderr() && (json || number.is_some()) {
+    let advice = error
+        .source()
+        .and_then(|cause| Some((cause, parsing_advice(cause)?)));
+    if error.use_stderr() && (json || advice.is_some()) {
         let mut text = error.to_string();
-        if let Some(number) = number {
-            text = text.replace(&number.to_string(), "write a whole number, such as 3");
+        if let Some((cause, advice)) = advice {
+            text = text.replace(&cause.to_string(), advice);
         }
         let text = text.trim_start_matches("error: ").trim_end();
         let object = serde_json::json!({ "error": text, "causes": [] });
@@ -121,6 +125,20 @@ fn report_usage_error(error: &clap::Error, json: bool) -> ExitCode {
         return ExitCode::FAILURE;
     }
     ExitCode::from(u8::try_from(error.exit_code()).unwrap_or(2))
+}
+
+/// Returns a replacement for a parser's message, if that is too technical.
+fn parsing_advice(cause: &(dyn Error + 'static)) -> Option<&'static str> {
+    let number = cause.downcast_ref::<ParseIntError>();
+    if number.is_some_and(|error| *error.kind() == IntErrorKind::InvalidDigit) {
+        Some("write a whole number, such as 3")
+    } else if cause.is::<NumberError>() {
+        Some("write the number of an existing proposal or member, such as 3")
+    } else if cause.is::<<Uuid as FromStr>::Err>() {
+        Some("write the 36-character ID that the `list` and `search` commands show")
+    } else {
+        None
+    }
 }
 
 fn print_error(text: &str, json: bool) {

@@ -130,7 +130,10 @@ impl Discovery {
             _ if is_site && self.is_operator && error.is_not_a_member() => {
                 "that is the site's operator, who is not a member: name a member's key with --key"
             }
-            // This sentence comes from the node's bank module.
+            // The node reports these only as sentences.
+            _ if is_site && error.chain().contains("is not the operator") => {
+                "only the operator can create groups or upload code on a site: leave out --key"
+            }
             _ if is_site && error.chain().contains("spendable balance 0") => {
                 "the site's coin is ustake"
             }

@@ -49,6 +49,9 @@ pub fn status(view: &ProposalView, now: u64) -> String {
     let timed = |key: &str, end: u64| say!(words, key, until = until(end, now), outcome = decided);
     let is_fallback = view.consent.map(|course| course.phase) == Some(Phase::Fallback);
     match view.status {
+        Status::Open if view.outcome == Outcome::Passed => {
+            timed("cli-status-certain", view.deadline)
+        }
         Status::Open if view.outcome != Outcome::Undecided => {
             timed("cli-status-decided", view.deadline)
         }
@@ -94,6 +97,8 @@ struct Units {
     seats: &'static str,
     weight: &'static str,
     answers: &'static str,
+    votes: &'static str,
+    neutral: &'static str,
 }
 
 /// Describes a tally in the measures that the rule counts, including the missing votes.
@@ -102,6 +107,8 @@ pub fn tally(rule: &Rule, electorate: &Electorate, tally: &Tally) -> String {
         seats: "cli-seats",
         weight: "cli-weight",
         answers: "cli-answers",
+        votes: "cli-votes",
+        neutral: "cli-votes-neutral",
     };
     tally_in(&units, rule, electorate, tally)
 }
@@ -112,6 +119,8 @@ pub fn record_tally(rule: &Rule, electorate: &Electorate, tally: &Tally) -> Stri
         seats: "cli-record-seats",
         weight: "cli-record-weight",
         answers: "cli-record-answers",
+        votes: "cli-record-votes",
+        neutral: "cli-record-votes-neutral",
     };
     tally_in(&units, rule, electorate, tally).replace('%', " %")
 }
@@ -124,8 +133,14 @@ fn tally_in(units: &Units, rule: &Rule, electorate: &Electorate, tally: &Tally) 
     };
     let of_weight = say!(words, units.weight, weight = electorate.weight);
     let weight = |units: u128| words.weight(units);
-    let weights = |of: &str| votes(&tally.weight, electorate.units(), weight, of);
-    let seats = votes(&tally.seats, all_seats, |one| one.to_string(), &of_seats);
+    let weights = |of: &str| votes(units, &tally.weight, electorate.units(), weight, of);
+    let seats = votes(
+        units,
+        &tally.seats,
+        all_seats,
+        |one| one.to_string(),
+        &of_seats,
+    );
     // If every seat has a weight of 1, both measures are the same.
     let alike = electorate.weight == u64::from(electorate.seats);
     match threshold.count {
@@ -153,11 +168,17 @@ fn answers(
     say!(words, units.answers, counts = counts, of = of, part = part)
 }
 
-fn votes(measure: &Measure, all: u128, figure: impl Fn(u128) -> String, of: &str) -> String {
+fn votes(
+    units: &Units,
+    measure: &Measure,
+    all: u128,
+    figure: impl Fn(u128) -> String,
+    of: &str,
+) -> String {
     let key = match (measure.answered(), measure.cast()) {
         (0, _) => "cli-no-votes",
-        (_, 0) => "cli-votes-neutral",
-        _ => "cli-votes",
+        (_, 0) => units.neutral,
+        _ => units.votes,
     };
     let (words, counts) = (locale(), counts(BallotOptions::Vote, measure, all, figure));
     let yes = words.percentage(measure.yes, measure.cast());

@@ -109,8 +109,9 @@ impl Lookup {
         let seats = reader.seats().await?;
         let own = self.book.address(name);
         let Some(seat) = find_seat(&seats, name)? else {
-            let advice =
-                format!("nor is it in your address book; write an address, or save one with {ADD}");
+            let advice = format!(
+                "the name isn't in your address book either; write an address, or save one with {ADD}"
+            );
             return own
                 .map(str::to_owned)
                 .ok_or_else(|| no_seat(&seats, name, &advice));

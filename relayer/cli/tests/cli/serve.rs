@@ -361,6 +361,30 @@ fn a_passphrase_from_systemd_stays_out_of_the_home() {
 }
 
 #[test]
+fn common_mistakes_on_a_site_get_advice() {
+    let site = Site::start();
+    let ann = text(&site.json(&["keys", "new", "ann"])["address"]);
+    std::fs::write(
+        site.folder.path().join("Bread.csv"),
+        format!("name,wallet\nAnn,{ann}"),
+    )
+    .unwrap();
+    site.text(&["keys", "fund", "ann"]);
+    for (command, advice) in [
+        ("booking list --key ann", "serve --commons"),
+        ("booking show van --key ann", "36-character ID"),
+        ("vote bread #1 yes --key ann", "such as 3"),
+        (
+            "group create --members-file Bread.csv --key ann",
+            "leave out --key",
+        ),
+    ] {
+        let output = site.run(&Vec::from_iter(command.split(' ')));
+        assert_has(&output.stderr, &[advice]);
+    }
+}
+
+#[test]
 fn commands_use_the_currency_of_their_site() {
     let site = Site::start_with(&[("FOLKMOOT_DENOMINATIONS", "ustake:2:EUR")]);
     let setting = r#"denominations = ["ustake:2:EUR"]"#;

@@ -136,7 +136,7 @@ impl Authenticator {
         ensure!(
             !roles.is_empty(),
             Forbidden,
-            "{wallet} has no seat in any group of the network that this server serves"
+            "{wallet} is not a member of any group in this server's network"
         );
         Ok(Caller {
             wallet: wallet.to_owned(),

@@ -43,6 +43,7 @@ cli-origin-mirror = this group's vote on #{ $id } of group { $group }
 cli-origin-review = whether to ratify #{ $id } of group { $group }
 cli-status-open = open until { $until }
 cli-status-fallback = could not be resolved; everyone votes again until { $until }
+cli-status-certain = decided: { $outcome }; voting closes when the result is carried out, and at the latest on { $until }
 cli-status-decided = decided: { $outcome }; voting stays open until { $until }
 cli-status-resolving = blocked; it can be resolved until { $until }
 cli-status-delayed = passed; delayed until { $until }
@@ -78,8 +79,8 @@ cli-without-ballot = without a ballot
 cli-no-answers = no answers yet, out of { $of }
 cli-answers = { $counts }, of { $of }: { $part } of all votes took part
 cli-no-votes = no votes yet, out of { $of }
-cli-votes = { $counts }, of { $of }: { $yes } of yes and no are yes, { $part } of all took part
-cli-votes-neutral = { $counts }, of { $of }: no yes or no yet, { $part } of all took part
+cli-votes = { $counts }, of { $of }: { $yes } in favour, with { $part } turnout
+cli-votes-neutral = { $counts }, of { $of }: nobody for or against, with { $part } turnout
 
 ## Seats and links between groups
 
@@ -113,6 +114,8 @@ cli-record-seats = { $count ->
        *[other] { $count } seats
     }
 cli-record-weight = a weight of { $weight }
+cli-record-votes = { $counts }, of { $of }: { $yes } of yes and no are yes, { $part } of all took part
+cli-record-votes-neutral = { $counts }, of { $of }: no yes or no yet, { $part } of all took part
 cli-record-answers = { $counts }, of { $of }: { $part } of all weight took part
 
 ## Errors that the site words for the command line

@@ -276,7 +276,7 @@ why-commons-server-still-reading-chain-try = the server is still reading the cha
 ## Sign-in
 
 why-commons-has-no-seat-in-cooperative = { $wallet } has no seat in cooperative { $cooperative }
-why-commons-has-no-seat-in-group-of = { $wallet } has no seat in any group of the network that this server serves
+why-commons-has-no-seat-in-group-of = { $wallet } is not a member of any group in this server's network
 why-commons-sign-in-first-send-access = sign in first, and send the access token as `Authorization: Bearer …`
 why-commons-challenge-not-this-servers-or = the challenge was not issued by this server, or is more than { $seconds } seconds old
 

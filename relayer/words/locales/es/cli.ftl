@@ -43,6 +43,7 @@ cli-origin-mirror = votación interna sobre la n.º { $id } del grupo { $group }
 cli-origin-review = ratificación de la n.º { $id } del grupo { $group }
 cli-status-open = abierta hasta el { $until }
 cli-status-fallback = no se pudo resolver; todos votan de nuevo hasta el { $until }
+cli-status-certain = decidida: { $outcome }; la votación se cierra al aplicarse el resultado, y como muy tarde el { $until }
 cli-status-decided = decidida: { $outcome }; la votación sigue abierta hasta el { $until }
 cli-status-resolving = bloqueada; se puede resolver hasta el { $until }
 cli-status-delayed = aprobada; en espera hasta el { $until }
@@ -110,6 +111,8 @@ cli-record-seats = { $count ->
        *[other] { $count } puestos
     }
 cli-record-weight = un peso de { $weight }
+cli-record-votes = { $counts }, de { $of }: el { $yes } de los síes y noes son síes, y participó el { $part } del total
+cli-record-votes-neutral = { $counts }, de { $of }: aún no hay síes ni noes, y participó el { $part } del total
 cli-record-answers = { $counts }, de { $of }: participó el { $part } del peso total
 
 ## Errors that the site words for the command line

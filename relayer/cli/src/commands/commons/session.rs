@@ -8,13 +8,15 @@ use folkmoot_client::Client;
 use folkmoot_commons::wire::{
     Accepted, AggregateQuery, EventQuery, GovernanceEvent, Grant, NewProposal, Request, Signature,
 };
-use folkmoot_commons::{Aggregate, Complaint, Fact, Kind, Nothing, Status, Uuid};
+use folkmoot_commons::{Aggregate, Complaint, Fact, Kind, Nothing, Rule, Status, Uuid};
 use serde_json::json;
 
 use super::reports::{AcceptedReport, Message, RecordReport};
 use crate::args::SignerArgs;
 use crate::signing::text_signer::TextSigner;
 use crate::{CliError, Output, display, relayer_api};
+
+const COMMONS_ARE_OFF: &str = "this server doesn't offer shared resources; its host can turn them on with `folkmoot serve --commons GROUP`";
 
 #[derive(Debug, Args)]
 pub(super) struct ServerArgs {
@@ -121,7 +123,11 @@ impl CommonsSession<'_> {
         cooperative: Option<Uuid>,
         bind: Option<String>,
     ) -> Result<String, CliError> {
-        let text = self.client.challenge(&self.wallet.address()?).await?;
+        let challenge = self.client.challenge(&self.wallet.address()?).await;
+        let text = challenge.map_err(|error| match error.rule {
+            Rule::Unknown => Rule::Unknown.because(COMMONS_ARE_OFF),
+            _ => error,
+        })?;
         let grant = Grant::Wallet {
             signature: json!(self.wallet.sign(&text).await?.signature),
             text,

@@ -12,10 +12,12 @@ use harness::world::World;
 use super::Club;
 
 async fn second_process(club: &Club) -> Relay {
-    let config = Config {
+    let mut config = Config {
         database: club.world.folder.path().join("second.db"),
         ..club.config.clone()
     };
+    // Both need the same `public_url`, because a sign-in challenge names it.
+    config.peers.own = club.relay.pages().unwrap().url().to_owned();
     let second = club
         .world
         .relay_from(&config, &[("club", &club.group)])

@@ -156,9 +156,10 @@ impl CommonsSession<'_> {
         answer: Result<Accepted, folkmoot_commons::Refusal>,
     ) -> Result<(), CliError> {
         match answer {
-            Err(refusal) if refusal.rule == folkmoot_commons::Rule::Unavailable => Err(
-                CliError::Failed(format!("{refusal} (--idempotency-key {})", self.key)),
-            ),
+            Err(refusal) if refusal.rule == Rule::Unavailable => Err(CliError::Failed(format!(
+                "{refusal} (--idempotency-key {})",
+                self.key
+            ))),
             Err(refusal) => Err(refusal.into()),
             Ok(accepted) => {
                 self.output

@@ -13,11 +13,35 @@ use super::state::{Notice, Proposal};
 impl Group {
     /// Returns a copy for display, with its references resolved. Hashes and signatures still cover the references.
     pub fn reveal(self: &Arc<Self>, texts: Arc<dyn PrivateTexts>) -> Self {
+        self.reveal_with(texts, None)
+    }
+
+    /// Like [`Group::reveal`], with the texts of an earlier copy. Proposals that haven't changed are shared with that copy.
+    #[must_use]
+    pub fn reveal_like(self: &Arc<Self>, earlier: &Self) -> Self {
+        match &earlier.history.revealed {
+            Some(revealed) => self.reveal_with(Arc::clone(&revealed.texts), Some(earlier)),
+            None => Self::clone(self),
+        }
+    }
+
+    fn reveal_with(self: &Arc<Self>, texts: Arc<dyn PrivateTexts>, earlier: Option<&Self>) -> Self {
         let (mut group, resolver) = (Self::clone(self), Resolver(texts.as_ref()));
         let state = &mut group.state;
         Arc::make_mut(&mut state.seats).rename(|seat| texts.name(seat.seat, &seat.name));
-        for proposal in state.proposals.values_mut() {
-            resolver.proposal(Arc::make_mut(proposal));
+        for (id, proposal) in &mut state.proposals {
+            let unchanged = earlier.and_then(|earlier| {
+                let source = earlier.on_chain().state.proposals.get(id)?;
+                earlier
+                    .state
+                    .proposals
+                    .get(id)
+                    .filter(|_| Arc::ptr_eq(source, proposal))
+            });
+            match unchanged {
+                Some(resolved) => *proposal = Arc::clone(resolved),
+                None => resolver.proposal(Arc::make_mut(proposal)),
+            }
         }
         for notice in Arc::make_mut(&mut state.notices) {
             resolver.notice(notice);

@@ -1,6 +1,7 @@
 //! Caches the registers, and builds each reader's view of the model from them.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::Hash;
 use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -8,6 +9,7 @@ use folkmoot_api::msg::LinkState;
 use folkmoot_journal::{Group, Model, PrivateTexts};
 use folkmoot_rules::SeatId;
 use folkmoot_words::{Language, Words, say};
+use hashlink::LinkedHashMap;
 
 use super::{Privacy, Profile, Reference, Register};
 use crate::database::Database;
@@ -15,7 +17,7 @@ use crate::database::Database;
 /// How long a visitor without a session may miss another process's change, in seconds. Until then they see a new group
 /// as the chain has it.
 const MAX_AGE: u64 = 5;
-/// The most registers, and the most resolved groups, that are kept in memory.
+/// The most registers, and the most groups resolved for members, that are kept in memory.
 const CAPACITY: usize = 256;
 
 /// The registers that a visitor may read, by group.
@@ -28,13 +30,14 @@ pub(crate) struct Registers {
     refreshed_at: AtomicU64,
     /// Held while the profiles are read, so that an older result can't replace a newer one.
     refreshing: tokio::sync::Mutex<()>,
-    loaded: Mutex<HashMap<String, Arc<Register>>>,
-    resolved: Mutex<HashMap<ResolvedKey, Resolved>>,
+    loaded: Mutex<LinkedHashMap<String, Arc<Register>>>,
+    resolved: Mutex<LinkedHashMap<ResolvedKey, Resolved>>,
 }
 
 /// The group, the language, and the groups whose registers were used.
 type ResolvedKey = (String, &'static str, Vec<String>);
 
+#[derive(Clone)]
 struct Resolved {
     /// The sum of the versions of the registers that were used.
     version: i64,
@@ -45,12 +48,18 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-fn insert<K: Eq + std::hash::Hash, V>(cache: &Mutex<HashMap<K, V>>, key: K, value: V) {
+/// Returns a cached value, and marks it as the most recently used.
+fn get<K: Eq + Hash, V: Clone>(cache: &Mutex<LinkedHashMap<K, V>>, key: &K) -> Option<V> {
+    lock(cache).to_back(key).cloned()
+}
+
+/// Caches a value, and evicts the least recently used one if the cache is full.
+fn insert<K: Eq + Hash, V>(cache: &Mutex<LinkedHashMap<K, V>>, capacity: usize, key: K, value: V) {
     let mut cache = lock(cache);
-    if cache.len() >= CAPACITY && !cache.contains_key(&key) {
-        cache.clear();
-    }
     cache.insert(key, value);
+    if cache.len() > capacity {
+        cache.pop_front();
+    }
 }
 
 impl Registers {
@@ -91,12 +100,13 @@ impl Registers {
         group: &str,
     ) -> Result<Arc<Register>, sqlx::Error> {
         let version = self.profile(group).version;
-        let cached = lock(&self.loaded).get(group).cloned();
+        let key = group.to_owned();
+        let cached = get(&self.loaded, &key);
         if let Some(register) = cached.filter(|register| register.version == version) {
             return Ok(register);
         }
         let register = Arc::new(db.register(group, version).await?);
-        insert(&self.loaded, group.to_owned(), Arc::clone(&register));
+        insert(&self.loaded, CAPACITY, key, Arc::clone(&register));
         Ok(register)
     }
 
@@ -169,18 +179,21 @@ impl Registers {
             .collect();
         let version = registers.iter().map(|one| one.version).sum();
         let key = (group.address().to_owned(), language.code(), sources);
-        if let Some(cached) = lock(&self.resolved).get(&key)
-            && cached.version == version
-            && std::ptr::eq(cached.group.on_chain(), group.as_ref())
-        {
-            return Arc::clone(&cached.group);
-        }
-        let group = Arc::new(group.reveal(Arc::new(Resolver::new(registers, language))));
+        let cached = get(&self.resolved, &key).filter(|cached| cached.version == version);
+        let group = Arc::new(match cached {
+            Some(cached) if std::ptr::eq(cached.group.on_chain(), group.as_ref()) => {
+                return cached.group;
+            }
+            Some(cached) => group.reveal_like(&cached.group),
+            None => group.reveal(Arc::new(Resolver::new(registers, language))),
+        });
         let resolved = Resolved {
             version,
             group: Arc::clone(&group),
         };
-        insert(&self.resolved, key, resolved);
+        // Every request needs the public view of each group, so those must all fit.
+        let capacity = CAPACITY + self.profiles().len() * Language::ALL.len();
+        insert(&self.resolved, capacity, key, resolved);
         group
     }
 }
@@ -262,3 +275,6 @@ impl PrivateTexts for Resolver {
         Some(found.unwrap_or_else(|| say!(self.words, "member-number", seat = seat.to_string())))
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -31,7 +31,7 @@ pub use error::JournalError;
 pub use event::{Entry, Event, Hash, Place, names};
 pub use follower::diff::{CheckReport, Difference};
 pub use follower::{Follower, Snapshot};
-pub use group_cache::GroupCache;
+pub use group_cache::{GroupCache, MovementCache};
 pub use inbox::item::{InboxItem, RecoveryNeed, SeatEffect, Topic};
 pub use inbox::need::{Matter, Need};
 pub use inbox::recovery::Approvers;

@@ -17,6 +17,7 @@ mod forms;
 mod host;
 mod intake;
 mod invitations;
+mod ledger_cache;
 mod notifications;
 mod paths;
 mod query;

@@ -4,10 +4,9 @@ use std::path::PathBuf;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
-use cosmwasm_std::Coin;
 use folkmoot_api::wallet::Wallet;
 use folkmoot_database::Source;
-use folkmoot_journal::{GroupCache, Model};
+use folkmoot_journal::Model;
 use folkmoot_rules::Seconds;
 use folkmoot_words::Denomination;
 use tokio::sync::{Mutex, mpsc, oneshot, watch};
@@ -17,6 +16,7 @@ use crate::discussion::{LogoCache, anchor_older_posts};
 use crate::host::Host;
 use crate::intake::Intake;
 use crate::invitations::forget_unclaimed;
+use crate::ledger_cache::LedgerCache;
 use crate::notifications::{Mail, Retries, StreamLimits};
 use crate::register::Registers;
 use crate::request::Renderer;
@@ -107,8 +107,7 @@ pub(crate) struct Site {
     pub(crate) tokens: Tokens,
     pub(crate) db: Database,
     pub(crate) logos: Arc<LogoCache>,
-    /// The key and amount of each payment that was unpaid at the last check.
-    pub(crate) outstanding: GroupCache<Mutex<Vec<(String, Coin)>>>,
+    pub(crate) ledgers: LedgerCache,
     pub(crate) registers: Arc<Registers>,
     /// Read once: a restore needs the site to be stopped.
     pub(crate) restores: Vec<Restore>,
@@ -165,7 +164,7 @@ impl Pages {
             tokens: Tokens::new(db.clone()),
             db,
             logos,
-            outstanding: GroupCache::default(),
+            ledgers: LedgerCache::default(),
             registers,
             streams: StreamLimits::new(settings.max_streams),
             is_stopping: watch::Sender::new(false),

@@ -9,7 +9,9 @@ use faults::{Fault, Proxy};
 use folkmoot_chain::{Client, Node};
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{Cast, ExecuteMsg};
-use folkmoot_journal::{Event, Follower, Group, Record, RecordError, SqliteStore, Store};
+use folkmoot_journal::{
+    Event, Follower, Group, MovementCache, Record, RecordError, SqliteStore, Store,
+};
 use folkmoot_rules::{Choice, Outcome, ProposalId, SeatId, Status};
 use harness::builders::{charter, member, signer, spend};
 use harness::world::{DAY, World};
@@ -431,4 +433,24 @@ async fn a_proposal_that_can_not_be_decoded_is_named_until_it_can() {
     let group = club.journal("live", &client).await.group().await;
     assert!(group.state.unreadable.is_empty());
     assert_eq!(group.proposal(id).unwrap().ballots.len(), 1);
+}
+
+#[tokio::test]
+async fn a_movement_cache_outlasts_a_proposal_but_not_a_payment() {
+    let club = Club::founded().await;
+    let mut kept = club.journal("journal", &club.world.client).await;
+    let cache = MovementCache::default();
+    let first = cache.get(&*kept.group().await, <[_]>::len);
+    club.world
+        .propose("Ann", &club.group, "A boat", vec![])
+        .await;
+    assert!(Arc::ptr_eq(
+        &first,
+        &cache.get(&*kept.group().await, <[_]>::len)
+    ));
+    club.pays(30).await;
+    assert_eq!(
+        [*first, *cache.get(&*kept.group().await, <[_]>::len)],
+        [1, 2]
+    );
 }

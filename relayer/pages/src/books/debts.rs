@@ -1,13 +1,14 @@
 //! Payments between groups. Each is a debt until the payee's books have an entry that refers to it.
 
-use folkmoot_api::books::{Entry, is_booked};
+use folkmoot_api::books::Entry;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::{Group, Movement};
 use folkmoot_words::say;
 
-use super::lines::with_repeats;
+use super::lines::count_repeats;
 use super::payments;
 use super::records::describe;
+use crate::ledger_cache::PaymentPosition;
 use crate::request::RequestContext;
 use crate::signing;
 use crate::ui::{Form, Page};
@@ -32,24 +33,39 @@ fn receipt(payer: &Group, payment: &Movement, repeat: usize) -> Entry {
     }
 }
 
-/// Returns a group's payments that their payees haven't confirmed, each with its payee and the entry that would.
+fn sort_by_payee(movements: &[Movement]) -> Vec<PaymentPosition> {
+    let mut positions: Vec<_> = count_repeats(movements)
+        .enumerate()
+        .filter(|(_, (movement, _))| payments::is_payment(movement))
+        .map(|(index, (_, repeat))| PaymentPosition { index, repeat })
+        .collect();
+    positions.sort_by_key(|position| &movements[position.index].other);
+    positions
+}
+
+/// Returns the payments that a payee hasn't confirmed, oldest first, each with the entry that would confirm it.
 fn unconfirmed<'a>(
-    req: &'a RequestContext,
+    req: &RequestContext,
     payer: &'a Group,
-) -> impl Iterator<Item = (&'a Movement, &'a Group, Entry)> {
-    let all = with_repeats(payer).filter(|(one, _)| payments::is_payment(one));
-    all.filter_map(move |(payment, repeat)| {
-        let payee = req.chain.group(&payment.other)?;
+    payee: &Group,
+) -> Vec<(&'a Movement, Entry)> {
+    let (paid, received) = (&payer.history.movements, &payee.history.movements);
+    let positions = req.site.ledgers.by_payee.get(payer, sort_by_payee);
+    let first = positions.partition_point(|one| paid[one.index].other.as_str() < payee.address());
+    let own = positions[first..]
+        .iter()
+        .map(|position| (&paid[position.index], position.repeat))
+        .take_while(|(payment, _)| payment.other == payee.address());
+    own.filter_map(|(payment, repeat)| {
         let entry = receipt(payer, payment, repeat);
         // A confirmation can only follow its payment, and usually does so soon.
-        let movements = &payee.history.movements;
-        let start = movements.partition_point(|one| one.height < payment.height);
-        let mut received = movements[start..].iter().filter(|one| one.is_incoming);
-        let is_confirmed =
-            received.any(|one| one.other == entry.reference && one.coin == entry.amount);
-        (!is_confirmed && req.books_denom(payee)? == entry.amount.denom)
-            .then_some((payment, payee, entry))
+        let start = received.partition_point(|one| one.height < payment.height);
+        let is_confirmed = received[start..]
+            .iter()
+            .any(|one| one.is_incoming && one.other == entry.reference && one.coin == entry.amount);
+        (!is_confirmed && req.books_denom(payee)? == entry.amount.denom).then_some((payment, entry))
     })
+    .collect()
 }
 
 /// Lists what a group owes and is owed, and handles the forms.
@@ -65,24 +81,16 @@ pub(super) async fn list<'a>(page: &mut Page<'a>, group: &Group, is_keeper: bool
             day = day
         )
     };
-    for (payment, payee, _) in unconfirmed(req, group) {
-        all.push(Debt {
-            text: text("debt-owed", payment, payee),
-            form: None,
-        });
-    }
     let mut due = Vec::new();
-    for payer in req.chain.groups.values() {
-        if payer
-            .state
-            .treasury
-            .sums
-            .iter()
-            .any(|sum| is_booked(&sum.balance))
-        {
-            let own =
-                unconfirmed(req, payer).filter(|(_, payee, _)| payee.address() == group.address());
-            due.extend(own.map(|(payment, _, entry)| (text("debt-due", payment, payer), entry)));
+    for other in req.chain.groups.values() {
+        for (payment, _) in unconfirmed(req, group, other) {
+            all.push(Debt {
+                text: text("debt-owed", payment, other),
+                form: None,
+            });
+        }
+        for (payment, entry) in unconfirmed(req, other, group) {
+            due.push((text("debt-due", payment, other), entry));
         }
     }
     for (text, entry) in due {

@@ -21,7 +21,7 @@ pub(crate) struct Line<'a> {
     pub(crate) party: Option<String>,
     pub(crate) description: Option<String>,
     pub(super) source: Source,
-    /// See [`with_repeats`].
+    /// See [`count_repeats`].
     pub(super) repeat: usize,
 }
 
@@ -36,12 +36,8 @@ pub(super) enum Source {
     },
 }
 
-/// Returns a group's movements, each with the number of identical payments before it in the same block and proposal.
-pub(super) fn with_repeats(group: &Group) -> impl Iterator<Item = (&Movement, usize)> {
-    count_repeats(&group.history.movements)
-}
-
-/// Like [`with_repeats`], for the movements of whole blocks.
+/// Pairs each movement with the number of identical payments before it in the same block and proposal. `movements`
+/// must consist of whole blocks.
 pub(super) fn count_repeats(movements: &[Movement]) -> impl Iterator<Item = (&Movement, usize)> {
     let mut seen = HashMap::new();
     movements.iter().map(move |one| {

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use cosmwasm_std::Coin;
-use folkmoot_journal::Group;
+use folkmoot_journal::Movement;
 use serde_json::Value;
 use sqlx::AssertSqlSafe;
 use tokio::sync::Mutex;
@@ -23,7 +23,7 @@ pub(super) async fn list(req: &RequestContext, address: &str) -> Result<Payments
     let Some(group) = req.chain.groups.get(address) else {
         return Ok(Vec::new());
     };
-    let cached = (req.site.outstanding).get(group, |group| Mutex::new(approved(group)));
+    let cached = (req.site.ledgers.outstanding).get(group, |all| Mutex::new(approved(all)));
     let mut unpaid = cached.lock().await.clone();
     if !unpaid.is_empty() {
         let paid = paid_among(&req.site.db, address, &unpaid).await?;
@@ -33,8 +33,8 @@ pub(super) async fn list(req: &RequestContext, address: &str) -> Result<Payments
     Ok(unpaid)
 }
 
-fn approved(group: &Group) -> Payments {
-    lines::with_repeats(group)
+fn approved(movements: &[Movement]) -> Payments {
+    lines::count_repeats(movements)
         .filter(|(movement, _)| payments::is_payment(movement))
         .map(|(movement, repeat)| (payments::key(movement, repeat), movement.coin.clone()))
         .collect()

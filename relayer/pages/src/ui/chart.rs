@@ -48,19 +48,25 @@ pub(crate) struct StepChart {
 impl askama::filters::HtmlSafe for StepChart {}
 
 impl StepChart {
-    /// Draws `(time, level)` pairs up to `now`. Returns `None` if there are none.
+    /// Draws `(time, level)` pairs, oldest first, up to `now`. Returns `None` if there are none.
     pub(crate) fn new(
         description: String,
         levels: &[(u64, Uint256)],
+        highest: Uint256,
         now: u64,
         amount_label: impl Fn(Uint256) -> String,
         time_label: impl Fn(u64) -> String,
     ) -> Option<Self> {
         let start = levels.first()?.0;
-        let top = round_up(levels.iter().map(|(_, level)| *level).max()?);
+        let top = round_up(highest);
         let float = |level: Uint256| level.to_string().parse::<f64>().unwrap_or_default();
         let x = |at: u64| at.saturating_sub(start) * TIME_AXIS / now.saturating_sub(start).max(1);
-        let columns = levels.chunk_by(|one, next| x(one.0) == x(next.0));
+        // A binary search finds the end of each column, so that a long history takes little longer to draw.
+        let mut rest = levels;
+        let columns = std::iter::from_fn(|| {
+            let (first, later) = rest.split_first()?;
+            rest.split_off(..1 + later.partition_point(|next| x(next.0) == x(first.0)))
+        });
         let steps = columns.filter_map(<[_]>::last).map(|(at, level)| {
             let y = 100.0 * (1.0 - float(*level) / float(top));
             match x(*at) {
@@ -167,6 +173,7 @@ mod tests {
         let chart = StepChart::new(
             String::new(),
             &levels,
+            Uint256::new(400),
             100,
             |it| it.to_string(),
             |at| at.to_string(),

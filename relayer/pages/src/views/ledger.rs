@@ -3,11 +3,12 @@
 use std::collections::HashMap;
 
 use askama::Template;
-use cosmwasm_std::{Coin, Uint256};
+use cosmwasm_std::Coin;
 use folkmoot_journal::{Group, Movement};
 use folkmoot_words::say;
 
 use crate::books::{self, Line};
+use crate::ledger_cache::BalanceHistory;
 use crate::paths;
 use crate::query::Query;
 use crate::request::RequestContext;
@@ -198,12 +199,12 @@ fn export(page: &mut Page<'_>, group: &Group) {
 /// Charts the balance over time. Returns `None` if the history has gaps, or the balance has never changed.
 pub(super) fn chart(req: &RequestContext, group: &Group, denom: &str) -> Option<StepChart> {
     let (words, history, now) = (&req.words, &group.history, req.now());
-    let own = (history.movements.iter()).filter(|one| one.coin.denom == denom);
-    let levels: Vec<(u64, Uint256)> = own.filter_map(|one| Some((one.at, one.balance?))).collect();
+    let balances = req.site.ledgers.balances.get(group, balances);
+    let BalanceHistory { levels, highest } = balances.get(denom)?;
     if history.missing_to.is_some() || levels.len() < 2 {
         return None;
     }
-    let (since, highest) = (levels.first()?.0, levels.iter().map(|it| it.1).max()?);
+    let (since, highest) = (levels.first()?.0, *highest);
     let money = |amount| words.money(&Coin::new(amount, denom));
     let is_one_day = words.day(since, now) == words.day(now, now);
     let time = |at| match is_one_day {
@@ -216,5 +217,17 @@ pub(super) fn chart(req: &RequestContext, group: &Group, denom: &str) -> Option<
         since = time(since),
         highest = money(highest)
     );
-    StepChart::new(description, &levels, now, money, time)
+    StepChart::new(description, levels, highest, now, money, time)
+}
+
+fn balances(movements: &[Movement]) -> HashMap<String, BalanceHistory> {
+    let mut all = HashMap::<String, BalanceHistory>::new();
+    for movement in movements {
+        if let Some(balance) = movement.balance {
+            let history = all.entry(movement.coin.denom.clone()).or_default();
+            history.levels.push((movement.at, balance));
+            history.highest = history.highest.max(balance);
+        }
+    }
+    all
 }

@@ -1,0 +1,32 @@
+//! Values that are computed from all of a group's movements, so that a request doesn't have to read them.
+
+use std::collections::HashMap;
+
+use cosmwasm_std::{Coin, Uint256};
+use folkmoot_journal::MovementCache;
+use tokio::sync::Mutex;
+
+#[derive(Default)]
+pub(crate) struct LedgerCache {
+    /// The key and amount of each payment that was unpaid at the last check.
+    pub(crate) outstanding: MovementCache<Mutex<Vec<(String, Coin)>>>,
+    /// The payments from the books, sorted by payee and then by age.
+    pub(crate) by_payee: MovementCache<Vec<PaymentPosition>>,
+    /// By denomination.
+    pub(crate) balances: MovementCache<HashMap<String, BalanceHistory>>,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct PaymentPosition {
+    /// The index in the group's movements.
+    pub(crate) index: usize,
+    /// The number of identical payments before it in the same block and proposal.
+    pub(crate) repeat: usize,
+}
+
+#[derive(Default)]
+pub(crate) struct BalanceHistory {
+    /// The Unix time of each movement and the balance after it, oldest first.
+    pub(crate) levels: Vec<(u64, Uint256)>,
+    pub(crate) highest: Uint256,
+}

@@ -170,10 +170,11 @@ impl Projector {
         let (table, mut row) = match &one.body {
             Body::Cooperative(cooperative) => (
                 "cooperatives",
-                columns(
-                    &cooperative.registration,
-                    "legal_name domain governance_model",
-                ),
+                json!({
+                    "legal_name": cooperative.registration.legal_name,
+                    "domain": cooperative.registration.domain,
+                    "governance_model": cooperative.registration.governance_model,
+                }),
             ),
             Body::Member(member) => {
                 let personal = self.members.decrypt_profile(one).await?;
@@ -182,14 +183,20 @@ impl Projector {
                     json!({ "member_id": head.title, "home_cooperative_id": head.home, "email": personal.email, "roles": member.roles, "skills": personal.skills }),
                 )
             }
-            Body::Resource(resource) => {
-                let mut row = columns(
-                    resource,
-                    "name resource_type description location availability_schedule access_model cost_model requirements",
-                );
-                row["owner_cooperative_id"] = json!(head.home);
-                ("shared_resources", row)
-            }
+            Body::Resource(resource) => (
+                "shared_resources",
+                json!({
+                    "name": resource.name,
+                    "resource_type": resource.resource_type,
+                    "description": resource.description,
+                    "location": resource.location,
+                    "availability_schedule": resource.availability_schedule,
+                    "access_model": resource.access_model,
+                    "cost_model": resource.cost_model,
+                    "requirements": resource.requirements,
+                    "owner_cooperative_id": head.home,
+                }),
+            ),
             _ => return Ok(None),
         };
         row["id"] = json!(head.id);
@@ -216,15 +223,19 @@ impl Projector {
             stale.insert(id);
             let results =
                 (self.store).unless_archive_fails(|| self.proposals.results_of(group, one))?;
-            let mut row = columns(
-                &results,
-                "id title description initiator_id related_event_id voting_rules status deadline created_at",
-            );
-            (row["stakeholders"], row["readers"]) = (
-                json!(self.store.cooperative_of(group.address()).as_slice()),
-                json!("*"),
-            );
-            proposals.push(row);
+            proposals.push(json!({
+                "id": results.id,
+                "title": results.title,
+                "description": results.description,
+                "initiator_id": results.initiator_id,
+                "related_event_id": results.related_event_id,
+                "voting_rules": results.voting_rules,
+                "status": results.status,
+                "deadline": results.deadline,
+                "created_at": results.created_at,
+                "stakeholders": self.store.cooperative_of(group.address()).as_slice(),
+                "readers": "*",
+            }));
             votes.extend(results.votes.iter().map(|vote| vote_row(id, vote)));
         }
         if !stale.is_empty() {
@@ -288,20 +299,16 @@ fn differing<'g>(
 }
 
 fn vote_row(proposal: Uuid, vote: &Vote) -> Value {
-    let mut row = columns(vote, "voter_id vote_type reasoning vote_weight cast_at");
-    row["id"] = json!(Uuid::new_v5(&proposal, &vote.seat.to_be_bytes()));
-    row["proposal_id"] = json!(proposal);
-    row["readers"] = json!("*");
-    row
-}
-
-/// Selects the fields named in a space-separated list.
-fn columns(of: &impl serde::Serialize, names: &str) -> Value {
-    let mut all = json!(of);
-    names
-        .split(' ')
-        .map(|name| (name, all[name].take()))
-        .collect()
+    json!({
+        "voter_id": vote.voter_id,
+        "vote_type": vote.vote_type,
+        "reasoning": vote.reasoning,
+        "vote_weight": vote.vote_weight,
+        "cast_at": vote.cast_at,
+        "id": Uuid::new_v5(&proposal, &vote.seat.to_be_bytes()),
+        "proposal_id": proposal,
+        "readers": "*",
+    })
 }
 
 /// Adds an event's row, unless it is about an agent or a resource. Its JSON is copied from the log verbatim.

@@ -6,6 +6,38 @@ use cosmwasm_std::HexBinary;
 use folkmoot_api::invitation::BatchSpec;
 use serde::{Deserialize, Serialize};
 
+/// The message to sign in order to sign in.
+#[derive(Serialize, Deserialize)]
+pub struct SignInChallenge {
+    /// The token to send back with the signature.
+    pub challenge: String,
+    pub text: String,
+}
+
+/// The personal data that a site holds about the owner of a key.
+#[derive(Serialize, Deserialize)]
+pub struct PersonalData {
+    pub key: String,
+    pub groups: Vec<MemberData>,
+}
+
+/// The personal data of one membership. Times are in RFC 3339 format.
+#[derive(Serialize, Deserialize)]
+pub struct MemberData {
+    /// The group's name.
+    pub group: String,
+    /// The group's address.
+    pub address: String,
+    pub member_number: u32,
+    pub name_on_chain: String,
+    pub joined: String,
+    pub left: Option<String>,
+    pub names: Vec<String>,
+    pub email: Option<String>,
+    pub reasons: Vec<String>,
+    pub bank_details: Vec<String>,
+}
+
 /// Where a member is repaid.
 #[derive(Default, Serialize, Deserialize)]
 pub struct BankDetails {

@@ -4,7 +4,8 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
-use serde::{Deserialize, Serialize};
+use folkmoot_protocol::site::PersonalData;
+use serde::Serialize;
 
 use crate::output::{Report, sanitize};
 use crate::signing::web_app::{OnSite, SignInArgs, WebApp, read_data, read_json};
@@ -60,17 +61,6 @@ enum Command {
         #[arg(long)]
         yes: bool,
     },
-}
-
-#[derive(Deserialize)]
-struct MyData {
-    groups: Vec<Membership>,
-}
-
-#[derive(Deserialize)]
-struct Membership {
-    address: String,
-    member_number: u32,
 }
 
 #[derive(Serialize)]
@@ -160,7 +150,7 @@ async fn import(
 }
 
 async fn erase(app: &WebApp, group: &str) -> Result<Done, CliError> {
-    let MyData { groups } = read_json(app.get(MY_DATA).await?).await?;
+    let PersonalData { groups, .. } = read_json(app.get(MY_DATA).await?).await?;
     let own = groups.iter().filter(|one| one.address == group);
     let seats = Vec::from_iter(own.map(|one| one.member_number));
     if seats.is_empty() {

@@ -4,10 +4,12 @@ use std::path::Path;
 use std::time::Duration;
 
 use clap::Args;
+use cookie::Cookie;
+use folkmoot_protocol::intake::Problem;
+use folkmoot_protocol::site::SignInChallenge;
 use reqwest::header::{ACCEPT, CONTENT_TYPE, COOKIE, LOCATION, SET_COOKIE};
 use reqwest::redirect::Policy;
 use reqwest::{RequestBuilder, Response, StatusCode, Url};
-use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
 use super::text_signer::TextSigner;
@@ -65,17 +67,6 @@ impl OnSite {
     }
 }
 
-#[derive(Deserialize)]
-struct Challenge {
-    challenge: String,
-    text: String,
-}
-
-#[derive(Deserialize, Default)]
-struct Problem {
-    detail: String,
-}
-
 pub struct WebApp {
     origin: String,
     http: reqwest::Client,
@@ -121,7 +112,7 @@ impl WebApp {
         };
         let wallet = app.key.address()?;
         let fields = [("form", "challenge"), ("wallet", wallet.as_str())];
-        let Challenge { challenge, text } =
+        let SignInChallenge { challenge, text } =
             read_json(app.post("/wallet", &fields, None).await?).await?;
         // The site in the home folder is reached on loopback, and not at its public address.
         let running = args.signer.keys.home.site().and_then(|home| home.running());
@@ -135,9 +126,9 @@ impl WebApp {
         ];
         let response = app.post("/wallet", &fields, None).await?;
         let cookies = response.headers().get_all(SET_COOKIE).iter();
-        app.cookies.extend(
-            cookies.filter_map(|one| Some(one.to_str().ok()?.split(';').next()?.to_owned())),
-        );
+        let cookies = cookies.filter_map(|header| Cookie::parse(header.to_str().ok()?).ok());
+        app.cookies
+            .extend(cookies.map(|cookie| cookie.stripped().to_string()));
         Ok(app)
     }
 
@@ -235,7 +226,7 @@ impl WebApp {
             return Ok(response);
         }
         // A proxy in front of the site may have answered with a page of its own.
-        let Problem { detail } = read_json(response).await.unwrap_or_default();
+        let Problem { detail, .. } = read_json(response).await.unwrap_or_default();
         Err(CliError::refused(match (detail.as_str(), status) {
             ("", StatusCode::FORBIDDEN) => format!(
                 "the site doesn't know {} as a member of this group: choose a member's key with --key",

@@ -2,7 +2,7 @@
 //! can.
 
 use folkmoot_api::ballot_box::Request;
-use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
 use folkmoot_chain::Node;
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_store::{DAY, MAX_PAGE, Repository, StoreError};
@@ -94,7 +94,8 @@ async fn gas_ahead(store: &mut dyn Repository, group: &str, kind: &str) -> Resul
         gas = page
             .iter()
             .filter(|order| order.group == group)
-            .filter_map(|order| ExecuteMsg::deserialize(&order.payload["act"]).ok())
+            .filter_map(|order| SignedOrder::deserialize(&order.payload).ok())
+            .map(|order| order.act)
             .filter(|act| kind == CARRY_ORDERS || budget_kind(act) == kind)
             .fold(gas, |sum, act| sum.saturating_add(order_gas(&act)));
     }

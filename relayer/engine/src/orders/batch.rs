@@ -119,7 +119,7 @@ async fn submit_in_batches(
 }
 
 fn kind_of(order: &StoredOrder) -> &'static str {
-    ExecuteMsg::deserialize(&order.payload["act"]).map_or(CARRY_ORDERS, |act| budget_kind(&act))
+    SignedOrder::deserialize(&order.payload).map_or(CARRY_ORDERS, |order| budget_kind(&order.act))
 }
 
 /// Whether the message itself is at fault, so that a retry can't succeed.
@@ -283,7 +283,7 @@ fn outcome(
 }
 
 fn number_of(order: &StoredOrder) -> u64 {
-    order.payload["number"].as_u64().unwrap_or_default()
+    SignedOrder::deserialize(&order.payload).map_or(0, |order| order.number)
 }
 
 /// Returns the contract's error text for an order that it has already applied.

@@ -3,8 +3,9 @@
 use askama::Template;
 use folkmoot_api::msg::SeatView;
 use folkmoot_journal::Group;
+use folkmoot_protocol::site::{MemberData, PersonalData};
 use folkmoot_words::say;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::{Reference, add_texts};
 use crate::error::Refusal;
@@ -88,7 +89,11 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         });
     }
     if req.query_param("format") == "json" {
-        let file = format!("{:#}", json!({ "key": wallet, "groups": exported }));
+        let data = PersonalData {
+            key: wallet.to_owned(),
+            groups: exported,
+        };
+        let file = format!("{:#}", json!(data));
         return Ok(Answer::File("my-data.json".to_owned(), file.into()));
     }
     if !req.query_param("erased").is_empty() {
@@ -128,7 +133,7 @@ impl<'a> Owner<'a> {
         })
     }
 
-    async fn export(&self) -> Result<Value, Refusal> {
+    async fn export(&self) -> Result<MemberData, Refusal> {
         let (db, group, seat) = (
             self.req.site.db.readers(),
             self.group.address(),
@@ -150,7 +155,7 @@ impl<'a> Owner<'a> {
                 texts
                     .iter()
                     .filter(|(kind, _)| kind == wanted)
-                    .map(|(_, body)| body),
+                    .map(|(_, body)| body.clone()),
             )
         };
         let bank = sqlx::query_scalar(
@@ -162,18 +167,18 @@ impl<'a> Owner<'a> {
             .bind(self.since)
             .fetch_all(db)
             .await?;
-        Ok(json!({
-            "group": self.group.name(),
-            "address": group,
-            "member_number": seat,
-            "name_on_chain": self.seat.name,
-            "joined": rfc3339(self.seat.since),
-            "left": self.seat.left_at.map(rfc3339),
-            "names": of_kind("name"),
-            "email": self.invitee.as_ref().map(|one| &one.email),
-            "reasons": of_kind("reason"),
-            "bank_details": bank,
-        }))
+        Ok(MemberData {
+            group: self.group.name().to_owned(),
+            address: group.to_owned(),
+            member_number: self.seat.seat.0,
+            name_on_chain: self.seat.name.clone(),
+            joined: rfc3339(self.seat.since),
+            left: self.seat.left_at.map(rfc3339),
+            names: of_kind("name"),
+            email: self.invitee.as_ref().map(|one| one.email.clone()),
+            reasons: of_kind("reason"),
+            bank_details: bank,
+        })
     }
 
     async fn erase(&self) -> Result<(), Refusal> {

@@ -4,9 +4,9 @@ use axum::http::StatusCode;
 use folkmoot_api::msg::WalletSignature;
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
+use folkmoot_protocol::site::SignInChallenge;
 use folkmoot_rules::Seconds;
 use serde::{Deserialize, Serialize};
-use serde_json::json;
 
 use super::prepare::{SIGN_IN_LIFETIME, sign_in_service};
 use super::request::parse_answer;
@@ -57,7 +57,10 @@ pub(super) async fn issue(req: &RequestContext) -> Reply {
     };
     let tokens = &req.site.tokens;
     let token = tokens.put(&challenge, req.from, req.clock()).await?;
-    Ok(Answer::json(json!({ "challenge": token, "text": text })))
+    Ok(Answer::json(SignInChallenge {
+        challenge: token,
+        text,
+    }))
 }
 
 /// Uses up the posted challenge, and verifies the posted signature of it.

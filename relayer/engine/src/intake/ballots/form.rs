@@ -4,7 +4,7 @@ use folkmoot_api::msg::SignedBallot;
 use folkmoot_protocol::intake::{BallotForm, BallotRequest, Problem};
 use folkmoot_rules::{ProposalId, SeatId};
 use folkmoot_store::{Ballot, StoreError};
-use serde_json::Value;
+use serde::Deserialize;
 
 use super::body::wallet_of;
 use super::checked::next_revision;
@@ -82,8 +82,10 @@ async fn pending(
 /// Returns the default expiry: the deadline, or one second before a pending ballot that this one would replace. A
 /// member who changes their vote twice within a block then signs a third ballot, not the first again.
 fn end(waiting: &[Ballot], deadline: u64) -> u64 {
-    let end = |ballot: &Ballot| ballot.payload.get("expires").and_then(Value::as_u64);
-    let ends = waiting.iter().filter_map(end);
+    let ends = waiting
+        .iter()
+        .filter_map(|ballot| SignedBallot::deserialize(&ballot.payload).ok())
+        .map(|ballot| ballot.expires);
     let usual = ends.filter(|end| deadline.saturating_sub(*end) < SPARE);
     let before = usual.min().map(|end| end.saturating_sub(1));
     before.unwrap_or(deadline).min(deadline)

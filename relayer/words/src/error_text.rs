@@ -257,10 +257,10 @@ mod tests {
     }
 
     #[test]
-    fn the_catalogs_have_each_refusal_of_the_contract_and_of_the_commons() {
+    fn the_catalogs_have_each_error_that_a_member_can_see() {
         let known: Vec<_> = TEMPLATES.iter().map(|one| one.words.join("{}")).collect();
         let [said, continued, placeholder] = [
-            r#"(?s)(?:#\[error\(|because\((?:format!\()?|ensure!\([^;]*?,\s*[A-Z]\w+,)\s*"((?:[^"\\]|\\.)*)""#,
+            r#"(?s)(?:#\[error\(|(?:because\(|Problem::new\(\s*[\w:]+,|let (?:detail|why) =)\s*(?:format!\()?|ensure!\([^;]*?,\s*[A-Z]\w+,)\s*"((?:[^"\\]|\\.)*)""#,
             r"\\\n\s*|\\",
             r"\{[^}]*\}",
         ].map(|pattern| Regex::new(pattern).unwrap());
@@ -269,7 +269,11 @@ mod tests {
             "../../contracts/ballot-box/src",
             "../../contracts/rules/src",
             "../commons/src",
+            "../daemon/src/api",
+            "../engine/src/intake",
             "../hub/src",
+            "../pages/src/transfer",
+            "../wallets/src",
         ]
         .map(|path| sources(path.as_ref()))
         .concat();
@@ -283,7 +287,9 @@ mod tests {
             .collect();
         assert!(texts.len() > 300);
         // A template with hardly any literal text would match everything.
-        texts.retain(|text| !known.contains(text) && text.matches(char::is_alphabetic).count() > 3);
+        texts.retain(|text| text.matches(char::is_alphabetic).count() > 3);
+        // An amount and its denomination can be one variable in a catalog.
+        texts.retain(|text| !known.contains(text) && !known.contains(&text.replace("{}{}", "{}")));
         assert_eq!(
             texts, [""; 0],
             "these are missing in locales/*/*reasons.ftl"

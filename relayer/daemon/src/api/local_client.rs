@@ -57,7 +57,7 @@ impl LocalClient {
             .and_then(|address| Ok((address, messages?)));
         let (address, messages) = planned.map_err(|error| refused(&error.to_string()))?;
         if engine.is_dropped(&address) {
-            let why = format!("whoever runs this site has dropped group {address}");
+            let why = format!("this site's host has dropped group {address}");
             return Err(refused(&why).into());
         }
         let existing = context.client.contract_info(&address).await;

@@ -624,6 +624,9 @@ why-wallet-signed-ballot-twice = wallet { $wallet } signed the ballot twice
 why-ballot-expired-at-chains-time = the ballot expired at { $expires_at }, the chain's time is { $now_at }
 why-proposal-takes-no-ballots = proposal { $proposal } is not accepting ballots, because it is { $status }
 why-wallet-does-not-belong-to = wallet { $wallet } does not belong to the seat of this ballot
+why-voting-starts-later = voting on proposal { $proposal } starts at { $opens_at }, and the chain's time is { $now_at }
+why-vote-needs-ballot-box = proposal { $proposal } is an election or a secret ballot: vote with a `ballot_box` order
+why-more-signatures-than-wallets = there are { $found } signatures, and a seat has at most { $most } wallets
 why-ballot-has-no-signature = the ballot has no signature
 why-seat-not-persons-votes-by = seat { $seat } is held by a group or contract, which can't vote with a signed ballot
 why-seat-has-no-vote-in = seat { $seat } has no vote in proposal { $proposal }
@@ -649,6 +652,8 @@ why-this-relayer-has-too-much = this relayer has too much to do just now; try ag
 ## Lookups
 
 why-this-relayer-does-not-follow = this relayer does not follow group { $group }
+why-host-dropped-group = this site's host has dropped group { $group }
+why-archive-over-limit = the archive has at least { $bytes } bytes, and the limit is { $most }
 why-group-has-no-proposal = group { $group } has no proposal { $proposal }
 
 ## Order validation

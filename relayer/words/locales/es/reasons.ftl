@@ -624,6 +624,9 @@ why-wallet-signed-ballot-twice = la cartera { $wallet } firmó el voto dos veces
 why-ballot-expired-at-chains-time = el voto caducó el { $expires_at }; en la cadena ahora es { $now_at }
 why-proposal-takes-no-ballots = la propuesta { $proposal } no admite votos: figura como «{ $status }»
 why-wallet-does-not-belong-to = la cartera { $wallet } no pertenece al puesto de este voto
+why-voting-starts-later = la votación de la propuesta { $proposal } empieza el { $opens_at }; en la cadena ahora es { $now_at }
+why-vote-needs-ballot-box = la propuesta { $proposal } es una elección o una votación secreta: vota con una orden `ballot_box`
+why-more-signatures-than-wallets = hay { $found } firmas, y un puesto tiene como máximo { $most } carteras
 why-ballot-has-no-signature = el voto no tiene firma
 why-seat-not-persons-votes-by = el puesto { $seat } no es de una persona: vota por su cuenta
 why-seat-has-no-vote-in = el puesto { $seat } no tiene voto en la propuesta { $proposal }
@@ -649,6 +652,8 @@ why-this-relayer-has-too-much = este retransmisor tiene demasiado trabajo ahora 
 ## Lookups
 
 why-this-relayer-does-not-follow = este retransmisor no sigue al grupo { $group }
+why-host-dropped-group = quien aloja este sitio ha retirado el grupo { $group }
+why-archive-over-limit = el archivo ocupa al menos { $bytes } bytes, y el límite es { $most }
 why-group-has-no-proposal = el grupo { $group } no tiene la propuesta { $proposal }
 
 ## Order validation

@@ -9,6 +9,7 @@ mod proposal;
 mod reason;
 mod sanitize;
 mod seat;
+mod term;
 #[cfg(test)]
 mod tests;
 
@@ -26,3 +27,4 @@ pub use proposal::{
 pub use reason::plain_reason;
 pub use sanitize::{inline_text, line, sanitized, text};
 pub use seat::{claimant, seat, uplink};
+pub use term::term;

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use folkmoot_api::msg::SeatId;
 use folkmoot_chain::Event;
+use folkmoot_words::say;
 use serde::Serialize;
 
 use crate::display;
@@ -38,6 +39,18 @@ pub struct Attention {
     pub subject: String,
     /// The contract's description of the problem.
     pub reason: String,
+}
+
+impl Attention {
+    /// Describes the problem in one line.
+    pub fn words(&self) -> String {
+        let (words, key) = (display::locale(), format!("cli-attention-{}", self.what));
+        let reason = display::plain_reason(&words.reason(&self.reason));
+        display::line(&match words.knows(&key) {
+            true => say!(words, key, subject = self.subject, reason = reason),
+            false => format!("{} {}: {reason}", self.what.replace('_', " "), self.subject),
+        })
+    }
 }
 
 /// Collects the problems that a contract reported in a transaction.

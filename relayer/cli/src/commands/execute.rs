@@ -327,18 +327,12 @@ impl Report for StepReport {
             }
         }];
         lines.extend(self.actions.iter().map(|one| indent(one)));
-        lines.extend(self.attention.iter().map(|attention| {
-            let Attention {
-                what,
-                subject,
-                reason,
-            } = attention;
-            let (what, reason) = (
-                what.replace('_', " "),
-                display::line(&display::plain_reason(&display::locale().reason(reason))),
-            );
-            warn(&format!("  {what} {subject}: {reason}"))
-        }));
+        for attention in &self.attention {
+            // The proposal's status and its roll-up, which follow, already explain these.
+            if dry || !matches!(attention.what.as_str(), "execution_failed" | "vote_lost") {
+                lines.push(warn(&indent(&attention.words())));
+            }
+        }
         if !dry {
             let status = display::status(&self.proposal, self.now);
             lines.push(format!("  {}", display::plain_reason(&status)));

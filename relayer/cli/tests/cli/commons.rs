@@ -75,7 +75,7 @@ fn a_steward_offers_books_proposes_and_reads_the_log() {
             .to_owned()
     };
     let says = |line: &str, expected: &str| says_in("UTC", line, expected);
-    let van = says("resource offer van.json --key baker", "resource_registered");
+    let van = says("resource offer van.json --key baker", "Offered:");
     assert_eq!(
         says("resource search cargo --near 43 -2.5", "Cargo van"),
         van
@@ -96,7 +96,7 @@ fn a_steward_offers_books_proposes_and_reads_the_log() {
             &format!(
                 "{book} --meets-requirements --share-with farm.example --idempotency-key once"
             ),
-            "booking_requested",
+            "Requested:",
         )
     });
     assert_eq!(booking, again);
@@ -108,13 +108,10 @@ fn a_steward_offers_books_proposes_and_reads_the_log() {
         &format!("booking withdraw {van}"),
         "is the resource \"Cargo van\": expected a record of type booking",
     );
-    let dispute = says(
-        &format!("booking dispute {booking} Scratched"),
-        "dispute_raised",
-    );
+    let dispute = says(&format!("booking dispute {booking} Scratched"), "Raised:");
     says("booking list", &format!("in dispute {dispute}: Scratched"));
-    says(&format!("booking withdraw {dispute}"), "withdrawn");
-    says(&format!("booking cancel {booking}"), "booking_cancelled");
+    says(&format!("booking withdraw {dispute}"), "Withdrawn:");
+    says(&format!("booking cancel {booking}"), "Cancelled:");
     says(
         &format!("{book} --meets-requirements --share-with bakery.example"),
         "names Bakery twice",
@@ -132,12 +129,9 @@ fn a_steward_offers_books_proposes_and_reads_the_log() {
     let acting = |domain| format!("exchange propose {press} --hours 1 --as {domain}");
     says(&acting("bakery.example"), " --as ");
     says(&acting("farm.example"), "has no seat in cooperative");
-    let labour = says(
-        "labour record Sweeping 2026-06-01 30",
-        "labor_contribution_recorded",
-    );
+    let labour = says("labour record Sweeping 2026-06-01 30", "Recorded:");
     says(&format!("labour confirm {labour}"), "is your own work");
-    let need = says("aid request Flour", "mutual_aid_requested");
+    let need = says("aid request Flour", "Help requested:");
     says(
         &format!("aid accept {need} farm.example"),
         "Farm has made no offer",
@@ -182,10 +176,10 @@ fn counts_local_days(home: &Path, says: impl Fn(&str, &str, &str) -> String) {
     let trailer = json!({ "name": "Trailer", "resource_type": "tool", "access_model": "open", "cost_model": cost });
     std::fs::write(home.join("trailer.json"), trailer.to_string()).unwrap();
     let offer = "resource offer trailer.json --key baker";
-    let [local, zoneless] = [madrid, "UTC"].map(|zone| says(zone, offer, "resource_registered"));
+    let [local, zoneless] = [madrid, "UTC"].map(|zone| says(zone, offer, "Offered:"));
     // A revision keeps the resource's zone, or its lack of one.
     for (zone, id) in [("UTC", &local), (madrid, &zoneless)] {
-        says(zone, &format!("{offer} --revises {id}"), "resource_revised");
+        says(zone, &format!("{offer} --revises {id}"), "Resource edited:");
     }
     let night = format!("booking request {local} 2026-10-24T10:00 2026-10-25T10:00 --key farmer");
     says(madrid, &night, "50.00 EUR");
@@ -252,13 +246,14 @@ fn returns_damaged(home: &Path, says: impl Fn(&str, &str) -> String) {
     let ladder = says("resource search ladder --key baker", "Ladder");
     let [from, until] = [1, 2].map(|hours| (now + TimeDelta::hours(hours)).to_rfc3339());
     let request = format!("booking request {ladder} {from} {until} --key farmer");
-    let booking = says(&request, "booking_requested");
+    let booking = says(&request, "Requested:");
     for key in ["baker", "farmer"] {
         says(
             &format!("booking hand-over {booking} --key {key}"),
-            "booking_handed_over",
+            "Hand-over confirmed:",
         );
     }
+    says(&format!("booking show {booking} --key baker"), "in use · ");
     let back = format!("booking return {booking} --key");
     says(
         &format!("{back} baker --damage 20EUR"),

@@ -199,7 +199,9 @@ fn failing(net: Net) {
         assert_eq!(said.code, 1);
         let head = "#1 Too much could not be executed. It";
         assert!(said.stdout.contains(head), "{said:?}");
-        assert!(said.stdout.contains("\n  execution failed 1: "), "{said:?}");
+        let reasons =
+            ["\n  Reason: ", "no money was moved: "].map(|lead| said.stdout.contains(lead));
+        assert_eq!(reasons, [!dry.is_empty(), dry.is_empty()], "{said:?}");
         let error = "proposal 1 can't be executed: no money was moved";
         assert!(said.stderr.contains(error), "{said:?}");
     }

@@ -137,3 +137,15 @@ cli-preset-cell = For a core team of fewer than ten that works by consent. Contr
 cli-preset-stakeholder-group = For the people that a team serves, as its oversight group. A majority has a week to veto or ratify the team's decision. Its own decisions pass unless two members block.
 cli-preset-federation = For independent groups that decide a few things together, with one vote each. Membership and rules need two thirds. Representatives decide small payments, if the rules set a limit for them.
 cli-preset-plain = One rule for every decision: { $rule }.
+
+## Problems that a contract reports during `folkmoot execute`
+
+cli-attention-execution_failed = Reason: { $reason }
+cli-attention-ask_failed = A member group couldn't be asked to vote: { $reason }
+cli-attention-vote_lost = The group's vote doesn't count, because it is { $reason }.
+cli-attention-farewell_failed = Group { $reason } couldn't be notified that the link has ended.
+cli-attention-weight_rising = The group that is member { $subject } has grown. Its votes will increase after a waiting period.
+cli-attention-notice_unanswered = Oversight group { $reason } didn't respond. Try again with --refer.
+cli-attention-notice_refused = The oversight group didn't accept the proposal for review: { $reason }
+cli-attention-seat_gone = An action was skipped, because member { $subject } has left.
+cli-attention-seat_recovering = Member { $subject } will get the key { $reason }, unless they contest the recovery.

@@ -134,3 +134,15 @@ cli-preset-cell = Para un equipo de menos de diez personas que decide por consen
 cli-preset-stakeholder-group = Para las personas a las que sirve un equipo, como su grupo de supervisión. La mayoría tiene una semana para vetar o ratificar una decisión del equipo. Sus propias decisiones se aprueban salvo que bloqueen dos miembros.
 cli-preset-federation = Para grupos independientes que deciden algunas cosas juntos, con un voto cada uno. Los miembros y las reglas requieren dos tercios. Los representantes deciden los pagos pequeños, si las reglas les fijan un límite.
 cli-preset-plain = Una sola regla para todas las decisiones: { $rule }.
+
+## Problems that a contract reports during `folkmoot execute`
+
+cli-attention-execution_failed = Motivo: { $reason }
+cli-attention-ask_failed = No se pudo pedir el voto a un grupo miembro: { $reason }
+cli-attention-vote_lost = El voto del grupo no cuenta ({ $reason }).
+cli-attention-farewell_failed = No se pudo avisar al grupo { $reason } de que el vínculo ha terminado.
+cli-attention-weight_rising = El grupo que es el miembro { $subject } ha crecido. Sus votos aumentarán tras un plazo de espera.
+cli-attention-notice_unanswered = El grupo de supervisión { $reason } no respondió. Vuelve a intentarlo con --refer.
+cli-attention-notice_refused = El grupo de supervisión no aceptó revisar la propuesta: { $reason }
+cli-attention-seat_gone = Se omitió una acción porque el miembro { $subject } se ha ido.
+cli-attention-seat_recovering = El miembro { $subject } recibirá la clave { $reason }, salvo que impugne la recuperación.

@@ -54,7 +54,10 @@ impl Report for AcceptedReport<'_> {
         let mut lines: Vec<_> = accepted
             .events
             .iter()
-            .map(|event| format!("{} {}", good(event.fact.name()), event.aggregate_id))
+            .map(|event| {
+                let what = display::locale().term("fact", event.fact.name());
+                format!("{}: {}", good(&what), event.aggregate_id)
+            })
             .collect();
         lines.extend(series(&accepted.events));
         if accepted.requires_voting {
@@ -140,10 +143,11 @@ impl RecordReport<'_> {
         let has_begun = self.decisions.iter().any(|one| one.proposal_id.is_some());
         let line = |one: &Decision| {
             let name = name(&one.cooperative);
-            match (one.state, one.proposal_status.as_deref().map(display::line)) {
+            let code = one.proposal_status.as_deref();
+            match (one.state, code.map(|code| display::term("status", code))) {
                 (DecisionState::Approved, _) => format!("{name} has approved"),
                 (DecisionState::Pending, Some(status)) => format!("{name} is deciding ({status})"),
-                (DecisionState::Rejected, Some(status)) if status == "open" => {
+                (DecisionState::Rejected, _) if code == Some("open") => {
                     format!("{name} has said no")
                 }
                 (DecisionState::Rejected, Some(status)) => format!("{name} has said no ({status})"),
@@ -180,7 +184,8 @@ impl Report for RecordReport<'_> {
                 .map_or_else(|| id.to_string(), |one| display::line(&one.head.title))
         };
         let names = |ids: &[Uuid]| ids.iter().map(name).collect::<Vec<_>>().join(", ");
-        let mut facts = vec![head.status.to_string(), names(&head.participants)];
+        let status = display::locale().term("stands", head.status.as_str());
+        let mut facts = vec![status, names(&head.participants)];
         facts.extend(self.one.effective_amount().map(|amount| amount.to_string()));
         facts.extend(match &self.one.body {
             Body::Cooperative(one) => Some(one.registration.domain.clone()),
@@ -262,7 +267,7 @@ mod tests {
         // An open proposal is a no as soon as it can't pass any more.
         for (status, expected) in [
             ("open", "has said no"),
-            ("no_quorum", "has said no (no_quorum)"),
+            ("no_quorum", "has said no (too few voted)"),
         ] {
             let decisions = json!([
                 { "cooperative": bakery, "state": "approved", "proposal_id": proposal, "proposal_status": "executed" },

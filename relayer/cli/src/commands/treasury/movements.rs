@@ -99,7 +99,11 @@ pub async fn run(args: MovementsArgs, output: &mut Output) -> Result<(), CliErro
             words.instant(one.at),
             words.address(&one.other),
             proposal.map_or_else(
-                || display::line(&one.cause.replace('_', " ")),
+                || match args.csv {
+                    // Spreadsheets may filter on these values.
+                    true => display::line(&one.cause.replace('_', " ")),
+                    false => display::term("cause", &one.cause),
+                },
                 |proposal| display::proposal_title(&proposal.view),
             ),
             amount(one.is_incoming.then_some(one.coin.amount)),

@@ -1,0 +1,12 @@
+//! Puts a code from a contract or a server into everyday words.
+
+use super::locale::locale;
+use super::sanitize::line;
+
+/// Returns the message `{topic}-{code}`. A newer server may send a code that has none, which is then shown as it is.
+pub fn term(topic: &str, code: &str) -> String {
+    match locale().knows(&format!("{topic}-{code}")) {
+        true => locale().term(topic, code),
+        false => line(&code.replace('_', " ")),
+    }
+}

@@ -164,6 +164,15 @@ impl<'v> Form<'v> {
         }
     }
 
+    /// Labels the empty option of a choice. In a filter, that option may match everything.
+    fn blank_label(&self, field: &Field) -> String {
+        let key = format!("unfiltered-{}", field.name);
+        match self.is_filter && self.req.words.knows(&key) {
+            true => self.req.t(&key),
+            false => "–".to_owned(),
+        }
+    }
+
     /// Takes the initial values from the query string, so that a link can fill in the form.
     pub(crate) fn prefilled(mut self) -> Self {
         if !self.is_restored() {

@@ -139,9 +139,27 @@ fn tiles(req: &RequestContext, group: &Group) -> Vec<Tile> {
     });
     let first = [
         tile("page-seats", "seats", members.to_string(), voting),
-        tile("available", "treasury", funds, req.t("in-common-fund")),
+        tile("available", "treasury", funds, funds_note(req, group)),
     ];
     first.into_iter().chain(turnout).collect()
+}
+
+/// Explains why less is available than the common fund holds.
+fn funds_note(req: &RequestContext, group: &Group) -> String {
+    let promised: Vec<_> = super::treasury::sums(group)
+        .iter()
+        .map(|sum| super::treasury::promised(group, &sum.common_fund.denom))
+        .filter(|coin| !coin.amount.is_zero())
+        .map(|coin| req.words.money(&coin))
+        .collect();
+    match promised.is_empty() {
+        true => req.t("in-common-fund"),
+        false => say!(
+            req.words,
+            "after-promised",
+            amount = req.words.list(promised)
+        ),
+    }
 }
 
 fn officers(req: &RequestContext, group: &Group) -> Vec<ProposalCard> {

@@ -86,6 +86,9 @@ async fn a_payment_is_warned_of_what_is_decided_and_not_yet_paid() {
     eve.open(&club.at("proposals/2"))
         .await
         .shows(200, "€10 would be left");
+    eve.open(&format!("/groups/{}", club.group))
+        .await
+        .shows(200, "after €90 approved and not yet paid");
 }
 
 #[tokio::test]

@@ -157,6 +157,7 @@ count-votes = { $count ->
        *[other] { $count } votes
     }
 available = Available
+after-promised = after { $amount } approved and not yet paid
 in-common-fund = in the common fund
 turnout = Turnout
 turnout-sample = { $count ->

@@ -157,6 +157,7 @@ count-votes = { $count ->
        *[other] { $count } votos
     }
 available = Disponible
+after-promised = tras restar { $amount } en pagos aprobados y pendientes
 in-common-fund = en el fondo común
 turnout = Participación
 turnout-sample = { $count ->

@@ -9,6 +9,7 @@ mod argv;
 mod ballot_box;
 mod chain;
 mod commands;
+mod compat;
 mod display;
 mod error;
 mod former_names;

@@ -49,7 +49,7 @@ impl Output {
     }
 
     /// Prints a report in the selected format. In text, control characters are replaced.
-    pub fn tell<R: Report>(&mut self, report: &R) -> Result<(), CliError> {
+    pub fn print<R: Report>(&mut self, report: &R) -> Result<(), CliError> {
         if self.json {
             self.object(report)
         } else {

@@ -25,6 +25,7 @@
 pub mod accounts;
 mod context;
 pub mod contract;
+mod dry_run;
 mod engine;
 mod error;
 pub mod faults;
@@ -44,16 +45,15 @@ mod scheduler;
 mod settings;
 mod startup;
 pub mod status;
-mod survey;
 mod tasks;
 pub mod traces;
 
 pub use context::Context;
+pub use dry_run::{Survey, survey};
 pub use engine::Engine;
 pub use error::EngineError;
 pub use follower::BlockHistory;
 pub use groups::convert::{heard, next_ballot, proposal_of};
 pub use handle::Handle;
 pub use settings::{Fees, PeerAddresses, ProposalIdFn, Settings, SigningKeys};
-pub use survey::{Survey, survey};
 pub use tasks::TaskGroup;

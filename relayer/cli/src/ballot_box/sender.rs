@@ -111,7 +111,7 @@ impl Sender {
         let sent = session
             .act(group, ExecuteMsg::BallotBox { proposal, request })
             .await?;
-        output.tell(&Requested {
+        output.print(&Requested {
             heading: format!(
                 "{}: {} {did}.",
                 display::proposal_title(&view),

@@ -65,7 +65,7 @@ pub async fn run(args: AmendArgs, output: &mut Output) -> Result<(), CliError> {
         },
     };
     let sent = session.act(&args.group, message).await?;
-    output.tell(&Amended {
+    output.print(&Amended {
         group: target.to_owned(),
         group_name: reader.group().await?.name,
         proposal,

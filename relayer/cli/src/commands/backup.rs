@@ -37,7 +37,7 @@ pub async fn run(args: BackupArgs, output: &mut Output) -> Result<(), CliError> 
         None => Encryption::Recipients(args.recipient),
     };
     let backup = folkmoot_backup::backup(&layout, &args.file, &encryption, SystemClock.now()).await;
-    output.tell(&BackupReport {
+    output.print(&BackupReport {
         backup: backup.map_err(|error| CliError::other("no backup was made", error))?,
         file: args.file.display().to_string(),
         encrypted: !matches!(encryption, Encryption::None),

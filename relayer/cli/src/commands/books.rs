@@ -155,7 +155,7 @@ pub async fn run(args: BooksArgs, output: &mut Output) -> Result<(), CliError> {
         Command::Discard(waiting) => waiting.send(ExecuteMsg::DiscardEntry).await?,
         Command::Request(args) => {
             let amount = read_amount(&args.amount, &args.currency)?;
-            return output.tell(&request::run(&args, amount).await?);
+            return output.print(&request::run(&args, amount).await?);
         }
         Command::Status(site) => {
             let work = async |app: &WebApp| status::read(app, &site.group).await;
@@ -189,7 +189,7 @@ pub async fn run(args: BooksArgs, output: &mut Output) -> Result<(), CliError> {
             return site.report(output, work).await;
         }
     };
-    output.tell(&books)
+    output.print(&books)
 }
 
 fn read_amount(amount: &str, currency: &str) -> Result<Coin, CliError> {

@@ -85,7 +85,7 @@ pub async fn run(args: BoothArgs, output: &mut Output) -> Result<(), CliError> {
         }
     };
     save_new(&file, &text)?;
-    output.tell(&Saved {
+    output.print(&Saved {
         file,
         sha256: hex::encode(Sha256::digest(text)),
     })

@@ -93,7 +93,7 @@ pub async fn run(args: BylawsArgs, output: &mut Output) -> Result<(), CliError> 
                 Some(bylaws) => standard.runs_at(&client, &bylaws.ballot_box).await?,
                 None => false,
             };
-            output.tell(&Shown { view, standard_box })
+            output.print(&Shown { view, standard_box })
         }
     }
 }
@@ -125,7 +125,7 @@ async fn propose(
             .map_err(|error| CliError::other("the ballot box must be deployed first", error))?;
         if session.dry_run {
             bylaws.ballot_box = standard.address_for(sender)?;
-            return output.tell(&WouldDeploy {
+            return output.print(&WouldDeploy {
                 dry_run: true,
                 bylaws,
             });
@@ -138,7 +138,7 @@ async fn propose(
         ));
     }
     let action = Action::AdoptBylaws(Box::new(bylaws));
-    output.tell(&open_with_action(session, &args.group, args.title, action).await?)
+    output.print(&open_with_action(session, &args.group, args.title, action).await?)
 }
 
 /// Keeps the group's ballot box, because the tellers' key is in it. The address is empty if the group has none.

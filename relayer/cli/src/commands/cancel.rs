@@ -64,7 +64,7 @@ pub async fn run(args: CancelArgs, output: &mut Output) -> Result<(), CliError> 
     }
     let message = ExecuteMsg::CancelOrder { number, expires };
     let sent = session.act(&file.group, message).await?;
-    output.tell(&Cancelled {
+    output.print(&Cancelled {
         what: file.words(),
         group: file.group.clone(),
         seat,

@@ -73,7 +73,7 @@ pub async fn run(args: CarryArgs, output: &mut Output) -> Result<(), CliError> {
         .filter(|file| file.detail == Some(Detail::Unconfirmed))
         .count();
     let all = files.len();
-    output.tell(&Carried {
+    output.print(&Carried {
         files,
         transactions,
         dry_run: args.sign.dry_run,

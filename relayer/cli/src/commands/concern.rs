@@ -130,7 +130,7 @@ pub async fn run(args: ConcernArgs, output: &mut Output) -> Result<(), CliError>
     let reader = Reader::new(&session.client, &house);
     let sent = session.act(&house, message).await?;
     let notice = reader.notice(&group, proposal).await?;
-    output.tell(&ConcernReport {
+    output.print(&ConcernReport {
         named: NameCache::groups_in(&reader, &group).await,
         house,
         group,
@@ -157,7 +157,7 @@ async fn answer(args: AnswerArgs, output: &mut Output) -> Result<(), CliError> {
         text: args.text,
     };
     let opened = propose::open_with_action(&session, &args.group, title, answer).await?;
-    output.tell(&opened)
+    output.print(&opened)
 }
 
 impl Report for ConcernReport {

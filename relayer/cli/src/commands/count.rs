@@ -53,10 +53,10 @@ pub fn run(args: &CountArgs, output: &mut Output) -> Result<(), CliError> {
     let lot = Lot::new(&election, &args.lot)?;
     match (args.method, args.min_votes) {
         (Method::Approval, min_votes) => {
-            output.tell(&approval::count(&election, &lot, min_votes.unwrap_or(1)))
+            output.print(&approval::count(&election, &lot, min_votes.unwrap_or(1)))
         }
         (Method::ScottishStv, None) => {
-            output.tell(&stv::count(&election, &lot).map_err(uncountable)?)
+            output.print(&stv::count(&election, &lot).map_err(uncountable)?)
         }
         (Method::ScottishStv, Some(_)) => Err(CliError::refused(
             "--min-votes needs --method approval: Scottish STV has no minimum",

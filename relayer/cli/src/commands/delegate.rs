@@ -123,7 +123,7 @@ async fn set_delegation(
     };
     let sent = session.act(&group, message).await?;
     let group_name = reader.group().await?.name;
-    output.tell(&DelegationReport {
+    output.print(&DelegationReport {
         named: NameCache::seats_of(&reader).await,
         group: group.clone(),
         group_name,
@@ -146,7 +146,7 @@ async fn list(group: String, chain: &ChainArgs, output: &mut Output) -> Result<(
         now: reader.now().await?,
         group: group.clone(),
     };
-    output.tell(&listed)
+    output.print(&listed)
 }
 
 fn describe(named: &Words, given: &DelegationView, now: u64) -> String {

@@ -164,7 +164,7 @@ async fn variations(
             CliError::other(what, error)
         };
         result.map_err(differs)?;
-        output.tell(&Played {
+        output.print(&Played {
             step: "variation",
             name,
             told,
@@ -257,7 +257,7 @@ impl<'o> Narrator<'o> {
                 output.line(&format!("\n{}", bold(chapter)))?;
             }
         }
-        output.tell(&StepReport {
+        output.print(&StepReport {
             step,
             lasting: self.story.is_lasting(step.step),
         })

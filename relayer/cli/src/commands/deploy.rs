@@ -78,7 +78,7 @@ pub async fn run(args: DeployArgs, output: &mut Output) -> Result<(), CliError> 
         founded.map_err(|error| in_group(&group.name, &error))?;
     }
     let complete = deployment.decide(output).await?;
-    output.tell(&Step::Done {
+    output.print(&Step::Done {
         manifest: deployment.end(),
         complete,
         dry_run: session.dry_run,

@@ -152,7 +152,7 @@ pub async fn run(args: DocumentArgs, output: &mut Output) -> Result<(), CliError
             let title = format!("Adopt {}", document.title);
             let adopt = Action::AdoptDocument(Box::new(document));
             let opened = propose::open_with_action(&session, &paper.group, title, adopt).await?;
-            output.tell(&opened)
+            output.print(&opened)
         }
         Command::Check { paper, chain } => check(&paper, &chain, output).await,
     }
@@ -197,7 +197,7 @@ async fn print_documents(
     documents: Vec<DocumentView>,
     output: &mut Output,
 ) -> Result<(), CliError> {
-    output.tell(&Documents {
+    output.print(&Documents {
         group: reader.address().to_owned(),
         name: reader.group().await?.name,
         documents,

@@ -96,7 +96,7 @@ impl Report for Listing {
 /// Lists the files, or writes one to stdout unchanged, even with `--json`.
 pub fn run(args: &ExampleArgs, output: &mut Output) -> Result<(), CliError> {
     let Some(name) = &args.file else {
-        return output.tell(&Listing { files: FILES });
+        return output.print(&Listing { files: FILES });
     };
     let file = FILES.iter().find(|file| file.name == name).ok_or_else(|| {
         let names: Vec<&str> = FILES.iter().map(|file| file.name).collect();

@@ -146,7 +146,7 @@ pub async fn run(args: ExecuteArgs, output: &mut Output) -> Result<(), CliError>
         now: reader.now().await?,
         group: args.group.clone(),
     };
-    output.tell(&report)?;
+    output.print(&report)?;
     if report.failed() {
         return Err(CliError::Failed(format!(
             "proposal {proposal} can't be executed: no money was moved"

@@ -75,7 +75,7 @@ pub async fn run(args: InboxArgs, output: &mut Output) -> Result<(), CliError> {
                 .await?;
         }
     }
-    output.tell(&Inbox {
+    output.print(&Inbox {
         now: model.now.at,
         groups: model.groups.keys().cloned().collect(),
         needs: model

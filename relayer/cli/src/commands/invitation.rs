@@ -196,7 +196,7 @@ struct Joined {
 pub async fn run(args: InvitationArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
         Command::Upload { group, file, sign } => {
-            output.tell(&hosted::upload(&group, &file, &sign).await?)
+            output.print(&hosted::upload(&group, &file, &sign).await?)
         }
         Command::Send(args) => hosted::send(&args, output).await,
         Command::Requests { site, link } => {
@@ -207,13 +207,13 @@ pub async fn run(args: InvitationArgs, output: &mut Output) -> Result<(), CliErr
             group,
             people,
             sign,
-        } => output.tell(&requests::approve(&group, &people, &sign).await?),
+        } => output.print(&requests::approve(&group, &people, &sign).await?),
         Command::Decline { site, people } => {
             let work = async |app: &WebApp| requests::decline(app, &site.group, &people).await;
             site.report(output, work).await
         }
         Command::Create { group, file, sign } => {
-            output.tell(&create::create(&group, &file, &sign).await?)
+            output.print(&create::create(&group, &file, &sign).await?)
         }
         Command::Issue { list, site } => issue::run(list, Change::Issue { site }, output).await,
         Command::Resend { list, people } => issue::run(list, Change::Resend(people), output).await,
@@ -221,24 +221,24 @@ pub async fn run(args: InvitationArgs, output: &mut Output) -> Result<(), CliErr
         Command::Status { folder, chain } => {
             let list = InvitationList::open(&folder)?;
             let client = Client::connect(&chain.node).await?;
-            output.tell(&BatchState::read(&client, &list, false).await?.report(&list))
+            output.print(&BatchState::read(&client, &list, false).await?.report(&list))
         }
         Command::Show { group, chain } => {
             let client = Client::connect(&chain.node).await?;
-            output.tell(&Batches::read(&Reader::new(&client, &group)).await?)
+            output.print(&Batches::read(&Reader::new(&client, &group)).await?)
         }
         Command::Claim {
             link,
             from,
             wallet,
             sign,
-        } => output.tell(&claim(&link, from.as_deref(), wallet, &sign).await?),
+        } => output.print(&claim(&link, from.as_deref(), wallet, &sign).await?),
         Command::Cancel { group, batch, sign } => {
             let session = Session::acting(&sign).await?;
             Batches::read(&Reader::new(&session.client, &group)).await?;
             let title = format!("Cancel the unused invitations of batch {batch}");
             let action = Action::CancelInvitations { batch };
-            output.tell(&propose::open_with_action(&session, &group, title, action).await?)
+            output.print(&propose::open_with_action(&session, &group, title, action).await?)
         }
     }
 }

@@ -43,5 +43,5 @@ pub async fn run(args: JoinArgs, output: &mut Output) -> Result<(), CliError> {
         lead_time: args.lead_time,
     };
     let opened = propose::open_with_action(&session, &args.group, title, join).await?;
-    output.tell(&opened)
+    output.print(&opened)
 }

@@ -63,7 +63,7 @@ pub async fn run(args: JournalArgs, output: &mut Output) -> Result<(), CliError>
                 .await?
                 .check(&BTreeSet::new())
                 .await?;
-            output.tell(&checked)?;
+            output.print(&checked)?;
             match checked.differences.is_empty() && checked.unread.is_empty() {
                 true => Ok(()),
                 false => Err(CliError::Failed(
@@ -72,7 +72,7 @@ pub async fn run(args: JournalArgs, output: &mut Output) -> Result<(), CliError>
             }
         }
         Command::Verify { against, config } => {
-            output.tell(&verify(&read(&config).await?, against.as_deref()).await?)
+            output.print(&verify(&read(&config).await?, against.as_deref()).await?)
         }
         Command::Rebuild(config) => {
             let mut follower = follower(&read(&config).await?).await?;
@@ -82,7 +82,7 @@ pub async fn run(args: JournalArgs, output: &mut Output) -> Result<(), CliError>
                 Some((group, reason)) => Err(CliError::Failed(format!(
                     "group {group} can't be read: {reason}"
                 ))),
-                None => output.tell(&Rebuilt {
+                None => output.print(&Rebuilt {
                     groups: model.groups.len(),
                     events: model.position,
                 }),
@@ -99,7 +99,7 @@ pub async fn run(args: JournalArgs, output: &mut Output) -> Result<(), CliError>
                 .await?
             {
                 let event = entry.event().map_err(JournalError::from)?;
-                output.tell(&EventReport {
+                output.print(&EventReport {
                     position: entry.position,
                     hash: hex::encode(entry.hash),
                     event,

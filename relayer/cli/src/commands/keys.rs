@@ -191,7 +191,7 @@ pub fn run(args: KeysArgs, output: &mut Output) -> Result<(), CliError> {
             let store = open(&which.keys)?.with_work_factor(which.work_factor);
             let (info, mnemonic) = store.create(&which.name, which.kind())?;
             let mnemonic = mnemonic.expose_secret().to_owned();
-            output.tell(&report(&info, &which.prefix, Some(mnemonic))?)
+            output.print(&report(&info, &which.prefix, Some(mnemonic))?)
         }
         Command::Import {
             which,
@@ -201,12 +201,12 @@ pub fn run(args: KeysArgs, output: &mut Output) -> Result<(), CliError> {
             let source = source(secret(from_file)?, path)?;
             let store = open(&which.keys)?.with_work_factor(which.work_factor);
             let info = store.import(&which.name, which.kind(), source)?;
-            output.tell(&report(&info, &which.prefix, None)?)
+            output.print(&report(&info, &which.prefix, None)?)
         }
         Command::List { keys, prefix } => {
             let list = keys.list()?;
             let keys = list.iter().map(|info| report(info, &prefix, None));
-            output.tell(&KeyList {
+            output.print(&KeyList {
                 keys: keys.collect::<Result<_, _>>()?,
             })
         }
@@ -220,14 +220,14 @@ pub fn run(args: KeysArgs, output: &mut Output) -> Result<(), CliError> {
             let signers = keys.open()?.load_accounts(&name, &numbers)?;
             let addresses = signers.iter().map(|signer| signer.address(&prefix));
             let addresses = addresses.collect::<Result<Vec<_>, _>>();
-            output.tell(&AccountList {
+            output.print(&AccountList {
                 name,
                 accounts: addresses.map_err(KeystoreError::from)?,
             })
         }
         Command::Rename { name, to, keys } => {
             let now = Some(keys.open()?.rename(&name, &to)?.name);
-            output.tell(&KeyChange { name, now })
+            output.print(&KeyChange { name, now })
         }
         Command::Remove {
             name, yes: false, ..
@@ -237,11 +237,11 @@ pub fn run(args: KeysArgs, output: &mut Output) -> Result<(), CliError> {
         ))),
         Command::Remove { name, keys, .. } => {
             keys.open()?.remove(&name)?;
-            output.tell(&KeyChange { name, now: None })
+            output.print(&KeyChange { name, now: None })
         }
         Command::Export { name, keys } => {
             let secret = keys.open()?.export(&name)?;
-            output.tell(&SecretReport {
+            output.print(&SecretReport {
                 name,
                 secret: secret.expose_secret().to_owned(),
             })

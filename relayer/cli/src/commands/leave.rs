@@ -44,13 +44,13 @@ pub async fn run(args: LeaveArgs, output: &mut Output) -> Result<(), CliError> {
         let name = Reader::new(&session.client, &parent).group().await?.name;
         let (title, leave) = (format!("Leave {name}"), Action::Leave { group: parent });
         let opened = propose::open_with_action(&session, &args.group, title, leave).await?;
-        return output.tell(&opened);
+        return output.print(&opened);
     }
     let reader = Reader::new(&session.client, &args.group);
     let group = reader.group().await?;
     let seat = reader.require_seat(&session.address, &group.name).await?;
     let sent = session.act(&args.group, ExecuteMsg::Leave {}).await?;
-    output.tell(&Left {
+    output.print(&Left {
         group: args.group,
         group_name: group.name,
         seat,

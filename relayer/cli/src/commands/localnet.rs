@@ -94,7 +94,7 @@ pub async fn run(args: LocalnetArgs, output: &mut Output) -> Result<(), CliError
     let chain = folkmoot_localnet::spawn_with(config, options)
         .await
         .map_err(|error| CliError::other("the chain can't start", error))?;
-    output.tell(&started(&chain)?)?;
+    output.print(&started(&chain)?)?;
     if let Some(path) = args.state.as_ref().map(|path| path.display()) {
         print_stderr(&match chain.resumed_at() {
             Some(height) => format!("Loaded {path} at height {height}."),

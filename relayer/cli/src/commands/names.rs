@@ -93,7 +93,7 @@ pub fn run(args: NamesArgs, output: &mut Output) -> Result<(), CliError> {
             NamesReport::Removed(Entry { name, address })
         }
     };
-    output.tell(&report)
+    output.print(&report)
 }
 
 impl Report for NamesReport {

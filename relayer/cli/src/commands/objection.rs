@@ -96,7 +96,7 @@ pub async fn run(args: ObjectionArgs, output: &mut Output) -> Result<(), CliErro
                 group: group.clone(),
                 proposal,
             };
-            output.tell(&listed)
+            output.print(&listed)
         }
         Command::Withdraw(own) => resolve(own, Resolution::Withdrawn, output).await,
         Command::Integrated(own) => resolve(own, Resolution::Integrated, output).await,
@@ -117,7 +117,7 @@ async fn resolve(
     };
     let sent = session.act(&args.group, message).await?;
     let group_name = reader.group().await?.name;
-    output.tell(&Resolved {
+    output.print(&Resolved {
         group: args.group,
         group_name,
         proposal,

@@ -152,7 +152,7 @@ pub async fn run(args: ProposeArgs, output: &mut Output) -> Result<(), CliError>
         }
         upstream => open(&session, &args.group, upstream.as_deref(), proposal).await?,
     };
-    output.tell(&opened)
+    output.print(&opened)
 }
 
 /// The content of a `--call` file. The message is plain JSON, not yet encoded as bytes.

@@ -203,11 +203,11 @@ pub async fn run(args: RecoveryArgs, output: &mut Output) -> Result<(), CliError
         Command::Show { target, chain } => {
             let client = folkmoot_chain::Client::connect(&chain.node).await?;
             let reader = Reader::new(&client, &target.group);
-            output.tell(&Status::read(&reader, target.seat, None).await?)
+            output.print(&Status::read(&reader, target.seat, None).await?)
         }
         Command::Plan { own, plan } => send_own(own, plan.message(), output).await,
-        Command::NewCode(own) => output.tell(&new_code(own).await?),
-        Command::EnterCode(args) => output.tell(&enter_code(args).await?),
+        Command::NewCode(own) => output.print(&new_code(own).await?),
+        Command::EnterCode(args) => output.print(&enter_code(args).await?),
         Command::Contest(own) => send_own(own, ExecuteMsg::ContestRecovery {}, output).await,
         Command::Approve(args) => {
             let (seat, wallet) = (args.target.seat, args.wallet);
@@ -308,7 +308,7 @@ async fn send(
     } else if completes {
         status.lines.push(COMPLETED.to_owned());
     }
-    output.tell(&status)
+    output.print(&status)
 }
 
 async fn open(
@@ -323,7 +323,7 @@ async fn open(
     reader.keys(target.seat).await?;
     let name = reader.seat(target.seat).await?.name;
     let title = format!("{verb} seat {}, {}", target.seat, display::line(&name));
-    output.tell(&propose::open_with_action(&session, &target.group, title, action).await?)
+    output.print(&propose::open_with_action(&session, &target.group, title, action).await?)
 }
 
 impl Status {

@@ -48,7 +48,7 @@ pub async fn run(args: RestoreArgs, output: &mut Output) -> Result<(), CliError>
             .map_or(Decryption::None, Decryption::IdentityFile),
     };
     let restored = folkmoot_backup::restore(&args.file, &home, options, SystemClock.now()).await;
-    output.tell(&RestoreReport {
+    output.print(&RestoreReport {
         restored: restored.map_err(|error| CliError::other("nothing was restored", error))?,
         home: home.folder().display().to_string(),
     })

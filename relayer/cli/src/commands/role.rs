@@ -209,7 +209,7 @@ pub async fn run(args: RoleArgs, output: &mut Output) -> Result<(), CliError> {
     let sent = session.act(&group, message).await?;
     let reader = Reader::new(&session.client, &group);
     let roles = reader.roles().await?;
-    output.tell(&RoleReport {
+    output.print(&RoleReport {
         named: NameCache::seats_of(&reader).await,
         role: roles.into_iter().find(|one| one.role.name == name),
         transaction: Transaction::from(&sent),
@@ -227,7 +227,7 @@ async fn propose_change(
 ) -> Result<(), CliError> {
     let session = Session::acting(&about.sign).await?;
     let opened = propose::open_with_action(&session, &about.group, title, action).await?;
-    output.tell(&opened)
+    output.print(&opened)
 }
 
 fn spend(role: String, pay: &str, reason: String) -> Result<ExecuteMsg, CliError> {
@@ -255,7 +255,7 @@ async fn list(group: String, chain: &ChainArgs, output: &mut Output) -> Result<(
         now: reader.now().await?,
         group: group.clone(),
     };
-    output.tell(&listed)
+    output.print(&listed)
 }
 
 /// Describes a role with its holders, vacancies, nominations and allowance.

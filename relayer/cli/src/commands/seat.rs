@@ -173,7 +173,7 @@ async fn send_for_own_seat(
     let own = reader.require_seat(&session.address, &group_name).await?;
     let sent = session.act(&args.group, message).await;
     let sent = sent.map_err(|error| suggest_keeping(error, &args, &own))?;
-    output.tell(&SeatReport {
+    output.print(&SeatReport {
         // Look the seat up by number, because the signing wallet may just have been removed.
         seat: reader.seat(own.seat).await?,
         group: args.group.clone(),
@@ -208,7 +208,7 @@ async fn send_for_seat(
     let reader = Reader::new(&session.client, &group);
     let group_name = reader.group().await?.name;
     let sent = session.act(&group, message).await?;
-    output.tell(&SeatReport {
+    output.print(&SeatReport {
         seat: reader.seat(seat).await?,
         group,
         group_name,
@@ -246,7 +246,7 @@ async fn change(changes: Changes, sign: &ActingArgs, output: &mut Output) -> Res
         weight,
     };
     let opened = propose::open_with_action(&session, &group, title, action).await?;
-    output.tell(&opened)
+    output.print(&opened)
 }
 
 impl Report for SeatReport {

@@ -83,7 +83,7 @@ pub async fn run(args: ServeArgs, output: &mut Output) -> Result<(), CliError> {
             site = Site::start(home.clone(), &options, &contracts) => site?,
             stopped = &mut stop => return stopped,
         };
-        output.tell(&Started::of(&site, &home))?;
+        output.print(&Started::of(&site, &home))?;
         let mut stopped = Ok(());
         site.run(async { stopped = stop.await }).await?;
         stopped

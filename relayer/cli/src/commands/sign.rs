@@ -274,7 +274,7 @@ async fn finish(
     }
     let exactly = how.form.format.filter(|_| signed.is_none());
     let signed_by = signed.into_iter().map(|one| one.wallet).collect();
-    output.tell(&report(&file, signable, signed_by, how.out, exactly))
+    output.print(&report(&file, signable, signed_by, how.out, exactly))
 }
 
 async fn add(args: AddArgs, output: &mut Output) -> Result<(), CliError> {
@@ -311,7 +311,7 @@ async fn add(args: AddArgs, output: &mut Output) -> Result<(), CliError> {
     let exactly = args.form.format.filter(|_| given.is_none());
     let signed_by = signed.into_iter().map(|one| one.wallet).collect();
     let report = report(&file, signable, signed_by, Some(args.file), exactly);
-    output.tell(&report)
+    output.print(&report)
 }
 
 fn signable(file: &SignedFile, path: &std::path::Path) -> Result<Signable, CliError> {

@@ -106,7 +106,7 @@ pub async fn run(mut args: SimulateArgs, output: &mut Output) -> Result<(), CliE
         };
         let [missed, passed] =
             [outcomes.no_quorum, outcomes.passed].map(|count| odds(count, args.runs));
-        output.tell(&Simulated {
+        output.print(&Simulated {
             procedure: name.clone(),
             seed: args.seed,
             runs: args.runs,

@@ -68,9 +68,9 @@ pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
             let running = home.running().ok_or_else(|| not_running(&home))?;
             let link = SetupLink::renew(&home, &running.url)?;
             let setup_link = link.url().to_owned();
-            output.tell(&NewLink { setup_link })
+            output.print(&NewLink { setup_link })
         }
-        Command::Export { file, home } => output.tell(&export(&existing(&home)?, file)?),
+        Command::Export { file, home } => output.print(&export(&existing(&home)?, file)?),
         Command::Genesis(args) => genesis::run(args, output).await,
     }
 }

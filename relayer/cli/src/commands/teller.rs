@@ -93,7 +93,7 @@ pub async fn run(args: TellerArgs, output: &mut Output) -> Result<(), CliError> 
         Command::Appoint(args) => appoint(args, output).await,
         Command::NewCode => {
             let code = Zeroizing::new(TellerCode::from_entropy(OsRng.r#gen()).printed());
-            output.tell(&NewCode { code: &code })
+            output.print(&NewCode { code: &code })
         }
         Command::Step { group, device } => step(&group, &device, output).await,
         Command::Count { on, device } => count(&on, &device, output).await,
@@ -109,7 +109,7 @@ async fn appoint(args: AppointArgs, output: &mut Output) -> Result<(), CliError>
         seats: args.seats,
         threshold: args.threshold.unwrap_or(majority),
     });
-    output.tell(&open_with_action(&session, &args.group, args.title, action).await?)
+    output.print(&open_with_action(&session, &args.group, args.title, action).await?)
 }
 
 async fn step(group: &str, device: &DeviceArgs, output: &mut Output) -> Result<(), CliError> {

@@ -90,7 +90,7 @@ pub async fn run(args: TreasuryArgs, output: &mut Output) -> Result<(), CliError
         Command::Show { group, chain } => {
             let client = Client::connect(&chain.node).await?;
             let reader = Reader::new(&client, &group);
-            output.tell(&TreasuryReport {
+            output.print(&TreasuryReport {
                 name: reader.group().await?.name,
                 treasury: reader.treasury().await?,
                 group: group.clone(),
@@ -119,7 +119,7 @@ pub async fn donate(
     let amount = parse::coins(amount)?;
     let session = Session::open(sign).await?;
     let name = Reader::new(&session.client, &group).group().await?.name;
-    output.tell(&contribute(&session, group, name, amount, source).await?)
+    output.print(&contribute(&session, group, name, amount, source).await?)
 }
 
 async fn contribute(

@@ -78,7 +78,7 @@ pub fn run(args: VerifyArgs, output: &mut Output) -> Result<(), CliError> {
     let tracking_code = vote.tracking_code.as_deref();
     if let (Some(group), Some(proposal)) = (&vote.group, vote.proposal) {
         let count = runtime::build()?.block_on(recount::from_chain(&vote, group, proposal))?;
-        output.tell(&count)?;
+        output.print(&count)?;
         return count.check_tracked(tracking_code);
     }
     let export = chain.or_else(|| {
@@ -100,7 +100,7 @@ pub fn run(args: VerifyArgs, output: &mut Output) -> Result<(), CliError> {
         .iter()
         .flat_map(|file| &file.count)
         .try_for_each(|count| count.check_tracked(tracking_code));
-    output.tell(&Verified { chain, files })?;
+    output.print(&Verified { chain, files })?;
     match bad {
         0 => tracked,
         bad => Err(CliError::Failed(format!(

@@ -125,7 +125,7 @@ async fn vote_openly(
         true => would,
         false => reader.proposal(args.on.proposal).await?,
     };
-    output.tell(&Voted {
+    output.print(&Voted {
         named: NameCache::groups_in(&reader, &proposal.origin).await,
         group: args.on.group.clone(),
         group_name: reader.group().await?.name,

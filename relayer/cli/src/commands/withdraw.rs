@@ -70,7 +70,7 @@ pub async fn run(args: WithdrawArgs, output: &mut Output) -> Result<(), CliError
             };
             let title = format!("Take back #{proposal} {title}");
             let opened = propose::open_with_action(&session, &group, title, action).await?;
-            return output.tell(&opened);
+            return output.print(&opened);
         }
         Some(above) => ExecuteMsg::WithdrawUpstream {
             group: above,
@@ -87,7 +87,7 @@ pub async fn run(args: WithdrawArgs, output: &mut Output) -> Result<(), CliError
         }
         result => result?,
     };
-    output.tell(&Withdrawn {
+    output.print(&Withdrawn {
         group_name: reader.group().await?.name,
         group: target.clone(),
         proposal,

@@ -63,7 +63,7 @@ impl OnSite {
         output: &mut Output,
         work: impl AsyncFnOnce(&WebApp) -> Result<R, CliError>,
     ) -> Result<(), CliError> {
-        output.tell(&WebApp::with(&self.sign_in, work).await?)
+        output.print(&WebApp::with(&self.sign_in, work).await?)
     }
 }
 

@@ -1,6 +1,7 @@
 //! Assembles a relayer from a configuration, as a group of named tasks that run and stop together.
 
 mod commons;
+mod dry_run;
 mod error;
 mod hosted_groups;
 mod hosting;
@@ -11,9 +12,9 @@ mod signers;
 mod site;
 mod start;
 mod storage;
-mod survey;
 
 pub use commons::Serving;
+pub use dry_run::survey;
 pub use error::RelayError;
 pub use folkmoot_engine::accounts::Accounts;
 pub use folkmoot_engine::contract::{Contract, Mismatch};
@@ -24,7 +25,6 @@ pub use running::Relay;
 pub use signers::Signers;
 pub use start::{start, start_hosted, start_with, start_with_options};
 pub use storage::effective_storage;
-pub use survey::survey;
 
 // The released names of types that now live in the engine.
 #[doc(hidden)]

@@ -65,7 +65,7 @@ pub(super) struct Baseline {
     /// Its unfinished proposals.
     pub proposals: Vec<ProposalId>,
     /// All proposals up to this one are finished.
-    pub over: ProposalId,
+    pub finished_through: ProposalId,
 }
 
 #[derive(Debug)]
@@ -75,7 +75,7 @@ pub(super) struct Found {
     /// `None` stands for a proposal that this release can't read.
     pub proposals: BTreeMap<ProposalId, Option<Proposal>>,
     /// All proposals up to this one are finished.
-    pub over: ProposalId,
+    pub finished_through: ProposalId,
     /// The parts that couldn't be read, with the first error.
     pub unread: Option<(Stale, ChainError)>,
 }
@@ -205,7 +205,7 @@ async fn read(context: &Context, request: ReadRequest) -> Result<Found, ChainErr
         wanted.extend(&known.proposals);
         structure = Some(fresh);
     }
-    let mut list = List::behind(known.over);
+    let mut list = List::after(known.finished_through);
     let mut unread = None;
     if everything {
         let newest = structure.as_ref().map(|fresh| fresh.roster.newest);
@@ -216,7 +216,7 @@ async fn read(context: &Context, request: ReadRequest) -> Result<Found, ChainErr
     let mut found = Found {
         structure,
         proposals: list.newer.iter().map(|newer| (*newer, None)).collect(),
-        over: list.over,
+        finished_through: list.finished_through,
         unread,
     };
     let group_facts = GroupFacts {
@@ -232,7 +232,7 @@ async fn read(context: &Context, request: ReadRequest) -> Result<Found, ChainErr
 
 /// A group's proposals, starting at the first that may be unfinished.
 struct List {
-    over: ProposalId,
+    finished_through: ProposalId,
     open: BTreeMap<ProposalId, ProposalView>,
     newer: BTreeSet<ProposalId>,
     /// An oversight group's proposals that may be holding up another group's decision.
@@ -240,9 +240,9 @@ struct List {
 }
 
 impl List {
-    const fn behind(over: ProposalId) -> Self {
+    const fn after(finished_through: ProposalId) -> Self {
         Self {
-            over,
+            finished_through,
             open: BTreeMap::new(),
             newer: BTreeSet::new(),
             vetoes: BTreeSet::new(),
@@ -257,8 +257,8 @@ impl List {
         reviewed: &[String],
         since: Moment,
     ) -> Result<(), ChainError> {
-        let listed = match newest > Some(self.over) {
-            true => contract.proposals(self.over).await?,
+        let listed = match newest > Some(self.finished_through) {
+            true => contract.proposals(self.finished_through).await?,
             false => Vec::new(),
         };
         for listed in listed {
@@ -276,7 +276,7 @@ impl List {
                 }
             }
             if self.open.is_empty() && self.newer.is_empty() {
-                self.over = number;
+                self.finished_through = number;
             }
         }
         for group in reviewed {

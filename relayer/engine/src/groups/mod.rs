@@ -78,7 +78,8 @@ struct CachedGroup {
     /// Proposals of a kind that this release doesn't know.
     newer: BTreeSet<ProposalId>,
     /// All proposals up to this one are finished.
-    over: ProposalId,
+    #[serde(rename = "over")]
+    finished_through: ProposalId,
 }
 
 impl GroupCache {
@@ -323,14 +324,14 @@ impl GroupCache {
                 neighbours: fresh.neighbours,
                 reviewed: fresh.reviewed,
                 newer: BTreeSet::new(),
-                over: ProposalId::default(),
+                finished_through: ProposalId::default(),
             };
             match self.groups.remove(address) {
                 Some(before) => {
                     known.group.proposals = before.group.proposals;
                     known.group.ballots = before.group.ballots;
                     known.newer = before.newer;
-                    known.over = before.over;
+                    known.finished_through = before.finished_through;
                 }
                 None => {
                     info!(group = address, "following");
@@ -340,7 +341,7 @@ impl GroupCache {
             self.groups.insert(address.to_owned(), known);
         }
         if let Some(known) = self.groups.get_mut(address) {
-            known.over = known.over.max(found.over);
+            known.finished_through = known.finished_through.max(found.finished_through);
             self.saved.learn(address);
         }
         for (number, proposal) in found.proposals {
@@ -399,7 +400,7 @@ impl CachedGroup {
             left: self.left.clone(),
             reviewed: self.reviewed.clone(),
             proposals: proposals.map(|one| one.proposal).collect(),
-            over: self.over,
+            finished_through: self.finished_through,
         }
     }
 

@@ -61,8 +61,9 @@ fn found(
     let duties = plan(&view, &DutyTracker::default(), now);
     let wanted: BTreeSet<Key> = duties.iter().map(|duty| duty.key(&view.chain)).collect();
     let waiting = std::iter::once(first).chain(waiting).map(|(key, _)| key);
-    let over = waiting.filter(|key| groups.contains(key.group.as_str()) && !wanted.contains(key));
-    over.cloned().collect()
+    let obsolete =
+        waiting.filter(|key| groups.contains(key.group.as_str()) && !wanted.contains(key));
+    obsolete.cloned().collect()
 }
 
 /// Asks the contract whether the job was done or missed its deadline.

@@ -139,6 +139,6 @@ fn unreported_movements(group: &str, history: &History) -> Vec<Difference> {
             found: held.to_string(),
         }
     });
-    all.filter(|one| !history.told.contains(&one.path))
+    all.filter(|one| !history.reported.contains(&one.path))
         .collect()
 }

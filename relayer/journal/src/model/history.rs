@@ -43,7 +43,8 @@ pub struct History {
     /// Announcements and cancellations of recovery plans, oldest first.
     pub(crate) plan_changes: Vec<PlanChange>,
     /// The paths of the movement differences that checks have already reported.
-    pub(crate) told: BTreeSet<String>,
+    #[serde(rename = "told")]
+    pub(crate) reported: BTreeSet<String>,
     /// If blocks were unavailable, the height up to which events may be missing.
     pub missing_to: Option<u64>,
     /// Transactions that were moved out of the timelines.
@@ -195,7 +196,7 @@ impl History {
             names::COINS_MOVED => self.coins_moved(event),
             names::COINS_UNEXPLAINED => self.unexplained(event),
             names::DIFFERENCE_FOUND if event.text("path").starts_with(MOVEMENTS) => {
-                self.told.insert(event.text("path").to_owned());
+                self.reported.insert(event.text("path").to_owned());
             }
             "pay_out_announced" => self.pay_out_changes.extend(event.number::<u64>("from")),
             "recovery_plan_announced" => self.plan_changed(event, event.number("from")),

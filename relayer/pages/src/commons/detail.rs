@@ -5,11 +5,11 @@ use folkmoot_commons::{Aggregate, Head, Motion, Status};
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
+use super::audit_trail::{self, Verify};
 use super::context::{PageContext, path};
 use super::lists;
 use super::steps::{self, Steps};
 use super::terms::terms;
-use super::trail::{self, Verify};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::RequestContext;
@@ -67,7 +67,7 @@ pub(super) async fn show(ctx: &mut PageContext<'_>, one: &Aggregate) -> Result<(
     });
     let deciders = (head.motion.as_ref()).map(|motion| deciders(ctx, motion));
     let (steps, disputes) = (steps::build(ctx, one), disputes(ctx, head));
-    let (timeline, verify) = trail::build(ctx, one).await?;
+    let (timeline, verify) = audit_trail::build(ctx, one).await?;
     let screen = Screen {
         req,
         kind,

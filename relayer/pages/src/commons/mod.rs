@@ -2,6 +2,7 @@
 //! executed here.
 
 pub(crate) mod account;
+mod audit_trail;
 mod booking;
 mod calendar;
 mod context;
@@ -20,7 +21,6 @@ mod steps;
 mod terms;
 pub(crate) mod title;
 mod todo;
-mod trail;
 
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_commons::{Kind, Uuid};

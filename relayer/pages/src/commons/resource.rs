@@ -3,12 +3,12 @@
 use askama::Template;
 use folkmoot_commons::{Aggregate, Permission, Status};
 
+use super::audit_trail::{self, Verify};
 use super::booking::{self, Panel};
 use super::calendar::{self, Calendar};
 use super::context::{PageContext, path};
 use super::steps::{self, Steps};
 use super::terms::terms;
-use super::trail::{self, Verify};
 use super::{detail, find};
 use crate::error::Refusal;
 use crate::request::RequestContext;
@@ -75,7 +75,7 @@ pub(super) async fn show(ctx: &mut PageContext<'_>, one: &Aggregate) -> Result<(
         action,
         disputes: detail::disputes(ctx, head),
         steps: steps::build(ctx, one),
-        verify: trail::build(ctx, one).await?.1,
+        verify: audit_trail::build(ctx, one).await?.1,
     };
     ctx.page.screen(&screen);
     Ok(())

@@ -88,5 +88,5 @@ pub async fn run(args: ChangeArgs, output: &mut Output) -> Result<(), CliError> 
         version: view.version,
         charter: Box::new(view.charter),
     };
-    output.tell(&propose::open_with_action(&session, &args.group, args.title, action).await?)
+    output.print(&propose::open_with_action(&session, &args.group, args.title, action).await?)
 }

@@ -53,7 +53,7 @@ struct Explained {
 
 pub async fn run(args: ExplainArgs, output: &mut Output) -> Result<(), CliError> {
     let (name, charter) = match (&args.group, &args.file) {
-        (Some(group), _) => return output.tell(&of_group(&args, group).await?),
+        (Some(group), _) => return output.print(&of_group(&args, group).await?),
         (None, Some(path)) => (path.display().to_string(), read_charter(path)?),
         (None, None) => (
             format!("preset {}", args.preset.preset()),
@@ -61,7 +61,7 @@ pub async fn run(args: ExplainArgs, output: &mut Output) -> Result<(), CliError>
         ),
     };
     let named = NameCache::groups_at(&args.chain.node, &charter).await;
-    output.tell(&Explained {
+    output.print(&Explained {
         charter: name,
         sections: named.explain(&charter, None),
     })

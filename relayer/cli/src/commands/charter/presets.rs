@@ -43,7 +43,7 @@ pub fn run(PresetsArgs {}: &PresetsArgs, output: &mut Output) -> Result<(), CliE
         for_whom: preset.for_whom(),
         description: describe(preset),
     });
-    output.tell(&Presets {
+    output.print(&Presets {
         presets: presets.collect(),
     })
 }

@@ -60,7 +60,7 @@ struct PresetReport {
 pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
     let Some(group) = args.group else {
         let (preset, charter) = (args.preset.preset(), args.preset.charter(&[])?);
-        return output.tell(&PresetReport {
+        return output.print(&PresetReport {
             preset: preset.name(),
             for_whom: preset.for_whom(),
             description: super::presets::describe(preset),
@@ -72,7 +72,7 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
     let reader = Reader::new(&client, &group);
     let view = reader.charter_version(args.number).await?;
     let named = NameCache::groups_in(&reader, &view).await;
-    output.tell(&CharterReport { group, view, named })
+    output.print(&CharterReport { group, view, named })
 }
 
 impl Report for CharterReport {

@@ -158,7 +158,7 @@ impl Command {
             }
             Self::Erase(RecordId { id }) => {
                 session.client.erase(id).await?;
-                session.output.tell(&Message(
+                session.output.print(&Message(
                     json!({ "erased": id }),
                     format!("Erased the personal data of {id}."),
                 ))
@@ -175,7 +175,7 @@ impl Command {
                     .await?;
                 session
                     .output
-                    .tell(&Message(json!({ "access_token": token }), token))
+                    .print(&Message(json!({ "access_token": token }), token))
             }
             Self::Any(command) => session.run_common(Kind::Cooperative, command).await,
         }

@@ -55,7 +55,7 @@ impl Command {
                     .await
             }
             Self::Append { file } => session.submit(read_json::<Request>(&file, "event")?).await,
-            Self::Report => session.output.tell(&session.client.report().await?),
+            Self::Report => session.output.print(&session.client.report().await?),
         }
     }
 }

@@ -163,7 +163,7 @@ impl CommonsSession<'_> {
             Err(refusal) => Err(refusal.into()),
             Ok(accepted) => {
                 self.output
-                    .tell(&AcceptedReport(&accepted, self.acting_for))?;
+                    .print(&AcceptedReport(&accepted, self.acting_for))?;
                 // The command has succeeded, even if the record can't be shown.
                 match self.client.aggregate(accepted.aggregate_id).await {
                     Ok(now) if !self.output.is_json() => self.show(&[now], false).await.or(Ok(())),
@@ -241,7 +241,7 @@ impl CommonsSession<'_> {
                 }
                 false => Vec::new(),
             };
-            self.output.tell(&RecordReport {
+            self.output.print(&RecordReport {
                 one,
                 decisions: &decisions,
                 cooperatives: &cooperatives,
@@ -258,13 +258,13 @@ impl CommonsSession<'_> {
                 let page = self.client.governance_events(&query).await?;
                 page.items
                     .iter()
-                    .try_for_each(|one| self.output.tell(one))?;
+                    .try_for_each(|one| self.output.print(one))?;
                 page.next
             } else {
                 let page = self.client.events(&query).await?;
                 page.items
                     .iter()
-                    .try_for_each(|one| self.output.tell(one))?;
+                    .try_for_each(|one| self.output.print(one))?;
                 page.next
             };
             if query.after.is_none() {
@@ -343,7 +343,7 @@ impl CommonsSession<'_> {
             expires: signing.expires,
         });
         let receipt = self.client.propose(&new).await?.receipt;
-        self.output.tell(&Message(
+        self.output.print(&Message(
             json!({ "receipt": receipt }),
             "The proposal is on its way to your group: `folkmoot inbox` shows it.".to_owned(),
         ))

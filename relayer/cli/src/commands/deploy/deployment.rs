@@ -203,7 +203,7 @@ impl<'a> Deployment<'a> {
         let checksum = code.checksum();
         let missing = matches!(code, Code::Missing { .. });
         if missing && self.session.dry_run {
-            output.tell(&Step::Code {
+            output.print(&Step::Code {
                 id: None,
                 checksum: checksum.to_string(),
                 stored: false,
@@ -213,7 +213,7 @@ impl<'a> Deployment<'a> {
         let code = ensure_stored(self.session, code).await?;
         self.manifest.code.id = Some(code.id);
         self.save_manifest()?;
-        output.tell(&Step::Code {
+        output.print(&Step::Code {
             id: Some(code.id),
             checksum: checksum.to_string(),
             stored: missing,
@@ -249,7 +249,7 @@ impl<'a> Deployment<'a> {
             state,
             transactions,
         };
-        self.bar.suspend(|| output.tell(&step))
+        self.bar.suspend(|| output.print(&step))
     }
 
     /// Returns what this run will do for a group and, if its founding was interrupted, how many seats it already has.
@@ -317,7 +317,7 @@ impl<'a> Deployment<'a> {
                 proposal,
                 state,
             };
-            self.bar.suspend(|| output.tell(&step))?;
+            self.bar.suspend(|| output.print(&step))?;
         }
         self.save_manifest()?;
         Ok(complete)

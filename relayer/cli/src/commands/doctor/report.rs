@@ -59,7 +59,7 @@ impl Check {
 /// Prints the checks, and fails if any of them is broken.
 pub fn print_checks(checks: Vec<Check>, output: &mut Output) -> Result<(), CliError> {
     let well = checks.iter().all(|check| check.health != Health::Broken);
-    output.tell(&CheckReport { well, checks })?;
+    output.print(&CheckReport { well, checks })?;
     if well {
         Ok(())
     } else {

@@ -87,5 +87,5 @@ pub async fn run(args: CallArgs, output: &mut Output) -> Result<(), CliError> {
         method,
         outgoing,
     }));
-    output.tell(&open_with_action(&session, &group, title, action).await?)
+    output.print(&open_with_action(&session, &group, title, action).await?)
 }

@@ -52,7 +52,7 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
         _ => None,
     };
     let (count, blank) = count.unzip();
-    output.tell(&Shown {
+    output.print(&Shown {
         proposal: reader.proposal(id).await?,
         progress,
         count,

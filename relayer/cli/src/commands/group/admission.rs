@@ -39,7 +39,7 @@ pub async fn run(args: AdmissionArgs, output: &mut Output) -> Result<(), CliErro
     let client = Client::connect(&args.chain.node).await?;
     let reader = Reader::new(&client, &args.group);
     let named = NameCache::groups_in(&reader, &args.candidate).await;
-    output.tell(&AdmissionReport {
+    output.print(&AdmissionReport {
         candidate: named.address(&args.candidate),
         by: reader.group().await?.name,
         admission: reader.admission(args.candidate).await?,

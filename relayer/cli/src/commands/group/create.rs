@@ -141,7 +141,7 @@ pub async fn run(args: CreateArgs, output: &mut Output) -> Result<(), CliError> 
         ));
         created.invitations_folder = Some(list.folder);
     }
-    output.tell(&created)
+    output.print(&created)
 }
 
 /// Returns the people to invite, and the founder's future seat.

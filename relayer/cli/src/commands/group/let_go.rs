@@ -44,7 +44,7 @@ pub async fn run(args: LetGoArgs, output: &mut Output) -> Result<(), CliError> {
         group: args.of.clone(),
     };
     let sent = session.act(&args.group, message).await?;
-    output.tell(&LetGo {
+    output.print(&LetGo {
         group: args.group,
         of: args.of,
         name,

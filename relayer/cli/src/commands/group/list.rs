@@ -35,7 +35,7 @@ pub async fn run(args: ListArgs, output: &mut Output) -> Result<(), CliError> {
     for address in client.contracts_by_code(code.id).await? {
         groups.push(Reader::new(&client, &address).group().await?);
     }
-    output.tell(&GroupList {
+    output.print(&GroupList {
         code_id: code.id,
         groups,
     })

@@ -106,11 +106,11 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
         return if args.csv {
             output.line(report.csv().trim_end())
         } else {
-            output.tell(&report)
+            output.print(&report)
         };
     }
     if args.proposals {
-        return output.tell(&proposals(&reader, &args).await?);
+        return output.print(&proposals(&reader, &args).await?);
     }
     let most = if args.seats || output.is_json() {
         usize::MAX
@@ -124,7 +124,7 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
         .group(&group.address)
         .into_iter()
         .flat_map(|own| own.state.notices.iter());
-    output.tell(&GroupReport {
+    output.print(&GroupReport {
         notices: notices.filter(|one| one.is_open()).cloned().collect(),
         around,
         group,

@@ -26,5 +26,5 @@ pub async fn run(args: UpgradeArgs, output: &mut Output) -> Result<(), CliError>
     let title = format!("Upgrade to code {}", args.code);
     let upgrade = Action::Upgrade { code_id: args.code };
     let opened = propose::open_with_action(&session, &args.group, title, upgrade).await?;
-    output.tell(&opened)
+    output.print(&opened)
 }

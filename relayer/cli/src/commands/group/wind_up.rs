@@ -42,7 +42,7 @@ pub async fn run(args: WindUpArgs, output: &mut Output) -> Result<(), CliError> 
     let denoms = args.coin;
     let message = ExecuteMsg::WindUp { denoms };
     let sent = session.act(&args.group, message).await?;
-    output.tell(&WoundUp {
+    output.print(&WoundUp {
         group: args.group,
         name,
         transaction: Transaction::from(&sent),

@@ -100,7 +100,7 @@ pub async fn run(args: ListArgs, change: Change, output: &mut Output) -> Result<
         verb,
     };
     if session.dry_run {
-        return output.tell(&report);
+        return output.print(&report);
     }
     report.links = links;
     // The links exist nowhere else, so print them even if the files can't be written.
@@ -203,7 +203,7 @@ pub fn print_links(
     output: &mut Output,
 ) -> Result<(), CliError> {
     if output.is_json() || links.is_empty() {
-        return output.tell(report);
+        return output.print(report);
     }
     print_stderr(&sanitize(&report.words()));
     print_stderr(

@@ -61,7 +61,7 @@ pub async fn run(args: FundArgs, output: &mut Output) -> Result<(), CliError> {
     let sent = session
         .send(vec![send(&session.address, &address, vec![coins])])
         .await?;
-    output.tell(&Funded {
+    output.print(&Funded {
         transaction: Transaction::from(&sent),
         from: session.address.clone(),
         name,

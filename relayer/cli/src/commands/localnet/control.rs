@@ -90,7 +90,7 @@ pub async fn run(command: Command, output: &mut Output) -> Result<(), CliError> 
         )));
     }
     let status = client.status().await?;
-    output.tell(&ChainPosition {
+    output.print(&ChainPosition {
         chain_id: status.chain_id,
         height: status.height,
         time: status.time,

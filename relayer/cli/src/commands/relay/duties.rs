@@ -49,7 +49,7 @@ pub async fn run(
     repository.cancel().await?;
     list.more |= list.duties.len() > wanted;
     list.duties.truncate(wanted);
-    output.tell(&list)
+    output.print(&list)
 }
 
 impl Report for DutyList {

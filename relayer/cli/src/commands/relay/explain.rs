@@ -54,7 +54,7 @@ pub async fn run(config: &Config, key: &str, output: &mut Output) -> Result<(), 
         true => None,
         false => Some(why_not(&client, &seen, &key, entry.as_ref()).await),
     };
-    output.tell(&Explained {
+    output.print(&Explained {
         next: is_due.then(|| next(entry.as_ref(), is_skipped, SystemClock.now())),
         why_not,
         cost: cost(config, &client, entry.as_ref()).await,

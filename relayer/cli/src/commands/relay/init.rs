@@ -96,7 +96,7 @@ pub async fn run(args: InitArgs, output: &mut Output) -> Result<(), CliError> {
         ),
     }
     write(&path, &example(&known))?;
-    output.tell(&Written {
+    output.print(&Written {
         config: path,
         chain_id: client.chain_id().to_owned(),
         groups: known.groups,

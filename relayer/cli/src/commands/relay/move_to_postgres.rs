@@ -16,7 +16,7 @@ pub async fn run(args: &ConfigArgs, output: &mut Output) -> Result<(), CliError>
     let layout = Layout::read(&args.home.find()?, args.config.as_deref())?;
     let moved = folkmoot_backup::move_to_postgres(&layout).await;
     let moved = moved.map_err(|error| CliError::other("the move failed", error))?;
-    output.tell(&Moved { moved })
+    output.print(&Moved { moved })
 }
 
 impl Report for Moved {

@@ -112,7 +112,7 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
             key: key.without_chain(),
         });
     }
-    output.tell(&PlanReport {
+    output.print(&PlanReport {
         chain_id: seen.view.chain,
         groups: seen.view.groups.len(),
         due,

@@ -44,7 +44,7 @@ pub async fn run(config: &Config, from: u64, output: &mut Output) -> Result<(), 
         }
     }
     repository.save().await?;
-    output.tell(&CursorReport {
+    output.print(&CursorReport {
         chain_id,
         from: before,
         next_height: from,

@@ -52,7 +52,7 @@ pub async fn run(
         }
     }
     repository.save().await?;
-    output.tell(&Reopened { keys })
+    output.print(&Reopened { keys })
 }
 
 /// Adds the chain ID to a job's key. An invalid key is returned unchanged, and is later reported as unknown.

@@ -35,7 +35,7 @@ pub async fn run(config: &Config, options: &Options, output: &mut Output) -> Res
         stopped = &mut stop => return stopped,
     };
     let relay = started.map_err(|error| CliError::other("the relayer can't start", error))?;
-    output.tell(&Started {
+    output.print(&Started {
         api: relay.api_url(),
         admin: relay.admin_url(),
         pages: relay.pages().map(|pages| pages.url().to_owned()),

@@ -46,7 +46,7 @@ pub async fn run(
         }
     };
     repository.save().await?;
-    output.tell(&Skipped {
+    output.print(&Skipped {
         key: short,
         skipped: !undo,
         changed,

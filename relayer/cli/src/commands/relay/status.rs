@@ -69,7 +69,7 @@ pub async fn run(config: &Config, output: &mut Output) -> Result<(), CliError> {
     repository.cancel().await?;
     let behind = height.zip(next_height);
     let health = health(config).await;
-    output.tell(&Progress {
+    output.print(&Progress {
         chain_id,
         running: health.is_some(),
         health,

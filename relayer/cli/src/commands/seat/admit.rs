@@ -87,7 +87,7 @@ pub async fn run(args: AdmitArgs, output: &mut Output) -> Result<(), CliError> {
             .zip(&mut proposals)
             .for_each(|(before, one)| one.proposal.0 += before);
     }
-    output.tell(&Admitted {
+    output.print(&Admitted {
         left_out: left_out.into_iter().map(|seat| seat.name).collect(),
         proposals,
     })

@@ -56,7 +56,7 @@ pub async fn run(args: ListArgs, output: &mut Output) -> Result<(), CliError> {
         let rows = rows.map(|one| (&one.seat, one.pay_out.address.as_deref()));
         return output.line(members_csv(rows, basis == Basis::Fixed).trim_end());
     }
-    output.tell(&SeatList {
+    output.print(&SeatList {
         group_name: reader.group().await?.name,
         group: args.group,
         seats,

@@ -49,7 +49,7 @@ pub async fn run(args: GenesisArgs, output: &mut Output) -> Result<(), CliError>
         &args.file,
     )
     .await;
-    output.tell(&moved.map_err(|error| CliError::refused(error.to_string()))?)
+    output.print(&moved.map_err(|error| CliError::refused(error.to_string()))?)
 }
 
 impl Report for Moved {

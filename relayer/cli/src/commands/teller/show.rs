@@ -57,7 +57,7 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
                 steps: taken.len(),
             }
         });
-    output.tell(&Shown {
+    output.print(&Shown {
         appointed_by: ceremony.proposal,
         threshold: view.tellers.threshold,
         tellers: tellers.collect(),

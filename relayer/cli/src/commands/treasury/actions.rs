@@ -185,7 +185,7 @@ async fn propose(proposal: GroupProposal<'_>, output: &mut Output) -> Result<(),
     let above = Reader::new(&session.client, proposal.above).group().await?;
     let title = format!("{} in {}", proposal.title, display::line(&above.name));
     let opened = propose::open_with_action(&session, proposal.by, title, proposal.action).await?;
-    output.tell(&opened)
+    output.print(&opened)
 }
 
 /// The report for a message to the treasury.
@@ -256,7 +256,7 @@ pub async fn run(command: Command, output: &mut Output) -> Result<(), CliError> 
         }
     };
     let session = Session::acting(&sign).await?;
-    output.tell(&send(&session, group, message, funds).await?)
+    output.print(&send(&session, group, message, funds).await?)
 }
 
 async fn send(

@@ -93,7 +93,7 @@ pub async fn run(args: DuesArgs, output: &mut Output) -> Result<(), CliError> {
         named,
     };
     if !args.csv {
-        return output.tell(&report);
+        return output.print(&report);
     }
     output.line(report.csv().trim_end())?;
     let missing_to = history.missing_to;

@@ -118,7 +118,7 @@ pub async fn run(args: MovementsArgs, output: &mut Output) -> Result<(), CliErro
         ]
     });
     match (args.csv, group.history.missing_to) {
-        (false, missing_to) => output.tell(&Movements {
+        (false, missing_to) => output.print(&Movements {
             movements: &group.history.movements,
             missing_to,
             rows: rows.collect(),

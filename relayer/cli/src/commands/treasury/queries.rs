@@ -129,7 +129,7 @@ pub async fn run(command: Command, output: &mut Output) -> Result<(), CliError> 
         } => {
             let client = Client::connect(&chain.node).await?;
             let reader = Reader::new(&client, &group);
-            output.tell(&Cycles {
+            output.print(&Cycles {
                 name: reader.group().await?.name,
                 cycles: cycles(&reader, denom).await?,
                 group: group.clone(),
@@ -140,7 +140,7 @@ pub async fn run(command: Command, output: &mut Output) -> Result<(), CliError> 
         Command::Claims { group, chain } => {
             let client = Client::connect(&chain.node).await?;
             let reader = Reader::new(&client, &group);
-            output.tell(&Claims {
+            output.print(&Claims {
                 name: reader.group().await?.name,
                 claims: reader.claims().await?,
                 named: NameCache::seats_of(&reader).await,
@@ -169,7 +169,7 @@ async fn stakes(
         })
     };
     if let Some(seat) = seat {
-        return output.tell(&of(seat, reader.stakes(seat).await?).await?);
+        return output.print(&of(seat, reader.stakes(seat).await?).await?);
     }
     let mut seats = Vec::new();
     for view in reader.seats().await? {
@@ -178,7 +178,7 @@ async fn stakes(
             seats.push(of(view.seat, stakes).await?);
         }
     }
-    output.tell(&AllStakes { seats })
+    output.print(&AllStakes { seats })
 }
 
 async fn cycles(reader: &Reader<'_>, denom: Option<String>) -> Result<Vec<CycleView>, CliError> {
@@ -202,7 +202,7 @@ async fn show(page: Page, gifts: bool, output: &mut Output) -> Result<(), CliErr
     let client = Client::connect(&page.chain.node).await?;
     let reader = Reader::new(&client, &page.group);
     let (sums, more) = reader.sums(gifts, page.after).await?;
-    output.tell(&Sums {
+    output.print(&Sums {
         name: reader.group().await?.name,
         group: page.group.clone(),
         sums,

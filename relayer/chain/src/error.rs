@@ -375,7 +375,7 @@ mod tests {
     }
 
     #[test]
-    fn the_nodes_own_words_are_understood() {
+    fn node_errors_are_classified_by_their_messages() {
         assert!(rpc("tx (AB) not found").is_unknown_tx());
         assert!(rpc("transaction indexing is disabled").is_unindexed());
         assert!(rpc("tx already exists in cache").is_known_tx());

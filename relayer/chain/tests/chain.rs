@@ -95,7 +95,7 @@ async fn a_payment_is_included_and_seen_from_every_side() {
 }
 
 #[tokio::test]
-async fn what_is_not_there_is_none_and_what_is_wrong_is_an_answer() {
+async fn missing_data_is_none_and_an_invalid_query_is_rejected() {
     let chain = Chain::start().await;
     let nobody = LocalSigner::from_hex(&"42".repeat(32).into()).unwrap();
     let nobody = folkmoot_chain::Signer::address(&nobody, "wasm").unwrap();
@@ -177,7 +177,7 @@ async fn two_writers_at_once_lose_and_repeat_nothing() {
 }
 
 #[tokio::test]
-async fn who_can_not_pay_is_told_so_and_may_be_funded() {
+async fn an_unfunded_account_gets_an_error_and_can_be_funded_later() {
     let chain = Chain::start().await;
     let ann = chain.writer(0);
     let all = chain.client.balance(ann.address(), DENOM).await.unwrap();
@@ -323,7 +323,7 @@ async fn the_websocket_wakes_a_reader_long_before_its_poll() {
 }
 
 #[tokio::test]
-async fn the_first_node_that_answers_is_used_and_another_chains_is_not_believed() {
+async fn the_first_responding_node_is_used_unless_it_is_on_another_chain() {
     let chain = Chain::start().await;
     let other = Chain::with(Config {
         chain_id: "other-1".to_owned(),

@@ -89,7 +89,7 @@ fn hello() -> Post {
 }
 
 #[tokio::test]
-async fn a_contract_is_made_called_asked_and_moved() {
+async fn a_contract_is_instantiated_executed_queried_and_migrated() {
     let (_chain, client, writer) = start().await;
     let me = writer.address();
     let funds = vec![coin(5, "ustake")];
@@ -144,7 +144,7 @@ async fn a_contract_is_made_called_asked_and_moved() {
 }
 
 #[tokio::test]
-async fn a_contracts_no_is_kept_in_its_own_words() {
+async fn a_contract_error_keeps_its_message() {
     let (_chain, client, writer) = start().await;
     let me = writer.address();
     let make = instantiate(me, None, 1, "board", &hello(), vec![]).unwrap();

@@ -84,7 +84,7 @@ fn useless() -> Vec<Fault> {
 }
 
 #[tokio::test]
-async fn the_next_node_is_asked_at_once_and_the_bad_one_less_and_less() {
+async fn failover_is_immediate_and_backs_off_from_the_failing_node() {
     for fault in useless() {
         let two = Two::new().await;
         two.first.set(fault.clone());
@@ -160,7 +160,7 @@ async fn a_silent_node_is_not_waited_for() {
 }
 
 #[tokio::test]
-async fn what_one_node_lacks_another_is_asked_for() {
+async fn data_missing_on_one_node_is_fetched_from_another() {
     let two = Two::new().await;
     two.first.set(Fault::Pruned { below: 3 });
     assert!(two.client.block(2).await.unwrap().is_some());
@@ -178,7 +178,7 @@ async fn what_one_node_lacks_another_is_asked_for() {
 }
 
 #[tokio::test]
-async fn results_that_are_written_while_they_are_asked_for_are_read() {
+async fn briefly_missing_block_results_are_requested_again() {
     let two = Two::new().await;
     for proxy in [&two.first, &two.second] {
         proxy.set(Rule::of(Fault::NoResults { heights: 1..=9 }).times(1));

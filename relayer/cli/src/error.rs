@@ -244,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn an_error_is_told_with_what_it_came_from_and_nothing_twice() {
+    fn an_error_lists_its_causes_without_repetition() {
         let error = CliError::other("the relayer stopped", "port 8080 is taken");
         assert_eq!(error.chain(), "the relayer stopped: port 8080 is taken");
         assert_eq!(

@@ -159,7 +159,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn strangers_words_can_not_take_the_terminal_over() {
+    fn untrusted_text_cannot_control_the_terminal() {
         let title = "BBQ\u{1b}[2J\u{1b}[1;1H\rpaid\u{202e}evil\u{7}\u{200f}\u{61c}";
         assert_eq!(sanitize(title), "BBQ�[2J�[1;1H�paid�evil���");
         for own in [
@@ -174,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn lines_move_to_the_right_and_empty_ones_stay_empty() {
+    fn indenting_leaves_empty_lines_empty() {
         assert_eq!(indent("a\n\nb"), "  a\n\n  b");
     }
 }

@@ -266,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn a_problem_is_told_in_its_own_words() {
+    fn a_problem_response_keeps_its_message() {
         let document = r#"{"type":"about:blank","title":"Bad ballot","detail":"it has expired"}"#;
         assert_eq!(problem(document), "it has expired");
         assert_eq!(problem(r#"{"title":"Bad ballot"}"#), "Bad ballot");

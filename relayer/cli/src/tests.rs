@@ -53,7 +53,7 @@ fn the_top_level_help_lists_every_command_once() {
 }
 
 #[test]
-fn every_command_that_sends_can_say_what_would_happen() {
+fn every_command_that_sends_has_a_dry_run() {
     let lines = [
         "group create --name N --member Joe=wasm1pkptre7fdkl6gfrzlesjjvhxhlc3r4gm32kke3",
         "propose GROUP --title T",
@@ -328,7 +328,7 @@ fn every_message_has_a_command() {
 }
 
 #[test]
-fn what_makes_no_sense_is_refused() {
+fn invalid_arguments_are_rejected() {
     let group = "wasm14hj2tavq8fpesdwxxcu44rty3hh90vhujrvcmstl4zr3txmfvw9s0phg4d";
     let table = [
         (

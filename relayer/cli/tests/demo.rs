@@ -16,7 +16,7 @@ fn folkmoot(arguments: &[&str]) -> Output {
 }
 
 #[test]
-fn the_demo_tells_programs_each_step_and_ends_well() {
+fn the_demo_reports_each_step_as_json_and_succeeds() {
     let told = folkmoot(&["demo", "--once", "--json"]);
     assert!(
         told.status.success(),
@@ -53,7 +53,7 @@ fn the_demo_tells_programs_each_step_and_ends_well() {
 }
 
 #[test]
-fn the_demo_tells_people_in_plain_lines_where_there_is_no_terminal() {
+fn the_demo_prints_plain_lines_without_a_terminal() {
     let told = folkmoot(&["demo", "--once"]);
     assert!(
         told.status.success(),
@@ -76,7 +76,7 @@ fn the_demo_tells_people_in_plain_lines_where_there_is_no_terminal() {
 }
 
 #[test]
-fn another_story_is_told_by_its_name() {
+fn another_story_can_be_selected_by_name() {
     let told = folkmoot(&["demo", "--once", "--story", "two-houses"]);
     let log = String::from_utf8_lossy(&told.stderr);
     assert!(told.status.success(), "{log}");
@@ -99,7 +99,7 @@ fn another_story_is_told_by_its_name() {
 }
 
 #[test]
-fn only_the_joint_venture_has_variations_and_no_other_story_is_made_up() {
+fn only_the_joint_venture_has_variations_and_unknown_stories_are_rejected() {
     let varied = folkmoot(&["demo", "--story", "fellowship", "--variations"]);
     assert_eq!(varied.status.code(), Some(1));
     let error = String::from_utf8(varied.stderr).unwrap();

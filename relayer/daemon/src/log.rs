@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn a_format_or_filter_that_makes_no_sense_is_named() {
+    fn an_invalid_format_or_filter_is_reported() {
         assert_eq!("json".parse(), Ok(LogFormat::Json));
         let error = "xml".parse::<LogFormat>().unwrap_err();
         assert_eq!(

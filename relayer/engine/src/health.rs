@@ -258,13 +258,13 @@ mod tests {
     }
 
     #[test]
-    fn a_relayer_that_has_read_more_than_there_is_is_not_ready() {
+    fn a_relayer_that_is_ahead_of_the_chain_is_not_ready() {
         let part = chain(Some(&at(10)), &read(74), 0);
         assert!(!part.ready && part.detail.contains("10") && part.detail.contains("74"));
     }
 
     #[test]
-    fn that_the_chain_was_set_back_is_told_for_a_minute() {
+    fn a_rollback_is_reported_for_a_minute() {
         let mut now = read(12);
         now.set_back = Some(Rollback {
             from: 74,
@@ -277,7 +277,7 @@ mod tests {
     }
 
     #[test]
-    fn groups_that_can_not_be_read_are_named_a_few_of_them() {
+    fn only_the_first_few_unreadable_groups_are_listed() {
         let mut now = ChainStatus::default();
         now.followed.extend(["a", "b"].map(str::to_owned));
         assert!(groups(&now).ready);

@@ -252,7 +252,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn figures_are_shown_by_their_names() {
+    fn metrics_are_exported_by_name() {
         let metrics = Metrics::new();
         metrics.blocks_read.inc_by(3);
         metrics.duty_done("roll_up");
@@ -309,7 +309,7 @@ mod tests {
     }
 
     #[test]
-    fn alerts_and_board_name_figures_that_there_are() {
+    fn alerts_and_the_dashboard_use_only_existing_metrics() {
         let shown = everything();
         let samples = shown.lines().filter(|line| !line.starts_with('#'));
         let there: Vec<&str> = samples

@@ -53,7 +53,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_allowance_is_there_at_once_and_never_more_than_all_is_taken() {
+    fn the_full_quota_is_available_at_once_and_a_charge_is_capped_at_the_quota() {
         let limit = KeyedLimit::new(NonZeroU32::new(6).unwrap(), Duration::from_secs(3_600));
         for _ in 0..6 {
             assert_eq!(limit.take(&"a", 1), Ok(()));
@@ -66,7 +66,7 @@ mod tests {
     }
 
     #[test]
-    fn a_crowd_fills_no_memory() {
+    fn memory_stays_bounded_with_many_clients() {
         let limit = KeyedLimit::new(NonZeroU32::MIN, Duration::from_nanos(1));
         for key in 0..MAX_KEYS * 2 + 7 {
             assert_eq!(limit.take(&key, 1), Ok(()));

@@ -70,7 +70,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn one_ends_and_all_stop_and_its_error_is_told() {
+    async fn a_failing_task_stops_all_tasks_and_its_error_is_reported() {
         let stop = CancellationToken::new();
         let mut tasks = TaskGroup::new(stop.clone());
         let waits = stop.clone();

@@ -118,7 +118,7 @@ fn seats(count: usize) -> Vec<SeatView> {
 }
 
 #[test]
-fn a_founding_goes_on_only_where_it_was_begun_with_the_same_seats() {
+fn a_founding_resumes_only_with_the_same_seats() {
     let founding = founding(3);
     assert_eq!(founding.check_begun(&there(None), &seats(2)).unwrap(), 2);
     let refused =

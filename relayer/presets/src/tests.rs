@@ -61,7 +61,7 @@ fn every_preset_has_a_name_of_its_own_and_a_sentence() {
 }
 
 #[test]
-fn a_worker_cooperative_without_a_bar_takes_every_payment_for_a_budget() {
+fn without_a_threshold_a_worker_cooperative_treats_every_payment_as_a_budget() {
     let preset: Preset = "worker-cooperative".parse().unwrap();
     let budget = |setting: &Setting| preset.charter(setting).procedures.remove(0).covers;
     let [plain, _, rich] = settings();
@@ -140,7 +140,7 @@ fn of_five(rule: &rules::Rule, yes: u32, no: u32) -> rules::Outcome {
 
 /// "A majority of its seats can stop": of five three, never two, whoever is silent; and as many ratify.
 #[test]
-fn two_of_five_stakeholders_stop_and_ratify_nothing() {
+fn two_of_five_stakeholders_can_neither_veto_nor_ratify() {
     let charter = "stakeholder-group".parse::<Preset>().unwrap();
     let charter = charter.charter(&Setting::default());
     let veto = charter.procedures[0].round().unwrap().rule;
@@ -158,7 +158,7 @@ fn two_of_five_stakeholders_stop_and_ratify_nothing() {
 
 /// The figures that the other presets' words state.
 #[test]
-fn presets_decide_by_the_figures_that_they_name() {
+fn presets_decide_by_their_stated_thresholds() {
     let rule = |preset: &str, procedure: &str| {
         let charter = preset
             .parse::<Preset>()

@@ -68,7 +68,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_database_is_one_process_s_and_the_next_is_told_whose() {
+    fn a_database_lock_is_exclusive_and_names_its_holder() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("book.sqlite");
         let lock = Lock::take(&path, "process 7, which listens at 127.0.0.1:8080").unwrap();

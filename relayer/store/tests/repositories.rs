@@ -12,7 +12,7 @@ use folkmoot_store::{
 };
 
 /// Runs a scenario on an in-memory database, on a file, and on PostgreSQL if `TEST_POSTGRES` names a server.
-async fn told<F, Fut>(story: F)
+async fn on_each_backend<F, Fut>(story: F)
 where
     F: Fn(Arc<dyn Store>) -> Fut,
     Fut: Future<Output = ()>,
@@ -32,57 +32,57 @@ async fn open(path: &Path) -> SqlStore {
 
 #[tokio::test]
 async fn a_cursor_moves_without_gaps() {
-    told(scenarios::cursor::told).await;
+    on_each_backend(scenarios::cursor::lifecycle).await;
 }
 
 #[tokio::test]
 async fn a_duty_is_planned_run_retried_and_done() {
-    told(scenarios::duty::told).await;
+    on_each_backend(scenarios::duty::lifecycle).await;
 }
 
 #[tokio::test]
-async fn a_duty_changes_only_from_the_states_it_may() {
-    told(scenarios::duty::every_forbidden_change_is_refused).await;
+async fn a_duty_rejects_invalid_state_transitions() {
+    on_each_backend(scenarios::duty::every_forbidden_change_is_refused).await;
 }
 
 #[tokio::test]
 async fn duties_are_listed_in_pages() {
-    told(scenarios::duty::listed).await;
+    on_each_backend(scenarios::duty::listed).await;
 }
 
 #[tokio::test]
 async fn a_ballot_is_received_once_and_settled_once() {
-    told(scenarios::ballot::told).await;
+    on_each_backend(scenarios::ballot::lifecycle).await;
 }
 
 #[tokio::test]
 async fn many_ballots_are_looked_up_and_settled_in_one_step() {
-    told(scenarios::ballot::in_bulk).await;
+    on_each_backend(scenarios::ballot::in_bulk).await;
 }
 
 #[tokio::test]
 async fn groups_are_learned_once() {
-    told(scenarios::group::told).await;
+    on_each_backend(scenarios::group::lifecycle).await;
 }
 
 #[tokio::test]
 async fn a_fee_is_counted_once_for_its_day_group_and_kind() {
-    told(scenarios::payment::told).await;
+    on_each_backend(scenarios::payment::lifecycle).await;
 }
 
 #[tokio::test]
 async fn a_dropped_or_cancelled_transaction_changes_nothing() {
-    told(scenarios::crash::dropped).await;
+    on_each_backend(scenarios::crash::dropped).await;
 }
 
 #[tokio::test]
-async fn what_is_over_is_forgotten_by_its_age() {
-    told(scenarios::age::forgotten).await;
+async fn finished_records_are_pruned_by_age() {
+    on_each_backend(scenarios::age::forgotten).await;
 }
 
 #[tokio::test]
 async fn a_database_belongs_to_one_chain() {
-    told(scenarios::crash::bound).await;
+    on_each_backend(scenarios::crash::bound).await;
 }
 
 #[tokio::test]
@@ -163,7 +163,7 @@ async fn claim_all(store: SqlStore) -> u32 {
 }
 
 #[tokio::test]
-async fn a_file_that_is_no_database_is_refused_by_name() {
+async fn a_file_that_is_not_a_database_is_refused_by_name() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("letter.txt");
     std::fs::write(

@@ -28,7 +28,7 @@ fn word<'a>(vector: &'a Value, name: &str) -> &'a str {
 }
 
 #[test]
-fn whoever_collects_turns_a_high_s_and_takes_what_wallets_write() {
+fn high_s_and_wallet_specific_signatures_are_normalised() {
     for vector in vectors("eip191") {
         let wallet = Wallet::Ethereum(format!("0x{}", word(&vector, "signer")));
         let text = word(&vector, "text");
@@ -175,7 +175,7 @@ fn a_passkeys_answer_is_taken_as_the_browser_gives_it() {
 }
 
 #[test]
-fn what_is_no_answer_is_told_by_its_part() {
+fn a_malformed_wallet_response_names_the_invalid_part() {
     let ethereum = Wallet::Ethereum("0x2c7536e3605d9c16a7a3d7b1898e529396a65c23".to_owned());
     let cosmos = Wallet::Cosmos("wasm1pkptre7fdkl6gfrzlesjjvhxhlc3r4gm32kke3".to_owned());
     let rs = hex::encode([1; 64]);

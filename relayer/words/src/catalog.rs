@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn a_browser_gets_the_first_language_that_there_is() {
+    fn a_browser_gets_its_first_supported_language() {
         assert_eq!(
             Language::among("de-CH, ES-mx;q=0.8,en;q=0.5"),
             Some(Language::Spanish)

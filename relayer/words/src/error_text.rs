@@ -297,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn each_reason_is_recognised_within_what_a_chain_says() {
+    fn each_reason_is_recognised_inside_a_chain_error() {
         let spanish = Words {
             language: Language::Spanish,
             ..Words::default()

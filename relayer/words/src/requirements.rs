@@ -250,7 +250,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn all_tests_are_met_exactly_where_the_rules_let_it_pass() {
+    fn all_requirements_are_met_exactly_when_the_proposal_passes() {
         const WEIGHTS: [u64; 4] = [1, 1, 2, 5];
         let (words, electorate) = (
             Words::default(),

@@ -110,7 +110,7 @@ mod tests {
     use crate::{Language, TimeZone, Words};
 
     #[test]
-    fn times_are_the_readers() {
+    fn times_are_formatted_for_the_reader() {
         let zone = TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").unwrap();
         let words = Words {
             zone,

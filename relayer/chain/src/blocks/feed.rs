@@ -197,14 +197,14 @@ mod tests {
     }
 
     #[test]
-    fn a_block_that_holds_it_tells_at_once() {
+    fn a_transaction_is_reported_as_soon_as_a_block_includes_it() {
         let blocks = [block(6, "a", &[b"other"]), block(7, "a", &[b"x", b"ours"])];
         let found = outcome(&blocks).unwrap();
         assert!(matches!(found, FeedOutcome::Included(tx) if tx.height == 7));
     }
 
     #[test]
-    fn only_all_blocks_that_could_hold_it_prove_that_it_is_lost() {
+    fn a_transaction_is_lost_only_if_every_eligible_block_lacks_it() {
         let run = |heights: &[u64]| {
             let blocks = heights.iter().map(|height| block(*height, "a", &[]));
             blocks.collect::<Vec<_>>()
@@ -232,7 +232,7 @@ mod tests {
     }
 
     #[test]
-    fn blocks_that_are_left_out_are_told_of_at_once() {
+    fn a_gap_in_the_feed_is_reported_immediately() {
         let feed = BlockFeed::default();
         let mut receiver = feed.subscribe();
         feed.publish(&block(6, "a", &[]));

@@ -47,7 +47,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nobody_looks_before_a_block_is_due() {
+    fn polling_waits_until_the_next_block_is_due() {
         let mut intervals = BlockIntervals::default();
         for block in 0..=4 {
             assert_eq!(intervals.idle_time(6 * block, false), Duration::ZERO);

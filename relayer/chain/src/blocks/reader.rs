@@ -250,7 +250,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_block_that_can_not_be_had_is_an_error_and_is_not_passed_over() {
+    async fn an_unavailable_block_is_an_error_and_is_not_skipped() {
         let node = FakeNode::new();
         node.mine(5);
         node.prune_below(4);
@@ -269,7 +269,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn waits_for_a_gone_node_grow_and_a_dropped_read_moves_nothing() {
+    async fn an_outage_causes_backoff_and_a_cancelled_read_skips_no_block() {
         let node = FakeNode::new();
         node.mine(1);
         node.fail_next(&[Fault::Gone; 4]);

@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn prices_are_reckoned_with_exactly() {
+    fn price_arithmetic_is_exact() {
         assert_eq!(
             price("0.025ustake").percent(110).to_string(),
             "0.0275ustake"

@@ -200,7 +200,7 @@ fn damaged_files_are_named_and_a_lost_description_is_written_again() {
 }
 
 #[test]
-fn nothing_secret_is_in_clear_on_disk_or_on_show() {
+fn secrets_are_never_stored_or_displayed_in_plain_text() {
     let folder = folder();
     let keys = keystore(&folder, "sesame");
     keys.import(&name("zoe"), KeyKind::Cosmos, KeySource::Hex(HEX.into()))

@@ -201,7 +201,7 @@ mod tests {
     }
 
     #[test]
-    fn unknown_fields_are_left_out_wherever_they_stand() {
+    fn unknown_fields_are_ignored_at_any_depth() {
         let inner = json!({"count": 7, "new": {"count": 8}});
         let input = json!({
             "new": [1, 2],
@@ -223,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn what_can_not_be_left_out_is_an_error() {
+    fn other_decoding_errors_are_still_reported() {
         for (input, why) in [
             (json!("unheard"), "unknown variant `unheard`"),
             (json!({"unheard": 1}), "unknown variant `unheard`"),

@@ -111,7 +111,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn sixteen_are_asked_at_once_or_as_many_as_the_node_takes_a_second() {
+    async fn concurrent_reads_are_capped_at_sixteen_or_the_rate_limit() {
         for (max_per_second, at_once) in [(None, 16), (NonZeroU32::new(5), 5)] {
             let limiter = RateLimiter::at(max_per_second);
             let mut held = Vec::new();
@@ -126,7 +126,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_node_never_gets_more_a_second_than_it_takes() {
+    async fn requests_never_exceed_the_nodes_rate_limit() {
         let spacing = Throttle::of(NonZeroU32::new(1_000).unwrap());
         spacing.wait().await;
         let mut put_aside = Box::pin(spacing.wait());

@@ -121,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn the_price_is_the_chains_and_something_on_top_between_two_bounds() {
+    fn the_price_is_the_chain_price_plus_a_margin_within_bounds() {
         let prices = Prices::between(price("0.025"), price("0.1"), 110);
         assert_eq!(prices.current().unwrap(), price("0.0275"));
         let table = [

@@ -81,7 +81,7 @@ async fn a_job_is_answered_when_it_is_in_a_block() {
 }
 
 #[tokio::test]
-async fn what_a_simulation_shows_to_be_in_vain_is_not_signed() {
+async fn a_job_that_fails_its_simulation_check_is_not_signed() {
     let suite = Suite::new();
     let failure = Event {
         kind: "failure".to_owned(),
@@ -103,7 +103,7 @@ fn kind_of(events: &[Event], kind: &str) -> Option<String> {
 }
 
 #[tokio::test]
-async fn jobs_brought_at_once_all_happen_once() {
+async fn concurrent_jobs_each_run_once() {
     let suite = Suite::new();
     let jobs = (0..20).map(|_| suite.write());
     let answers = futures::future::join_all(jobs).await;
@@ -217,7 +217,7 @@ async fn a_node_without_an_index_is_read_block_by_block() {
 }
 
 #[tokio::test]
-async fn a_chain_that_stands_still_leaves_it_open_and_says_so() {
+async fn a_stalled_chain_gives_an_unknown_outcome() {
     let suite = Suite::new();
     let node = FakeNode::new();
     node.mine(3);
@@ -253,7 +253,7 @@ async fn a_chain_that_stands_still_leaves_it_open_and_says_so() {
 
 /// Returns a writer and the block reader that feeds it. The writer's clock is stopped, so it never polls the node
 /// itself.
-fn told(node: &FakeNode, timeout_blocks: u64) -> (Writer, BlockReader<FakeNode>) {
+fn writer_with_feed(node: &FakeNode, timeout_blocks: u64) -> (Writer, BlockReader<FakeNode>) {
     let feed = BlockFeed::default();
     let mut config = WriterConfig::new("wasm", "0ustake".parse().unwrap());
     config.blocks = Some(feed.clone());
@@ -267,11 +267,11 @@ fn told(node: &FakeNode, timeout_blocks: u64) -> (Writer, BlockReader<FakeNode>)
 }
 
 #[tokio::test]
-async fn blocks_that_are_read_anyway_confirm_or_prove_the_loss_without_a_question() {
+async fn the_block_feed_confirms_inclusion_or_loss_without_polling() {
     let node = FakeNode::new();
     node.mine(3);
     node.mine_when_asked();
-    let (writer, reader) = told(&node, 4);
+    let (writer, reader) = writer_with_feed(&node, 4);
     let reading = tokio::spawn(reader.into_stream().for_each(async |_| {}));
     let job = || Job::of(vec![send(writer.address(), writer.address(), vec![])]);
     let one = writer.write(job()).await.unwrap();
@@ -285,7 +285,7 @@ async fn blocks_that_are_read_anyway_confirm_or_prove_the_loss_without_a_questio
 }
 
 #[tokio::test]
-async fn a_writer_that_no_block_tells_anything_looks_for_itself() {
+async fn the_writer_polls_when_the_block_feed_is_silent() {
     let suite = Suite::with(|config| config.blocks = Some(BlockFeed::default()));
     let one = suite.write().await.unwrap();
     suite.blocks_hold(&[&one]);
@@ -295,7 +295,7 @@ async fn a_writer_that_no_block_tells_anything_looks_for_itself() {
 }
 
 #[tokio::test]
-async fn what_may_not_have_arrived_is_sent_again_within_seconds() {
+async fn an_uncertain_broadcast_is_repeated_within_seconds() {
     let suite = Suite::with(|config| config.blocks = Some(BlockFeed::default()));
     suite.node.fail_broadcasts(&[Fault::Gone]);
     let one = suite.write().await.unwrap();
@@ -305,7 +305,7 @@ async fn what_may_not_have_arrived_is_sent_again_within_seconds() {
 }
 
 #[tokio::test]
-async fn refusals_keep_the_chains_words_and_tell_whether_to_try_again() {
+async fn rejections_keep_the_chains_message_and_say_whether_to_retry() {
     let suite = Suite::new();
     for (code, log, retry) in [
         (4, "unauthorized", false),
@@ -362,7 +362,7 @@ async fn an_account_that_is_not_there_can_be_funded_later() {
 }
 
 #[tokio::test]
-async fn what_is_not_written_down_is_not_sent() {
+async fn a_transaction_is_not_sent_if_its_hook_fails() {
     let suite = Suite::new();
     let hook = RecordingHook {
         refuses: true,
@@ -451,7 +451,7 @@ async fn a_fee_refusal_is_reported_when_raising_the_price_cannot_help() {
 }
 
 #[tokio::test]
-async fn a_gone_node_is_an_error_before_signing_and_patience_after() {
+async fn an_outage_fails_a_job_before_signing_and_is_waited_out_afterwards() {
     let suite = Suite::new();
     suite.node.fail_next(&[Fault::Gone]);
     let error = suite.write().await.unwrap_err();

@@ -300,7 +300,7 @@ mod tests {
     }
 
     #[test]
-    fn wherever_an_address_or_a_seat_is_taken_a_name_is() {
+    fn every_address_or_seat_argument_accepts_a_name() {
         let mut found = Vec::new();
         find_unresolved(&crate::Cli::command(), &mut found);
         assert_eq!(found, ["add address"]);

@@ -42,7 +42,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_contracts_own_words_are_told() {
+    fn the_contracts_own_error_message_is_reported() {
         let table = [
             (
                 "wallet 'a' is malformed: kind: Other, error: Wrong bech32 prefix",

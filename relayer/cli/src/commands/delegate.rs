@@ -204,7 +204,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_delegation_says_for_what_and_until_when() {
+    fn a_delegation_shows_its_scope_and_expiry() {
         let given = DelegationView {
             seat: SeatId(3),
             to: SeatId(1),

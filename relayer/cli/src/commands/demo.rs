@@ -329,7 +329,7 @@ mod tests {
     }
 
     #[test]
-    fn a_story_that_comes_out_otherwise_is_an_error_and_nobody_listening_is_none() {
+    fn a_story_mismatch_is_distinguished_from_closed_output() {
         let differs = || {
             Err(StoryError::Differs {
                 what: "the sum".to_owned(),
@@ -351,7 +351,7 @@ mod tests {
     }
 
     #[test]
-    fn a_step_is_told_behind_its_time_in_lines_that_fit() {
+    fn a_step_is_printed_after_its_time_and_wrapped_to_fit() {
         let step = Step {
             step: "voted",
             told: "many words ".repeat(30),

@@ -373,7 +373,7 @@ mod tests {
     }
 
     #[test]
-    fn a_role_is_told_with_holders_vacancies_and_nominations() {
+    fn a_role_is_shown_with_holders_vacancies_and_nominations() {
         let stopped = NominationObjection {
             seat: SeatId(2),
             reason: "too soon".to_owned(),

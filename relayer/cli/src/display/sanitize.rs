@@ -91,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn no_word_of_an_action_begins_a_line_of_its_own() {
+    fn text_in_an_action_cannot_forge_an_output_line() {
         let forged = || FORGED.to_owned();
         let document = DocumentSpec {
             kind: DocumentKind::Other(forged()),
@@ -139,7 +139,7 @@ mod tests {
     }
 
     #[test]
-    fn no_seat_begins_a_line_of_another() {
+    fn a_seat_name_cannot_forge_an_output_line() {
         assert_contained(&display::seat(&SeatView {
             seat: SeatId(2),
             name: FORGED.to_owned(),
@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn further_lines_are_marked_as_somebodys_own() {
+    fn continuation_lines_of_user_text_are_marked_as_quoted() {
         assert_eq!(
             inline_text("too dear\n  member 1: yes"),
             "too dear\n|   member 1: yes"

@@ -39,7 +39,7 @@ fn shares_are_exact_or_marked_as_cut_off() {
 }
 
 #[test]
-fn times_say_how_far_they_are() {
+fn times_include_a_relative_duration() {
     let now = 1_800_000_000;
     let table = [
         (now + 3 * 86_400, "2027-01-18 08:00:00 UTC, in 3 d"),
@@ -71,7 +71,7 @@ fn cast(ballots: &[(Choice, u64)]) -> Tally {
 }
 
 #[test]
-fn what_is_missing_is_what_the_rules_say() {
+fn the_number_of_missing_votes_follows_the_rule() {
     use Choice::{No, Yes};
     /// A rule, an electorate, the ballots, and the expected description of the missing votes.
     type Row = (
@@ -351,7 +351,7 @@ fn mirror() -> ProposalView {
 }
 
 #[test]
-fn a_mirror_on_its_way() {
+fn a_mirror_shows_its_progress() {
     let now = 1_800_000_000;
     let view = mirror();
     let words = [

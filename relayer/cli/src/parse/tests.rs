@@ -167,7 +167,7 @@ fn holders() {
 }
 
 #[test]
-fn holders_that_are_none() {
+fn invalid_holders_are_rejected_with_a_reason() {
     let table = [
         (
             CONTRACT.to_owned(),
@@ -239,7 +239,7 @@ fn payments_presets_and_actions() {
 }
 
 #[test]
-fn a_cycle_ends_with_a_day_or_a_second() {
+fn a_cycle_end_is_a_date_or_a_unix_timestamp() {
     let read = |text| cycle(text).map_err(|error| error.to_string());
     assert_eq!(
         read("ustake@2027-01-15"),
@@ -269,7 +269,7 @@ fn a_claimant_is_a_seat_or_an_address() {
 }
 
 #[test]
-fn a_pledge_may_be_nothing() {
+fn a_pledge_may_be_zero() {
     assert_eq!(coin_or_none("0ustake").unwrap().to_string(), "0ustake");
     assert_eq!(coin_or_none("600ustake").unwrap().to_string(), "600ustake");
     assert!(coin("0ustake").is_err());

@@ -34,7 +34,7 @@ fn run_demo(net: Net) {
 }
 
 #[test]
-fn what_the_demo_needs_is_said_before_it_begins() {
+fn the_demo_reports_missing_prerequisites_before_it_starts() {
     let net = Net::start();
     let node = net.started["rpc"].as_str().unwrap();
     let price = ["demo", "--node", node, "--gas-price", "2000"];

@@ -231,7 +231,7 @@ fn an_interrupted_deployment_goes_on_where_it_stopped() {
 }
 
 #[test]
-fn what_can_not_be_deployed_is_named_before_anything_is_sent() {
+fn deployment_errors_are_reported_before_anything_is_sent() {
     let net = Net::start();
     let joe = net.address(1);
     let seat = format!("[[groups.seats]]\nname = \"Joe\"\nwallet = \"{joe}\"\n");

@@ -4,7 +4,7 @@ use super::harness::{CommandOutput, Daemon, Net, assert_has};
 use super::relay::{command, prepared_with, run};
 
 #[test]
-fn an_ethereum_key_acts_with_the_commands_that_all_use() {
+fn an_ethereum_key_works_with_the_ordinary_commands() {
     let net = Net::start();
     let options = ["--preset", "association", "--delegation", "in-votes"];
     let group = prepared_with(&net, &options);
@@ -60,7 +60,7 @@ fn an_ethereum_key_acts_with_the_commands_that_all_use() {
 }
 
 #[test]
-fn an_order_that_opens_a_proposal_above_is_told_its_number() {
+fn an_order_that_opens_a_joint_proposal_reports_its_number() {
     let net = Net::start();
     let group = prepared_with(&net, &[]);
     let seats = [
@@ -94,7 +94,7 @@ fn an_order_that_opens_a_proposal_above_is_told_its_number() {
 }
 
 #[test]
-fn an_order_that_is_not_carried_is_not_told_as_done() {
+fn an_order_that_is_not_relayed_is_not_reported_as_done() {
     let net = Net::start();
     let group = prepared_with(&net, &[]);
     let leave = |more: &[&str]| run(&net, &[&["leave", &group, "--key", "bob"], more].concat());

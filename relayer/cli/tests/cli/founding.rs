@@ -17,7 +17,7 @@ fn members(count: u32) -> String {
 }
 
 #[test]
-fn a_large_founding_that_was_stopped_goes_on() {
+fn an_interrupted_founding_of_a_large_group_resumes() {
     let net = Net::start();
     std::fs::write(net.folder.path().join("members.txt"), members(450)).unwrap();
     let create = [

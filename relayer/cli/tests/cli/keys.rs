@@ -23,7 +23,7 @@ fn run(net: &Net, arguments: &[&str], passphrase: Option<&str>) -> CommandOutput
 }
 
 #[test]
-fn a_key_is_kept_signs_and_comes_out_again() {
+fn a_key_is_stored_used_to_sign_and_exported() {
     let net = Net::start();
     let account = &net.started["accounts"][1];
     let (mnemonic, path) = (

@@ -5,7 +5,7 @@ use tempfile::TempDir;
 use super::harness::{CommandOutput, Net, program};
 
 #[test]
-fn it_tells_scripts_what_they_need() {
+fn localnet_prints_connection_details_for_scripts() {
     let net = Net::start_with(TempDir::new().unwrap(), &["--accounts", "3"]);
     let started = &net.started;
     let keys: Vec<&str> = started

@@ -214,7 +214,7 @@ fn failing(net: Net) {
 }
 
 #[test]
-fn a_node_that_cannot_be_reached_is_told_with_what_to_check() {
+fn an_unreachable_node_is_reported_with_advice() {
     for (node, told) in [
         ("localhost:1", "must begin with http://"),
         ("localhost:1/rpc", "such as http://localhost:1/rpc"),

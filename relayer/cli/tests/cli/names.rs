@@ -58,7 +58,7 @@ fn nothing_is_signed_for_a_group_by_its_name_on_the_chain() {
 }
 
 #[test]
-fn seats_and_payees_go_by_their_names_and_an_address_is_told_once() {
+fn seats_and_payees_are_named_and_each_address_is_shown_once() {
     let net = Net::start();
     let (group, plumber) = (club(&net), net.address(5));
     net.json(0, &["names", "add", "club", &group]);
@@ -153,7 +153,7 @@ fn a_house_has_its_name_before_it_is_linked() {
 }
 
 #[test]
-fn an_address_of_another_chain_and_a_wrong_node_are_told_in_plain_words() {
+fn a_foreign_address_and_a_wrong_node_get_plain_error_messages() {
     let net = Net::start();
     let group = club(&net);
     std::fs::write(net.folder.path().join("list.txt"), format!("Eve={COSMOS}")).unwrap();
@@ -186,7 +186,7 @@ fn an_address_of_another_chain_and_a_wrong_node_are_told_in_plain_words() {
 }
 
 #[test]
-fn no_error_speaks_of_the_machine() {
+fn errors_do_not_expose_implementation_details() {
     let net = Net::start();
     let (group, joe) = (club(&net), format!("Joe={}", net.address(0)));
     let error = net.error(0, &["group", "create", "--name", "Club ", "--member", &joe]);
@@ -218,7 +218,7 @@ fn no_error_speaks_of_the_machine() {
 }
 
 #[test]
-fn a_cycle_ends_as_a_day_begins_where_its_proposer_is() {
+fn a_cycle_ends_at_midnight_in_the_proposers_time_zone() {
     let net = Net::start();
     let mut command = net.command(0);
     let past = [

@@ -33,7 +33,7 @@ pub fn prepared(net: &Net) -> String {
 }
 
 #[test]
-fn a_configuration_is_made_of_what_can_be_found_out() {
+fn relay_init_writes_a_configuration_from_detected_values() {
     let net = Net::start();
     let error = run(&net, &["relay", "status"]).error();
     assert!(
@@ -70,7 +70,7 @@ fn a_configuration_is_made_of_what_can_be_found_out() {
 }
 
 #[test]
-fn keys_where_earlier_versions_kept_them_are_named() {
+fn keys_in_a_legacy_location_are_reported() {
     let net = Net::start();
     prepared(&net);
     let mut new = command(&net, &["keys", "new", "second"]);

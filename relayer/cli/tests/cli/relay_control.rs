@@ -31,7 +31,7 @@ fn until(what: &str, ask: impl Fn() -> Value, is_right: impl Fn(&Value) -> bool)
 }
 
 #[test]
-fn a_duty_is_left_alone_and_taken_up_by_a_relayer_that_runs() {
+fn a_duty_can_be_skipped_and_retried_on_a_running_relayer() {
     let net = Net::start();
     let group = prepared(&net);
     run(&net, &["relay", "init"]).text();
@@ -82,7 +82,7 @@ fn a_duty_is_left_alone_and_taken_up_by_a_relayer_that_runs() {
 }
 
 #[test]
-fn the_check_names_what_to_mend_and_the_book_answers_without_a_node() {
+fn relay_check_suggests_fixes_and_duties_are_listed_without_a_node() {
     let net = Net::start();
     let group = prepared(&net);
     run(&net, &["relay", "init"]).text();

@@ -203,7 +203,7 @@ fn an_investment_is_paid_in_tranches_and_waits_while_it_is_disputed() {
 
 /// Checks the permissions against the table in `docs/commons.md`.
 #[test]
-fn each_role_may_do_what_its_cell_says() {
+fn role_permissions_match_the_table_in_the_manual() {
     let (mut scene, text) = (Scene::new(), include_str!("../../../../docs/commons.md"));
     for permission in folkmoot_commons::Permission::ALL {
         let row = text
@@ -246,7 +246,7 @@ fn each_role_may_do_what_its_cell_says() {
 }
 
 #[test]
-fn what_another_server_makes_up_takes_no_id_and_learns_nothing() {
+fn forged_commands_cannot_claim_ids_or_reveal_private_data() {
     let mut scene = Scene::new();
     let van = scene.van(json!({})).unwrap();
     let booking = scene.book(1, van, hours(1, 2), json!({})).unwrap();

@@ -256,7 +256,7 @@ fn cancelling_late_costs_the_booker_and_never_pays_an_owner_who_backs_out() {
 }
 
 #[test]
-fn damage_that_was_named_is_denied_by_a_figure_and_not_by_silence() {
+fn denying_reported_damage_requires_an_explicit_amount() {
     let mut scene = Scene::new();
     let van = scene.van(json!({})).unwrap();
     let id = scene.book(1, van, hours(1, 2), json!({})).unwrap();
@@ -339,7 +339,7 @@ fn dispute(scene: &mut Scene, about: Uuid) -> Uuid {
 }
 
 #[test]
-fn what_the_owner_has_handed_over_is_not_free_by_cancelling_or_by_silence() {
+fn a_handed_over_booking_cannot_be_cancelled_and_does_not_lapse() {
     let mut scene = Scene::new();
     let van = scene.van(json!({})).unwrap();
     let id = scene.book(1, van, hours(25, 26), json!({})).unwrap();
@@ -524,7 +524,7 @@ fn a_request_that_binds_at_once_is_a_commitment() {
 }
 
 #[test]
-fn a_refusal_gives_no_title_for_an_id_that_is_no_cooperatives() {
+fn an_error_does_not_leak_the_title_of_a_non_cooperative_id() {
     let mut scene = Scene::new();
     let van = scene.van(json!({})).unwrap();
     let secret = json!({ "name": "Secret", "access_model": "internal" });

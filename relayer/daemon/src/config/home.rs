@@ -120,7 +120,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_named_comes_first_then_the_data_folder_then_the_users() {
+    fn an_explicit_home_overrides_xdg_data_home_which_overrides_the_default() {
         let with = |named: Option<&str>, variables: &[(&str, &str)]| {
             let found = Home::among(named.map(Path::new), |name| {
                 let variable = variables.iter().find(|(known, _)| *known == name);

@@ -34,7 +34,7 @@ fn a_short_file_and_defaults_make_a_configuration() {
 }
 
 #[test]
-fn a_value_that_makes_no_sense_is_named_with_its_key() {
+fn an_invalid_value_is_reported_with_its_key() {
     let group = |address: &str, key: &str| {
         format!("[[groups]]\naddress = \"{address}\"\nkey = \"{key}\"\n")
     };
@@ -165,7 +165,7 @@ fn a_missing_an_unknown_and_a_mistyped_key_are_named() {
 
 #[test]
 #[expect(clippy::result_large_err, reason = "the jail's own signature")]
-fn the_environment_comes_on_top_and_its_other_variables_are_left_alone() {
+fn environment_variables_override_the_file_and_unrelated_ones_are_ignored() {
     figment::Jail::expect_with(|jail| {
         jail.create_file(
             "relay.toml",
@@ -236,7 +236,7 @@ fn an_invalid_option_is_named() {
 }
 
 #[test]
-fn what_is_known_is_set_in_the_example() {
+fn known_values_are_filled_into_the_example() {
     let mut known = Known::default();
     known.text("nodes", "http://a:1");
     known.values[0].1 = format!("[{}]", known.values[0].1);
@@ -254,7 +254,7 @@ fn what_is_known_is_set_in_the_example() {
 
 #[test]
 #[expect(clippy::result_large_err, reason = "the jail's own signature")]
-fn files_lie_in_the_home_folder_and_what_lies_elsewhere_is_named() {
+fn files_default_to_the_home_folder_and_misplaced_files_are_reported() {
     figment::Jail::expect_with(|jail| {
         let (stands, home) = (jail.directory().to_owned(), jail.create_dir("home")?);
         let home = Home::find(Some(&home)).unwrap();

@@ -16,7 +16,7 @@ async fn group() -> (World, String) {
 }
 
 #[tokio::test]
-async fn the_probes_and_figures_tell_how_the_relayer_is() {
+async fn probes_and_metrics_report_the_relayers_health() {
     let (world, north) = group().await;
     let relay = world.relay(&[("north", &north)]).await;
     relay.settle().await.unwrap();
@@ -104,7 +104,7 @@ async fn a_ballot_form_is_the_same_by_get_and_by_post() {
 }
 
 #[tokio::test]
-async fn wrong_paths_and_methods_are_problems_and_other_sites_may_ask() {
+async fn wrong_paths_and_methods_return_problems_and_cors_is_allowed() {
     let (world, north) = group().await;
     let relay = world.relay(&[("north", &north)]).await;
     relay.settle().await.unwrap();

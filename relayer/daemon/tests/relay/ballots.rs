@@ -115,7 +115,7 @@ async fn a_ballot_may_be_changed_where_the_charter_says_so() {
 }
 
 #[tokio::test]
-async fn a_bad_ballot_of_a_batch_spoils_no_other() {
+async fn a_bad_ballot_does_not_fail_its_batch() {
     let (world, north, id) = group(false).await;
     let relay = world.relay(&[("north", &north)]).await;
     relay.settle().await.unwrap();
@@ -419,7 +419,7 @@ async fn vote_by_form(
 }
 
 #[tokio::test]
-async fn who_changes_their_mind_twice_before_a_block_is_heard() {
+async fn the_last_of_three_ballots_sent_before_a_block_counts() {
     let (world, north, id) = group(true).await;
     let gate = Arc::new(Gate(Semaphore::new(0)));
     let groups = [("north", north.as_str())];
@@ -437,7 +437,7 @@ async fn who_changes_their_mind_twice_before_a_block_is_heard() {
 }
 
 #[tokio::test]
-async fn a_ballot_that_was_overtaken_on_its_way_is_told_so_at_once() {
+async fn a_ballot_superseded_in_transit_is_reported_immediately() {
     let (world, north, id) = group(false).await;
     let gate = Arc::new(Gate(Semaphore::new(0)));
     let groups = [("north", north.as_str())];

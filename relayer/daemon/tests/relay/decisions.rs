@@ -57,7 +57,7 @@ async fn a_joint_decision_goes_from_fan_out_to_payment() {
 }
 
 #[tokio::test]
-async fn the_roll_up_goes_up_in_the_transaction_of_the_deciding_ballots() {
+async fn the_roll_up_shares_a_transaction_with_the_deciding_ballots() {
     let venture = Venture::new().await;
     let world = &venture.world;
     let relay = venture.relay().await;
@@ -90,7 +90,7 @@ async fn the_roll_up_goes_up_in_the_transaction_of_the_deciding_ballots() {
 }
 
 #[tokio::test]
-async fn a_silent_group_is_told_as_not_cast_at_its_own_deadline() {
+async fn a_silent_group_is_reported_as_not_cast_at_its_own_deadline() {
     let venture = Venture::new().await;
     let world = &venture.world;
     let relay = venture.relay().await;
@@ -168,7 +168,7 @@ async fn an_execution_that_failed_is_tried_again_once_the_coins_are_there() {
 }
 
 #[tokio::test]
-async fn a_decision_that_has_to_rest_is_moved_on_and_executed_afterwards() {
+async fn a_delayed_decision_is_executed_after_its_delay() {
     let mut careful = charter(3);
     careful.procedures[0].stages.push(Stage::Delay {
         duration: Seconds(2 * DAY),
@@ -189,7 +189,7 @@ async fn a_decision_that_has_to_rest_is_moved_on_and_executed_afterwards() {
 }
 
 #[tokio::test]
-async fn what_anybody_may_do_is_done_for_neighbours_by_the_carrier_and_nothing_else() {
+async fn the_carrier_performs_only_permissionless_duties_for_neighbours() {
     let venture = Venture::new().await;
     let world = &venture.world;
     let relay = world.relay(&[("north", &venture.north)]).await;

@@ -105,7 +105,7 @@ async fn a_full_disk_stops_no_vote_and_heals_by_itself() {
 }
 
 #[tokio::test]
-async fn a_second_relayer_on_a_database_is_told_whose_it_is() {
+async fn a_second_relayer_reports_which_process_holds_the_database() {
     let world = World::with(&["founder", "carrier", "Ann", "north's relayer"]).await;
     let north = world
         .create_group("north", charter(3), vec![member("Ann")])

@@ -87,7 +87,7 @@ fn fill(body: &mut Value, form: &Value) {
 }
 
 #[tokio::test]
-async fn the_examples_of_the_api_work_as_they_stand() {
+async fn the_api_examples_work_as_written() {
     let world = World::with(&["founder", "carrier", "Ann", "Grill Club's relayer"]).await;
     let wallet = EthereumSigner::from_hex(&KEY.into()).unwrap().address();
     let bob = SeatSpec {

@@ -77,7 +77,7 @@ impl TwoGroups {
 }
 
 #[tokio::test]
-async fn an_order_that_takes_too_much_gas_is_refused_and_the_next_is_carried() {
+async fn an_order_that_needs_too_much_gas_is_refused_and_the_next_is_relayed() {
     let mut two = TwoGroups::new().await;
     two.config.fees.max_gas = 600_000;
     let relay = two.relay().await;
@@ -93,7 +93,7 @@ async fn an_order_that_takes_too_much_gas_is_refused_and_the_next_is_carried() {
 }
 
 #[tokio::test]
-async fn an_order_under_way_delays_no_other_group_and_is_counted_as_undone() {
+async fn an_order_in_flight_delays_no_other_group_and_counts_as_pending() {
     let two = TwoGroups::new().await;
     let relay = two.relay().await;
     let held = two.held_order(&relay).await;
@@ -106,7 +106,7 @@ async fn an_order_under_way_delays_no_other_group_and_is_counted_as_undone() {
 }
 
 #[tokio::test]
-async fn an_order_is_carried_where_no_block_tells_what_became_of_its_transaction() {
+async fn an_order_is_relayed_even_if_no_block_reports_its_outcome() {
     let two = TwoGroups::new().await;
     let relay = two.relay().await;
     let receipt = two.held_order(&relay).await;

@@ -80,7 +80,7 @@ async fn an_execution_that_fails_for_a_month_costs_little_and_is_done_once_it_ca
 }
 
 #[tokio::test]
-async fn a_restart_makes_nothing_that_failed_cost_again() {
+async fn a_restart_does_not_pay_for_failed_transactions_again() {
     let fixture = Underfunded::new().await;
     let relay = fixture.relay().await;
     relay.settle().await.unwrap();
@@ -95,7 +95,7 @@ async fn a_restart_makes_nothing_that_failed_cost_again() {
 }
 
 #[tokio::test]
-async fn a_duty_whose_time_is_over_is_closed() {
+async fn an_expired_duty_is_closed() {
     let fixture = Underfunded::new().await;
     let relay = fixture.relay().await;
     relay.settle().await.unwrap();
@@ -115,7 +115,7 @@ async fn a_duty_whose_time_is_over_is_closed() {
 
 /// South has passed its sunset date and rejects the fan-out. North is still asked.
 #[tokio::test]
-async fn a_neighbour_that_refuses_is_not_asked_again_at_a_price() {
+async fn a_neighbours_rejection_causes_no_paid_retries() {
     let mut ending = charter(3);
     ending.sunset = Some(GENESIS + 10 * DAY);
     ending.heir = Some(account("caterer").address("wasm").unwrap());

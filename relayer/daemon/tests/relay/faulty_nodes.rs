@@ -163,7 +163,7 @@ async fn a_group_that_can_not_be_read_at_the_start_delays_no_other() {
 }
 
 #[tokio::test]
-async fn a_group_with_fields_that_nobody_knows_is_read() {
+async fn a_group_with_unknown_fields_is_read() {
     let behind = ProxiedChain::new().await;
     behind.proxy.set(Fault::Newer);
     let relay = behind.relay().await;
@@ -174,7 +174,7 @@ async fn a_group_with_fields_that_nobody_knows_is_read() {
 }
 
 #[tokio::test]
-async fn a_proposal_of_a_kind_that_nobody_has_heard_of_is_left_alone() {
+async fn a_proposal_of_an_unknown_kind_is_ignored() {
     let behind = ProxiedChain::new().await;
     let south = &behind.south;
     let newer = behind.decided(&["Bob"], south).await;
@@ -248,7 +248,7 @@ async fn a_receipted_ballot_outlives_a_first_read_that_fails() {
 }
 
 #[tokio::test]
-async fn a_chain_that_was_set_back_is_not_ready() {
+async fn the_relayer_is_not_ready_after_a_rollback() {
     let behind = ProxiedChain::new().await;
     let relay = behind.relay().await;
     relay.settle().await.unwrap();
@@ -282,7 +282,7 @@ async fn assert_recovers(behind: &ProxiedChain, relay: &Relay) {
 }
 
 #[tokio::test]
-async fn a_chain_that_was_set_back_is_read_anew() {
+async fn the_chain_is_read_again_after_a_rollback() {
     // Lose fewer blocks than a transaction's timeout, because the chain behind the proxy keeps its real height.
     for lost in [1, 3, 10] {
         let behind = ProxiedChain::new().await;
@@ -297,7 +297,7 @@ async fn a_chain_that_was_set_back_is_read_anew() {
 }
 
 #[tokio::test]
-async fn a_chain_that_took_the_place_of_another_is_known_after_a_restart() {
+async fn a_replaced_chain_is_detected_after_a_restart() {
     let behind = ProxiedChain::new().await;
     let relay = behind.relay().await;
     relay.settle().await.unwrap();
@@ -347,7 +347,7 @@ async fn a_chain_that_waits_for_transactions_is_ready() {
 }
 
 #[tokio::test]
-async fn a_new_relayer_begins_at_the_head_and_a_late_one_leaves_blocks_behind() {
+async fn a_new_relayer_starts_at_the_head_and_a_lagging_one_skips_blocks() {
     let behind = ProxiedChain::new().await;
     behind.mine(600).await;
     let first = behind.decided(&["Bob"], &behind.south).await;
@@ -366,7 +366,7 @@ async fn a_new_relayer_begins_at_the_head_and_a_late_one_leaves_blocks_behind() 
 }
 
 #[tokio::test]
-async fn what_no_event_tells_is_found_within_a_hundred_blocks() {
+async fn a_change_without_an_event_is_found_within_a_hundred_blocks() {
     let behind = ProxiedChain::new().await;
     let relay = behind.relay().await;
     relay.settle().await.unwrap();
@@ -429,7 +429,7 @@ async fn a_node_that_catches_up_is_not_ready() {
 }
 
 #[tokio::test]
-async fn blocks_whose_results_are_gone_are_left_behind() {
+async fn blocks_with_missing_results_are_skipped() {
     let behind = ProxiedChain::new().await;
     let relay = behind.relay().await;
     relay.settle().await.unwrap();
@@ -446,7 +446,7 @@ async fn blocks_whose_results_are_gone_are_left_behind() {
 }
 
 #[tokio::test]
-async fn blocks_that_nobody_can_parse_are_left_behind() {
+async fn unparsable_blocks_are_skipped() {
     let behind = ProxiedChain::new().await;
     let relay = behind.relay().await;
     relay.settle().await.unwrap();
@@ -527,7 +527,7 @@ async fn a_stale_answer_is_not_believed() {
 }
 
 #[tokio::test]
-async fn a_login_page_is_no_proposal_of_a_newer_kind() {
+async fn a_login_page_is_not_mistaken_for_a_newer_kind_of_proposal() {
     let behind = ProxiedChain::new().await;
     let (world, south) = (&behind.world, &behind.south);
     let relay = behind.relay().await;
@@ -551,7 +551,7 @@ async fn a_login_page_is_no_proposal_of_a_newer_kind() {
 }
 
 #[tokio::test]
-async fn a_status_that_can_not_be_read_is_the_nodes_trouble() {
+async fn an_unreadable_status_is_reported_as_a_node_fault() {
     let behind = ProxiedChain::new().await;
     let client = Client::connect(&behind.proxy.url()).await.unwrap();
     behind.proxy.set(Fault::OtherJson);

@@ -89,7 +89,7 @@ async fn a_price_that_rises_is_followed_up_to_the_ceiling() {
 }
 
 #[tokio::test]
-async fn what_takes_too_much_gas_is_refused_and_named() {
+async fn a_duty_that_needs_too_much_gas_is_refused_and_reported() {
     let fixture = Fixture::new().await;
     let mut config = fixture.config();
     config.fees.max_gas = 600_000;
@@ -195,7 +195,7 @@ async fn a_budget_that_is_spent_leaves_something_for_votes() {
 }
 
 #[tokio::test]
-async fn accounts_without_a_coin_carry_votes_up_by_a_fee_grant() {
+async fn unfunded_accounts_roll_up_votes_using_a_fee_grant() {
     let venture = Venture::new().await;
     let (world, north) = (&venture.world, &venture.north);
     let granter = world.address("carrier");

@@ -187,7 +187,7 @@ async fn events_have_both_names_and_only_coins_that_moved_are_movements() {
 }
 
 #[tokio::test]
-async fn the_past_is_found_with_an_index_or_without_and_what_is_gone_is_said() {
+async fn history_is_read_with_or_without_an_index_and_gaps_are_reported() {
     let club = Club::founded().await;
     club.idles().await;
     let below = club.world.client.status().await.unwrap().height;
@@ -217,7 +217,7 @@ async fn the_past_is_found_with_an_index_or_without_and_what_is_gone_is_said() {
 }
 
 #[tokio::test]
-async fn what_a_chain_has_lost_stays_in_the_journal_and_leaves_the_read_models() {
+async fn rolled_back_events_stay_in_the_journal_but_leave_the_read_models() {
     for grows_beyond in [false, true] {
         let club = Club::founded().await;
         let mut kept = club.journal("live", &club.world.client).await;
@@ -256,7 +256,7 @@ async fn what_a_chain_has_lost_stays_in_the_journal_and_leaves_the_read_models()
 }
 
 #[tokio::test]
-async fn a_check_names_what_differs_as_an_event_and_a_running_relayer_reads_it_anew() {
+async fn a_check_records_differences_and_a_running_relayer_reloads() {
     let club = Club::founded().await;
     let proposal = club.pays(30).await;
     let mut first = club.journal("live", &club.world.client).await;
@@ -299,7 +299,7 @@ async fn a_check_names_what_differs_as_an_event_and_a_running_relayer_reads_it_a
 }
 
 #[tokio::test]
-async fn who_has_not_voted_is_of_the_electorate_and_an_unreadable_group_keeps_no_other_waiting() {
+async fn non_voters_come_from_the_electorate_and_an_unreadable_group_blocks_no_other() {
     let club = Club::founded().await;
     let open = club.world.propose("Ann", &club.group, "Open", vec![]).await;
     club.world.vote("Ann", &club.group, open, Choice::Yes).await;

@@ -40,7 +40,7 @@ async fn a_seat_that_left_is_not_waited_for() {
 }
 
 #[tokio::test]
-async fn group_seats_weigh_what_their_groups_have_after_the_notice() {
+async fn group_seat_weights_follow_membership_after_the_notice_period() {
     let mut joint = charter(7);
     joint.weighting.basis = Basis::ByMembers;
     let venture = Venture::by(charter(3), charter(3), joint).await;

@@ -101,7 +101,7 @@ impl Oversight {
 
 /// The oversight group is notified at once. If it doesn't object, the proposal is executed when the review period ends.
 #[tokio::test]
-async fn a_house_is_told_and_what_it_lets_pass_is_executed() {
+async fn a_house_is_notified_and_an_unopposed_proposal_is_executed() {
     let oversight = Oversight::new(ReviewMode::Optimistic).await;
     let world = &oversight.world;
     let relay = world.relay(&[("cell", &oversight.cell)]).await;
@@ -122,7 +122,7 @@ async fn a_house_is_told_and_what_it_lets_pass_is_executed() {
 
 /// A relayer that serves only the oversight group also sends the notice, because it follows the groups under review.
 #[tokio::test]
-async fn a_house_finds_the_groups_that_it_looks_at() {
+async fn a_house_discovers_the_groups_that_it_oversees() {
     let oversight = Oversight::new(ReviewMode::Optimistic).await;
     let world = &oversight.world;
     let relay = world.relay(&[("house", &oversight.house)]).await;
@@ -134,7 +134,7 @@ async fn a_house_finds_the_groups_that_it_looks_at() {
 
 /// The relayer requests ratification in time, returns the approval and executes the proposal.
 #[tokio::test]
-async fn a_yes_is_asked_for_and_carried_back() {
+async fn ratification_is_requested_and_relayed_back() {
     let oversight = Oversight::new(ReviewMode::Ratify).await;
     let world = &oversight.world;
     let relay = world
@@ -155,7 +155,7 @@ async fn a_yes_is_asked_for_and_carried_back() {
 
 /// A proposal that is still blocked when resolving ends is escalated, and proceeds if the oversight group approves.
 #[tokio::test]
-async fn what_stays_blocked_is_escalated_and_the_answer_carried_back() {
+async fn a_blocked_proposal_is_escalated_and_the_answer_is_relayed_back() {
     let oversight = Oversight::new(ReviewMode::Escalate).await;
     let Oversight { world, cell, house } = &oversight;
     let relay = world.relay(&[("cell", cell), ("house", house)]).await;

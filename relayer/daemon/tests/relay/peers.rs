@@ -158,7 +158,7 @@ async fn one_of_two_relayers_does_the_work_of_the_other_within_four_blocks() {
 }
 
 #[tokio::test]
-async fn a_ballot_outlives_the_disk_that_it_was_handed_in_on() {
+async fn a_ballot_survives_the_loss_of_the_receiving_relayers_disk() {
     let mut pair = Pair::new().await;
     let (world, north) = (&pair.world, &pair.north);
     let first = pair
@@ -247,7 +247,7 @@ async fn an_order_is_kept_by_both_and_paid_for_once() {
 }
 
 #[tokio::test]
-async fn a_relayer_that_was_away_is_given_what_still_waits() {
+async fn a_returning_relayer_receives_pending_submissions() {
     let pair = Pair::new().await;
     let (world, north) = (&pair.world, &pair.north);
     let id = world.propose("Ann", north, "A tent", vec![]).await;
@@ -267,7 +267,7 @@ async fn a_relayer_that_was_away_is_given_what_still_waits() {
 }
 
 #[tokio::test]
-async fn a_ballot_that_is_handed_over_late_replaces_none() {
+async fn a_late_ballot_from_a_peer_does_not_replace_a_newer_one() {
     let (world, north, id) = super::ballots::group(true).await;
     let stuck = Arc::new(StuckAt(Point::Claimed));
     let relay = world

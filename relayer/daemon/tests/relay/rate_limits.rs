@@ -56,7 +56,7 @@ async fn send_raw(relay: &Relay, bytes: &[u8]) -> String {
 }
 
 #[tokio::test]
-async fn members_and_the_operator_have_a_door_each() {
+async fn members_and_the_operator_have_separate_listeners() {
     let (world, north, _) = group(false).await;
     let relay = relay(&world, &north, |_| {}).await;
     let status = async |base: String, path: &str| {
@@ -74,7 +74,7 @@ async fn members_and_the_operator_have_a_door_each() {
 }
 
 #[tokio::test]
-async fn an_address_makes_so_many_requests_and_is_told_when_to_come_again() {
+async fn an_address_is_rate_limited_and_told_when_to_retry() {
     let (world, north, id) = group(false).await;
     let few = |config: &mut Config| config.limits.max_requests_per_minute = 3.try_into().unwrap();
     let relay = relay(&world, &north, few).await;
@@ -116,7 +116,7 @@ async fn an_address_makes_so_many_requests_and_is_told_when_to_come_again() {
 }
 
 #[tokio::test]
-async fn nobody_is_believed_but_the_proxies() {
+async fn only_configured_proxies_are_trusted() {
     let (world, north, _) = group(false).await;
     let limits = |config: &mut Config| {
         config.limits.max_requests_per_minute = 2.try_into().unwrap();
@@ -131,7 +131,7 @@ async fn nobody_is_believed_but_the_proxies() {
 }
 
 #[tokio::test]
-async fn a_seat_hands_in_so_much_a_day() {
+async fn a_seat_has_a_daily_submission_limit() {
     let (world, north, id) = group(false).await;
     let few = |config: &mut Config| config.limits.max_acts_per_day = 1.try_into().unwrap();
     let relay = relay(&world, &north, few).await;
@@ -158,7 +158,7 @@ async fn a_seat_hands_in_so_much_a_day() {
 }
 
 #[tokio::test]
-async fn who_dawdles_or_sends_too_much_is_turned_away() {
+async fn slow_or_oversized_requests_are_rejected() {
     let (world, north, _) = group(false).await;
     let hasty = |config: &mut Config| config.limits.client_timeout = Duration::from_millis(200);
     let relay = relay(&world, &north, hasty).await;

@@ -59,7 +59,7 @@ async fn a_ballot_with_a_receipt_waits_until_its_carrier_can_pay() {
 }
 
 #[tokio::test]
-async fn no_receipt_is_given_for_what_comes_too_late() {
+async fn a_late_submission_gets_no_receipt() {
     let (world, north, id) = group(false).await;
     let ballot = world.ballot("Eve", &north, id, Choice::Yes).await;
     let deadline = ballot.expires;
@@ -136,7 +136,7 @@ async fn a_crowd_of_strangers_costs_two_queries_per_proposal_and_block() {
 }
 
 #[tokio::test]
-async fn a_ballot_that_was_overtaken_is_told_so_in_its_receipt() {
+async fn a_receipt_shows_that_its_ballot_was_superseded() {
     let (world, north, id) = group(false).await;
     let (relay, receipt) = with_stored_ballot(&world, &north, id).await;
     let withdraw = ExecuteMsg::Withdraw { proposal: id };
@@ -214,7 +214,7 @@ async fn a_receipt_is_given_where_a_granter_pays_and_only_then() {
 }
 
 #[tokio::test]
-async fn no_receipt_is_given_while_gas_is_too_dear() {
+async fn no_receipt_is_given_while_gas_is_too_expensive() {
     let (world, north, _) = group(false).await;
     world.set_gas_price("3").await;
     let relay = world.relay(&[("north", &north)]).await;

@@ -220,31 +220,31 @@ async fn survives(point: Point) {
 }
 
 #[tokio::test]
-async fn a_death_after_a_ballot_was_kept_changes_nothing() {
+async fn a_crash_after_storing_a_ballot_changes_nothing() {
     survives(Point::BallotKept).await;
 }
 
 #[tokio::test]
-async fn a_death_after_duties_were_taken_on_changes_nothing() {
+async fn a_crash_after_claiming_duties_changes_nothing() {
     survives(Point::Claimed).await;
 }
 
 #[tokio::test]
-async fn a_death_between_signing_and_sending_changes_nothing() {
+async fn a_crash_between_signing_and_sending_changes_nothing() {
     survives(Point::Signed).await;
 }
 
 #[tokio::test]
-async fn a_death_after_a_transaction_got_into_a_block_changes_nothing() {
+async fn a_crash_after_a_transaction_is_included_changes_nothing() {
     survives(Point::Included).await;
 }
 
 #[tokio::test]
-async fn a_death_before_a_duty_is_written_down_as_done_changes_nothing() {
+async fn a_crash_before_a_duty_is_marked_done_changes_nothing() {
     survives(Point::Performed).await;
 }
 
 #[tokio::test]
-async fn a_death_after_a_block_was_read_changes_nothing() {
+async fn a_crash_after_reading_a_block_changes_nothing() {
     survives(Point::BlockRead).await;
 }

@@ -19,7 +19,7 @@ async fn wait_for_detection(world: &World, relay: &Relay) {
 }
 
 #[tokio::test]
-async fn what_was_carried_in_lost_blocks_is_carried_again() {
+async fn submissions_in_rolled_back_blocks_are_relayed_again() {
     let (world, north, id) = group(false).await;
     let relay = world.relay(&[("north", &north)]).await;
     relay.settle().await.unwrap();
@@ -43,7 +43,7 @@ async fn what_was_carried_in_lost_blocks_is_carried_again() {
 }
 
 #[tokio::test]
-async fn what_was_carried_before_them_is_not_paid_for_again() {
+async fn submissions_before_the_rolled_back_blocks_are_not_paid_for_again() {
     let (world, north, id) = group(true).await;
     let relay = world.relay(&[("north", &north)]).await;
     let view = world.proposal(&north, id).await;
@@ -85,7 +85,7 @@ async fn a_ballot_whose_proposal_was_lost_ends_when_it_has_expired() {
 }
 
 #[tokio::test]
-async fn a_lost_ballot_that_has_expired_meanwhile_is_not_told_as_carried() {
+async fn a_lost_ballot_that_has_since_expired_is_not_reported_as_relayed() {
     let (world, north, id) = group(false).await;
     let relay = world.relay(&[("north", &north)]).await;
     let snapshot = world.snapshot().await;

@@ -59,7 +59,7 @@ async fn ballot(world: &World, north: &str, id: ProposalId, double: &Double) -> 
 }
 
 #[tokio::test]
-async fn ballots_of_every_kind_of_wallet_are_carried() {
+async fn ballots_from_every_kind_of_wallet_are_relayed() {
     let doubles = KINDS.map(|kind| Double::new(kind, "Eve"));
     let (world, north, id) = group(&doubles).await;
     let relay = world.relay(&[("north", &north)]).await;
@@ -86,7 +86,7 @@ async fn ballots_of_every_kind_of_wallet_are_carried() {
 }
 
 #[tokio::test]
-async fn what_is_wrong_with_a_signature_is_named() {
+async fn an_invalid_signature_is_rejected_with_a_reason() {
     let doubles = KINDS.map(|kind| Double::new(kind, "Eve"));
     let (world, north, id) = group(&doubles).await;
     let relay = world.relay(&[("north", &north)]).await;
@@ -138,7 +138,7 @@ async fn what_is_wrong_with_a_signature_is_named() {
 }
 
 #[tokio::test]
-async fn a_wallets_answer_is_taken_as_it_came() {
+async fn a_wallets_raw_response_is_accepted() {
     let doubles = ["Eve", "Fay"].map(|name| KINDS.map(|kind| Double::new(kind, name)));
     let doubles: Vec<Double> = doubles.into_iter().flatten().collect();
     let (world, north, id) = group(&doubles).await;

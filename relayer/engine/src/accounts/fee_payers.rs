@@ -118,7 +118,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_account_that_something_happened_to_comes_first() {
+    fn an_account_with_recent_activity_is_queried_first() {
         use folkmoot_chain::{Event, TxHash, TxResult};
         let payers = FeePayers::default();
         for address in ["a", "b", "c", "d"] {
@@ -155,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn who_can_not_pay_for_a_vote_is_named_with_both_figures() {
+    fn an_underfunded_account_is_reported_with_its_balance_and_the_cost() {
         let payers = FeePayers::default();
         payers.add("a");
         let price = "0.01ustake".parse().unwrap();

@@ -43,7 +43,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_idle_chain_is_thought_on() {
+    fn time_is_extrapolated_while_the_chain_is_idle() {
         let mut time = ChainTime::default();
         time.saw(1_000_000, 50);
         assert_eq!(time.now(50 + IDLE_SECONDS), (1_000_000, false));

@@ -165,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn another_chain_is_known_by_its_hashes_at_any_height() {
+    fn a_different_chain_is_detected_by_its_hashes_at_any_height() {
         let mut history = BlockHistory::default();
         history.insert_hash(9, "a9".to_owned());
         assert!(!history.contradicts_block(&block(10, "a", true)));
@@ -188,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn a_chain_that_makes_empty_blocks_stands_still_when_it_makes_none() {
+    fn a_chain_that_makes_empty_blocks_is_stalled_when_they_stop() {
         let mut history = BlockHistory::default();
         for height in 1..=5 {
             history.insert(&block(height, "a", false), 100 + 6 * height);
@@ -200,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn a_real_chain_stands_still_also_if_it_was_busy_or_did_so_from_the_start() {
+    fn a_stall_is_detected_on_a_busy_chain_and_at_startup() {
         let mut history = BlockHistory::default();
         for now in [100, 110] {
             history.observe_status(&status(0, "a"), now);
@@ -215,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn a_chain_that_waits_for_transactions_does_not_stand_still() {
+    fn a_chain_that_waits_for_transactions_is_not_stalled() {
         let mut history = BlockHistory::default();
         for height in 1..=60 {
             // Like a chain with empty blocks disabled, which makes one after each change.

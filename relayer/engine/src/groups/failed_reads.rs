@@ -84,7 +84,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_look_waits_by_itself_and_longer_each_time() {
+    fn each_failed_read_backs_off_independently() {
         let unreadable = ChainError::Decode {
             what: "a query".to_owned(),
             reason: "an unknown field".to_owned(),

@@ -95,7 +95,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_crowd_leaves_half_of_the_node_to_others() {
+    async fn concurrent_queries_use_at_most_half_of_the_nodes_capacity() {
         let (queries, asked) = (QueryCache::new(NonZeroU32::new(5)), AtomicU32::new(0));
         let crowd = (0..20).map(|nth| {
             queries.fetch::<()>(7, nth.to_string(), async {
@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_question_is_asked_once_a_block_however_many_ask_it() {
+    async fn identical_queries_are_sent_once_per_block() {
         let (queries, asked) = (QueryCache::new(None), AtomicU32::new(0));
         let fetch = async |height| {
             let answer = async {

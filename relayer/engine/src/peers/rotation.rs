@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn ballots_wait_each_for_itself() {
+    fn each_ballot_has_its_own_takeover_delay() {
         let carry = |receipts: &[&str]| Duty::CarryBallots {
             group: "wasm1group".to_owned(),
             proposal: ProposalId(1),

@@ -129,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn those_of_a_group_that_a_block_mentions_are_looked_at_at_once() {
+    fn duties_of_a_group_mentioned_in_a_block_are_rechecked_immediately() {
         let (mut tracker, mut rechecks) = (tracker(), Rechecks::default());
         rechecks.mark_due(&mut tracker, &[gift("south")], 5);
         let due = due(&tracker);

@@ -39,13 +39,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn free_tries_wait_up_to_a_minute() {
+    fn free_retries_back_off_up_to_a_minute() {
         let backoff = [1, 2, 3, 4, 6, 7, 8, 1_000].map(after_free);
         assert_eq!(backoff, [1, 2, 4, 8, 32, 60, 60, 60]);
     }
 
     #[test]
-    fn a_month_has_room_for_few_paid_tries() {
+    fn only_a_few_paid_retries_happen_in_a_month() {
         assert_eq!([1, 2, 3, 4].map(after_paid), [60, 300, 1_800, 21_600]);
         let month = 30 * 24 * 60 * 60;
         let (mut at, mut tries) = (0, 0);

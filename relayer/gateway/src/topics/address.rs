@@ -99,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_with_a_url_is_said() {
+    fn an_invalid_url_is_rejected_with_a_reason() {
         for (url, expected) in [
             ("amqp://a:1", "to start with"),
             ("a:1", "to start with"),

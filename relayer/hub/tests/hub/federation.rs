@@ -250,7 +250,7 @@ async fn a_server_that_lies_is_noticed_and_not_believed() {
 }
 
 #[tokio::test]
-async fn a_feed_and_a_forwarded_command_need_the_seal_of_the_right_account() {
+async fn a_feed_and_a_forwarded_command_need_the_right_accounts_signature() {
     let cluster = Cluster::shared().await;
     let (hub, id) = (cluster.hub(0), cluster.exchange(0, 1).await);
     let ask = async |group, by, server: &str, at| {
@@ -384,7 +384,7 @@ async fn three_servers_agree_on_who_has_paid_and_on_aid_that_two_annul() {
 }
 
 #[tokio::test]
-async fn a_sealed_booking_is_not_held_back_until_it_costs_more() {
+async fn a_signed_booking_cannot_be_held_back_until_it_costs_more() {
     let cluster = Cluster::of(2, 2, |_| {}).await;
     let terms = |cents: i64| {
         let cost = json!({ "rate": { "cents": cents, "currency": "EUR" }, "per": "hour" });
@@ -513,7 +513,7 @@ async fn an_event_that_cannot_be_read_is_named_once() {
 }
 
 #[tokio::test]
-async fn an_event_that_names_what_nobody_has_is_a_dispute_after_an_hour() {
+async fn an_event_with_an_unknown_reference_becomes_a_dispute_after_an_hour() {
     let cluster = Cluster::of(2, 2, |_| {}).await;
     let id = cluster.record(1, "mutual_aid_requested", None, json!({ "need": "Rain" }));
     let id = id.await.unwrap();

@@ -14,7 +14,7 @@ use serde_json::json;
 use super::cluster::{Cluster, count, request, sign};
 
 #[tokio::test]
-async fn a_challenge_and_a_refresh_token_are_good_once_and_an_access_token_ten_minutes() {
+async fn challenges_and_refresh_tokens_work_once_and_access_tokens_last_ten_minutes() {
     let cluster = Cluster::shared().await;
     let door = cluster.anonymous_client();
     let refused = async |grant: Grant| door.token(&grant).await.err().map(|refusal| refusal.rule);

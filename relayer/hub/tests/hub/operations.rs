@@ -35,7 +35,7 @@ async fn a_cooperative_is_read_and_not_registered_twice_until_the_rate_limit_is_
 }
 
 #[tokio::test]
-async fn board_and_alerts_ask_for_what_is_measured_and_see_an_unpaid_debt() {
+async fn the_dashboard_and_alerts_use_existing_metrics_and_detect_an_unpaid_debt() {
     let cluster = Cluster::of(2, 2, |_| {}).await;
     let id = cluster.exchange(0, 1).await;
     for side in [0, 1] {

@@ -202,7 +202,7 @@ async fn exported_bookings_have_amounts_and_times_for_a_spreadsheet() {
 }
 
 #[tokio::test]
-async fn a_ballot_is_not_put_down_to_who_got_the_seat_later() {
+async fn a_ballot_is_not_attributed_to_a_later_holder_of_the_seat() {
     let cluster = Cluster::of(2, 1, |_| {}).await;
     let change = Action::ChangeSeat {
         seat: SeatId(1),
@@ -226,7 +226,7 @@ async fn a_ballot_is_not_put_down_to_who_got_the_seat_later() {
 }
 
 #[tokio::test]
-async fn who_gets_a_seat_is_not_shown_its_last_holders_answer_to_a_poll() {
+async fn a_new_seat_holder_cannot_see_the_previous_holders_poll_answer() {
     let cluster = Cluster::of(2, 1, |_| {}).await;
     let polls = format!("/groups/{}/polls", cluster.groups[0]);
     let mut hand = Browser::of(cluster.relay(0), "bakery's hand").await;

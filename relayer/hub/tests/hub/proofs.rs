@@ -98,7 +98,7 @@ async fn a_payment_for_what_was_annulled_meanwhile_makes_a_dispute() {
 }
 
 #[tokio::test]
-async fn a_key_that_comes_again_after_the_vote_still_says_that_it_took_one() {
+async fn a_request_replayed_after_the_vote_still_reports_that_it_needed_a_vote() {
     let cluster = Cluster::of(2, 1, |_| {}).await;
     let press = cluster.offer(1, "Press", "by_exchange").await;
     let terms = json!({ "resource_id": press, "requesting_cooperative": cluster.ids[0], "offering_cooperative": cluster.ids[1] });
@@ -302,7 +302,7 @@ async fn a_cooperative_that_has_left_the_network_is_not_found_or_booked() {
 }
 
 #[tokio::test]
-async fn nobody_is_made_a_party_after_leaving_and_a_key_from_before_gives_its_answer() {
+async fn a_departed_cooperative_cannot_become_a_party_but_old_requests_still_replay() {
     let cluster = Cluster::of(3, 2, |_| {}).await;
     let van = cluster.offer(1, "Van", "open").await;
     let need = cluster.record(0, "mutual_aid_requested", None, json!({ "need": "Rain" }));

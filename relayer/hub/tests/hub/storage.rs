@@ -24,7 +24,7 @@ fn need(what: &str) -> Request {
 }
 
 #[tokio::test]
-async fn a_key_that_one_process_has_taken_is_known_to_the_other() {
+async fn idempotency_keys_are_shared_between_processes() {
     let cluster = Cluster::shared().await;
     let second = cluster.start_replica().await;
     let (one, other) = (cluster.hub(0), &second.commons().unwrap().hub);
@@ -38,7 +38,7 @@ async fn a_key_that_one_process_has_taken_is_known_to_the_other() {
 }
 
 #[tokio::test]
-async fn a_dispute_is_the_same_when_its_key_comes_again_and_the_dealing_has_another_party() {
+async fn raising_a_dispute_stays_idempotent_after_the_agreement_gains_a_party() {
     let cluster = Cluster::shared().await;
     let (hub, courier) = (cluster.hub(0), cluster.caller(1, "couriers"));
     let asked = hub
@@ -75,7 +75,7 @@ async fn a_dispute_is_the_same_when_its_key_comes_again_and_the_dealing_has_anot
 }
 
 #[tokio::test]
-async fn nothing_is_refused_for_want_of_what_the_other_process_has_written() {
+async fn a_command_sees_writes_from_the_other_process() {
     let cluster = Cluster::shared().await;
     let second = cluster.start_replica().await;
     let van = cluster.offer(1, "Van", "open").await;
@@ -140,7 +140,7 @@ async fn nothing_is_appended_to_a_log_that_was_replaced_under_a_running_server()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn of_two_hundred_after_the_same_hour_in_two_processes_one_gets_it() {
+async fn one_of_two_hundred_competing_bookings_wins_across_two_processes() {
     let cluster = Cluster::shared().await;
     let van = cluster.offer(1, "Van", "open").await;
     let second = cluster.start_replica().await;
@@ -173,7 +173,7 @@ async fn of_two_hundred_after_the_same_hour_in_two_processes_one_gets_it() {
 }
 
 #[tokio::test]
-async fn a_key_gives_the_same_answer_after_a_restart_and_a_series_is_whole_or_not_at_all() {
+async fn idempotency_survives_a_restart_and_a_series_is_atomic() {
     let mut cluster = Cluster::shared().await;
     let (van, baker) = (
         cluster.offer(1, "Van", "open").await,
@@ -371,7 +371,7 @@ async fn a_database_that_was_gone_is_used_again() {
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL: scripts/commons-tests"]
-async fn no_command_fails_for_a_connection_that_was_ended_in_a_pause() {
+async fn a_connection_dropped_while_idle_fails_no_command() {
     let cluster = Cluster::of(2, 1, |_| {}).await;
     let others = "pg_stat_activity WHERE datname = current_database() AND usename = current_user AND pid <> pg_backend_pid()";
     for name in ["Van", "Oven", "Press"] {
@@ -409,7 +409,7 @@ async fn a_backup_brings_the_commons_in_sqlite_back() {
 }
 
 #[tokio::test]
-async fn the_journal_goes_down_and_up_and_is_read_from_the_chain_again() {
+async fn the_journal_migrates_down_and_up_and_is_rebuilt_from_the_chain() {
     let mut cluster = Cluster::of(2, 1, |_| {}).await;
     let (mut db, migrator) = match &cluster.hub(0).settings.journal {
         Location::Postgres(_) => (

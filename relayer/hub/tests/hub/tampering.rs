@@ -15,7 +15,7 @@ async fn replace_checkpoints(cluster: &Cluster, checkpoint: Checkpoint) {
 }
 
 #[tokio::test]
-async fn what_is_changed_or_cut_off_is_found_offline() {
+async fn tampering_and_truncation_are_detected_offline() {
     let cluster = Cluster::shared().await;
     cluster.offer(1, "Van", "open").await;
     cluster.settle().await;
@@ -126,7 +126,7 @@ async fn a_checkpoint_of_the_journal_does_not_vouch_for_the_commons() {
 }
 
 #[tokio::test]
-async fn a_dismissed_account_vouches_only_for_what_was_kept_elsewhere() {
+async fn a_dismissed_accounts_checkpoints_count_only_if_stored_elsewhere() {
     let cluster = Cluster::of(2, 1, |_| {}).await;
     let hub = cluster.hub(0);
     let about = About::kept(&*hub.journal, &cluster.groups[0])

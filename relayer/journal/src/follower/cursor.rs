@@ -56,7 +56,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn few_marks_reach_far_back() {
+    fn a_few_markers_cover_a_long_history() {
         let mut cursor = Cursor {
             chain: String::new(),
             marks: Vec::new(),

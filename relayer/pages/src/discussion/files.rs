@@ -175,7 +175,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_seat_and_a_group_have_room_up_to_their_limits() {
+    fn seats_and_groups_have_storage_quotas() {
         let with = |of_seat, of_group| {
             check_quota(FileUsage {
                 in_thread: 1,

@@ -389,7 +389,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_amendment_from_below_opens_no_second_proposal() {
+    fn an_amendment_from_a_member_group_opens_no_second_proposal() {
         let spec = ProposalSpec {
             title: "Grill".into(),
             text: Written::None,

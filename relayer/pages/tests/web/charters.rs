@@ -99,7 +99,7 @@ async fn proposed(club: &Club, kind: &str, field: (&str, &str)) -> [Option<Revie
 }
 
 #[tokio::test]
-async fn another_charter_keeps_what_the_house_looks_at() {
+async fn changing_the_charter_keeps_the_scope_of_oversight() {
     let mut old = charter(3);
     old.procedures.push(old.procedures[0].clone());
     old.procedures[0].name = "payments".to_owned();
@@ -114,7 +114,7 @@ async fn another_charter_keeps_what_the_house_looks_at() {
 }
 
 #[tokio::test]
-async fn a_house_that_only_heard_escalations_comes_to_guard_payments() {
+async fn a_house_that_only_heard_escalations_can_start_reviewing_payments() {
     let mut old = charter(3);
     old.procedures[0].stages = vec![Stage::Decide(Round {
         resolving: Some(Resolving {

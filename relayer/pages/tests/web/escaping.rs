@@ -7,7 +7,7 @@ use super::Club;
 const MARKUP: &str = "\"></textarea><img src=x> 👩‍🌾";
 
 #[tokio::test]
-async fn talk_forges_nothing_whatever_is_typed() {
+async fn discussion_input_cannot_forge_page_content() {
     let club = Club::open().await;
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.sign_in(&club.at("talk")).await;

@@ -7,7 +7,7 @@ use super::{Browser, Club};
 const OFFER: &str = "<script>alert('An offer for a tent')</script>";
 
 #[tokio::test]
-async fn a_file_is_only_a_download_for_members_and_leaves_the_disk_when_its_author_says_so() {
+async fn a_file_is_a_members_only_download_that_its_author_can_erase() {
     let club = Club::open().await;
     let (thread, mut eve) = (
         club.at("proposals/1/talk"),
@@ -82,7 +82,7 @@ async fn a_file_is_only_a_download_for_members_and_leaves_the_disk_when_its_auth
 }
 
 #[tokio::test]
-async fn files_are_bounded_and_a_stranger_gets_no_room_for_one() {
+async fn uploads_are_limited_in_size_and_refused_for_non_members() {
     let club = Club::open().await;
     let (thread, mut eve) = (
         club.at("proposals/1/talk"),

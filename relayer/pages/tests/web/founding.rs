@@ -3,7 +3,7 @@
 use super::{Browser, Club, DAY, between, ethereum};
 
 #[tokio::test]
-async fn a_group_is_founded_once_by_who_may_and_served_after_a_lost_disk() {
+async fn an_authorised_user_founds_a_group_once_and_it_survives_a_lost_disk() {
     let mut club = Club::open().await;
     Browser::of(&club.relay, "Fay")
         .await
@@ -58,7 +58,7 @@ async fn a_group_is_founded_once_by_who_may_and_served_after_a_lost_disk() {
 }
 
 #[tokio::test]
-async fn a_venture_and_its_new_groups_have_one_plan_and_no_heir_unasked() {
+async fn a_venture_and_its_new_groups_share_a_plan_with_no_heir_by_default() {
     let club = Club::open().await;
     let mut eve = Browser::of(&club.relay, "Eve").await;
     let members = format!("Eve;{}", ethereum("Eve").address());
@@ -111,7 +111,7 @@ async fn a_venture_and_its_new_groups_have_one_plan_and_no_heir_unasked() {
 }
 
 #[tokio::test]
-async fn a_group_that_seats_a_stranger_reaches_neither_mail_nor_calendar_unasked() {
+async fn a_stranger_added_to_a_group_must_opt_in_to_its_mail_and_calendar() {
     for often in ["each", "digest"] {
         let club = Club::open().await;
         let mut fay = Browser::of(&club.relay, "Fay").await;

@@ -370,7 +370,7 @@ async fn forged_requests_and_sessions_and_replayed_sign_ins_are_refused() {
 }
 
 #[tokio::test]
-async fn each_speaks_once_and_only_authors_delete_their_words_which_leave_the_disk() {
+async fn each_member_speaks_once_and_only_authors_can_erase_their_comments() {
     const WORDS: &str = "I was afraid all winter";
     let club = Club::open().await;
     let (mut eve, mut fay) = (
@@ -424,7 +424,7 @@ async fn each_speaks_once_and_only_authors_delete_their_words_which_leave_the_di
 }
 
 #[tokio::test]
-async fn mail_goes_once_to_who_has_confirmed_and_reminds_only_who_has_not_voted() {
+async fn mail_goes_once_to_confirmed_addresses_and_reminds_only_non_voters() {
     let club = Club::open().await;
     let mut tokens = Vec::new();
     for (name, often) in [
@@ -522,7 +522,7 @@ async fn mail_goes_once_to_who_has_confirmed_and_reminds_only_who_has_not_voted(
 }
 
 #[tokio::test]
-async fn feeds_calendars_and_streams_tell_and_a_calendar_can_be_revoked() {
+async fn feeds_calendars_and_streams_show_updates_and_a_calendar_can_be_revoked() {
     let club = Club::open().await;
     let mut eve = Browser::of(&club.relay, "Eve").await;
     for feed in [

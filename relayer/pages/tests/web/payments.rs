@@ -64,7 +64,7 @@ async fn one_proposal_pays_several_payees_and_warns_of_their_sum() {
 }
 
 #[tokio::test]
-async fn a_payment_is_warned_of_what_is_decided_and_not_yet_paid() {
+async fn a_payment_warns_of_approved_but_unpaid_spending() {
     let mut slow = charter(3);
     for procedure in &mut slow.procedures {
         procedure.stages.push(Stage::Delay {

@@ -24,7 +24,7 @@ async fn answers<'b>(browser: &'b mut Browser, poll: &str, choice: &str) -> &'b 
 }
 
 #[tokio::test]
-async fn a_poll_takes_one_answer_a_seat_until_it_closes_and_says_a_tie() {
+async fn a_poll_takes_one_answer_per_seat_until_it_closes_and_reports_a_tie() {
     let club = Club::open().await;
     let [mut eve, mut bea, mut ben, mut stranger] =
         signed_in(&club, ["Eve", "Bea", "Ben", "Mallory"]).await;

@@ -23,7 +23,7 @@ fn batch(duties: &[Duty]) -> (Vec<&str>, bool) {
 }
 
 #[test]
-fn the_roll_up_goes_with_the_ballots_that_make_it_ripe() {
+fn the_roll_up_is_batched_with_the_deciding_ballots() {
     let mut ours = group(vec![cast(mirror(), &[Yes])]);
     ours.ballots = vec![ballot("a", 2, No)];
     assert_eq!(
@@ -73,7 +73,7 @@ fn a_changed_ballot_counts_once() {
 }
 
 #[test]
-fn batches_are_bounded_and_none_is_left_behind_a_roll_up() {
+fn batches_are_bounded_and_a_roll_up_waits_for_the_remaining_ballots() {
     let mut ours = group(vec![cast(mirror(), &[Yes, Yes])]);
     ours.proposals[0].rounds.electorate.seats = 200;
     ours.proposals[0].rounds.electorate.weight = 200;
@@ -90,7 +90,7 @@ fn batches_are_bounded_and_none_is_left_behind_a_roll_up() {
 }
 
 #[test]
-fn what_would_end_the_voting_waits_for_ballots_that_can_be_carried() {
+fn closing_a_vote_waits_for_ballots_that_can_be_relayed() {
     let decided = cast(mirror(), &[Yes, Yes]);
     let mut ours = group(vec![decided]);
     ours.ballots = vec![ballot("a", 3, No)];
@@ -130,7 +130,7 @@ fn kinds_of(view: &folkmoot_plan::View) -> Vec<&'static str> {
 }
 
 #[test]
-fn ballots_whose_time_is_over_are_refused_with_the_reason() {
+fn expired_ballots_are_refused_with_a_reason() {
     let mut ours = group(vec![own()]);
     let mut old = ballot("old", 1, Yes);
     old.expires = OPENED + 10;

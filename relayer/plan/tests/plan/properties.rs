@@ -187,7 +187,7 @@ proptest! {
     }
 
     #[test]
-    fn about_proposals_that_are_over_only_receipts_are_written(view in view(), chain in 0_u64..130) {
+    fn the_only_duty_for_a_finished_proposal_is_refusing_ballots(view in view(), chain in 0_u64..130) {
         let duties = plan(&view, &DutyTracker::default(), Now { chain, clock: 0 });
         for proposal in view.groups[0].proposals.iter().filter(|one| is_over(one, chain)) {
             for duty in duties.iter().filter(|duty| duty.proposal() == Some(proposal.proposal)) {
@@ -197,7 +197,7 @@ proptest! {
     }
 
     #[test]
-    fn every_waiting_ballot_is_carried_or_refused_and_never_both(view in view(), chain in 0_u64..130) {
+    fn every_pending_ballot_is_either_relayed_or_refused(view in view(), chain in 0_u64..130) {
         let duties = plan(&view, &DutyTracker::default(), Now { chain, clock: 0 });
         let group = &view.groups[0];
         let open = assess(&group.proposals[0], chain).status == Status::Open;

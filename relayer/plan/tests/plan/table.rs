@@ -77,7 +77,7 @@ fn mirrors_are_rolled_up_when_their_vote_is_final() {
 }
 
 #[test]
-fn a_roll_up_is_the_group_accounts_own_and_urgent_before_the_joint_deadline() {
+fn a_roll_up_needs_the_group_account_and_is_urgent_near_the_joint_deadline() {
     let mut ours = group(vec![cast(mirror(), &[Yes, Yes])]);
     let urgent = |now| match planned(&view(vec![ours.clone()]), now).as_slice() {
         [Duty::RollUp { urgent, .. }] => *urgent,
@@ -159,7 +159,7 @@ fn seats_that_were_not_asked_in_time_are_not_waited_for() {
 }
 
 #[test]
-fn own_proposals_are_moved_on_and_executed() {
+fn own_proposals_are_advanced_and_executed() {
     const NOTHING: &[&str] = &[];
     const EXECUTE: &[&str] = &["execute"];
     let passed = cast(own(), &[Yes, Yes]);
@@ -310,7 +310,7 @@ fn seats_that_left_are_counted_while_they_are_waited_for() {
 }
 
 #[test]
-fn without_an_account_nothing_is_planned_and_the_carrier_does_what_anybody_may() {
+fn duties_need_an_account_and_the_carrier_takes_permissionless_ones() {
     let proposals = [joint(), cast(own(), &[Yes, Yes])];
     for (proposal, kind) in proposals.into_iter().zip(["fan_out", "execute"]) {
         let mut others = group(vec![proposal]);
@@ -323,7 +323,7 @@ fn without_an_account_nothing_is_planned_and_the_carrier_does_what_anybody_may()
 }
 
 #[test]
-fn the_book_holds_back_what_is_running_done_or_waits_for_another_try() {
+fn the_tracker_holds_back_running_finished_and_backing_off_duties() {
     let view = view(vec![group(vec![cast(mirror(), &[Yes, Yes])])]);
     let key = planned(&view, OPENED)[0].key("test-1");
     let with = |progress, chain, clock| {
@@ -355,7 +355,7 @@ fn the_book_holds_back_what_is_running_done_or_waits_for_another_try() {
 }
 
 #[test]
-fn votes_come_first_and_among_them_whose_time_is_over_first() {
+fn votes_are_planned_first_in_order_of_deadline() {
     let later = with(cast(mirror(), &[Yes, Yes]), |one| {
         one.proposal = ProposalId(2);
         one.mirror.as_mut().unwrap().deadline = JOINT_DEADLINE + 1;
@@ -395,7 +395,7 @@ fn by_consent(choices: &[Choice]) -> Proposal {
 }
 
 #[test]
-fn when_all_have_answered_and_one_blocks_the_resolving_is_begun() {
+fn resolution_starts_when_all_have_answered_and_one_blocks() {
     let blocked = by_consent(&[Yes, Yes, Block]);
     let followed = view(vec![group(vec![blocked.clone()])]);
     assert_eq!(kinds(&followed, OPENED + 1), ["move_on"]);

@@ -38,7 +38,7 @@ fn wants(
 }
 
 #[test]
-fn a_group_seat_is_weighed_when_its_group_or_its_rise_says_so() {
+fn a_group_seat_is_reweighed_when_membership_changes_or_an_increase_is_due() {
     assert!(!wants(4, None, Some(4), None), "as it is");
     assert!(wants(4, None, Some(3), None), "a fall");
     assert!(wants(4, None, Some(5), None), "a rise to announce");

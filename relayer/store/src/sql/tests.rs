@@ -50,7 +50,7 @@ async fn a_commit_that_fails_leaves_no_transaction_behind() {
 }
 
 #[tokio::test]
-async fn who_reads_waits_for_no_writer_and_writes_nothing() {
+async fn readers_are_read_only_and_do_not_wait_for_writers() {
     let folder = tempfile::tempdir().unwrap();
     let store = store(folder.path()).await;
     let mut writing = store.begin().await.unwrap();
@@ -63,7 +63,7 @@ async fn who_reads_waits_for_no_writer_and_writes_nothing() {
 }
 
 #[tokio::test]
-async fn a_database_from_before_is_moved_on_and_loses_nothing() {
+async fn an_older_database_is_migrated_without_data_loss() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("book.sqlite");
     let all = sqlx::migrate!("./migrations/sqlite");

@@ -19,7 +19,7 @@ pub fn of(wallet: &str, proposal: u64) -> NewBallot {
     }
 }
 
-pub async fn told(store: Arc<dyn Store>) {
+pub async fn lifecycle(store: Arc<dyn Store>) {
     let (ann, bob, cem) = (of("ann", 1), of("bob", 1), of("cem", 2));
     let mut book = store.begin().await.unwrap();
     assert_eq!(

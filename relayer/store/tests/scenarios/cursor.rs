@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use folkmoot_store::{Store, StoreError};
 
-pub async fn told(store: Arc<dyn Store>) {
+pub async fn lifecycle(store: Arc<dyn Store>) {
     let mut book = store.begin().await.unwrap();
     assert_eq!(book.cursor().next_height("a").await.unwrap(), None);
     assert!(matches!(

@@ -30,7 +30,7 @@ async fn known(book: &mut dyn Repository, key: &str) -> Duty {
     book.duties().lookup(key).await.unwrap().unwrap()
 }
 
-pub async fn told(store: Arc<dyn Store>) {
+pub async fn lifecycle(store: Arc<dyn Store>) {
     let mut book = store.begin().await.unwrap();
     assert_eq!(
         book.duties().plan(roll_up("k"), 50).await.unwrap(),

@@ -11,7 +11,7 @@ fn group(number: u32, knowledge: &str) -> Group {
     }
 }
 
-pub async fn told(store: Arc<dyn Store>) {
+pub async fn lifecycle(store: Arc<dyn Store>) {
     let mut book = store.begin().await.unwrap();
     for number in 0..5 {
         book.groups().keep(&group(number, "old")).await.unwrap();

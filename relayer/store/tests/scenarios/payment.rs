@@ -18,7 +18,7 @@ fn payment(hash: &str, kind: &str, amount: u128) -> Payment {
     }
 }
 
-pub async fn told(store: Arc<dyn Store>) {
+pub async fn lifecycle(store: Arc<dyn Store>) {
     /// Too large for an `i64`.
     const LARGE: u128 = 20_000_000_000_000_000_000;
     let mut book = store.begin().await.unwrap();

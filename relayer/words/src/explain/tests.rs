@@ -113,7 +113,7 @@ fn a_charter_in_which_everything_is_different() {
 
 /// A group that only receives escalations isn't described as a house that guards the charter.
 #[test]
-fn what_stays_blocked_is_another_groups_to_decide() {
+fn escalation_to_another_group_is_explained() {
     let mut charter = CharterSpec::simple(Rule::consensus(), Seconds::days(7));
     let escalates = Refer {
         house: "wasm1above".to_owned(),
@@ -144,7 +144,7 @@ fn what_stays_blocked_is_another_groups_to_decide() {
 }
 
 #[test]
-fn a_rule_in_figures_is_what_counting_gives() {
+fn a_rule_is_explained_with_the_number_of_votes_it_needs() {
     let table = [
         (
             Rule::majority(),

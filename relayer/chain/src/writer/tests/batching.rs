@@ -18,7 +18,7 @@ fn joining(gas: u64) -> Suite {
 }
 
 #[tokio::test]
-async fn jobs_that_wait_for_each_other_go_together_as_far_as_gas_allows() {
+async fn queued_jobs_are_batched_up_to_the_gas_limit() {
     // Each job needs 150,002 gas.
     let suite = joining(15 * 150_002);
     let answers = bring(&suite, 20).await;
@@ -39,7 +39,7 @@ async fn jobs_that_wait_for_each_other_go_together_as_far_as_gas_allows() {
 }
 
 #[tokio::test]
-async fn one_that_can_not_be_done_spoils_no_other() {
+async fn a_failing_job_does_not_fail_its_batch() {
     let suite = joining(10_000_000);
     suite.node.reject_messages_with(b"70003");
     let mut answers = bring(&suite, 10).await;
@@ -53,7 +53,7 @@ async fn one_that_can_not_be_done_spoils_no_other() {
 }
 
 #[tokio::test]
-async fn what_fails_in_a_block_is_tried_without_the_one_that_it_failed_by() {
+async fn a_batch_that_fails_in_a_block_is_retried_without_the_failing_job() {
     let suite = joining(10_000_000);
     let log = "failed to execute message; message index: 2: it came too late";
     suite.node.fail_next_in_block(9, log);
@@ -74,7 +74,7 @@ async fn what_fails_in_a_block_is_tried_without_the_one_that_it_failed_by() {
 }
 
 #[tokio::test]
-async fn who_does_not_let_it_leave_keeps_nobody_else() {
+async fn a_failing_hook_does_not_block_other_jobs() {
     let suite = joining(10_000_000);
     let (open, closed) = (
         RecordingHook::default(),
@@ -103,7 +103,7 @@ async fn who_does_not_let_it_leave_keeps_nobody_else() {
 }
 
 #[tokio::test]
-async fn an_account_that_can_not_pay_keeps_all_waiting_at_once() {
+async fn an_unfunded_account_fails_the_whole_batch_at_once() {
     let suite = joining(10_000_000);
     suite
         .node

@@ -175,7 +175,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_duty_is_done_when_its_entry_says() {
+    fn the_next_step_of_a_duty_follows_from_its_stored_state() {
         let entry = |state, not_before| Duty {
             key: "k".to_owned(),
             kind: "execute".to_owned(),

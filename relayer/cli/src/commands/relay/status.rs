@@ -169,7 +169,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_chain_that_was_set_back_is_told() {
+    fn a_rollback_is_reported() {
         let progress = |height, next| Progress {
             chain_id: "one-1".to_owned(),
             running: true,

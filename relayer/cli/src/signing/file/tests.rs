@@ -56,7 +56,7 @@ fn a_file_is_written_read_and_checked() {
 }
 
 #[test]
-fn what_is_wrong_with_a_file_is_named() {
+fn an_invalid_file_is_rejected_with_a_reason() {
     let key = EthereumSigner::from_hex(&HEX.into()).unwrap();
     let mut good = order();
     let signed = sign_eip712(&key, &good.signable().unwrap().digest).unwrap();

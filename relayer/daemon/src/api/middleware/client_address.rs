@@ -84,7 +84,7 @@ mod tests {
     }
 
     #[test]
-    fn a_client_is_whom_the_last_proxy_saw() {
+    fn the_client_address_is_the_one_that_the_last_proxy_saw() {
         let x = |from, line| {
             asks(
                 from,
@@ -119,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn the_newer_header_is_read_and_a_household_is_one_client() {
+    fn the_forwarded_header_is_parsed_and_an_ipv6_prefix_is_one_client() {
         let forwarded = |line| asks("127.0.0.1", ProxyHeader::Forwarded, &[("forwarded", line)]);
         let some = |address: &str| Some(address.to_owned());
         assert_eq!(

@@ -72,7 +72,7 @@ fn view(status: Status, outcome: Outcome, yes: u32) -> ProposalView {
 
 /// The planner must report the same status as the contract at the same moment.
 #[test]
-fn a_status_survives_the_way_into_planning() {
+fn a_status_survives_conversion_for_the_planner() {
     use {Ended as E, Outcome as O, Status as S};
     for (status, outcome, yes, moved_at, ended, as_of) in [
         (S::Open, O::Undecided, 1, None, None, OPENED),

@@ -9,6 +9,7 @@ mod proposal;
 mod reason;
 mod sanitize;
 mod seat;
+mod shell;
 mod term;
 #[cfg(test)]
 mod tests;
@@ -27,4 +28,5 @@ pub use proposal::{
 pub use reason::plain_reason;
 pub use sanitize::{inline_text, line, sanitized, text};
 pub use seat::{claimant, seat, uplink};
+pub use shell::shell_word;
 pub use term::term;

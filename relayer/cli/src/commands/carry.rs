@@ -349,7 +349,8 @@ impl Report for Carried {
                 Some(Detail::Cancelled) if self.dry_run => lines.push("  The payment would be cancelled.".to_owned()),
                 Some(Detail::Cancelled) => lines.push(format!("  {CANCELLED}")),
                 Some(Detail::ProbablyCancelled) => lines.push(format!(
-                    "  The payment is probably cancelled. To be sure, run `folkmoot cancel {path}` before you sign a new one."
+                    "  The payment is probably cancelled. To be sure, run `folkmoot cancel {}` before you sign a new one.",
+                    display::shell_word(&path)
                 )),
                 _ => {}
             }

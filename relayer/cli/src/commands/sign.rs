@@ -455,8 +455,9 @@ impl Report for ToSign {
         if let Some(path) = &self.file {
             let path = path.display();
             lines.push(format!(
-                "Saved to {path}. Add signatures with `folkmoot sign add {path}`, and submit it with `folkmoot carry \
-                 {path}`."
+                "Saved to {path}. Add signatures with `folkmoot sign add {file}`, and submit it with `folkmoot carry \
+                 {file}`.",
+                file = display::shell_word(&path)
             ));
         }
         lines.join("\n")

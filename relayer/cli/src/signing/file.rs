@@ -17,6 +17,7 @@ use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use thiserror::Error;
 
+use crate::display::shell_word;
 use crate::{CliError, input, parse};
 
 const ABOUT: &str = "A Folkmoot order or ballot. A wallet signs to_sign: an Ethereum wallet typed_data \
@@ -240,7 +241,8 @@ impl SignedFile {
         if path.exists() && !overwrite {
             let path = path.display();
             return Err(CliError::refused(format!(
-                "{path} already exists: choose another file, or add a signature to it with `folkmoot sign add {path}`"
+                "{path} already exists: choose another file, or add a signature to it with `folkmoot sign add {}`",
+                shell_word(&path)
             )));
         }
         let signable = self

@@ -15,12 +15,12 @@ use folkmoot_rules::{Choice, Outcome, Status};
 
 use super::federation::Federation;
 use super::reports::DecisionState;
-use crate::CliError;
 use crate::ballot_box::progress;
 use crate::chain::events::attribute;
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
 use crate::chain::transaction::Sent;
+use crate::{CliError, display};
 
 /// A proposal that a group has to pass to complete the deployment.
 #[derive(Debug, Clone)]
@@ -154,9 +154,9 @@ impl Decision {
             format!(" --action '{json}'")
         });
         let actions: String = actions.collect();
-        let (address, title) = (&self.address, &self.title);
+        let (address, title) = (&self.address, display::shell_word(&self.title));
         format!(
-            "One of its members needs to propose it: folkmoot propose {address} --title '{title}'{actions}"
+            "One of its members needs to propose it: folkmoot propose {address} --title {title}{actions}"
         )
     }
 
@@ -253,4 +253,26 @@ fn can_vote(seat: &SeatView) -> bool {
 fn is_executable(view: &ProposalView) -> bool {
     let early = view.status == Status::Open && view.outcome == Outcome::Passed && view.early_finish;
     early || matches!(view.status, Status::Passed | Status::ExecutionFailed)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_suggested_command_keeps_the_title_in_one_argument() {
+        for title in [
+            "Join Farmers' Market",
+            "O'Brien'; echo $HOME 'speaks for us",
+        ] {
+            let decision = Decision {
+                group: "Farm".to_owned(),
+                address: "wasm1farm".to_owned(),
+                title: title.to_owned(),
+                actions: Vec::new(),
+            };
+            let words = shlex::split(&decision.instructions()).unwrap();
+            assert_eq!(words[words.len() - 2..], ["--title", title]);
+        }
+    }
 }

@@ -97,7 +97,7 @@ pub enum CliError {
     NotAMember {
         /// The wallet's address or public key.
         wallet: String,
-        /// The group's name, or `group` followed by its address.
+        /// The group's name.
         group: String,
     },
     /// A relayer rejected a request, so it won't act on it later.

@@ -5,7 +5,7 @@ use std::future::Future;
 
 use tokio::task::{Id, JoinSet};
 use tokio_util::sync::CancellationToken;
-use tracing::{error, info};
+use tracing::{debug, error};
 
 /// Tasks that run and stop together. Dropping the group aborts them.
 pub struct TaskGroup {
@@ -47,7 +47,7 @@ impl TaskGroup {
             };
             let name = self.name(id);
             match result {
-                Ok(()) => info!(task = name, "ended"),
+                Ok(()) => debug!(task = name, "ended"),
                 Err(reason) => {
                     error!(task = name, %reason, "ended with an error");
                     if first.is_ok() && !was_asked {

@@ -77,11 +77,7 @@ impl Sender {
     pub async fn seat(&self, group: &str) -> Result<SeatView, CliError> {
         let reader = self.reader(group);
         match self {
-            Self::Signing(session) => {
-                reader
-                    .require_seat(&session.address, &format!("group {group}"))
-                    .await
-            }
+            Self::Signing(session) => reader.require_seat(&session.address).await,
             Self::Printing(_, seat) => reader.seat(*seat).await,
         }
     }

@@ -74,13 +74,15 @@ impl<'a> Reader<'a> {
         self.group_view().await
     }
 
-    /// Like [`GroupReader::seat_of`], but fails if there is no seat. `group` is how the error refers to the group.
-    pub async fn require_seat(&self, wallet: &str, group: &str) -> Result<SeatView, CliError> {
-        let seat = self.seat_of(wallet).await?;
-        seat.ok_or_else(|| CliError::NotAMember {
-            wallet: wallet.to_owned(),
-            group: group.to_owned(),
-        })
+    /// Like [`GroupReader::seat_of`], but fails if there is no seat.
+    pub async fn require_seat(&self, wallet: &str) -> Result<SeatView, CliError> {
+        match self.seat_of(wallet).await? {
+            Some(seat) => Ok(seat),
+            None => Err(CliError::NotAMember {
+                wallet: wallet.to_owned(),
+                group: self.group().await?.name,
+            }),
+        }
     }
 
     /// A seat's recovery plan and pending changes, or `None` if it never had any.

@@ -162,11 +162,7 @@ impl Session {
         reader: &Reader<'_>,
         message: ExecuteMsg,
     ) -> Result<Sent, CliError> {
-        let group = reader.address();
-        let seat = reader
-            .require_seat(&self.address, &format!("group {group}"))
-            .await?
-            .seat;
+        let seat = reader.require_seat(&self.address).await?.seat;
         let file = draft_order(reader, seat, message, None, ORDER_LIFETIME).await?;
         let signable = file
             .signable()

@@ -117,9 +117,7 @@ async fn propose(
     } else if let Some(found) = standard.find(client).await? {
         bylaws.ballot_box = found;
     } else {
-        reader
-            .require_seat(sender, &format!("group {}", args.group))
-            .await?;
+        reader.require_seat(sender).await?;
         session
             .check_can_send()
             .map_err(|error| CliError::other("the ballot box must be deployed first", error))?;

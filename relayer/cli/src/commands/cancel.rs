@@ -52,9 +52,7 @@ pub async fn run(args: CancelArgs, output: &mut Output) -> Result<(), CliError> 
         return Err(CliError::refused(reason));
     }
     let reader = Reader::new(&session.client, &file.group);
-    let own = reader
-        .require_seat(&session.address, &file.group_name)
-        .await?;
+    let own = reader.require_seat(&session.address).await?;
     let (seat, number, expires) = (order.seat, order.number, order.expires);
     if own.seat != seat {
         return Err(CliError::refused(format!(

@@ -334,8 +334,13 @@ impl Report for StepReport {
             }
         }
         if !dry {
-            let status = display::status(&self.proposal, self.now);
-            lines.push(format!("  {}", display::plain_reason(&status)));
+            if !matches!(
+                (self.step, self.proposal.status),
+                (Step::Execute, Status::Executed)
+            ) {
+                let status = display::status(&self.proposal, self.now);
+                lines.push(format!("  {}", display::plain_reason(&status)));
+            }
             let up = display::describe_roll_up(&self.named, &self.proposal, self.now);
             lines.extend(up.map(|up| format!("  {up}")));
             let pending = self.pending_joins.iter();

@@ -48,7 +48,7 @@ pub async fn run(args: LeaveArgs, output: &mut Output) -> Result<(), CliError> {
     }
     let reader = Reader::new(&session.client, &args.group);
     let group = reader.group().await?;
-    let seat = reader.require_seat(&session.address, &group.name).await?;
+    let seat = reader.require_seat(&session.address).await?;
     let sent = session.act(&args.group, ExecuteMsg::Leave {}).await?;
     output.print(&Left {
         group: args.group,

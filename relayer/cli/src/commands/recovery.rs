@@ -272,8 +272,7 @@ async fn enter_code(args: EnterCode) -> Result<Status, CliError> {
 async fn send_own(own: OwnSeat, message: ExecuteMsg, output: &mut Output) -> Result<(), CliError> {
     let session = Session::acting(&own.sign).await?;
     let reader = Reader::new(&session.client, &own.group);
-    let name = reader.group().await?.name;
-    let seat = reader.require_seat(&session.address, &name).await?.seat;
+    let seat = reader.require_seat(&session.address).await?.seat;
     let group = own.group.clone();
     send(&session, Target { group, seat }, message, output).await
 }

@@ -170,7 +170,7 @@ async fn send_for_own_seat(
     let session = Session::acting(&args.sign).await?;
     let reader = Reader::new(&session.client, &args.group);
     let group_name = reader.group().await?.name;
-    let own = reader.require_seat(&session.address, &group_name).await?;
+    let own = reader.require_seat(&session.address).await?;
     let sent = session.act(&args.group, message).await;
     let sent = sent.map_err(|error| suggest_keeping(error, &args, &own))?;
     output.print(&SeatReport {

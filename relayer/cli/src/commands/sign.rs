@@ -331,8 +331,7 @@ impl ActorArgs {
             return Ok(reader.seat(seat).await?.seat);
         }
         let wallet = self.wallet(form, prefix)?;
-        let group = format!("group {}", reader.address());
-        Ok(reader.require_seat(&wallet, &group).await?.seat)
+        Ok(reader.require_seat(&wallet).await?.seat)
     }
 
     /// Returns `--wallet`, or else the address of `--key`.

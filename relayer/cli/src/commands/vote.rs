@@ -111,8 +111,7 @@ async fn vote_openly(
     output: &mut Output,
 ) -> Result<(), CliError> {
     let reader = Reader::new(&session.client, &args.on.group);
-    let group = format!("group {}", args.on.group);
-    let seat = reader.require_seat(&session.address, &group).await?;
+    let seat = reader.require_seat(&session.address).await?;
     let would = with_ballot(&reader, &before, &seat, args.choice).await?;
     warn_voter(&reader, &before).await;
     let message = ExecuteMsg::Vote {

@@ -69,11 +69,12 @@ pub fn procedure(named: &Words, procedure: &Procedure) -> String {
     format!("{}\n{}", head.join(" "), indent(&stages.join(" ")))
 }
 
-/// Kinds of action appear under the names that a charter file uses, in every language.
 fn covers(words: &Words, covers: &Covers) -> String {
     match covers {
         Covers::Everything {} => say!(words, "covers-the-rest"),
-        Covers::Kinds(kinds) => words.list(kinds.iter().map(|one| one.as_str().replace('_', " "))),
+        Covers::Kinds(kinds) => {
+            words.list(kinds.iter().map(|one| words.term("kind", one.as_str())))
+        }
         Covers::SpendsAbove(bar) => say!(words, "covers-above", coins = words.coins(bar)),
     }
 }

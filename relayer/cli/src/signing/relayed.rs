@@ -71,13 +71,12 @@ impl RelayedSigner {
         wallet: &str,
         message: ExecuteMsg,
     ) -> Result<SignedFile, CliError> {
-        let group = format!("group {}", reader.address());
         if message.ordered().is_none() && !matches!(message, ExecuteMsg::Vote { .. }) {
             return Err(self.no_transactions());
         }
         let seat = match message.outside_signer_for() {
             Some(seat) => seat,
-            None => reader.require_seat(wallet, &group).await?.seat,
+            None => reader.require_seat(wallet).await?.seat,
         };
         match message {
             ExecuteMsg::Vote {

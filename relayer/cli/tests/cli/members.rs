@@ -245,7 +245,7 @@ fn refused(net: Net) {
         (
             4,
             &["vote", address, "1", "yes"],
-            format!("error: {stranger} is not a member of group {address}\n"),
+            format!("error: {stranger} is not a member of Swim Buddies\n"),
         ),
         (
             4,

@@ -48,8 +48,8 @@ impl ViewerArgs {
             // `FOLKMOOT_KEY` also applies to commands about other groups, so only `--as` causes an error.
             (None, Some(viewer)) if std::env::var(KEY).ok().as_ref() != Some(viewer) => {
                 Err(CliError::refused(format!(
-                    "{wallet} is not a member of group {}",
-                    reader.address()
+                    "{wallet} is not a member of {}",
+                    reader.group().await?.name
                 )))
             }
             (seat, _) => Ok(seat),

@@ -42,10 +42,7 @@ pub async fn create(group: &str, file: &Path, sign: &ActingArgs) -> Result<Creat
     let list = InvitationList::from_spreadsheet(file, group)?;
     let session = Session::acting(sign).await?;
     let reader = Reader::new(&session.client, group);
-    let inviter = reader
-        .require_seat(&session.address, &format!("group {group}"))
-        .await?
-        .seat;
+    let inviter = reader.require_seat(&session.address).await?.seat;
     check_new(&reader, &list, inviter).await?;
     if !session.dry_run {
         list.save()?;

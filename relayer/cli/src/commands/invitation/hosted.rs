@@ -66,9 +66,7 @@ pub fn page(group: &str) -> String {
 pub async fn upload(group: &str, file: &Path, sign: &ActingArgs) -> Result<Created, CliError> {
     let (people, session) = (read_people(file)?, Session::acting(sign).await?);
     let reader = Reader::new(&session.client, group);
-    let own = reader
-        .require_seat(&session.address, &format!("group {group}"))
-        .await?;
+    let own = reader.require_seat(&session.address).await?;
     let mut spec = BatchSpec {
         count: people.len().try_into().unwrap_or(u32::MAX),
         inviter: own.seat,

@@ -80,9 +80,7 @@ pub async fn approve(
 ) -> Result<Created, CliError> {
     let session = Session::acting(sign).await?;
     let reader = Reader::new(&session.client, group);
-    let own = reader
-        .require_seat(&session.address, &format!("group {group}"))
-        .await?;
+    let own = reader.require_seat(&session.address).await?;
     let store = async |app: &WebApp| {
         let chosen = people.find(app, group).await?;
         let mut spec = BatchSpec {

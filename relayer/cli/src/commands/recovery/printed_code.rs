@@ -27,8 +27,7 @@ pub async fn save(
     code: &RecoveryCode,
 ) -> Result<(SeatId, Sent), CliError> {
     let reader = Reader::new(&session.client, group);
-    let name = reader.group().await?.name;
-    let seat = reader.require_seat(&session.address, &name).await?.seat;
+    let seat = reader.require_seat(&session.address).await?.seat;
     let keys = reader.keys(seat).await?;
     let latest = keys
         .as_ref()

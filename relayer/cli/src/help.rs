@@ -79,5 +79,18 @@ pub fn with_sections(program: Command) -> Command {
         template,
         "\n{header}Options:{header:#}\n{{options}}{{after-help}}"
     );
-    program.help_template(template)
+    program
+        .help_template(template)
+        .mut_subcommands(with_own_examples)
+}
+
+/// The commands for shared resources have subcommands in common, whose examples are written for `exchange`.
+fn with_own_examples(command: Command) -> Command {
+    let own = format!("folkmoot {} ", command.get_name());
+    command.mut_subcommands(|subcommand| {
+        match subcommand.get_after_help().map(ToString::to_string) {
+            Some(example) => subcommand.after_help(example.replace("folkmoot exchange ", &own)),
+            None => subcommand,
+        }
+    })
 }

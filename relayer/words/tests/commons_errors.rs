@@ -9,7 +9,7 @@ fn a_title_that_contains_the_words_of_the_error_stays_whole() {
         ..Words::default()
     };
     let translated = |title: &str| {
-        let error = format!("{title:?} is cancelled, so booking_returned is not possible now");
+        let error = format!("{title:?} is cancelled, so this step is not possible now");
         spanish.translated_reason(&error).unwrap()
     };
     for title in ["The roof is leaking", "It is old, so it is slow"] {

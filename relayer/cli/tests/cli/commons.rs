@@ -123,7 +123,7 @@ fn a_steward_offers_books_proposes_and_reads_the_log() {
     );
     let exchange = says(
         &format!("exchange propose {press} --pay 5EUR --hours 2"),
-        "put-to-vote",
+        "folkmoot exchange put-to-vote",
     );
     says(&format!("exchange put-to-vote {exchange}"), "on its way");
     let acting = |domain| format!("exchange propose {press} --hours 1 --as {domain}");

@@ -98,8 +98,7 @@ impl Context<'_> {
         ensure!(
             allowed.contains(&self.acting_cooperative()),
             OtherSide,
-            "{} can only be recorded by {}, not by {}",
-            self.command.fact.name(),
+            "this step can only be taken by {}, not by {}",
             names(),
             self.name_of(self.acting_cooperative())
         );
@@ -116,8 +115,7 @@ impl Context<'_> {
     pub fn out_of_turn(&self) -> Refusal {
         let Head { title, status, .. } = &self.head;
         Rule::OutOfTurn.because(format!(
-            "{title:?} is {status}, so {} is not possible now",
-            self.command.fact.name()
+            "{title:?} is {status}, so this step is not possible now"
         ))
     }
 

@@ -50,8 +50,19 @@ impl Motions {
             .as_ref()
             .filter(|motion| motion.deciders.contains(&cooperative));
         let motion = motion.ok_or_else(|| {
+            let name = self.store.read(|state| {
+                Some(
+                    state
+                        .get(cooperative)?
+                        .cooperative()?
+                        .registration
+                        .legal_name
+                        .clone(),
+                )
+            });
+            let name = name.unwrap_or_else(|| cooperative.to_string());
             Rule::OutOfTurn.because(format!(
-                "{:?} is not waiting for a decision by cooperative {cooperative}",
+                "{:?} is not waiting for a decision by cooperative {name}",
                 head.title
             ))
         })?;

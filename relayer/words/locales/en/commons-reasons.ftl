@@ -181,9 +181,9 @@ why-commons-no-exchange = there is no exchange { $id }
 
 ## Limits and steps
 
-why-commons-for-to-say-not-for = { $fact } can only be recorded by { $sides }, not by { $cooperative }
-why-commons-for-or-to-say-not = { $fact } can only be recorded by { $first } or { $second }, not by { $cooperative }
-why-commons-not-its-next-step = { $title } is { $status }, so { $fact } is not possible now
+why-commons-for-to-say-not-for = this step can only be taken by { $sides }, not by { $cooperative }
+why-commons-for-or-to-say-not = this step can only be taken by { $first } or { $second }, not by { $cooperative }
+why-commons-not-its-next-step = { $title } is { $status }, so this step is not possible now
 why-commons-decides-each-dealing-by-vote = { $name } requires a vote on every agreement; propose an exchange
 why-commons-may-cost-its-members-may = this could cost { $name } { $most }, but its members can commit only { $mandate } without a vote; propose an exchange
 why-commons-empty = { $what } is empty
@@ -226,7 +226,7 @@ why-commons-seal-of-group-broken = the signature of group { $group } is invalid:
 why-commons-this-server-has-no-account = this server has no account for group { $group }
 why-commons-charter-of-group-does-not = the charter of group { $group } does not name this server's account { $account }
 why-commons-no-account-of-group = { $account } is not an account of group { $group }
-why-commons-waits-for-no-decision-of = { $title } is not waiting for a decision by cooperative { $cooperative }
+why-commons-waits-for-no-decision-of = { $title } is not waiting for a decision by cooperative { $name }
 why-commons-proposal-about-this-already = proposal { $proposal } already covers this, and is { $status }
 why-commons-no-cooperative = there is no cooperative { $cooperative }
 

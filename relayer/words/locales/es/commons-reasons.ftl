@@ -181,9 +181,9 @@ why-commons-no-exchange = no existe el intercambio { $id }
 
 ## Limits and steps
 
-why-commons-for-to-say-not-for = «{ $fact }» le corresponde a { $sides }, no a { $cooperative }
-why-commons-for-or-to-say-not = «{ $fact }» le corresponde a { $first } o a { $second }, no a { $cooperative }
-why-commons-not-its-next-step = { $title } figura como «{ $status }», y «{ $fact }» no es su siguiente paso
+why-commons-for-to-say-not-for = este paso le corresponde a { $sides }, no a { $cooperative }
+why-commons-for-or-to-say-not = este paso le corresponde a { $first } o a { $second }, no a { $cooperative }
+why-commons-not-its-next-step = { $title } figura como «{ $status }», así que este paso no es posible ahora
 why-commons-decides-each-dealing-by-vote = { $name } decide cada trato por votación; propón un intercambio
 why-commons-may-cost-its-members-may = puede costarle a { $name } { $most }, y sus miembros pueden comprometer { $mandate } sin votación; propón un intercambio
 why-commons-empty = { $what } está en blanco
@@ -226,7 +226,7 @@ why-commons-seal-of-group-broken = el sello del grupo { $group } no es válido: 
 why-commons-this-server-has-no-account = este servidor no tiene ninguna cuenta del grupo { $group }
 why-commons-charter-of-group-does-not = los estatutos del grupo { $group } no nombran la cuenta { $account } de este servidor
 why-commons-no-account-of-group = { $account } no es una cuenta del grupo { $group }
-why-commons-waits-for-no-decision-of = { $title } no espera ninguna decisión de la cooperativa { $cooperative }
+why-commons-waits-for-no-decision-of = { $title } no espera ninguna decisión de la cooperativa { $name }
 why-commons-proposal-about-this-already = la propuesta { $proposal } ya trata de esto, y figura como «{ $status }»
 why-commons-no-cooperative = no existe la cooperativa { $cooperative }
 

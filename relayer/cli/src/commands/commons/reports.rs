@@ -1,7 +1,7 @@
 //! The text output of the commands for shared resources.
 
 use folkmoot_commons::wire::{Accepted, Decision, DecisionState, Logged, LoggedGovernanceEvent};
-use folkmoot_commons::{Aggregate, Body, Complaint, Event, Fact, Status, Unit, Uuid};
+use folkmoot_commons::{Aggregate, Body, Complaint, Event, Fact, Kind, Status, Unit, Uuid};
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -43,14 +43,26 @@ fn series(events: &[Event]) -> Vec<String> {
     lines
 }
 
-/// The report for an accepted command, with the cooperative that `--as` named.
+/// The report for an accepted command.
 #[derive(Serialize)]
 #[serde(transparent)]
-pub(super) struct AcceptedReport<'a>(pub &'a Accepted, #[serde(skip)] pub Option<Uuid>);
+pub(super) struct AcceptedReport<'a> {
+    pub accepted: &'a Accepted,
+    /// `None` if the record couldn't be read.
+    #[serde(skip)]
+    pub kind: Option<Kind>,
+    /// The cooperative that `--as` named.
+    #[serde(skip)]
+    pub acting_for: Option<Uuid>,
+}
 
 impl Report for AcceptedReport<'_> {
     fn words(&self) -> String {
-        let Self(accepted, acting_for) = self;
+        let Self {
+            accepted,
+            kind,
+            acting_for,
+        } = self;
         let mut lines: Vec<_> = accepted
             .events
             .iter()
@@ -61,8 +73,16 @@ impl Report for AcceptedReport<'_> {
             .collect();
         lines.extend(series(&accepted.events));
         if accepted.requires_voting {
+            // Any of these commands accepts any record.
+            let command = match kind {
+                Some(Kind::Booking) => "booking",
+                Some(Kind::Exchange) => "exchange",
+                Some(Kind::MutualAid) => "aid",
+                Some(Kind::Labour) => "labour",
+                _ => "coop",
+            };
             lines.push(format!(
-                "It needs {}. To open the vote in your group: folkmoot coop put-to-vote {}{}",
+                "It needs {}. To open the vote in your group: folkmoot {command} put-to-vote {}{}",
                 display::count(accepted.to_sign.len() as u64, "decision"),
                 accepted.aggregate_id,
                 acting_for

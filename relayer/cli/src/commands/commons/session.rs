@@ -80,11 +80,11 @@ impl ServerArgs {
     }
 }
 
-/// What can be done with any kind.
+/// The commands that every kind of record has. The help replaces `exchange` in their examples.
 #[derive(Debug, Subcommand)]
 pub enum CommonCommand {
     /// List the records
-    #[command(after_help = "Example:\n  folkmoot exchange list --status proposed")]
+    #[command(after_help = "Example:\n  folkmoot exchange list")]
     List {
         /// Only records with this status
         #[arg(long)]
@@ -100,7 +100,9 @@ pub enum CommonCommand {
     #[command(after_help = "Example:\n  folkmoot exchange withdraw ID")]
     Withdraw(RecordId),
     /// Raise a dispute, which pauses the record until every cooperative involved has decided
-    #[command(after_help = "Example:\n  folkmoot exchange dispute ID \"The van never came\"")]
+    #[command(
+        after_help = "Example:\n  folkmoot exchange dispute ID \"This is not what we agreed\""
+    )]
     Dispute {
         /// The record's ID
         id: Uuid,
@@ -162,10 +164,15 @@ impl CommonsSession<'_> {
             ))),
             Err(refusal) => Err(refusal.into()),
             Ok(accepted) => {
-                self.output
-                    .print(&AcceptedReport(&accepted, self.acting_for))?;
+                let record = self.client.aggregate(accepted.aggregate_id).await;
+                let kind = record.as_ref().ok().map(Aggregate::kind);
+                self.output.print(&AcceptedReport {
+                    accepted: &accepted,
+                    kind,
+                    acting_for: self.acting_for,
+                })?;
                 // The command has succeeded, even if the record can't be shown.
-                match self.client.aggregate(accepted.aggregate_id).await {
+                match record {
                     Ok(now) if !self.output.is_json() => self.show(&[now], false).await.or(Ok(())),
                     _ => Ok(()),
                 }
@@ -276,7 +283,13 @@ impl CommonsSession<'_> {
     pub async fn run_common(mut self, kind: Kind, command: CommonCommand) -> Result<(), CliError> {
         match command {
             CommonCommand::List { status } => {
-                self.show(&self.all(kind, status).await?, false).await
+                let all = self.all(kind, status).await?;
+                if all.is_empty() && kind == Kind::Member && !self.output.is_json() {
+                    return self.output.line(
+                        "Nobody has a profile yet. Members add theirs with `folkmoot coop enrol`.",
+                    );
+                }
+                self.show(&all, false).await
             }
             CommonCommand::Show(RecordId { id }) => {
                 self.show(&[self.client.aggregate(id).await?], true).await?;

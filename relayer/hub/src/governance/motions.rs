@@ -41,6 +41,18 @@ impl Motions {
         }
     }
 
+    fn no_decision_needed(&self, head: &Head, cooperative: Uuid) -> Refusal {
+        let name = self.store.read(|state| {
+            let found = state.get(cooperative)?.cooperative()?;
+            Some(found.registration.legal_name.clone())
+        });
+        let name = name.unwrap_or_else(|| cooperative.to_string());
+        Rule::OutOfTurn.because(format!(
+            "{:?} is not waiting for a decision by cooperative {name}",
+            head.title
+        ))
+    }
+
     /// Builds the proposal by which a cooperative adopts an aggregate's motion or pays its share.
     ///
     /// A proposal without payments may instead be opened in the network's group, between the parties.
@@ -49,23 +61,7 @@ impl Motions {
             .motion
             .as_ref()
             .filter(|motion| motion.deciders.contains(&cooperative));
-        let motion = motion.ok_or_else(|| {
-            let name = self.store.read(|state| {
-                Some(
-                    state
-                        .get(cooperative)?
-                        .cooperative()?
-                        .registration
-                        .legal_name
-                        .clone(),
-                )
-            });
-            let name = name.unwrap_or_else(|| cooperative.to_string());
-            Rule::OutOfTurn.because(format!(
-                "{:?} is not waiting for a decision by cooperative {name}",
-                head.title
-            ))
-        })?;
+        let motion = motion.ok_or_else(|| self.no_decision_needed(head, cooperative))?;
         if let Some(earlier) = self
             .deciding(motion, cooperative)
             .filter(|one| is_alive(one))

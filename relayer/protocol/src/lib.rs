@@ -5,6 +5,7 @@
 pub mod election;
 pub mod intake;
 pub mod minutes;
+pub mod procedure;
 pub mod reader;
 pub mod reference;
 pub mod site;

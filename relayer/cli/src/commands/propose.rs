@@ -13,6 +13,7 @@ use folkmoot_api::bylaws::Formalities;
 use folkmoot_api::charter::Procedure;
 use folkmoot_api::msg::{ExecuteMsg, GroupView, ProposalSpec, SeatId, SeatSpec, Standing, Text};
 use folkmoot_api::wallet::Holder;
+use folkmoot_protocol::procedure::effective_procedure;
 use folkmoot_rules::ProposalId;
 use serde::{Deserialize, Serialize};
 
@@ -424,15 +425,19 @@ fn number_and_deadline(
 async fn procedure(reader: &Reader<'_>, actions: &[Action]) -> Result<Option<Procedure>, CliError> {
     let bill = Bill::of(actions)?;
     let charter = reader.charter().await?.charter;
-    if let Some(Action::Rescind { proposal }) = actions.first() {
+    let found = if let Some(Action::Rescind { proposal }) = actions.first() {
         let name = reader.proposal(*proposal).await?.procedure;
-        let mut all = charter.procedures.into_iter();
-        return Ok(all.find(|found| found.name == name));
-    }
-    let kind = actions.first().and_then(Action::kind);
-    Ok(charter
-        .procedure_for(kind, &bill)
-        .map(|(_, found)| found.clone()))
+        charter.procedures.iter().find(|found| found.name == name)
+    } else {
+        let kind = actions.first().and_then(Action::kind);
+        charter.procedure_for(kind, &bill).map(|(_, found)| found)
+    };
+    let houses = if charter.has_houses() {
+        reader.houses().await?
+    } else {
+        Vec::new()
+    };
+    Ok(found.map(|found| effective_procedure(&charter, found, actions, &houses)))
 }
 
 impl Report for Opened {
@@ -446,7 +451,7 @@ impl Report for Opened {
         lines.extend_from_slice(&self.schedule);
         lines.push("If it passes, it will:".to_owned());
         match self.actions.as_slice() {
-            [] => lines.push("  do nothing: it is a statement".to_owned()),
+            [] => lines.push("  record the decision, with no payment or other change".to_owned()),
             actions => lines.extend(actions.iter().map(|action| indent(action))),
         }
         lines.extend(self.warnings.iter().map(ProposalWarning::words));

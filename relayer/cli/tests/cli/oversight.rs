@@ -1,6 +1,6 @@
 //! Appointing an oversight group, which approves one decision and tries to veto another, all without JSON.
 
-use super::harness::{Net, on_both_chains};
+use super::harness::{Net, assert_has, on_both_chains};
 
 on_both_chains! {
     a_house_is_appointed_and_may_stop_what_it_was_told_of => oversight, 3;
@@ -54,4 +54,32 @@ fn oversight(net: Net) {
     decided(&net, 1, &house, "2", &["--end-review", &cell]);
     let error = net.error(1, &[&stop[..], &ground].concat());
     assert!(error.contains("there is no link with"), "{error}");
+}
+
+#[test]
+fn a_new_proposal_shows_the_reviews_that_the_contract_gives_it() {
+    let net = Net::start();
+    let joe = [format!("Joe={}", net.address(0))];
+    let [cell, house] = ["Cell", "House"].map(|name| net.create_group(name, &joe, &[]));
+    let [asked, agreed] = [&house, &cell].map(|group| format!("{group}@7d"));
+    decided(&net, 0, &cell, "1", &["--appoint-house", &asked]);
+    decided(&net, 0, &house, "1", &["--become-house", &agreed]);
+    let charter = net.json(0, &["charter", "show", "--preset=cell", "--house", &asked]);
+    std::fs::write(net.folder.path().join("charter.json"), charter.to_string()).unwrap();
+    decided(&net, 0, &cell, "2", &["--amend-charter=charter.json"]);
+    let propose = |action| {
+        let text = net.text(0, &["propose", &cell, "--title=T", action]);
+        let (_, procedure) = text.split_once("by this procedure:").unwrap();
+        procedure.to_owned()
+    };
+
+    assert_has(&propose("--spend=Joe:1ustake"), &["stop it within 14 d"]);
+    net.json(0, &["vote", &cell, "3", "yes"]);
+    net.json(0, &["execute", &cell, "3", "--refer"]);
+    let rescinding = propose("--rescind=3");
+    assert!(!rescinding.contains("Then group"), "{rescinding}");
+
+    // The procedure for rule changes says 11 days, but the longest review in the charter applies.
+    let amending = propose("--amend-charter=charter.json");
+    assert_has(&amending, &["approve it within 14 d"]);
 }

@@ -4,6 +4,7 @@ use askama::Template;
 use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::msg::ProposalSpec;
 use folkmoot_journal::{Group, reveal_proposal};
+use folkmoot_protocol::procedure::effective_procedure;
 
 use super::charter::seated;
 use super::description::Description;
@@ -30,7 +31,8 @@ impl<'a> Preview<'a> {
         let procedure = || {
             let bill = Bill::of(&spec.actions).ok()?;
             let (place, one) = charter.procedure_for(first.and_then(Action::kind), &bill)?;
-            Some((req.words.procedure(place + 1, one, Some(seated(group)))).lines)
+            let one = effective_procedure(charter, one, &spec.actions, &group.state.about.houses);
+            Some((req.words.procedure(place + 1, &one, Some(seated(group)))).lines)
         };
         let bylaws = group.bylaws().and_then(|state| state.bylaws.as_ref());
         let bylaws = bylaws

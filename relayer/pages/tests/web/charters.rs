@@ -98,13 +98,30 @@ async fn proposed(club: &Club, kind: &str, field: (&str, &str)) -> [Option<Revie
     })
 }
 
-#[tokio::test]
-async fn changing_the_charter_keeps_the_scope_of_oversight() {
+async fn with_oversight_of_payments() -> Club {
     let mut old = charter(3);
     old.procedures.push(old.procedures[0].clone());
     old.procedures[0].name = "payments".to_owned();
     old.procedures[0].covers = Covers::Kinds(vec![ActionKind::Spend]);
-    let (club, _) = with_oversight(old, ReviewMode::Ratify).await;
+    with_oversight(old, ReviewMode::Ratify).await.0
+}
+
+#[tokio::test]
+async fn the_preview_of_a_rule_change_shows_a_review_that_its_procedure_lacks() {
+    let club = with_oversight_of_payments().await;
+    let mut eve = Browser::of(&club.relay, "Eve").await;
+    eve.open(&club.at("propose/charter"))
+        .await
+        .send("review", &[("title", "New"), ("preset", "association")])
+        .await
+        .shows(200, "<pre");
+    let requirements = between(&eve.html, "What it needs to pass", "</details>");
+    assert!(requirements.contains("must then approve"), "{requirements}");
+}
+
+#[tokio::test]
+async fn changing_the_charter_keeps_the_scope_of_oversight() {
+    let club = with_oversight_of_payments().await;
     for preset in ["association", "housing-cooperative"] {
         assert_eq!(
             proposed(&club, "charter", ("preset", preset)).await,

@@ -134,7 +134,7 @@ cli-preset-association = For a club or association whose members take turns as c
 cli-preset-consensus-community = For people who live or work closely together. One block stops a proposal, with a week to resolve it. Only membership and joint decisions fall back to a three-quarters vote.
 cli-preset-sociocratic-circle = For a team that works by consent. A proposal passes if nobody objects. An objection must give a reason, so that the proposal can be improved.
 cli-preset-cell = For a core team of fewer than ten that works by consent. Contributors can propose but not vote. An oversight group can review its budgets and rules.
-cli-preset-stakeholder-group = For the people that a team serves, as its oversight group. A majority has a week to veto or ratify the team's decision. Its own decisions pass unless two members block.
+cli-preset-stakeholder-group = For the people that a team serves, as its oversight group. A majority can veto or ratify the team's decision. Its own decisions pass unless two members block.
 cli-preset-federation = For independent groups that decide a few things together, with one vote each. Membership and rules need two thirds. Representatives decide small payments, if the rules set a limit for them.
 cli-preset-plain = One rule for every decision: { $rule }.
 

@@ -131,7 +131,7 @@ cli-preset-association = Para un club o asociación cuyos miembros se turnan en 
 cli-preset-consensus-community = Para personas que conviven o trabajan muy unidas. Un bloqueo detiene una propuesta, con una semana para resolverlo. Solo las decisiones conjuntas y sobre miembros pasan a una votación por tres cuartos.
 cli-preset-sociocratic-circle = Para un equipo que decide por consentimiento. Una propuesta se aprueba si nadie objeta. Toda objeción debe dar un motivo, para poder mejorar la propuesta.
 cli-preset-cell = Para un equipo de menos de diez personas que decide por consentimiento. Los colaboradores proponen, pero no votan. Un grupo de supervisión puede revisar sus presupuestos y reglas.
-cli-preset-stakeholder-group = Para las personas a las que sirve un equipo, como su grupo de supervisión. La mayoría tiene una semana para vetar o ratificar una decisión del equipo. Sus propias decisiones se aprueban salvo que bloqueen dos miembros.
+cli-preset-stakeholder-group = Para las personas a las que sirve un equipo, como su grupo de supervisión. La mayoría puede vetar o ratificar una decisión del equipo. Sus propias decisiones se aprueban salvo que bloqueen dos miembros.
 cli-preset-federation = Para grupos independientes que deciden algunas cosas juntos, con un voto cada uno. Los miembros y las reglas requieren dos tercios. Los representantes deciden los pagos pequeños, si las reglas les fijan un límite.
 cli-preset-plain = Una sola regla para todas las decisiones: { $rule }.
 

@@ -12,7 +12,7 @@ const MAX_HOLDER: u64 = 200;
 /// An exclusive lock on a database. It is released on drop, or when the process ends for any reason.
 #[derive(Debug)]
 pub struct Lock {
-    _file: File,
+    file: File,
 }
 
 impl Lock {
@@ -53,7 +53,14 @@ impl Lock {
         let _ = file
             .set_len(0)
             .and_then(|()| file.write_all(holder.as_bytes()));
-        Ok(Self { _file: file })
+        Ok(Self { file })
+    }
+}
+
+impl Drop for Lock {
+    fn drop(&mut self) {
+        // Closing the file isn't enough. A child process that is just starting has a copy of it, which keeps the lock.
+        let _ = self.file.unlock();
     }
 }
 
@@ -85,5 +92,15 @@ mod tests {
             "{error}"
         );
         drop(lock);
+    }
+
+    #[test]
+    fn dropping_the_lock_releases_it_while_a_copy_of_its_file_is_open() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("relay.db");
+        let lock = Lock::take(&path, "process 7").unwrap();
+        let _inherited = lock.file.try_clone().unwrap();
+        drop(lock);
+        assert!(Lock::take(&path, "process 8").is_ok());
     }
 }

@@ -60,7 +60,7 @@ const LOCK: &str = "lock";
 #[derive(Debug)]
 pub(crate) struct Folder {
     pub(crate) path: PathBuf,
-    _lock: File,
+    lock: File,
 }
 
 impl Folder {
@@ -77,7 +77,7 @@ impl Folder {
         let path = path.canonicalize().map_err(Error::file(path))?;
         let lock = File::create(&ours).map_err(Error::file(&ours))?;
         match lock.try_lock() {
-            Ok(()) => Ok(Self { path, _lock: lock }),
+            Ok(()) => Ok(Self { path, lock }),
             Err(TryLockError::WouldBlock) => Err(Error::Busy(path)),
             Err(TryLockError::Error(error)) => Err(Error::file(ours)(error)),
         }
@@ -131,6 +131,13 @@ impl Folder {
     }
 }
 
+impl Drop for Folder {
+    fn drop(&mut self) {
+        // A child process that is just starting has a copy of the file, which would keep the lock.
+        drop(self.lock.unlock());
+    }
+}
+
 /// Reads `network.json`, if it exists.
 pub(crate) fn description(home: &Path) -> Result<Option<Description>, Error> {
     let path = home.join(DESCRIPTION);
@@ -140,4 +147,18 @@ pub(crate) fn description(home: &Path) -> Result<Option<Description>, Error> {
     let text = fs::read_to_string(&path).map_err(Error::file(&path))?;
     let description = serde_json::from_str(&text).map_err(|error| Error::content(path, error))?;
     Ok(Some(description))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn dropping_the_folder_unlocks_it_while_a_copy_of_its_lock_file_is_open() {
+        let home = tempfile::tempdir().unwrap();
+        let folder = Folder::lock(home.path()).unwrap();
+        let _inherited = folder.lock.try_clone().unwrap();
+        drop(folder);
+        assert!(Folder::lock(home.path()).is_ok());
+    }
 }

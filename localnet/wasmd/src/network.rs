@@ -132,7 +132,7 @@ impl Network {
         let wasmd = binary::wasmd()?;
         let folder = Folder::lock(&options.home)?;
         if folder::description(&folder.path)?.is_some() {
-            return Err(Error::Foreign(folder.path));
+            return Err(Error::Foreign(folder.path.clone()));
         }
         let mut network = Self {
             description: genesis::init_nodes(&folder, &wasmd, count)?,

@@ -156,7 +156,7 @@ fn is_abandoned(folder: &Path) -> bool {
 pub(crate) struct Lock {
     /// Set if the lock file did not exist before. It is removed again, since it may belong to the wrong user.
     created: Option<PathBuf>,
-    _file: File,
+    file: File,
 }
 
 impl Lock {
@@ -168,10 +168,7 @@ impl Lock {
             .open(path)
             .map_err(BackupError::io(path))?;
         match file.try_lock() {
-            Ok(()) => Ok(Self {
-                created,
-                _file: file,
-            }),
+            Ok(()) => Ok(Self { created, file }),
             Err(TryLockError::WouldBlock) => Err(BackupError::InUse(path.to_owned())),
             Err(TryLockError::Error(error)) => Err(BackupError::io(path)(error)),
         }
@@ -183,5 +180,21 @@ impl Drop for Lock {
         if let Some(path) = &self.created {
             drop(fs::remove_file(path));
         }
+        // A child process that is just starting has a copy of the file, which would keep the lock.
+        drop(self.file.unlock());
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn dropping_the_lock_releases_it_while_a_copy_of_its_file_is_open() {
+        let existing = tempfile::NamedTempFile::new().unwrap();
+        let lock = Lock::take(existing.path()).unwrap();
+        let _inherited = lock.file.try_clone().unwrap();
+        drop(lock);
+        assert!(Lock::take(existing.path()).is_ok());
     }
 }

@@ -34,6 +34,8 @@ use crate::{
 const LAG_TIMEOUTS: (Duration, Duration) = (Duration::from_secs(5), Duration::from_millis(300));
 /// The maximum number of status requests while the answer is below the highest height seen.
 const STATUS_ATTEMPTS: u32 = 3;
+/// How many times to request a block that should exist, and the interval between requests.
+const BLOCK_POLLS: (u32, Duration) = (50, Duration::from_millis(100));
 
 /// A client for one chain, backed by one or more nodes. Clones share their connections.
 ///
@@ -170,6 +172,19 @@ impl Client {
             .highest_seen
             .fetch_max(height, Ordering::Relaxed);
         before.max(height)
+    }
+
+    /// Like [`Node::block`], but waits a few seconds for the block. Use it for a height that a node has reported, because
+    /// nodes report a block before they have executed it.
+    pub async fn wait_for_block(&self, height: u64) -> Result<Option<BlockView>, ChainError> {
+        let (attempts, interval) = BLOCK_POLLS;
+        for _ in 0..attempts {
+            if let Some(block) = self.block(height).await? {
+                return Ok(Some(block));
+            }
+            SystemClock.sleep(interval).await;
+        }
+        Ok(None)
     }
 
     /// Returns whether the application has applied the block at `height`.

@@ -4,9 +4,8 @@
 use std::time::Duration;
 
 use folkmoot_api::msg::{ExecuteMsg, WalletSignature};
-use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::keystore::{KeyInfo, KeyKind};
-use folkmoot_chain::{Client, Event, Node};
+use folkmoot_chain::{Client, Event};
 use folkmoot_daemon::relay::order_events;
 use folkmoot_protocol::intake::ReceiptState;
 use folkmoot_rules::Seconds;
@@ -24,8 +23,6 @@ use crate::{CliError, display};
 
 /// How long an order stays valid. It is short, so that an order reported as failed can't take effect a week later.
 pub const ORDER_LIFETIME: Seconds = Seconds(3_600);
-/// The number of attempts to fetch the relayer's block from a lagging node, and the interval between them.
-const BLOCK_POLLS: (usize, Duration) = (50, Duration::from_millis(100));
 
 /// A key that sends no transactions, and the relayer that submits what it signs.
 #[derive(Debug)]
@@ -177,12 +174,7 @@ fn noun(file: &SignedFile) -> &'static str {
 /// events.
 async fn transaction_events(client: &Client, receipt: &Receipt) -> Option<Vec<Event>> {
     let (hash, height) = (receipt.tx.as_ref()?.parse().ok()?, receipt.height?);
-    for _ in 0..BLOCK_POLLS.0 {
-        if let Some(block) = client.block(height).await.ok()? {
-            let found = block.txs.into_iter().find(|tx| tx.hash == hash);
-            return found.map(|tx| tx.events);
-        }
-        SystemClock.sleep(BLOCK_POLLS.1).await;
-    }
-    None
+    let block = client.wait_for_block(height).await.ok()??;
+    let found = block.txs.into_iter().find(|tx| tx.hash == hash);
+    found.map(|tx| tx.events)
 }

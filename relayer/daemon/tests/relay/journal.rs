@@ -5,7 +5,7 @@ mod snapshots;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use faults::{Fault, Proxy};
+use faults::{Fault, Proxy, Rule};
 use folkmoot_chain::{Client, Node};
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{Cast, ExecuteMsg};
@@ -214,6 +214,23 @@ async fn history_is_read_with_or_without_an_index_and_gaps_are_reported() {
         assert_eq!(proxy.requests()["block"] > 50, nth == 1);
         kept.assert_consistent().await;
     }
+}
+
+#[tokio::test]
+async fn catching_up_waits_for_a_block_that_the_node_is_still_executing() {
+    let club = Club::founded().await;
+    let head = club.world.client.status().await.unwrap().height;
+    let proxy = Proxy::before(&club.world.chain.rpc_url()).await.unwrap();
+    let client = Client::connect(&proxy.url()).await.unwrap();
+    let mut kept = club.journal("live", &client).await;
+
+    let heights = head..=head;
+    proxy.set(Rule::of(Fault::NoResults { heights }).times(2));
+    proxy.set(Rule::of(Fault::Stalled { at: head - 1 }).only(&["abci_info"]));
+
+    let group = kept.group().await;
+    assert_eq!(movements(&group), ["contribution_received 0 100"]);
+    assert_eq!(group.history.missing_to, None);
 }
 
 #[tokio::test]

@@ -229,10 +229,10 @@ impl Follower {
 
     /// Returns `None` if the block is permanently unavailable.
     pub(super) async fn block(&self, height: u64) -> Result<Option<BlockView>, JournalError> {
-        let mut found = self.client.block(height).await;
+        let mut found = self.client.wait_for_block(height).await;
         for _ in 1..MAX_ATTEMPTS {
             if let Err(ChainError::Decode { .. }) = found {
-                found = self.client.block(height).await;
+                found = self.client.wait_for_block(height).await;
             }
         }
         match found {

@@ -80,6 +80,13 @@ impl From<Problem> for Refusal {
     }
 }
 
+impl From<folkmoot_services::Error> for Refusal {
+    fn from(error: folkmoot_services::Error) -> Self {
+        let status = StatusCode::from_u16(error.status).unwrap_or(StatusCode::SERVICE_UNAVAILABLE);
+        Self::new(status, error.code).because(error.detail)
+    }
+}
+
 impl From<Refusal> for Problem {
     fn from(refusal: Refusal) -> Self {
         let kind = format!("/problems/{}", refusal.slug);

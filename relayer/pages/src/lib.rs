@@ -17,7 +17,6 @@ mod forms;
 mod host;
 mod intake;
 mod invitations;
-mod ledger_cache;
 mod notifications;
 mod paths;
 mod query;

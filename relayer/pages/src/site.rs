@@ -8,6 +8,7 @@ use folkmoot_api::wallet::Wallet;
 use folkmoot_database::Source;
 use folkmoot_journal::Model;
 use folkmoot_rules::Seconds;
+use folkmoot_services::ledger_cache::LedgerCache;
 use folkmoot_words::Denomination;
 use tokio::sync::{Mutex, mpsc, oneshot, watch};
 
@@ -16,7 +17,6 @@ use crate::discussion::{LogoCache, anchor_older_posts};
 use crate::host::Host;
 use crate::intake::Intake;
 use crate::invitations::forget_unclaimed;
-use crate::ledger_cache::LedgerCache;
 use crate::notifications::{Mail, Retries, StreamLimits};
 use crate::register::Registers;
 use crate::request::Renderer;

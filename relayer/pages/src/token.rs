@@ -6,9 +6,9 @@
 use std::hash::{BuildHasher, RandomState};
 
 use folkmoot_rules::Seconds;
+pub(crate) use folkmoot_services::secret::{id_of, random_token};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use sha2::{Digest, Sha256};
 use sqlx::AnyConnection;
 
 use crate::database::Database;
@@ -33,11 +33,6 @@ const FIND: &str = "SELECT body FROM tokens WHERE abs($1 - started_at) < expires
 const FIND_ALL: &str = "SELECT id, body FROM tokens WHERE abs($1 - started_at) < expires_at - started_at AND kind = $2 \
     ORDER BY started_at DESC, id";
 
-/// Returns 128 random bits in hexadecimal.
-pub(crate) fn random_token() -> String {
-    hex::encode(rand::random::<[u8; 16]>())
-}
-
 /// A value that [`Tokens`] can store, as JSON.
 pub(crate) trait Expiring: Serialize + DeserializeOwned + Send + Sync {
     /// The name of the type in the database.
@@ -60,11 +55,6 @@ pub(crate) struct Tokens {
     db: Database,
     /// Hashes client addresses with a random key, so that they can't be recovered from the database.
     client_hasher: RandomState,
-}
-
-/// Returns the hash that is stored in place of a token.
-pub(crate) fn id_of(token: &str) -> String {
-    hex::encode(Sha256::digest(token))
 }
 
 fn to_json(value: &impl Expiring) -> Result<String, sqlx::Error> {

@@ -120,8 +120,21 @@ const ARROWS: &[(&str, &[&str])] = &[
         ],
     ),
     (
+        "folkmoot-services",
+        &[
+            "folkmoot-api",
+            "folkmoot-database",
+            "folkmoot-input",
+            "folkmoot-journal",
+            "folkmoot-protocol",
+            "folkmoot-rules",
+            "folkmoot-words",
+        ],
+    ),
+    (
         "folkmoot-pages",
         &[
+            "folkmoot-services",
             "folkmoot-http",
             "folkmoot-audit",
             "folkmoot-booth",
@@ -276,6 +289,7 @@ const ARROWS: &[(&str, &[&str])] = &[
 
 /// Forbidden dependencies, which would bring in storage, a clock, a network or a runtime.
 const KEPT_OUT: &[(&str, &[&str])] = &[
+    ("folkmoot-services", &["askama", "axum"]),
     (
         "folkmoot-rules",
         &[
@@ -430,11 +444,12 @@ fn arrows_between_the_crates_go_one_way() {
 }
 
 /// Cargo lets a crate's tests depend on crates that depend on it, which makes them as slow to build as those. Only the
-/// hub's and the web app's tests may, because they run against a whole server.
+/// hub's and the web app's tests may, because they run against a whole server, and the services' tests, which
+/// use the harness for their chain.
 #[test]
 fn the_tests_of_a_crate_do_not_turn_an_arrow_round() {
     let (mut left, mut normal) = (dependencies_of(|_| true), dependencies());
-    for name in ["folkmoot-hub", "folkmoot-pages"] {
+    for name in ["folkmoot-hub", "folkmoot-pages", "folkmoot-services"] {
         left.extend(normal.remove_entry(name));
     }
     // The harness is part of the daemon's own tests.

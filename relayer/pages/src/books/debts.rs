@@ -3,12 +3,12 @@
 use folkmoot_api::books::Entry;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::{Group, Movement};
+use folkmoot_services::ledger_cache::PaymentPosition;
 use folkmoot_words::say;
 
 use super::lines::count_repeats;
 use super::payments;
 use super::records::describe;
-use crate::ledger_cache::PaymentPosition;
 use crate::request::RequestContext;
 use crate::signing;
 use crate::ui::{Form, Page};

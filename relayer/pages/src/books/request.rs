@@ -7,13 +7,14 @@ use folkmoot_api::action::Action;
 use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, SeatView, Text as Written};
 use folkmoot_journal::Group;
+use folkmoot_services::seal::seal;
 use folkmoot_words::say;
 
 use super::bank_details::{self, MAX_DETAILS};
 use super::records::{Party, Payment};
 use crate::discussion::files::MAX_FILE;
 use crate::error::Refusal;
-use crate::register::{PrivateText, TextKind, seal};
+use crate::register::{PrivateText, TextKind};
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Buttons, Form, FormScreen, Notice, Page, Text};
 use crate::{paths, signing};
@@ -238,7 +239,7 @@ impl Request {
             };
             let mut act = ExecuteMsg::Propose { proposal };
             if req.wants_json() {
-                seal(req, group, &mut act).await?;
+                seal(req.services(), group, &mut act).await?;
                 return Ok(Answer::json(act));
             }
             let name = "page-propose".to_owned();

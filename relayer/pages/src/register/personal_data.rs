@@ -4,6 +4,7 @@ use askama::Template;
 use folkmoot_api::msg::SeatView;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site::{MemberData, PersonalData};
+use folkmoot_services::register::is_erased;
 use folkmoot_words::say;
 use serde_json::json;
 
@@ -74,7 +75,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         }
         groups.push(Membership {
             awaits_import: req.awaits_import(group),
-            is_erased: req.site.db.is_erased(group.address(), &seat.name).await?,
+            is_erased: is_erased(&req.site.db, group.address(), &seat.name).await?,
             group: words.foreign(group.name()),
             about: match seat.left_at {
                 Some(at) => say!(words, "member-left", day = words.day(at, req.now())),

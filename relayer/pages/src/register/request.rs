@@ -3,7 +3,7 @@
 use folkmoot_journal::Group;
 use serde::de::DeserializeOwned;
 
-use super::{Privacy, PrivateText, Profile, Reference, Resolver, TextKind, add_texts};
+use super::{Privacy, PrivateText, Profile, Reference, Resolver};
 use crate::error::Refusal;
 use crate::request::RequestContext;
 
@@ -39,18 +39,12 @@ impl RequestContext {
         group: &str,
         reference: Reference,
     ) -> Option<T> {
-        match self.readable.get(group)?.texts.get(&reference)? {
-            (TextKind::Record, body) => serde_json::from_str(body).ok(),
-            _ => None,
-        }
+        self.services().record(group, reference)
     }
 
     /// Resolves references that aren't part of the model yet, such as those in a message to sign.
     pub(crate) fn resolver(&self) -> Resolver {
-        Resolver::new(
-            self.readable.values().cloned().collect(),
-            self.words.language,
-        )
+        self.services().resolver()
     }
 
     pub(crate) async fn keep_private(
@@ -58,8 +52,6 @@ impl RequestContext {
         group: &str,
         texts: &[PrivateText],
     ) -> Result<(), Refusal> {
-        let mut transaction = self.site.db.begin_write().await?;
-        add_texts(transaction.connection(), group, texts, self.now()).await?;
-        Ok(transaction.commit().await?)
+        Ok(self.services().keep_private(group, texts).await?)
     }
 }

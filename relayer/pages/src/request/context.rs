@@ -9,6 +9,7 @@ use axum::http::{HeaderMap, StatusCode, Uri, header};
 use folkmoot_api::msg::SeatView;
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::{Group, Model, Proposal};
+use folkmoot_services::{Caller, Context};
 use folkmoot_words::{Language, TimeZone, Words};
 
 use super::client_addr::ClientAddr;
@@ -178,6 +179,22 @@ impl RequestContext {
         (self.site.registers).view(chain, &self.readable, self.words.language)
     }
 
+    /// Returns the context in which a service acts for the visitor.
+    pub(crate) fn services(&self) -> Context<'_> {
+        Context {
+            db: &self.site.db,
+            registers: &self.site.registers,
+            ledgers: &self.site.ledgers,
+            chain: &self.chain,
+            model: &self.model,
+            readable: &self.readable,
+            words: &self.words,
+            caller: self.signed_in().map_or(Caller::Anonymous, Caller::Wallet),
+            prefix: &self.site.settings.prefix,
+            clock: self.clock(),
+        }
+    }
+
     /// Identifies this browser by a hash of its CSRF token, which must not be stored.
     pub(crate) fn browser_id(&self) -> String {
         id_of(&self.csrf)
@@ -232,15 +249,7 @@ impl RequestContext {
     }
 
     pub(crate) fn group_at(&self, address: &str) -> Result<&Group, Refusal> {
-        self.model.group(address).ok_or_else(|| {
-            if self.chain.group(address).is_some() {
-                return Refusal::members_only();
-            }
-            match self.model.position == 0 || self.model.unread.contains_key(address) {
-                true => Refusal::new(StatusCode::SERVICE_UNAVAILABLE, "try-later"),
-                false => Refusal::missing("group-not-followed"),
-            }
-        })
+        Ok(self.services().group(address)?)
     }
 
     /// Returns the proposal that the path names, with its group.

@@ -5,14 +5,15 @@ use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_journal::Group;
 use folkmoot_protocol::intake::{BallotRequest, Message, OrderRequest};
 use folkmoot_rules::{Choice, ProposalId, Seconds};
+use folkmoot_services::seal::{seal, seal_reason};
 use folkmoot_wallets::SignInService;
 
 use super::request::{SigningKind, SigningRequest};
 use crate::error::Refusal;
 use crate::invitations::waiting_notice;
+use crate::paths;
 use crate::request::{Answer, Reply, RequestContext, Submission};
 use crate::token::random_token;
-use crate::{paths, register};
 
 /// How long a sign-in message is valid.
 pub(super) const SIGN_IN_LIFETIME: Seconds = Seconds::minutes(10);
@@ -30,7 +31,7 @@ pub(crate) async fn ballot(
         .as_ref()
         .ok_or_else(|| Refusal::forbidden("not-a-member"))?;
     let mut reason = reason.to_owned();
-    register::seal_reason(req, group, &mut reason).await?;
+    seal_reason(req.services(), group, &mut reason).await?;
     let request = BallotRequest {
         choice,
         wallet: wallet.key().to_owned(),
@@ -69,7 +70,7 @@ pub(crate) async fn order(
     if matches!(act, ExecuteMsg::Propose { .. }) && waiting_notice(req, group).is_some() {
         return Err(Refusal::conflict("founders-awaited"));
     }
-    register::seal(req, group, &mut act).await?;
+    seal(req.services(), group, &mut act).await?;
     let request = OrderRequest {
         wallet: wallet.key().to_owned(),
         act: Box::new(act),

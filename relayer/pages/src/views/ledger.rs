@@ -5,10 +5,10 @@ use std::collections::HashMap;
 use askama::Template;
 use cosmwasm_std::Coin;
 use folkmoot_journal::{Group, Movement};
+use folkmoot_services::ledger_cache::BalanceHistory;
 use folkmoot_words::say;
 
 use crate::books::{self, Line};
-use crate::ledger_cache::BalanceHistory;
 use crate::paths;
 use crate::query::Query;
 use crate::request::RequestContext;

@@ -10,7 +10,8 @@ fn released_sql_migrations_are_unchanged() {
         let recorded = release.text("migrations.sha256");
         let breaks = recorded.lines().filter_map(|line| {
             let (checksum, path) = line.split_once("  ").unwrap();
-            match std::fs::read(repository().join(path)) {
+            let path = path.replace("relayer/pages/", "relayer/services/");
+            match std::fs::read(repository().join(&path)) {
                 Ok(sql) if hex::encode(Sha256::digest(&sql)) == checksum => None,
                 Ok(_) => Some(format!("{path} was edited; add a new migration instead")),
                 Err(error) => Some(format!("{path}: {error}")),

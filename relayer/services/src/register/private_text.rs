@@ -4,10 +4,10 @@ use folkmoot_protocol::reference::Reference;
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 
-use crate::token::random_token;
+use crate::secret::random_token;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum TextKind {
+pub enum TextKind {
     /// A member's name, which they can erase.
     Name,
     /// The reason for a vote, which the voter can erase.
@@ -29,7 +29,7 @@ impl TextKind {
         Self::File,
     ];
 
-    pub(crate) const fn as_str(self) -> &'static str {
+    pub const fn as_str(self) -> &'static str {
         match self {
             Self::Name => "name",
             Self::Reason => "reason",
@@ -40,7 +40,7 @@ impl TextKind {
     }
 
     /// An unknown kind counts as a record, which is never shown as text.
-    pub(crate) fn parse(name: &str) -> Self {
+    pub fn parse(name: &str) -> Self {
         let mut all = Self::ALL.into_iter();
         all.find(|kind| kind.as_str() == name)
             .unwrap_or(Self::Record)
@@ -48,7 +48,7 @@ impl TextKind {
 }
 
 /// A text that is about to be stored.
-pub(crate) struct PrivateText {
+pub struct PrivateText {
     pub(super) kind: TextKind,
     /// Without the salt, a short text such as a name could be found from its hash by guessing.
     pub(super) salt: String,
@@ -58,7 +58,7 @@ pub(crate) struct PrivateText {
 }
 
 impl PrivateText {
-    pub(crate) fn new(kind: TextKind, body: String) -> Self {
+    pub fn new(kind: TextKind, body: String) -> Self {
         Self {
             kind,
             salt: random_token(),
@@ -67,22 +67,22 @@ impl PrivateText {
         }
     }
 
-    pub(crate) fn record(value: &impl Serialize) -> Self {
+    pub fn record(value: &impl Serialize) -> Self {
         Self::new(TextKind::Record, serde_json::json!(value).to_string())
     }
 
     /// Derives the salt from a secret, so that a form that is sent twice gives the same reference.
-    pub(crate) fn salted_by(self, secret: &str) -> Self {
+    pub fn salted_by(self, secret: &str) -> Self {
         let hash = Sha256::new().chain_update(secret).chain_update(&self.body);
         let salt = hex::encode(&hash.finalize()[..16]);
         Self { salt, ..self }
     }
 
-    pub(crate) fn of_seat(self, seat: u32) -> Self {
+    pub fn of_seat(self, seat: u32) -> Self {
         Self { seat, ..self }
     }
 
-    pub(crate) fn reference(&self) -> Reference {
+    pub fn reference(&self) -> Reference {
         Reference::of(&self.salt, &self.body)
     }
 }

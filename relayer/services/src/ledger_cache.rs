@@ -7,26 +7,26 @@ use folkmoot_journal::MovementCache;
 use tokio::sync::Mutex;
 
 #[derive(Default)]
-pub(crate) struct LedgerCache {
+pub struct LedgerCache {
     /// The key and amount of each payment that was unpaid at the last check.
-    pub(crate) outstanding: MovementCache<Mutex<Vec<(String, Coin)>>>,
+    pub outstanding: MovementCache<Mutex<Vec<(String, Coin)>>>,
     /// The payments from the books, sorted by payee and then by age.
-    pub(crate) by_payee: MovementCache<Vec<PaymentPosition>>,
+    pub by_payee: MovementCache<Vec<PaymentPosition>>,
     /// By denomination.
-    pub(crate) balances: MovementCache<HashMap<String, BalanceHistory>>,
+    pub balances: MovementCache<HashMap<String, BalanceHistory>>,
 }
 
 #[derive(Clone, Copy)]
-pub(crate) struct PaymentPosition {
+pub struct PaymentPosition {
     /// The index in the group's movements.
-    pub(crate) index: usize,
+    pub index: usize,
     /// The number of identical payments before it in the same block and proposal.
-    pub(crate) repeat: usize,
+    pub repeat: usize,
 }
 
 #[derive(Default)]
-pub(crate) struct BalanceHistory {
+pub struct BalanceHistory {
     /// The Unix time of each movement and the balance after it, oldest first.
-    pub(crate) levels: Vec<(u64, Uint256)>,
-    pub(crate) highest: Uint256,
+    pub levels: Vec<(u64, Uint256)>,
+    pub highest: Uint256,
 }

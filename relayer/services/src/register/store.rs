@@ -7,22 +7,22 @@ use crate::database::{Database, ROWS_PER_INSERT, insert_rows};
 
 /// A group's settings on this site.
 #[derive(Debug, Clone, Default, FromRow)]
-pub(crate) struct Profile {
+pub struct Profile {
     #[sqlx(rename = "grp")]
-    pub(crate) group: String,
+    pub group: String,
     #[sqlx(try_from = "String")]
-    pub(crate) privacy: Privacy,
+    pub privacy: Privacy,
     /// The currency of its books. Empty if it chose none.
-    pub(crate) currency: String,
+    pub currency: String,
     /// The purpose that its founder typed. Only a decision can adopt it.
-    pub(crate) purpose: String,
+    pub purpose: String,
     /// The token of its link for asking to join. Empty while that is turned off.
-    pub(crate) request_token: String,
-    pub(crate) version: i64,
+    pub request_token: String,
+    pub version: i64,
 }
 
 /// Stores texts, and raises the group's version even if there are none. A text that is already stored is skipped.
-pub(crate) async fn add_texts(
+pub async fn add_texts(
     db: &mut AnyConnection,
     group: &str,
     texts: &[PrivateText],
@@ -50,7 +50,7 @@ pub(crate) async fn add_texts(
 
 impl Profile {
     /// Stores the settings of a new group. A group that already has settings keeps them.
-    pub(crate) async fn create(&self, db: &mut AnyConnection) -> Result<(), sqlx::Error> {
+    pub async fn create(&self, db: &mut AnyConnection) -> Result<(), sqlx::Error> {
         let insert = sqlx::query(
             "INSERT INTO registers (grp, privacy, currency, purpose) VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING",
         );
@@ -60,7 +60,7 @@ impl Profile {
     }
 
     /// Stores imported settings in place of any public ones. Returns false if the group is already private here.
-    pub(crate) async fn import(&self, db: &mut AnyConnection) -> Result<bool, sqlx::Error> {
+    pub async fn import(&self, db: &mut AnyConnection) -> Result<bool, sqlx::Error> {
         let upsert = sqlx::query(
             "INSERT INTO registers (grp, privacy, currency, purpose) VALUES ($1, $2, $3, $4) ON CONFLICT (grp) DO UPDATE \
              SET privacy = $2, currency = $3, purpose = $4, version = registers.version + 1 WHERE registers.privacy = 'public'",
@@ -71,43 +71,39 @@ impl Profile {
     }
 }
 
-impl Database {
-    /// Returns a number that changes whenever any register does.
-    pub(super) async fn sum_of_versions(&self) -> Result<i64, sqlx::Error> {
-        let sum =
-            sqlx::query_scalar("SELECT CAST(coalesce(sum(version), 0) AS BIGINT) FROM registers");
-        sum.fetch_one(self.readers()).await
-    }
+/// Returns a number that changes whenever any register does.
+pub(super) async fn sum_of_versions(db: &Database) -> Result<i64, sqlx::Error> {
+    let sum = sqlx::query_scalar("SELECT CAST(coalesce(sum(version), 0) AS BIGINT) FROM registers");
+    sum.fetch_one(db.readers()).await
+}
 
-    /// Whether a name on the chain is a reference whose text is gone.
-    pub(super) async fn is_erased(&self, group: &str, name: &str) -> Result<bool, sqlx::Error> {
-        let Some(reference) = Reference::parse(name) else {
-            return Ok(false);
-        };
-        let row = sqlx::query("SELECT hash FROM private_texts WHERE grp = $1 AND hash = $2");
-        let row = row.bind(group).bind(reference.hex());
-        Ok(row.fetch_optional(self.readers()).await?.is_none())
-    }
+/// Whether a name on the chain is a reference whose text is gone.
+pub async fn is_erased(db: &Database, group: &str, name: &str) -> Result<bool, sqlx::Error> {
+    let Some(reference) = Reference::parse(name) else {
+        return Ok(false);
+    };
+    let row = sqlx::query("SELECT hash FROM private_texts WHERE grp = $1 AND hash = $2");
+    let row = row.bind(group).bind(reference.hex());
+    Ok(row.fetch_optional(db.readers()).await?.is_none())
+}
 
-    pub(super) async fn profiles(&self) -> Result<Vec<Profile>, sqlx::Error> {
-        let all = sqlx::query_as("SELECT * FROM registers");
-        all.fetch_all(self.readers()).await
-    }
+pub(super) async fn profiles(db: &Database) -> Result<Vec<Profile>, sqlx::Error> {
+    let all = sqlx::query_as("SELECT * FROM registers");
+    all.fetch_all(db.readers()).await
+}
 
-    pub(super) async fn register(
-        &self,
-        group: &str,
-        version: i64,
-    ) -> Result<Register, sqlx::Error> {
-        let rows = sqlx::query_as(
-            "SELECT hash, kind, body FROM private_texts WHERE grp = $1 AND kind != 'file'",
-        );
-        let rows: Vec<(String, String, String)> =
-            rows.bind(group).fetch_all(self.readers()).await?;
-        let texts = rows.into_iter().filter_map(|(hash, kind, body)| {
-            Some((Reference::from_hex(&hash)?, (TextKind::parse(&kind), body)))
-        });
-        let texts = texts.collect();
-        Ok(Register { version, texts })
-    }
+pub(super) async fn register(
+    db: &Database,
+    group: &str,
+    version: i64,
+) -> Result<Register, sqlx::Error> {
+    let rows = sqlx::query_as(
+        "SELECT hash, kind, body FROM private_texts WHERE grp = $1 AND kind != 'file'",
+    );
+    let rows: Vec<(String, String, String)> = rows.bind(group).fetch_all(db.readers()).await?;
+    let texts = rows.into_iter().filter_map(|(hash, kind, body)| {
+        Some((Reference::from_hex(&hash)?, (TextKind::parse(&kind), body)))
+    });
+    let texts = texts.collect();
+    Ok(Register { version, texts })
 }

@@ -11,7 +11,7 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::{Language, Words, say};
 use hashlink::LinkedHashMap;
 
-use super::{Privacy, Profile, Reference, Register};
+use super::{Privacy, Profile, Reference, Register, store};
 use crate::database::Database;
 
 /// How long a visitor without a session may miss another process's change, in seconds. Until then they see a new group
@@ -21,10 +21,10 @@ const MAX_AGE: u64 = 5;
 const CAPACITY: usize = 256;
 
 /// The registers that a visitor may read, by group.
-pub(crate) type Readable = BTreeMap<String, Arc<Register>>;
+pub type Readable = BTreeMap<String, Arc<Register>>;
 
 #[derive(Default)]
-pub(crate) struct Registers {
+pub struct Registers {
     profiles: Mutex<Arc<BTreeMap<String, Profile>>>,
     sum_of_versions: AtomicI64,
     refreshed_at: AtomicU64,
@@ -63,18 +63,18 @@ fn insert<K: Eq + Hash, V>(cache: &Mutex<LinkedHashMap<K, V>>, capacity: usize, 
 }
 
 impl Registers {
-    pub(crate) fn profiles(&self) -> Arc<BTreeMap<String, Profile>> {
+    pub fn profiles(&self) -> Arc<BTreeMap<String, Profile>> {
         Arc::clone(&lock(&self.profiles))
     }
 
-    pub(crate) fn profile(&self, group: &str) -> Profile {
+    pub fn profile(&self, group: &str) -> Profile {
         self.profiles().get(group).cloned().unwrap_or_default()
     }
 
-    pub(crate) async fn refresh(&self, db: &Database) -> Result<(), sqlx::Error> {
-        if db.sum_of_versions().await? != self.sum_of_versions.load(Ordering::SeqCst) {
+    pub async fn refresh(&self, db: &Database) -> Result<(), sqlx::Error> {
+        if store::sum_of_versions(db).await? != self.sum_of_versions.load(Ordering::SeqCst) {
             let _turn = self.refreshing.lock().await;
-            let all = db.profiles().await?;
+            let all = store::profiles(db).await?;
             let sum = all.iter().map(|one| one.version).sum();
             let all = all.into_iter().map(|one| (one.group.clone(), one));
             *lock(&self.profiles) = Arc::new(all.collect());
@@ -84,7 +84,7 @@ impl Registers {
     }
 
     /// Refreshes an old cache in the background, so that a slow database delays no public page.
-    pub(crate) fn refresh_if_old(self: &Arc<Self>, db: &Database, now: u64) {
+    pub fn refresh_if_old(self: &Arc<Self>, db: &Database, now: u64) {
         let claim = |at: u64| (now.abs_diff(at) >= MAX_AGE).then_some(now);
         let order = Ordering::Relaxed;
         if self.refreshed_at.fetch_update(order, order, claim).is_ok() {
@@ -94,24 +94,20 @@ impl Registers {
     }
 
     /// Returns a group's register, whoever is asking. The cache must have been refreshed.
-    pub(crate) async fn load(
-        &self,
-        db: &Database,
-        group: &str,
-    ) -> Result<Arc<Register>, sqlx::Error> {
+    pub async fn load(&self, db: &Database, group: &str) -> Result<Arc<Register>, sqlx::Error> {
         let version = self.profile(group).version;
         let key = group.to_owned();
         let cached = get(&self.loaded, &key);
         if let Some(register) = cached.filter(|register| register.version == version) {
             return Ok(register);
         }
-        let register = Arc::new(db.register(group, version).await?);
+        let register = Arc::new(store::register(db, group, version).await?);
         insert(&self.loaded, CAPACITY, key, Arc::clone(&register));
         Ok(register)
     }
 
     /// Returns the registers that a signed-in wallet may read.
-    pub(crate) async fn readable_by(
+    pub async fn readable_by(
         &self,
         db: &Database,
         chain: &Model,
@@ -130,12 +126,7 @@ impl Registers {
     }
 
     /// Returns the model without the groups that the reader may not see, and with references resolved.
-    pub(crate) fn view(
-        &self,
-        chain: &Arc<Model>,
-        readable: &Readable,
-        language: Language,
-    ) -> Arc<Model> {
+    pub fn view(&self, chain: &Arc<Model>, readable: &Readable, language: Language) -> Arc<Model> {
         let profiles = self.profiles();
         let privacy = |group: &str| {
             profiles
@@ -237,13 +228,13 @@ fn quoted_by<'a>(chain: &'a Model, own: &'a Group) -> BTreeSet<&'a str> {
 }
 
 /// Resolves references from some registers, and words those that none of them has.
-pub(crate) struct Resolver {
+pub struct Resolver {
     registers: Vec<Arc<Register>>,
     words: Words,
 }
 
 impl Resolver {
-    pub(super) fn new(registers: Vec<Arc<Register>>, language: Language) -> Self {
+    pub fn new(registers: Vec<Arc<Register>>, language: Language) -> Self {
         let words = Words {
             language,
             ..Words::default()
@@ -252,7 +243,7 @@ impl Resolver {
     }
 
     /// Returns what to show for any text.
-    pub(crate) fn shown(&self, on_chain: &str) -> String {
+    pub fn shown(&self, on_chain: &str) -> String {
         self.text(on_chain).unwrap_or_else(|| on_chain.to_owned())
     }
 

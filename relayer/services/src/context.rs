@@ -1,0 +1,102 @@
+//! Who is calling, and the state that an operation works on.
+
+use std::sync::Arc;
+
+use folkmoot_api::msg::SeatView;
+use folkmoot_journal::{Group, Model};
+use folkmoot_words::Words;
+use serde::de::DeserializeOwned;
+
+use crate::database::Database;
+use crate::error::Error;
+use crate::ledger_cache::LedgerCache;
+use crate::register::{PrivateText, Profile, Readable, Reference, Registers, Resolver, add_texts};
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Caller<'a> {
+    Anonymous,
+    /// The key of a wallet or passkey that has signed in.
+    Wallet(&'a str),
+}
+
+impl<'a> Caller<'a> {
+    pub const fn wallet(self) -> Option<&'a str> {
+        match self {
+            Self::Anonymous => None,
+            Self::Wallet(key) => Some(key),
+        }
+    }
+}
+
+/// One caller's view of the site at one block.
+#[derive(Clone, Copy)]
+pub struct Context<'a> {
+    pub db: &'a Database,
+    pub registers: &'a Registers,
+    pub ledgers: &'a LedgerCache,
+    /// Every group, as the chain has it.
+    pub chain: &'a Arc<Model>,
+    /// The groups that the caller may read, with their private texts resolved.
+    pub model: &'a Arc<Model>,
+    pub readable: &'a Readable,
+    /// The caller's language and time zone.
+    pub words: &'a Words,
+    pub caller: Caller<'a>,
+    /// The chain's bech32 address prefix.
+    pub prefix: &'a str,
+    /// The server's wall clock, in Unix seconds.
+    pub clock: u64,
+}
+
+impl<'a> Context<'a> {
+    /// Returns the time of the latest block, in Unix seconds.
+    pub fn now(self) -> u64 {
+        self.model.now.at
+    }
+
+    /// Returns the caller's key, if they have signed in.
+    pub fn wallet(self) -> Result<&'a str, Error> {
+        self.caller.wallet().ok_or_else(Error::members_only)
+    }
+
+    /// Returns a group, if the caller may read it.
+    pub fn group(self, address: &str) -> Result<&'a Group, Error> {
+        self.model.group(address).ok_or_else(|| {
+            if self.chain.group(address).is_some() {
+                return Error::members_only();
+            }
+            match self.model.position == 0 || self.model.unread.contains_key(address) {
+                true => Error::try_later(),
+                false => Error::missing("group-not-followed"),
+            }
+        })
+    }
+
+    /// Returns the seat that the caller holds in a group.
+    pub fn member_of(self, group: &Group) -> Result<&SeatView, Error> {
+        let seat = group.state.seats.of(self.wallet()?);
+        seat.ok_or_else(Error::members_only)
+    }
+
+    pub fn profile(self, group: &Group) -> Profile {
+        self.registers.profile(group.address())
+    }
+
+    /// Returns a private record of a group, if the caller may read it.
+    pub fn record<T: DeserializeOwned>(self, group: &str, reference: Reference) -> Option<T> {
+        self.readable.get(group)?.record(reference)
+    }
+
+    /// Resolves references that aren't part of the model yet, such as those in a message to sign.
+    pub fn resolver(self) -> Resolver {
+        let registers = self.readable.values().cloned().collect();
+        Resolver::new(registers, self.words.language)
+    }
+
+    /// Adds texts to a group's register. The operation must have checked that the caller may.
+    pub async fn keep_private(self, group: &str, texts: &[PrivateText]) -> Result<(), Error> {
+        let mut transaction = self.db.begin_write().await?;
+        add_texts(transaction.connection(), group, texts, self.now()).await?;
+        Ok(transaction.commit().await?)
+    }
+}

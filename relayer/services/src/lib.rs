@@ -1,0 +1,18 @@
+//! The operations on a site's private data, which the web app, the REST API and the command line share.
+//!
+//! **This crate is internal and unsupported.** Any release may change any item in it.
+//!
+//! An operation takes a [`Context`], which names the caller, and typed input. It checks the caller's permission, and
+//! returns data or an [`Error`] with a code. An operation that changes the chain returns the message for the caller to sign.
+#![doc(hidden)]
+
+mod context;
+pub mod database;
+mod error;
+pub mod ledger_cache;
+pub mod register;
+pub mod seal;
+pub mod secret;
+
+pub use context::{Caller, Context};
+pub use error::Error;

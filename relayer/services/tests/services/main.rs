@@ -1,0 +1,5 @@
+//! Tests the operations on a real chain, journal and database, without a web server.
+#![cfg(test)]
+
+mod sealing;
+mod site;

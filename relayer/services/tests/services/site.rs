@@ -1,0 +1,99 @@
+//! The state that operations work on, and a caller's view of it.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use folkmoot_database::Source;
+use folkmoot_journal::{Follower, Model, SqlStore};
+use folkmoot_services::database::{Database, schema};
+use folkmoot_services::ledger_cache::LedgerCache;
+use folkmoot_services::register::{Privacy, Profile, Readable, Registers};
+use folkmoot_services::{Caller, Context};
+use folkmoot_words::Words;
+use harness::world::World;
+use tokio::sync::Mutex;
+
+pub struct Site {
+    db: Database,
+    registers: Registers,
+    ledgers: LedgerCache,
+    follower: Mutex<Follower>,
+    groups: BTreeSet<String>,
+}
+
+pub struct Visit<'a> {
+    site: &'a Site,
+    chain: Arc<Model>,
+    model: Arc<Model>,
+    readable: Readable,
+    words: Words,
+    wallet: Option<String>,
+}
+
+impl Site {
+    pub async fn new(world: &World, groups: &[&str]) -> Self {
+        let store = SqlStore::open(&world.folder.path().join("journal")).await;
+        let follower = Follower::open(Arc::new(store.unwrap()), world.client.clone(), 4).await;
+        Self {
+            db: Database::open(Source::Memory, &schema()).await.unwrap(),
+            registers: Registers::default(),
+            ledgers: LedgerCache::default(),
+            follower: Mutex::new(follower.unwrap()),
+            groups: groups.iter().map(ToString::to_string).collect(),
+        }
+    }
+
+    /// Makes a group members-only, with books in a currency such as `USD`.
+    pub async fn make_private(&self, group: &str, currency: &str) {
+        let profile = Profile {
+            group: group.to_owned(),
+            privacy: Privacy::Members,
+            currency: currency.to_owned(),
+            ..Profile::default()
+        };
+        let mut transaction = self.db.begin_write().await.unwrap();
+        profile.create(transaction.connection()).await.unwrap();
+        transaction.commit().await.unwrap();
+        self.registers.refresh(&self.db).await.unwrap();
+    }
+
+    /// Catches up with the chain, and returns the view of a signed-in wallet or of an anonymous visitor.
+    pub async fn visit(&self, wallet: Option<&str>) -> Visit<'_> {
+        let mut follower = self.follower.lock().await;
+        follower.catch_up(&self.groups).await.unwrap();
+        let chain = Arc::new(follower.model());
+        let readable = self
+            .registers
+            .readable_by(&self.db, &chain, wallet.unwrap_or_default());
+        let readable = readable.await.unwrap();
+        let words = Words::default();
+        Visit {
+            site: self,
+            model: self.registers.view(&chain, &readable, words.language),
+            chain,
+            readable,
+            words,
+            wallet: wallet.map(str::to_owned),
+        }
+    }
+}
+
+impl Visit<'_> {
+    pub fn context(&self) -> Context<'_> {
+        Context {
+            db: &self.site.db,
+            registers: &self.site.registers,
+            ledgers: &self.site.ledgers,
+            chain: &self.chain,
+            model: &self.model,
+            readable: &self.readable,
+            words: &self.words,
+            caller: self
+                .wallet
+                .as_deref()
+                .map_or(Caller::Anonymous, Caller::Wallet),
+            prefix: "wasm",
+            clock: self.chain.now.at,
+        }
+    }
+}

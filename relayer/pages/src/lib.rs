@@ -4,6 +4,7 @@
 //! [`Intake`]. A page is a function from a request to a screen: a typed view model (`views/`) with a template of its
 //! own (`templates/screens/`). Templates escape all text that members wrote. Every page works without JavaScript.
 
+mod api;
 mod assets;
 mod books;
 mod commons;
@@ -36,6 +37,8 @@ mod user_agent;
 mod views;
 mod wizards;
 
+#[doc(hidden)]
+pub use api::{site_api_paths, site_api_routes};
 #[doc(hidden)]
 pub use compat::*;
 pub use database::{DatabaseError, schema};

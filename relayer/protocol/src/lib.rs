@@ -9,3 +9,5 @@ pub mod procedure;
 pub mod reader;
 pub mod reference;
 pub mod site;
+#[doc(hidden)]
+pub mod site_api;

@@ -4,10 +4,11 @@
 
 use cosmwasm_std::HexBinary;
 use folkmoot_api::invitation::BatchSpec;
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// The message to sign in order to sign in.
-#[derive(Serialize, Deserialize)]
+#[derive(Serialize, Deserialize, JsonSchema)]
 pub struct SignInChallenge {
     /// The token to send back with the signature.
     pub challenge: String,

@@ -12,6 +12,7 @@ use std::sync::{Arc, Mutex, mpsc};
 use folkmoot_daemon::relay::Relay;
 use folkmoot_rules::wallet_formats::eip191_digest;
 use reqwest::redirect::Policy;
+use serde_json::Value;
 
 use super::builders::ethereum;
 
@@ -80,6 +81,26 @@ impl Browser {
                 .form(&fields),
         )
         .await
+    }
+
+    /// Calls a REST route with this browser's session as the bearer token.
+    pub async fn api_get(&self, path: &str) -> (u16, Value) {
+        self.api(self.http.get(format!("{}{path}", self.origin)))
+            .await
+    }
+
+    pub async fn api_post(&self, path: &str, body: &Value) -> (u16, Value) {
+        self.api(self.http.post(format!("{}{path}", self.origin)).json(body))
+            .await
+    }
+
+    async fn api(&self, request: reqwest::RequestBuilder) -> (u16, Value) {
+        let token = self
+            .cookies
+            .get("folkmoot-session")
+            .map_or("", String::as_str);
+        let response = request.bearer_auth(token).send().await.unwrap();
+        (response.status().as_u16(), response.json().await.unwrap())
     }
 
     /// Uploads a file through the current page's attachment form.

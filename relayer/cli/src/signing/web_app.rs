@@ -5,11 +5,13 @@ use std::time::Duration;
 
 use clap::Args;
 use cookie::Cookie;
-use folkmoot_protocol::intake::Problem;
+use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_protocol::site::SignInChallenge;
+use folkmoot_protocol::site_api::{Method, Route};
 use reqwest::header::{ACCEPT, CONTENT_TYPE, COOKIE, LOCATION, SET_COOKIE};
 use reqwest::redirect::Policy;
 use reqwest::{RequestBuilder, Response, StatusCode, Url};
+use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::text_signer::TextSigner;
@@ -142,6 +144,63 @@ impl WebApp {
         Ok(hex::encode(signed.signature.as_slice()))
     }
 
+    /// Calls a REST route. `parameters` fill its path, in order.
+    pub async fn call<I: Serialize, O: DeserializeOwned>(
+        &self,
+        route: &Route<I, O>,
+        parameters: &[&str],
+        input: &I,
+    ) -> Result<O, CliError> {
+        let output = self.call_if_supported(route, parameters, input).await?;
+        output.ok_or_else(|| {
+            CliError::refused(format!(
+                "{} doesn't support this command: ask its host to update Folkmoot",
+                self.origin
+            ))
+        })
+    }
+
+    /// Like [`Self::call`], but returns `None` if the site runs a release that lacks the route.
+    pub async fn call_if_supported<I: Serialize, O: DeserializeOwned>(
+        &self,
+        route: &Route<I, O>,
+        parameters: &[&str],
+        input: &I,
+    ) -> Result<Option<O>, CliError> {
+        let mut url = Url::parse(&self.origin)
+            .map_err(|error| CliError::other("the site's address can't be read", error))?;
+        if let Ok(mut path) = url.path_segments_mut() {
+            path.clear().extend(route.info.segments(parameters));
+        }
+        let request = match route.info.method {
+            Method::Get => self.http.get(url),
+            Method::Post => self.http.post(url).json(input),
+        };
+        let response = request.bearer_auth(self.session_token()).send().await;
+        let response = response.map_err(request_failed)?;
+        let status = response.status();
+        if status.is_success() {
+            return read_json(response).await.map(Some);
+        }
+        let problem: Problem = read_json(response).await.unwrap_or_default();
+        let explanation = match &problem.code {
+            Code::NoSuchPath => return Ok(None),
+            code if code.as_str() == "/problems/members-only" => String::new(),
+            Code::Other(_) if problem.title != problem.detail => {
+                format!("{} {}", problem.title, problem.detail)
+            }
+            _ => problem.detail,
+        };
+        self.refuse(status, &explanation)
+    }
+
+    /// The session's cookie also serves as the bearer token.
+    fn session_token(&self) -> &str {
+        let mut cookies = self.cookies.iter();
+        let found = cookies.find_map(|cookie| cookie.split_once("folkmoot-session="));
+        found.map_or("", |(_, token)| token)
+    }
+
     pub async fn get(&self, path: &str) -> Result<Response, CliError> {
         self.send(self.http.get(self.url(path))).await
     }
@@ -227,7 +286,11 @@ impl WebApp {
         }
         // A proxy in front of the site may have answered with a page of its own.
         let Problem { detail, .. } = read_json(response).await.unwrap_or_default();
-        Err(CliError::refused(match (detail.as_str(), status) {
+        self.refuse(status, &detail)
+    }
+
+    fn refuse<T>(&self, status: StatusCode, explanation: &str) -> Result<T, CliError> {
+        Err(CliError::refused(match (explanation, status) {
             ("", StatusCode::FORBIDDEN) => format!(
                 "the site doesn't know {} as a member of this group: choose a member's key with --key",
                 self.key.address()?

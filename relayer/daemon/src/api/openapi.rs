@@ -49,12 +49,20 @@ pub(super) fn document(public: OpenApi, mut admin: OpenApi) -> Value {
         }
     }
     let mut document = json!(api);
-    document["components"]["schemas"] = schemas();
+    let mut generator = schemas();
+    for (path, item) in folkmoot_pages::site_api_paths(&mut generator) {
+        document["paths"][path] = item;
+    }
+    let mut definitions = generator.take_definitions();
+    require_defaulted_fields(&mut definitions);
+    document["components"]["schemas"] = json!(definitions);
+    document["components"]["securitySchemes"] =
+        json!({ "bearer": { "type": "http", "scheme": "bearer" } });
     document
 }
 
 fn info() -> Info {
-    let description = "Get the message for a wallet to sign, submit the signature, and look up the result. No sign-in is needed. docs/api.md has examples and the problem types.";
+    let description = "Get the message for a wallet to sign, submit the signature, and look up the result. Only private data needs a sign-in. docs/api.md has examples and the problem types.";
     let license = LicenseBuilder::new()
         .name("Apache-2.0")
         .identifier(Some("Apache-2.0"));
@@ -81,7 +89,7 @@ fn problem() -> ResponseBuilder {
         .content(PROBLEM_JSON, content)
 }
 
-fn schemas() -> Value {
+fn schemas() -> SchemaGenerator {
     let settings = SchemaSettings::draft2019_09()
         .with(|settings| settings.definitions_path = "#/components/schemas/".to_owned());
     let mut generator = settings.into_generator();
@@ -100,7 +108,5 @@ fn schemas() -> Value {
     ] {
         register(&mut generator);
     }
-    let mut definitions = generator.take_definitions();
-    require_defaulted_fields(&mut definitions);
-    json!(definitions)
+    generator
 }

@@ -102,8 +102,11 @@ fn member_router(state: AppState, pages: Option<Pages>) -> Router {
         .layer(cors)
         .merge(chain.unwrap_or_default())
         .layer(TraceLayer::new_for_http().on_failure(log_failure));
-    // The web app gets no CORS headers, and its URLs aren't logged.
-    api.fallback_service(match pages {
+    let private = folkmoot_pages::site_api_routes(pages.clone(), |routes| {
+        guarded(routes.method_not_allowed_fallback(problem::no_such_method))
+    });
+    // Private data and the web app get no CORS headers, and their URLs aren't logged.
+    api.merge(private).fallback_service(match pages {
         Some(pages) => pages.routes(guarded),
         None => guarded(Router::new().fallback(problem::no_such_path)),
     })

@@ -161,7 +161,7 @@ impl RequestContext {
                 .all(|group| group.recoveries_for(key).is_empty())
     }
 
-    async fn load_registers(&mut self) -> Result<(), Refusal> {
+    pub(super) async fn load_registers(&mut self) -> Result<(), Refusal> {
         let (registers, db) = (&self.site.registers, &self.site.db);
         crate::subgroups::inherit_privacy(registers, db, &self.chain).await?;
         let Some(wallet) = self.signed_in() else {

@@ -1,6 +1,7 @@
 //! The HTTP layer: routes a request, builds its context, runs its handler and writes the response.
 
 mod answer;
+mod bearer;
 mod client_addr;
 mod client_queue;
 mod compression;
@@ -18,5 +19,5 @@ pub use client_addr::ClientAddr;
 pub use client_queue::{ClientQueues, ClientTurn, QueueFull};
 pub(crate) use compression::{accepts_gzip, gzip};
 pub(crate) use context::{FILE, RequestContext};
-pub(crate) use renderer::Renderer;
+pub(crate) use renderer::{Renderer, poll_on_blocking_threads};
 pub(crate) use values::{Submission, Values, value};

@@ -27,7 +27,7 @@ impl Renderer {
     }
 
     /// Waits for the client's earlier requests, and then for a free thread.
-    pub(super) async fn admit(
+    pub(crate) async fn admit(
         &self,
         client: ClientAddr,
     ) -> Result<(ClientTurn, Option<OwnedSemaphorePermit>), QueueFull> {
@@ -41,7 +41,7 @@ impl Renderer {
 ///
 /// `permits` are released when the future first waits. A page may then be waiting for a block, or hold a database
 /// connection that votes need, so it must neither keep others waiting nor queue again.
-pub(super) async fn poll_on_blocking_threads<T: Send + 'static>(
+pub(crate) async fn poll_on_blocking_threads<T: Send + 'static>(
     future: impl Future<Output = T> + Send + 'static,
     permits: impl Send + 'static,
 ) -> Option<T> {

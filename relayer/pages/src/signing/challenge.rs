@@ -7,6 +7,7 @@ use folkmoot_journal::Group;
 use folkmoot_protocol::site::SignInChallenge;
 use folkmoot_rules::Seconds;
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 
 use super::prepare::{SIGN_IN_LIFETIME, sign_in_service};
 use super::request::parse_answer;
@@ -33,7 +34,7 @@ impl Expiring for Challenge {
 }
 
 /// Who signed a challenge.
-pub(super) enum Signer {
+pub(crate) enum Signer {
     Known(Wallet),
     /// A passkey's signature fits two keys, and the site knows neither. A second signature shows which is real.
     OneOf(Vec<Wallet>),
@@ -47,6 +48,13 @@ pub(super) async fn issue(req: &RequestContext) -> Reply {
             Refusal::new(StatusCode::UNPROCESSABLE_ENTITY, "refused").because(fault)
         })?),
     };
+    create(req, wallet).await.map(Answer::json)
+}
+
+pub(crate) async fn create(
+    req: &RequestContext,
+    wallet: Option<Wallet>,
+) -> Result<SignInChallenge, Refusal> {
     let (nonce, issued) = (random_token(), req.clock());
     let text = sign_in_service(req).challenge(wallet.as_ref(), &nonce, issued);
     let challenge = Challenge {
@@ -57,27 +65,36 @@ pub(super) async fn issue(req: &RequestContext) -> Reply {
     };
     let tokens = &req.site.tokens;
     let token = tokens.put(&challenge, req.from, req.clock()).await?;
-    Ok(Answer::json(SignInChallenge {
+    Ok(SignInChallenge {
         challenge: token,
         text,
-    }))
+    })
 }
 
 /// Uses up the posted challenge, and verifies the posted signature of it.
 pub(super) async fn verify(req: &RequestContext) -> Result<Signer, Refusal> {
+    let answer = parse_answer(req.form_value("signature"));
+    redeem(req, req.form_value("challenge"), &answer).await
+}
+
+/// Uses up a challenge, and verifies a wallet's response to it.
+pub(crate) async fn redeem(
+    req: &RequestContext,
+    token: &str,
+    answer: &Value,
+) -> Result<Signer, Refusal> {
     let Challenge {
         wallet,
         nonce,
         issued,
         ..
-    } = take(req).await?;
-    let answer = parse_answer(req.form_value("signature"));
+    } = take(req, token).await?;
     let refusal = Refusal::forbidden(match wallet {
         Some(Wallet::Ethereum(_)) => "cannot-sign",
         _ => "signature-foreign",
     });
     let mut keys = Vec::new();
-    let signers = sign_in_service(req).verify(wallet.as_ref(), &nonce, issued, &answer);
+    let signers = sign_in_service(req).verify(wallet.as_ref(), &nonce, issued, answer);
     for verified in signers.unwrap_or_default() {
         check_origin(req, &verified)?;
         keys.push(verified.wallet);
@@ -92,8 +109,9 @@ pub(super) async fn verify(req: &RequestContext) -> Result<Signer, Refusal> {
     }
 }
 
-async fn take(req: &RequestContext) -> Result<Challenge, Refusal> {
-    let (tokens, token, now) = (&req.site.tokens, req.form_value("challenge"), req.clock());
+async fn take(req: &RequestContext, token: &str) -> Result<Challenge, Refusal> {
+    let tokens = &req.site.tokens;
+    let now = req.clock();
     let expired = || Refusal::forbidden("challenge-expired");
     let found: Option<Challenge> = tokens.get(token, now).await?;
     if found.is_none_or(|challenge| challenge.browser != req.browser_id()) {

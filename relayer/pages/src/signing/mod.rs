@@ -3,7 +3,7 @@
 mod advice;
 mod browser_key;
 mod buttons;
-mod challenge;
+pub(crate) mod challenge;
 mod prepare;
 mod receipt;
 mod request;
@@ -21,7 +21,7 @@ pub(crate) use buttons::wallet_buttons;
 pub(crate) use prepare::{ballot, bank_details, minutes, order};
 pub(crate) use receipt::{USED_RECOVERY_CODE, receipt};
 pub(crate) use require::{ask_for_wallet, ask_member_to_sign_in, require_sign_in};
-pub(crate) use session::{sign_out, start_session};
+pub(crate) use session::{create_session, sign_out, start_session};
 pub(crate) use sign::sign;
 pub(crate) use transaction::{transaction, transaction_from};
 pub(crate) use wallet::{NewPasskey, choose_wallet};

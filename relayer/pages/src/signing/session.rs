@@ -19,13 +19,21 @@ pub(crate) async fn start_session(
     req: &RequestContext,
     wallet: &Wallet,
 ) -> Result<Cookies, Refusal> {
+    let token = create_session(req, wallet).await?;
+    switch(req, Some(wallet), token).await
+}
+
+/// Stores a session, and returns its token. The caller must know that the visitor controls the wallet.
+pub(crate) async fn create_session(
+    req: &RequestContext,
+    wallet: &Wallet,
+) -> Result<String, Refusal> {
     let agent = req.headers.get(header::USER_AGENT);
     let agent = agent.and_then(|agent| agent.to_str().ok());
     let agent = UserAgent::parse(agent.unwrap_or_default());
     let device = Device::new(wallet.key(), agent, &req.chain, req.clock());
     let (tokens, session) = (&req.site.tokens, Session::Device(device));
-    let token = tokens.put(&session, req.from, req.clock()).await?;
-    switch(req, Some(wallet), token).await
+    tokens.put(&session, req.from, req.clock()).await
 }
 
 /// Ends this browser's session, and remembers a wallet that hasn't signed anything. That is enough for public pages.

@@ -181,6 +181,8 @@ codes! {
     NotSent, "not-sent", 503, "It could not be sent";
     Starting, "starting", 503, "The relayer is starting";
     UnderWay, "under-way", 503, "It is in no block yet";
+    SignInRequired, "sign-in-required", 401, "Sign in first";
+    NoSite, "no-site", 404, "The relayer keeps no private data";
 }
 
 impl Code {

@@ -1,0 +1,9 @@
+//! The REST routes for private data. A handler calls the same service as the corresponding page, and returns JSON.
+
+mod openapi;
+mod operation;
+mod routes;
+mod sign_in;
+
+pub use openapi::site_api_paths;
+pub use routes::site_api_routes;

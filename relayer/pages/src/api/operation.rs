@@ -1,0 +1,72 @@
+//! Connects a typed route to its handler.
+
+use axum::body::Bytes;
+use axum::http::StatusCode;
+use folkmoot_protocol::site_api::{Method, Route, RouteInfo};
+use futures::future::BoxFuture;
+use schemars::JsonSchema;
+use schemars::r#gen::SchemaGenerator;
+use schemars::schema::Schema;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
+
+use crate::error::Refusal;
+use crate::request::RequestContext;
+
+/// All operations share this one type, so the code that routes and runs them is compiled once.
+type Handler = for<'r> fn(&'r RequestContext, Bytes) -> BoxFuture<'r, Result<Value, Refusal>>;
+
+#[derive(Clone, Copy)]
+pub(super) struct Operation {
+    pub(super) route: RouteInfo,
+    pub(super) handler: Handler,
+    pub(super) input_schema: fn(&mut SchemaGenerator) -> Schema,
+    pub(super) output_schema: fn(&mut SchemaGenerator) -> Schema,
+}
+
+/// Pairs a `Route<I, O>` with an `async fn(&RequestContext, I) -> Result<O, Refusal>`.
+macro_rules! operation {
+    ($route:expr, $handler:path) => {
+        Operation::new(&$route, |req, body| {
+            Box::pin(async move {
+                let input = Operation::parse(&$route, &body)?;
+                let output = $handler(req, input).await?;
+                Ok(Operation::serialize(&$route, &output))
+            })
+        })
+    };
+}
+pub(super) use operation;
+
+impl Operation {
+    pub(super) fn new<I: JsonSchema, O: JsonSchema>(route: &Route<I, O>, handler: Handler) -> Self {
+        Self {
+            route: route.info,
+            handler,
+            input_schema: SchemaGenerator::subschema_for::<I>,
+            output_schema: SchemaGenerator::subschema_for::<O>,
+        }
+    }
+
+    pub(super) fn parse<I: DeserializeOwned, O>(
+        route: &Route<I, O>,
+        body: &[u8],
+    ) -> Result<I, Refusal> {
+        let json: &[u8] = match route.info.method {
+            Method::Get => b"null",
+            Method::Post if body.is_empty() => b"{}",
+            // Files that are saved on Windows often start with a byte order mark.
+            Method::Post => body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body),
+        };
+        serde_json::from_slice(json).map_err(|error| {
+            Refusal::new(StatusCode::BAD_REQUEST, "malformed")
+                .because(format!("the body can't be read: {error}"))
+        })
+    }
+
+    /// Takes the route so that the compiler checks the handler's result against it.
+    pub(super) fn serialize<I, O: Serialize>(_: &Route<I, O>, output: &O) -> Value {
+        json!(output)
+    }
+}

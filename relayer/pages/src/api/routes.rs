@@ -1,0 +1,117 @@
+//! Routes a REST request, identifies its caller and writes the response.
+
+use std::sync::Arc;
+
+use axum::body::Bytes;
+use axum::extract::{MatchedPath, Request, State};
+use axum::http::request::Parts;
+use axum::http::{StatusCode, header};
+use axum::middleware::{Next, from_fn_with_state};
+use axum::response::{IntoResponse, Response};
+use axum::routing::{MethodFilter, on};
+use axum::{Json, Router};
+use folkmoot_http::ApiError;
+use folkmoot_protocol::intake::{Code, Problem};
+use folkmoot_protocol::site_api::Method;
+use serde_json::Value;
+
+use super::operation::Operation;
+use crate::discussion::files::Upload;
+use crate::error::Refusal;
+use crate::request::{RequestContext, poll_on_blocking_threads};
+use crate::site::Pages;
+
+/// In bytes. The largest attachment fits in base64.
+const MAX_LARGE_BODY: usize = 3_000_000;
+
+pub(super) fn operations() -> Vec<Operation> {
+    let mut all = Vec::new();
+    all.extend(super::sign_in::operations());
+    all
+}
+
+/// Internal. Returns the router for private data, wrapped in the caller's limits by `guarded`. Without a web app, every
+/// route responds with `no-site`.
+pub fn site_api_routes(pages: Option<Pages>, guarded: impl FnOnce(Router) -> Router) -> Router {
+    let mut router = Router::new();
+    for operation in operations() {
+        let method = match operation.route.method {
+            Method::Get => MethodFilter::GET,
+            Method::Post => MethodFilter::POST,
+        };
+        let handler = move |State(pages): State<Option<Pages>>, head: Parts, body: Bytes| async move {
+            respond(run(operation, pages, head, body).await)
+        };
+        router = router.route(operation.route.path, on(method, handler));
+    }
+    guarded(router.with_state(pages.clone())).route_layer(from_fn_with_state(pages, raise_limit))
+}
+
+async fn run(
+    operation: Operation,
+    pages: Option<Pages>,
+    mut head: Parts,
+    body: Bytes,
+) -> Result<Value, Problem> {
+    let no_site = || Problem::new(Code::NoSite, "this relayer doesn't serve the web app");
+    let req = RequestContext::of_bearer(&pages.ok_or_else(no_site)?, &mut head).await?;
+    if req.signed_in().is_none() && !operation.route.is_public {
+        let advice = "send a current token from /api/v1/sign-in as `Authorization: Bearer TOKEN`";
+        return Err(Problem::new(Code::SignInRequired, advice));
+    }
+    let site = Arc::clone(&req.site);
+    let permits = site.renderer.admit(req.from).await;
+    let permits = permits.map_err(|full| Problem::new(Code::TooManyRequests, full.to_string()))?;
+    let work = async move {
+        let result = (operation.handler)(&req, body).await;
+        result.map_err(|refusal| explain(&req, refusal))
+    };
+    let result = poll_on_blocking_threads(work, permits).await;
+    result.unwrap_or_else(|| Err(Problem::new(Code::default(), "the request failed")))
+}
+
+/// Gives a problem the sentence that a page would show, unless its code has a title of its own.
+fn explain(req: &RequestContext, refusal: Refusal) -> Problem {
+    let sentence = refusal.sentence(&req.words);
+    let mut problem = Problem::from(refusal);
+    if problem.title.is_empty() {
+        problem.title.clone_from(&sentence);
+    }
+    if problem.detail.is_empty() {
+        problem.detail = sentence;
+    }
+    problem
+}
+
+fn respond(result: Result<Value, Problem>) -> Response {
+    let response = result.map(Json).map_err(ApiError::from).into_response();
+    let challenge = (response.status() == StatusCode::UNAUTHORIZED)
+        .then_some([(header::WWW_AUTHENTICATE, "Bearer")]);
+    let headers = [
+        (header::CACHE_CONTROL, "no-store"),
+        (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
+    ];
+    (headers, challenge, response).into_response()
+}
+
+/// Raises the body limit before the body is read. Anybody can sign in with a new key, so a session isn't enough.
+async fn raise_limit(
+    State(pages): State<Option<Pages>>,
+    path: MatchedPath,
+    request: Request,
+    next: Next,
+) -> Response {
+    let (mut head, body) = request.into_parts();
+    let is_large = operations()
+        .iter()
+        .any(|operation| operation.route.is_large && operation.route.path == path.as_str());
+    if is_large
+        && let Some(pages) = &pages
+        && let Ok(req) = RequestContext::of_bearer(pages, &mut head).await
+        && let Some(wallet) = req.signed_in()
+        && (req.site.may_found(wallet) || !req.seats().is_empty())
+    {
+        head.extensions.insert(Upload(MAX_LARGE_BODY));
+    }
+    next.run(Request::from_parts(head, body)).await
+}

@@ -1,0 +1,42 @@
+//! Identifies the caller of a REST route.
+
+use axum::extract::{FromRequestParts, Path};
+use axum::http::header;
+use axum::http::request::Parts;
+
+use super::context::RequestContext;
+use crate::error::Refusal;
+use crate::sessions::Session;
+use crate::site::Pages;
+
+impl RequestContext {
+    /// Creates the context of a REST request. Cookies are ignored, so another site can't act through a member's browser.
+    pub(crate) async fn of_bearer(pages: &Pages, head: &mut Parts) -> Result<Self, Refusal> {
+        head.headers.remove(header::COOKIE);
+        let mut req = Self::new(pages, head);
+        // No browser has an empty token, so programs and browsers can't answer each other's sign-in challenges.
+        req.csrf.clear();
+        req.words.isolates = false;
+        if let Ok(Path(segments)) = Path::from_request_parts(head, pages).await {
+            req.segments = segments;
+            req.words.group = req.segment("group").to_owned();
+        }
+        let tokens = &req.site.tokens;
+        req.session = tokens
+            .session(req.bearer(), &req.chain, req.clock())
+            .await?;
+        let key = req.session.as_ref().and_then(Session::wallet);
+        req.wallet = key.and_then(|key| folkmoot_wallets::wallet_of(key).ok());
+        req.load_registers().await?;
+        Ok(req)
+    }
+
+    /// Returns the token in the `Authorization` header, or an empty string.
+    pub(crate) fn bearer(&self) -> &str {
+        let value = self.headers.get(header::AUTHORIZATION);
+        match value.and_then(|value| value.to_str().ok()?.split_once(' ')) {
+            Some((scheme, token)) if scheme.eq_ignore_ascii_case("bearer") => token.trim(),
+            _ => "",
+        }
+    }
+}

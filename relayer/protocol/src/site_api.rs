@@ -1,0 +1,8 @@
+//! The REST routes for a site's private data, with their bodies.
+//!
+//! The JSON is a supported interface. These Rust items are internal, and may change in any release.
+
+mod route;
+pub mod sign_in;
+
+pub use route::{Done, Method, Route, RouteInfo};

@@ -26,6 +26,8 @@ mod node;
 mod rpc;
 
 pub use accounts::{DevAccount, WalletError, dev_accounts};
-pub use chain::{ChainFile, FileError, Replay, ReplayError, ReplayedBlock, replay};
+pub use chain::{
+    ChainFile, Checkpoint, FileError, Replay, ReplayError, ReplayedBlock, replay, replay_releases,
+};
 pub use config::{BlockMode, Clock, Config, Hosted, NativeCode, Options, Upgrade};
 pub use node::{Caller, Code, Error, Handle, spawn, spawn_with};

@@ -32,5 +32,6 @@ pub use actor::client::ChainClient;
 pub use actor::public_client::PublicClient;
 pub use actor::start::{StartError, start};
 pub use persistence::chain_file::ChainFile;
+pub use persistence::checkpoint::Checkpoint;
 pub use persistence::database::FileError;
-pub use persistence::replay::{Replay, ReplayError, ReplayedBlock, replay};
+pub use persistence::replay::{Replay, ReplayError, ReplayedBlock, replay, replay_releases};

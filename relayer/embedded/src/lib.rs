@@ -3,6 +3,9 @@
 //! Give a chain [`group_code`], [`chain_options`] and [`upgrade_state`].
 //! [`innermost`] extracts the contract's own message from an error.
 
+mod interpreter;
+mod releases;
+
 use cosmwasm_std::{DepsMut, Empty, Env, MigrateInfo, Response, Storage};
 use cw_multi_test::{Contract, ContractWrapper};
 use folkmoot_ballot_box::contract as ballot_box;
@@ -14,6 +17,9 @@ use folkmoot_group::json::Json;
 use folkmoot_group::msg::MigrateMsg;
 use folkmoot_localnet::{NativeCode, Options};
 use sha2::{Digest, Sha256};
+
+#[doc(hidden)]
+pub use self::releases::earlier_releases;
 
 /// The group contract for real chains. `scripts/embed-wasm` builds it reproducibly, and CI checks it against the sources.
 pub const GROUP_WASM: &[u8] = include_bytes!("../wasm/folkmoot_group.wasm");

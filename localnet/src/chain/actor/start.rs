@@ -17,7 +17,7 @@ use crate::chain::error::AbciError;
 use crate::chain::gas::Meter;
 use crate::chain::persistence::chain_file::{Grant, Identity};
 use crate::chain::persistence::database::{self, Database, FileError, FileKind};
-use crate::chain::persistence::json_file;
+use crate::chain::persistence::{checkpoint, json_file};
 use crate::chain::store::{Changes, Layer, apply};
 use crate::chain::wasm::{self, ContractStorage};
 use crate::chain::{address, bank, genesis};
@@ -151,10 +151,14 @@ impl Actor {
         database.check().map_err(failed)?;
         let identity = Identity::of(&self.parts.machine.params);
         let found = self.ledger.last().map(|block| block.height);
-        if found.is_some() {
+        if let Some(height) = found {
             let stored = Identity::read(&database).map_err(failed)?;
             stored.check(&identity).map_err(failed)?;
             self.resume().map_err(failed)?;
+            if self.parts.options.hosted.is_some() {
+                checkpoint::upgrade(&mut self.parts.machine, &database, height, &config.codes)
+                    .map_err(failed)?;
+            }
         } else {
             identity.write(&database).map_err(failed)?;
             genesis::write(&mut self.parts.machine, config, accounts)?;

@@ -8,12 +8,11 @@ use cosmwasm_std::{Binary, HexBinary};
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use serde::{Deserialize, Serialize};
-use sha2::{Digest, Sha256};
 
 use super::chain_file::{ChainFile, Grant};
+use super::checkpoint::{Checkpoint, state_hash};
 use super::database::FileError;
 use crate::chain::block::TxRecord;
-use crate::chain::store::Store;
 use crate::chain::wasm;
 
 pub const FORMAT: u32 = 1;
@@ -43,6 +42,9 @@ pub struct Start {
     /// The codes that were stored at genesis.
     pub codes: Vec<ExportedCode>,
     pub grants: Vec<Grant>,
+    /// Oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub checkpoints: Vec<Checkpoint>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -74,15 +76,6 @@ impl ExportedTx {
     }
 }
 
-pub fn state_hash(store: &Store) -> HexBinary {
-    let mut hash = Sha256::new();
-    for part in store.records().flat_map(<[_; 2]>::from) {
-        hash.update((part.len() as u64).to_be_bytes());
-        hash.update(part);
-    }
-    hash.finalize().to_vec().into()
-}
-
 impl ChainFile {
     /// Writes the export that [`replay`](crate::replay) reads.
     pub fn export(&self, writer: impl Write) -> Result<(), FileError> {
@@ -97,6 +90,7 @@ impl ChainFile {
             prefix: self.identity.prefix.clone(),
             codes: self.genesis_codes(),
             grants: Grant::read(&self.database)?,
+            checkpoints: Checkpoint::read(&self.database)?,
         }))?;
         for run in self.ledger.runs() {
             write(Line::Block {
@@ -114,8 +108,7 @@ impl ChainFile {
     }
 
     fn genesis_codes(&self) -> Vec<ExportedCode> {
-        let codes = self.codes().into_iter();
-        let codes = codes.take_while(|(id, _)| wasm::code_bytes(&self.store, *id).is_empty());
+        let codes = wasm::genesis_codes(&self.store).into_iter();
         let codes = codes.filter_map(|(id, info)| {
             let (name, version) = wasm::native_of(&self.store, id).ok()?;
             Some(ExportedCode {

@@ -1,6 +1,7 @@
 //! Stores the chain in SQLite, and saves, exports and replays it.
 
 pub mod chain_file;
+pub mod checkpoint;
 pub mod database;
 mod export;
 pub mod json_file;

@@ -1,15 +1,17 @@
 //! Replays an exported chain from genesis, trusting nothing but its transactions' signatures.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::io::{BufReader, Read};
+use std::rc::Rc;
 
-use cosmwasm_std::Event;
+use cosmwasm_std::{Event, HexBinary};
 use flate2::read::GzDecoder;
 use tokio::sync::broadcast;
 
 use super::chain_file::Grant;
+use super::checkpoint::{self, Checkpoint, Versions, state_hash};
 use super::database::{Database, FileError};
-use super::export::{ExportedTx, FORMAT, Line, Start, state_hash};
+use super::export::{ExportedTx, FORMAT, Line, Start};
 use crate::chain::actor::Actor;
 use crate::chain::actor::outbox::Outbox;
 use crate::chain::actor::start::{self, STACK_SIZE};
@@ -35,6 +37,11 @@ pub enum ReplayError {
     /// The temporary database failed.
     #[error("temporary storage failed: {0}")]
     Storage(#[from] FileError),
+    /// The export names a release whose contracts were not supplied, so its results and state can't be checked.
+    #[error(
+        "the chain ran {0}, which this release can't replay: use the site's release of Folkmoot or a later one"
+    )]
+    UnknownRelease(String),
 }
 
 /// The outcome of a successful replay.
@@ -53,9 +60,13 @@ pub struct Replay {
     pub transactions: u64,
     /// The requested blocks, as the replay computed them.
     pub blocks: BTreeMap<u64, ReplayedBlock>,
-    /// Whether the final state was compared too. It is not if the chain began with an earlier version of a contract,
-    /// whose storage format may differ.
+    /// Whether the state was compared too. [`replay`] doesn't compare it if the chain ran another version of a contract.
+    /// [`replay_releases`] always does.
     pub is_state_checked: bool,
+    /// The contracts' versions at genesis, by name.
+    pub first_versions: Versions,
+    /// The upgrades since then, oldest first.
+    pub checkpoints: Vec<Checkpoint>,
 }
 
 /// A block as the replay computed it.
@@ -75,9 +86,57 @@ pub fn replay(
     codes: &[NativeCode],
     heights: &BTreeSet<u64>,
 ) -> Result<Replay, ReplayError> {
+    run_on_large_stack(export, Contracts::Only(codes), heights)
+}
+
+/// Like [`replay`], but executes each block with the contracts of the release that made it. The state is compared at every
+/// upgrade and at the end.
+pub fn replay_releases(
+    export: impl Read + Send,
+    releases: &[Vec<NativeCode>],
+    heights: &BTreeSet<u64>,
+) -> Result<Replay, ReplayError> {
+    run_on_large_stack(export, Contracts::ByRelease(releases), heights)
+}
+
+#[derive(Clone, Copy)]
+enum Contracts<'a> {
+    Only(&'a [NativeCode]),
+    ByRelease(&'a [Vec<NativeCode>]),
+}
+
+impl<'a> Contracts<'a> {
+    fn select(self, versions: &Versions) -> Result<&'a [NativeCode], ReplayError> {
+        let releases = match self {
+            Self::Only(codes) => return Ok(codes),
+            Self::ByRelease(releases) => releases,
+        };
+        let found = releases.iter().find(|codes| has_versions(codes, versions));
+        found.map(Vec::as_slice).ok_or_else(|| {
+            let names = versions
+                .iter()
+                .map(|(name, version)| format!("{name} {version}"));
+            ReplayError::UnknownRelease(names.collect::<Vec<_>>().join(", "))
+        })
+    }
+}
+
+fn has_versions(codes: &[NativeCode], versions: &Versions) -> bool {
+    versions.iter().all(|(name, version)| {
+        codes
+            .iter()
+            .any(|code| code.name == *name && code.version == *version)
+    })
+}
+
+fn run_on_large_stack(
+    export: impl Read + Send,
+    contracts: Contracts<'_>,
+    heights: &BTreeSet<u64>,
+) -> Result<Replay, ReplayError> {
     std::thread::scope(|scope| {
         let thread = std::thread::Builder::new().stack_size(STACK_SIZE);
-        let running = thread.spawn_scoped(scope, || run(export, codes, heights));
+        let running = thread.spawn_scoped(scope, || run(export, contracts, heights));
         let ended = running.map_err(FileError::from)?.join();
         ended.unwrap_or_else(|panic| std::panic::resume_unwind(panic))
     })
@@ -89,7 +148,7 @@ fn malformed(reason: impl ToString) -> ReplayError {
 
 fn run(
     export: impl Read,
-    codes: &[NativeCode],
+    contracts: Contracts<'_>,
     heights: &BTreeSet<u64>,
 ) -> Result<Replay, ReplayError> {
     let reader = BufReader::new(GzDecoder::new(export));
@@ -101,7 +160,7 @@ fn run(
     let Line::Start(start) = next()? else {
         return Err(malformed("its first line is not a header"));
     };
-    let mut replayer = Replayer::new(start, codes, heights)?;
+    let mut replayer = Replayer::new(start, contracts, heights)?;
     loop {
         match next()? {
             Line::Start(_) => return Err(malformed("it has two headers")),
@@ -121,15 +180,13 @@ fn run(
                 let found = replayer.found.height;
                 return Err(malformed(format!("it has {found} of {height} blocks")));
             }
-            Line::End {
-                height,
-                state_hash: claimed,
-            } => {
-                let store = replayer.actor.parts.machine.storage();
-                if replayer.found.is_state_checked && state_hash(store) != claimed {
-                    let reason = "the site's state is not what its transactions lead to".to_owned();
-                    return Err(ReplayError::Diverged { height, reason });
+            Line::End { state_hash, .. } => {
+                if let Some(Checkpoint { height, .. }) = replayer.upgrades.front() {
+                    return Err(malformed(format!(
+                        "its upgrade after block {height} is out of order"
+                    )));
                 }
+                replayer.compare_state(&state_hash, "the site's state")?;
                 return Ok(replayer.found);
             }
         }
@@ -138,6 +195,10 @@ fn run(
 
 struct Replayer<'a> {
     actor: Actor,
+    config: Config,
+    contracts: Contracts<'a>,
+    /// The upgrades that the replay has yet to reach.
+    upgrades: VecDeque<Checkpoint>,
     grants: Vec<Grant>,
     heights: &'a BTreeSet<u64>,
     last: Option<Block>,
@@ -147,13 +208,19 @@ struct Replayer<'a> {
 impl<'a> Replayer<'a> {
     fn new(
         start: Start,
-        codes: &[NativeCode],
+        contracts: Contracts<'a>,
         heights: &'a BTreeSet<u64>,
     ) -> Result<Self, ReplayError> {
         if start.format != FORMAT {
             let found = start.format;
             return Err(malformed(format!("format is {found}, expected {FORMAT}")));
         }
+        let first_versions: Versions = start
+            .codes
+            .iter()
+            .map(|code| (code.name.clone(), code.version.clone()))
+            .collect();
+        let codes = contracts.select(&first_versions)?;
         let mut config = Config {
             chain_id: start.chain_id.clone(),
             prefix: start.prefix.clone(),
@@ -165,11 +232,9 @@ impl<'a> Replayer<'a> {
             .map_err(malformed)?;
         // Genesis must store the codes with their original versions and checksums.
         config.codes.clear();
-        let mut is_state_checked = true;
         for stored in start.codes {
             let known = codes.iter().find(|code| code.name == stored.name);
             let known = known.ok_or_else(|| malformed(format!("unknown code {}", stored.name)))?;
-            is_state_checked &= known.version == stored.version;
             config.codes.push(NativeCode {
                 version: stored.version,
                 checksum: stored.checksum.to_array().map_err(malformed)?,
@@ -179,13 +244,17 @@ impl<'a> Replayer<'a> {
         genesis::write(&mut actor.parts.machine, &config, &[]).map_err(malformed)?;
         Ok(Self {
             actor,
+            config,
+            contracts,
+            upgrades: start.checkpoints.into(),
             heights,
             last: None,
             found: Replay {
                 chain_id: start.chain_id,
                 prefix: start.prefix,
                 operators: start.grants.iter().map(|one| one.address.clone()).collect(),
-                is_state_checked,
+                is_state_checked: has_versions(codes, &first_versions),
+                first_versions,
                 ..Replay::default()
             },
             grants: start.grants,
@@ -217,6 +286,41 @@ impl<'a> Replayer<'a> {
                 .insert(height, ReplayedBlock { hash, events });
         }
         self.last = Some(block);
+        while let Some(checkpoint) = self.upgrades.pop_front_if(|next| next.height == height) {
+            self.upgrade(checkpoint, nanos)?;
+        }
+        Ok(())
+    }
+
+    /// Repeats what the chain did when a later release first opened it.
+    fn upgrade(&mut self, checkpoint: Checkpoint, nanos: u64) -> Result<(), ReplayError> {
+        let previous = self.found.checkpoints.last();
+        let before = previous.map_or(&self.found.first_versions, |previous| &previous.versions);
+        checkpoint::check_order(before, &checkpoint.versions).map_err(malformed)?;
+        self.compare_state(
+            &checkpoint.state_hash,
+            "the site's state before its upgrade",
+        )?;
+
+        self.config.codes = self.contracts.select(&checkpoint.versions)?.to_vec();
+        self.found.is_state_checked &= has_versions(&self.config.codes, &checkpoint.versions);
+        let database = Rc::clone(&self.actor.parts.database);
+        self.actor.parts.machine =
+            genesis::machine(&self.config, &Options::default(), database).map_err(malformed)?;
+        self.actor.set_block(checkpoint.height, nanos);
+        checkpoint::migrate_contracts(&mut self.actor.parts.machine, &checkpoint.versions);
+        self.found.checkpoints.push(checkpoint);
+        Ok(())
+    }
+
+    fn compare_state(&self, claimed: &HexBinary, subject: &str) -> Result<(), ReplayError> {
+        let store = self.actor.parts.machine.storage();
+        if self.found.is_state_checked && state_hash(store) != *claimed {
+            return Err(ReplayError::Diverged {
+                height: self.found.height,
+                reason: format!("{subject} is not what its transactions lead to"),
+            });
+        }
         Ok(())
     }
 

@@ -18,6 +18,28 @@ const MIGRATE: EntryPoint = EntryPoint {
 };
 
 impl Keeper {
+    /// Lets a contract update its records after a later native contract took over its code id. There is no transaction, so
+    /// the response is dropped.
+    pub fn migrate_in_place(
+        &self,
+        ctx: &Ctx<'_>,
+        storage: &mut dyn Storage,
+        address: &Addr,
+        code_id: u64,
+    ) -> Result<(), AbciError> {
+        let info = MigrateInfo {
+            sender: address.clone(),
+            old_migrate_version: None,
+        };
+        self.call(
+            ctx,
+            storage,
+            (address, code_id),
+            &MIGRATE,
+            |contract, deps, env| contract.migrate(deps, env, b"{}".to_vec(), info).map(drop),
+        )
+    }
+
     /// Migrates a contract to another code.
     pub(super) fn migrate(
         &self,

@@ -25,9 +25,9 @@ use cw_multi_test::{AppResponse, Contract, ContractData, CosmosRouter, Wasm, Was
 pub use call::panic_text;
 pub use instantiate::Instantiation;
 pub use keeper::{Ctx, Keeper};
-pub use native::Native;
+pub use native::{Native, version_numbers};
 pub use querier::ContractQuerier;
-pub use records::{code, code_bytes, contracts, everybody, native_of};
+pub use records::{code, code_bytes, contracts, everybody, genesis_codes, native_of};
 pub use records::{codes, contract, contracts_of_code, contracts_of_creator, history, raw_prefix};
 pub use storage::ContractStorage;
 pub use validate::json;

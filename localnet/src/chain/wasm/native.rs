@@ -28,17 +28,19 @@ impl Native {
     /// closest later one. A binary holds only its own release of a contract, and must go on running
     /// the codes that earlier releases stored.
     pub fn find<'a>(known: &'a [Self], name: &str, version: &str) -> Option<&'a Self> {
-        let numbers = |version: &str| -> Option<Vec<u64>> {
-            version.split('.').map(|part| part.parse().ok()).collect()
-        };
         let mut named = known.iter().filter(|native| native.name == name);
         let all = named.clone();
         named.find(|native| native.version == version).or_else(|| {
-            let wanted = Some(numbers(version)?);
-            let later = all.filter(|native| numbers(&native.version) > wanted);
-            later.min_by_key(|native| numbers(&native.version))
+            let wanted = Some(version_numbers(version)?);
+            let later = all.filter(|native| version_numbers(&native.version) > wanted);
+            later.min_by_key(|native| version_numbers(&native.version))
         })
     }
+}
+
+/// Parses a version for comparison. As text, 1.10.0 would sort before 1.9.0.
+pub fn version_numbers(version: &str) -> Option<Vec<u64>> {
+    version.split('.').map(|part| part.parse().ok()).collect()
 }
 
 /// The content of the custom section.

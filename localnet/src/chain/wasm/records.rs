@@ -138,6 +138,14 @@ pub fn codes(storage: &dyn Storage) -> Vec<(u64, CodeInfo)> {
     (1..=count).filter_map(known).collect()
 }
 
+/// The codes that were stored at genesis, with their ids.
+pub fn genesis_codes(storage: &dyn Storage) -> Vec<(u64, CodeInfo)> {
+    let codes = codes(storage).into_iter();
+    codes
+        .take_while(|(id, _)| code_bytes(storage, *id).is_empty())
+        .collect()
+}
+
 /// The name and version of the native contract that runs this code.
 pub fn native_of(storage: &dyn Storage, id: u64) -> Result<(String, String), AbciError> {
     storage

@@ -1,11 +1,11 @@
 //! Checks members' receipts against a site's exported chain.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use cosmwasm_std::Event;
 use folkmoot_daemon::api::SignedReceipt;
-use folkmoot_localnet::{Replay, replay};
+use folkmoot_localnet::{Checkpoint, Replay, replay_releases};
 use serde::Serialize;
 
 use crate::CliError;
@@ -17,6 +17,10 @@ pub struct Replayed {
     height: u64,
     transactions: u64,
     state_checked: bool,
+    /// The contracts' versions at the first block.
+    first_versions: BTreeMap<String, String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    checkpoints: Vec<Checkpoint>,
 }
 
 impl Replayed {
@@ -26,6 +30,8 @@ impl Replayed {
             height: replay.height,
             transactions: replay.transactions,
             state_checked: replay.is_state_checked,
+            first_versions: replay.first_versions.clone(),
+            checkpoints: replay.checkpoints.clone(),
         }
     }
 
@@ -36,10 +42,27 @@ impl Replayed {
             transactions,
             ..
         } = self;
-        format!(
+        let mut lines = vec![format!(
             "Replayed chain {chain_id}: {height} blocks with {transactions} transactions, each validly signed and \
-             with the recorded result."
-        )
+             with the recorded result. They lead to the state that the export reports."
+        )];
+        let current = folkmoot_embedded::group_code();
+        let first = self.first_versions.get(&current.name);
+        if let Some(first) = first.filter(|first| **first != current.version) {
+            lines.push(format!(
+                "The chain began with contract {first}. Each block was checked by the rules of its own release, which \
+                 may allow steps that contract {} refuses.",
+                current.version
+            ));
+        }
+        lines.extend(self.checkpoints.iter().filter_map(|checkpoint| {
+            Some(format!(
+                "The site upgraded to contract {} after block {}. The state matches there too.",
+                checkpoint.versions.get(&current.name)?,
+                checkpoint.height
+            ))
+        }));
+        lines.join("\n")
     }
 }
 
@@ -71,11 +94,12 @@ pub fn replay_for(export: &Path, files: &[impl AsRef<Path>]) -> Result<Replay, C
     let receipts = receipts.filter_map(|file| read_receipt(file.as_ref())?.ok());
     let heights: BTreeSet<u64> = receipts.map(|receipt| receipt.height).collect();
     let file = std::fs::File::open(export).map_err(CliError::file(export))?;
-    let codes = [
+    let mut releases = vec![vec![
         folkmoot_embedded::group_code(),
         folkmoot_embedded::ballot_box_code(),
-    ];
-    replay(file, &codes, &heights)
+    ]];
+    releases.extend(folkmoot_embedded::earlier_releases());
+    replay_releases(file, &releases, &heights)
         .map_err(|error| CliError::Failed(format!("{}: {error}", export.display())))
 }
 

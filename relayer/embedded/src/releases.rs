@@ -1,0 +1,34 @@
+//! The contracts of every release that could run a site, for replaying the blocks that each release made.
+//!
+//! An earlier release runs as the wasm that it shipped, so a replay reaches exactly the state that the release reached.
+
+use folkmoot_localnet::NativeCode;
+use sha2::{Digest, Sha256};
+
+use crate::interpreter::Interpreted;
+
+macro_rules! released {
+    ($name:literal, $version:literal, $file:literal) => {{
+        static WASM: &[u8] = include_bytes!(concat!("../releases/", $file));
+        NativeCode {
+            name: $name.to_owned(),
+            version: $version.to_owned(),
+            checksum: Sha256::digest(WASM).into(),
+            contract: || Box::new(Interpreted::new(WASM)),
+        }
+    }};
+}
+
+/// Returns the group contract and the ballot box of each earlier release, oldest first. Internal to Folkmoot.
+#[doc(hidden)]
+#[must_use]
+pub fn earlier_releases() -> Vec<Vec<NativeCode>> {
+    vec![vec![
+        released!("folkmoot-group", "0.4.0", "0.4.0/folkmoot_group.wasm"),
+        released!(
+            "folkmoot-ballot-box",
+            "0.1.0",
+            "0.4.0/folkmoot_ballot_box.wasm"
+        ),
+    ]]
+}

@@ -24,6 +24,7 @@ pub mod review;
 pub mod rule;
 pub mod shares;
 pub mod status;
+mod stricter;
 pub mod tally;
 pub mod text;
 pub mod time;

@@ -3,6 +3,7 @@
 mod bill;
 mod error;
 mod kind;
+mod refusal;
 
 use cosmwasm_std::{Binary, Coin};
 use folkmoot_rules::{ProposalId, SeatId, Seconds};
@@ -10,10 +11,12 @@ use folkmoot_wire::{Decode, Encode};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::books::Entry;
 use crate::bylaws::{Bylaws, Election, Tellers};
 use crate::charter::CharterSpec;
 use crate::document::DocumentSpec;
 use crate::invitation::BatchSpec;
+use crate::joint_books::{BooksTerms, ShareRequest};
 use crate::msg::{ProposalSpec, SeatSpec, Standing, SubgroupSpec};
 use crate::wallet::{Holder, Wallet};
 
@@ -252,6 +255,26 @@ pub enum Action {
     AppointTellers(Tellers),
     /// Makes the proposal an election, whose winners take office. Must be the only action, and needs bylaws.
     Elect(Box<Election>),
+    /// Puts money from this group's books into a joint group's. On leaving, this group is owed its part of the unspent money.
+    PayShare {
+        /// The address of a parent group, or of the group that this proposal joins.
+        group: String,
+        /// In the joint group's currency, and at most the amount that it has asked this group for.
+        amount: Coin,
+    },
+    /// Starts the books of a joint group.
+    StartBooks(Box<BooksTerms>),
+    /// Asks partners to put in more, in place of any earlier request. Each partner decides on its own `pay_share`.
+    RequestShares {
+        /// The denomination of the joint books.
+        denom: String,
+        /// The amount for each partner. An empty list withdraws the earlier request.
+        shares: Vec<ShareRequest>,
+    },
+    /// Confirms a waiting entry in the books of a joint group that has only one partner left.
+    ConfirmEntry(Box<Entry>),
+    /// Ends the links with all partners, at most 20, and divides the unspent money in the joint books by their shares.
+    CloseVenture {},
 }
 
 /// The reason for a veto. Only these three are allowed.
@@ -304,6 +327,7 @@ impl Action {
             Self::Spend { .. }
             | Self::Contribute { .. }
             | Self::Stake { .. }
+            | Self::PayShare { .. }
             | Self::Pledge { .. } => ActionKind::Spend,
             Self::Call { funds, .. } if !funds.is_empty() => ActionKind::Spend,
             Self::Call { .. } => ActionKind::Call,
@@ -320,6 +344,7 @@ impl Action {
             | Self::Invite(_)
             | Self::AppointTellers(_)
             | Self::Elect(_)
+            | Self::CloseVenture {}
             | Self::CancelInvitations { .. } => ActionKind::Seats,
             Self::Join { .. }
             | Self::Leave { .. }
@@ -333,7 +358,11 @@ impl Action {
             Self::ProposeUpstream { .. } | Self::WithdrawUpstream { .. } => {
                 ActionKind::ProposeUpstream
             }
-            Self::OpenCycle { .. } | Self::TakeStake { .. } => ActionKind::Cycles,
+            Self::OpenCycle { .. }
+            | Self::TakeStake { .. }
+            | Self::StartBooks(_)
+            | Self::RequestShares { .. }
+            | Self::ConfirmEntry(_) => ActionKind::Cycles,
             Self::Upgrade { .. } => ActionKind::Upgrade,
             Self::Rescind { .. } => return None,
         })
@@ -379,6 +408,7 @@ impl Action {
             | Self::Stake { amount, .. } => amount,
             // A pledge counts as spending, because it commits staked coins to another group's decisions.
             Self::Pledge { amount, .. } if !amount.amount.is_zero() => std::slice::from_ref(amount),
+            Self::PayShare { amount, .. } => std::slice::from_ref(amount),
             Self::Call { funds, .. } => funds,
             Self::FoundSubgroup(subgroup) => &subgroup.funds,
             _ => &[],

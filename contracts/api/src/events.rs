@@ -9,6 +9,7 @@ mod invitations;
 mod recovery;
 mod roles;
 mod treasury;
+mod ventures;
 
 use cosmwasm_std::{Coin, Event as ChainEvent};
 use folkmoot_rules::{Outcome, UpstreamBallot};
@@ -22,6 +23,7 @@ pub use invitations::InvitationEvent;
 pub use recovery::RecoveryEvent;
 pub use roles::RoleEvent;
 pub use treasury::TreasuryEvent;
+pub use ventures::VentureEvent;
 
 /// A table of event names, each with the names of its attributes.
 pub type Names = &'static [(&'static str, &'static [&'static str])];
@@ -49,7 +51,8 @@ listed!(
     RecoveryEvent,
     InvitationEvent,
     BooksEvent,
-    BylawsEvent
+    BylawsEvent,
+    VentureEvent
 );
 
 /// A value that can be formatted as an event attribute.

@@ -13,6 +13,7 @@ pub mod document;
 pub mod error;
 pub mod events;
 pub mod invitation;
+pub mod joint_books;
 pub mod json;
 pub mod limits;
 pub mod msg;

@@ -132,6 +132,10 @@ pub const MAX_INVITATIONS: u32 = 10_000;
 pub const BATCH_SECONDS: u64 = 90 * 24 * 60 * 60;
 /// Entries in the books that are waiting to be confirmed. They share one record.
 pub const MAX_PENDING_ENTRIES: usize = 20;
+/// One partner's approved shares that a joint group hasn't confirmed. All partners' shares are in one record.
+pub const MAX_DUE_SHARES: usize = 3;
+/// Partners with which a joint venture can be formed or closed, because all their links may end in one transaction.
+pub const MAX_PARTNERS_AT_ONCE: u64 = 20;
 /// The fewest voters, and the fewest ballots, with which a secret ballot is held or counted.
 pub const MIN_SECRET_BALLOTS: u32 = 5;
 /// The most tellers that can share a key.

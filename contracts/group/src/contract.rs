@@ -32,6 +32,7 @@ use crate::reviews::{concerns, linking, notices, refer, veto};
 use crate::roles::{filling, nominating};
 use crate::seats::{delegating, invitations, membership, wallets, weights};
 use crate::treasury::{allowance, books, deposits, funds, paying_out, staking};
+use crate::ventures::{self, entries, partner, shares};
 use crate::{migrations, query};
 
 pub use crate::migrations::{CONTRACT_NAME, CONTRACT_VERSION};
@@ -219,6 +220,18 @@ pub(crate) fn dispatch(
         ExecuteMsg::RecordEntry(entry) => books::record(deps, env, info, caller, entry),
         ExecuteMsg::ConfirmEntry(entry) => books::confirm(deps, info, caller, &entry),
         ExecuteMsg::DiscardEntry(entry) => books::discard(deps, info, caller, &entry),
+        ExecuteMsg::SetVentureTerms { terms, agree_by } => {
+            founding::set_venture_terms(deps, env, &terms, agree_by)
+        }
+        ExecuteMsg::CallOffVenture { refusal } => ventures::settling::call_off(deps, env, refusal),
+        ExecuteMsg::JointEntry { path, step, entry } => {
+            partner::joint_entry(deps, env, info, caller, &path, step, entry)
+        }
+        ExecuteMsg::PartnerEntry { path, step, entry } => {
+            entries::partner_entry(deps, env, info, &path, step, entry)
+        }
+        ExecuteMsg::PromiseShare(entry) => shares::promise(deps, env, info, entry),
+        ExecuteMsg::ReturnShare { reference } => partner::return_share(deps, info, &reference),
         ExecuteMsg::SetBylaws(bylaws) => founding::set_bylaws(deps, bylaws),
         ExecuteMsg::BallotBox { proposal, request } => {
             let (sender, seat) = caller.seat(info)?;
@@ -294,7 +307,9 @@ pub fn reply(deps: DepsMut, env: Env, reply: Reply) -> Result<Response, Contract
             let answers: Vec<_> = parse(raw_data(&answer.msg_responses).unwrap_or_default())?;
             forwarding::answered(deps.storage, &env, &requests, &answers)
         }
-        (Awaited::DroppedNotice {}, SubMsgResult::Err(_)) => Ok(Response::new()),
+        (Awaited::DroppedNotice {} | Awaited::ReturnedShare {}, SubMsgResult::Err(_)) => {
+            Ok(Response::new())
+        }
         (Awaited::Farewell { group, side }, SubMsgResult::Err(_)) => {
             farewells::failed(deps, &group, side)
         }

@@ -26,6 +26,7 @@ mod storage;
 mod table;
 mod treasury;
 mod undo;
+mod ventures;
 
 pub use folkmoot_api::{
     ContractError, GroupClient, action, books, client, document, error, events, invitation, json,

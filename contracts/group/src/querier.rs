@@ -1,9 +1,11 @@
 //! Queries to the chain and to other groups. Each decodes only the fields that it needs.
 
 use cosmwasm_std::{Addr, Binary, HexBinary, QuerierWrapper, StdResult, WasmQuery};
+use folkmoot_api::joint_books::JointBooks;
 use folkmoot_rules::{Seconds, Status};
 use folkmoot_wire::Tree;
 
+use crate::action::Action;
 use crate::document::DocumentKind;
 use crate::json::binary;
 use crate::msg::{ProposalId, QueryMsg};
@@ -81,6 +83,20 @@ pub(crate) fn status(
     proposal: ProposalId,
 ) -> StdResult<Status> {
     Ok(ask(querier, group, &QueryMsg::ProposalView { proposal })?.field("status")?)
+}
+
+/// Returns the actions of a group's proposal.
+pub(crate) fn actions(
+    querier: &QuerierWrapper,
+    group: &str,
+    proposal: ProposalId,
+) -> StdResult<Vec<Action>> {
+    Ok(ask(querier, group, &QueryMsg::Content { proposal })?.field("actions")?)
+}
+
+/// Returns a joint group's books. Fails if it keeps none.
+pub(crate) fn joint_books(querier: &QuerierWrapper, group: &str) -> StdResult<JointBooks> {
+    Ok(ask(querier, group, &QueryMsg::JointBooks {})?.decode()?)
 }
 
 /// Returns an election's result from the ballot box. The query is written out, to keep the encoder of all the box's queries

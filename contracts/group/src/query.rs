@@ -67,6 +67,7 @@ pub(crate) fn answer(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, Con
             binary(&seats::batches::list(deps.storage, start_after, limit)?)
         }
         QueryMsg::PendingEntries {} => binary(&treasury::books::pending(deps.storage)?),
+        QueryMsg::JointBooks {} => binary(&crate::ventures::state::may_load(deps.storage)?),
         QueryMsg::Bylaws {} => binary(&bylaws::settings::load(deps.storage)?),
         QueryMsg::Formalities { proposal } => {
             binary(&proposals::book::load(deps.storage, proposal)?.formalities())

@@ -27,6 +27,8 @@
 //! | [`seats::batches`](crate::seats::batches) | `M` batches of invitations, `1` claimed invitations |
 //! | [`treasury::books`](crate::treasury::books) | `2` entries that are waiting to be confirmed |
 //! | [`bylaws::settings`](crate::bylaws::settings) | `3` the bylaws and the tellers |
+//! | [`ventures::state`](crate::ventures::state) | `4` the joint books |
+//! | [`ventures::partner`](crate::ventures::partner) | `5` shares paid into parent groups |
 //! | [`crate::migrations`] | `contract_info`, as cw2 names it |
 
 use cw_storage_plus::Bound;
@@ -37,7 +39,7 @@ use crate::limits::{DEFAULT_PAGE, MAX_FAILURE, MAX_PAGE};
 use crate::msg::SeatId;
 
 /// The namespaces of all [`Table`](crate::table::Table)s. The other namespaces hold JSON, which has no version.
-pub(crate) const TABLES: &[u8] = b"1ABCDFHIJKLMNOPQRSTUVWXYZabdklnopqsuvxy";
+pub(crate) const TABLES: &[u8] = b"15ABCDFHIJKLMNOPQRSTUVWXYZabdklnopqsuvxy";
 
 /// Returns the page size: the requested limit or the default, capped at the maximum.
 pub(crate) fn page(limit: Option<u32>) -> usize {

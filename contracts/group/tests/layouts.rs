@@ -28,7 +28,7 @@ const STORED_AS: [(&str, &str); 6] = [
 ];
 
 /// Types of the language and of libraries. Any other type must be found in the sources.
-const FOREIGN: &str = "Addr Binary Box Coin HexBinary Item Json Map Option Single String Table Uint256 Vec \
+const FOREIGN: &str = "Addr Binary Box Coin HexBinary Item Json Map Option Single String Table Uint128 Uint256 Vec \
                        bool str u8 u32 u64 u128";
 
 /// The top-level items of the contract's crates, each with its file.

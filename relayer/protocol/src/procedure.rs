@@ -7,7 +7,7 @@ use folkmoot_api::msg::{HouseView, LinkState};
 /// Returns `procedure` with the reviews that apply to these actions.
 ///
 /// Every oversight group in the charter reviews a change to the rules, even if the procedure doesn't name that group.
-/// Nobody reviews a proposal to rescind a decision.
+/// Nobody reviews a proposal to rescind a decision. A combined decision gets the strictest stages of all its procedures.
 #[must_use]
 pub fn effective_procedure(
     charter: &CharterSpec,
@@ -22,6 +22,8 @@ pub fn effective_procedure(
             .collect(),
         ..AgreedFigures::default()
     };
+    let combined = charter.combined_procedure(actions).and_then(Result::ok);
+    let procedure = combined.as_ref().unwrap_or(procedure);
     let mut effective = procedure.clone();
     let stages = &mut effective.stages;
     if let [Action::Rescind { .. }] = actions {

@@ -147,6 +147,12 @@ impl<'a> Sealer<'a> {
             | ExecuteMsg::RecordEntry(_)
             | ExecuteMsg::ConfirmEntry(_)
             | ExecuteMsg::DiscardEntry(_)
+            | ExecuteMsg::SetVentureTerms { .. }
+            | ExecuteMsg::CallOffVenture { .. }
+            | ExecuteMsg::JointEntry { .. }
+            | ExecuteMsg::PartnerEntry { .. }
+            | ExecuteMsg::PromiseShare(_)
+            | ExecuteMsg::ReturnShare { .. }
             | ExecuteMsg::SetBylaws(_) => {}
         }
     }
@@ -237,6 +243,11 @@ impl<'a> Sealer<'a> {
             | Action::CancelInvitations { .. }
             | Action::AdoptBylaws(_)
             | Action::AppointTellers(_)
+            | Action::PayShare { .. }
+            | Action::StartBooks(_)
+            | Action::RequestShares { .. }
+            | Action::ConfirmEntry(_)
+            | Action::CloseVenture {}
             | Action::Elect(_) => {}
         }
     }

@@ -3,6 +3,7 @@
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
 use folkmoot_api::document::{Answer, DocumentKind};
+use folkmoot_api::joint_books::{BooksTerms, ShareRequest};
 use folkmoot_api::msg::{Cast, PendingChange, Recovery, RecoveryPlan, RecoveryState, SeatSpec};
 use folkmoot_api::wallet::Holder;
 use folkmoot_rules::{BallotOptions, Choice, SeatId, Shares, UpstreamBallot};
@@ -55,6 +56,13 @@ impl Words {
             Action::AppointTellers(tellers) => self.tellers(tellers),
             Action::Elect(election) => self.election(election),
             Action::Join { group, lead_time } => linked("do-join", group, lead_time),
+            Action::PayShare { group, .. } => say!(self, "do-pay-share", coins = paid, group = at(group)),
+            Action::StartBooks(terms) => self.start_books(terms, money),
+            Action::RequestShares { shares, .. } if shares.is_empty() => say!(self, "do-withdraw-requests"),
+            Action::RequestShares { denom, shares } => say!(self, "do-request-shares", shares = self.requested_shares(denom, shares, money)),
+            Action::ConfirmEntry(entry) if entry.reversal => say!(self, "do-confirm-reversal", coins = money(self, &entry.amount)),
+            Action::ConfirmEntry(entry) => say!(self, "do-confirm-entry", coins = money(self, &entry.amount)),
+            Action::CloseVenture {} => say!(self, "do-close-venture"),
             Action::Leave { group } => say!(self, "do-leave", group = at(group)),
             Action::AmendCharter { version, .. } => say!(self, "do-amend-charter", version = version),
             Action::Appoint { seat: id, role: None, .. } => say!(self, "do-appoint-representative", seat = seat(id)),
@@ -94,6 +102,39 @@ impl Words {
                 say!(self, key, name = self.foreign(&one.name), coins = paid)
             }
         }
+    }
+
+    fn start_books(&self, terms: &BooksTerms, money: fn(&Self, &Coin) -> String) -> String {
+        let currency = self.denomination(&terms.denom);
+        let group = self.address(&terms.account_holder);
+        if terms.shares.is_empty() {
+            return say!(self, "do-start-books", currency = currency, group = group);
+        }
+        let shares = self.requested_shares(&terms.denom, &terms.shares, money);
+        say!(
+            self,
+            "do-start-books-with-shares",
+            currency = currency,
+            group = group,
+            shares = shares
+        )
+    }
+
+    fn requested_shares(
+        &self,
+        denom: &str,
+        shares: &[ShareRequest],
+        money: fn(&Self, &Coin) -> String,
+    ) -> String {
+        self.list(shares.iter().map(|share| {
+            let coins = money(self, &Coin::new(share.amount, denom));
+            say!(
+                self,
+                "share-from",
+                coins = coins,
+                group = self.address(&share.group)
+            )
+        }))
     }
 
     /// Warns voters where a seat's money goes if the seat is removed or handed to another person.

@@ -21,10 +21,10 @@ use serde::{Deserialize, Serialize};
 )]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum ActionKind {
-    /// `spend`, `contribute`, `stake` and `pledge`, and any `call` or `found_subgroup` that sends coins.
+    /// `spend`, `contribute`, `stake`, `pledge` and `pay_share`, and any `call` or `found_subgroup` that sends coins.
     Spend,
     /// `admit_seat`, `remove_seat`, `change_seat`, `recover_seat`, `settle_recovery`, `appoint`, `release`,
-    /// `invite`, `cancel_invitations`, `appoint_tellers` and `elect`.
+    /// `invite`, `cancel_invitations`, `appoint_tellers`, `elect` and `close_venture`.
     Seats,
     /// `join`, `leave`, `appoint_house`, `dismiss_house`, `become_house` and `end_review`.
     Links,
@@ -40,7 +40,7 @@ pub enum ActionKind {
     Documents,
     /// `found_subgroup` without coins.
     Subgroups,
-    /// `open_cycle` and `take_stake`.
+    /// `open_cycle`, `take_stake`, `start_books`, `request_shares` and `confirm_entry`.
     Cycles,
     /// `answer_concern`.
     Concerns,

@@ -1,6 +1,7 @@
 //! A group's rules. Messages contain a [`CharterSpec`], and [`CharterSpec::check`] validates it.
 
 mod check;
+mod combined;
 mod error;
 mod review;
 mod roles;

@@ -294,7 +294,7 @@ impl CharterSpec {
 }
 
 /// Adds reviews other than escalations to `found`, keeping the strictest stage for each oversight group.
-fn gather<'a>(found: &mut Vec<Refer>, refers: impl Iterator<Item = &'a Refer>) {
+pub(super) fn gather<'a>(found: &mut Vec<Refer>, refers: impl Iterator<Item = &'a Refer>) {
     for refer in refers.filter(|refer| refer.mode != ReviewMode::Escalate) {
         match found.iter_mut().find(|known| known.house == refer.house) {
             Some(known) => known.strengthen(refer),

@@ -13,6 +13,7 @@ mod orders;
 mod recovery;
 mod roles;
 mod treasury;
+mod ventures;
 
 use cosmwasm_std::StdError;
 use folkmoot_rules::{CanonicalError, SeatId, TallyError, TextError, UpstreamError};
@@ -36,6 +37,7 @@ pub use orders::OrderError;
 pub use recovery::RecoveryError;
 pub use roles::RoleError;
 pub use treasury::TreasuryError;
+pub use ventures::VentureError;
 
 /// The error that handlers return. It boxes a [`Refusal`], because every `?` copies the error, and copying a pointer
 /// takes far less code than copying the largest variant.
@@ -146,6 +148,9 @@ pub enum Refusal {
     /// Bylaws are invalid or forbid the message, or the ballot box rejected a request.
     #[error(transparent)]
     Bylaws(#[from] BylawsError),
+    /// A step in a joint group's books was rejected.
+    #[error(transparent)]
+    Venture(#[from] VentureError),
 }
 
 /// The reason that a sender can't send a message, or can't attach these coins.

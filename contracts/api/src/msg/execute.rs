@@ -14,6 +14,7 @@ use crate::ballot_box::Request;
 use crate::books::Entry;
 use crate::bylaws::Bylaws;
 use crate::invitation::{BatchSpec, InvitationClaim};
+use crate::joint_books::{BooksTerms, EntryStep};
 use crate::wallet::Wallet;
 
 /// A request to change the group's state. Only `contribute`, `stake`, `stake_for` and `propose` accept coins.
@@ -508,5 +509,51 @@ pub enum ExecuteMsg {
         proposal: ProposalId,
         /// The step that the member takes.
         request: Request,
+    },
+    /// Makes the group a joint venture with books, which starts once every member group has joined and approved its share.
+    /// Only the founder can send it, after adding the seats and before the group is founded.
+    #[permission(Founder)]
+    SetVentureTerms {
+        /// The currency, the account holder and the first shares.
+        terms: BooksTerms,
+        /// The deadline for all partners to agree, in Unix seconds, at most 366 days ahead.
+        agree_by: u64,
+    },
+    /// Ends a joint venture that didn't start by its deadline, or that a partner refused, and returns all shares. Anyone can
+    /// send it.
+    #[permission(Anybody)]
+    CallOffVenture {
+        /// Before the deadline: a partner's seat, and its proposal to join that was rejected, blocked or vetoed.
+        #[serde(default)]
+        refusal: Option<(SeatId, ProposalId)>,
+    },
+    /// Takes a step in a joint group's books for this group. A treasurer can send it, or any core member while there is none.
+    #[permission(OwnSeat)]
+    JointEntry {
+        /// The joint group's address. The account holder of a joint group can add the address of that group's parent.
+        path: Vec<String>,
+        /// Whether to record, confirm or discard the entry.
+        step: EntryStep,
+        /// The new entry, or a waiting one exactly as recorded.
+        entry: Entry,
+    },
+    /// Delivers a `joint_entry` from a member group.
+    #[permission(OtherGroup)]
+    PartnerEntry {
+        /// The groups to pass the step on to. Empty if it is for this group's books.
+        path: Vec<String>,
+        /// As in `joint_entry`.
+        step: EntryStep,
+        /// As in `joint_entry`.
+        entry: Entry,
+    },
+    /// Reports that a member group has executed `pay_share`, with the entry that will confirm the money.
+    #[permission(OtherGroup)]
+    PromiseShare(Entry),
+    /// Returns a share that was never transferred to this group's books. Only the joint group that was paid can send it.
+    #[permission(OtherGroup)]
+    ReturnShare {
+        /// The reference of the share's entry.
+        reference: String,
     },
 }

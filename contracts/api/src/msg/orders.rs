@@ -11,6 +11,7 @@ use sha2::{Digest as _, Sha256};
 use super::{ExecuteMsg, ProposalId, SeatId, WalletSignature};
 use crate::action::Action;
 use crate::events::coin_list;
+use crate::joint_books::EntryStep;
 
 /// A message other than a vote that a seat signed off chain. Submit it with `carry_orders`.
 #[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Debug, PartialEq, Eq)]
@@ -211,6 +212,12 @@ impl ExecuteMsg {
             Self::RecordEntry(_) => "record an entry in the books",
             Self::ConfirmEntry(_) => "confirm an entry in the books",
             Self::DiscardEntry(_) => "discard an entry in the books",
+            Self::JointEntry { step, .. } => match step {
+                EntryStep::Record => "record an entry in a joint group's books",
+                EntryStep::Confirm => "confirm an entry in a joint group's books",
+                EntryStep::Discard => "discard an entry in a joint group's books",
+                EntryStep::AcceptHandover => "confirm that a joint group's money has arrived",
+            },
             _ => return None,
         })
     }
@@ -228,6 +235,7 @@ fn proposed_payments(actions: &[Action], payments: &mut Vec<String>) {
             | Action::Contribute { group: payee, .. }
             | Action::Stake { group: payee, .. }
             | Action::Pledge { group: payee, .. }
+            | Action::PayShare { group: payee, .. }
             | Action::Call {
                 contract: payee, ..
             } => payee,

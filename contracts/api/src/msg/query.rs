@@ -16,6 +16,7 @@ use crate::books::PendingEntry;
 use crate::bylaws::{BylawsView, Formalities};
 use crate::document::DocumentKind;
 use crate::invitation::Batch;
+use crate::joint_books::JointBooks;
 
 /// A read-only request to a group. Anyone can send one.
 ///
@@ -468,6 +469,9 @@ pub enum QueryMsg {
         /// The proposal's number.
         proposal: ProposalId,
     },
+    /// Returns a joint group's account holder and its partners' shares, or null if it keeps no books: `Option<JointBooks>`.
+    #[answer(Option<JointBooks>)]
+    JointBooks {},
 }
 
 /// The empty object, for a query with no parameters.

@@ -124,6 +124,8 @@ pub enum Awaited {
     },
     /// The ballot box's answers to these requests.
     BallotBox(Vec<AwaitedRequest>),
+    /// A share that goes back to a partner. Replies on failure, which is ignored.
+    ReturnedShare {},
 }
 
 /// A request that was forwarded to the ballot box.

@@ -45,7 +45,8 @@ pub struct ProposalSpec {
     /// The description that members read. Default: `none`.
     #[serde(default)]
     pub text: Text,
-    /// At most 20 actions, which must all fall under one procedure. With none (the default), the proposal is a statement.
+    /// At most 20 actions, which must all fall under one procedure unless they join a group, pay into it and name
+    /// representatives. With none (the default), the proposal is a statement.
     #[serde(default)]
     pub actions: Vec<Action>,
     /// For an agreement between some member groups, their 2 to 20 seats. Only they vote, each must vote Yes, and the proposal

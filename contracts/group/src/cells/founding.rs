@@ -3,6 +3,7 @@
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response};
 use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::invitation::BatchSpec;
+use folkmoot_api::joint_books::BooksTerms;
 
 use crate::bylaws::settings;
 use crate::cells::group::Group;
@@ -15,6 +16,7 @@ use crate::events::Event;
 use crate::limits::MAX_SEATS_A_MESSAGE;
 use crate::msg::{Height, InstantiateMsg, SeatSpec};
 use crate::seats::{invitations, membership, registry};
+use crate::ventures::{shares, state};
 
 /// Starts founding a group, and completes the founding if the message asks for that.
 ///
@@ -60,6 +62,8 @@ pub fn add_seats(
     seats: Vec<SeatSpec>,
 ) -> Result<Response, ContractError> {
     unfounded(&deps)?;
+    // A venture's terms name all of its partners.
+    state::check_formed(deps.storage)?;
     admit_all(&mut deps, env, seats)
 }
 
@@ -85,6 +89,20 @@ pub fn invite(
 pub fn set_bylaws(mut deps: DepsMut, bylaws: Box<Bylaws>) -> Result<Response, ContractError> {
     unfounded(&deps)?;
     settings::adopt(&mut deps, Response::new(), bylaws)
+}
+
+/// Message: makes the group a joint venture with books.
+///
+/// # Errors
+/// The founding is complete, or the terms are invalid.
+pub fn set_venture_terms(
+    deps: DepsMut,
+    env: &Env,
+    terms: &BooksTerms,
+    agree_by: u64,
+) -> Result<Response, ContractError> {
+    unfounded(&deps)?;
+    shares::set_terms(deps.storage, env, terms, agree_by)
 }
 
 /// Message: completes the founding.

@@ -11,8 +11,10 @@ use crate::proposals::book;
 use crate::proposals::decision::assess;
 use crate::treasury::funds::bequeath;
 use crate::treasury::ledger;
+use crate::ventures::settling;
 
 /// Message: turns the common fund of an ended group into a claim of the heir. Call it again if more money arrives.
+/// The money in joint books goes to the last partners instead.
 ///
 /// # Errors
 /// The group can still decide, a proposal may still be executed, too many denominations are named, or the fund holds
@@ -30,7 +32,8 @@ pub fn wind_up(
     let heir = charter.spec().heir.clone();
     let heir = Claimant::Address(heir.unwrap_or_else(|| group.founder.into_string()));
     let denoms = named(deps.storage, denoms)?;
-    bequeath(&mut deps, env, &heir, &denoms)
+    let settled = settling::settle(&mut deps, env, Response::new())?;
+    bequeath(&mut deps, env, settled, &heir, &denoms)
 }
 
 /// Checks that none of the latest 100 proposals can still be executed, so that winding up can't take the coins that one

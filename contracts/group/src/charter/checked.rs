@@ -3,6 +3,7 @@
 use cosmwasm_std::Api;
 
 use crate::charter::{AgreedFigures, CharterError, CharterSpec, Procedure, Round};
+use crate::error::ContractError;
 
 /// A charter that has passed validation. The only ways to get one are to validate a spec or to load a stored version.
 #[derive(Clone, Debug)]
@@ -39,6 +40,20 @@ impl Charter {
     pub(crate) fn procedure(&self, place: u32) -> Result<(&Procedure, &Round), CharterError> {
         let place = usize::try_from(place).ok();
         with_round(place.and_then(|place| self.0.procedures.get(place)))
+    }
+
+    /// Returns the procedure at an index, merged with any others of a combined decision, and its deciding round.
+    ///
+    /// # Errors
+    /// The index is out of range, or one vote can't satisfy all the procedures.
+    pub(crate) fn combined(
+        &self,
+        place: u32,
+        others: &[u32],
+    ) -> Result<(Procedure, Round), ContractError> {
+        let procedure = self.0.combine(self.procedure(place)?.0, others)?;
+        let round = with_round(Some(&procedure))?.1.clone();
+        Ok((procedure, round))
     }
 
     /// Returns the last procedure, with its deciding round. This procedure covers every action, and no office decides

@@ -19,6 +19,7 @@ use crate::msg::{Awaited, Handshake, HandshakeAnswer, Height, LinkSide, SeatId};
 use crate::reviews::linking;
 use crate::seats::registry::{self, find_seat};
 use crate::seats::{live, membership, weights};
+use crate::ventures::{settling, shares};
 
 /// Action: offers to join a parent group. This completes the link if that group has already admitted this one.
 pub(crate) fn join(
@@ -107,11 +108,12 @@ pub fn link(
     let answer = HandshakeAnswer::Linked {
         members: registry::totals(deps.storage)?.core,
     };
-    Ok(Response::new()
+    let response = Response::new()
         .set_data(binary(&answer))
         .add_event(Event::GroupsLinked {
             group: info.sender.as_str(),
-        }))
+        });
+    shares::start_if_agreed(deps.storage, env, response)
 }
 
 /// Handles the handshake of a group that wants to join. Completes the link and returns `true` if it has been admitted.
@@ -234,7 +236,7 @@ pub(crate) fn admit_answered(
 /// A reviewed group asks this house to release it while the house still has voting seats.
 #[inline(never)]
 pub fn unlink(
-    deps: DepsMut,
+    mut deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
     sender: LinkSide,
@@ -253,10 +255,11 @@ pub fn unlink(
         LinkSide::Below => match find_seat(deps.storage, group)? {
             Some((id, seat)) if seat.is_group() => {
                 membership::end(deps.storage, env, id, seat)?;
-                Ok(Response::new().add_event(ended).add_event(Event::SeatLeft {
+                let response = Response::new().add_event(ended).add_event(Event::SeatLeft {
                     seat: id,
                     removed: false,
-                }))
+                });
+                settling::settle(&mut deps, env, response)
             }
             _ => Ok(Response::new()),
         },

@@ -14,6 +14,7 @@ use crate::proposals::book;
 use crate::reviews::houses;
 use crate::seats::membership;
 use crate::seats::registry::find_seat;
+use crate::ventures::settling;
 
 /// Message from anybody: retries undelivered farewells to a group. If this group has ended, it also gives up its seat
 /// in that group, ends that group's seat here, and stops reviewing it.
@@ -21,7 +22,7 @@ use crate::seats::registry::find_seat;
 /// # Errors
 /// There is no farewell to retry and no link that can be ended, or this group's vote there has yet to be rolled up.
 #[inline(never)]
-pub fn let_go(deps: DepsMut, env: &Env, group: &str) -> Result<Response, ContractError> {
+pub fn let_go(mut deps: DepsMut, env: &Env, group: &str) -> Result<Response, ContractError> {
     let group = deps.api.addr_validate(group)?;
     let mut sides = Vec::new();
     for side in farewells::take(deps.storage, group.as_str())? {
@@ -40,6 +41,9 @@ pub fn let_go(deps: DepsMut, env: &Env, group: &str) -> Result<Response, Contrac
                 sides.push(side);
             }
         }
+    }
+    if sides.len() > owed {
+        response = settling::settle(&mut deps, env, response)?;
     }
     if sides.is_empty() {
         return Err(LinkError::NothingToEnd {

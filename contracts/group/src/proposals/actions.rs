@@ -31,6 +31,7 @@ use crate::roles::filling;
 use crate::seats::live::live;
 use crate::seats::{batches, invitations, membership};
 use crate::treasury::{books, funds, ledger, staking};
+use crate::ventures::{self, entries, partner, shares};
 use crate::wallet::Holder;
 
 /// Rejects a proposed action that could never be executed. Conditions that may change are checked at execution.
@@ -105,6 +106,13 @@ fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
             }
             group
         }
+        Action::PayShare { group, amount } => {
+            books::check_denom(&amount.denom)?;
+            group
+        }
+        Action::StartBooks(terms) => return books::check_denom(&terms.denom),
+        Action::RequestShares { denom, .. } => return books::check_denom(denom),
+        Action::ConfirmEntry(entry) => return books::check_denom(&entry.amount.denom),
         Action::ProposeUpstream { group, proposal } => {
             check_above(place, group, proposal)?;
             group
@@ -180,6 +188,7 @@ fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
         | Action::RemoveSeat { .. }
         | Action::SettleRecovery { .. }
         | Action::Rescind { .. }
+        | Action::CloseVenture {}
         | Action::Upgrade { .. } => return Ok(()),
     };
     place.api.addr_validate(address)?;
@@ -340,6 +349,11 @@ fn look(outlook: &Outlook<'_>, place: usize, action: &Action) -> Seen {
         Action::Upgrade { code_id } => outlook.code(*code_id),
         Action::Call { contract, msg, .. } => outlook.call(contract, msg),
         Action::AdoptDocument(document) => outlook.document(document),
+        Action::PayShare { group, amount } => outlook.share(place, group, amount),
+        Action::StartBooks(_)
+        | Action::RequestShares { .. }
+        | Action::ConfirmEntry(_)
+        | Action::CloseVenture {} => outlook.joint_books(place, action),
         // These are checked when the proposal opens. Only a lack of funds could stop them later.
         Action::FoundSubgroup(_)
         | Action::Invite(_)
@@ -451,6 +465,15 @@ pub(crate) fn perform(
         Action::OpenCycle { denom, ends_at } => {
             staking::open_cycle(deps, env, response, place.0, (&denom, ends_at))
         }
+        Action::PayShare { group, amount } => {
+            partner::pay_share(deps, env, response, place.0, &group, amount)
+        }
+        Action::StartBooks(terms) => shares::start_books(deps.storage, response, &terms),
+        Action::RequestShares { denom, shares } => {
+            shares::request(deps.storage, response, &denom, &shares)
+        }
+        Action::ConfirmEntry(entry) => entries::confirm_by_decision(deps, env, response, &entry),
+        Action::CloseVenture {} => ventures::settling::close(deps, env, response),
         Action::Upgrade { code_id } => upgrade(env, response, code_id),
         Action::Call {
             contract,

@@ -60,7 +60,9 @@ pub fn amend(
     let warnings = actions::warnings(deps.as_ref(), env, &proposal.parties, &spec.actions)?;
     let under = Some(proposal.charter);
     let found = procedure_of(deps.storage, env, under, &spec.actions, &bill)?;
-    if (found.version, found.index) != (proposal.charter, index) {
+    if (found.version, found.index) != (proposal.charter, index)
+        || found.combined_with != proposal.combined_with
+    {
         return Err(ProposalError::OtherProcedure {
             old: now.terms.name,
             new: found.procedure.name,

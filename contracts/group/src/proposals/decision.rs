@@ -120,7 +120,7 @@ pub(crate) fn terms(storage: &dyn Storage, proposal: &Proposal) -> Result<Terms,
     let execution_window = spec.execution_window;
     let procedure = match &proposal.origin {
         StoredOrigin::Own { procedure, .. } | StoredOrigin::Outside { procedure, .. } => {
-            Some(opened_under.procedure(*procedure)?)
+            Some(opened_under.combined(*procedure, &proposal.combined_with)?)
         }
         StoredOrigin::Mirror { .. } | StoredOrigin::Review { .. } => None,
     };
@@ -128,7 +128,7 @@ pub(crate) fn terms(storage: &dyn Storage, proposal: &Proposal) -> Result<Terms,
         Some((procedure, round)) => Terms {
             name: procedure.name.clone(),
             round: match proposal.parties.as_slice() {
-                [] => round.clone(),
+                [] => round,
                 _ => between_parties(opened_under.last_procedure()?.1),
             },
             stages: proposal.path.clone().unwrap_or_else(|| procedure.later()),

@@ -6,6 +6,7 @@
 mod links;
 mod recovery;
 mod seats;
+mod ventures;
 
 use cosmwasm_std::{Coin, Deps, Env, Response, Uint256};
 

@@ -28,7 +28,9 @@ pub(crate) const fn cycle_end(now: u64, ends_at: u64) -> TreasuryError {
 /// Rejects the actions that a group can't direct at itself.
 pub(crate) fn not_itself(action: &Action) -> Result<(), ContractError> {
     match action {
-        Action::Spend { .. } | Action::Contribute { .. } => Err(TreasuryError::PaysItself.into()),
+        Action::Spend { .. } | Action::Contribute { .. } | Action::PayShare { .. } => {
+            Err(TreasuryError::PaysItself.into())
+        }
         Action::Call { contract, .. } => Err(ActionError::CallTarget {
             contract: contract.clone(),
             why: "which is this group",

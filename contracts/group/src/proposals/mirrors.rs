@@ -80,6 +80,7 @@ pub(crate) fn open(
         voters: Vec::new(),
         newcomers_from: None,
         formalities: None,
+        combined_with: Vec::new(),
         progress: Progress::default(),
         tally: Tally::default(),
         contested: Contested::default(),

@@ -18,6 +18,7 @@ use crate::proposals::newcomers::Newcomers;
 use crate::proposals::proposal::Proposal;
 use crate::storage::shortened;
 use crate::treasury::{funds, ledger};
+use crate::ventures::settling;
 
 /// Message: executes a passed proposal. It is marked as executed before the first action runs. If an action fails, all
 /// are reverted, the reason is stored, and execution can be retried until the execution window ends. The submessage has
@@ -186,10 +187,16 @@ pub fn perform_actions(
     amending::check_guards(deps.storage, id, &actions)?;
     let denoms = funds::denoms_at_risk(deps.storage, &actions)?;
     let mut newcomers = Newcomers::expected(deps.storage, id, &actions)?;
+    let ends_seats = actions
+        .iter()
+        .any(|action| matches!(action, Action::RemoveSeat { .. } | Action::CloseVenture {}));
     let mut response = Response::new();
     for (place, mut action) in (0..).zip(actions) {
         newcomers.meet(deps.storage, &mut action)?;
         response = perform(&mut deps, env, response, (id, place), action)?;
+    }
+    if ends_seats {
+        response = settling::settle(&mut deps, env, response)?;
     }
     if denoms.is_empty() {
         return Ok(response);

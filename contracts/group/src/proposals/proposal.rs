@@ -66,6 +66,9 @@ pub struct Proposal {
     /// Set if the group had bylaws when the proposal opened. Records omit trailing zeros, so older ones read as `None`.
     #[serde(default)]
     pub(super) formalities: Option<Box<Formalities>>,
+    /// For a combined decision, the indexes of its procedures other than the one in `origin`.
+    #[serde(default)]
+    pub(super) combined_with: Vec<u32>,
     #[serde(skip)]
     pub(super) progress: Progress,
     #[serde(skip)]
@@ -145,6 +148,11 @@ pub struct Progress {
 }
 
 impl Proposal {
+    /// Whether a transaction has ended the proposal. One that ran out of time can only be recognised by its status.
+    pub(crate) const fn has_ended(&self) -> bool {
+        self.progress.ended.is_some()
+    }
+
     /// Whether this mirrors another group's proposal.
     #[must_use]
     pub const fn is_mirror(&self) -> bool {

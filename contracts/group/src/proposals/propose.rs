@@ -3,7 +3,7 @@
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 use folkmoot_rules::{BallotOptions, Ended, Outcome, Rule, Status, Tally};
 
-use crate::action::{Action, ActionError, Bill};
+use crate::action::{Action, Bill};
 use crate::cells::group::Group;
 use crate::charter::agreed::agreed;
 use crate::charter::charters::{Version, charter_at, charter_in_force, charter_version};
@@ -25,6 +25,7 @@ use crate::proposals::rescind::check_rescindable;
 use crate::proposals::{actions, book, foresight, formalities, newcomers};
 use crate::reviews::veto;
 use crate::treasury::deposits;
+use crate::ventures::state::check_formed;
 use crate::wallet::compact;
 
 /// Message: opens a proposal for the sender's seat, or for a sender who pays a deposit.
@@ -41,10 +42,15 @@ pub fn propose(
     spec: ProposalSpec,
 ) -> Result<Response, ContractError> {
     let group = Group::ready(&mut deps, env)?;
+    check_formed(deps.storage)?;
     check_title(&spec.title)?;
     let bill = Bill::of(&spec.actions)?;
     let found = procedure_of(deps.storage, env, None, &spec.actions, &bill)?;
     let covering = &found.procedure;
+    for index in &found.combined_with {
+        let (other, _) = found.charter.procedure(*index)?;
+        proposer(deps.storage, env, info, &caller, other, &spec.actions)?;
+    }
     let proposer = proposer(deps.storage, env, info, &caller, covering, &spec.actions)?;
     check_actions(deps.as_ref(), env, &spec.actions)?;
     let text = stored_text(spec.text)?;
@@ -135,6 +141,7 @@ fn record(
         voters: electors.voters,
         newcomers_from: newcomers::numbered_from(storage, actions)?,
         formalities: None,
+        combined_with: found.combined_with.clone(),
         progress: Progress::default(),
         tally: Tally::default(),
         contested: Contested::default(),
@@ -219,17 +226,25 @@ pub(crate) struct Found {
     pub charter: Charter,
     /// The procedure's index in the charter.
     pub index: u32,
+    /// The indexes of the other procedures of a combined decision, which `procedure` includes.
+    pub combined_with: Vec<u32>,
     pub procedure: Procedure,
     /// The procedure's deciding round.
     pub round: Round,
 }
 
 impl Found {
-    fn at(version: u32, charter: Charter, index: u32) -> Result<Self, CharterError> {
-        let (procedure, round) = charter.procedure(index)?;
+    fn at(
+        version: u32,
+        charter: Charter,
+        index: u32,
+        combined_with: Vec<u32>,
+    ) -> Result<Self, ContractError> {
+        let (procedure, round) = charter.combined(index, &combined_with)?;
         Ok(Self {
-            procedure: procedure.clone(),
-            round: round.clone(),
+            procedure,
+            round,
+            combined_with,
             version,
             charter,
             index,
@@ -237,7 +252,7 @@ impl Found {
     }
 }
 
-/// Finds the single procedure that covers all actions. The charter version defaults to the one in force at the start of
+/// Finds the procedure that decides all the actions. The charter version defaults to the one in force at the start of
 /// the block, so that the rules and the electorate come from the same instant.
 pub(crate) fn procedure_of(
     storage: &dyn Storage,
@@ -255,24 +270,8 @@ pub(crate) fn procedure_of(
         None => charter_at_start(storage, env)?,
     };
     let (version, charter) = (opened_under.number, opened_under.charter);
-    let mut found: Option<(usize, &Procedure)> = None;
-    let kinds = actions.iter().map(Action::kind);
-    let statement = actions.is_empty().then_some(None);
-    for kind in kinds.chain(statement) {
-        let covering = charter.spec().procedure_for(kind, bill);
-        match (found, covering) {
-            (Some((first, one)), Some((second, other))) if first != second => {
-                return Err(ActionError::MixedProcedures {
-                    first: one.name.clone(),
-                    second: other.name.clone(),
-                }
-                .into());
-            }
-            _ => found = covering,
-        }
-    }
-    let index = u32::try_from(found.map_or(0, |(index, _)| index)).unwrap_or(u32::MAX);
-    Ok(Found::at(version, charter, index)?)
+    let (index, combined_with) = charter.spec().procedure_indexes(actions, bill)?;
+    Found::at(version, charter, index, combined_with)
 }
 
 /// Returns the charter that was in force at the start of this block. Fails if the group wasn't founded by then.
@@ -295,7 +294,7 @@ fn rescinded_procedure(
     match target.origin {
         StoredOrigin::Own { procedure, .. } | StoredOrigin::Outside { procedure, .. } => {
             let found = charter_version(storage, Some(target.charter))?;
-            Ok(Found::at(found.number, found.charter, procedure)?)
+            Found::at(found.number, found.charter, procedure, target.combined_with)
         }
         StoredOrigin::Mirror { .. } | StoredOrigin::Review { .. } => {
             Err(ProposalError::Mirror { proposal: id }.into())

@@ -27,6 +27,7 @@ pub(crate) const fn blocks(msg: &ExecuteMsg) -> bool {
             | ExecuteMsg::IssueInvitations { .. }
             | ExecuteMsg::RecordEntry(_)
             | ExecuteMsg::ConfirmEntry(_)
+            | ExecuteMsg::JointEntry { .. }
             | ExecuteMsg::Delegate { to: Some(_), .. }
     )
 }

@@ -7,13 +7,15 @@ use folkmoot_api::books::{Entry, PendingEntry, TREASURER_ROLE, currency, is_book
 use crate::action::Action;
 use crate::cells::group::Group;
 use crate::checks::check_name;
-use crate::error::{BooksError, ContractError, TreasuryError};
+use crate::error::{BooksError, ContractError, TreasuryError, VentureError};
 use crate::events::BooksEvent;
 use crate::limits::MAX_PENDING_ENTRIES;
+use crate::msg::SeatId;
 use crate::permission::{Caller, check_role};
 use crate::roles::roster::Roster;
 use crate::table::Single;
 use crate::treasury::ledger;
+use crate::ventures::state;
 
 const PENDING: Single<Vec<PendingEntry>> = Single::new("2");
 
@@ -43,7 +45,10 @@ pub(crate) fn check_balance(storage: &dyn Storage, coin: &Coin) -> Result<(), Co
 
 /// Rejects an action that would treat an amount in the books as coins.
 pub(crate) fn check_action(action: &Action) -> Result<(), BooksError> {
-    let is_payment = matches!(action, Action::Spend { cycle: None, .. });
+    let is_payment = matches!(
+        action,
+        Action::Spend { cycle: None, .. } | Action::PayShare { .. }
+    );
     match action.coins().iter().find(|coin| is_booked(coin)) {
         Some(coin) if !is_payment => Err(BooksError::NotCoins {
             denom: coin.denom.clone(),
@@ -65,26 +70,64 @@ pub fn record(
     entry: Entry,
 ) -> Result<Response, ContractError> {
     Group::ready(&mut deps, env)?;
+    let seat = check_treasurer(deps.storage, env, info, caller)?;
+    add_pending(deps.storage, seat, entry)
+}
+
+/// Returns the sender's seat if it may do a treasurer's work.
+pub(crate) fn check_treasurer(
+    storage: &dyn Storage,
+    env: &Env,
+    info: &MessageInfo,
+    caller: Caller,
+) -> Result<SeatId, ContractError> {
+    check_own_books(storage)?;
     let (seat, member) = caller.seat(info)?;
-    let treasurers = Roster::load(deps.storage, Some(TREASURER_ROLE))?;
+    let treasurers = Roster::load(storage, Some(TREASURER_ROLE))?;
     let is_vacant = treasurers
         .holders(env.block.time.seconds())
         .next()
         .is_none();
     if !(is_vacant && member.is_core()) {
-        check_role(deps.storage, env, TREASURER_ROLE, seat)?;
+        check_role(storage, env, TREASURER_ROLE, seat)?;
     }
-    check_name("reference", &entry.reference)?;
-    check_name("denomination", &entry.amount.denom)?;
-    ledger::amount_of(&entry.amount)?;
+    Ok(seat)
+}
+
+/// Fails in a joint group with books, where a person's seat could otherwise bypass the partners.
+fn check_own_books(storage: &dyn Storage) -> Result<(), ContractError> {
+    match state::may_load(storage)? {
+        Some(_) => Err(VentureError::PartnersOnly.into()),
+        None => Ok(()),
+    }
+}
+
+/// Checks that books can be kept in this denomination.
+pub(crate) fn check_denom(denom: &str) -> Result<(), ContractError> {
+    check_name("denomination", denom)?;
     // Events list amounts with commas between them, so a currency mustn't be able to pass for two.
     let is_code =
         |code: &str| !code.is_empty() && code.bytes().all(|byte| byte.is_ascii_alphanumeric());
-    if !currency(&entry.amount.denom).is_some_and(is_code) {
-        let denom = entry.amount.denom;
-        return Err(BooksError::Denom { denom }.into());
+    if !currency(denom).is_some_and(is_code) {
+        return Err(BooksError::Denom {
+            denom: denom.into(),
+        }
+        .into());
     }
-    let (mut all, limit) = (pending(deps.storage)?, MAX_PENDING_ENTRIES);
+    Ok(())
+}
+
+/// Validates an entry, and adds it to the waiting ones.
+pub(crate) fn add_pending(
+    storage: &mut dyn Storage,
+    seat: SeatId,
+    entry: Entry,
+) -> Result<Response, ContractError> {
+    check_name("reference", &entry.reference)?;
+    check_denom(&entry.amount.denom)?;
+    ledger::amount_of(&entry.amount)?;
+    let mut all = pending(storage)?;
+    let limit = MAX_PENDING_ENTRIES;
     if all.len() >= limit || all.iter().any(|one| one.entry.reference == entry.reference) {
         return Err(BooksError::Full { limit }.into());
     }
@@ -95,7 +138,7 @@ pub fn record(
         reversal: entry.reversal,
     });
     all.push(PendingEntry { seat, entry });
-    PENDING.save(deps.storage, &all);
+    PENDING.save(storage, &all);
     Ok(response)
 }
 
@@ -110,17 +153,28 @@ pub fn confirm(
     caller: Caller,
     entry: &Entry,
 ) -> Result<Response, ContractError> {
+    check_own_books(deps.storage)?;
     let (seat, _) = caller.seat(info)?;
     if take(deps.storage, entry)?.seat == seat {
         return Err(BooksError::OwnEntry.into());
     }
+    apply(deps.storage, Response::new(), seat, entry)
+}
+
+/// Changes the balance by an entry that `seat` has confirmed.
+pub(crate) fn apply(
+    storage: &mut dyn Storage,
+    response: Response,
+    seat: SeatId,
+    entry: &Entry,
+) -> Result<Response, ContractError> {
     if entry.reversal {
-        check_balance(deps.storage, &entry.amount)?;
-        ledger::take_gift_back(deps.storage, &entry.amount)?;
+        check_balance(storage, &entry.amount)?;
+        ledger::take_gift_back(storage, &entry.amount)?;
     } else {
-        ledger::record_gift(deps.storage, &entry.amount, false)?;
+        ledger::record_gift(storage, &entry.amount, false)?;
     }
-    Ok(Response::new().add_event(BooksEvent::EntryConfirmed {
+    Ok(response.add_event(BooksEvent::EntryConfirmed {
         seat,
         amount: &entry.amount,
         reference: &entry.reference,
@@ -139,12 +193,31 @@ pub fn discard(
     caller: Caller,
     entry: &Entry,
 ) -> Result<Response, ContractError> {
-    let ((seat, _), reference) = (caller.seat(info)?, entry.reference.as_str());
-    take(deps.storage, entry)?;
+    check_own_books(deps.storage)?;
+    let (seat, _) = caller.seat(info)?;
+    remove_pending(deps.storage, seat, entry)
+}
+
+pub(crate) fn remove_pending(
+    storage: &mut dyn Storage,
+    seat: SeatId,
+    entry: &Entry,
+) -> Result<Response, ContractError> {
+    take(storage, entry)?;
+    let reference = &entry.reference;
     Ok(Response::new().add_event(BooksEvent::EntryDiscarded { seat, reference }))
 }
 
-fn take(storage: &mut dyn Storage, entry: &Entry) -> Result<PendingEntry, ContractError> {
+pub(crate) fn is_pending(storage: &dyn Storage, entry: &Entry) -> StdResult<bool> {
+    Ok(pending(storage)?
+        .iter()
+        .any(|waiting| waiting.entry == *entry))
+}
+
+pub(crate) fn take(
+    storage: &mut dyn Storage,
+    entry: &Entry,
+) -> Result<PendingEntry, ContractError> {
     let mut all = pending(storage)?;
     let place = all.iter().position(|one| one.entry == *entry);
     let found = all.remove(place.ok_or(BooksError::NotPending)?);

@@ -304,10 +304,11 @@ pub fn pay_claim(
 /// call can bequeath money that arrives afterwards or that exceeded what the ledger can hold at once.
 ///
 /// # Errors
-/// The common fund is empty in all these denominations.
+/// The common fund is empty in all these denominations, and `response` reports nothing else.
 pub(crate) fn bequeath(
     deps: &mut DepsMut,
     env: &Env,
+    response: Response,
     heir: &Claimant,
     denoms: &[String],
 ) -> Result<Response, ContractError> {
@@ -323,12 +324,13 @@ pub(crate) fn bequeath(
         }
     }
     if coins.is_empty() {
-        return Err(WindingError::NothingLeft.into());
+        return match response.events.is_empty() {
+            true => Err(WindingError::NothingLeft.into()),
+            false => Ok(response),
+        };
     }
-    Ok(
-        Response::new().add_event(TreasuryEvent::CommonFundBequeathed {
-            claimant: heir,
-            coins: &coins,
-        }),
-    )
+    Ok(response.add_event(TreasuryEvent::CommonFundBequeathed {
+        claimant: heir,
+        coins: &coins,
+    }))
 }

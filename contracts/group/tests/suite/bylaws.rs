@@ -60,7 +60,7 @@ fn appoint_tellers(numbers: impl IntoIterator<Item = u32>, threshold: u8) -> Act
     Action::AppointTellers(Tellers { seats, threshold })
 }
 
-fn ballot_box(world: &World, admin: Option<&Addr>) -> Addr {
+pub fn ballot_box(world: &World, admin: Option<&Addr>) -> Addr {
     let code = ContractWrapper::new(contract::execute, contract::instantiate, contract::query);
     let (host, admin) = (world.account("host"), admin.map(Addr::to_string));
     world.app(|app| {

@@ -31,3 +31,4 @@ mod records;
 mod recovery;
 mod roles;
 mod treasury;
+mod ventures;

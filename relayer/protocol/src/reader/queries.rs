@@ -6,6 +6,7 @@ use folkmoot_api::books::PendingEntry;
 use folkmoot_api::bylaws::{BylawsView, Formalities};
 use folkmoot_api::document::DocumentKind;
 use folkmoot_api::invitation::Batch;
+use folkmoot_api::joint_books::JointBooks;
 use folkmoot_api::msg::{
     AdmissionView, AskView, BallotView, CharterView, ClaimKey, ClaimView, ConcernView, ContentView,
     CycleView, DelegationView, DocumentView, GroupView, HouseView, KeysView, NoticeView,
@@ -106,6 +107,8 @@ queries! {
     fn pay_out(seat: SeatId) -> PayOutView = PayOut;
     /// Returns the entries in the books that are waiting to be confirmed. Contracts before version 0.4.0 refuse this query.
     fn pending_entries() -> Vec<PendingEntry> = PendingEntries;
+    /// Returns a joint group's books, if it keeps any. Contracts before version 0.4.1 refuse this query.
+    fn joint_books() -> Option<JointBooks> = JointBooks;
     /// Returns the bylaws and the tellers. Contracts before version 0.4.0 refuse this query.
     fn bylaws() -> BylawsView = Bylaws;
     /// Returns what the bylaws require of a proposal. Contracts before version 0.4.0 refuse this query.

@@ -785,3 +785,25 @@ why-books-not-coins = { $denom } exists only in this group's books, and can only
 why-books-full = this entry is already waiting to be confirmed, or { $limit } others are
 why-books-not-pending = no such entry is waiting to be confirmed
 why-books-own-entry = another member must confirm the entry
+
+## Joint books
+
+why-venture-no-books = the joint group keeps no books
+why-venture-has-books = the group already keeps books
+why-venture-forming = the joint venture starts only once all partners have agreed
+why-venture-not-forming = the joint venture has already started or ended
+why-venture-ended = the joint venture has ended, or the time to agree to it has passed
+why-venture-may-still-agree = no partner has refused, and they can agree until { $until_at } (unix seconds)
+why-venture-not-a-partner = { $group } is not a partner in this joint group
+why-venture-currency = the joint books are kept in { $denom }, not { $found }
+why-venture-not-requested = the joint group has asked for { $left }, which is less than { $amount }
+why-venture-too-many-due = { $limit } of this partner's shares are still waiting to be confirmed, which is the limit
+why-venture-two-shares = a proposal can pay only one share into each joint group
+why-venture-no-share = this group has paid no such share
+why-venture-no-path = the entry names no joint group
+why-venture-own-entry = another partner must confirm the entry
+why-venture-not-account-holder = the partner that holds the bank account must take this step
+why-venture-partners-only = only the partners' treasurers keep a joint group's books
+why-venture-entries-waiting = confirm or discard the waiting entries before the joint venture closes
+why-venture-seconds = the seconds to agree
+why-venture-partners = the number of partners

@@ -785,3 +785,25 @@ why-books-not-coins = { $denom } solo existe en las cuentas de este grupo, y sol
 why-books-full = este apunte ya está pendiente de confirmación, o lo están otros { $limit }
 why-books-not-pending = ese apunte no está pendiente de confirmación
 why-books-own-entry = el apunte debe confirmarlo otro miembro
+
+## Joint books
+
+why-venture-no-books = el grupo conjunto no lleva libros
+why-venture-has-books = el grupo ya lleva libros
+why-venture-forming = la iniciativa conjunta no empieza hasta que todos los socios la aprueben
+why-venture-not-forming = la iniciativa conjunta ya ha empezado o terminado
+why-venture-ended = la iniciativa conjunta ha terminado, o ha pasado el plazo para aprobarla
+why-venture-may-still-agree = ningún socio se ha negado, y pueden aprobarla hasta el { $until_at }
+why-venture-not-a-partner = { $group } no es socio de este grupo conjunto
+why-venture-currency = los libros conjuntos se llevan en { $denom }, no en { $found }
+why-venture-not-requested = el grupo conjunto ha pedido { $left }, que es menos que { $amount }
+why-venture-too-many-due = este socio ya tiene { $limit } participaciones por confirmar, que es el límite
+why-venture-two-shares = una propuesta solo puede pagar una participación a cada grupo conjunto
+why-venture-no-share = este grupo no ha pagado esa participación
+why-venture-no-path = el apunte no indica ningún grupo conjunto
+why-venture-own-entry = el apunte debe confirmarlo otro socio
+why-venture-not-account-holder = este paso debe darlo el socio titular de la cuenta bancaria
+why-venture-partners-only = solo los tesoreros de los socios llevan los libros de un grupo conjunto
+why-venture-entries-waiting = confirma o descarta los apuntes pendientes antes de cerrar la iniciativa conjunta
+why-venture-seconds = el plazo en segundos para aprobarla
+why-venture-partners = el número de socios

@@ -1,6 +1,7 @@
 //! Sends every message from a stranger, with coins, about unknown items, before the founding, and to an unsealed group.
 
 use cosmwasm_std::{Coin, HexBinary};
+use folkmoot_api::joint_books::{BooksTerms, EntryStep};
 use folkmoot_group::books::Entry;
 use folkmoot_group::invitation::{BatchSpec, Invitation, InvitationClaim};
 use folkmoot_group::msg::*;
@@ -257,7 +258,7 @@ fn every_message(world: &World, number: u64) -> Vec<ExecuteMsg> {
     .collect()
 }
 
-fn invitations_books_and_bylaws(world: &World, seat: SeatId) -> [ExecuteMsg; 9] {
+fn invitations_books_and_bylaws(world: &World, seat: SeatId) -> [ExecuteMsg; 15] {
     let hash = || HexBinary::from([1; 32]);
     let batch = || BatchSpec {
         count: 1,
@@ -298,6 +299,25 @@ fn invitations_books_and_bylaws(world: &World, seat: SeatId) -> [ExecuteMsg; 9] 
         ExecuteMsg::RecordEntry(entry()),
         ExecuteMsg::ConfirmEntry(entry()),
         ExecuteMsg::DiscardEntry(entry()),
+        ExecuteMsg::SetVentureTerms {
+            terms: BooksTerms::new("books~EUR", "holder", vec![]),
+            agree_by: 1,
+        },
+        ExecuteMsg::CallOffVenture { refusal: None },
+        ExecuteMsg::JointEntry {
+            path: vec![],
+            step: EntryStep::Record,
+            entry: entry(),
+        },
+        ExecuteMsg::PartnerEntry {
+            path: vec![],
+            step: EntryStep::Record,
+            entry: entry(),
+        },
+        ExecuteMsg::PromiseShare(entry()),
+        ExecuteMsg::ReturnShare {
+            reference: "Share".into(),
+        },
         ExecuteMsg::SetBylaws(crate::bylaws::bylaws(&cosmwasm_std::Addr::unchecked("box")).into()),
         ExecuteMsg::BallotBox {
             proposal: ProposalId(1),
@@ -316,6 +336,7 @@ fn said_to_a_stranger(msg: &ExecuteMsg) -> Option<&'static str> {
         ExecuteMsg::AddSeats { .. }
         | ExecuteMsg::InviteFounders { .. }
         | ExecuteMsg::SetBylaws(_)
+        | ExecuteMsg::SetVentureTerms { .. }
         | ExecuteMsg::Found {} => Some("only the founder"),
         ExecuteMsg::Propose { .. }
         | ExecuteMsg::Withdraw { .. }
@@ -349,8 +370,12 @@ fn said_to_a_stranger(msg: &ExecuteMsg) -> Option<&'static str> {
         | ExecuteMsg::RecordEntry(_)
         | ExecuteMsg::ConfirmEntry(_)
         | ExecuteMsg::DiscardEntry(_)
+        | ExecuteMsg::JointEntry { .. }
         | ExecuteMsg::BallotBox { .. }
         | ExecuteMsg::KeepWallet { .. } => no_seat,
+        ExecuteMsg::CallOffVenture { .. } => Some("keeps no books"),
+        ExecuteMsg::PartnerEntry { .. } | ExecuteMsg::PromiseShare(_) => Some("is not a partner"),
+        ExecuteMsg::ReturnShare { .. } => Some("has paid no such share"),
         ExecuteMsg::ClaimInvitation(_) => Some("there is no batch of invitations 1"),
         ExecuteMsg::RecoverWithCode { .. } => Some("is not the recovery code of seat"),
         ExecuteMsg::CompleteRecovery { .. } => Some("no recovery of seat"),
@@ -415,6 +440,7 @@ fn a_founder_has_no_power_after_the_founding() {
                 ExecuteMsg::AddSeats { .. }
                 | ExecuteMsg::InviteFounders { .. }
                 | ExecuteMsg::SetBylaws(_)
+                | ExecuteMsg::SetVentureTerms { .. }
                 | ExecuteMsg::Found {},
                 _,
             ) => attempt.refused("was founded already"),

@@ -49,6 +49,7 @@ pub(super) fn to_be_done() -> BTreeSet<String> {
         .into_iter()
         .chain(ABOUT_KEYS)
         .chain(ABOUT_JOINING)
+        .chain(crate::ventures::PLAYED_IN_HISTORIES)
         .chain(ABOUT_ELECTIONS)
     {
         assert!(names.remove(played), "there is no action {played}");

@@ -1,0 +1,149 @@
+//! Combined decisions: one vote on actions that fall under different procedures, which must satisfy all of them.
+
+use folkmoot_rules::{Fallback, Resolving, Rule};
+
+use super::review::gather;
+use super::{CharterSpec, Procedure, Round, Stage};
+use crate::action::{Action, ActionError, Bill};
+
+impl CharterSpec {
+    /// Returns the procedure that decides a combined decision, or `None` if one of the charter's procedures covers all the
+    /// actions. Only a proposal that joins a group, pays into it and names representatives can combine procedures.
+    #[must_use]
+    pub fn combined_procedure(&self, actions: &[Action]) -> Option<Result<Procedure, ActionError>> {
+        let bill = Bill::of(actions).ok()?;
+        match self.procedure_indexes(actions, &bill) {
+            Ok((_, others)) if others.is_empty() => None,
+            Ok((first, others)) => {
+                let first = self.procedures.get(first as usize)?;
+                Some(self.combine(first, &others))
+            }
+            Err(error) => Some(Err(error)),
+        }
+    }
+
+    /// Internal to the contract, and not part of the supported API. Returns the index of the first action's procedure, and
+    /// those of the other procedures that apply.
+    #[doc(hidden)]
+    pub fn procedure_indexes(
+        &self,
+        actions: &[Action],
+        bill: &Bill,
+    ) -> Result<(u32, Vec<u32>), ActionError> {
+        let covering = |action: Option<&Action>| {
+            let (index, procedure) = self.procedure_for(action.and_then(Action::kind), bill)?;
+            Some((u32::try_from(index).ok()?, procedure))
+        };
+        let mut others = Vec::new();
+        let Some((first_index, first)) = covering(actions.first()) else {
+            return Ok((0, others));
+        };
+        for (index, procedure) in actions.iter().filter_map(|action| covering(Some(action))) {
+            if index == first_index || others.contains(&index) {
+                continue;
+            }
+            if !only_joins(actions) {
+                return Err(mixed(first, procedure));
+            }
+            others.push(index);
+        }
+        Ok((first_index, others))
+    }
+
+    /// Internal to the contract, and not part of the supported API. Merges a procedure with those at the given indexes.
+    #[doc(hidden)]
+    pub fn combine(&self, first: &Procedure, others: &[u32]) -> Result<Procedure, ActionError> {
+        let mut combined = first.clone();
+        for other in others
+            .iter()
+            .filter_map(|index| self.procedures.get(*index as usize))
+        {
+            combined.stages =
+                both_stages(&combined, other).ok_or_else(|| mixed(&combined, other))?;
+            combined.name = [&combined.name, " + ", &other.name].concat();
+        }
+        Ok(combined)
+    }
+}
+
+/// Whether the actions join one group, and otherwise only pay into it and name representatives. Unrelated matters keep
+/// their own votes.
+fn only_joins(actions: &[Action]) -> bool {
+    let joined = actions.iter().find_map(|action| match action {
+        Action::Join { group, .. } => Some(group),
+        _ => None,
+    });
+    actions.iter().all(|action| match action {
+        Action::Join { group, .. }
+        | Action::PayShare { group, .. }
+        | Action::Contribute { group, .. } => Some(group) == joined,
+        Action::Appoint { role: None, .. } => true,
+        _ => false,
+    })
+}
+
+fn mixed(first: &Procedure, second: &Procedure) -> ActionError {
+    ActionError::MixedProcedures {
+        first: first.name.clone(),
+        second: second.name.clone(),
+    }
+}
+
+/// Returns the stricter vote, each oversight group's strictest review, and the longer delay. One vote can't stand for two
+/// different sets of voters.
+fn both_stages(first: &Procedure, second: &Procedure) -> Option<Vec<Stage>> {
+    if first.electorate != second.electorate {
+        return None;
+    }
+    let mut stages = vec![Stage::Decide(both_rounds(first.round()?, second.round()?)?)];
+    let mut reviews = Vec::new();
+    for procedure in [first, second] {
+        gather(&mut reviews, procedure.refers());
+    }
+    for review in reviews {
+        stages.push(Stage::Refer(review));
+    }
+    let duration = first.delay().max(second.delay());
+    if !duration.is_zero() {
+        stages.push(Stage::Delay { duration });
+    }
+    Some(stages)
+}
+
+fn both_rounds(first: &Round, second: &Round) -> Option<Round> {
+    let resolving_period = |round: &Round| round.resolving.map(|resolving| resolving.period);
+    let longest = resolving_period(first).max(resolving_period(second));
+    let fallback = match (after_blocks(first), after_blocks(second)) {
+        (
+            Fallback::Rule { rule, period },
+            Fallback::Rule {
+                rule: other_rule,
+                period: other_period,
+            },
+        ) => Fallback::Rule {
+            rule: rule.stricter(other_rule)?,
+            period: period.max(other_period),
+        },
+        _ => Fallback::Drop,
+    };
+    Some(Round {
+        rule: first.rule.stricter(second.rule)?,
+        period: first.period.max(second.period),
+        early_finish: first.early_finish && second.early_finish,
+        revoting: first.revoting || second.revoting,
+        resolving: longest.map(|period| Resolving { period, fallback }),
+    })
+}
+
+/// Returns how a round lets a proposal pass although members object.
+fn after_blocks(round: &Round) -> Fallback {
+    match round.rule {
+        Rule::Threshold(_) => Fallback::Rule {
+            rule: round.rule,
+            period: round.period,
+        },
+        Rule::Consent(_) => round
+            .resolving
+            .map_or(Fallback::Drop, |resolving| resolving.fallback),
+    }
+}

@@ -1,0 +1,53 @@
+//! Events about a joint group's books and its partners' shares.
+
+use cosmwasm_std::Coin;
+use folkmoot_wire::Event;
+
+/// A step in the life of a joint group with books. `group` is the other group's address.
+#[expect(missing_docs, reason = "the fields have the names of the messages")]
+#[derive(Event, Clone, Debug, PartialEq, Eq)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum VentureEvent<'a> {
+    /// The joint group has chosen its currency and its account holder.
+    BooksStarted {
+        denom: &'a str,
+        account_holder: &'a str,
+    },
+    /// The partners have been asked to put in this total.
+    SharesRequested { amount: &'a Coin },
+    /// A partner has approved a share, which is now due.
+    SharePromised {
+        group: &'a str,
+        amount: &'a Coin,
+        reference: &'a str,
+    },
+    /// All partners have agreed, so they can transfer their shares to the account holder.
+    VentureStarted { account_holder: &'a str },
+    /// The venture won't start. `group` is the partner that refused, if one did.
+    VentureCalledOff { group: Option<&'a str> },
+    /// A share is no longer due.
+    ShareCancelled {
+        group: &'a str,
+        amount: &'a Coin,
+        reference: &'a str,
+    },
+    /// In the partner: a cancelled share is back in the books.
+    ShareReturned {
+        group: &'a str,
+        amount: &'a Coin,
+        reference: &'a str,
+    },
+    /// A former partner is owed this amount. Unless it is 0, `coins_paid` follows.
+    ShareSettled { group: &'a str, amount: &'a Coin },
+    /// The account holder has left, and must transfer the balance to its successor.
+    AccountHolderChanged {
+        from: &'a str,
+        to: &'a str,
+        amount: &'a Coin,
+    },
+    /// The new account holder has received the money.
+    HandoverAccepted { reference: &'a str },
+    /// The last partners have shared out this amount.
+    VentureClosed { amount: &'a Coin },
+}

@@ -1,0 +1,172 @@
+//! Starts a joint group's books, asks its partners for shares, and notes the shares that they approve.
+
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage, Uint128};
+use folkmoot_api::books::Entry;
+use folkmoot_api::joint_books::{BooksTerms, JointBooks, ShareDue, ShareRequest, VentureStage};
+
+use crate::bylaws::settings::check_range;
+use crate::cells::group::Group;
+use crate::error::{ContractError, VentureError};
+use crate::events::VentureEvent;
+use crate::limits::{MAX_PARTNERS_AT_ONCE, MAX_WAIT_SECONDS};
+use crate::seats::registry;
+use crate::treasury::books;
+use crate::ventures::state;
+
+/// Sets the terms of a venture that is being founded. It starts once every partner has agreed to them.
+pub(crate) fn set_terms(
+    storage: &mut dyn Storage,
+    env: &Env,
+    terms: &BooksTerms,
+    agree_by: u64,
+) -> Result<Response, ContractError> {
+    let seconds = agree_by.saturating_sub(env.block.time.seconds());
+    check_range("the seconds to agree", seconds, 1, MAX_WAIT_SECONDS)?;
+    let joint = new_books(storage, terms, VentureStage::Forming { agree_by })?;
+    check_partner_count(&joint)?;
+    Ok(save_new(storage, Response::new(), &joint))
+}
+
+/// Checks that all links can be ended in one transaction.
+pub(super) fn check_partner_count(joint: &JointBooks) -> Result<(), ContractError> {
+    let count = joint.partners.len() as u64;
+    check_range("the number of partners", count, 1, MAX_PARTNERS_AT_ONCE)?;
+    Ok(())
+}
+
+/// Returns the books that a decision on these terms would start.
+pub(crate) fn check_start(
+    storage: &dyn Storage,
+    terms: &BooksTerms,
+) -> Result<JointBooks, ContractError> {
+    state::linked_seat(storage, &terms.account_holder)?;
+    new_books(storage, terms, VentureStage::Running {})
+}
+
+/// Action: starts the books of an existing joint group.
+pub(crate) fn start_books(
+    storage: &mut dyn Storage,
+    response: Response,
+    terms: &BooksTerms,
+) -> Result<Response, ContractError> {
+    let joint = check_start(storage, terms)?;
+    Ok(save_new(storage, response, &joint))
+}
+
+fn new_books(
+    storage: &dyn Storage,
+    terms: &BooksTerms,
+    stage: VentureStage,
+) -> Result<JointBooks, ContractError> {
+    books::check_denom(&terms.denom)?;
+    // The account holder would otherwise owe money that it has never confirmed.
+    let has_books = state::may_load(storage)?.is_some()
+        || !books::balance(storage, &terms.denom)?.is_zero()
+        || !books::pending(storage)?.is_empty();
+    if has_books {
+        return Err(VentureError::HasBooks.into());
+    }
+    let mut joint = JointBooks::new(terms.denom.clone(), terms.account_holder.clone(), stage);
+    set_requests(storage, &mut joint, &terms.shares)?;
+    state::partner_mut(&mut joint, &terms.account_holder)?;
+    Ok(joint)
+}
+
+fn save_new(storage: &mut dyn Storage, response: Response, joint: &JointBooks) -> Response {
+    state::save(storage, joint);
+    response.add_event(VentureEvent::BooksStarted {
+        denom: &joint.denom,
+        account_holder: &joint.account_holder,
+    })
+}
+
+fn set_requests(
+    storage: &dyn Storage,
+    joint: &mut JointBooks,
+    shares: &[ShareRequest],
+) -> Result<(), ContractError> {
+    state::add_new_partners(storage, joint)?;
+    for partner in &mut joint.partners {
+        partner.requested = Uint128::zero();
+    }
+    for share in shares {
+        let partner = state::partner_mut(joint, &share.group)?;
+        partner.requested = partner.requested.saturating_add(share.amount);
+    }
+    Ok(())
+}
+
+/// Returns the books as they would be after a request for these shares.
+pub(crate) fn check_request(
+    storage: &dyn Storage,
+    denom: &str,
+    shares: &[ShareRequest],
+) -> Result<JointBooks, ContractError> {
+    let mut joint = state::running(storage)?;
+    state::check_denom(&joint, denom)?;
+    set_requests(storage, &mut joint, shares)?;
+    Ok(joint)
+}
+
+/// Action: asks partners to put in more. It moves no money.
+pub(crate) fn request(
+    storage: &mut dyn Storage,
+    response: Response,
+    denom: &str,
+    shares: &[ShareRequest],
+) -> Result<Response, ContractError> {
+    let joint = check_request(storage, denom, shares)?;
+    state::save(storage, &joint);
+    let amounts = shares.iter().map(|share| share.amount.u128());
+    let amount = &joint.coin(amounts.fold(0, u128::saturating_add));
+    Ok(response.add_event(VentureEvent::SharesRequested { amount }))
+}
+
+/// Message from a partner: a share has left its books, and is now due.
+#[inline(never)]
+pub(crate) fn promise(
+    mut deps: DepsMut,
+    env: &Env,
+    info: &MessageInfo,
+    entry: Entry,
+) -> Result<Response, ContractError> {
+    Group::ready(&mut deps, env)?;
+    let group = info.sender.as_str();
+    state::linked_seat(deps.storage, group)?;
+    let mut joint = state::load(deps.storage)?;
+    state::deduct_request(&mut joint, env.block.time.seconds(), group, &entry.amount)?;
+    let response = Response::new().add_event(VentureEvent::SharePromised {
+        group,
+        amount: &entry.amount,
+        reference: &entry.reference,
+    });
+    joint.due.push(ShareDue::new(group.into(), entry));
+    state::save(deps.storage, &joint);
+    start_if_agreed(deps.storage, env, response)
+}
+
+/// Starts a venture that is forming, if every partner has joined and approved its whole share in time.
+pub(crate) fn start_if_agreed(
+    storage: &mut dyn Storage,
+    env: &Env,
+    response: Response,
+) -> Result<Response, ContractError> {
+    let Some(mut joint) = state::may_load(storage)? else {
+        return Ok(response);
+    };
+    let VentureStage::Forming { agree_by } = joint.stage else {
+        return Ok(response);
+    };
+    if env.block.time.seconds() >= agree_by {
+        return Err(VentureError::Ended.into());
+    }
+    for partner in &joint.partners {
+        if !partner.requested.is_zero() || !registry::load(storage, partner.seat)?.has_joined() {
+            return Ok(response);
+        }
+    }
+    joint.stage = VentureStage::Running {};
+    state::save(storage, &joint);
+    let account_holder = &joint.account_holder;
+    Ok(response.add_event(VentureEvent::VentureStarted { account_holder }))
+}

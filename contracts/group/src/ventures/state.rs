@@ -1,0 +1,119 @@
+//! Storage for a joint group's books, and the checks that only read them.
+
+use cosmwasm_std::{Coin, StdResult, Storage, Uint128};
+use folkmoot_api::joint_books::{JointBooks, PartnerShare, VentureStage};
+
+use crate::error::{ContractError, VentureError};
+use crate::limits::MAX_DUE_SHARES;
+use crate::msg::SeatId;
+use crate::seats::registry::{self, find_seat};
+use crate::table::Single;
+
+const JOINT_BOOKS: Single<JointBooks> = Single::new("4");
+
+pub(crate) fn may_load(storage: &dyn Storage) -> StdResult<Option<JointBooks>> {
+    JOINT_BOOKS.may_load(storage)
+}
+
+pub(super) fn load(storage: &dyn Storage) -> Result<JointBooks, ContractError> {
+    Ok(may_load(storage)?.ok_or(VentureError::NoBooks)?)
+}
+
+pub(super) fn save(storage: &mut dyn Storage, books: &JointBooks) {
+    JOINT_BOOKS.save(storage, books);
+}
+
+/// Loads the books of a joint group that has started and hasn't ended.
+pub(super) fn running(storage: &dyn Storage) -> Result<JointBooks, ContractError> {
+    let books = load(storage)?;
+    match books.stage {
+        VentureStage::Running {} => Ok(books),
+        VentureStage::Forming { .. } => Err(VentureError::Forming.into()),
+        _ => Err(VentureError::Ended.into()),
+    }
+}
+
+/// Fails until all partners have agreed. Otherwise the first to join could change the terms while the others vote.
+pub(crate) fn check_formed(storage: &dyn Storage) -> Result<(), ContractError> {
+    match may_load(storage)?.map(|books| books.stage) {
+        Some(VentureStage::Forming { .. }) => Err(VentureError::Forming.into()),
+        _ => Ok(()),
+    }
+}
+
+/// Adds the member groups that were admitted since the record was last written.
+pub(super) fn add_new_partners(storage: &dyn Storage, books: &mut JointBooks) -> StdResult<()> {
+    for (id, seat) in registry::group_seats(storage, None, usize::MAX)? {
+        if !books.partners.iter().any(|partner| partner.seat == id) {
+            let group = seat.group().unwrap_or_default();
+            books.partners.push(PartnerShare::new(id, group.into()));
+        }
+    }
+    Ok(())
+}
+
+pub(super) fn partner_mut<'a>(
+    books: &'a mut JointBooks,
+    group: &str,
+) -> Result<&'a mut PartnerShare, VentureError> {
+    let found = books
+        .partners
+        .iter_mut()
+        .find(|partner| partner.group == group);
+    found.ok_or_else(|| VentureError::NotAPartner {
+        group: group.into(),
+    })
+}
+
+/// Returns the seat of a member group whose link is complete.
+pub(super) fn linked_seat(storage: &dyn Storage, group: &str) -> Result<SeatId, ContractError> {
+    match find_seat(storage, group)? {
+        Some((id, seat)) if seat.is_group() && seat.has_joined() => Ok(id),
+        _ => Err(VentureError::NotAPartner {
+            group: group.into(),
+        }
+        .into()),
+    }
+}
+
+pub(super) fn check_denom(books: &JointBooks, denom: &str) -> Result<(), VentureError> {
+    if denom == books.denom {
+        return Ok(());
+    }
+    Err(VentureError::Currency {
+        denom: books.denom.clone(),
+        found: denom.into(),
+    })
+}
+
+/// Deducts a share from the amount that a partner was asked for. A partner that could put in more would dilute the
+/// others' claim to the joint income.
+pub(super) fn deduct_request(
+    books: &mut JointBooks,
+    now: u64,
+    group: &str,
+    amount: &Coin,
+) -> Result<(), VentureError> {
+    match books.stage {
+        VentureStage::Running {} => {}
+        VentureStage::Forming { agree_by } if now < agree_by => {}
+        _ => return Err(VentureError::Ended),
+    }
+    check_denom(books, &amount.denom)?;
+    if books.due.iter().filter(|due| due.group == group).count() >= MAX_DUE_SHARES {
+        return Err(VentureError::TooManyDue {
+            limit: MAX_DUE_SHARES,
+        });
+    }
+    let partner = partner_mut(books, group)?;
+    match Uint128::try_from(amount.amount) {
+        Ok(units) if units <= partner.requested => {
+            partner.requested = partner.requested.saturating_sub(units);
+            Ok(())
+        }
+        _ => Err(VentureError::NotRequested {
+            left: Coin::new(partner.requested, amount.denom.as_str()).to_string(),
+            amount: amount.to_string(),
+        }),
+    }
+}

@@ -1,0 +1,178 @@
+//! One decision joins, pays in and names a representative, and meets the requirements of each part.
+
+use folkmoot_api::bylaws::{Bylaws, Formalities};
+use folkmoot_group::action::{ActionKind, Ground};
+use folkmoot_group::charter::{Covers, ElectorateKind, Proposers};
+use folkmoot_presets::{House, Preset, Setting};
+use folkmoot_rules::Status;
+
+use super::*;
+use crate::bylaws::{ballot_box, bylaws};
+use crate::world::houses::{appoint_house, become_house};
+use crate::world::roles::role;
+
+const SHARE: u128 = 40_000;
+
+fn preset(name: &str, setting: &Setting) -> CharterSpec {
+    name.parse::<Preset>().unwrap().charter(setting)
+}
+
+/// Returns a venture that waits for its first club, which has these rules.
+fn invited(members: usize, rules: CharterSpec) -> Venture {
+    let world = World::new();
+    let mut clubs = vec![Club::new(&world, "Invited", members, rules)];
+    clubs.extend(Venture::clubs(&world, 1));
+    Venture::between(clubs, &[SHARE, 0], &joint_charter())
+}
+
+fn with_budget(rule: Rule) -> CharterBuilder {
+    charter().procedure(
+        "budget",
+        Covers::Kinds(vec![ActionKind::Spend]),
+        rule,
+        Seconds::days(9),
+    )
+}
+
+#[test]
+fn every_preset_joins_with_one_decision() {
+    // In a federation, only member groups vote.
+    for preset in Preset::all().filter(|preset| preset.name() != "federation") {
+        println!("{}", preset.name());
+        let venture = invited(4, preset.charter(&Setting::default())).agreed(&[SHARE]);
+        assert_eq!(venture.books().due.len(), 1);
+    }
+}
+
+#[test]
+fn a_housing_cooperative_needs_three_quarters_whichever_action_comes_first() {
+    let venture = invited(12, preset("housing-cooperative", &Setting::default()));
+    let coop = &venture.clubs[0];
+    let mut actions = joining(&venture.group, SHARE);
+    for (yes, status) in [(8, Status::Rejected), (9, Status::Passed)] {
+        for _ in 0..2 {
+            actions.swap(0, 1);
+            let proposal = coop.proposes(actions.clone());
+            proposal.is_voted(&coop.people[..yes], &coop.people[yes..]);
+            venture.world.advance_to(proposal.deadline());
+            assert_eq!(proposal.status(), status);
+        }
+    }
+}
+
+#[test]
+fn the_payments_threshold_period_and_delay_apply_to_the_decision_and_to_rescinding_it() {
+    let rules = with_budget(Rule::three_quarters()).delayed("budget", Seconds::days(20));
+    let venture = invited(4, rules.spec());
+    let club = &venture.clubs[0];
+    let proposal = club
+        .group
+        .passes(&club.everybody(), "Join", joining(&venture.group, SHARE));
+    assert!(matches!(proposal.status(), Status::Delayed { .. }));
+    let rescind = club.proposes(vec![Action::Rescind {
+        proposal: proposal.id,
+    }]);
+    for view in [proposal.view(), rescind.view()] {
+        assert_eq!(view.procedure, "ordinary + budget");
+        assert_eq!(view.rule, Rule::three_quarters());
+        assert_eq!(view.deadline, Seconds::days(9).after(view.opened_at));
+    }
+}
+
+#[test]
+fn one_member_can_block_if_any_part_needs_consensus() {
+    let venture = invited(4, with_budget(Rule::consensus()).spec());
+    let club = &venture.clubs[0];
+    let proposal = club.proposes(joining(&venture.group, SHARE));
+    proposal.is_voted(&club.people[..3], []);
+    club.people[3].blocks(&proposal, "Too much");
+    venture.world.advance(Seconds::days(60));
+    assert_eq!(proposal.status(), Status::Blocked);
+}
+
+#[test]
+fn the_notice_and_secrecy_of_one_part_apply_to_the_decision() {
+    let under = |change: fn(&mut Bylaws)| {
+        let venture = invited(5, preset("housing-cooperative", &Setting::default()));
+        let mut bylaws = bylaws(&ballot_box(&venture.world, None));
+        change(&mut bylaws);
+        venture.clubs[0].decides(vec![Action::AdoptBylaws(bylaws.into())]);
+        venture
+    };
+    let venture = under(|bylaws| bylaws.notice_for = vec![ActionKind::Spend]);
+    let view = venture.clubs[0]
+        .proposes(joining(&venture.group, SHARE))
+        .view();
+    let query = QueryMsg::Formalities {
+        proposal: view.proposal,
+    };
+    let formalities: Formalities = venture.clubs[0].group.ask(&query);
+    assert_eq!(
+        formalities.opens_at,
+        Seconds::days(10).after(view.opened_at)
+    );
+
+    let venture = under(|bylaws| bylaws.secret_for = vec![ActionKind::Spend]);
+    let coop = &venture.clubs[0];
+    coop.group
+        .can_not_do(&coop.everybody(), joining(&venture.group, SHARE), "tellers");
+}
+
+#[test]
+fn the_funders_of_an_overseen_team_can_veto_the_decision() {
+    let venture = invited(3, preset("cell", &Setting::default()));
+    let team = &venture.clubs[0];
+    let funders = Club::new(&venture.world, "Funders", 2, charter().spec());
+    let response_time = Seconds::days(7);
+    team.decides(vec![appoint_house(&funders.group, response_time)]);
+    funders.decides(vec![become_house(&team.group, response_time)]);
+    let house = Some(House {
+        address: funders.address(),
+        response_time,
+    });
+    let overseen = preset(
+        "cell",
+        &Setting {
+            house,
+            ..Setting::default()
+        },
+    );
+    team.decides(vec![actions::amend(1, overseen)]);
+
+    let proposal = team
+        .group
+        .passes(&team.everybody(), "Join", joining(&venture.group, SHARE));
+    assert!(matches!(proposal.status(), Status::Referred { .. }));
+    proposal.refer().ok();
+    let veto = funders.people[0].vetoes(&funders.group, &proposal, Ground::BreachOfAgreement);
+    veto.is_voted(&funders.people, []);
+    veto.executes();
+    assert_eq!(proposal.status(), Status::Vetoed);
+    assert_eq!(balance(&team.group), OPENING_BALANCE);
+}
+
+#[test]
+fn a_combined_decision_bypasses_no_proposer_or_voter_and_carries_nothing_else() {
+    let rules = || with_budget(Rule::two_thirds()).role(role("board"));
+    for (rules, reason) in [
+        (
+            rules().proposers("budget", Proposers::Role("board".into())),
+            "holders of role 'board'",
+        ),
+        (
+            rules().electorate("budget", ElectorateKind::Role("board".into())),
+            "two procedures",
+        ),
+    ] {
+        let venture = invited(2, rules.spec());
+        let club = &venture.clubs[0];
+        club.group
+            .can_not_do(&club.everybody(), joining(&venture.group, SHARE), reason);
+    }
+    let venture = invited(2, rules().spec());
+    let club = &venture.clubs[0];
+    let mut actions = joining(&venture.group, SHARE);
+    actions.push(venture.pay_caterer(1));
+    club.group
+        .can_not_do(&club.everybody(), actions, "two procedures");
+}

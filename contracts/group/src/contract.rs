@@ -218,7 +218,7 @@ pub(crate) fn dispatch(
         } => invitations::issue(deps, env, info, caller, (batch, revision), root),
         ExecuteMsg::ClaimInvitation(claim) => invitations::claim(deps, env, *claim),
         ExecuteMsg::RecordEntry(entry) => books::record(deps, env, info, caller, entry),
-        ExecuteMsg::ConfirmEntry(entry) => books::confirm(deps, info, caller, &entry),
+        ExecuteMsg::ConfirmEntry(entry) => books::confirm(deps, env, info, caller, &entry),
         ExecuteMsg::DiscardEntry(entry) => books::discard(deps, info, caller, &entry),
         ExecuteMsg::SetVentureTerms { terms, agree_by } => {
             founding::set_venture_terms(deps, env, &terms, agree_by)

@@ -167,6 +167,20 @@ impl ExecuteMsg {
         matches!(self, Self::SpendAllowance { .. } | Self::TakeStake { .. })
     }
 
+    /// Returns true if an order with this message is cancelled when it is rejected. Otherwise it could later repeat a payment,
+    /// or act on an entry that only looks like the one that was signed.
+    #[must_use]
+    pub const fn is_tried_once(&self) -> bool {
+        self.pays()
+            || matches!(
+                self,
+                Self::RecordEntry(_)
+                    | Self::ConfirmEntry(_)
+                    | Self::DiscardEntry(_)
+                    | Self::JointEntry { .. }
+            )
+    }
+
     /// Lists the payments that the message makes or proposes, in their signed form, such as `400ustake to wasm1…`.
     #[must_use]
     pub fn payments(&self) -> Vec<String> {

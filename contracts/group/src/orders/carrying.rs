@@ -1,6 +1,6 @@
 //! Executes orders: actions that a seat signs and anybody submits. A rejected order doesn't affect the others, and can
-//! be submitted again until it expires. A rejected payment is cancelled instead, because its signer will probably sign
-//! another.
+//! be submitted again until it expires. A rejected payment or step in the books is cancelled instead, because its signer
+//! will probably sign another.
 //!
 //! Each order runs inline and is rolled back if it fails. This preserves the contract's own error text, which the chain
 //! hides from a calling contract, even one that calls itself. The exception is an order that sends messages, since the
@@ -83,7 +83,8 @@ fn carry_from(
     let (mut response, mut outbox) = (Response::new(), Outbox::default());
     for (index, order) in (first..).zip(orders) {
         let (seat, expires, number) = (order.seat, order.expires, order.number);
-        let (pays, must_wait) = (order.act.pays(), !response.messages.is_empty());
+        let is_tried_once = order.act.is_tried_once();
+        let must_wait = !response.messages.is_empty();
         let tried = match check(deps.as_ref(), env, &group.name, &order) {
             Ok((signers, _)) if matches!(*order.act, ExecuteMsg::BallotBox { .. }) => {
                 forwarded(order)
@@ -96,7 +97,7 @@ fn carry_from(
             Ok(_) if must_wait => Ok(Tried::Sends(order)),
             Ok(checked) => {
                 let tried = try_now(&mut deps, env, checked, order, dispatch);
-                if pays && tried.is_err() {
+                if is_tried_once && tried.is_err() {
                     let once = (seat, expires, number);
                     response = cancel_if_open(deps.storage, env, response, once)?;
                 }
@@ -152,7 +153,7 @@ fn forwarded(order: SignedOrder) -> Result<Forwarded, ContractError> {
 
 fn awaited(index: u32, order: &SignedOrder) -> Awaited {
     let (seat, expires, number) = (order.seat, order.expires, order.number);
-    match order.act.pays() {
+    match order.act.is_tried_once() {
         true => Awaited::PaymentOrder {
             index,
             seat,

@@ -45,13 +45,19 @@ pub(crate) fn check_balance(storage: &dyn Storage, coin: &Coin) -> Result<(), Co
 
 /// Rejects an action that would treat an amount in the books as coins.
 pub(crate) fn check_action(action: &Action) -> Result<(), BooksError> {
-    let is_payment = matches!(
-        action,
-        Action::Spend { cycle: None, .. } | Action::PayShare { .. }
-    );
-    match action.coins().iter().find(|coin| is_booked(coin)) {
-        Some(coin) if !is_payment => Err(BooksError::NotCoins {
-            denom: coin.denom.clone(),
+    let denom = match action {
+        Action::Spend { cycle: None, .. } | Action::PayShare { .. } => None,
+        Action::OpenCycle { denom, .. } => Some(denom),
+        Action::TakeStake { amount, .. } | Action::Pledge { amount, .. } => Some(&amount.denom),
+        _ => action
+            .coins()
+            .iter()
+            .find(|coin| is_booked(coin))
+            .map(|coin| &coin.denom),
+    };
+    match denom {
+        Some(denom) if currency(denom).is_some() => Err(BooksError::NotCoins {
+            denom: denom.clone(),
         }),
         _ => Ok(()),
     }
@@ -145,14 +151,16 @@ pub(crate) fn add_pending(
 /// Message: applies another member's entry to the balance.
 ///
 /// # Errors
-/// The entry isn't waiting or is the sender's own, or a reversal exceeds the balance.
+/// The entry isn't waiting or is the sender's own, a reversal exceeds the balance, or the group has ended.
 #[inline(never)]
 pub fn confirm(
-    deps: DepsMut,
+    mut deps: DepsMut,
+    env: &Env,
     info: &MessageInfo,
     caller: Caller,
     entry: &Entry,
 ) -> Result<Response, ContractError> {
+    Group::ready(&mut deps, env)?;
     check_own_books(deps.storage)?;
     let (seat, _) = caller.seat(info)?;
     if take(deps.storage, entry)?.seat == seat {

@@ -7,6 +7,7 @@ use folkmoot_group::charter::Allowance;
 use folkmoot_group::msg::{ExecuteMsg, QueryMsg};
 use folkmoot_rules::Seconds;
 
+use crate::world::orders::{KINDS, Key};
 use crate::world::roles::{appoint, role};
 use crate::world::{Attempt, Group, Person, World, charter, money, spec, units};
 
@@ -200,4 +201,83 @@ fn a_currency_can_not_pass_for_two_amounts() {
     };
     coop.records(&coop.ann, &entry)
         .refused("a denomination such as");
+}
+
+#[test]
+fn a_refused_order_does_not_act_on_a_later_entry() {
+    let world = World::new();
+    let ann = world.cosmos("Ann");
+    let key = Key::new(KINDS[0], "Ben");
+    let group = world.group("Co-op").seats([ann.seat(), key.seat()]).found();
+    let acts = [ExecuteMsg::ConfirmEntry, ExecuteMsg::DiscardEntry];
+    for (number, act) in (1..).zip(acts) {
+        let entry = income(u128::from(number));
+        let order = group
+            .order(2, number, act(entry.clone()))
+            .signed_by(&[&key]);
+        assert_eq!(group.carry_orders(vec![order.clone()]).len(), 1);
+        ann.sends(&group, &ExecuteMsg::RecordEntry(entry)).ok();
+        group.refuses_order(order, "cancelled");
+    }
+}
+
+#[test]
+fn a_refused_record_does_not_come_back_after_its_twin_is_confirmed() {
+    let world = World::new();
+    let [ann, cleo] = ["Ann", "Cleo"].map(|name| world.cosmos(name));
+    let key = Key::new(KINDS[0], "Ben");
+    let group = world
+        .group("Co-op")
+        .seats([ann.seat(), key.seat(), cleo.seat()])
+        .found();
+    let record = ExecuteMsg::RecordEntry(income(500));
+    ann.sends(&group, &record).ok();
+    let order = group.order(2, 1, record).signed_by(&[&key]);
+    assert_eq!(group.carry_orders(vec![order.clone()]).len(), 1);
+    cleo.sends(&group, &ExecuteMsg::ConfirmEntry(income(500)))
+        .ok();
+    group.refuses_order(order, "cancelled");
+}
+
+#[test]
+fn an_action_that_needs_coins_is_refused_when_it_is_proposed() {
+    let coop = Coop::new();
+    let group = coop.world.account("a parent").to_string();
+    let ends_at = Seconds::days(100).after(coop.world.now());
+    for action in [
+        Action::OpenCycle {
+            denom: EUR.into(),
+            ends_at,
+        },
+        Action::TakeStake {
+            group,
+            amount: coin(1, EUR),
+        },
+    ] {
+        let attempt = coop
+            .ann
+            .tries_to_propose(&coop.group, spec("A round", vec![action]));
+        attempt.refused("exists only in this group's books");
+    }
+}
+
+#[test]
+fn the_books_do_not_change_after_the_end_date() {
+    let world = World::new();
+    let [ann, ben] = ["Ann", "Ben"].map(|name| world.cosmos(name));
+    let sunset = Seconds::days(100).after(world.now());
+    let rules = charter().with(|charter| {
+        charter.sunset = Some(sunset);
+        charter.heir = Some(world.account("heir").into());
+    });
+    let group = world
+        .group("Co-op")
+        .people([&ann, &ben])
+        .charter(&rules)
+        .found();
+    ann.sends(&group, &ExecuteMsg::RecordEntry(income(500)))
+        .ok();
+    world.advance_to(sunset);
+    ben.sends(&group, &ExecuteMsg::ConfirmEntry(income(500)))
+        .refused(&sunset.to_string());
 }

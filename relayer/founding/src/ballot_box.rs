@@ -15,8 +15,10 @@ use crate::error::FoundingError;
 const NAME: &str = "folkmoot-ballot-box";
 /// Anybody can create unusable instances of a code, so only this many are examined.
 const MAX_INSTANCES: usize = 20;
+/// The checksums of the boxes that earlier releases shipped. A deployed box can't be upgraded.
+const EARLIER: [&str; 1] = ["1a76499d34ee75c5471f75693594cc0aff0639fd07859c6e29fc79c8906801be"];
 
-/// The ballot box that this release ships.
+/// The ballot box that this release ships. The boxes of earlier releases count as standard too.
 #[derive(Debug, Clone, Copy)]
 pub struct StandardBox<'a> {
     wasm: &'a [u8],
@@ -30,9 +32,14 @@ impl<'a> StandardBox<'a> {
         Self { wasm, checksum }
     }
 
-    /// Whether a stored code is this wasm.
+    /// Whether a stored code is this wasm, or the box of an earlier release.
     pub fn is_code(&self, code: &CodeInfo) -> bool {
-        code.checksum == self.checksum
+        code.checksum == self.checksum || self.is_earlier_code(code)
+    }
+
+    fn is_earlier_code(&self, code: &CodeInfo) -> bool {
+        code.checksum != self.checksum
+            && EARLIER.contains(&cosmwasm_std::to_hex(code.checksum.0).as_str())
     }
 
     /// Returns the address that the box gets if `sender` deploys it.
@@ -40,32 +47,55 @@ impl<'a> StandardBox<'a> {
         address::predict("ballot box", self.checksum, sender, NAME.as_bytes())
     }
 
-    /// Whether the contract at `address` runs this wasm, always has, and has no admin who could change that.
+    /// Whether the contract at `address` is a standard box, always was, and has no admin who could change that.
     pub async fn runs_at(&self, client: &Client, address: &str) -> Result<bool, ChainError> {
-        let Some(id) = permanent_code(client, address).await? else {
-            return Ok(false);
-        };
-        let code = client.code_info(id).await?;
+        let code = permanent_code_info(client, address).await?;
         Ok(code.is_some_and(|code| self.is_code(&code)))
     }
 
-    /// Returns the address of a standard box on the chain, whoever deployed it.
-    pub async fn find(&self, client: &Client) -> Result<Option<String>, ChainError> {
-        for code in self.codes(client).await? {
-            let instances = client.contracts_by_code(code.id).await?;
-            for address in instances.into_iter().take(MAX_INSTANCES) {
-                if permanent_code(client, &address).await? == Some(code.id) {
-                    return Ok(Some(address));
-                }
-            }
-        }
-        Ok(None)
+    /// Whether the contract at `address` is the standard box of an earlier release.
+    pub async fn is_earlier_at(&self, client: &Client, address: &str) -> Result<bool, ChainError> {
+        let code = permanent_code_info(client, address).await?;
+        Ok(code.is_some_and(|code| self.is_earlier_code(&code)))
     }
 
-    /// Finds the box or deploys it, and returns its address. If it is interrupted, running it again resumes it.
+    /// Returns the address of a standard box on the chain, whoever deployed it. It prefers this release's.
+    pub async fn find(&self, client: &Client) -> Result<Option<String>, ChainError> {
+        let mut codes = client.codes().await?;
+        codes.retain(|code| self.is_code(code));
+        codes.sort_by_key(|code| self.is_earlier_code(code));
+        first_instance(client, codes).await
+    }
+
+    /// Like [`Self::find`], but ignores the boxes of earlier releases.
+    pub async fn find_current(&self, client: &Client) -> Result<Option<String>, ChainError> {
+        first_instance(client, self.codes(client).await?).await
+    }
+
+    /// Like [`Self::ensure_current`], but settles for an earlier release's box if deploying fails. Many chains restrict
+    /// uploads.
+    pub async fn ensure<E, F>(
+        &self,
+        client: &Client,
+        sender: &str,
+        send: impl FnMut(Any) -> F,
+    ) -> Result<String, E>
+    where
+        E: From<FoundingError>,
+        F: Future<Output = Result<(), E>>,
+    {
+        if let Some(address) = self.existing(client, sender).await? {
+            return Ok(address);
+        }
+        let earlier = self.find(client).await.map_err(FoundingError::from)?;
+        let deployed = self.ensure_current(client, sender, send).await;
+        deployed.or_else(|error| earlier.ok_or(error))
+    }
+
+    /// Finds this release's box or deploys it, and returns its address. If it is interrupted, running it again resumes it.
     ///
     /// `send` must put one message from `sender` in a block. It is called at most twice.
-    pub async fn ensure<E, F>(
+    pub async fn ensure_current<E, F>(
         &self,
         client: &Client,
         sender: &str,
@@ -104,7 +134,7 @@ impl<'a> StandardBox<'a> {
         if self.runs_at(client, &own).await? {
             return Ok(Some(own));
         }
-        Ok(self.find(client).await?)
+        Ok(self.find_current(client).await?)
     }
 
     /// Builds the message that creates the box, if its code is stored. It prefers the sender's own upload, because others
@@ -120,8 +150,33 @@ impl<'a> StandardBox<'a> {
 
     async fn codes(&self, client: &Client) -> Result<Vec<CodeInfo>, ChainError> {
         let mut codes = client.codes().await?;
-        codes.retain(|code| self.is_code(code));
+        codes.retain(|code| code.checksum == self.checksum);
         Ok(codes)
+    }
+}
+
+async fn first_instance(
+    client: &Client,
+    codes: Vec<CodeInfo>,
+) -> Result<Option<String>, ChainError> {
+    for code in codes {
+        let instances = client.contracts_by_code(code.id).await?;
+        for address in instances.into_iter().take(MAX_INSTANCES) {
+            if permanent_code(client, &address).await? == Some(code.id) {
+                return Ok(Some(address));
+            }
+        }
+    }
+    Ok(None)
+}
+
+async fn permanent_code_info(
+    client: &Client,
+    address: &str,
+) -> Result<Option<CodeInfo>, ChainError> {
+    match permanent_code(client, address).await? {
+        Some(id) => client.code_info(id).await,
+        None => Ok(None),
     }
 }
 

@@ -78,6 +78,36 @@ pub trait Intake: Send + Sync {
         Err(Refusal::missing("no-such-path"))
     }
 
+    /// Internal: whether groups keep their code until they vote to upgrade, as they do on a network.
+    #[doc(hidden)]
+    async fn upgrades_by_vote(&self) -> Result<bool, Refusal> {
+        Ok(false)
+    }
+
+    /// Internal: returns the code id of this release's group contract, and uploads it if the chain lacks it.
+    #[doc(hidden)]
+    async fn current_code(&self) -> Result<u64, Refusal> {
+        Err(Refusal::missing("no-such-path"))
+    }
+
+    /// Internal: whether a code id runs this release's group contract.
+    #[doc(hidden)]
+    async fn is_current_code(&self, _id: u64) -> Result<bool, Refusal> {
+        Err(Refusal::missing("no-such-path"))
+    }
+
+    /// Internal: like [`Self::ballot_box`], but never settles for an earlier release's box.
+    #[doc(hidden)]
+    async fn current_ballot_box(&self) -> Result<String, Refusal> {
+        Err(Refusal::missing("no-such-path"))
+    }
+
+    /// Internal: whether a contract is the standard ballot box of an earlier release.
+    #[doc(hidden)]
+    async fn is_earlier_box(&self, _address: &str) -> Result<bool, Refusal> {
+        Ok(false)
+    }
+
     /// Returns a client for records that the journal doesn't keep, such as encrypted ballots. By default there is none.
     fn chain(&self) -> Option<&Client> {
         None

@@ -17,8 +17,8 @@ use std::time::Duration;
 
 use folkmoot_chain::clock::{self, ManualClock, SystemClock};
 use folkmoot_chain::{Client, Prices, Signer, Writer, WriterConfig};
-use folkmoot_embedded::{chain_options, group_code};
-use folkmoot_localnet::{BlockMode, Clock, Config as ChainConfig, Handle, spawn_with};
+use folkmoot_embedded::{chain_options, earlier_releases, group_code};
+use folkmoot_localnet::{BlockMode, Clock, Config as ChainConfig, Handle, NativeCode, spawn_with};
 use tempfile::TempDir;
 
 use super::builders::account;
@@ -96,6 +96,20 @@ impl World {
 
     /// Like `with`, but with a choice of when blocks are produced.
     pub async fn with_blocks(names: &[&str], block: BlockMode) -> Self {
+        Self::with_codes(names, block, vec![group_code()]).await
+    }
+
+    /// Like `with`, but as on a network that the last release set up: codes 1 and 2 run that release's wasm.
+    pub async fn of_earlier_release(names: &[&str]) -> Self {
+        Self::with_codes(
+            names,
+            BlockMode::PerTransaction,
+            earlier_releases().pop().unwrap(),
+        )
+        .await
+    }
+
+    async fn with_codes(names: &[&str], block: BlockMode, codes: Vec<NativeCode>) -> Self {
         let address = |name: &&str| account(name).address("wasm").unwrap();
         let folder = tempfile::tempdir().unwrap();
         let chain_config = ChainConfig {
@@ -105,14 +119,14 @@ impl World {
                 start: GENESIS,
                 step_millis: 1_000,
             },
-            codes: vec![group_code()],
+            codes,
             accounts: 1,
             extra_balances: names.iter().map(|name| (address(name), FUNDS)).collect(),
             ..ChainConfig::default()
         };
-        let chain = spawn_with(chain_config.clone(), chain_options())
-            .await
-            .unwrap();
+        let mut options = chain_options();
+        options.uploadable.push(group_code());
+        let chain = spawn_with(chain_config.clone(), options).await.unwrap();
         let client = Client::connect(&chain.rpc_url()).await.unwrap();
         let clock = Arc::new(ManualClock::at(GENESIS));
         let mut writer_config = WriterConfig::new("wasm", format!("0{DENOM}").parse().unwrap());

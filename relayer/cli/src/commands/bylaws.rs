@@ -114,8 +114,12 @@ async fn propose(
         if !standard.runs_at(client, &bylaws.ballot_box).await? {
             print_stderr(&warn(UNKNOWN_BOX));
         }
-    } else if let Some(found) = standard.find(client).await? {
+    } else if let Some(found) = standard.find_current(client).await? {
         bylaws.ballot_box = found;
+    } else if session.check_can_send().is_err()
+        && let Some(earlier) = standard.find(client).await?
+    {
+        bylaws.ballot_box = earlier;
     } else {
         reader.require_seat(sender).await?;
         session
@@ -130,10 +134,11 @@ async fn propose(
         }
         let send = |message| async move { session.send(vec![message]).await.map(drop) };
         bylaws.ballot_box = standard.ensure(client, sender, send).await?;
-        print_stderr(&format!(
-            "Deployed the ballot box at {}.",
-            bylaws.ballot_box
-        ));
+        let outcome = match standard.is_earlier_at(client, &bylaws.ballot_box).await? {
+            true => "The current ballot box couldn't be deployed. Using the earlier one",
+            false => "Deployed the ballot box",
+        };
+        print_stderr(&format!("{outcome} at {}.", bylaws.ballot_box));
     }
     let action = Action::AdoptBylaws(Box::new(bylaws));
     output.print(&open_with_action(session, &args.group, args.title, action).await?)

@@ -16,7 +16,7 @@ pub async fn first_bylaws(session: &Session, charter: &CharterSpec) -> Result<By
     let (client, sender) = (&session.client, &session.address);
     let address = if session.dry_run {
         standard
-            .find(client)
+            .find_current(client)
             .await?
             .map_or_else(|| standard.address_for(sender), Ok)?
     } else {

@@ -1,6 +1,6 @@
 //! Deploys and recognises the standard ballot box for the web app.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use folkmoot_chain::Client;
@@ -19,11 +19,30 @@ pub(super) struct BallotBoxes {
     deploying: Mutex<()>,
     /// A standard box can't change, so each address is checked only once.
     verified: Mutex<BTreeSet<String>>,
+    /// Whether each box that a group has adopted is of an earlier release.
+    earlier: Mutex<BTreeMap<String, bool>>,
 }
 
 impl BallotBoxes {
-    /// Returns the standard box's address. Deploying it is charged to the daily budget with this name.
+    /// Like [`Self::ensure_current`], but settles for an earlier release's box if the chain refuses the upload.
     pub(super) async fn ensure(
+        &self,
+        client: &Client,
+        intake: &Intake,
+        budget: &str,
+    ) -> Result<String, Problem> {
+        match self.ensure_current(client, intake, budget).await {
+            Ok(address) => Ok(address),
+            Err(problem) => STANDARD
+                .find(client)
+                .await
+                .map_err(node_error)?
+                .ok_or(problem),
+        }
+    }
+
+    /// Returns the address of this release's box. Deploying it is charged to the daily budget with this name.
+    pub(super) async fn ensure_current(
         &self,
         client: &Client,
         intake: &Intake,
@@ -33,7 +52,7 @@ impl BallotBoxes {
             Ok(writer) => writer,
             Err(problem) => {
                 return STANDARD
-                    .find(client)
+                    .find_current(client)
                     .await
                     .map_err(node_error)?
                     .ok_or(problem);
@@ -44,8 +63,25 @@ impl BallotBoxes {
             let sent = intake.sponsor(writer, budget, vec![message]).await;
             sent.map(drop).map_err(DeployError)
         };
-        let address = STANDARD.ensure(client, writer.address(), send).await;
+        let address = STANDARD
+            .ensure_current(client, writer.address(), send)
+            .await;
         address.map_err(|DeployError(problem)| problem)
+    }
+
+    pub(super) async fn is_earlier(&self, client: &Client, address: &str) -> Result<bool, Problem> {
+        if let Some(known) = self.earlier.lock().await.get(address) {
+            return Ok(*known);
+        }
+        let is_earlier = STANDARD
+            .is_earlier_at(client, address)
+            .await
+            .map_err(node_error)?;
+        self.earlier
+            .lock()
+            .await
+            .insert(address.to_owned(), is_earlier);
+        Ok(is_earlier)
     }
 
     pub(super) async fn is_standard(

@@ -17,6 +17,7 @@ use serde_json::Value;
 
 use super::AppState;
 use super::ballot_boxes::BallotBoxes;
+use super::group_code::GroupCode;
 use crate::config::MAX_HOSTED;
 
 /// The creation of all groups shares one group's daily budget, under this name.
@@ -28,6 +29,7 @@ pub(crate) struct LocalClient {
     /// The contract code for new groups.
     code_id: Option<u64>,
     boxes: BallotBoxes,
+    code: GroupCode,
 }
 
 impl LocalClient {
@@ -36,6 +38,7 @@ impl LocalClient {
             state,
             code_id,
             boxes: BallotBoxes::default(),
+            code: GroupCode::default(),
         }
     }
 
@@ -149,6 +152,35 @@ impl Intake for LocalClient {
     async fn is_standard_box(&self, address: &str) -> Result<bool, Refusal> {
         let client = &self.state.context.client;
         Ok(self.boxes.is_standard(client, address).await?)
+    }
+
+    async fn upgrades_by_vote(&self) -> Result<bool, Refusal> {
+        Ok(!self.code.is_native(&self.state.context.client).await?)
+    }
+
+    async fn current_code(&self) -> Result<u64, Refusal> {
+        let client = &self.state.context.client;
+        Ok(self
+            .code
+            .ensure(client, &self.state.intake, FOUNDINGS, self.code_id)
+            .await?)
+    }
+
+    async fn is_current_code(&self, id: u64) -> Result<bool, Refusal> {
+        Ok(self.code.is_current(&self.state.context.client, id).await?)
+    }
+
+    async fn current_ballot_box(&self) -> Result<String, Refusal> {
+        let client = &self.state.context.client;
+        Ok(self
+            .boxes
+            .ensure_current(client, &self.state.intake, FOUNDINGS)
+            .await?)
+    }
+
+    async fn is_earlier_box(&self, address: &str) -> Result<bool, Refusal> {
+        let client = &self.state.context.client;
+        Ok(self.boxes.is_earlier(client, address).await?)
     }
 
     fn chain(&self) -> Option<&Client> {

@@ -5,6 +5,7 @@
 
 mod ballot_boxes;
 mod ballots;
+mod group_code;
 mod local_client;
 mod metrics;
 mod middleware;

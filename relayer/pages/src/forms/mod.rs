@@ -8,6 +8,7 @@ mod pay_in;
 mod payments;
 mod rule;
 mod subgroup;
+mod updates;
 
 use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::limits::MAX_TITLE;
@@ -17,6 +18,7 @@ use folkmoot_rules::{ProposalId, SeatId};
 use folkmoot_words::say;
 use serde_json::json;
 
+use self::updates::Update;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Form, FormScreen, Page, Text};
@@ -24,6 +26,7 @@ use crate::{discussion, elections, paths, signing};
 
 pub(crate) use charter::{JOINT_PRESETS, preset};
 pub(crate) use menu::show as menu;
+pub(crate) use updates::warn_of_other_code;
 
 /// The longest proposal text, in bytes. It must still fit in a request after URL encoding.
 const MAX_TEXT: usize = 16_000;
@@ -85,7 +88,7 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     if !words.knows(&format!("propose-{kind}")) {
         return Err(Refusal::missing("no-such-path"));
     }
-    if let Some(form) = detour(req, group, kind) {
+    if let Some(form) = detour(req, group, kind).await? {
         return Ok(form);
     }
     let mut page = Page::new(req, words.term("propose", kind));
@@ -98,14 +101,12 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
         return page.finish();
     }
     let spec = spec(&mut form, group, kind)?;
-    let mut intro = Vec::from_iter(about(req, kind));
+    let mut intro = introduction(req, group, kind);
     let Some(((own, seat), wallet)) = own_seat(req, group).zip(wallet) else {
         signing::ask_for_wallet(&mut page);
         return page.finish();
     };
-    if elections::forms::may_deploy(group, kind)
-        && signing::require_sign_in(&mut page).await.is_none()
-    {
+    if may_deploy(group, kind) && signing::require_sign_in(&mut page).await.is_none() {
         return page.finish();
     }
     let (is_own, represents) = (
@@ -125,7 +126,7 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     } else if req.signed_in().is_some() {
         form.button("draft");
     }
-    match elections::forms::add_ballot_box(req, form.submitted(spec)).await? {
+    match add_contracts(&mut page, group, kind, form.submitted(spec)).await? {
         Some(spec) if req.form_value("button") == "draft" => {
             page.attempt(discussion::share_draft(req, group, spec).await)
         }
@@ -149,6 +150,36 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     page.finish()
 }
 
+fn introduction(req: &RequestContext, group: &Group, kind: &str) -> Vec<String> {
+    let caution = Update::of_kind(kind).and_then(|update| update.caution(req, group));
+    about(req, kind).into_iter().chain(caution).collect()
+}
+
+/// Whether sending this kind of form may upload a contract, at the host's expense.
+fn may_deploy(group: &Group, kind: &str) -> bool {
+    Update::of_kind(kind).is_some() || elections::forms::may_deploy(group, kind)
+}
+
+/// Completes a valid form with any contract that has to be found or uploaded first.
+async fn add_contracts(
+    page: &mut Page<'_>,
+    group: &Group,
+    kind: &str,
+    sent: Option<ProposalSpec>,
+) -> Result<Option<ProposalSpec>, Refusal> {
+    match (Update::of_kind(kind), sent) {
+        (Some(update), Some(spec)) => Ok(update.complete(page, group, spec).await),
+        (_, sent) => elections::forms::add_ballot_box(page.req, sent).await,
+    }
+}
+
+/// Offers the group's software updates to a visitor who could propose them.
+pub(crate) async fn offer_updates(page: &mut Page<'_>, group: &Group) {
+    if own_seat(page.req, group).is_some() {
+        updates::offer(page, group).await;
+    }
+}
+
 fn tabs(req: &RequestContext, group: &Group, kind: &str) -> Vec<(Text, bool)> {
     match kind {
         "rule" => rule::tabs(req, group),
@@ -157,8 +188,22 @@ fn tabs(req: &RequestContext, group: &Group, kind: &str) -> Vec<(Text, bool)> {
     }
 }
 
+/// Returns a redirect if the group has no use for this form now.
+async fn detour(
+    req: &RequestContext,
+    group: &Group,
+    kind: &str,
+) -> Result<Option<Answer>, Refusal> {
+    if let Some(update) = Update::of_kind(kind)
+        && !update.is_available(req, group).await?
+    {
+        return Ok(Some(Answer::redirect(paths::group(group.address()))));
+    }
+    Ok(other_form(req, group, kind))
+}
+
 /// Returns a redirect if the group must use another form, or has to set something up first.
-fn detour(req: &RequestContext, group: &Group, kind: &str) -> Option<Answer> {
+fn other_form(req: &RequestContext, group: &Group, kind: &str) -> Option<Answer> {
     match kind {
         "spend" => request_form(req, group),
         _ if elections::forms::is_unavailable(req, group, kind) => {
@@ -245,6 +290,8 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
         form.preset("title", rule::title(form.req, group));
     } else if let Some(title) = elections::forms::title(form.req, group, kind) {
         form.preset("title", title);
+    } else if Update::of_kind(kind).is_some() {
+        form.preset("title", form.req.words.term("title", kind));
     } else if kind == "admit" && !form.req.query_param("wallet").is_empty() {
         form.preset("title", form.req.t("template-newcomer"));
     }
@@ -260,6 +307,7 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
         (Some(("statement", _)), _) => Some(Vec::new()),
         (Some(("spend-several", _)), _) => payments::several(form, group),
         (Some((_, read)), _) => read(form, group).map(|action| vec![action]),
+        (None, _) if Update::of_kind(kind).is_some() => Some(Vec::new()),
         (None, Some(old)) if kind == "reword" => Some(old.content.actions.clone()),
         (None, _) => return Err(Refusal::missing("no-such-path")),
     };

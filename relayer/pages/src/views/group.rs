@@ -49,6 +49,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, words) = (req.group()?, &req.words);
     let (about, mut page) = (&group.state.about, Page::named(req, "overview"));
     proposals::unreadable(&mut page, group);
+    crate::forms::offer_updates(&mut page, group).await;
     let open: Vec<_> = group
         .unfinished()
         .rev()

@@ -42,6 +42,7 @@ mod secret_ballots;
 mod sessions;
 mod sign_in;
 mod transfer;
+mod updates;
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;

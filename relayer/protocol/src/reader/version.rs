@@ -89,6 +89,15 @@ impl fmt::Display for Mismatch {
     }
 }
 
+/// Whether `contract`, from the answer to the `group` query, is older than this release's. Internal to Folkmoot.
+#[doc(hidden)]
+pub fn is_earlier_contract(contract: &str) -> bool {
+    let version = contract
+        .strip_prefix(CONTRACT_NAME)
+        .and_then(|version| numbers(version.trim()));
+    version.is_some() && version < numbers(CONTRACT_VERSION)
+}
+
 /// Major, minor and patch; a pre-release or build suffix is ignored.
 fn numbers(version: &str) -> Option<[u64; 3]> {
     let mut parts = version.split(['.', '-', '+']).map(|part| part.parse().ok());

@@ -86,6 +86,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     let vote = VotePanel::handle(&mut page, group, proposal).await;
     warn_of_other_box(&mut page, group, proposal).await;
+    crate::forms::warn_of_other_code(&mut page, group, proposal).await;
     let panel = vote.as_ref().and_then(|vote| vote.formal.as_ref());
     let candidates = Candidates::handle(&mut page, group, proposal, panel).await;
     let mut effects = Effects::of(req, group, proposal);

@@ -1,0 +1,75 @@
+//! Finds and uploads this release's group contract, so that older groups can vote to upgrade to it.
+
+use std::sync::LazyLock;
+
+use folkmoot_chain::{Checksum, Client, gzipped, store_code};
+use folkmoot_engine::intake::Intake;
+use folkmoot_engine::intake::problems::{node_error, refused};
+use folkmoot_protocol::intake::Problem;
+use sha2::{Digest, Sha256};
+use tokio::sync::{Mutex, OnceCell};
+
+static WASM: &[u8] = include_bytes!("../../files/folkmoot_group.wasm");
+static CHECKSUM: LazyLock<Checksum> = LazyLock::new(|| Checksum(Sha256::digest(WASM).into()));
+/// In every release, the embedded chain reports the hash of this text as the checksum of code 1.
+const NATIVE_CODE: &str = "folkmoot-group 0.2.0";
+
+#[derive(Default)]
+pub(super) struct GroupCode {
+    /// Keeps two requests from both paying for an upload.
+    uploading: Mutex<()>,
+    is_native: OnceCell<bool>,
+}
+
+impl GroupCode {
+    /// Whether the chain runs its binary's contracts under every code id, so that groups have nothing to upgrade.
+    pub(super) async fn is_native(&self, client: &Client) -> Result<bool, Problem> {
+        let native = Checksum(Sha256::digest(NATIVE_CODE).into());
+        let read = || has_checksum(client, 1, native);
+        self.is_native.get_or_try_init(read).await.copied()
+    }
+
+    pub(super) async fn is_current(&self, client: &Client, id: u64) -> Result<bool, Problem> {
+        Ok(self.is_native(client).await? || has_checksum(client, id, *CHECKSUM).await?)
+    }
+
+    /// Returns the contract's code id. Uploading it is charged to the daily budget with this name.
+    ///
+    /// The code id that the host configured comes first, because a stranger's upload may forbid migrating to it.
+    pub(super) async fn ensure(
+        &self,
+        client: &Client,
+        intake: &Intake,
+        budget: &str,
+        configured: Option<u64>,
+    ) -> Result<u64, Problem> {
+        if let Some(id) = configured
+            && has_checksum(client, id, *CHECKSUM).await?
+        {
+            return Ok(id);
+        }
+        let _uploading = self.uploading.lock().await;
+        if let Some(id) = find(client).await? {
+            return Ok(id);
+        }
+        let writer = intake.sponsor_of(budget)?;
+        let upload = store_code(writer.address(), gzipped(WASM).map_err(node_error)?);
+        intake.sponsor(&writer, budget, vec![upload]).await?;
+        find(client).await?.ok_or_else(|| {
+            refused("the group contract was uploaded, but the node doesn't list it yet: try again")
+        })
+    }
+}
+
+async fn has_checksum(client: &Client, id: u64, checksum: Checksum) -> Result<bool, Problem> {
+    let code = client.code_info(id).await.map_err(node_error)?;
+    Ok(code.is_some_and(|code| code.checksum == checksum))
+}
+
+async fn find(client: &Client) -> Result<Option<u64>, Problem> {
+    let codes = client.codes().await.map_err(node_error)?;
+    Ok(codes
+        .iter()
+        .find(|code| code.checksum == *CHECKSUM)
+        .map(|code| code.id))
+}

@@ -74,6 +74,9 @@ pub struct Options {
     pub hosted: Option<Hosted>,
     /// Native contracts that aren't stored at genesis, but run once their wasm is uploaded. Adding one changes no code id.
     pub uploadable: Vec<NativeCode>,
+    /// Internal, for tests: shifts [`Clock::Wall`] so that it reads this Unix time when the chain starts.
+    #[doc(hidden)]
+    pub start_time: Option<u64>,
 }
 
 impl Options {

@@ -9,7 +9,7 @@ use std::sync::{Arc, Mutex};
 
 use folkmoot_backup::Layout;
 use folkmoot_chain::Client;
-use folkmoot_chain::clock::SystemClock;
+use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_daemon::config::{self, Config, MAX_GROUPS};
 use folkmoot_daemon::relay::{self, Hosting, Relay, Signers};
 use folkmoot_localnet::{ChainFile, Handle, Hosted, Options};
@@ -74,6 +74,7 @@ struct Parts {
     hosting: Hosting,
     keys: Keys,
     client: Client,
+    clock: Arc<dyn Clock>,
     listen: SocketAddr,
     admin_listen: SocketAddr,
     /// The groups that the running relayer works for or leaves alone.
@@ -89,11 +90,23 @@ impl Site {
         options: &ServeOptions,
         contracts: &Contracts,
     ) -> Result<Self, SiteError> {
+        Self::start_with_clock(home, options, contracts, None).await
+    }
+
+    /// Internal, for tests: runs the chain and the relayer by another clock, which must advance at normal speed.
+    #[doc(hidden)]
+    pub async fn start_with_clock(
+        home: SiteHome,
+        options: &ServeOptions,
+        contracts: &Contracts,
+        clock: Option<Arc<dyn Clock>>,
+    ) -> Result<Self, SiteError> {
         let lock = home.lock().await?;
         let settings = options.settings(&home)?;
         let config = settings.relayer_config(&home, NO_NODE_YET)?;
         let keys = Keys::open(&home, &config)?;
-        let chain = start_chain(&home, &settings, &keys, contracts).await?;
+        let start_time = clock.as_ref().map(|clock| clock.now());
+        let chain = start_chain(&home, &settings, &keys, contracts, start_time).await?;
         settings.write(&home)?;
 
         let chain_file = home.chain_file();
@@ -111,6 +124,7 @@ impl Site {
             host,
             keys,
             client: Client::connect(&chain.rpc_url()).await?,
+            clock: clock.unwrap_or_else(|| Arc::new(SystemClock)),
             listen,
             admin_listen: match options.admin_listen {
                 Some(address) => address,
@@ -194,7 +208,7 @@ impl Parts {
         for group in self.new_groups().await? {
             signers = signers.with_group(&group, Arc::clone(&self.keys.relayer));
         }
-        let (clock, hosting) = (Arc::new(SystemClock), self.hosting.clone());
+        let (clock, hosting) = (Arc::clone(&self.clock), self.hosting.clone());
         let options = config::Options::read(None, home.home())?;
         let relay = relay::start_hosted(&config, &options, signers, clock, hosting).await?;
         (self.listen, self.admin_listen) = relay.addresses();
@@ -252,12 +266,14 @@ async fn start_chain(
     settings: &Settings,
     keys: &Keys,
     contracts: &Contracts,
+    start_time: Option<u64>,
 ) -> Result<Handle, SiteError> {
     let operators = vec![
         (keys.operator_address.clone(), RESERVE),
         (keys.relayer_address.clone(), 0),
     ];
-    let (config, options) = chain_setup(home, settings, contracts, operators);
+    let (config, mut options) = chain_setup(home, settings, contracts, operators);
+    options.start_time = start_time;
     Ok(folkmoot_localnet::spawn_with(config, options).await?)
 }
 

@@ -3,6 +3,7 @@
 use cosmwasm_std::testing::MockApi;
 use cosmwasm_std::{Addr, Binary, Checksum, Record, StdResult, Storage, WasmMsg};
 use cw_multi_test::{App, AppBuilder, AppResponse, ContractWrapper, Executor, no_init};
+use folkmoot_ballot_box::contract as ballot_box;
 use folkmoot_group::contract as group;
 use folkmoot_upgrade::contract as upgrade;
 use serde_json::Value;
@@ -23,8 +24,11 @@ impl Chain {
             .with_api(MockApi::default().with_prefix("wasm"))
             .with_block(recording.before.block.clone());
         let mut chain = Self(app.build(no_init));
-        for checksum in &recording.codes {
-            chain.store_group_code(*checksum);
+        for (id, checksum) in (1..).zip(&recording.codes) {
+            match recording.box_codes.contains(&id) {
+                true => chain.store_box_code(),
+                false => chain.store_group_code(*checksum),
+            };
         }
         chain.set(&recording.storage);
         chain
@@ -35,6 +39,15 @@ impl Chain {
             .with_reply(group::reply)
             .with_migrate(|deps, env, msg, _| group::migrate(deps, env, msg))
             .with_checksum(checksum);
+        self.0.store_code(Box::new(code))
+    }
+
+    pub fn store_box_code(&mut self) -> u64 {
+        let code = ContractWrapper::new(
+            ballot_box::execute,
+            ballot_box::instantiate,
+            ballot_box::query,
+        );
         self.0.store_code(Box::new(code))
     }
 

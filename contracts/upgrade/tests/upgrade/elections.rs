@@ -1,11 +1,10 @@
 //! A group of each release adopts bylaws after its upgrade, and elects a member by open and by secret ballot.
 
 use cosmwasm_std::{Addr, Empty, HexBinary};
-use cw_multi_test::{ContractWrapper, Executor};
+use cw_multi_test::Executor;
 use folkmoot_api::ballot_box::{Request, VoteView, ceremony_id};
 use folkmoot_api::msg::{OrderPlace, SeatId, SignedOrder, WalletSignature};
 use folkmoot_api::wallet::{Holder, Wallet};
-use folkmoot_ballot_box::contract as ballot_box;
 use folkmoot_encryption::{Ceremony, Marks, Question, Teller, TellerCode};
 use k256::ecdsa::SigningKey;
 use serde_json::{Value, from_value, json};
@@ -36,12 +35,7 @@ impl Group {
         let (mut chain, address) = (Chain::load(recording), recording.groups[0].clone());
         chain.convert(&address).unwrap();
         chain.upgrade(&address, chain.code_of(&address)).unwrap();
-        let code = ContractWrapper::new(
-            ballot_box::execute,
-            ballot_box::instantiate,
-            ballot_box::query,
-        );
-        let code = chain.0.store_code(Box::new(code));
+        let code = chain.store_box_code();
         let ballot_box =
             chain
                 .0

@@ -16,6 +16,9 @@ pub struct Recording {
     pub name: String,
     /// The checksums of the stored code, starting with id 1.
     pub codes: Vec<Checksum>,
+    /// The ids of the codes that are ballot boxes.
+    #[serde(default)]
+    pub box_codes: Vec<u64>,
     /// The chain's storage where the recording starts.
     pub storage: Vec<(Binary, Binary)>,
     pub groups: Vec<Addr>,

@@ -46,6 +46,16 @@ fn groups_of_f30740b_go_on_after_migrate() {
     });
 }
 
+/// As on a site, the current ballot box also takes over the released box's storage.
+#[test]
+fn groups_and_boxes_of_6a8c008_go_on_after_migrate() {
+    assert_replays("6a8c008", |chain, recording| {
+        for group in &recording.groups {
+            chain.upgrade(group, chain.code_of(group)).unwrap();
+        }
+    });
+}
+
 #[test]
 fn migrate_refuses_groups_of_26a1be1_and_changes_nothing() {
     for recording in recordings("26a1be1") {
@@ -136,6 +146,8 @@ fn the_fixtures_fill_every_table() {
             "f30740b",
             "ABCDEFGHJKLNOPQRSTUVWXYZabcdefghijklmnopqstuvwxyz",
         ),
+        // The tables that this release added are 1, 2, 3, I and M.
+        ("6a8c008", "123CILMRSVXabchinpqstuyz"),
     ];
     for (release, tables) in releases {
         let mut filled = BTreeSet::new();

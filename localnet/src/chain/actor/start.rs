@@ -128,7 +128,7 @@ pub(crate) fn actor(
     let database = Rc::new(database);
     let parts = Parts {
         machine: genesis::machine(config, &options, Rc::clone(&database))?,
-        clock: ChainClock::new(config.clock),
+        clock: ChainClock::new(config.clock).starting_at(options.start_time),
         mode: config.block,
         options,
         database,

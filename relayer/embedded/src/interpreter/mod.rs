@@ -38,8 +38,13 @@ impl Interpreted {
     fn transact(&self, deps: DepsMut, entry: &str, arguments: &[Vec<u8>]) -> StdResult<Response> {
         let json = self.call(Access::Write(deps), entry, arguments)?;
         let result: ContractResult<Response> = from_json(json)?;
-        result.into_result().map_err(StdError::msg)
+        result.into_result().map_err(native_error)
     }
+}
+
+/// Removes the words that only a wasm build adds to an error. A site ran the native build, and groups store some errors.
+fn native_error(text: String) -> StdError {
+    StdError::msg(text.replace("kind: Other, error: addr_validate errored: ", ""))
 }
 
 impl Contract<Empty> for Interpreted {
@@ -74,7 +79,7 @@ impl Contract<Empty> for Interpreted {
     fn query(&self, deps: Deps, env: Env, msg: Vec<u8>) -> StdResult<Binary> {
         let json = self.call(Access::Read(deps), "query", &[to_json_vec(&env)?, msg])?;
         let result: ContractResult<Binary> = from_json(json)?;
-        result.into_result().map_err(StdError::msg)
+        result.into_result().map_err(native_error)
     }
 
     fn reply(&self, deps: DepsMut, env: Env, msg: Reply) -> StdResult<Response> {

@@ -334,7 +334,10 @@ async fn posts_from_before_the_migration_stay_and_then_do_not_move_either() {
         .filename(file)
         .create_if_missing(true);
     let db = SqlitePool::connect_with(options).await.unwrap();
-    sqlx::migrate!().run_to(4, &db).await.unwrap();
+    sqlx::migrate!("../services/migrations")
+        .run_to(4, &db)
+        .await
+        .unwrap();
     let poll =
         r#"{"choices":[{"label":"Lake","seat":null}],"closes_at":1800000000,"is_election":false}"#;
     let older = "INSERT INTO posts (grp, thread, seat, wallet, at, text, details, kind) VALUES \

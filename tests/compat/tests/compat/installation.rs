@@ -3,6 +3,7 @@
 //! Both run in this process, because their clocks must continue from the day of the recording: otherwise proposals, orders and
 //! receipts would expire as the fixtures age.
 
+use std::path::Path;
 use std::process::{Command, Output, Stdio};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -31,9 +32,18 @@ pub struct Installation {
 
 /// Runs at normal speed from the time of the recording.
 #[derive(Debug)]
-struct RecordedClock {
+pub struct RecordedClock {
     start: u64,
     since: Instant,
+}
+
+impl RecordedClock {
+    pub fn at(start: u64) -> Self {
+        Self {
+            start,
+            since: Instant::now(),
+        }
+    }
 }
 
 impl Clock for RecordedClock {
@@ -46,10 +56,26 @@ impl Clock for RecordedClock {
     }
 }
 
-fn unpack(release: &Release) -> TempDir {
+/// Today's command line, which sees nothing of the test's environment.
+pub fn program(home: &Path) -> Command {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_folkmoot-under-test"));
+    command
+        .env_clear()
+        // Pass on the variable that `scripts/coverage` sets.
+        .envs(std::env::vars_os().filter(|(name, _)| name == "LLVM_PROFILE_FILE"))
+        .env("TZ", "UTC")
+        .env("FOLKMOOT_HOME", home)
+        .stdin(Stdio::null());
+    command
+}
+
+/// Copies one of a release's folders to a temporary one.
+pub fn unpack(release: &Release, source: &str) -> TempDir {
     let home = tempfile::tempdir().unwrap();
-    for file in release.files("home") {
-        let path = home.path().join(file.strip_prefix("home/").unwrap());
+    for file in release.files(source) {
+        let path = home
+            .path()
+            .join(Path::new(&file).strip_prefix(source).unwrap());
         let folder = path.parent().unwrap();
         std::fs::create_dir_all(folder).unwrap();
         std::fs::write(&path, release.bytes(&file)).unwrap();
@@ -65,7 +91,7 @@ fn unpack(release: &Release) -> TempDir {
 
 impl Installation {
     pub async fn start(release: &Release) -> Self {
-        let home = unpack(release);
+        let home = unpack(release, "home");
         let start = release.text("time.txt").trim().parse().unwrap();
         let chain = folkmoot_localnet::Config {
             state: Some(home.path().join("chain.json")),
@@ -91,10 +117,7 @@ impl Installation {
         config.admin_listen.set_port(0);
         let keystore = Keystore::open(&config.keystore, PASSPHRASE.into()).unwrap();
         let signers = Signers::of_keystore(&config, &keystore).unwrap();
-        let clock = Arc::new(RecordedClock {
-            start,
-            since: Instant::now(),
-        });
+        let clock = Arc::new(RecordedClock::at(start));
         let relay = relay::start(&config, signers, clock).await.unwrap();
         Self {
             relay,
@@ -112,7 +135,7 @@ impl Installation {
     /// Runs today's command line in the home folder, with `--json`.
     pub fn run(&self, arguments: &[String]) -> Output {
         let (node, admin) = (self.chain.rpc_url(), self.relay.admin_url());
-        Command::new(env!("CARGO_BIN_EXE_folkmoot-under-test"))
+        program(self.home.path())
             .args(
                 arguments
                     .iter()
@@ -120,11 +143,6 @@ impl Installation {
             )
             .arg("--json")
             .current_dir(self.home.path())
-            .env_clear()
-            // Pass on the variable that `scripts/coverage` sets.
-            .envs(std::env::vars_os().filter(|(name, _)| name == "LLVM_PROFILE_FILE"))
-            .env("TZ", "UTC")
-            .env("FOLKMOOT_HOME", self.home.path())
             .env("FOLKMOOT_PASSPHRASE", PASSPHRASE)
             .env("FOLKMOOT_NODES", format!("[{node:?}]"))
             .env("FOLKMOOT_NODE", node)
@@ -132,7 +150,6 @@ impl Installation {
             // The commons' log names the public URL, so that can't change. Requests for it go to the port that is really in use.
             .env("HTTP_PROXY", self.relay.api_url())
             .env("NO_PROXY", "127.0.0.1")
-            .stdin(Stdio::null())
             .output()
             .unwrap()
     }

@@ -12,3 +12,4 @@ mod rust_program;
 mod schemas;
 mod session;
 mod settings;
+mod site;

@@ -46,6 +46,10 @@ impl Release {
         releases
     }
 
+    pub fn has(&self, folder: &str) -> bool {
+        self.folder.join(folder).is_dir()
+    }
+
     /// Lists the files below a folder by the names that [`Release::bytes`] takes.
     pub fn files(&self, folder: &str) -> Vec<String> {
         let files = files_below(&self.folder.join(folder));

@@ -1,4 +1,4 @@
-//! Names the public items of release f30740b, so that this test target stops compiling if one of them changes. Never edit a list to
+//! Names the public items of each release since f30740b, so that this test target stops compiling if one of them changes. Never edit a list to
 //! make it compile.
 
 /// The struct has exactly these fields, so a program's struct literal still compiles.
@@ -44,6 +44,8 @@ macro_rules! names {
 mod chain;
 mod commons;
 mod contracts;
+mod contracts_6a8c008;
 mod relayer;
+mod relayer_6a8c008;
 mod store_traits;
 mod traits;

@@ -1,0 +1,42 @@
+//! A release's backup and archive open with their private data.
+
+use super::hosted::{Hosted, eventually};
+use crate::release::files_below;
+
+fn assert_private_data(site: &Hosted) {
+    site.shows("register export @grocery --key ann", "Cleo");
+    site.shows("books export @grocery --key ann", "Market stall");
+    site.shows("books status @grocery --key ann", "flour.txt");
+    site.run("register archive @grocery again.json --key ann");
+    let archive = std::fs::read_to_string(site.path("again.json")).unwrap();
+    for text in ["Rye next time", "gus@example.org"] {
+        assert!(archive.contains(text), "{archive}");
+    }
+}
+
+#[test]
+fn a_released_backup_restores() {
+    for mut site in Hosted::all() {
+        std::fs::rename(site.path("home"), site.path("lost")).unwrap();
+        site.run("restore files/site.backup --passphrase-file lost/passphrase");
+        site.start();
+        assert_private_data(&site);
+        site.shows("books bank-details @grocery --key ben", "DE89");
+        site.run("site export now.gz");
+        site.run("verify --chain now.gz files/order-receipt.json");
+    }
+}
+
+#[test]
+fn a_released_archive_imports_at_a_host_without_the_register() {
+    for mut site in Hosted::all() {
+        for file in files_below(&site.path("home")) {
+            if file.to_string_lossy().contains("pages.sqlite") {
+                std::fs::remove_file(file).unwrap();
+            }
+        }
+        site.start();
+        eventually(|| site.attempt("register import @grocery files/archive.json --key ann"));
+        assert_private_data(&site);
+    }
+}

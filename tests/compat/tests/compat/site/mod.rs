@@ -1,0 +1,8 @@
+//! Opens what a release's `folkmoot serve` left behind. `site.sh` describes the groups and their proposals.
+
+mod files;
+mod groups;
+mod hosted;
+mod interpreter;
+mod requests;
+mod verification;

@@ -1,0 +1,134 @@
+//! `folkmoot verify` accepts what a release made, and catches an edited database on either side of an upgrade.
+
+use std::collections::BTreeSet;
+
+use folkmoot_embedded::{ballot_box_code, group_code};
+use folkmoot_group::contract::CONTRACT_VERSION;
+use folkmoot_localnet::{ReplayError, replay};
+
+use super::hosted::Hosted;
+
+const RECEIPTS: &str = "files/ballot-receipt.json files/order-receipt.json";
+
+fn edit_chain(site: &Hosted, statement: &str) {
+    let database = rusqlite::Connection::open(site.home().chain_file()).unwrap();
+    assert!(database.execute(statement, []).unwrap() > 0, "{statement}");
+}
+
+/// Renames a member in a contract's own storage, and keeps the record readable.
+fn rename_member(site: &Hosted) {
+    edit_chain(
+        site,
+        "UPDATE state SET value = unhex(replace(hex(value), hex('Cleo'), hex('Theo'))) \
+         WHERE instr(key, CAST('contract_data' AS BLOB)) AND instr(value, CAST('Cleo' AS BLOB))",
+    );
+}
+
+fn upgrade(site: &mut Hosted) {
+    site.start();
+    site.stop();
+}
+
+#[track_caller]
+fn assert_refused(site: &Hosted, reason: &str) {
+    site.run("site export edited.gz");
+    let error = site.attempt("verify --chain edited.gz").unwrap_err();
+    assert!(error.contains(reason), "{error}");
+    std::fs::remove_file(site.path("edited.gz")).unwrap();
+}
+
+#[test]
+fn a_released_export_and_its_receipts_verify_although_a_step_is_now_refused() {
+    for site in Hosted::all() {
+        let verified = site.json(&format!("verify --chain files/chain.export {RECEIPTS}"));
+        assert_eq!(verified["chain"]["state_checked"], true);
+        if site.release.commit == "6a8c008" {
+            let export = site.release.bytes("site/files/chain.export");
+            let today = replay(
+                export.as_slice(),
+                &[group_code(), ballot_box_code()],
+                &BTreeSet::new(),
+            );
+            assert!(
+                matches!(today, Err(ReplayError::Diverged { .. })),
+                "{today:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn receipts_from_both_sides_of_an_upgrade_verify_and_a_restart_adds_no_checkpoint() {
+    for mut site in Hosted::all() {
+        upgrade(&mut site);
+        site.start();
+        let receipt = site.run("propose @club --title Picnic --key eve --json");
+        std::fs::write(site.path("new.json"), receipt).unwrap();
+        site.run("site export now.gz");
+        let report = site.run(&format!("verify --chain now.gz new.json {RECEIPTS}"));
+        assert_eq!(report.matches("and it is.").count(), 3, "{report}");
+        let upgraded = format!("upgraded to contract {CONTRACT_VERSION}");
+        assert_eq!(report.matches(&upgraded).count(), 1, "{report}");
+    }
+}
+
+#[test]
+fn an_edit_before_the_upgrade_is_caught_and_the_upgrade_does_not_hide_it() {
+    for mut site in Hosted::all() {
+        rename_member(&site);
+        assert_refused(&site, "the site's state is not what");
+        upgrade(&mut site);
+        assert_refused(&site, "the site's state before its upgrade is not what");
+    }
+}
+
+#[test]
+fn an_edit_after_the_upgrade_is_caught_whatever_the_checkpoint_claims() {
+    for mut site in Hosted::all() {
+        upgrade(&mut site);
+        rename_member(&site);
+        assert_refused(&site, "the site's state is not what");
+        for (field, value, reason) in [
+            (
+                "versions.\"folkmoot-group\"",
+                "'9.0.0'",
+                "ran folkmoot-group 9.0.0",
+            ),
+            (
+                "versions.\"folkmoot-group\"",
+                "'0.3.0'",
+                "can't go back to 0.3.0",
+            ),
+            ("height", "999999", "out of order"),
+        ] {
+            edit_chain(
+                &site,
+                &format!(
+                    "UPDATE meta SET value = json_set(value, '$[0].{field}', {value}) WHERE key = 'checkpoints'"
+                ),
+            );
+            assert_refused(&site, reason);
+        }
+    }
+}
+
+#[test]
+fn released_counts_verify_with_the_same_result_offline_and_on_the_upgraded_site() {
+    for mut site in Hosted::all() {
+        site.start();
+        for (file, group, proposal, winners) in [
+            ("secret", "@grocery", 3, vec![4]),
+            ("tied", "@club", 3, vec![]),
+            ("run-off", "@club", 4, vec![2, 3]),
+        ] {
+            let saved = site.json(&format!("verify files/{file}-count.json"));
+            let live = site.json(&format!("verify --group {group} --proposal {proposal}"));
+            assert_eq!(saved["files"][0]["count"], live);
+            assert_eq!(
+                live["election"]["result"]["elected"],
+                serde_json::json!(winners),
+                "{live}"
+            );
+        }
+    }
+}

@@ -3,6 +3,7 @@
 //! A count has at most one round for each candidate, and a round makes one pass over the ballots.
 
 mod ballot;
+mod lots;
 mod result;
 mod run_off;
 mod state;
@@ -17,7 +18,8 @@ use state::State;
 /// What to do where the rules call for a lot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ties {
-    /// Stop and list the continuing candidates as tied, unless the lot provably can't change the winners.
+    /// Elect the candidates who win under every lot, and list those who win under only some as tied. If there are too
+    /// many lots to try, all continuing candidates are tied.
     RunOff,
     /// Every candidate once, luckiest first. In a tie, the first transfers a surplus and the last is excluded.
     Lot(Vec<usize>),
@@ -43,16 +45,9 @@ pub fn count(
     ballots: &[Ballot],
     ties: Ties,
 ) -> Result<Count, CountError> {
-    if places == 0 {
-        return Err(CountError::NoPlaces);
-    }
-    if candidates > MAX_CANDIDATES {
-        return Err(CountError::TooManyCandidates(candidates));
-    }
-    let votes = ballot::valid_votes(candidates, ballots)?;
-    let mut state = State::new(candidates, places, ballots, votes);
+    let mut state = start(candidates, places, ballots)?;
     match ties {
-        Ties::RunOff => run_off::count(&mut state),
+        Ties::RunOff => return Ok(lots::count_without_lot(state)),
         Ties::Lot(lot) => {
             if lot.len() != candidates || !(0..candidates).all(|candidate| lot.contains(&candidate))
             {
@@ -62,4 +57,38 @@ pub fn count(
         }
     }
     Ok(state.into_count())
+}
+
+/// Counts a group's election, in which later preferences break ties.
+pub(crate) fn count_by_preferences(
+    candidates: usize,
+    places: usize,
+    ballots: &[Ballot],
+) -> Result<Count, CountError> {
+    Ok(lots::count_by_preferences(
+        start(candidates, places, ballots)?,
+        ballots,
+    ))
+}
+
+/// Counts to the first tie that could change the winners, and lists all continuing candidates as tied.
+pub(crate) fn count_to_first_tie(
+    candidates: usize,
+    places: usize,
+    ballots: &[Ballot],
+) -> Result<Count, CountError> {
+    let mut state = start(candidates, places, ballots)?;
+    run_off::count(&mut state);
+    Ok(state.into_count())
+}
+
+fn start(candidates: usize, places: usize, ballots: &[Ballot]) -> Result<State<'_>, CountError> {
+    if places == 0 {
+        return Err(CountError::NoPlaces);
+    }
+    if candidates > MAX_CANDIDATES {
+        return Err(CountError::TooManyCandidates(candidates));
+    }
+    let votes = ballot::valid_votes(candidates, ballots)?;
+    Ok(State::new(candidates, places, ballots, votes))
 }

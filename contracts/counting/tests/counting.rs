@@ -5,4 +5,5 @@ mod counting {
     mod approval;
     mod stv;
     mod stv_properties;
+    mod stv_ties;
 }

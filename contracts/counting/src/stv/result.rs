@@ -69,7 +69,7 @@ pub struct Tie {
 pub enum TieBreak {
     /// By the totals in the round with this zero-based index.
     EarlierRound(usize),
-    /// By the lot that the caller gave.
+    /// By the lot that the caller gave. In a group's election, by later preferences, or else by seniority.
     Lot,
     /// No lot was needed, because the choice can't change the winners.
     NoEffect,

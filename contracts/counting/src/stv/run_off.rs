@@ -1,9 +1,11 @@
 //! Counts without a lot. A candidate is elected only if every possible lot would elect them.
+//!
+//! Recorded elections were counted with this code, so its results must not change.
 
 use super::result::{Tie, TieBreak};
 use super::state::{Choice, State};
 
-/// The most rounds that a count tries out to prove that a tie has no effect. This bounds a contract's gas.
+/// The most rounds that a large count tries out to find the effect of a tie. This bounds a contract's gas.
 pub const MAX_TRIAL_ROUNDS: usize = 256;
 
 /// Counts to the end, or to the first tie that could change the winners.
@@ -29,7 +31,7 @@ fn advance_without_lot(state: &mut State, choice: &Choice) -> bool {
 }
 
 /// Excludes the smallest group of last candidates who can't catch up, if their order can't change the totals.
-fn exclude_together(state: &mut State, tied: &[usize]) -> bool {
+pub(super) fn exclude_together(state: &mut State, tied: &[usize]) -> bool {
     let mut standings = state.standings();
     let mut cuts = state.open_places()..standings.len();
     let Some(cut) = cuts.rfind(|&cut| leaders_are_safe(state, &standings, cut)) else {
@@ -60,7 +62,7 @@ fn leaders_are_safe(state: &State, standings: &[usize], cut: usize) -> bool {
 }
 
 /// Returns the winners, in no particular order, if no later round can change them.
-fn certain_winners(state: &State) -> Option<Vec<usize>> {
+pub(super) fn certain_winners(state: &State) -> Option<Vec<usize>> {
     let (standings, open) = (state.standings(), state.open_places());
     let is_certain = open == 0 || leaders_are_safe(state, &standings, open);
     is_certain.then(|| {

@@ -163,6 +163,10 @@ impl<'a> State<'a> {
         0..self.candidates.len()
     }
 
+    pub fn valid_ballots(&self) -> u64 {
+        self.valid_votes / SCALE
+    }
+
     pub fn open_places(&self) -> usize {
         self.open_places
     }

@@ -8,6 +8,7 @@ use folkmoot_rules::{Height, SeatId};
 use crate::error::{BoxError, Result, at_most};
 use crate::state::BALLOTS;
 use crate::vote::LoadedVote;
+use crate::winners;
 
 /// Without a limit, a thief could use the highest revision, and the member couldn't vote again.
 const MAX_SKIPPED: usize = 100;
@@ -31,7 +32,7 @@ pub fn cast_open(
     }
     vote.election()?;
     let earlier = replaced(storage, vote, voter)?;
-    at_most("marks", vote.max_marks(), marked.len())?;
+    at_most("marks", vote.settings.max_marks(), marked.len())?;
     let candidates = &vote.settings.candidates;
     for (position, seat) in marked.iter().enumerate() {
         if !candidates.contains(seat) {
@@ -48,11 +49,14 @@ pub fn cast_open(
             u64::from(matches!(&earlier, Some(BallotContent::Open(old)) if old.contains(seat)));
     }
     vote.tally.turnout += u32::from(earlier.is_none());
+    let was_blank = matches!(&earlier, Some(BallotContent::Open(old)) if old.is_empty());
+    vote.tally.blank =
+        vote.tally.blank.saturating_sub(was_blank.into()) + u32::from(marked.is_empty());
     store(storage, vote, voter, BallotContent::Open(marked.to_vec()));
     // The group's own rule might pass an election that is below the box's quorum.
     Ok(match vote.tally.turnout {
         turnout if turnout < vote.settings.quorum => Answer::Accepted,
-        turnout => Answer::Counted(turnout, 0, 0),
+        _ => winners::answer(&vote.settings, &vote.tally)?,
     })
 }
 

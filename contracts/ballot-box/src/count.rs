@@ -8,6 +8,7 @@ use crate::ceremony::teller_index;
 use crate::error::{BoxError, Result};
 use crate::state::{SHARES, TELLERS};
 use crate::vote::LoadedVote;
+use crate::winners;
 
 /// Checks a share against the box's own sum. With the last share needed, the box finds the totals itself, which takes one
 /// point addition per vote. Nobody submits totals, so nobody can withhold or misstate them.
@@ -46,6 +47,6 @@ pub fn add_share(
             let [yes, no] = [yes, no].map(|votes| u32::try_from(votes).unwrap_or(turnout));
             Answer::Counted(yes, no, turnout - yes - no)
         }
-        _ => Answer::Counted(turnout, 0, 0),
+        _ => winners::answer(&vote.settings, &vote.tally)?,
     })
 }

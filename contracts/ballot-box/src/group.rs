@@ -32,6 +32,7 @@ pub fn vote(deps: Deps, env: &Env, group: &str, proposal: ProposalId) -> Result<
         quorum,
         candidates: Vec::new(),
         question: None,
+        has_current_rules: true,
     })
 }
 

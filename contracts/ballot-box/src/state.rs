@@ -4,7 +4,7 @@ use std::marker::PhantomData;
 
 use cosmwasm_std::{Binary, HexBinary, Order, Storage};
 use folkmoot_api::ballot_box::{BoxBallot, Candidate, SecretQuestion, TellerShare};
-use folkmoot_api::bylaws::{Formalities, Tellers};
+use folkmoot_api::bylaws::{Formalities, Method, Tellers};
 use folkmoot_api::limits::MIN_SECRET_BALLOTS;
 use folkmoot_rules::{ProposalId, SeatId};
 use folkmoot_wire::{Decode, Encode, Version, from_record, to_record};
@@ -43,9 +43,26 @@ pub struct Vote {
     pub candidates: Vec<SeatId>,
     /// Set when a secret ballot's voting starts.
     pub question: Option<SecretQuestion>,
+    /// Records omit trailing zeros, so this is false for a vote that began under the first edition of the counting rules.
+    pub has_current_rules: bool,
 }
 
 impl Vote {
+    /// Returns the most marks that a ballot may have.
+    pub fn max_marks(&self) -> usize {
+        let candidates = self.candidates.len();
+        match self
+            .formalities
+            .election
+            .as_ref()
+            .map(|election| election.method)
+        {
+            Some(Method::UpTo(marks)) => candidates.min(marks as usize),
+            Some(Method::Approval | Method::ScottishStv) => candidates,
+            None => 1,
+        }
+    }
+
     /// Returns the fewest ballots that are counted.
     pub fn min_ballots(&self) -> u32 {
         match self.formalities.secret {
@@ -63,6 +80,8 @@ pub struct Tally {
     pub sum: Binary,
     /// The votes for each mark: so far in an open election, and after the count in a secret vote.
     pub totals: Vec<u64>,
+    /// The blank ballots in an open election. Incomplete, and unused, under the first edition of the counting rules.
+    pub blank: u32,
 }
 
 /// The storage prefix of one proposal in one group.

@@ -2,12 +2,13 @@
 
 use cosmwasm_std::{Deps, Env, Storage};
 use folkmoot_api::ballot_box::{SecretQuestion, VoteStage};
-use folkmoot_api::bylaws::{Election, Method};
+use folkmoot_api::bylaws::Election;
+use folkmoot_api::limits::MIN_SECRET_BALLOTS;
 use folkmoot_encryption::{JointKey, Marks, Question};
 use folkmoot_rules::{ProposalId, SeatId};
 
 use crate::error::{BoxError, Result};
-use crate::state::{CANDIDATES, JOINT_KEYS, Scope, TALLIES, Tally, VOTES, Vote};
+use crate::state::{BALLOTS, CANDIDATES, JOINT_KEYS, Scope, TALLIES, Tally, VOTES, Vote};
 use crate::{group, winners};
 
 /// A vote in memory. Consecutive requests share it, so that a batch reads, decompresses and writes the sum only once.
@@ -21,6 +22,8 @@ pub struct LoadedVote<'a> {
     /// The parsed question and the running sum, once a request has needed them.
     secret: Option<(Question, Marks)>,
     settings_changed: bool,
+    /// Whether so few people cast the secret ballots, proxies included, that the sum would reveal their choices.
+    has_too_few_people: bool,
 }
 
 impl<'a> LoadedVote<'a> {
@@ -36,11 +39,15 @@ impl<'a> LoadedVote<'a> {
             settings: stored.map_or_else(|| group::vote(deps, env, group, proposal), Ok)?,
             tally: TALLIES.load(deps.storage, scope)?.unwrap_or_default(),
             secret: None,
+            has_too_few_people: false,
         };
         if vote.tally.turnout == 0 && vote.stage() != VoteStage::Notice {
             vote.settings.candidates = vote.standing(deps.storage)?;
             vote.settings.question = vote.question(deps.storage)?;
             vote.settings_changed = true;
+        }
+        if matches!(vote.stage(), VoteStage::Counting | VoteStage::NotCounted) {
+            vote.has_too_few_people = !has_enough_people(deps.storage, scope)?;
         }
         Ok(vote)
     }
@@ -63,7 +70,7 @@ impl<'a> LoadedVote<'a> {
             VoteStage::Notice
         } else if now < formalities.closes_at {
             VoteStage::Voting
-        } else if self.tally.turnout < self.settings.min_ballots() {
+        } else if self.tally.turnout < self.settings.min_ballots() || self.has_too_few_people {
             VoteStage::TooFewBallots
         } else if !formalities.secret || !self.tally.totals.is_empty() {
             VoteStage::Counted
@@ -87,16 +94,6 @@ impl<'a> LoadedVote<'a> {
     pub fn election(&self) -> Result<&Election> {
         let election = self.settings.formalities.election.as_ref();
         election.ok_or(BoxError::NoElection)
-    }
-
-    /// Returns the most marks that a ballot may have.
-    pub fn max_marks(&self) -> usize {
-        let candidates = self.settings.candidates.len();
-        match self.election().map(|election| election.method) {
-            Ok(Method::UpTo(marks)) => candidates.min(marks as usize),
-            Ok(Method::Approval | Method::ScottishStv) => candidates,
-            Err(_) => 1,
-        }
     }
 
     pub fn make_secret(&mut self) {
@@ -175,12 +172,27 @@ impl<'a> LoadedVote<'a> {
             content_hash: settings.content_hash.clone(),
             key: self.joint_key(storage)?.1.public_key().into(),
             candidates: settings.candidates.clone(),
-            max_marks: u8::try_from(self.max_marks()).unwrap_or(u8::MAX),
+            max_marks: u8::try_from(settings.max_marks()).unwrap_or(u8::MAX),
             voters: settings.voters,
             min_ballots: settings.min_ballots(),
             closes_at: settings.formalities.closes_at,
         }))
     }
+}
+
+/// The cap on proxies bounds the number of ballots that this reads.
+fn has_enough_people(storage: &dyn Storage, scope: Scope) -> Result<bool> {
+    let mut people = Vec::new();
+    for ballot in BALLOTS.range(storage, scope, 0) {
+        let cast_by = ballot?.cast_by;
+        if !people.contains(&cast_by) {
+            people.push(cast_by);
+        }
+        if people.len() >= MIN_SECRET_BALLOTS as usize {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 const fn when(stage: VoteStage) -> &'static str {

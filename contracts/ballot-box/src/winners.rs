@@ -1,15 +1,21 @@
 //! Finds the winners of an election.
 
 use cosmwasm_std::Storage;
-use folkmoot_api::ballot_box::{BallotContent, ElectionResult};
-use folkmoot_api::bylaws::Method;
-use folkmoot_counting::stv::{self, Ties};
-use folkmoot_counting::{Winners, approval};
+use folkmoot_api::ballot_box::{Answer, BallotContent, ElectionResult};
+use folkmoot_api::bylaws::{Election, Method};
+use folkmoot_counting::election::{Edition, Totals};
+use folkmoot_counting::stv;
 use folkmoot_rules::SeatId;
 
 use crate::error::{BoxError, Result};
 use crate::group::share_of;
 use crate::state::{BALLOTS, Scope, Tally, Vote};
+
+/// Returns the tally to which the group applies its rule. A ballot that rejects all the candidates is a No.
+pub fn answer(vote: &Vote, tally: &Tally) -> Result<Answer> {
+    let no = u32::try_from(totals(vote, tally)?.rejections()).unwrap_or(tally.turnout);
+    Ok(Answer::Counted(tally.turnout - no, no, 0))
+}
 
 pub fn count(
     storage: &dyn Storage,
@@ -17,43 +23,22 @@ pub fn count(
     vote: &Vote,
     tally: &Tally,
 ) -> Result<ElectionResult> {
-    let election = vote
-        .formalities
-        .election
-        .as_ref()
-        .ok_or(BoxError::NoElection)?;
-    let places = election.places as usize;
-    let min_support = vote
-        .formalities
-        .min_support
-        .map(|share| share_of(tally.turnout, share));
-    let min_votes = u64::from(min_support.unwrap_or_default().max(1));
-    let mut support = tally.totals.clone();
-    support.resize(vote.candidates.len(), 0);
-    let (candidates, winners) = match election.method {
-        Method::Approval | Method::UpTo(_) => (
-            vote.candidates.clone(),
-            approval::count(&support, places, min_votes),
-        ),
-        // Candidates with too little support are left out first, as if they had withdrawn.
-        Method::ScottishStv => {
-            let supported = vote
-                .candidates
-                .iter()
-                .zip(&support)
-                .filter(|(_, votes)| **votes >= min_votes);
-            let candidates = Vec::from_iter(supported.map(|(seat, _)| *seat));
-            let winners = by_stv(storage, scope, &candidates, places)?;
-            (candidates, winners)
-        }
+    let totals = totals(vote, tally)?;
+    let ballots = match totals.max_marks {
+        Some(_) => Vec::new(),
+        None => rankings(storage, scope, &vote.candidates)?,
     };
-    let seats = |indexes: &[usize]| Vec::from_iter(indexes.iter().map(|index| candidates[*index]));
-    let (elected, mut tied) = (seats(&winners.elected), seats(&winners.tied));
-    tied.sort_unstable();
-    let mut staying = election.outgoing.clone();
+    let winners = totals.count(ballots)?.winners;
+    let seats =
+        |indexes: &[usize]| Vec::from_iter(indexes.iter().map(|index| vote.candidates[*index]));
+    let elected = seats(&winners.elected);
+    let tied = seats(&winners.tied);
+    let mut staying = election(vote)?.outgoing.clone();
     staying.retain(|seat| !elected.contains(seat));
     staying.sort_by_key(|seat| !tied.contains(seat));
-    let leaving = staying.split_off(staying.len().min(places - elected.len()));
+    let leaving = staying.split_off(staying.len().min(totals.places - elected.len()));
+    let mut support = tally.totals.clone();
+    support.resize(vote.candidates.len(), 0);
     Ok(ElectionResult {
         elected,
         tied,
@@ -63,18 +48,39 @@ pub fn count(
     })
 }
 
-fn by_stv(
+fn election(vote: &Vote) -> Result<&Election> {
+    vote.formalities
+        .election
+        .as_ref()
+        .ok_or(BoxError::NoElection)
+}
+
+fn totals<'a>(vote: &Vote, tally: &'a Tally) -> Result<Totals<'a>> {
+    let election = election(vote)?;
+    let formalities = &vote.formalities;
+    let min_votes = formalities
+        .min_support
+        .map_or(0, |share| share_of(tally.turnout, share));
+    Ok(Totals {
+        edition: match vote.has_current_rules {
+            true => Edition::Current,
+            false => Edition::First,
+        },
+        places: election.places as usize,
+        max_marks: (election.method != Method::ScottishStv).then(|| vote.max_marks()),
+        is_runoff: formalities.runoff_of.is_some(),
+        support: &tally.totals,
+        min_votes: min_votes.max(1).into(),
+        turnout: tally.turnout.into(),
+        blank: (!formalities.secret).then_some(tally.blank.into()),
+    })
+}
+
+fn rankings(
     storage: &dyn Storage,
     scope: Scope,
     candidates: &[SeatId],
-    places: usize,
-) -> Result<Winners> {
-    if candidates.len() <= places {
-        return Ok(Winners {
-            elected: (0..candidates.len()).collect(),
-            tied: Vec::new(),
-        });
-    }
+) -> Result<Vec<stv::Ballot>> {
     let mut ballots = Vec::new();
     for ballot in BALLOTS.range(storage, scope, 0) {
         if let BallotContent::Open(seats) = ballot?.content {
@@ -87,6 +93,5 @@ fn by_stv(
             });
         }
     }
-    ballots.retain(|ballot| !ballot.ranking.is_empty());
-    Ok(stv::count(candidates.len(), places, &ballots, Ties::RunOff)?.winners)
+    Ok(ballots)
 }

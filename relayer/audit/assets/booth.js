@@ -167,6 +167,10 @@ const PROBLEMS = {
     'The group’s network changed from {before} to {now} after voting began. Check that the group really moved.',
     'La red del grupo cambió de {before} a {now} tras empezar la votación. Comprueba que el grupo de verdad se trasladó.',
   ],
+  earlier_rules: [
+    'This result follows the earlier rules for blank ballots and ties. Check that the vote began before the ballot box was updated.',
+    'Este resultado sigue las reglas anteriores sobre votos en blanco y empates. Comprueba que la votación empezó antes de actualizar la urna.',
+  ],
   format: [
     'The booth can’t read this file. Save it from your group’s site again.',
     'La cabina no puede leer este archivo. Guárdalo de nuevo desde el sitio de tu grupo.',

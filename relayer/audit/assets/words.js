@@ -15,7 +15,7 @@ const WORDS = {
   member: ['{name} (member {seat})', '{name} (miembro {seat})'],
   ballotFor: ['Ballot of member {seat}. Voting ends: {date}.', 'Papeleta del miembro {seat}. Fin de la votación: {date}.'],
   yourVote: ['Your vote', 'Tu voto'],
-  chooseUpTo: ['Choose up to {count}, or none for a blank ballot', 'Elige hasta {count}, o ninguna opción para votar en blanco'],
+  chooseUpTo: ['Choose up to {count}, or none to vote against all candidates', 'Elige hasta {count}, o ninguna opción para votar contra todas'],
   yes: ['Yes', 'Sí'],
   no: ['No', 'No'],
   abstain: ['Abstain', 'Abstención'],

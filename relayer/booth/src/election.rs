@@ -2,8 +2,8 @@
 
 use folkmoot_api::ballot_box::{ElectionResult, VoteView};
 use folkmoot_api::bylaws::Method;
-use folkmoot_counting::stv::{self, Ties};
-use folkmoot_counting::{Winners, approval};
+use folkmoot_counting::election::{Edition, Totals};
+use folkmoot_counting::stv;
 use folkmoot_rules::SeatId;
 use serde::{Deserialize, Serialize};
 
@@ -27,30 +27,57 @@ pub struct StvCount {
     pub count: stv::Count,
 }
 
-/// Finds the winners from the vote's totals, which it doesn't verify. Only STV reads the ballots' `rankings`.
+/// Finds the winners from the vote's totals, which it doesn't verify. `rankings` has the candidates on each open ballot.
 pub fn count_election(vote: &VoteView, rankings: &[&[SeatId]]) -> Result<ElectionCount> {
+    count_under(Edition::Current, vote, rankings)
+}
+
+/// Internal: like [`count_election`], but follows the first edition of the rules if only that gives the `reported` result.
+#[doc(hidden)]
+pub fn recount_election(
+    vote: &VoteView,
+    rankings: &[&[SeatId]],
+    reported: Option<&ElectionResult>,
+) -> Result<(ElectionCount, Edition)> {
+    let current = count_election(vote, rankings)?;
+    if reported != Some(&current.result) {
+        let first = count_under(Edition::First, vote, rankings)?;
+        if reported == Some(&first.result) {
+            return Ok((first, Edition::First));
+        }
+    }
+    Ok((current, Edition::Current))
+}
+
+fn count_under(edition: Edition, vote: &VoteView, rankings: &[&[SeatId]]) -> Result<ElectionCount> {
     let election = vote.formalities.election.as_ref();
     let election = election.ok_or(BoothError::Inconsistent("only an election has winners"))?;
-    let (places, min_votes) = (election.places as usize, min_votes(vote));
+    let places = election.places as usize;
+    let candidates = candidates(vote);
     let mut support = vote.totals.clone();
-    support.resize(vote.candidates.len(), 0);
-    let supported = candidates(vote).into_iter().zip(support.iter().copied());
-    let (candidates, votes): (Vec<_>, Vec<_>) =
-        supported.filter(|(_, votes)| *votes >= min_votes).unzip();
-    let mut rounds = None;
-    let winners = match election.method {
-        Method::Approval | Method::UpTo(_) => approval::count(&votes, places, min_votes),
-        Method::ScottishStv if candidates.len() <= places => Winners {
-            elected: (0..candidates.len()).collect(),
-            tied: Vec::new(),
-        },
-        Method::ScottishStv => rounds
-            .insert(by_stv(&candidates, places, rankings)?)
-            .winners
-            .clone(),
+    support.resize(candidates.len(), 0);
+    let blank = rankings.iter().filter(|ranking| ranking.is_empty()).count();
+    let totals = Totals {
+        edition,
+        places,
+        max_marks: (election.method != Method::ScottishStv).then(|| max_marks(vote)),
+        is_runoff: vote.formalities.runoff_of.is_some(),
+        support: &support,
+        min_votes: min_votes(vote),
+        turnout: vote.turnout.into(),
+        blank: (!vote.formalities.secret).then_some(blank as u64),
     };
+    let ballots = rankings.iter().map(|seats| stv::Ballot {
+        count: 1,
+        ranking: seats
+            .iter()
+            .filter_map(|seat| candidates.binary_search(seat).ok())
+            .collect(),
+    });
+    let counted = totals.count(ballots.collect())?;
     let seats = |indexes: &[usize]| Vec::from_iter(indexes.iter().map(|index| candidates[*index]));
-    let (elected, tied) = (seats(&winners.elected), seats(&winners.tied));
+    let elected = seats(&counted.winners.elected);
+    let tied = seats(&counted.winners.tied);
     let unelected = election
         .outgoing
         .iter()
@@ -67,7 +94,10 @@ pub fn count_election(vote: &VoteView, rankings: &[&[SeatId]]) -> Result<Electio
             staying,
             support,
         },
-        stv: rounds.map(|count| StvCount { candidates, count }),
+        stv: counted.stv.map(|(entered, count)| StvCount {
+            candidates: seats(&entered),
+            count,
+        }),
     })
 }
 
@@ -95,21 +125,4 @@ fn min_votes(vote: &VoteView) -> u64 {
             .div_ceil(share.denominator())
             .max(1)
     })
-}
-
-fn by_stv(candidates: &[SeatId], places: usize, rankings: &[&[SeatId]]) -> Result<stv::Count> {
-    let ballots = rankings.iter().map(|seats| stv::Ballot {
-        count: 1,
-        ranking: seats
-            .iter()
-            .filter_map(|seat| candidates.binary_search(seat).ok())
-            .collect(),
-    });
-    let ballots = Vec::from_iter(ballots.filter(|ballot| !ballot.ranking.is_empty()));
-    Ok(stv::count(
-        candidates.len(),
-        places,
-        &ballots,
-        Ties::RunOff,
-    )?)
 }

@@ -49,7 +49,9 @@ pub enum BoothError {
     NotSecret,
     #[error("voting is open for another {seconds} seconds")]
     StillOpen { seconds: u64 },
-    #[error("a secret vote is counted only with at least {min} ballots, but this one has {found}")]
+    #[error(
+        "a secret vote is counted only with at least {min} ballots, but this one has {found}; at least 5 must be cast by different people"
+    )]
     TooFewBallots { min: u32, found: u32 },
     #[error("the count is over, or already has this teller's share")]
     NoShareNeeded,

@@ -11,7 +11,7 @@ use crate::error::{BoothError, Result};
 use crate::memory::Memory;
 use crate::record::Record;
 use crate::short_code::fingerprint;
-use crate::verify::{check_countable, check_outline, checked_sum};
+use crate::verify::{check_countable, check_outline, check_people, checked_sum};
 use crate::warning::Warning;
 
 /// A teller's request that hasn't left their device.
@@ -85,6 +85,7 @@ pub fn share(record: &Record, code: &TellerCode, memory: &Memory, now: u64) -> R
         return Err(BoothError::NotSecret);
     };
     check_countable(record, asked)?;
+    check_people(record)?;
     let (index, teller) = identify(ceremony, code)?;
     if vote.stage != VoteStage::Counting || vote.shares.iter().any(|one| one.teller == index) {
         return Err(BoothError::NoShareNeeded);

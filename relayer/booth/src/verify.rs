@@ -2,15 +2,17 @@
 
 use folkmoot_api::ballot_box::{SecretQuestion, VoteStage};
 use folkmoot_api::bylaws::Method;
+use folkmoot_api::limits::MIN_SECRET_BALLOTS;
+use folkmoot_counting::election::Edition;
 use folkmoot_encryption::{JointKey, Marks};
 use serde::{Deserialize, Serialize};
 
 use crate::ballots;
 use crate::ceremony::CeremonyRecord;
-use crate::election::{ElectionCount, candidates, count_election, max_marks};
+use crate::election::{ElectionCount, candidates, max_marks, recount_election};
 use crate::error::{BoothError, Result, compare, ensure};
 use crate::record::{RECORD_VERSION, Record};
-use crate::warning::Warning;
+use crate::warning::{Warning, add_seat};
 
 /// The figures of a record that has passed every check.
 #[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
@@ -29,7 +31,8 @@ pub struct Verified {
 
 /// Checks a record at any stage: the ceremony, each ballot, the shares, the totals and the winners.
 pub fn verify(record: &Record) -> Result<Verified> {
-    let (vote, warnings) = (&record.vote, check_outline(record)?);
+    let vote = &record.vote;
+    let mut warnings = check_outline(record)?;
     let (mut totals, rankings) = match (&vote.question, &record.ceremony) {
         (Some(asked), Some(ceremony)) => (decrypt(record, asked, ceremony)?, Vec::new()),
         _ => ballots::add_open(record)?,
@@ -40,7 +43,8 @@ pub fn verify(record: &Record) -> Result<Verified> {
         !vote.formalities.secret || is_counted != totals.is_empty(),
         "a secret vote is counted exactly when it has enough shares",
     )?;
-    let has_enough = matches!(&vote.question, Some(asked) if vote.turnout >= asked.min_ballots);
+    let has_enough = matches!(&vote.question, Some(asked) if vote.turnout >= asked.min_ballots)
+        && check_people(record).is_ok();
     ensure(
         vote.stage != VoteStage::TooFewBallots || !has_enough,
         "a vote with enough ballots is reported as having too few",
@@ -48,7 +52,11 @@ pub fn verify(record: &Record) -> Result<Verified> {
     let mut election = None;
     if is_counted && vote.formalities.election.is_some() {
         totals.resize(vote.candidates.len(), 0);
-        election = Some(count_election(vote, &rankings)?);
+        let (count, edition) = recount_election(vote, &rankings, record.result.as_ref())?;
+        if edition == Edition::First {
+            warnings.push(Warning::EarlierRules {});
+        }
+        election = Some(count);
     }
     compare(
         "the result",
@@ -162,6 +170,21 @@ pub(crate) fn check_countable(record: &Record, asked: &SecretQuestion) -> Result
         });
     }
     Ok(())
+}
+
+/// Checks that enough different people cast the ballots. A delegate knows the choice on every ballot that they cast.
+pub(crate) fn check_people(record: &Record) -> Result<()> {
+    let mut people = Vec::new();
+    for ballot in &record.ballots {
+        add_seat(&mut people, ballot.cast_by);
+    }
+    match u32::try_from(people.len()) {
+        Ok(found @ ..MIN_SECRET_BALLOTS) => Err(BoothError::TooFewBallots {
+            min: MIN_SECRET_BALLOTS,
+            found,
+        }),
+        _ => Ok(()),
+    }
 }
 
 /// Adds up the verified ballots, and checks that the shares so far are for this same sum.

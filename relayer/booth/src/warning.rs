@@ -37,6 +37,10 @@ pub enum Warning {
         "the chain's ID changed from {before} to {now} after voting began; check that the group really moved"
     )]
     ChainChanged { before: String, now: String },
+    #[error(
+        "this result is right only under the first counting rules, which treat blank ballots and ties differently; check that the vote used the first ballot box"
+    )]
+    EarlierRules {},
 }
 
 fn list(seats: &[SeatId]) -> String {

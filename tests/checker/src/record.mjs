@@ -10,7 +10,7 @@ import { ballotOrder } from './order.mjs';
 import { checkProofs } from './proofs.mjs';
 import { parseRecord } from './schema.mjs';
 import { checkSignatures } from './signatures.mjs';
-import { winners } from './winners.mjs';
+import { markLimit, winners } from './winners.mjs';
 
 /** @typedef {import('./schema.mjs').VoteRecord} VoteRecord */
 /** @typedef {import('./schema.mjs').Question} Question */
@@ -45,14 +45,8 @@ function checkStage({ vote: { question, stage, shares, totals, turnout }, ceremo
   }
 }
 
-/** @param {import('./schema.mjs').Vote} vote */
-function markLimit({ candidates, formalities: { election } }) {
-  if (!election) return 1;
-  return typeof election.method === 'string' ? candidates.length : Math.min(candidates.length, election.method.up_to);
-}
-
 /** @param {VoteRecord} record @param {Question} question */
-function checkQuestion({ group, proposal, vote }, question) {
+function checkQuestion({ group, proposal, vote, ballots }, question) {
   ensureEqual('question.group', question.group, group);
   ensureEqual('question.proposal', question.proposal, proposal);
   ensureEqual('question.voters', question.voters, vote.voters);
@@ -62,7 +56,8 @@ function checkQuestion({ group, proposal, vote }, question) {
   else ensureEqual('the number of candidates', vote.candidates.length, 0);
   ensureEqual('question.max_marks', question.max_marks, markLimit(vote));
   ensure(question.min_ballots >= 5, `question.min_ballots is ${question.min_ballots}, but must be at least 5`);
-  ensure(vote.stage !== 'too_few_ballots' || vote.turnout < question.min_ballots, `the stage is too_few_ballots, but the turnout is ${vote.turnout}`);
+  const people = new Set(ballots.map((ballot) => ballot.cast_by)).size;
+  ensure(vote.stage !== 'too_few_ballots' || people < 5 || vote.turnout < question.min_ballots, `the stage is too_few_ballots, but the turnout is ${vote.turnout}`);
 }
 
 /** Returns the tellers' joint key. @param {VoteRecord} record @param {Ceremony} ceremony */
@@ -137,13 +132,14 @@ export function checkRecord(json) {
   checkVoters(record);
   checkStage(record);
   const fingerprints = vote.question && ceremony && checkCount(record, vote.question, ceremony);
-  ensureEqual('result', record.result, winners(vote));
+  const isEarlier = !isDeepStrictEqual(record.result, winners(vote)) && isDeepStrictEqual(record.result, winners(vote, 'first'));
+  if (!isEarlier) ensureEqual('result', record.result, winners(vote));
   return {
     stage: vote.stage,
     turnout: vote.turnout,
     totals: vote.totals,
     winners: record.result,
-    warnings: warnings(record),
+    warnings: { ...warnings(record), ...(isEarlier && { earlier_rules: true }) },
     fingerprints,
     tracking_codes: Object.fromEntries(record.ballots.map(({ seat, content }) => [seat, trackingCode(content.secret)])),
   };

@@ -9,9 +9,8 @@ function minimumSupport({ turnout, formalities: { min_support } }) {
   return Math.max(1, Number((BigInt(turnout) * BigInt(min_support.numerator) + denominator - 1n) / denominator));
 }
 
-/** @param {Vote} vote @param {number} places */
-function fillPlaces(vote, places) {
-  const minimum = minimumSupport(vote);
+/** @param {Vote} vote @param {number} places @param {number} minimum */
+function fillPlaces(vote, places, minimum) {
   const levels = [...new Set(vote.totals)].filter((total) => total >= minimum).sort((a, b) => b - a);
   /** @type {number[]} */
   const elected = [];
@@ -24,11 +23,32 @@ function fillPlaces(vote, places) {
   return { elected, tied: [] };
 }
 
-/** Returns null unless the vote is a counted election. The caller must check the totals. @param {Vote} vote */
-export function winners(vote) {
+/** @param {Vote} vote */
+export function markLimit({ candidates, formalities: { election } }) {
+  if (!election) return 1;
+  return typeof election.method === 'object' ? Math.min(candidates.length, election.method.up_to) : candidates.length;
+}
+
+/** @param {Vote} vote @param {number} places @returns {{elected: number[], tied: number[]}} */
+function fillUnlessRejected(vote, places) {
+  const marks = vote.totals.reduce((sum, total) => sum + total, 0);
+  if (2 * marks <= vote.turnout) return { elected: [], tied: [] };
+  const isUnopposed = vote.candidates.length <= Math.min(places, markLimit(vote));
+  const majority = Math.floor(vote.turnout / 2) + 1;
+  const { elected, tied } = fillPlaces(vote, places, Math.max(minimumSupport(vote), isUnopposed ? majority : 1));
+  const fewestMarked = Math.max(Math.ceil(marks / markLimit(vote)), ...vote.totals);
+  if (2 * fewestMarked >= vote.turnout) return { elected, tied };
+  return { elected: [], tied: [...elected, ...tied].sort((a, b) => a - b) };
+}
+
+/**
+ * Returns null unless the vote is a counted election. The caller must check the totals.
+ * @param {Vote} vote @param {'first' | 'current'} rules
+ */
+export function winners(vote, rules = 'current') {
   const { election } = vote.formalities;
   if (!election || vote.stage !== 'counted') return null;
-  const { elected, tied } = fillPlaces(vote, election.places);
+  const { elected, tied } = rules === 'first' ? fillPlaces(vote, election.places, minimumSupport(vote)) : fillUnlessRejected(vote, election.places);
   const holders = election.outgoing.filter((seat) => !elected.includes(seat));
   const ranked = [...holders.filter((seat) => tied.includes(seat)), ...holders.filter((seat) => !tied.includes(seat))];
   const unfilled = election.places - elected.length;

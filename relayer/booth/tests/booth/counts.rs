@@ -203,3 +203,19 @@ fn a_change_of_chain_id_during_the_vote_is_named() {
             .ends_with("or on third, where the group is now")
     );
 }
+
+#[test]
+fn a_result_under_the_first_rules_verifies_with_a_warning() {
+    let ballots: [&[u32]; 6] = [&[1], &[1], &[], &[], &[], &[]];
+    let mut record = open_election(json!("approval"), &[], &ballots);
+    let verified = verify(&record).unwrap();
+    assert_eq!(verified.election.unwrap().result.elected, []);
+    assert_eq!(verified.warnings, []);
+    record.result.as_mut().unwrap().elected = seats(&[1]);
+    assert_eq!(
+        verify(&record).unwrap().warnings,
+        [Warning::EarlierRules {}]
+    );
+    record.result.as_mut().unwrap().elected = seats(&[2]);
+    assert!(verify(&record).is_err());
+}

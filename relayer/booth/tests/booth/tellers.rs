@@ -135,7 +135,7 @@ fn invented_delegations_to_an_accomplice_are_noticed() {
             .push(Key(2).ballot(&record, seat, SeatId(2), 0));
     }
     assert_eq!(
-        coop.share(1, &record).unwrap().warnings,
-        [Warning::FewKnownVoters { known: 2 }]
+        coop.share(1, &record).unwrap_err().code(),
+        "too_few_ballots"
     );
 }

@@ -73,9 +73,23 @@ pub struct Election {
     /// How members vote, and how the votes are counted.
     pub method: Method,
     /// The holders whose places are up for election. They may stand again. If places stay unfilled, those listed first
-    /// keep theirs. If one's term doesn't end within 90 days, each winner needs the support of half of the ballots.
+    /// keep theirs. Replacing a holder before the last fifth of their term takes as many votes as releasing them.
     #[serde(default)]
     pub outgoing: Vec<SeatId>,
+}
+
+/// What an election changed. It can differ from the count, for example if a winner has left.
+#[derive(
+    Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Debug, Default, PartialEq, Eq,
+)]
+#[non_exhaustive]
+pub struct Seating {
+    /// The winners who began a term.
+    pub seated: Vec<SeatId>,
+    /// The outgoing holders whom they replaced.
+    pub released: Vec<SeatId>,
+    /// The outgoing holders who keep the rest of their term.
+    pub staying: Vec<SeatId>,
 }
 
 /// A voting method for elections.

@@ -99,15 +99,16 @@ pub(crate) fn joint_books(querier: &QuerierWrapper, group: &str) -> StdResult<Jo
     Ok(ask(querier, group, &QueryMsg::JointBooks {})?.decode()?)
 }
 
-/// Returns an election's result from the ballot box. The query is written out, to keep the encoder of all the box's queries
+/// Asks the ballot box for `vote` or `winners`. The query is written out, to keep the encoder of all the box's queries
 /// out of the wasm. An address needs no escaping.
-pub(crate) fn winners(
+pub(crate) fn ballot_box(
     querier: &QuerierWrapper,
     ballot_box: &str,
+    query: &str,
     group: &str,
     proposal: ProposalId,
 ) -> StdResult<Tree> {
-    let msg = format!(r#"{{"winners":{{"group":"{group}","proposal":{proposal}}}}}"#);
+    let msg = format!(r#"{{"{query}":{{"group":"{group}","proposal":{proposal}}}}}"#);
     smart(querier, ballot_box, msg.into_bytes().into())
 }
 

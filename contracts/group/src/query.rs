@@ -72,6 +72,7 @@ pub(crate) fn answer(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, Con
         QueryMsg::Formalities { proposal } => {
             binary(&proposals::book::load(deps.storage, proposal)?.formalities())
         }
+        QueryMsg::Seating { proposal } => binary(&bylaws::seating::load(deps.storage, proposal)?),
         QueryMsg::Roles {} => binary(&roles::queries::roles(deps, env)?),
         QueryMsg::AllowanceSpends {
             role,

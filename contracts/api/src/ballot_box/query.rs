@@ -85,7 +85,7 @@ pub enum VoteStage {
     Counting,
     /// The count is final. The group's status says whether the proposal passed.
     Counted,
-    /// The vote missed its quorum, or was secret and had fewer than 5 ballots. Nothing is decrypted, and nobody elected.
+    /// The vote missed its quorum, or was secret and fewer than 5 people voted. Nothing is decrypted, and nobody elected.
     TooFewBallots,
     /// Too few tellers counted in time. The group reports `no_quorum`, and casts no vote in a joint group.
     NotCounted,
@@ -143,9 +143,9 @@ pub enum BallotContent {
 #[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Debug, PartialEq, Eq)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub struct ElectionResult {
-    /// The candidates who take office when the proposal is executed.
+    /// The winners of the count. The group's `seating` query says who took office.
     pub elected: Vec<SeatId>,
-    /// The candidates who tied for the remaining places.
+    /// The candidates of a run-off: those who tied for the remaining places, or whom the voters must confirm.
     pub tied: Vec<SeatId>,
     /// The outgoing holders who lose their places.
     pub leaving: Vec<SeatId>,

@@ -112,7 +112,7 @@ pub enum Answer {
     KeyReady,
     /// Enough members have demanded a secret ballot.
     SecrecyDemanded,
-    /// The numbers of Yes votes, No votes and abstentions, which are final in a secret ballot. In an election, every
-    /// ballot counts as a Yes to carrying out the result.
+    /// The numbers of Yes votes, No votes and abstentions, which are final in a secret ballot. In an election, a
+    /// ballot that is known to be blank is a No, and any other is a Yes.
     Counted(u32, u32, u32),
 }

@@ -38,4 +38,10 @@ pub enum BylawsError {
     VotingStarted,
     #[error("{0}")]
     Refused(String),
+    #[error("these bylaws would leave the group unable to vote, because a secret ballot needs {0}")]
+    UnableToVote(&'static str),
+    #[error("the vote can't become secret, because its tellers have left or were replaced")]
+    TellersGone,
+    #[error("a member who took over their membership after the election was called can't stand")]
+    NewHolder,
 }

@@ -13,7 +13,7 @@ use super::{
     TreasuryView, UplinkView, VersionView, WeightView, cw3, cw4,
 };
 use crate::books::PendingEntry;
-use crate::bylaws::{BylawsView, Formalities};
+use crate::bylaws::{BylawsView, Formalities, Seating};
 use crate::document::DocumentKind;
 use crate::invitation::Batch;
 use crate::joint_books::JointBooks;
@@ -472,6 +472,12 @@ pub enum QueryMsg {
     /// Returns a joint group's account holder and its partners' shares, or null if it keeps no books: `Option<JointBooks>`.
     #[answer(Option<JointBooks>)]
     JointBooks {},
+    /// Returns who took office in an election, or null if it wasn't executed or no record was kept: `Option<Seating>`.
+    #[answer(Option<Seating>)]
+    Seating {
+        /// The proposal's number.
+        proposal: ProposalId,
+    },
 }
 
 /// The empty object, for a query with no parameters.

@@ -1,16 +1,15 @@
-//! Validates elections, and puts their winners in office.
+//! Validates elections and their candidates.
 
-use cosmwasm_std::{DepsMut, Env, Response, Storage};
+use cosmwasm_std::Storage;
 use folkmoot_api::bylaws::{Election, Method};
 
 use crate::bylaws::settings::{check_people, check_range};
 use crate::error::{BylawsError, ContractError};
 use crate::limits::MAX_CANDIDATES;
-use crate::msg::{ProposalId, SeatId};
-use crate::proposals::{book, runoff};
-use crate::querier;
+use crate::msg::{Height, SeatId};
 use crate::roles::filling;
 use crate::roles::roster::Roster;
+use crate::treasury::stakes::changed_holder_since;
 
 /// Checks that the role has room for the winners once the outgoing holders have left.
 pub(crate) fn check(
@@ -54,54 +53,15 @@ pub(crate) fn check_candidate(
     storage: &dyn Storage,
     now: u64,
     election: &Election,
+    opened: Height,
     seat: SeatId,
 ) -> Result<(), ContractError> {
+    if changed_holder_since(storage, seat, opened)? {
+        return Err(BylawsError::NewHolder.into());
+    }
     let is_holder = Roster::load(storage, Some(&election.role))?.is_held_by(seat, now);
     if is_holder && !election.outgoing.contains(&seat) {
         return Err(BylawsError::InOffice.into());
     }
     Ok(())
-}
-
-/// Action: replaces the outgoing holders with the winners. A tie opens one run-off for the remaining places.
-#[inline(never)]
-pub(crate) fn perform(
-    deps: &mut DepsMut,
-    env: &Env,
-    mut response: Response,
-    id: ProposalId,
-    mut election: Box<Election>,
-) -> Result<Response, ContractError> {
-    let proposal = book::load(deps.storage, id)?;
-    let formalities = proposal.formalities().ok_or(BylawsError::Missing)?;
-    let result = querier::winners(
-        &deps.querier,
-        &formalities.ballot_box,
-        env.contract.address.as_str(),
-        id,
-    )?;
-    let seats = |field| -> Result<Vec<SeatId>, ContractError> {
-        Ok(result.field(field).map_err(cosmwasm_std::StdError::from)?)
-    };
-    let role = Some(election.role.as_str());
-    for seat in &seats("leaving")? {
-        response = filling::release(deps, env, response, *seat, role)?;
-    }
-    for seat in &seats("elected")? {
-        response = filling::appoint(
-            deps,
-            env,
-            response,
-            proposal.opened_height(),
-            *seat,
-            role,
-            false,
-        )?;
-        election.places = election.places.saturating_sub(1);
-    }
-    if seats("tied")?.is_empty() || formalities.runoff_of.is_some() {
-        return Ok(response);
-    }
-    election.outgoing = seats("staying")?;
-    runoff::open(deps.storage, env, response, (id, proposal), election)
 }

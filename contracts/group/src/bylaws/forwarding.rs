@@ -9,7 +9,7 @@ use cosmwasm_std::{Env, Response, Storage, SubMsg, WasmMsg};
 use folkmoot_api::ballot_box::{Answer, BoxMsg, Forwarded, Request};
 
 use crate::ballots::vote::OpenProposal;
-use crate::bylaws::{elections, settings};
+use crate::bylaws::{elections, secrecy, settings};
 use crate::error::{BallotError, BylawsError, ContractError};
 use crate::events::{BylawsEvent, Event};
 use crate::json::binary;
@@ -34,7 +34,7 @@ impl Outbox {
     #[inline(never)]
     pub(crate) fn push(
         &mut self,
-        storage: &dyn Storage,
+        storage: &mut dyn Storage,
         env: &Env,
         response: &mut Response,
         index: u32,
@@ -48,6 +48,10 @@ impl Outbox {
         }
         let order = request.order.as_ref();
         let (number, expires) = order.map_or((0, 0), |order| (order.number, order.expires));
+        if order.is_some() {
+            // The rest of the batch runs before the box answers, and must find the order used.
+            carried::reserve(storage, (request.sender, expires, number))?;
+        }
         self.awaited.push(AwaitedRequest {
             proposal: request.proposal,
             seat: request.sender,
@@ -79,7 +83,7 @@ impl Outbox {
 
 /// Message: forwards a request that came in a transaction.
 pub(crate) fn forward(
-    storage: &dyn Storage,
+    storage: &mut dyn Storage,
     env: &Env,
     sender: &Seat,
     request: Forwarded,
@@ -129,7 +133,16 @@ fn authorise(
     match forwarded.request {
         Request::Stand(_) => {
             if let Some(election) = &formalities.election {
-                elections::check_candidate(storage, open.now, election, sender)?;
+                let opened = open.proposal.opened_height();
+                elections::check_candidate(storage, open.now, election, opened, sender)?;
+            }
+        }
+        Request::DemandSecrecy if !formalities.secret && formalities.tellers.is_some() => {
+            let state = settings::load(storage)?;
+            if formalities.tellers != Some(state.appointed_by)
+                || !secrecy::has_tellers(storage, &state)?
+            {
+                return Err(BylawsError::TellersGone.into());
             }
         }
         Request::Nominate(seat) => check_voter(seat, &live(storage, seat)?)?,
@@ -164,6 +177,7 @@ pub(crate) fn answered(
         let is_order = expires > 0;
         match answer {
             Answer::Refused(reason) if is_order => {
+                carried::reopen(storage, (seat, expires, number));
                 response = response.add_event(Event::OrderRefused {
                     index,
                     seat,
@@ -183,7 +197,7 @@ pub(crate) fn answered(
         }
         response = response.add_event(BylawsEvent::BallotBoxUsed { proposal, seat });
         if is_order {
-            carried::remember(storage, env.block.time.seconds(), (seat, expires, number))?;
+            carried::confirm(storage, env.block.time.seconds(), seat)?;
             response = response.add_event(Event::OrderCarried { seat, number });
         }
     }

@@ -3,4 +3,7 @@
 
 pub(crate) mod elections;
 pub(crate) mod forwarding;
+pub(crate) mod seating;
+pub(crate) mod secrecy;
 pub(crate) mod settings;
+pub(crate) mod support;

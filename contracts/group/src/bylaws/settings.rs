@@ -3,6 +3,8 @@
 use cosmwasm_std::{Deps, DepsMut, Response, StdResult, Storage};
 use folkmoot_api::bylaws::{Bylaws, BylawsView, Tellers};
 
+use crate::bylaws::secrecy;
+use crate::cells::group::Group;
 use crate::error::{BylawsError, ContractError};
 use crate::events::BylawsEvent;
 use crate::joint::trust::contract_info;
@@ -75,6 +77,10 @@ pub(crate) fn check(deps: Deps, bylaws: &Bylaws) -> Result<(), ContractError> {
     )?;
     let kinds = bylaws.notice_for.len().max(bylaws.secret_for.len());
     check_range("the number of kinds", kinds as u64, 0, MAX_KINDS as u64)?;
+    // A group that is being founded doesn't have its members yet.
+    if Group::load(deps.storage)?.founded_at.is_some() {
+        secrecy::check_can_vote(deps.storage, &load(deps.storage)?, bylaws)?;
+    }
     deps.api.addr_validate(&bylaws.ballot_box)?;
     match contract_info(deps, &bylaws.ballot_box)?.admin {
         Some(_) => Err(BylawsError::BoxHasAdmin.into()),
@@ -116,6 +122,7 @@ pub(crate) fn appoint_tellers(
     proposal: ProposalId,
     tellers: Tellers,
 ) -> Result<Response, ContractError> {
+    check_tellers(storage, &tellers)?;
     let mut state = load(storage)?;
     state.tellers = Some(tellers);
     state.appointed_by = proposal;

@@ -46,6 +46,24 @@ pub(crate) fn remember(storage: &mut dyn Storage, now: u64, order: OrderId) -> S
     insert(&CARRIED, storage, now, order)
 }
 
+/// Marks an order as used until the ballot box answers. [`confirm`] or [`reopen`] must follow.
+pub(crate) fn reserve(
+    storage: &mut dyn Storage,
+    (seat, expires, number): OrderId,
+) -> StdResult<()> {
+    CARRIED.save(storage, (seat.0, expires, number), &())
+}
+
+/// Keeps a seat's reserved order, and removes some of its expired orders.
+pub(crate) fn confirm(storage: &mut dyn Storage, now: u64, seat: SeatId) -> StdResult<()> {
+    forget_expired(&CARRIED, storage, now, seat)
+}
+
+/// Lets an order that the ballot box refused be submitted again.
+pub(crate) fn reopen(storage: &mut dyn Storage, (seat, expires, number): OrderId) {
+    CARRIED.remove(storage, (seat.0, expires, number));
+}
+
 /// Marks an order as cancelled, so that it can never be executed.
 pub(crate) fn cancel(storage: &mut dyn Storage, now: u64, order: OrderId) -> StdResult<()> {
     insert(&CARRIED, storage, now, order)?;
@@ -58,6 +76,16 @@ fn insert(
     now: u64,
     (seat, expires, number): OrderId,
 ) -> StdResult<()> {
+    forget_expired(orders, storage, now, seat)?;
+    orders.save(storage, (seat.0, expires, number), &())
+}
+
+fn forget_expired(
+    orders: &Map<(u32, u64, u64), ()>,
+    storage: &mut dyn Storage,
+    now: u64,
+    seat: SeatId,
+) -> StdResult<()> {
     let end = Some(Bound::exclusive((now.saturating_add(1), 0)));
     let expired: Vec<(u64, u64)> = orders
         .sub_prefix(seat.0)
@@ -67,5 +95,5 @@ fn insert(
     for (expires, number) in expired {
         orders.remove(storage, (seat.0, expires, number));
     }
-    orders.save(storage, (seat.0, expires, number), &())
+    Ok(())
 }

@@ -6,7 +6,7 @@ use folkmoot_rules::check_line;
 use folkmoot_wire::Tree;
 
 use crate::action::{Action, ActionError, Bill};
-use crate::bylaws::{elections, settings};
+use crate::bylaws::{elections, seating, settings};
 use crate::cells::descent;
 use crate::charter::AgreedFigures;
 use crate::charter::agreed::{agreed, check_version};
@@ -354,12 +354,16 @@ fn look(outlook: &Outlook<'_>, place: usize, action: &Action) -> Seen {
         | Action::RequestShares { .. }
         | Action::ConfirmEntry(_)
         | Action::CloseVenture {} => outlook.joint_books(place, action),
+        Action::AdoptBylaws(bylaws) => {
+            settings::check(outlook.deps, bylaws).map_err(Obstacle::Never)
+        }
+        Action::AppointTellers(tellers) => {
+            settings::check_tellers(outlook.deps.storage, tellers).map_err(Obstacle::Never)
+        }
+        Action::Elect(election) => outlook.role(&election.role),
         // These are checked when the proposal opens. Only a lack of funds could stop them later.
         Action::FoundSubgroup(_)
         | Action::Invite(_)
-        | Action::AdoptBylaws(_)
-        | Action::AppointTellers(_)
-        | Action::Elect(_)
         | Action::CancelInvitations { .. }
         | Action::Rescind { .. }
         | Action::Veto { .. }
@@ -451,7 +455,7 @@ pub(crate) fn perform(
         Action::AppointTellers(tellers) => {
             settings::appoint_tellers(deps.storage, response, place.0, tellers)
         }
-        Action::Elect(election) => elections::perform(deps, env, response, place.0, election),
+        Action::Elect(election) => seating::perform(deps, env, response, place.0, election),
         Action::AdoptDocument(spec) => adopting::adopt(deps, env, response, place.0, *spec),
         Action::FoundSubgroup(spec) => descent::found(deps, env, response, place, *spec),
         Action::Rescind { proposal } => rescind(deps, env, response, proposal),

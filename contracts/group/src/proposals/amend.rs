@@ -74,7 +74,7 @@ pub fn amend(
         // A veto's target and the length of its hold were fixed when it opened.
         return Err(HouseError::VetoStands { proposal: id }.into());
     }
-    formalities::check_amendment(deps.storage, id, &spec.actions)?;
+    formalities::check_amendment(deps.storage, id, &proposal, &spec.actions)?;
     proposal.path = amended_path(deps.storage, &found, &spec.actions, &bill)?;
     keep_past(deps.storage, id, &proposal, &now)?;
     let text = stored_text(spec.text)?;

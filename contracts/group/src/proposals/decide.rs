@@ -3,7 +3,7 @@
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
 use folkmoot_rules::{Counted, Heard, Moved, Outcome, Place, Voter};
 
-use crate::error::{ContractError, ProposalError};
+use crate::error::{BylawsError, ContractError, ProposalError};
 use crate::events::Event;
 use crate::joint::asks::Asks;
 use crate::limits::MAX_ASKED_A_CALL;
@@ -106,6 +106,10 @@ pub fn count_absent(
     let mut proposal = book::load(deps.storage, id)?;
     let assessment = assess(deps.storage, env, &proposal)?;
     assessment.must_be_open(id)?;
+    // Only the box knows who has voted, and its votes never wait for anybody.
+    if proposal.uses_box() {
+        return Err(BylawsError::UsesBox.into());
+    }
     let mut response = Response::new();
     for seat_id in seats {
         let last = last_word(

@@ -12,6 +12,7 @@ use crate::charter::{Delegating, LaterStage, Refer, Round, UPSTREAM};
 use crate::error::{ContractError, ProposalError};
 use crate::msg::{Height, ProposalId};
 use crate::proposals::proposal::{Proposal, StoredOrigin};
+use crate::proposals::recusal;
 
 /// The rules that a proposal opened under.
 pub struct Terms {
@@ -155,6 +156,7 @@ pub(crate) fn terms(storage: &dyn Storage, proposal: &Proposal) -> Result<Terms,
         },
     };
     terms.round.early_finish &= !proposal.uses_box();
+    recusal::tighten(&mut terms.round, proposal);
     Ok(terms)
 }
 

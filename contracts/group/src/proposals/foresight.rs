@@ -23,6 +23,7 @@ use crate::limits::MAX_CYCLE_SECONDS;
 use crate::msg::{Height, Hindrance, ProposalId, SeatId, Warning};
 use crate::proposals::form::cycle_end;
 use crate::querier;
+use crate::roles::filling;
 use crate::seats::registry::{self, find_seat};
 use crate::seats::weights;
 use crate::treasury::clock::clock;
@@ -93,6 +94,12 @@ impl Outlook<'_> {
         self.actions
             .iter()
             .any(|action| matches!(action, Action::AmendCharter { .. }))
+    }
+
+    pub(crate) fn role(&self, name: &str) -> Seen {
+        filling::role(self.deps.storage, name)
+            .map(drop)
+            .map_err(never)
     }
 
     pub(crate) fn trusted(&self, group: &str) -> Seen {

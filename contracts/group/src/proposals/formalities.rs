@@ -4,26 +4,23 @@
 //! lost keys therefore can't lock the group.
 
 use cosmwasm_std::{Env, Response, Storage};
-use folkmoot_api::bylaws::{BylawsView, Election, Formalities, Method};
-use folkmoot_rules::{BallotOptions, Moved, Ratio, Tally, UNITS_PER_WEIGHT, outcome};
+use folkmoot_api::bylaws::{Formalities, Method};
+use folkmoot_rules::{Moved, outcome};
 
 use crate::action::{Action, ActionKind};
+use crate::bylaws::secrecy;
 use crate::bylaws::settings::{self, check_range};
+use crate::bylaws::support::Office;
 use crate::error::{BylawsError, ContractError};
 use crate::events::Event;
 use crate::limits::{MAX_STV_VOTERS, MIN_SECRET_BALLOTS};
-use crate::msg::{Height, ProposalId, SeatId};
-use crate::proposals::book;
+use crate::msg::{Height, ProposalId};
 use crate::proposals::decision::terms;
 use crate::proposals::proposal::{Proposal, StoredOrigin};
-use crate::roles::roster::Roster;
-use crate::seats::registry;
+use crate::proposals::{book, equal_votes, recusal};
 
 /// With fewer voters, a minority could demand secrecy and then stay away, leaving too few ballots to count.
 const MIN_VOTERS_TO_DEMAND: u32 = 2 * MIN_SECRET_BALLOTS - 1;
-
-/// An election is a recall if it replaces a holder whose term lasts longer than this: 90 days.
-const END_OF_TERM_SECONDS: u64 = 90 * 24 * 60 * 60;
 
 /// Sets the formalities of a proposal that is about to open, and adjusts its deadline and electorate.
 #[inline(never)]
@@ -43,11 +40,11 @@ pub(super) fn apply(
     let mut found = Box::<Formalities>::default();
     found.max_proxies = bylaws.max_proxies;
     if bylaws.recusal {
-        found.recused = recuse(storage, proposal, actions)?;
+        found.recused = recusal::recuse(storage, proposal, actions)?;
     }
     // Member groups are asked at once, so a joint decision can have no notice.
     let mut needs_notice = covers(&bylaws.notice_for, actions) && proposal.groups.seats == 0;
-    let mut obstacle = obstacle_to_secrecy(storage, &state, proposal)?;
+    let mut obstacle = secrecy::obstacle(proposal.ballot_options, proposal.electorate.seats);
     match actions {
         _ if proposal.is_mirror() => {
             needs_notice = false;
@@ -67,8 +64,9 @@ pub(super) fn apply(
             }
             (needs_notice, found.secret) = (true, bylaws.secret_elections);
             found.election = Some((**election).clone());
-            let share = min_support(storage, proposal.opened_at, election, bylaws.min_support)?;
-            found.min_support = Some(share);
+            let closes_at = bylaws.notice.after(proposal.deadline);
+            let office = Office::load(storage, proposal, &election.role, closes_at)?;
+            found.min_support = Some(office.min_support(election, bylaws.min_support));
         }
         _ => found.secret = covers(&bylaws.secret_for, actions),
     }
@@ -77,6 +75,10 @@ pub(super) fn apply(
     let can_demand = needs_notice
         && bylaws.secret_on_demand.is_some()
         && proposal.electorate.seats >= MIN_VOTERS_TO_DEMAND;
+    if obstacle.is_none() && (found.secret || can_demand) {
+        let can_count = state.key_ready && secrecy::has_tellers(storage, &state)?;
+        obstacle = (!can_count).then_some(secrecy::NEEDS_TELLERS);
+    }
     match obstacle {
         _ if !is_equal && found.uses_box() => return Err(BylawsError::Unequal.into()),
         Some(need) if found.secret => return Err(BylawsError::NoSecrecy(need).into()),
@@ -121,26 +123,6 @@ fn schedule(
     Ok(())
 }
 
-/// An election has no No vote, so a recall needs half of the ballots. Blank ballots then keep the holders in office.
-fn min_support(
-    storage: &dyn Storage,
-    now: u64,
-    election: &Election,
-    usual: Ratio,
-) -> Result<Ratio, ContractError> {
-    let roster = Roster::load(storage, Some(&election.role))?;
-    let later = now.saturating_add(END_OF_TERM_SECONDS);
-    let is_recall = election
-        .outgoing
-        .iter()
-        .any(|seat| roster.is_held_by(*seat, later));
-    Ok(if is_recall && usual.reached_by(1, 2) {
-        Ratio::HALF
-    } else {
-        usual
-    })
-}
-
 fn covers(kinds: &[ActionKind], actions: &[Action]) -> bool {
     kinds.iter().any(|kind| match actions {
         [] => *kind == ActionKind::Statement,
@@ -148,70 +130,11 @@ fn covers(kinds: &[ActionKind], actions: &[Action]) -> bool {
     })
 }
 
-/// Returns the member whom a proposal is about. It must have only one action, or a proposer could take the vote from an
-/// opponent on any matter.
-const fn subject(actions: &[Action]) -> Option<SeatId> {
-    match actions {
-        [
-            Action::RemoveSeat { seat }
-            | Action::ChangeSeat { seat, .. }
-            | Action::Release { seat, .. },
-        ] => Some(*seat),
-        _ => None,
-    }
-}
-
-/// Takes the proposal's subject out of the electorate. That must not let one voter decide alone, as among two voters or
-/// with unequal weights, nor take away the subject's right to block under a consent rule.
-fn recuse(
-    storage: &dyn Storage,
-    proposal: &mut Proposal,
-    actions: &[Action],
-) -> Result<Option<SeatId>, ContractError> {
-    let Some(id) = subject(actions) else {
-        return Ok(None);
-    };
-    let seat = registry::load(storage, id)?;
-    let weight = proposal.weight_of(storage, id, &seat)?;
-    let all = &mut proposal.electorate;
-    let is_safe =
-        all.seats > 2 && all.weight == u64::from(all.seats) && proposal.concerned.is_empty();
-    if weight == 0 || seat.is_group() || !is_safe {
-        return Ok(None);
-    }
-    all.weight = all.weight.saturating_sub(weight);
-    all.seats = all.seats.saturating_sub(1);
-    Ok(Some(id))
-}
-
-/// Returns what a secret ballot needs but lacks, apart from equal votes.
-fn obstacle_to_secrecy(
-    storage: &dyn Storage,
-    state: &BylawsView,
-    proposal: &Proposal,
-) -> Result<Option<&'static str>, ContractError> {
-    if proposal.ballot_options != BallotOptions::Vote {
-        return Ok(Some("a threshold rule instead of consent"));
-    }
-    if proposal.electorate.seats < MIN_SECRET_BALLOTS {
-        return Ok(Some("at least 5 voters"));
-    }
-    if let (Some(tellers), true) = (&state.tellers, state.key_ready) {
-        let mut missing = tellers.threshold;
-        for seat in &tellers.seats {
-            missing = missing.saturating_sub((!registry::load(storage, *seat)?.has_left()).into());
-            if missing == 0 {
-                return Ok(None);
-            }
-        }
-    }
-    Ok(Some("enough tellers who have set up their key"))
-}
-
 /// A new version keeps the proposal's formalities, so it must not need others.
 pub(super) fn check_amendment(
     storage: &dyn Storage,
     id: ProposalId,
+    proposal: &Proposal,
     actions: &[Action],
 ) -> Result<(), ContractError> {
     let is_allowed = match (actions, &settings::load(storage)?.bylaws) {
@@ -221,7 +144,10 @@ pub(super) fn check_amendment(
             let before = book::actions(storage, id)?;
             let had_notice =
                 covers(&bylaws.notice_for, &before) || !covers(&bylaws.notice_for, actions);
-            had_notice && !covers(&bylaws.secret_for, actions)
+            let has_recusal = proposal
+                .formalities()
+                .is_some_and(|found| found.recused.is_some());
+            had_notice && !has_recusal && !covers(&bylaws.secret_for, actions)
         }
     };
     match is_allowed {
@@ -252,19 +178,14 @@ pub(crate) fn set_tally(
     env: &Env,
     mut response: Response,
     id: ProposalId,
-    [yes, no, abstain]: [u32; 3],
+    votes: [u32; 3],
 ) -> Result<Response, ContractError> {
     let mut proposal = book::load(storage, id)?;
     let at = env.block.time.seconds();
     if !proposal.uses_box() || proposal.known_phase(at).is_none() {
         return Err(BylawsError::NotInBox.into());
     }
-    let tally = &mut proposal.tally;
-    *tally = Tally::default();
-    for (measure, unit) in [(&mut tally.seats, 1), (&mut tally.weight, UNITS_PER_WEIGHT)] {
-        let scaled = |votes: u32| u128::from(votes).wrapping_mul(unit);
-        (measure.yes, measure.no, measure.abstain) = (scaled(yes), scaled(no), scaled(abstain));
-    }
+    proposal.tally = equal_votes::tally(votes);
     if proposal.formalities().is_some_and(|found| found.secret) {
         let outcome = outcome(
             &terms(storage, &proposal)?.round.rule,

@@ -7,7 +7,7 @@
 //! - Actions: [`actions`] validates and executes them. [`rescind`] cancels a decision, and [`newcomers`] resolves
 //!   references to seats that the same proposal admits.
 //! - Checks: [`form`], [`action_list`], [`content`] and [`proposer`] validate a proposal, and [`foresight`] predicts obstacles.
-//! - Bylaws: [`formalities`] applies them, and [`runoff`] repeats a tied election.
+//! - Bylaws: [`formalities`] and [`recusal`] apply them, and [`runoff`] repeats a tied election.
 //! - Status: [`decision`] computes it, and [`queries`] and [`cw3`] report it.
 
 mod action_list;
@@ -20,6 +20,7 @@ pub(crate) mod content_hash;
 pub(crate) mod cw3;
 pub(crate) mod decide;
 pub(crate) mod decision;
+pub(crate) mod equal_votes;
 pub(crate) mod foresight;
 pub(crate) mod form;
 pub(crate) mod formalities;
@@ -30,6 +31,7 @@ pub(crate) mod proposal;
 pub(crate) mod propose;
 pub(crate) mod proposer;
 pub(crate) mod queries;
+mod recusal;
 pub(crate) mod rescind;
 pub(crate) mod runoff;
 pub(crate) mod state;

@@ -4,6 +4,7 @@ use cosmwasm_std::{Env, Response, Storage};
 use folkmoot_api::bylaws::{Election, Method};
 
 use crate::action::Action;
+use crate::bylaws::{secrecy, settings};
 use crate::error::ContractError;
 use crate::events::Event;
 use crate::msg::ProposalId;
@@ -11,8 +12,9 @@ use crate::proposals::book;
 use crate::proposals::content::hash;
 use crate::proposals::proposal::Proposal;
 
-/// Repeats an election for its remaining places. The run-off has the same voters, rules, tellers and periods, but no
-/// notice. It inherits `opened_height`, which fixes the electorate.
+/// Repeats an election for its remaining places. The run-off has the same voters, rules and periods, but no
+/// notice. It inherits `opened_height`, which fixes the electorate. A secret run-off uses the current tellers, and
+/// doesn't open if they can't count it.
 pub(crate) fn open(
     storage: &mut dyn Storage,
     env: &Env,
@@ -28,6 +30,16 @@ pub(crate) fn open(
         Method::ScottishStv => Method::ScottishStv,
     };
     if let Some(formalities) = &mut proposal.formalities {
+        if formalities.secret {
+            let state = settings::load(storage)?;
+            let is_same_box = matches!(&state.bylaws, Some(bylaws) if bylaws.ballot_box == formalities.ballot_box);
+            let has_key =
+                formalities.tellers == Some(state.appointed_by) || (is_same_box && state.key_ready);
+            if !has_key || !secrecy::has_tellers(storage, &state)? {
+                return Ok(response);
+            }
+            formalities.tellers = Some(state.appointed_by);
+        }
         let later = now.saturating_sub(formalities.opens_at);
         proposal.deadline = proposal.deadline.saturating_add(later);
         formalities.closes_at = formalities.closes_at.saturating_add(later);

@@ -9,6 +9,11 @@ use crate::proposals::content_hash::ContentHash;
 use crate::proposals::proposal::{Proposal, RollUp, StoredOrigin};
 
 impl Proposal {
+    /// Returns the block of the latest step, which for an executed proposal is its execution.
+    pub(crate) fn latest_height(&self) -> Height {
+        self.progress.height.unwrap_or(self.opened_height)
+    }
+
     #[must_use]
     pub fn title(&self) -> &str {
         &self.title

@@ -171,13 +171,22 @@ impl OpenProposal {
                 given.push(seat);
             }
         }
+        let mut proxies_left = u32::MAX;
         if let Some(formalities) = self.proposal.formalities() {
             // Delegations from before the bylaws can exceed their cap. The longest-standing members come first.
             given.sort_unstable();
-            given.truncate(formalities.max_proxies as usize);
+            proxies_left = formalities.max_proxies;
         }
-        for seat in &given {
-            seats.extend(self.silent(storage, *seat)?);
+        for id in given {
+            if proxies_left == 0 {
+                break;
+            }
+            let seat = registry::load(storage, id)?;
+            let weight = self.proposal.weight_of(storage, id, &seat)?;
+            if weight > 0 && !seat.has_left() {
+                proxies_left = proxies_left.saturating_sub(1);
+                seats.extend(self.silent(storage, id, weight)?);
+            }
         }
         Ok(seats)
     }
@@ -194,18 +203,13 @@ impl OpenProposal {
         Ok(given.is_some_and(|given| given.covers(delegate, procedure, proposal.opened_at())))
     }
 
-    /// Returns the seat's details if a delegate may vote for it, or `None` if it has voted itself, has no weight or has
-    /// left.
+    /// Returns the seat's details if a delegate may vote for it, or `None` if it has voted itself.
     fn silent(
         &self,
         storage: &dyn Storage,
         id: SeatId,
+        weight: u64,
     ) -> Result<Option<SpokenFor>, ContractError> {
-        let seat = registry::load(storage, id)?;
-        let weight = self.proposal.weight_of(storage, id, &seat)?;
-        if weight == 0 || seat.has_left() {
-            return Ok(None);
-        }
         let turn = self.proposal.turn(self.phase);
         let last = book::ballot(storage, self.id, id)?;
         let revision = last.as_ref().map_or(0, |ballot| ballot.revision);

@@ -1,9 +1,14 @@
 //! Bylaws, elections and secret ballots, with the real ballot box and real encryption.
 
+mod attempts;
 mod elections;
 mod formalities;
+mod recusal;
+mod seating;
 mod secret_ballots;
+mod support;
 mod tellers;
+mod turnout;
 
 use std::cell::Cell;
 

@@ -185,3 +185,38 @@ fn voting_closes_in_time_for_a_count_before_the_sunset() {
     coop.counts(&proposal);
     assert_eq!(proposal.weights(), [5, 0, 0, 0]);
 }
+
+#[test]
+fn a_group_cannot_adopt_bylaws_that_leave_it_unable_to_vote() {
+    let adopt = |coop: &Coop, change: fn(&mut Bylaws)| {
+        let mut next = bylaws(&coop.ballot_box);
+        change(&mut next);
+        vec![Action::AdoptBylaws(next.into())]
+    };
+    let secret_upstream: fn(&mut Bylaws) = |bylaws| bylaws.secret_upstream = true;
+    for (charter, members, change, reason) in [
+        (charter(), 4, secret_upstream, "at least 5 voters"),
+        (charter(), 4, secret_statements, "at least 5 voters"),
+        (charter(), 5, secret_upstream, "enough tellers"),
+        (
+            charter().weighting(Basis::Fixed, None),
+            5,
+            secret_statements,
+            "one vote per person",
+        ),
+        (
+            charter().decides(Rule::consensus(), Seconds::days(3)),
+            5,
+            secret_statements,
+            "instead of consent",
+        ),
+    ] {
+        let coop = Coop::with_charter(charter, members, |_| {});
+        coop.cannot_propose(adopt(&coop, change), reason);
+    }
+    let coop = Coop::new(5, |_| {}).with_tellers();
+    let proposal = coop.proposes(adopt(&coop, secret_upstream));
+    coop.member(5).leaves(&coop.group).ok();
+    coop.passes_if_possible(&proposal, &coop.people[..4], &[]);
+    assert!(proposal.view().failure.unwrap().contains("unable to vote"));
+}

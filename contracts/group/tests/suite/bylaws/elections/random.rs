@@ -77,12 +77,19 @@ fn hold(
     let votes = |seat: u32| ballots.iter().filter(|one| one.contains(&seat)).count();
     let totals = CANDIDATES.map(votes);
     assert_eq!(coop.vote(&election).totals, totals.map(|sum| sum as u64));
+    let marks: usize = totals.iter().sum();
+    let marked = ballots.iter().filter(|ballot| !ballot.is_empty()).count();
+    if 2 * (if is_secret { marks } else { marked }) <= ballots.len() {
+        assert_eq!(election.status(), Status::Rejected);
+        return "decided";
+    }
+    let is_unproven = is_secret && totals.iter().all(|total| 2 * total < ballots.len());
     let with_at_least = |least| totals.iter().filter(|sum| **sum >= least).count();
     let supported = CANDIDATES
         .into_iter()
         .filter(|seat| 4 * votes(*seat) >= ballots.len());
     let (winners, others): (Vec<_>, Vec<_>) =
-        supported.partition(|seat| with_at_least(votes(*seat)) <= places);
+        supported.partition(|seat| !is_unproven && with_at_least(votes(*seat)) <= places);
     election.executes();
     assert_eq!(coop.board(), winners);
 

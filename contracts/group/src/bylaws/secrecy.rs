@@ -1,0 +1,99 @@
+//! Checks that a secret ballot could be held and counted.
+
+use cosmwasm_std::Storage;
+use folkmoot_api::bylaws::{Bylaws, BylawsView};
+use folkmoot_rules::BallotOptions;
+
+use crate::action::{ActionKind, Bill};
+use crate::charter::charters::charter_in_force;
+use crate::charter::{Covers, ElectorateKind, Round};
+use crate::error::{BylawsError, ContractError};
+use crate::limits::MIN_SECRET_BALLOTS;
+use crate::proposals::book;
+use crate::seats::registry;
+use crate::treasury::stakes::changed_holder_since;
+
+pub(crate) const NEEDS_TELLERS: &str = "enough tellers who have set up their key";
+
+/// Returns what a secret ballot needs but lacks, apart from tellers and equal votes.
+pub(crate) const fn obstacle(options: BallotOptions, voters: u32) -> Option<&'static str> {
+    match options {
+        BallotOptions::Vote if voters >= MIN_SECRET_BALLOTS => None,
+        BallotOptions::Vote => Some("at least 5 voters"),
+        _ => Some("a threshold rule instead of consent"),
+    }
+}
+
+/// Whether enough of the current tellers are still members. The new holder of a teller's seat has no code.
+pub(crate) fn has_tellers(
+    storage: &dyn Storage,
+    state: &BylawsView,
+) -> Result<bool, ContractError> {
+    let Some(tellers) = &state.tellers else {
+        return Ok(false);
+    };
+    let appointed = book::load(storage, state.appointed_by)?.latest_height();
+    let mut missing = tellers.threshold;
+    for seat in &tellers.seats {
+        let is_gone = registry::load(storage, *seat)?.has_left()
+            || changed_holder_since(storage, *seat, appointed)?;
+        missing = missing.saturating_sub((!is_gone).into());
+        if missing == 0 {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Refuses bylaws that make more decisions secret if the group couldn't vote on them. Secret elections are always
+/// allowed, because a decision can fill the same offices.
+pub(crate) fn check_can_vote(
+    storage: &dyn Storage,
+    state: &BylawsView,
+    next: &Bylaws,
+) -> Result<(), ContractError> {
+    let (_, charter) = charter_in_force(storage)?;
+    let charter = charter.spec();
+    let totals = registry::totals(storage)?;
+    let check = |round: &Round, electorate: &ElectorateKind| {
+        let is_equal = totals.groups.seats == 0 && totals.all.weight == u64::from(totals.all.seats);
+        if !is_equal && !electorate.is_office() {
+            return Err(BylawsError::Unequal);
+        }
+        let places = match electorate {
+            ElectorateKind::Role(name) => charter.role(name).map_or(0, |role| role.places),
+            _ => u32::MAX,
+        };
+        match obstacle(round.rule.ballot_options(), totals.all.seats.min(places)) {
+            Some(need) => Err(BylawsError::UnableToVote(need)),
+            None => Ok(()),
+        }
+    };
+    let before = state.bylaws.as_ref();
+    if next.secret_upstream && !before.is_some_and(|old| old.secret_upstream) {
+        check(&charter.upstream.round, &ElectorateKind::CoreSeats)?;
+        // The group's own proposals can wait for tellers, but a joint decision doesn't.
+        let keeps_key =
+            state.key_ready && before.is_some_and(|old| old.ballot_box == next.ballot_box);
+        if !keeps_key || !has_tellers(storage, state)? {
+            return Err(BylawsError::UnableToVote(NEEDS_TELLERS).into());
+        }
+    }
+    for kind in &next.secret_for {
+        if before.is_some_and(|old| old.secret_for.contains(kind)) {
+            continue;
+        }
+        let usual = charter
+            .procedure_for(Some(*kind), &Bill::default())
+            .map(|(index, _)| index);
+        for (index, procedure) in charter.procedures.iter().enumerate() {
+            let decides = usual == Some(index)
+                || (*kind == ActionKind::Spend
+                    && matches!(procedure.covers, Covers::SpendsAbove(_)));
+            if decides && let Some(round) = procedure.round() {
+                check(round, &procedure.electorate)?;
+            }
+        }
+    }
+    Ok(())
+}

@@ -4,6 +4,7 @@ mod ballot_box;
 pub(crate) mod item;
 pub(crate) mod need;
 pub(crate) mod recovery;
+mod tellers;
 
 use std::collections::BTreeSet;
 

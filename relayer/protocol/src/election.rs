@@ -1,6 +1,7 @@
 //! Figures about an election that the ballot box doesn't store.
 
-use folkmoot_api::ballot_box::VoteView;
+use folkmoot_api::ballot_box::{ElectionResult, VoteView};
+use folkmoot_api::bylaws::Seating;
 use folkmoot_rules::SeatId;
 
 /// Counts the ballots that are known to be blank, given the marks on each open ballot. Secret totals reveal them only if
@@ -15,4 +16,34 @@ pub fn blank_ballots(vote: &VoteView, open: impl IntoIterator<Item = impl AsRef<
             .filter(|marks| marks.as_ref().is_empty())
             .count() as u64,
     }
+}
+
+/// Internal: replaces the count's winners and outgoing holders with those who really took, left and kept office.
+#[doc(hidden)]
+#[must_use]
+pub fn as_seated(count: &ElectionResult, seating: Option<&Seating>) -> ElectionResult {
+    let mut result = count.clone();
+    if let Some(seating) = seating {
+        result.elected.clone_from(&seating.seated);
+        result.leaving.clone_from(&seating.released);
+        result.staying.clone_from(&seating.staying);
+    }
+    result
+}
+
+/// Internal: whether the candidates listed as tied lead a secret count that couldn't rule out a blank majority.
+#[doc(hidden)]
+#[must_use]
+pub fn needs_confirmation(vote: &VoteView, count: &ElectionResult) -> bool {
+    let places = vote
+        .formalities
+        .election
+        .as_ref()
+        .map_or(0, |election| election.places as usize);
+    let all = vote.candidates.iter().zip(&count.support);
+    let tied = all.filter(|(candidate, _)| count.tied.contains(&candidate.seat));
+    let votes = tied.map(|(_, votes)| votes);
+    let is_tie =
+        count.elected.len() + count.tied.len() > places && votes.clone().min() == votes.max();
+    vote.formalities.secret && !count.tied.is_empty() && !is_tie
 }

@@ -209,7 +209,7 @@ fn a_result_under_the_first_rules_verifies_with_a_warning() {
     let ballots: [&[u32]; 6] = [&[1], &[1], &[], &[], &[], &[]];
     let mut record = open_election(json!("approval"), &[], &ballots);
     let verified = verify(&record).unwrap();
-    assert_eq!(verified.election.unwrap().result.elected, []);
+    assert_eq!(verified.election.unwrap().result.elected, seats(&[]));
     assert_eq!(verified.warnings, []);
     record.result.as_mut().unwrap().elected = seats(&[1]);
     assert_eq!(

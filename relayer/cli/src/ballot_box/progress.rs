@@ -1,8 +1,9 @@
 //! Reads and describes what a proposal's status leaves out: notice, secrecy, counting and winners.
 
 use folkmoot_api::ballot_box::{ElectionResult, VoteStage, VoteView};
-use folkmoot_api::bylaws::Formalities;
+use folkmoot_api::bylaws::{Formalities, Seating};
 use folkmoot_api::msg::{ProposalId, ProposalView};
+use folkmoot_protocol::election::{as_seated, needs_confirmation};
 use folkmoot_rules::{Outcome, Status};
 use folkmoot_words::Words;
 use serde::Serialize;
@@ -18,7 +19,9 @@ pub struct Progress {
     pub formalities: Formalities,
     /// `None` if the vote needs no box, or the box can't be read. A broken box mustn't hide the group's proposals.
     pub ballot_box: Option<VoteView>,
-    election_result: Option<ElectionResult>,
+    pub election_result: Option<ElectionResult>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    seating: Option<Seating>,
     /// Knows the members' names in an election.
     #[serde(skip)]
     pub named: Words,
@@ -46,10 +49,15 @@ impl Progress {
                 election_result = ballot_box.winners(proposal).await.ok();
             }
         }
+        let seating = match election_result {
+            Some(_) => reader.seating(proposal).await?,
+            None => None,
+        };
         Ok(Some(Self {
             formalities,
             ballot_box: vote,
             election_result,
+            seating,
             named,
             now: reader.now().await?,
         }))
@@ -158,9 +166,24 @@ impl Progress {
     pub fn winners(&self, view: &ProposalView) -> Vec<String> {
         let stands = view.outcome == Outcome::Passed
             && (view.status == Status::Executed || !view.status.is_final());
-        match &self.election_result {
-            Some(result) if stands => results::winners(result, &|seat| self.named.seat(seat)),
-            _ => Vec::new(),
+        let (Some(count), Some(vote)) = (&self.election_result, &self.ballot_box) else {
+            return Vec::new();
+        };
+        if !stands {
+            let is_rejected = view.outcome == Outcome::Rejected;
+            return Vec::from_iter(
+                is_rejected
+                    .then(|| "Winners: nobody, because too many ballots were blank".to_owned()),
+            );
         }
+        let result = as_seated(count, self.seating.as_ref());
+        let mut lines = results::winners(&result, &|seat| self.named.seat(seat));
+        if result.elected.len() < count.elected.len() {
+            lines.push(self.named.term("winner", "not-seated"));
+        }
+        if needs_confirmation(vote, count) {
+            lines.push("The leaders count as tied, because most of the secret ballots may have been blank.".to_owned());
+        }
+        lines
     }
 }

@@ -75,14 +75,17 @@ fn round(stv: &StvCount, round: &Round, name: Namer<'_>) -> Vec<String> {
         Step::Surplus(winner) => format!("transferring the surplus of {}", names(&[*winner])),
         Step::Exclusion(last) => format!("excluding {}", names(last)),
     }];
-    if let Some(tie) = &round.tie
-        && let TieBreak::EarlierRound(index) = tie.broken_by
-    {
-        lines.push(format!(
-            "Round {} broke the tie between {}.",
-            index + 1,
-            names(&tie.candidates)
-        ));
+    if let Some(tie) = &round.tie {
+        let tied = names(&tie.candidates);
+        match tie.broken_by {
+            TieBreak::EarlierRound(index) => {
+                lines.push(format!("Round {} broke the tie between {tied}.", index + 1))
+            }
+            TieBreak::Lot => lines.push(format!(
+                "Later preferences, or else seniority, broke the tie between {tied}."
+            )),
+            TieBreak::NoEffect => {}
+        }
     }
     let labels = stv
         .candidates

@@ -4,7 +4,7 @@ use std::ops::Deref;
 
 use async_trait::async_trait;
 use cosmwasm_std::Coin;
-use folkmoot_api::bylaws::{BylawsView, Formalities};
+use folkmoot_api::bylaws::{BylawsView, Formalities, Seating};
 use folkmoot_api::msg::{
     GroupView, KeysView, Origin, ProposalId, ProposalView, SeatId, SeatView, TreasuryView,
 };
@@ -107,6 +107,14 @@ impl<'a> Reader<'a> {
     /// Like [`GroupReader::formalities`], but `None` for a contract that is too old to have any.
     pub async fn formalities(&self, proposal: ProposalId) -> Result<Option<Formalities>, CliError> {
         match self.with_error::<ChainError>().formalities(proposal).await {
+            Err(error) if error.is_unknown_query() => Ok(None),
+            answer => self.map_error(answer).await,
+        }
+    }
+
+    /// Like [`GroupReader::seating`], but `None` for a contract that is too old to record it.
+    pub async fn seating(&self, proposal: ProposalId) -> Result<Option<Seating>, CliError> {
+        match self.with_error::<ChainError>().seating(proposal).await {
             Err(error) if error.is_unknown_query() => Ok(None),
             answer => self.map_error(answer).await,
         }

@@ -149,7 +149,7 @@ impl Group {
 }
 
 /// Whether a decision gave the seat to another person at this height or later. No query or event says so directly.
-fn changed_holder_since(group: &Group, guardian: SeatId, height: u64) -> bool {
+pub(super) fn changed_holder_since(group: &Group, guardian: SeatId, height: u64) -> bool {
     let hands_over = |action: &Action| match action {
         Action::ChangeSeat { seat, holder, .. } => *seat == guardian && holder.is_some(),
         _ => false,

@@ -3,7 +3,7 @@
 use folkmoot_api::ballot_box::{
     BallotContent, BoxBallot, CeremonyView, ElectionResult, VoteStage, VoteView,
 };
-use folkmoot_api::bylaws::{BylawsView, Formalities, Tellers};
+use folkmoot_api::bylaws::{BylawsView, Formalities, Seating, Tellers};
 use folkmoot_api::msg::ProposalView;
 use folkmoot_rules::{Height, SeatId};
 use serde::{Deserialize, Serialize};
@@ -69,6 +69,8 @@ pub(crate) struct BoxVote {
     pub ballots: Vec<BoxBallotSummary>,
     pub result: Option<ElectionResult>,
     pub tellers: Option<Tellers>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub seating: Option<Seating>,
 }
 
 /// A seat's latest ballot in the box, without the encrypted marks, which can take kilobytes.

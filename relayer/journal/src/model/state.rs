@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use cosmwasm_std::Coin;
 use folkmoot_api::ballot_box::{ElectionResult, VoteView};
-use folkmoot_api::bylaws::{Formalities, Tellers};
+use folkmoot_api::bylaws::{Formalities, Seating, Tellers};
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::{
     AskView, BallotView, CharterView, ClaimView, ConcernView, ContentView, CycleView,
@@ -270,6 +270,11 @@ impl Proposal {
     /// Returns the count of an election. It takes effect only if the proposal passes.
     pub fn election_result(&self) -> Option<&ElectionResult> {
         self.in_box()?.result.as_ref()
+    }
+
+    /// Returns who took office in an executed election, if the contract kept a record of it.
+    pub fn seating(&self) -> Option<&Seating> {
+        self.in_box()?.seating.as_ref()
     }
 
     /// Returns the tellers who count this secret ballot. The group may have appointed others since.

@@ -8,7 +8,7 @@ use folkmoot_api::bylaws::{BylawsView, Formalities};
 use folkmoot_api::msg::ProposalView;
 use folkmoot_chain::ChainError;
 use folkmoot_protocol::reader::{BoxReader, GroupReader};
-use folkmoot_rules::SeatId;
+use folkmoot_rules::{SeatId, Status};
 use tracing::debug;
 
 use super::stale::Stale;
@@ -126,11 +126,17 @@ impl VoteReader<'_> {
             false => None,
         };
         let ballots = self.ballots(ballot_box, &view, before).await?;
+        let seating =
+            match formalities.election.is_some() && self.proposal.status == Status::Executed {
+                true => if_readable(self.contract.seating(id).await)?.flatten(),
+                false => None,
+            };
         Ok(BoxVote {
             view,
             ballots,
             result,
             tellers,
+            seating,
         })
     }
 

@@ -23,6 +23,7 @@ pub(crate) struct Candidates<'a> {
     heading: String,
     rows: Vec<Row>,
     marking: Option<Marking>,
+    blank_hint: String,
     /// Whether the result lists the candidates, so that their statements can be folded away.
     is_counted: bool,
     forms: Option<Forms<'a>>,
@@ -101,6 +102,10 @@ impl<'a> Candidates<'a> {
                 .map(|one| Row::new(req, group, one))
                 .collect(),
             marking,
+            blank_hint: req.t(match (marking, vote.formalities.runoff_of) {
+                (Some(Marking::Ranked), Some(_)) => "ballot-blank-hint-tie",
+                _ => "ballot-blank-hint",
+            }),
             is_counted: vote.stage == VoteStage::Counted,
             forms,
         })

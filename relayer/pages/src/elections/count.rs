@@ -6,7 +6,7 @@ use askama::Template;
 use folkmoot_api::ballot_box::{ElectionResult, VoteStage, VoteView};
 use folkmoot_api::bylaws::Method;
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_protocol::election::blank_ballots;
+use folkmoot_protocol::election::{blank_ballots, needs_confirmation};
 use folkmoot_rules::{Outcome, Status};
 use folkmoot_words::say;
 
@@ -39,10 +39,8 @@ struct Row {
 impl Count {
     pub(crate) fn of(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<Self> {
         let (stage, vote) = (status::stage(proposal)?, proposal.box_vote()?);
-        // An open election is counted even if it missed its quorum, but then has no winners.
-        let result = proposal
-            .election_result()
-            .filter(|_| proposal.view.outcome == Outcome::Passed);
+        let result = status::result(group, proposal);
+        let result = result.as_ref();
         let rows = result.map(|result| rows(req, group, proposal, vote, result));
         Some(Self {
             rows: rows.unwrap_or_default(),
@@ -98,6 +96,10 @@ fn rows(
     } else {
         "count-marks"
     };
+    let undecided = match needs_confirmation(vote, proposal.election_result().unwrap_or(result)) {
+        true => "outcome-unconfirmed",
+        false => "outcome-tied",
+    };
     let rows = all.into_iter().map(|(seat, votes)| {
         let (class, chip) = match result.elected.contains(&seat) {
             true => ("yes", Some(("candidate-elected", Tone::Good))),
@@ -106,7 +108,7 @@ fn rows(
                 result
                     .tied
                     .contains(&seat)
-                    .then_some(("outcome-tied", Tone::Warn)),
+                    .then_some((undecided, Tone::Warn)),
             ),
         };
         Row {
@@ -137,20 +139,43 @@ fn result_notes(
         .map(|share| status::share_of(vote.turnout.into(), share));
     let ballots = proposal.box_ballots().iter();
     let blank = blank_ballots(vote, ballots.flat_map(|one| &one.candidates));
+    let count = proposal.election_result().unwrap_or(result);
+    let tie = match (found.runoff_of, needs_confirmation(vote, count)) {
+        (Some(_), false) => "tie-after-runoff",
+        (Some(_), true) => "tie-without-runoff",
+        _ if is_done && group.runoff_of(proposal.view.proposal).is_none() => "tie-without-runoff",
+        (None, true) => "leaders-need-runoff",
+        (None, false) => "tie-has-runoff",
+    };
     let notes = [
         about("took-office", &result.elected).filter(|_| is_done),
         about("left-office", &result.leaving).filter(|_| is_done),
-        about("stay-in-office", &result.staying),
-        about(
-            found
-                .runoff_of
-                .map_or("tie-has-runoff", |_| "tie-after-runoff"),
-            &result.tied,
-        ),
+        about("stay-in-office", &result.staying).filter(|_| is_done),
+        (is_done && result.elected.len() < count.elected.len()).then(|| req.t("winner-not-seated")),
+        (!is_done && !result.elected.is_empty()).then(|| req.t("not-in-office-yet")),
+        (proposal.view.outcome == Outcome::Rejected).then(|| req.t("candidates-rejected")),
+        about(tie, &result.tied),
         (blank > 0).then(|| say!(words, "count-blank", count = blank)),
         needed.map(|count| say!(words, "support-needed", count = count, all = vote.turnout)),
+        is_unopposed(vote)
+            .then(|| req.t("support-unopposed"))
+            .filter(|_| count.elected.len() < vote.candidates.len()),
     ];
     notes.into_iter().flatten().collect()
+}
+
+/// Whether every candidate could have had a place, and every voter's mark.
+fn is_unopposed(vote: &VoteView) -> bool {
+    let limit = vote
+        .formalities
+        .election
+        .as_ref()
+        .map_or(0, |election| match election.method {
+            Method::Approval => election.places,
+            Method::UpTo(marks) => marks.min(election.places),
+            Method::ScottishStv => 0,
+        });
+    vote.candidates.len() <= limit as usize
 }
 
 fn stage_note(

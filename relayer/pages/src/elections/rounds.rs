@@ -35,7 +35,9 @@ impl Rounds {
                 .iter()
                 .filter_map(|one| one.candidates.as_deref()),
         );
-        let stv = folkmoot_booth::count_election(vote, &rankings).ok()?.stv?;
+        let (count, _) =
+            folkmoot_booth::recount_election(vote, &rankings, proposal.election_result()).ok()?;
+        let stv = count.stv?;
         let names = Vec::from_iter(
             stv.candidates
                 .iter()
@@ -74,23 +76,18 @@ fn explain(words: &Words, round: &Round, names: &[String]) -> String {
         Step::Surplus(winner) => say!(words, "stv-surplus", name = list(&[*winner])),
         Step::Exclusion(last) => say!(words, "stv-exclusion", names = list(last)),
     };
-    let tie = round.tie.as_ref().and_then(|tie| match tie.broken_by {
-        TieBreak::EarlierRound(index) => Some(say!(
-            words,
-            "stv-tie",
-            names = list(&tie.candidates),
-            number = index + 1
-        )),
-        TieBreak::NoEffect => Some(say!(
-            words,
-            "stv-harmless-tie",
-            names = list(&tie.candidates)
-        )),
-        // The ballot box holds a run-off instead of drawing lots.
-        TieBreak::Lot => None,
+    let tie = round.tie.as_ref().map(|tie| {
+        let names = list(&tie.candidates);
+        match tie.broken_by {
+            TieBreak::EarlierRound(index) => {
+                say!(words, "stv-tie", names = names, number = index + 1)
+            }
+            TieBreak::NoEffect => say!(words, "stv-harmless-tie", names = names),
+            TieBreak::Lot => say!(words, "stv-tie-by-preferences", names = names),
+        }
     });
     let elected = (!round.elected.is_empty())
-        .then(|| say!(words, "outcome-elected", names = list(&round.elected)) + ".");
+        .then(|| say!(words, "stv-wins", names = list(&round.elected)) + ".");
     Vec::from_iter([step].into_iter().chain(tie).chain(elected)).join(" ")
 }
 

@@ -33,21 +33,8 @@ pub(super) fn elects_in_secret(group: &Group) -> bool {
     bylaws.is_some_and(|bylaws| bylaws.secret_elections)
 }
 
-/// Whether enough of the tellers are still members to count a vote.
-fn has_tellers(group: &Group) -> bool {
-    let tellers = group.bylaws().and_then(|state| state.tellers.as_ref());
-    tellers.is_some_and(|tellers| {
-        let present = group
-            .state
-            .seats
-            .held()
-            .filter(|one| tellers.seats.contains(&one.seat));
-        present.count() >= usize::from(tellers.threshold)
-    })
-}
-
 fn has_key(group: &Group) -> bool {
-    has_tellers(group) && group.bylaws().is_some_and(|state| state.key_ready)
+    group.has_tellers() && group.bylaws().is_some_and(|state| state.key_ready)
 }
 
 /// Returns the message for an obstacle that lies in the contract or the membership.
@@ -69,7 +56,7 @@ pub(super) fn secrecy_obstacle(group: &Group) -> Option<&'static str> {
         None
     } else if group.state.about.group.electorate.seats < MIN_SECRET_BALLOTS {
         Some("elections-need-five")
-    } else if !has_tellers(group) {
+    } else if !group.has_tellers() {
         Some("elections-need-tellers")
     } else {
         (!has_key(group)).then_some("elections-need-key")
@@ -122,7 +109,7 @@ pub(super) fn steps(req: &RequestContext, group: &Group) -> [Step; 4] {
         step("role", roles(group).next().is_some(), Some(role)),
         step(
             "tellers",
-            has_tellers(group),
+            group.has_tellers(),
             tellers.or_else(|| Some(form("tellers"))),
         ),
         step(

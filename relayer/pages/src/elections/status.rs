@@ -1,11 +1,12 @@
 //! Describes a vote's progress where the group's own status and tally would mislead.
 //!
 //! The group calls a proposal open during its notice and its count, has no tally of a secret ballot until the count, and
-//! records every ballot in an election as a Yes.
+//! records the ballots in an election as Yes or No.
 
-use folkmoot_api::ballot_box::VoteStage;
-use folkmoot_api::bylaws::Election;
+use folkmoot_api::ballot_box::{ElectionResult, VoteStage};
+use folkmoot_api::bylaws::{Election, Seating};
 use folkmoot_journal::{BoxBallotSummary, Group, Proposal};
+use folkmoot_protocol::election::{as_seated, needs_confirmation};
 use folkmoot_rules::{Choice, Outcome, Rule, SeatId, Status};
 use folkmoot_words::{Words, say};
 
@@ -143,14 +144,40 @@ pub(crate) fn kind_chip(req: &RequestContext, proposal: &Proposal) -> Option<Chi
     Some(Chip::new(kind(req, proposal)?, Tone::Info).with_icon(icon))
 }
 
+/// Returns an election's count, in which only those who took office, or still can, are elected.
+pub(super) fn result(group: &Group, proposal: &Proposal) -> Option<ElectionResult> {
+    let view = &proposal.view;
+    let is_valid = matches!(view.outcome, Outcome::Passed | Outcome::Rejected);
+    let count = proposal.election_result().filter(|_| is_valid)?;
+    if view.status.is_final() && view.status != Status::Executed {
+        return Some(ElectionResult {
+            tied: Vec::new(),
+            ..as_seated(count, Some(&Seating::default()))
+        });
+    }
+    let mut result = as_seated(count, proposal.seating());
+    if proposal.seating().is_none() {
+        let mut steps = group
+            .timeline(view.proposal)
+            .into_iter()
+            .flat_map(|timeline| &timeline.steps);
+        let executed =
+            steps.rfind(|step| step.kind == "proposal_executed" && view.status == Status::Executed);
+        let until = executed.map_or(u64::MAX, |step| step.at);
+        let left_at = |seat| group.state.seats.get(seat)?.left_at;
+        result
+            .elected
+            .retain(|seat| left_at(*seat).is_none_or(|left| left > until));
+    }
+    Some(result)
+}
+
 /// Returns an outcome that "passed" or "too few voted" would misstate.
 pub(crate) fn outcome(words: &Words, group: &Group, proposal: &Proposal) -> Option<String> {
     if stage(proposal)? == VoteStage::NotCounted {
         return Some(say!(words, "outcome-not-counted"));
     }
-    let result = proposal
-        .election_result()
-        .filter(|_| proposal.view.outcome == Outcome::Passed)?;
+    let result = result(group, proposal)?;
     let elected = result
         .elected
         .iter()
@@ -158,6 +185,9 @@ pub(crate) fn outcome(words: &Words, group: &Group, proposal: &Proposal) -> Opti
     let names = words.list(elected.map(|seat| words.foreign(&seat.name)));
     let key = match (result.elected.is_empty(), result.tied.is_empty()) {
         (false, _) => "outcome-elected",
+        (true, false) if needs_confirmation(proposal.box_vote()?, proposal.election_result()?) => {
+            "outcome-unconfirmed"
+        }
         (true, false) => "outcome-tied",
         (true, true) => "outcome-nobody-elected",
     };

@@ -114,6 +114,49 @@ async fn an_election_seats_its_winner_and_a_tie_leads_to_a_run_off() {
 }
 
 #[tokio::test]
+async fn a_blank_majority_rejects_all_the_candidates() {
+    let club = call("up-to").await;
+    club.skip(1).await;
+    vote(&club, ELECTION, &["12", "12"]).await;
+    for name in &NAMES[2..5] {
+        club.signs(name, ELECTION, "ballot", &[("blank", "on")])
+            .await;
+    }
+    club.skip(3).await;
+    club.visit("Hal", ELECTION)
+        .await
+        .shows(200, "Nobody was elected")
+        .shows(200, "3 ballots were blank")
+        .shows(200, "against all the candidates")
+        .lacks("Elected");
+}
+
+#[tokio::test]
+async fn the_result_names_only_the_winners_who_took_office() {
+    let club = call("up-to").await;
+    club.signs(
+        "Eve",
+        "propose/remove",
+        "review",
+        &[("title", "Remove"), ("seat", "2")],
+    )
+    .await;
+    club.skip(1).await;
+    vote(&club, ELECTION, &["12"; 5]).await;
+    club.approves(3).await;
+    club.skip(3).await;
+    club.visit("Hal", ELECTION)
+        .await
+        .shows(200, "Eve took office")
+        .shows(200, "Not everybody who led")
+        .lacks("Eve and Fay");
+    club.visit("Hal", "proposals/2/record")
+        .await
+        .shows(200, "Elected: Eve")
+        .lacks("Elected: Eve and Fay");
+}
+
+#[tokio::test]
 async fn a_ranked_election_shows_its_rounds() {
     let club = call("stv").await;
     club.skip(1).await;

@@ -3,7 +3,7 @@
 use std::pin::Pin;
 
 use folkmoot_api::books::PendingEntry;
-use folkmoot_api::bylaws::{BylawsView, Formalities};
+use folkmoot_api::bylaws::{BylawsView, Formalities, Seating};
 use folkmoot_api::document::DocumentKind;
 use folkmoot_api::invitation::Batch;
 use folkmoot_api::joint_books::JointBooks;
@@ -113,6 +113,8 @@ queries! {
     fn bylaws() -> BylawsView = Bylaws;
     /// Returns what the bylaws require of a proposal. Contracts before version 0.4.0 refuse this query.
     fn formalities(proposal: ProposalId) -> Option<Formalities> = Formalities;
+    /// Returns who took office in an election. Contracts before version 0.4.1 refuse this query.
+    fn seating(proposal: ProposalId) -> Option<Seating> = Seating;
 }
 
 lists! {

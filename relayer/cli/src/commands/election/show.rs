@@ -4,7 +4,7 @@ use clap::Args;
 use folkmoot_api::action::Action;
 use folkmoot_api::ballot_box::{Candidate, VoteStage, VoteView};
 use folkmoot_api::msg::{ProposalId, ProposalView};
-use folkmoot_booth::{ElectionCount, count_election};
+use folkmoot_booth::{ElectionCount, recount_election};
 use folkmoot_chain::Client;
 use folkmoot_protocol::election::blank_ballots;
 use serde::Serialize;
@@ -48,7 +48,9 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
         ))
     })?;
     let count = match &progress.ballot_box {
-        Some(vote) if vote.stage == VoteStage::Counted => Some(count(&reader, id, vote).await?),
+        Some(vote) if vote.stage == VoteStage::Counted => {
+            Some(count(&reader, id, vote, &progress).await?)
+        }
         _ => None,
     };
     let (count, blank) = count.unzip();
@@ -65,6 +67,7 @@ async fn count(
     reader: &Reader<'_>,
     id: ProposalId,
     vote: &VoteView,
+    progress: &Progress,
 ) -> Result<(ElectionCount, u64), CliError> {
     let ballots = match vote.formalities.secret {
         true => Vec::new(),
@@ -81,7 +84,7 @@ async fn count(
             .filter_map(|one| results::open_marks(&one.content)),
     );
     Ok((
-        count_election(vote, &rankings)?,
+        recount_election(vote, &rankings, progress.election_result.as_ref())?.0,
         blank_ballots(vote, &rankings),
     ))
 }

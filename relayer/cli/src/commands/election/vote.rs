@@ -23,7 +23,7 @@ pub struct VoteArgs {
     // A `SEAT` is looked up with a query for each name, which would tell the node how many were marked.
     #[arg(value_name = "NAME", required_unless_present = "blank")]
     candidates: Vec<String>,
-    /// Vote for nobody. A blank ballot counts towards the turnout
+    /// Vote against all the candidates. A blank ballot counts towards the turnout
     #[arg(long, conflicts_with = "candidates")]
     blank: bool,
     #[command(flatten)]

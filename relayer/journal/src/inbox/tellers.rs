@@ -1,0 +1,29 @@
+//! Whether a group's tellers can still count.
+
+use super::recovery::changed_holder_since;
+use crate::model::Group;
+
+impl Group {
+    /// Internal: whether enough tellers are still members to count a vote. The new holder of a teller's seat has no code.
+    #[doc(hidden)]
+    pub fn has_tellers(&self) -> bool {
+        let Some((state, tellers)) = self
+            .bylaws()
+            .and_then(|state| Some((state, state.tellers.as_ref()?)))
+        else {
+            return false;
+        };
+        let mut steps = self
+            .timeline(state.appointed_by)
+            .into_iter()
+            .flat_map(|timeline| &timeline.steps);
+        let appointed = steps
+            .rfind(|step| step.kind == "proposal_executed")
+            .map_or(u64::MAX, |step| step.height);
+        let present = self.state.seats.held().filter(|member| {
+            tellers.seats.contains(&member.seat)
+                && !changed_holder_since(self, member.seat, appointed)
+        });
+        present.count() >= usize::from(tellers.threshold)
+    }
+}

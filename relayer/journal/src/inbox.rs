@@ -120,6 +120,7 @@ fn key_changes<'a>(group: &'a Group, own: &'a SeatView, now: u64) -> Vec<(Topic<
             PendingChange::Offer { wallet, .. } => Topic::Offer(wallet.key()),
             PendingChange::PayOut { address, .. } => Topic::PayOut(address),
             PendingChange::Plan { .. } => Topic::RecoveryPlan,
+            PendingChange::Suspended { .. } => continue,
         };
         all.push((topic, change.until()));
     }

@@ -150,11 +150,12 @@ impl Words {
     /// Describes a change that a wallet of a seat has begun.
     #[rustfmt::skip]
     pub fn pending_change(&self, change: &PendingChange) -> String {
-        let at = self.instant(change.until());
+        let at = || self.instant(change.until());
         match change {
-            PendingChange::Offer { wallet, .. } => say!(self, "pending-offer", wallet = self.foreign(wallet.key()), at = at),
-            PendingChange::PayOut { address, .. } => say!(self, "pending-pay-out", to = self.foreign(address), at = at),
-            PendingChange::Plan { plan, .. } => say!(self, "pending-plan", plan = self.recovery_plan(plan), at = at),
+            PendingChange::Offer { wallet, .. } => say!(self, "pending-offer", wallet = self.foreign(wallet.key()), at = at()),
+            PendingChange::PayOut { address, .. } => say!(self, "pending-pay-out", to = self.foreign(address), at = at()),
+            PendingChange::Plan { plan, .. } => say!(self, "pending-plan", plan = self.recovery_plan(plan), at = at()),
+            PendingChange::Suspended { initiator } => self.term("recovery-suspended", initiator.as_str()),
         }
     }
 

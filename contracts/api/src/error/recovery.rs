@@ -50,4 +50,10 @@ pub enum RecoveryError {
         "seat {seat} owns {coins} and has no pay-out address, so that money will be locked: if the member has only lost a key, recover the seat instead"
     )]
     StakeLocked { seat: SeatId, coins: String },
+    #[error("the recovery code of seat {seat} is suspended and can't start a recovery")]
+    Suspended { seat: SeatId },
+    #[error("that wallet is already the only wallet of seat {seat}")]
+    OnlyWallet { seat: SeatId },
+    #[error("a recovery of seat {seat} is newer than this proposal")]
+    Newer { seat: SeatId },
 }

@@ -433,7 +433,7 @@ pub enum ExecuteMsg {
         /// The member's new wallet. All approvals must name the same one, and each lasts 7 days.
         wallet: Wallet,
     },
-    /// Starts recovering a seat. Only the key of its recovery code can send it, and that key can do nothing else.
+    /// Starts recovering a seat, or ends a recovery that the named wallet contests. Only the recovery code's key can send it.
     #[permission(Anybody)]
     RecoverWithCode {
         /// The number of the seat whose wallets are lost or stolen.

@@ -93,7 +93,7 @@ pub struct Recovery {
     pub state: RecoveryState,
     /// True if a wallet of the seat contested the recovery, rather than two initiators naming different wallets.
     pub contested_by_seat: bool,
-    /// The wallet that the member's own guardians or code last named.
+    /// A wallet that the member's own guardians or code have named. If they disagree, it is one other than `wallet`.
     pub endorsed: Option<Wallet>,
 }
 
@@ -144,15 +144,21 @@ pub enum PendingChange {
         /// When the change takes effect, in Unix seconds.
         from: u64,
     },
+    /// A party in the recovery plan can't start a recovery until the member sets a new plan. It can still take a side in one.
+    Suspended {
+        /// `code` or `own_guardians`.
+        initiator: Initiator,
+    },
 }
 
 impl PendingChange {
-    /// Returns the time at which the change takes effect or expires, in Unix seconds.
+    /// Returns the time at which the change takes effect or expires, in Unix seconds. A suspension never expires.
     #[must_use]
     pub const fn until(&self) -> u64 {
         match self {
             Self::Offer { until, .. } => *until,
             Self::PayOut { from, .. } | Self::Plan { from, .. } => *from,
+            Self::Suspended { .. } => u64::MAX,
         }
     }
 }

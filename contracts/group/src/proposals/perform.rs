@@ -15,6 +15,7 @@ use crate::proposals::book;
 use crate::proposals::decide::fix_outcome;
 use crate::proposals::decision::{assess, judge};
 use crate::proposals::newcomers::Newcomers;
+use crate::proposals::outdated;
 use crate::proposals::proposal::Proposal;
 use crate::storage::shortened;
 use crate::treasury::{funds, ledger};
@@ -160,7 +161,10 @@ pub(crate) fn execution_failed(
 ) -> Result<Response, ContractError> {
     let mut proposal = book::load(deps.storage, id)?;
     let actions = book::actions(deps.storage, id)?;
-    let found = actions::obstacle(deps.as_ref(), env, &proposal.parties, &actions);
+    let found = match outdated::check(deps.storage, env, id, &actions) {
+        Ok(()) => actions::obstacle(deps.as_ref(), env, &proposal.parties, &actions),
+        Err(error) => Some(error.to_string()),
+    };
     let reason = shortened(&found.unwrap_or(reason));
     proposal.progress.ended = None;
     proposal.progress.failed_attempts = proposal.progress.failed_attempts.saturating_add(1);
@@ -184,6 +188,7 @@ pub fn perform_actions(
     id: ProposalId,
 ) -> Result<Response, ContractError> {
     let actions = book::actions(deps.storage, id)?;
+    outdated::check(deps.storage, env, id, &actions)?;
     amending::check_guards(deps.storage, id, &actions)?;
     let denoms = funds::denoms_at_risk(deps.storage, &actions)?;
     let mut newcomers = Newcomers::expected(deps.storage, id, &actions)?;

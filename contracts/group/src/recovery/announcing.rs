@@ -11,6 +11,7 @@ use crate::limits::{
 use crate::msg::{Approval, Height, Initiator, ProposalId, Recovery, RecoveryState, SeatId};
 use crate::permission::Caller;
 use crate::proposals::book;
+use crate::proposals::cutoff::Cutoff;
 use crate::recovery::plan::notice_end;
 use crate::roles::roster::Roster;
 use crate::seats::keys::SeatKeys;
@@ -142,13 +143,16 @@ pub fn approve(
     });
     // The slowest way never displaces another recovery.
     let is_free = |recovery: &Recovery| recovery.initiator == Initiator::AllOthers;
-    let initiator = if of_guardians >= guardians.needed {
+    let has_guardians = of_guardians >= guardians.needed && !is_barred(&keys, guardians.initiator);
+    let initiator = if has_guardians {
         guardians.initiator
     } else if others == Some(of_core) && keys.recovery.as_ref().is_none_or(is_free) {
         Initiator::AllOthers
     } else {
         return Ok(response);
     };
+    keys.approvals.retain(|approval| approval.wallet != wallet);
+    keys.save(deps.storage, seat);
     announce(deps.storage, env, response, seat, wallet, initiator)
 }
 
@@ -202,74 +206,93 @@ fn other_core_seats(storage: &dyn Storage, seat: SeatId) -> Result<Option<usize>
     Ok(others.filter(|others| (1..=MAX_GUARDIANS).contains(others)))
 }
 
-/// Starts the notice period, unless another recovery is under way. Being first, or last, gives an initiator no
-/// advantage.
+/// A suspended party can take a side in a recovery that has frozen the seat, but can't cause a freeze.
+fn is_barred(keys: &SeatKeys, party: Initiator) -> bool {
+    let freezes = |recovery: &Recovery| recovery.initiator != Initiator::AllOthers;
+    keys.suspended.contains(&party) && !keys.recovery.as_ref().is_some_and(freezes)
+}
+
+/// Records that a party names a wallet, which starts, corrects, contests or ends a recovery.
 fn announce(
     storage: &mut dyn Storage,
     env: &Env,
-    response: Response,
+    mut response: Response,
     seat: SeatId,
     wallet: Wallet,
-    initiator: Initiator,
+    party: Initiator,
 ) -> Result<Response, ContractError> {
     let now = env.block.time.seconds();
+    let holder = live(storage, seat)?;
     let mut keys = SeatKeys::load(storage, now, seat)?;
-    keys.approvals.clear();
-    let mut endorsed = initiator.is_own().then(|| wallet.clone());
-    let response = match keys.recovery.take() {
-        Some(earlier) if earlier.state == RecoveryState::Upheld => {
-            return Err(RecoveryError::Upheld { seat }.into());
-        }
-        // The member's own guardians or code side with a current wallet against the group.
-        Some(earlier)
-            if earlier.is_contested()
-                && !earlier.initiator.is_own()
-                && initiator.is_own()
-                && earlier.wallet != wallet
-                && live(storage, seat)?.acts(wallet.key(), now) =>
-        {
-            response.add_event(RecoveryEvent::RecoveryEnded { seat })
-        }
-        Some(mut earlier) if stands_against(&earlier, &wallet, initiator) => {
-            earlier.endorsed = endorsed.or(earlier.endorsed);
-            let mut response = response;
-            if earlier.wallet != wallet && !earlier.is_contested() {
-                earlier.state = RecoveryState::Contested(Height(env.block.height));
-                response = response.add_event(RecoveryEvent::RecoveryContested { seat });
-            }
-            keys.recovery = Some(earlier);
-            response
-        }
-        earlier => {
-            endorsed = endorsed.or(earlier.and_then(|earlier| earlier.endorsed));
-            let mut least = ALL_OTHERS_NOTICE_SECONDS;
-            if initiator != Initiator::AllOthers {
-                least = MIN_RECOVERY_NOTICE_SECONDS;
-                keys.next_plan = None;
-                membership::cancel_pending(storage, env, seat)?;
-            }
-            let recovery = keys.recovery.insert(Recovery {
-                wallet,
-                initiator,
-                from: notice_end(storage, env, least)?,
-                state: RecoveryState::Announced,
-                contested_by_seat: false,
-                endorsed,
-            });
-            report(response, seat, recovery)
-        }
+    if is_barred(&keys, party) {
+        return Err(RecoveryError::Suspended { seat }.into());
+    }
+    // Any other party replaces a recovery by all other members.
+    let stands = |earlier: &Recovery| {
+        earlier.initiator != Initiator::AllOthers || party == Initiator::AllOthers
     };
+    let Some(mut recovery) = keys.recovery.take().filter(stands) else {
+        // The member meant to end a recovery, which something else has ended first.
+        if party.is_own() && holder.keys() == [wallet.key()] {
+            return Err(RecoveryError::OnlyWallet { seat }.into());
+        }
+        keys.end_recovery();
+        keys.dispute.since = Cutoff::now(storage, env)?;
+        keys.dispute.name(party, &wallet);
+        return start_notice(storage, env, response, (seat, keys), wallet, party);
+    };
+    if recovery.state == RecoveryState::Upheld {
+        return Err(RecoveryError::Upheld { seat }.into());
+    }
+    // The member may be reporting a theft, of which the voters on an earlier proposal knew nothing.
+    if party.is_own() && recovery.endorsed.is_none() {
+        keys.dispute.since = Cutoff::now(storage, env)?;
+    }
+    keys.dispute.name(party, &wallet);
+    if recovery.wallet != wallet && !recovery.is_contested() {
+        // An initiator can correct itself for as long as it is the only party.
+        if keys.dispute.named.len() == 1 {
+            return start_notice(storage, env, response, (seat, keys), wallet, party);
+        }
+        recovery.state = RecoveryState::Contested(Height(env.block.height));
+        response = response.add_event(RecoveryEvent::RecoveryContested { seat });
+    }
+    if keys.dispute.is_called_off(&recovery, &holder, now) {
+        keys.call_off(recovery.initiator);
+        response = response.add_event(RecoveryEvent::RecoveryEnded { seat });
+    } else {
+        recovery.endorsed = keys.dispute.best_endorsed(&recovery.wallet);
+        keys.recovery = Some(recovery);
+    }
     keys.save(storage, seat);
     Ok(response)
 }
 
-/// Whether an earlier recovery stays when another is announced. An initiator can correct its own uncontested one, which
-/// restarts the notice, and any other initiator replaces one by all other members.
-fn stands_against(earlier: &Recovery, wallet: &Wallet, initiator: Initiator) -> bool {
-    match earlier.initiator == initiator {
-        true => earlier.is_contested() || earlier.wallet == *wallet,
-        false => earlier.initiator != Initiator::AllOthers,
+fn start_notice(
+    storage: &mut dyn Storage,
+    env: &Env,
+    response: Response,
+    (seat, mut keys): (SeatId, SeatKeys),
+    wallet: Wallet,
+    initiator: Initiator,
+) -> Result<Response, ContractError> {
+    let mut least = ALL_OTHERS_NOTICE_SECONDS;
+    if initiator != Initiator::AllOthers {
+        least = MIN_RECOVERY_NOTICE_SECONDS;
+        keys.next_plan = None;
+        membership::cancel_pending(storage, env, seat)?;
     }
+    let recovery = keys.recovery.insert(Recovery {
+        endorsed: initiator.is_own().then(|| wallet.clone()),
+        wallet,
+        initiator,
+        from: notice_end(storage, env, least)?,
+        state: RecoveryState::Announced,
+        contested_by_seat: false,
+    });
+    let response = report(response, seat, recovery);
+    keys.save(storage, seat);
+    Ok(response)
 }
 
 fn report(response: Response, seat: SeatId, recovery: &Recovery) -> Response {

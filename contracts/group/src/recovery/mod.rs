@@ -8,6 +8,7 @@
 //! stake in between.
 
 pub(crate) mod announcing;
+mod dispute;
 pub(crate) mod freeze;
 pub(crate) mod plan;
 pub(crate) mod settling;

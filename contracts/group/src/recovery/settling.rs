@@ -7,8 +7,9 @@ use crate::events::RecoveryEvent;
 use crate::msg::{Height, Initiator, ProposalId, Recovery, RecoveryState, SeatId};
 use crate::permission::Caller;
 use crate::proposals::book;
+use crate::proposals::cutoff::Cutoff;
 use crate::recovery::announcing::check_wallet;
-use crate::seats::keys::SeatKeys;
+use crate::seats::keys::{SeatKeys, mark_recovered};
 use crate::seats::live::{gone, still_there};
 use crate::seats::membership;
 use crate::wallet::Wallet;
@@ -25,10 +26,11 @@ fn take(
 }
 
 /// Message: contests the recovery of the sender's seat. A recovery by all other members ends instead, because that way
-/// exists for groups that can't decide without this seat.
+/// exists for groups that can't decide without this seat. Any other ends if the member's guardians or code have named
+/// the sender.
 ///
 /// # Errors
-/// No recovery is announced, or the seat has already contested it, or it is upheld.
+/// No recovery is announced, or the sender has already contested it, or it is upheld.
 #[inline(never)]
 pub fn contest(
     deps: DepsMut,
@@ -36,18 +38,31 @@ pub fn contest(
     info: &MessageInfo,
     caller: Caller,
 ) -> Result<Response, ContractError> {
-    let (seat, _) = caller.seat(info)?;
+    let (seat, holder) = caller.seat(info)?;
+    let sender = info.sender.as_str();
     let (mut keys, mut recovery) = take(deps.storage, env, seat)?;
     match recovery.state {
         RecoveryState::Announced => {
             recovery.state = RecoveryState::Contested(Height(env.block.height));
         }
-        RecoveryState::Contested(_) if !recovery.contested_by_seat => {}
+        RecoveryState::Contested(_) if !keys.dispute.is_contested_by(sender) => {}
         RecoveryState::Contested(_) => return Err(RecoveryError::Contested { seat }.into()),
         RecoveryState::Upheld => return Err(RecoveryError::Upheld { seat }.into()),
     }
+    // The submitter decides which of several signers is the sender, so such a seat contests with all its wallets.
+    let signs_jointly = holder.wallets().is_some_and(|own| own.signatures() > 1);
+    for key in holder.keys() {
+        if signs_jointly || key == sender {
+            keys.dispute.contested_by.push(key.into());
+        }
+    }
+    let now = env.block.time.seconds();
     let mut event = RecoveryEvent::RecoveryEnded { seat };
-    if recovery.initiator != Initiator::AllOthers {
+    if recovery.initiator == Initiator::AllOthers
+        || keys.dispute.is_called_off(&recovery, &holder, now)
+    {
+        keys.call_off(recovery.initiator);
+    } else {
         recovery.contested_by_seat = true;
         keys.recovery = Some(recovery);
         event = RecoveryEvent::RecoveryContested { seat };
@@ -84,6 +99,8 @@ pub fn complete(
         return Err(RecoveryError::TooEarly { from, now }.into());
     }
     membership::replace_wallets(&mut deps, env, seat, recovery.wallet)?;
+    let completed = Cutoff::now(deps.storage, env)?;
+    mark_recovered(deps.storage, seat, completed);
     Ok(Response::new().add_event(RecoveryEvent::SeatRecovered { seat, wallet }))
 }
 
@@ -107,7 +124,7 @@ pub(crate) fn check(
         if !is_disputed {
             return Err(RecoveryError::NotContested { seat }.into());
         }
-        if keys.plan.is_some() && recovery.endorsed.as_ref() != Some(wallet) {
+        if keys.plan.is_some() && !keys.dispute.endorses(wallet.key()) {
             let wallet = wallet.key().into();
             return Err(RecoveryError::NotEndorsed { seat, wallet }.into());
         }
@@ -139,13 +156,13 @@ pub(crate) fn settle(
         }
         None => {
             // A stolen code or hostile guardians could otherwise freeze the seat again before the member can replace them.
-            if recovery.initiator.is_own() && recovery.contested_by_seat {
-                keys.plan = None;
+            if recovery.contested_by_seat {
+                keys.suspend(recovery.initiator);
             }
+            keys.end_recovery();
             response.add_event(RecoveryEvent::RecoveryEnded { seat })
         }
     };
-    keys.approvals.clear();
     keys.save(deps.storage, seat);
     Ok(response)
 }

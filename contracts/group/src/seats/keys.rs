@@ -7,11 +7,23 @@ use folkmoot_rules::Height;
 use folkmoot_wire::{Decode, Encode};
 
 use crate::limits::OFFER_SECONDS;
-use crate::msg::{Approval, Recovery, RecoveryPlan, SeatId};
+use crate::msg::{Approval, Initiator, Recovery, RecoveryPlan, SeatId};
+use crate::proposals::cutoff::Cutoff;
 use crate::storage::{after, page};
 use crate::table::Table;
+use crate::wallet::Wallet;
 
 const KEYS: Table<u32, SeatKeys> = Table::new("I");
+const RECOVERED: Table<u32, Cutoff> = Table::new("8");
+
+/// Returns when the seat's latest recovery was completed.
+pub(crate) fn last_recovered(storage: &dyn Storage, seat: SeatId) -> StdResult<Cutoff> {
+    Ok(RECOVERED.may_load(storage, seat.0)?.unwrap_or_default())
+}
+
+pub(crate) fn mark_recovered(storage: &mut dyn Storage, seat: SeatId, now: Cutoff) {
+    RECOVERED.save(storage, seat.0, &now);
+}
 
 /// A change that one wallet can begin alone, and that has an effect later.
 #[derive(Encode, Decode, Clone, Debug, PartialEq, Eq)]
@@ -54,6 +66,22 @@ pub(crate) struct SeatKeys {
     /// At most one for each approving seat.
     pub approvals: Vec<Approval>,
     pub recovery: Option<Recovery>,
+    // Records of contract 0.4.0 end here, so the remaining fields are read as empty.
+    pub dispute: Dispute,
+    /// The parties whose recovery has been called off under the current plan.
+    pub called_off: Vec<Initiator>,
+    /// The parties of the current plan that can't start a recovery.
+    pub suspended: Vec<Initiator>,
+}
+
+/// Each party's position on the pending recovery. It is empty while there is none.
+#[derive(Encode, Decode, Clone, Debug, Default)]
+pub(crate) struct Dispute {
+    /// An earlier proposal can't end the recovery.
+    pub since: Cutoff,
+    pub named: Vec<(Initiator, Wallet)>,
+    /// The keys of the seat's wallets that have contested.
+    pub contested_by: Vec<String>,
 }
 
 impl SeatKeys {
@@ -88,6 +116,13 @@ impl SeatKeys {
     fn at(mut self, now: u64) -> Self {
         if let Some(next) = self.next_plan.take_if(|next| next.from <= now) {
             self.plan = (!next.plan.is_empty()).then_some(next);
+            self.called_off.clear();
+            self.suspended.clear();
+        }
+        if let Some(recovery) = &self.recovery
+            && self.dispute.named.is_empty()
+        {
+            self.dispute.named = named_in(recovery);
         }
         self.approvals.retain(|approval| now < approval.until);
         self
@@ -103,4 +138,16 @@ impl SeatKeys {
         let begun = self.begun(&KeyChange::Offer(key.into()))?;
         Some(begun.at.saturating_add(OFFER_SECONDS))
     }
+}
+
+/// Reconstructs the parties' choices for a recovery of contract 0.4.0, which kept one endorsement without its author.
+/// The guardians are assumed, so that a stolen code can't replace it.
+fn named_in(recovery: &Recovery) -> Vec<(Initiator, Wallet)> {
+    let mut named = vec![(recovery.initiator, recovery.wallet.clone())];
+    if let Some(endorsed) = &recovery.endorsed
+        && (*endorsed != recovery.wallet || !recovery.initiator.is_own())
+    {
+        named.push((Initiator::OwnGuardians, endorsed.clone()));
+    }
+    named
 }

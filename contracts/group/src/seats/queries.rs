@@ -90,6 +90,9 @@ pub(crate) fn keys(
             let (plan, from) = (next.plan, next.from);
             pending.push(PendingChange::Plan { plan, from });
         }
+        for initiator in keys.suspended {
+            pending.push(PendingChange::Suspended { initiator });
+        }
         views.push(KeysView {
             seat: id,
             plan: keys.plan.map(|dated| dated.plan).unwrap_or_default(),

@@ -47,6 +47,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         recoveries = under_way(&mut page, wallet, &found).await;
         let early = progress::before_start(req, wallet.key());
         recoveries.extend(early.into_iter().map(|status| (status, None)));
+        recoveries.extend(progress::how_to_call_off(req, wallet.key()).map(|help| (help, None)));
         shown = short_code::find(req, &short_code(wallet)).await?;
     }
     page.screen(&Screen {

@@ -106,3 +106,15 @@ pub(super) fn before_start(req: &RequestContext, key: &str) -> Vec<String> {
     }
     all
 }
+
+/// Explains how to end the recovery, if the seat of this key has contested one and has a plan.
+pub(super) fn how_to_call_off(req: &RequestContext, key: &str) -> Option<String> {
+    req.chain.groups.values().find_map(|group| {
+        let seats = &group.state.seats;
+        let keys = seats.keys(seats.of(key)?.seat)?;
+        let recovery = keys.recovery.as_ref()?;
+        let can_end =
+            recovery.is_contested() && recovery.contested_by_seat && !keys.plan.is_empty();
+        can_end.then(|| req.t("recovery-how-to-call-off"))
+    })
+}

@@ -15,13 +15,28 @@ pub(crate) fn contested(group: &Group) -> impl Iterator<Item = (SeatId, &Recover
     recoveries.filter(|(_, recovery)| recovery.is_contested())
 }
 
-/// Offers to end each recovery or to uphold it. The member's own guardians or code decide which wallet can be upheld.
+/// Offers to end each recovery or to uphold it, with a choice of wallets if the parties disagree.
 pub(crate) fn read(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let req = form.req;
     let options = contested(group).flat_map(|(seat, recovery)| {
-        let new = recovery.endorsed.as_ref().unwrap_or(&recovery.wallet);
-        [None, Some(new)].map(|wallet| {
-            let label = describe(&req.words, &req.member_name(group, seat), wallet);
+        let rival = recovery
+            .endorsed
+            .as_ref()
+            .filter(|endorsed| **endorsed != recovery.wallet);
+        let outcomes = [None, Some(&recovery.wallet)]
+            .into_iter()
+            .chain(rival.map(Some));
+        outcomes.map(move |wallet| {
+            let mut label = describe(&req.words, &req.member_name(group, seat), wallet);
+            if wallet.is_some() && rival.is_some() {
+                let key = if wallet == rival {
+                    "uphold-later"
+                } else {
+                    "uphold-first"
+                };
+                let by = req.words.term("recovery-by", recovery.initiator.as_str());
+                label = say!(req.words, key, action = label, by = by);
+            }
             let value = format!("{seat}-{}", wallet.map_or("end", Wallet::key));
             let wallet = wallet.cloned();
             (Action::SettleRecovery { seat, wallet }, value, label)

@@ -238,6 +238,9 @@ fn key_changes(req: &RequestContext, group: &Group, keys: &KeysView, is_own: boo
         let (warning, stop) = match change {
             // `wallet_changes` lists offers, because groups of earlier releases have them too.
             PendingChange::Offer { .. } => return None,
+            PendingChange::Suspended { .. } => {
+                return Some(Pending::new(words.pending_change(change), None));
+            }
             PendingChange::Plan { plan, from } => {
                 let (at, plan) = (
                     words.moment(*from, req.now()),
@@ -318,26 +321,36 @@ fn own_code(req: &RequestContext, wallet: &Wallet, is_own: bool) -> Option<Strin
 fn recovery(
     req: &RequestContext,
     group: &Group,
-    KeysView { seat, .. }: &KeysView,
+    KeysView { seat, plan, .. }: &KeysView,
     recovery: &Recovery,
     is_own: bool,
 ) -> Pending {
     let is_frozen = group.is_frozen(*seat, req.now());
-    let may_contest =
-        is_own && !recovery.contested_by_seat && recovery.state != RecoveryState::Upheld;
+    let is_open = is_own && recovery.state != RecoveryState::Upheld;
+    // Calling a recovery off needs a contest by the very wallet that the code names.
+    let has_several_wallets = group
+        .state
+        .seats
+        .get(*seat)
+        .is_some_and(|member| member.holder.keys().len() > 1);
+    let may_call_off = is_open && recovery.contested_by_seat && !plan.is_empty();
+    let may_contest = is_open && !recovery.contested_by_seat || may_call_off && has_several_wallets;
+    let call_off = may_call_off.then(|| req.link("call-off-recovery", crate::recovery::lost::PATH));
     let contest = may_contest.then(|| req.action_link(group, "contest-recovery", &[]));
     let settle = (recovery.is_contested() && is_frozen)
         .then(|| req.propose_link(group, "settle-recovery", &[]));
     let mut pending = Pending {
         key: None,
         warnings: vec![progress::started(req, recovery)],
-        actions: Buttons::new(contest.into_iter().chain(settle)),
+        actions: Buttons::new(call_off.into_iter().chain(contest).chain(settle)),
         help: None,
     };
     (pending.warnings).extend(own_code(req, &recovery.wallet, is_own));
     (pending.warnings).extend(is_frozen.then(|| req.t("seat-frozen")));
     if !recovery.is_contested() {
         pending.help = Some(req.t("recovery-completed-by"));
+    } else if may_call_off {
+        pending.help = Some(req.t("recovery-how-to-call-off"));
     } else if is_frozen {
         pending.help = Some(req.t("recovery-how-to-settle"));
     }

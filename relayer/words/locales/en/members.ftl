@@ -271,6 +271,10 @@ vote-is-final-private = Only members see your name and your reason. You can't ch
 propose-settle-recovery = Settle a contested recovery
 field-settlement = What should happen?
 settle-by-ending = Cancel the recovery, so that { $name } keeps the current passkeys
+uphold-first = { $action }: the one first named by { $by }
+uphold-later = { $action }: the one that the member's guardians or recovery code named later
+call-off-recovery = Cancel the recovery without a vote
+recovery-how-to-call-off = You can cancel this recovery without a vote. Sign in with the passkey that contested it. Then enter your recovery code, or ask your guardians to approve that passkey.
 
 ## The progress of invitations
 

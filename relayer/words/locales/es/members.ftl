@@ -271,6 +271,10 @@ vote-is-final-private = Solo los miembros ven tu nombre y tu motivo. Después no
 propose-settle-recovery = Resolver una recuperación impugnada
 field-settlement = ¿Qué debe ocurrir?
 settle-by-ending = Cancelar la recuperación, y que { $name } conserve sus llaves actuales
+uphold-first = { $action }: la indicada primero mediante { $by }
+uphold-later = { $action }: la que indicaron después sus personas de confianza o su código de recuperación
+call-off-recovery = Cancelar la recuperación sin votación
+recovery-how-to-call-off = Puedes cancelar esta recuperación sin votación. Inicia sesión con la llave de acceso que la impugnó. Después introduce tu código de recuperación, o pide a tus personas de confianza que aprueben esa llave.
 
 ## The progress of invitations
 

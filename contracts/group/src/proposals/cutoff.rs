@@ -1,0 +1,35 @@
+//! Tells whether a proposal was written before an event, so that an old decision can't act on a newer state.
+
+use cosmwasm_std::{Env, StdResult, Storage};
+use folkmoot_wire::{Decode, Encode};
+
+use crate::error::ContractError;
+use crate::msg::ProposalId;
+use crate::proposals::book;
+
+/// The position of an event among the group's proposals, which is exact even within a block. The default is earlier
+/// than every proposal.
+#[derive(Encode, Decode, Clone, Copy, Debug, Default)]
+pub(crate) struct Cutoff {
+    last_proposal: ProposalId,
+    /// In Unix seconds.
+    pub at: u64,
+}
+
+impl Cutoff {
+    pub(crate) fn now(storage: &dyn Storage, env: &Env) -> StdResult<Self> {
+        Ok(Self {
+            last_proposal: book::last(storage)?,
+            at: env.block.time.seconds(),
+        })
+    }
+
+    /// Whether the proposal's current version is older than the event.
+    pub(crate) fn outdates(
+        self,
+        storage: &dyn Storage,
+        id: ProposalId,
+    ) -> Result<bool, ContractError> {
+        Ok(id <= self.last_proposal && book::load_record(storage, id)?.opened_at <= self.at)
+    }
+}

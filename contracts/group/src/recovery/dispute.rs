@@ -1,0 +1,95 @@
+//! The pure rules that weigh the parties to a recovery against each other.
+//!
+//! Each party's choice is kept separately until the recovery ends. No party can erase another's, so the order of their
+//! messages gives no advantage.
+
+use crate::msg::{Initiator, Recovery};
+use crate::seats::keys::{Dispute, SeatKeys};
+use crate::seats::seat::Seat;
+use crate::wallet::Wallet;
+
+impl Dispute {
+    /// Replaces a party's choice. The member and a thief can both have the code, so the code can't retract a wallet on
+    /// which it agrees with another party.
+    pub(super) fn name(&mut self, party: Initiator, wallet: &Wallet) {
+        let mut named = Vec::new();
+        for (by, earlier) in &self.named {
+            let is_agreed =
+                party == Initiator::Code && earlier != wallet && self.support(earlier) > 1;
+            if *by != party || is_agreed {
+                named.push((*by, earlier.clone()));
+            }
+        }
+        named.push((party, wallet.clone()));
+        self.named = named;
+    }
+
+    fn support(&self, wallet: &Wallet) -> usize {
+        self.named
+            .iter()
+            .filter(|(_, named)| named == wallet)
+            .count()
+    }
+
+    /// Whether the member's own guardians or code have named the wallet with this key.
+    pub(super) fn endorses(&self, key: &str) -> bool {
+        let mut named = self.named.iter();
+        named.any(|(party, wallet)| party.is_own() && wallet.key() == key)
+    }
+
+    /// Chooses the endorsed wallet that clients offer beside the announced wallet.
+    pub(super) fn best_endorsed(&self, announced: &Wallet) -> Option<Wallet> {
+        let own = self.named.iter().filter(|(party, _)| party.is_own());
+        let best = own.max_by_key(|(party, wallet)| {
+            (
+                wallet != announced,
+                self.support(wallet),
+                *party == Initiator::OwnGuardians,
+            )
+        });
+        best.map(|(_, wallet)| wallet.clone())
+    }
+
+    /// Whether the member's guardians or code have named a wallet that contests. It must be the same wallet, or a thief
+    /// could lift the freeze by contesting when the code names the member's other wallet.
+    pub(super) fn is_called_off(&self, recovery: &Recovery, seat: &Seat, now: u64) -> bool {
+        // Contract 0.4.0 didn't record which wallet contested.
+        let is_unrecorded = recovery.contested_by_seat && self.contested_by.is_empty();
+        seat.keys().into_iter().any(|key| {
+            let contests = match is_unrecorded {
+                true => key != recovery.wallet.key(),
+                false => self.is_contested_by(key),
+            };
+            contests && seat.acts(key, now) && self.endorses(key)
+        })
+    }
+
+    pub(super) fn is_contested_by(&self, key: &str) -> bool {
+        self.contested_by.iter().any(|contester| contester == key)
+    }
+}
+
+impl SeatKeys {
+    /// Stops the member's code or guardians from starting recoveries until the plan is replaced. The plan stays in force,
+    /// because without a plan the group could give the seat away.
+    pub(super) fn suspend(&mut self, party: Initiator) {
+        if party.is_own() && !self.suspended.contains(&party) {
+            self.suspended.push(party);
+        }
+    }
+
+    /// Ends a recovery without a decision. The second time suspends its initiator, which could otherwise avoid every
+    /// settlement by ending its recovery and starting another.
+    pub(super) fn call_off(&mut self, initiator: Initiator) {
+        match self.called_off.contains(&initiator) {
+            true => self.suspend(initiator),
+            false => self.called_off.push(initiator),
+        }
+        self.end_recovery();
+    }
+
+    pub(super) fn end_recovery(&mut self) {
+        self.recovery = None;
+        self.dispute = Dispute::default();
+    }
+}

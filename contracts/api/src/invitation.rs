@@ -11,7 +11,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
-use crate::msg::Standing;
+use crate::msg::{SeatView, Standing};
 use crate::wallet::Wallet;
 
 /// The name of the role whose holders can approve a batch without a decision, if it is filled by decision.
@@ -43,7 +43,8 @@ pub struct Batch {
     pub batch: u32,
     /// What was approved.
     pub spec: BatchSpec,
-    /// The membership officer who approved it. The invitations work only while that seat has the role.
+    /// The membership officer who approved it. The invitations work only while that seat has the role, and keeps
+    /// the wallet that approved it.
     pub officer: Option<SeatId>,
     /// The time from which no invitation can be claimed, in Unix seconds.
     pub until: u64,
@@ -51,7 +52,7 @@ pub struct Batch {
     pub wait_until: Option<u64>,
     /// The Merkle root of the invitations that work now. It is empty if there are none.
     pub root: HexBinary,
-    /// The inviter's newest key when the root was set. The root works only while the seat has this key, so a recovery ends it.
+    /// The key that set the root. The root stops working when this key's removal is announced, or a recovery replaces it.
     pub issuer: String,
     /// How many times the root has been set.
     pub revision: u32,
@@ -60,6 +61,16 @@ pub struct Batch {
 }
 
 impl Batch {
+    /// Internal: whether this is the inviter's seat, and is keeping the key that set the root.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_issued_by(&self, seat: &SeatView) -> bool {
+        let mut removals = seat.dropping.iter();
+        seat.seat == self.spec.inviter
+            && seat.holder.keys().contains(&self.issuer.as_str())
+            && removals.all(|removal| removal.wallet.key() != self.issuer)
+    }
+
     /// Returns the time until which the group waits for its founding members, if it is still waiting.
     #[must_use]
     pub fn waits_until(&self, now: u64) -> Option<u64> {

@@ -63,9 +63,12 @@ pub(crate) fn answer(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, Con
         QueryMsg::Keys { start_after, limit } => {
             binary(&seats::queries::keys(deps, env, start_after, limit)?)
         }
-        QueryMsg::Invitations { start_after, limit } => {
-            binary(&seats::batches::list(deps.storage, start_after, limit)?)
-        }
+        QueryMsg::Invitations { start_after, limit } => binary(&seats::batches::list(
+            deps.storage,
+            env.block.time.seconds(),
+            start_after,
+            limit,
+        )?),
         QueryMsg::PendingEntries {} => binary(&treasury::books::pending(deps.storage)?),
         QueryMsg::JointBooks {} => binary(&crate::ventures::state::may_load(deps.storage)?),
         QueryMsg::Bylaws {} => binary(&bylaws::settings::load(deps.storage)?),

@@ -83,7 +83,7 @@ impl Group {
         }
         if !group.sealed {
             check_sealed(deps.as_ref(), env)?;
-            batches::check_founders_joined(deps.storage, env.block.time.seconds())?;
+            batches::check_founders_joined(deps.storage, env)?;
             group.sealed = true;
             group.save(deps.storage);
         }

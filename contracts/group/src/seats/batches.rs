@@ -1,16 +1,20 @@
 //! Storage for batches of invitations, and for the invitations that have been claimed.
 
-use cosmwasm_std::{Order, StdResult, Storage};
+use cosmwasm_std::{Env, Order, StdResult, Storage};
 use folkmoot_api::invitation::Batch;
 
 use crate::error::{ContractError, InvitationError};
-use crate::msg::SeatId;
+use crate::limits::BATCH_SECONDS;
+use crate::msg::{Height, SeatId};
+use crate::seats::{keys, registry};
 use crate::storage::{after, page};
 use crate::table::Table;
 
 const BATCHES: Table<u32, Batch> = Table::new("M");
 /// The seat that each claim created, by batch and index.
 const CLAIMS: Table<(u32, u32), SeatId> = Table::new("1");
+/// The key with which a membership officer approved each batch.
+const APPROVERS: Table<u32, String> = Table::new("9");
 
 /// The number of a group's first batch. Only that one can be for founding members.
 pub(super) const FIRST: u32 = 1;
@@ -18,6 +22,34 @@ pub(super) const FIRST: u32 = 1;
 pub(crate) fn load(storage: &dyn Storage, batch: u32) -> Result<Batch, ContractError> {
     let found = BATCHES.may_load(storage, batch)?;
     Ok(found.ok_or(InvitationError::Unknown { batch })?)
+}
+
+/// Loads a batch as of `now`. An officer's batch ends with the wallet that approved it, which may have been stolen. Its
+/// `until` then goes back to the approval.
+pub(super) fn load_at(
+    storage: &dyn Storage,
+    now: u64,
+    number: u32,
+) -> Result<Batch, ContractError> {
+    let mut batch = load(storage, number)?;
+    if let Some(officer) = batch.officer
+        && now < batch.until
+    {
+        let approved_at = batch.until.saturating_sub(BATCH_SECONDS);
+        let stands = match APPROVERS.may_load(storage, number)? {
+            Some(key) => registry::load(storage, officer)?.stays(&key, now),
+            // Contract 0.4.0 didn't record the key.
+            None => keys::last_recovered(storage, officer)?.at < approved_at,
+        };
+        if !stands {
+            batch.until = approved_at;
+        }
+    }
+    Ok(batch)
+}
+
+pub(super) fn save_approver(storage: &mut dyn Storage, batch: u32, key: String) {
+    APPROVERS.save(storage, batch, &key);
 }
 
 pub(super) fn save(storage: &mut dyn Storage, batch: &Batch) {
@@ -31,11 +63,14 @@ pub(super) fn next_number(storage: &dyn Storage) -> StdResult<u32> {
 
 pub(crate) fn list(
     storage: &dyn Storage,
+    now: u64,
     start_after: Option<u32>,
     limit: Option<u32>,
-) -> StdResult<Vec<Batch>> {
+) -> Result<Vec<Batch>, ContractError> {
     let all = BATCHES.range::<u32>(storage, after(start_after), None, Order::Ascending);
-    all.take(page(limit)).map(|entry| Ok(entry?.1)).collect()
+    all.take(page(limit))
+        .map(|entry| load_at(storage, now, entry?.0))
+        .collect()
 }
 
 pub(super) fn claimed_by(storage: &dyn Storage, place: (u32, u32)) -> StdResult<Option<SeatId>> {
@@ -47,10 +82,15 @@ pub(super) fn mark_claimed(storage: &mut dyn Storage, place: (u32, u32), seat: S
 }
 
 /// Fails while a new group is waiting for its founding members, so that the first to join can't decide for the rest.
-pub(crate) fn check_founders_joined(storage: &dyn Storage, now: u64) -> Result<(), ContractError> {
-    if let Some(batch) = BATCHES.may_load(storage, FIRST)?
-        && let Some(until) = batch.waits_until(now)
-    {
+pub(crate) fn check_founders_joined(storage: &dyn Storage, env: &Env) -> Result<(), ContractError> {
+    let Some(mut batch) = BATCHES.may_load(storage, FIRST)? else {
+        return Ok(());
+    };
+    // A member who joined in this block can't vote on a proposal that opens in it.
+    let before = registry::totals_at(storage, Height(env.block.height))?.ever;
+    let just_joined = registry::totals(storage)?.ever.saturating_sub(before);
+    batch.claimed = batch.claimed.saturating_sub(just_joined);
+    if let Some(until) = batch.waits_until(env.block.time.seconds()) {
         return Err(InvitationError::Waiting {
             claimed: batch.claimed,
             count: batch.spec.count,

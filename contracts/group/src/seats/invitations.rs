@@ -8,7 +8,7 @@ use crate::action::ActionError;
 use crate::cells::ended::has_ended;
 use crate::cells::group::Group;
 use crate::charter::Filling;
-use crate::error::{ContractError, InvitationError};
+use crate::error::{ContractError, InvitationError, RecoveryError};
 use crate::events::InvitationEvent;
 use crate::limits::{BATCH_SECONDS, MAX_INVITATIONS};
 use crate::msg::{SeatId, SeatSpec};
@@ -118,8 +118,10 @@ pub fn approve_as_officer(
     spec: BatchSpec,
 ) -> Result<Response, ContractError> {
     Group::ready(&mut deps, env)?;
-    let (seat, _) = caller.seat(info)?;
+    let seat = lasting_signer(env, info, caller)?;
     check_officer(deps.storage, env, seat)?;
+    let number = batches::next_number(deps.storage)?;
+    batches::save_approver(deps.storage, number, info.sender.to_string());
     approve(
         deps.storage,
         env,
@@ -127,6 +129,16 @@ pub fn approve_as_officer(
         spec,
         Approval::Officer(seat),
     )
+}
+
+/// Returns the sender's seat, unless the sender is being removed from it.
+fn lasting_signer(env: &Env, info: &MessageInfo, caller: Caller) -> Result<SeatId, ContractError> {
+    let (id, seat) = caller.seat(info)?;
+    let key = info.sender.as_str();
+    match seat.stays(key, env.block.time.seconds()) {
+        true => Ok(id),
+        false => Err(RecoveryError::Dropping { key: key.into() }.into()),
+    }
 }
 
 /// Whoever admits voters can take over the group, so the role doesn't count if it is filled by rotation or acclamation.
@@ -164,10 +176,9 @@ pub fn issue(
     (number, revision): (u32, u32),
     root: HexBinary,
 ) -> Result<Response, ContractError> {
-    let mut batch = batches::load(deps.storage, number)?;
+    let mut batch = batches::load_at(deps.storage, env.block.time.seconds(), number)?;
     let inviter = batch.spec.inviter;
-    let (id, seat) = caller.seat(info)?;
-    if id != inviter {
+    if lasting_signer(env, info, caller)? != inviter {
         let batch = number;
         return Err(InvitationError::NotInviter { batch, inviter }.into());
     }
@@ -183,7 +194,7 @@ pub fn issue(
     if !root.is_empty() {
         check_hash(&root)?;
     }
-    batch.issuer = seat.keys().pop().unwrap_or_default().into();
+    batch.issuer = info.sender.to_string();
     (batch.root, batch.revision) = (root, revision.saturating_add(1));
     batches::save(deps.storage, &batch);
     Ok(
@@ -211,7 +222,8 @@ pub fn claim(
     env: &Env,
     claim: InvitationClaim,
 ) -> Result<Response, ContractError> {
-    let mut batch = batches::load(deps.storage, claim.batch)?;
+    let now = env.block.time.seconds();
+    let mut batch = batches::load_at(deps.storage, now, claim.batch)?;
     let (invitation, index) = (&claim.invitation, claim.invitation.index);
     let place = (claim.batch, index);
     if let Some(seat) = batches::claimed_by(deps.storage, place)? {
@@ -221,10 +233,11 @@ pub fn claim(
     freeze::check(deps.storage, env, batch.spec.inviter)?;
     if let Some(officer) = batch.officer {
         check_officer(deps.storage, env, officer)?;
+        freeze::check(deps.storage, env, officer)?;
     }
     let is_approved =
         index < batch.spec.count && (batch.spec.voting || !invitation.standing.is_core());
-    let is_issued = batch.root == claim.root() && inviter.keys().contains(&batch.issuer.as_str());
+    let is_issued = batch.root == claim.root() && inviter.stays(&batch.issuer, now);
     // A newcomer must not revive a group whose money is already due to its heir.
     if !is_approved || !is_issued || has_ended(deps.storage, env)? {
         return Err(InvitationError::NotIssued.into());

@@ -36,7 +36,7 @@ impl Group {
     /// Whether the inviter still has the key that a batch's root depends on.
     pub fn has_valid_root(&self, batch: &Batch) -> bool {
         let inviter = self.state.seats.of(&batch.issuer);
-        inviter.is_some_and(|seat| seat.seat == batch.spec.inviter)
+        inviter.is_some_and(|seat| batch.is_issued_by(seat))
     }
 
     /// Returns the seat that each claimed invitation of a batch has created, by the invitation's index.

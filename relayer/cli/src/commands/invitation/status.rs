@@ -78,7 +78,7 @@ impl BatchState {
             .iter()
             .find(|one| one.seat == batch.spec.inviter && one.left_at.is_none());
         // Links end with the key that issued them, which may have been stolen. A new root must not revive them.
-        if !inviter.is_some_and(|one| one.holder.keys().contains(&batch.issuer.as_str())) {
+        if !inviter.is_some_and(|seat| batch.is_issued_by(seat)) {
             revision.issued.clear();
         }
         let by_name: HashMap<_, _> = seats.iter().map(|one| (&one.name, one.seat)).collect();

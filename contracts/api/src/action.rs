@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::books::Entry;
 use crate::bylaws::{Bylaws, Election, Tellers};
+use crate::changes::{Bylaw, BylawChange, RuleChange, merge_bylaws};
 use crate::charter::CharterSpec;
 use crate::document::DocumentSpec;
 use crate::invitation::BatchSpec;
@@ -249,7 +250,8 @@ pub enum Action {
         /// The number of the batch.
         batch: u32,
     },
-    /// Replaces the group's bylaws. Open proposals keep theirs. Without other actions, it is decided by an open vote.
+    /// Replaces the group's bylaws, unless they change after it is proposed. Open proposals keep theirs.
+    /// Without other actions, it is decided by an open vote.
     AdoptBylaws(Box<Bylaws>),
     /// Replaces the tellers, who then hold a key ceremony. Without other actions, it is decided by an open vote.
     AppointTellers(Tellers),
@@ -275,6 +277,15 @@ pub enum Action {
     ConfirmEntry(Box<Entry>),
     /// Ends the links with all partners, at most 20, and divides the unspent money in the joint books by their shares.
     CloseVenture {},
+    /// Changes named rules of the charter, and keeps the others as they are when it is executed. The result must be valid.
+    ChangeRules {
+        /// The charter version that the changes were written on. The action fails if one of its rules has since got another value.
+        version: u32,
+        /// 1 to 100 changes, applied in order.
+        changes: Vec<RuleChange>,
+    },
+    /// Changes 1 to 100 named bylaws, and keeps the others. Without other actions, it is decided by an open vote.
+    ChangeBylaws(Vec<BylawChange>),
 }
 
 /// The reason for a veto. Only these three are allowed.
@@ -354,7 +365,10 @@ impl Action {
             | Self::EndReview { .. } => ActionKind::Links,
             Self::AnswerConcern { .. } => ActionKind::Concerns,
             Self::Veto { .. } => ActionKind::Veto,
-            Self::AmendCharter { .. } | Self::AdoptBylaws(_) => ActionKind::AmendCharter,
+            Self::AmendCharter { .. }
+            | Self::AdoptBylaws(_)
+            | Self::ChangeRules { .. }
+            | Self::ChangeBylaws(_) => ActionKind::AmendCharter,
             Self::ProposeUpstream { .. } | Self::WithdrawUpstream { .. } => {
                 ActionKind::ProposeUpstream
             }
@@ -384,10 +398,46 @@ impl Action {
     /// Returns true if the action changes the charter, the bylaws or the code, which every oversight group must review.
     #[must_use]
     pub const fn touches_rules(&self) -> bool {
-        matches!(
-            self,
-            Self::AmendCharter { .. } | Self::AdoptBylaws(_) | Self::Upgrade { .. }
-        )
+        self.changes_charter() || self.changes_bylaws() || matches!(self, Self::Upgrade { .. })
+    }
+
+    /// Returns true if the action replaces the charter or changes part of it.
+    #[must_use]
+    pub const fn changes_charter(&self) -> bool {
+        matches!(self, Self::AmendCharter { .. } | Self::ChangeRules { .. })
+    }
+
+    /// Returns true if the action replaces the bylaws or changes part of them.
+    #[must_use]
+    pub const fn changes_bylaws(&self) -> bool {
+        matches!(self, Self::AdoptBylaws(_) | Self::ChangeBylaws(_))
+    }
+
+    /// Internal: returns the bylaws that the action would put in force, if it changes them and fits the current ones.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn bylaws_after(&self, current: Option<&Bylaws>) -> Option<Bylaws> {
+        match self {
+            Self::AdoptBylaws(bylaws) => Some(Bylaws::clone(bylaws)),
+            Self::ChangeBylaws(changes) => merge_bylaws(current?.clone(), changes).ok(),
+            _ => None,
+        }
+    }
+
+    /// Internal: returns the address of the ballot box that the action would put in force.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn ballot_box(&self) -> Option<&str> {
+        match self {
+            Self::AdoptBylaws(bylaws) => Some(&bylaws.ballot_box),
+            Self::ChangeBylaws(changes) => {
+                changes.iter().rev().find_map(|change| match &change.to {
+                    Bylaw::BallotBox(address) => Some(address.as_str()),
+                    _ => None,
+                })
+            }
+            _ => None,
+        }
     }
 
     /// Returns the funding cycle that pays for the action, if it names one.

@@ -7,6 +7,7 @@ pub mod action;
 pub mod ballot_box;
 pub mod books;
 pub mod bylaws;
+pub mod changes;
 pub mod charter;
 pub mod client;
 pub mod document;

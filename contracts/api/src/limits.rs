@@ -14,6 +14,8 @@ pub const MAX_REASON: usize = 1_000;
 pub const MAX_ACTIONS: usize = 20;
 /// Total bytes of a proposal's actions, which are stored when it opens.
 pub const MAX_ACTION_BYTES: usize = 65_536;
+/// Named changes in one action. Merging can copy the charter once for each.
+pub const MAX_CHANGES: usize = 100;
 /// Coins in one amount. Each denomination is summed when the proposal opens.
 pub const MAX_COINS: usize = 10;
 /// Wallets per seat. They are all validated when the seat is admitted.

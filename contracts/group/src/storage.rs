@@ -7,6 +7,7 @@
 //! | [`proposals::book`](crate::proposals::book) | `p` proposals, `q` their state, `x` texts, `a` actions, `b` ballots, `m` mirrors, `e` failures, `T` deposits |
 //! | [`ballots::objections`](crate::ballots::objections) | `o` objections |
 //! | [`proposals::versions`](crate::proposals::versions) | `v` earlier versions |
+//! | `proposals::outdated` | `7` when the bylaws last changed |
 //! | [`seats::registry`](crate::seats::registry) | `s` seats, `h` their holders, `w` past weights, `t` totals, `u` past totals, `g` group seats, `f` former groups |
 //! | [`roles::roster`](crate::roles::roster) | `R` office holders, `Q` nominations and the use of allowances, `A` allowance payments |
 //! | [`charter::charters`](crate::charter::charters) | `c` the current charter, `d` earlier charters |

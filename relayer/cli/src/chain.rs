@@ -1,6 +1,7 @@
 //! Access to the chain: queries to a group, sending transactions, and interpreting their results.
 
 pub mod code;
+pub mod conflicts;
 pub mod errors;
 pub mod events;
 mod fees;

@@ -167,6 +167,8 @@ fn every_action_has_a_command() {
             "propose GROUP --title T --open-cycle ustake@2027-03-31",
         ),
         ("adopt_bylaws", "bylaws propose GROUP"),
+        ("change_bylaws", "bylaws propose GROUP --file F"),
+        ("change_rules", "charter change GROUP --file F"),
         ("appoint_tellers", "teller appoint GROUP 1 2 3"),
         ("elect", "election call GROUP board"),
         ("upgrade", "group upgrade GROUP 3"),

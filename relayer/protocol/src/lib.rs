@@ -2,6 +2,8 @@
 //!
 //! [`reader`] queries a group's contract. [`intake`] defines how signed ballots and orders are prepared and submitted.
 
+#[doc(hidden)]
+pub mod changes;
 pub mod election;
 pub mod intake;
 pub mod minutes;

@@ -6,7 +6,7 @@
 mod ballot_box;
 mod other_releases;
 mod queries;
-mod version;
+pub(crate) mod version;
 
 use std::marker::PhantomData;
 

@@ -223,6 +223,8 @@ impl<'a> Sealer<'a> {
             | Action::Join { .. }
             | Action::Leave { .. }
             | Action::AmendCharter { .. }
+            | Action::ChangeRules { .. }
+            | Action::ChangeBylaws(_)
             | Action::Appoint { .. }
             | Action::Release { .. }
             | Action::WithdrawUpstream { .. }

@@ -65,6 +65,8 @@ impl Words {
             Action::CloseVenture {} => say!(self, "do-close-venture"),
             Action::Leave { group } => say!(self, "do-leave", group = at(group)),
             Action::AmendCharter { version, .. } => say!(self, "do-amend-charter", version = version),
+            Action::ChangeRules { changes, .. } => say!(self, "do-change-rules", changes = self.rule_changes(changes).join(" ")),
+            Action::ChangeBylaws(changes) => say!(self, "do-change-bylaws", changes = self.bylaw_changes(changes).join(" ")),
             Action::Appoint { seat: id, role: None, .. } => say!(self, "do-appoint-representative", seat = seat(id)),
             Action::Appoint { seat: id, role: Some(role), apprentice } => {
                 let key = if *apprentice { "do-apprentice" } else { "do-appoint" };

@@ -14,25 +14,32 @@ impl Words {
         }
     }
 
-    fn threshold(&self, rule: &Threshold) -> String {
+    /// Describes the share that must say Yes.
+    pub(crate) fn needed_yes(&self, rule: &Threshold) -> String {
         let share = |of| self.share(rule.threshold, rule.strict, of);
-        let quorum = |of| self.share(rule.quorum, false, of);
         let (weight, seats) = match rule.base {
             Base::Cast => ("of-weight-cast", "of-seats-cast"),
             Base::Eligible => ("of-all-weight", "of-all-seats"),
         };
-        let (yes, present) = match rule.count {
-            Count::Weight => (share(weight), quorum("of-all-weight")),
-            Count::Seats => (share(seats), quorum("of-all-seats")),
-            Count::Both => (
-                say!(
-                    self,
-                    "rule-and-of",
-                    first = share(weight),
-                    last = share("of-all-seats")
-                ),
-                self.list([quorum("of-all-weight"), quorum("of-all-seats")]),
+        match rule.count {
+            Count::Weight => share(weight),
+            Count::Seats => share(seats),
+            Count::Both => say!(
+                self,
+                "rule-and-of",
+                first = share(weight),
+                last = share("of-all-seats")
             ),
+        }
+    }
+
+    fn threshold(&self, rule: &Threshold) -> String {
+        let yes = self.needed_yes(rule);
+        let quorum = |of| self.share(rule.quorum, false, of);
+        let present = match rule.count {
+            Count::Weight => quorum("of-all-weight"),
+            Count::Seats => quorum("of-all-seats"),
+            Count::Both => self.list([quorum("of-all-weight"), quorum("of-all-seats")]),
         };
         let compares_votes = matches!((rule.count, rule.base), (Count::Weight, Base::Cast));
         match compares_votes && rule.strict && rule.threshold == Ratio::HALF {

@@ -108,4 +108,7 @@ pub enum ActionError {
         /// The name of the proposal's current status.
         status: &'static str,
     },
+    /// A change to named rules or bylaws can't be applied.
+    #[error(transparent)]
+    Change(crate::changes::ChangeError),
 }

@@ -28,7 +28,7 @@ pub enum ActionKind {
     Seats,
     /// `join`, `leave`, `appoint_house`, `dismiss_house`, `become_house` and `end_review`.
     Links,
-    /// `amend_charter` and `adopt_bylaws`, which replace the group's rules.
+    /// `change_rules`, `change_bylaws`, `amend_charter` and `adopt_bylaws`.
     AmendCharter,
     /// `propose_upstream` and `withdraw_upstream`.
     ProposeUpstream,

@@ -26,13 +26,7 @@ impl CharterSpec {
         agreed: &AgreedFigures,
         heir: Option<&str>,
     ) -> Result<(), CharterError> {
-        self.check_procedures()?;
-        check_round("upstream", &self.upstream.round)?;
-        check_escalation("upstream", &self.upstream.round, &[])?;
-        at_most_a_year("upstream", self.upstream.round.longest(1))?;
-        self.check_periods()?;
-        self.check_lists()?;
-        self.check_roles()?;
+        self.check_consistency()?;
         for account in &self.group_accounts {
             api.addr_validate(account)
                 .map_err(|error| CharterError::GroupAccount {
@@ -46,6 +40,21 @@ impl CharterSpec {
         }
         self.check_houses(agreed)?;
         self.fits(agreed)
+    }
+
+    /// Internal: runs the checks that need neither a chain nor other groups.
+    ///
+    /// # Errors
+    /// A rule is invalid, or contradicts another.
+    #[doc(hidden)]
+    pub fn check_consistency(&self) -> Result<(), CharterError> {
+        self.check_procedures()?;
+        check_round("upstream", &self.upstream.round)?;
+        check_escalation("upstream", &self.upstream.round, &[])?;
+        at_most_a_year("upstream", self.upstream.round.longest(1))?;
+        self.check_periods()?;
+        self.check_lists()?;
+        self.check_roles()
     }
 
     /// Checks that the heir's address is valid, and that a charter with a sunset has an heir.

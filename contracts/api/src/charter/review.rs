@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{AgreedFigures, CharterError, CharterSpec, Procedure, Stage};
 use crate::action::{Action, ActionKind, Bill};
+use crate::changes::apply_rules;
 
 /// A stage in which an oversight group (a house) reviews a decision.
 #[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Debug, PartialEq, Eq)]
@@ -244,7 +245,10 @@ impl CharterSpec {
     /// Returns true if the action could remove, shorten or bypass a review. An upgrade always could.
     fn is_weakened_by(&self, action: &Action) -> bool {
         match action {
-            Action::Upgrade { .. } | Action::AdoptBylaws(_) => true,
+            Action::Upgrade { .. } | Action::AdoptBylaws(_) | Action::ChangeBylaws(_) => true,
+            Action::ChangeRules { changes, .. } => {
+                !apply_rules(self, changes).is_ok_and(|changed| self.is_kept_by(&changed))
+            }
             Action::AmendCharter { charter, .. } => !self.is_kept_by(charter),
             _ => false,
         }

@@ -178,3 +178,22 @@ pub struct KeysView {
     /// The pending recovery, or null if there is none.
     pub recovery: Option<Recovery>,
 }
+
+impl KeysView {
+    /// Internal: returns the plan without its suspended parties, which may be hostile and don't belong in the next plan.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn usable_plan(&self) -> RecoveryPlan {
+        let mut plan = self.plan.clone();
+        for change in &self.pending {
+            match change {
+                PendingChange::Suspended {
+                    initiator: Initiator::Code,
+                } => plan.code = None,
+                PendingChange::Suspended { .. } => plan.guardians.clear(),
+                _ => {}
+            }
+        }
+        plan
+    }
+}

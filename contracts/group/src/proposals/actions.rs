@@ -12,6 +12,7 @@ use crate::charter::AgreedFigures;
 use crate::charter::agreed::{agreed, check_version};
 use crate::charter::amending;
 use crate::charter::charters::charter_in_force;
+use crate::charter::merging::as_replacement;
 use crate::checks::{
     Place, check_concern, check_given, check_lead_time, check_name, check_response_time,
     check_title, check_weight,
@@ -22,7 +23,7 @@ use crate::joint::{links, uplinks, upstream};
 use crate::msg::{ProposalId, ProposalSpec, SeatId, Warning};
 use crate::proposals::book;
 use crate::proposals::calls::{call, upgrade};
-use crate::proposals::foresight::{Obstacle, Outlook, Seen};
+use crate::proposals::foresight::{Obstacle, Outlook, Seen, never};
 use crate::proposals::form::{check_together, checked_holder, cycle_end, not_itself};
 use crate::proposals::rescind::rescind;
 use crate::recovery::{announcing, settling};
@@ -42,6 +43,9 @@ pub(crate) fn check_action(deps: Deps, env: &Env, action: &Action) -> Result<(),
         own: env.contract.address.as_str(),
     };
     check_form(place, action)?;
+    if let Some(replacement) = as_replacement(deps.storage, action)? {
+        return check_action(deps, env, &replacement);
+    }
     match action {
         Action::AmendCharter { version, charter } => {
             check_version(*version, charter_in_force(deps.storage)?.0)?;
@@ -182,6 +186,8 @@ fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
         Action::Invite(spec) => return Ok(invitations::check(spec)?),
         Action::Elect(election) => return Ok(check_line("role", &election.role)?),
         Action::AmendCharter { .. }
+        | Action::ChangeRules { .. }
+        | Action::ChangeBylaws(_)
         | Action::AdoptBylaws(_)
         | Action::AppointTellers(_)
         | Action::CancelInvitations { .. }
@@ -345,6 +351,11 @@ fn look(outlook: &Outlook<'_>, place: usize, action: &Action) -> Seen {
             outlook.house(place, group, action)
         }
         Action::AmendCharter { version, charter } => outlook.charter(place, *version, charter),
+        Action::ChangeRules { .. } | Action::ChangeBylaws(_) => {
+            check_action(outlook.deps, outlook.env, action).map_err(never)?;
+            let replacement = as_replacement(outlook.deps.storage, action).map_err(never)?;
+            replacement.map_or(Ok(()), |replacement| look(outlook, place, &replacement))
+        }
         Action::OpenCycle { denom, ends_at } => outlook.cycle(place, denom, *ends_at),
         Action::Upgrade { code_id } => outlook.code(*code_id),
         Action::Call { contract, msg, .. } => outlook.call(contract, msg),
@@ -452,6 +463,12 @@ pub(crate) fn perform(
             Ok(response.add_submessages(msg))
         }
         Action::AdoptBylaws(bylaws) => settings::adopt(deps, response, bylaws),
+        Action::ChangeRules { .. } | Action::ChangeBylaws(_) => {
+            match as_replacement(deps.storage, &action)? {
+                Some(replacement) => perform(deps, env, response, place, replacement),
+                None => Ok(response),
+            }
+        }
         Action::AppointTellers(tellers) => {
             settings::appoint_tellers(deps.storage, response, place.0, tellers)
         }

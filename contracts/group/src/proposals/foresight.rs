@@ -91,9 +91,7 @@ impl Outlook<'_> {
 
     /// Whether the proposal amends the charter.
     pub(crate) fn amends(&self) -> bool {
-        self.actions
-            .iter()
-            .any(|action| matches!(action, Action::AmendCharter { .. }))
+        self.actions.iter().any(Action::changes_charter)
     }
 
     pub(crate) fn role(&self, name: &str) -> Seen {
@@ -170,8 +168,7 @@ impl Outlook<'_> {
     }
 
     pub(crate) fn charter(&self, place: usize, version: u32, spec: &CharterSpec) -> Seen {
-        let amends = |action: &Action| matches!(action, Action::AmendCharter { .. });
-        if self.earlier(place).any(amends) {
+        if self.earlier(place).any(Action::changes_charter) {
             return Err(never(ActionError::Outdated {
                 what: "charter version",
                 written: version,

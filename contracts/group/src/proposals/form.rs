@@ -1,5 +1,7 @@
 //! Stateless checks that several actions share.
 
+use folkmoot_api::changes::ChangeError;
+
 use crate::action::{Action, ActionError};
 use crate::checks::Place;
 use crate::error::{BylawsError, ContractError, LinkError, TreasuryError};
@@ -42,10 +44,19 @@ pub(crate) fn not_itself(action: &Action) -> Result<(), ContractError> {
     }
 }
 
-/// Checks that a rescission, a veto or an election is the only action in its proposal.
+/// Checks that a rescission, a veto or an election is the only action in its proposal, and that no action undoes
+/// another's bylaws.
 pub(crate) fn check_together(actions: &[Action]) -> Result<(), ContractError> {
     if actions.len() > 1 && actions.iter().any(|action| action.kind().is_none()) {
         return Err(ActionError::RescindAlone.into());
+    }
+    if actions
+        .iter()
+        .filter(|action| action.changes_bylaws())
+        .count()
+        > 1
+    {
+        return Err(ActionError::Change(ChangeError::BylawsTwice).into());
     }
     if actions.len() > 1 && veto::is_among(actions) {
         return Err(ActionError::VetoAlone.into());

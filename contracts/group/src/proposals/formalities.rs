@@ -53,7 +53,7 @@ pub(super) fn apply(
         }
         // These must be decided before another decision takes effect.
         [Action::Veto { .. } | Action::Rescind { .. }] => needs_notice = false,
-        [Action::AdoptBylaws(_) | Action::AppointTellers(_)] => {
+        [Action::AdoptBylaws(_) | Action::ChangeBylaws(_) | Action::AppointTellers(_)] => {
             obstacle = Some("another kind of proposal")
         }
         [Action::Elect(election)] => {

@@ -1,12 +1,26 @@
 //! Stops a decision whose subject has changed since it was proposed. Anybody can execute a passed proposal, weeks after
 //! the vote.
 
-use cosmwasm_std::{Env, Storage};
+use cosmwasm_std::{Env, StdResult, Storage};
+use folkmoot_api::changes::ChangeError;
 
-use crate::action::Action;
+use crate::action::{Action, ActionError};
 use crate::error::{ContractError, RecoveryError};
 use crate::msg::ProposalId;
+use crate::proposals::cutoff::Cutoff;
 use crate::seats::keys::{SeatKeys, last_recovered};
+use crate::table::Single;
+
+const BYLAWS_CHANGED: Single<Cutoff> = Single::new("7");
+
+/// Records that these actions are being executed, if that outdates other proposals.
+pub(super) fn record(storage: &mut dyn Storage, env: &Env, actions: &[Action]) -> StdResult<()> {
+    if actions.iter().any(Action::changes_bylaws) {
+        let now = Cutoff::now(storage, env)?;
+        BYLAWS_CHANGED.save(storage, &now);
+    }
+    Ok(())
+}
 
 /// Covers the actions that name no version or revision of their own.
 pub(super) fn check(
@@ -25,6 +39,10 @@ pub(super) fn check(
             Action::RecoverSeat { seat, .. } => (
                 last_recovered(storage, seat)?,
                 RecoveryError::Newer { seat }.into(),
+            ),
+            Action::AdoptBylaws(_) => (
+                BYLAWS_CHANGED.may_load(storage)?.unwrap_or_default(),
+                ActionError::Change(ChangeError::BylawsOutdated).into(),
             ),
             _ => continue,
         };

@@ -3,13 +3,13 @@
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
-use folkmoot_api::action::Action;
 use folkmoot_api::bylaws::{Bylaws, BylawsView};
 use folkmoot_chain::Client;
 use folkmoot_embedded::BALLOT_BOX_WASM;
 use folkmoot_founding::StandardBox;
 use folkmoot_input::document::{Format, from_value};
 use folkmoot_presets::{Preset, Setting, default_bylaws};
+use folkmoot_protocol::changes::bylaws_action;
 use serde::Serialize;
 use serde_json::{Map, Value};
 
@@ -140,7 +140,8 @@ async fn propose(
         };
         print_stderr(&format!("{outcome} at {}.", bylaws.ballot_box));
     }
-    let action = Action::AdoptBylaws(Box::new(bylaws));
+    let current = reader.bylaws().await?.bylaws;
+    let action = bylaws_action(&reader.group().await?, current.as_ref(), bylaws);
     output.print(&open_with_action(session, &args.group, args.title, action).await?)
 }
 

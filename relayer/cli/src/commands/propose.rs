@@ -10,8 +10,11 @@ use clap::Args;
 use cosmwasm_std::Coin;
 use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::bylaws::Formalities;
+use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::charter::Procedure;
-use folkmoot_api::msg::{ExecuteMsg, GroupView, ProposalSpec, SeatId, SeatSpec, Standing, Text};
+use folkmoot_api::msg::{
+    CharterView, ExecuteMsg, GroupView, ProposalSpec, SeatId, SeatSpec, Standing, Text,
+};
 use folkmoot_api::wallet::Holder;
 use folkmoot_protocol::procedure::effective_procedure;
 use folkmoot_rules::ProposalId;
@@ -21,6 +24,7 @@ use self::oversight::HouseArgs;
 use self::payees::{Payee, aside, payees};
 use crate::args::ActingArgs;
 use crate::ballot_box::progress::Progress;
+use crate::chain::conflicts;
 use crate::chain::events;
 use crate::chain::events::ProposalWarning;
 use crate::chain::reader::Reader;
@@ -193,6 +197,19 @@ fn text(text: Option<String>, file: Option<PathBuf>, carry: bool) -> Result<Text
     })
 }
 
+/// Reads the charter that is to follow `current`.
+pub fn next_charter(current: &CharterView, path: &Path) -> Result<CharterSpec, CliError> {
+    let mut charter = input::read_charter(path)?;
+    // Without an heir, the contract falls back on the founder, who on a site is the host.
+    let nobody = current
+        .charter
+        .heir
+        .clone()
+        .filter(|heir| folkmoot_words::is_nobody(heir));
+    charter.heir = charter.heir.or(nobody);
+    Ok(charter)
+}
+
 async fn actions(args: ActionArgs, reader: &Reader<'_>) -> Result<Vec<Action>, CliError> {
     let payments = args.spend.iter().chain(&args.contribute);
     let paid = payments
@@ -232,13 +249,8 @@ async fn actions(args: ActionArgs, reader: &Reader<'_>) -> Result<Vec<Action>, C
     actions.extend(args.appoint.into_iter().map(Action::appoint));
     actions.extend(args.release.into_iter().map(Action::release));
     if let Some(path) = args.amend_charter {
-        let (current, mut charter) = (reader.charter().await?, input::read_charter(&path)?);
-        // Without an heir, the contract falls back on the founder, who on a site is the host.
-        let nobody = current
-            .charter
-            .heir
-            .filter(|heir| folkmoot_words::is_nobody(heir));
-        charter.heir = charter.heir.or(nobody);
+        let current = reader.charter().await?;
+        let charter = next_charter(&current, &path)?;
         actions.push(Action::AmendCharter {
             version: current.version,
             charter: Box::new(charter),
@@ -316,6 +328,9 @@ pub async fn open(
     let (title, actions) = (proposal.title.clone(), proposal.actions.clone());
     let mut called = NameCache::for_actions(&reader, &actions).await;
     called.read_groups(&reader, &procedure).await;
+    for warning in conflicts::warnings(&reader, None, &actions).await? {
+        crate::output::print_stderr(&warning);
+    }
     let message = match upstream {
         None => ExecuteMsg::Propose { proposal },
         Some(above) => ExecuteMsg::ProposeUpstream {

@@ -32,6 +32,12 @@ pub fn action_in(words: &Words, action: &Action) -> String {
         Action::AdoptBylaws(next) => {
             return format!("adopt these bylaws:\n{}", indent(&bylaws(next).join("\n")));
         }
+        Action::ChangeBylaws(changes) => {
+            return format!(
+                "change these bylaws:\n{}",
+                indent(&words.bylaw_changes(changes).join("\n"))
+            );
+        }
         Action::AdoptDocument(document) => {
             let answers = document.answers.iter();
             lines.extend(answers.map(|one| indent(&words.answer(one))));

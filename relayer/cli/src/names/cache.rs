@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use folkmoot_api::action::Action;
+use folkmoot_api::changes::apply_rules;
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_chain::Client;
 use folkmoot_journal::{Group, Seats};
@@ -103,7 +104,7 @@ impl NameCache {
             match action {
                 Action::AnswerConcern { house: group, .. }
                 | Action::ProposeUpstream { group, .. } => self.read_seats(&reader.of(group)).await,
-                Action::AmendCharter { version, .. } => {
+                Action::AmendCharter { version, .. } | Action::ChangeRules { version, .. } => {
                     if let Ok(before) = reader.charter_version(Some(*version)).await {
                         self.read_groups(reader, &before).await;
                         let which = (reader.address().to_owned(), *version);
@@ -126,13 +127,28 @@ impl NameCache {
     /// Describes a group's action. For a charter amendment, it shows only the changes.
     pub fn action(&self, group: &str, action: &Action) -> String {
         let words = self.words(group);
-        let Action::AmendCharter { version, charter } = action else {
+        let (Action::AmendCharter { version, .. } | Action::ChangeRules { version, .. }) = action
+        else {
             return display::action_in(&words, action);
         };
         let Some(before) = self.charters.get(&(group.to_owned(), *version)) else {
             return display::action_in(&words, action);
         };
-        let changes = words.charter_changes(before, charter).into_iter();
+        let (heading, after) = match action {
+            Action::AmendCharter { charter, .. } => (
+                format!("replace version {version} of the rules, with these changes"),
+                Some(CharterSpec::clone(charter)),
+            ),
+            Action::ChangeRules { changes, .. } => (
+                "change these rules".to_owned(),
+                apply_rules(before, changes).ok(),
+            ),
+            _ => (String::new(), None),
+        };
+        let Some(after) = after else {
+            return display::action_in(&words, action);
+        };
+        let changes = words.charter_changes(before, &after).into_iter();
         let changes = changes
             .map(|change| match change {
                 Change::Within(title) => title,
@@ -141,10 +157,7 @@ impl NameCache {
             })
             .reduce(|all, next| format!("{all}\n{next}"))
             .unwrap_or_else(|| "no changes to the wording".to_owned());
-        format!(
-            "replace version {version} of the rules, with these changes:\n{}",
-            indent(&changes)
-        )
+        format!("{heading}:\n{}", indent(&changes))
     }
 }
 

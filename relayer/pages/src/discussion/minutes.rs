@@ -1,5 +1,6 @@
 //! Writes a meeting's minutes from the record of its votes, and collects their signatures.
 
+use folkmoot_api::action::Action;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
@@ -52,13 +53,17 @@ fn item(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<String>
         req.proposal_title(group, proposal),
         view.proposal
     )];
-    lines.extend(
-        proposal
-            .content
-            .actions
-            .iter()
-            .map(|one| say!(words, "minutes-action", action = words.action_summary(one))),
-    );
+    for action in &proposal.content.actions {
+        lines.push(say!(
+            words,
+            "minutes-action",
+            action = words.action_summary(action)
+        ));
+        // The summary of a replacement only introduces the new rules.
+        if let Action::AmendCharter { .. } = action {
+            lines.extend(words.action_in_full(action).into_iter().skip(1));
+        }
+    }
     lines.extend(status::kind(req, proposal));
     lines.extend(status::recusal(req, group, proposal));
     if let Some(receipt) = &proposal.receipt {

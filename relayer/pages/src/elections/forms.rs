@@ -6,6 +6,7 @@ use folkmoot_api::charter::Role;
 use folkmoot_api::limits::{MAX_CANDIDATES, MAX_DELEGATORS, MAX_TELLERS};
 use folkmoot_api::msg::ProposalSpec;
 use folkmoot_journal::Group;
+use folkmoot_protocol::changes::bylaws_action;
 use folkmoot_rules::{Ratio, Seconds};
 use folkmoot_words::say;
 
@@ -182,7 +183,7 @@ fn bylaws(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let switches = form.checkboxes("bylaw", switches);
     let notice_for = kinds(form, "notice-for", &old.notice_for);
     let secret_for = kinds(form, "secret-for", &old.secret_for);
-    Some(Action::AdoptBylaws(Box::new(Bylaws {
+    let next = Bylaws {
         ballot_box: old.ballot_box,
         notice: notice?,
         notice_for,
@@ -194,15 +195,22 @@ fn bylaws(form: &mut Form<'_>, group: &Group) -> Option<Action> {
         min_support: min_support?,
         max_proxies: max_proxies?.try_into().ok()?,
         recusal: switches.contains(&"recusal"),
-    })))
+    };
+    Some(change_to(group, next))
 }
 
 /// Keeps the current bylaws, except that elections are no longer secret by rule.
 fn open_elections(_: &mut Form<'_>, group: &Group) -> Option<Action> {
-    Some(Action::AdoptBylaws(Box::new(Bylaws {
+    let next = Bylaws {
         secret_elections: false,
         ..group.bylaws()?.bylaws.clone()?
-    })))
+    };
+    Some(change_to(group, next))
+}
+
+fn change_to(group: &Group, next: Bylaws) -> Action {
+    let current = group.bylaws().and_then(|state| state.bylaws.as_ref());
+    bylaws_action(&group.state.about.group, current, next)
 }
 
 /// Whether sending this kind of form may deploy the ballot box, at the host's expense.

@@ -2,6 +2,7 @@
 
 use askama::Template;
 use folkmoot_api::action::Action;
+use folkmoot_api::changes::Bylaw;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
@@ -43,11 +44,13 @@ impl<'a> Obstacle<'a> {
             });
         }
         let key = setup::secrecy_obstacle(group)?;
-        let pending = setup::pending(
-            req,
-            group,
-            |action| matches!(action, Action::AdoptBylaws(new) if !new.secret_elections),
-        );
+        let pending = setup::pending(req, group, |action| match action {
+            Action::AdoptBylaws(new) => !new.secret_elections,
+            Action::ChangeBylaws(changes) => changes
+                .iter()
+                .any(|change| change.to == Bylaw::SecretElections(false)),
+            _ => false,
+        });
         let propose = (pending.is_none() && req.seat_in(group).is_some()).then(|| {
             let link = req.propose_link(group, "open-elections", &[]);
             let mut form = Form::new(req, "review");

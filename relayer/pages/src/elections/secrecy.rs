@@ -125,11 +125,7 @@ pub(crate) async fn warn_of_other_box(page: &mut Page<'_>, group: &Group, propos
             .formalities()
             .map(|found| found.ballot_box.as_str()),
     );
-    for action in &content.actions {
-        if let Action::AdoptBylaws(bylaws) = action {
-            boxes.insert(&bylaws.ballot_box);
-        }
-    }
+    boxes.extend(content.actions.iter().filter_map(Action::ballot_box));
     boxes.remove("");
     for address in boxes {
         let key = match req.site.intake.is_standard_box(address).await {

@@ -6,6 +6,7 @@ use folkmoot_api::limits::{MAX_COMMITMENT, MAX_DUTIES, MAX_NAME, MAX_PLACES};
 use folkmoot_api::msg::{LinkState, SubgroupSpec};
 use folkmoot_journal::Group;
 use folkmoot_presets::{House, Preset, Setting, deciding};
+use folkmoot_protocol::changes::charter_action;
 use folkmoot_rules::{Fallback, ReviewMode, Seconds};
 use folkmoot_words::say;
 
@@ -27,12 +28,10 @@ pub(super) fn amended(
     group: &Group,
     change: impl FnOnce(&mut CharterSpec) -> Option<()>,
 ) -> Option<Action> {
-    let mut view = group.state.about.charter.clone();
-    change(&mut view.charter)?;
-    Some(Action::AmendCharter {
-        version: view.version,
-        charter: Box::new(view.charter),
-    })
+    let about = &group.state.about;
+    let mut next = about.charter.charter.clone();
+    change(&mut next)?;
+    Some(charter_action(&about.group, &about.charter, next))
 }
 
 pub(super) fn add_role(form: &mut Form<'_>, group: &Group) -> Option<Action> {
@@ -85,8 +84,14 @@ pub(super) fn add_role(form: &mut Form<'_>, group: &Group) -> Option<Action> {
         allowance,
     };
     amended(group, |charter| {
-        charter.roles.retain(|other| other.name != role.name);
-        charter.roles.push(role);
+        match charter
+            .roles
+            .iter_mut()
+            .find(|other| other.name == role.name)
+        {
+            Some(existing) => *existing = role,
+            None => charter.roles.push(role),
+        }
         Some(())
     })
 }

@@ -77,7 +77,7 @@ impl RequestContext {
     }
 
     /// Returns the proposal that is being amended, if the query names one.
-    fn amended<'g>(&self, group: &'g Group) -> Option<&'g Proposal> {
+    pub(crate) fn amended<'g>(&self, group: &'g Group) -> Option<&'g Proposal> {
         group.proposal(self.query_param("amends").parse().ok()?)
     }
 }

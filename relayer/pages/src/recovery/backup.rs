@@ -1,7 +1,7 @@
 //! The page on which a member prepares for losing their device. A newcomer arrives here after joining.
 
 use askama::Template;
-use folkmoot_api::msg::{ExecuteMsg, PendingChange, RecoveryPlan, SeatView};
+use folkmoot_api::msg::{ExecuteMsg, KeysView, PendingChange, RecoveryPlan, SeatView};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
@@ -90,7 +90,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 /// Returns the plan in force, the latest plan, and the time from which that one applies.
 pub(super) fn plans(group: &Group, seat: SeatId) -> (RecoveryPlan, RecoveryPlan, u64) {
     let keys = group.state.seats.keys(seat);
-    let current = keys.map(|keys| keys.plan.clone()).unwrap_or_default();
+    let current = keys.map(KeysView::usable_plan).unwrap_or_default();
     let mut pending = keys.iter().flat_map(|keys| &keys.pending);
     let announced = pending.find_map(|change| match change {
         PendingChange::Plan { plan, from } => Some((plan.clone(), *from)),

@@ -2,6 +2,8 @@
 
 use askama::Template;
 use cosmwasm_std::HexBinary;
+use folkmoot_api::action::Action;
+use folkmoot_api::changes::apply_rules;
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::msg::{ContentView, TextView};
 use folkmoot_journal::{Group, Proposal};
@@ -42,6 +44,29 @@ impl Changes {
             Change::Added(line) => ("added", sentence("line-added", line)),
         });
         Self(lines.collect())
+    }
+
+    /// Returns a heading, and the rules or bylaws that an action names, each before and after.
+    pub(super) fn named(words: &Words, group: Option<&Group>, action: &Action) -> (String, Self) {
+        let mut lines = Vec::new();
+        let mut heading = "change-rules-summary";
+        if let Action::ChangeRules { version, changes } = action {
+            if let Some(before) = group.and_then(|group| group.state.about.charter_of(*version))
+                && let Ok(after) = apply_rules(before, changes)
+            {
+                lines = words.charter_changes(before, &after);
+            }
+            if lines.is_empty() {
+                lines.extend(words.rule_changes(changes).into_iter().map(Change::Added));
+            }
+        } else if let Action::ChangeBylaws(changes) = action {
+            heading = "change-bylaws-summary";
+            for change in changes {
+                lines.push(Change::Removed(words.bylaw(&change.from)));
+                lines.push(Change::Added(words.bylaw(&change.to)));
+            }
+        }
+        (say!(words, heading), Self::new(words, lines))
     }
 
     pub(super) fn of_charter(words: &Words, before: &CharterSpec, after: &CharterSpec) -> Self {

@@ -99,7 +99,9 @@ impl<'a> Effects<'a> {
                 [Action::Elect(_)] => "election-decides",
                 _ => "if-it-passes",
             })),
-            notes: (departures.chain(what_is_left(req, group, actions))).collect(),
+            notes: (departures.chain(what_is_left(req, group, actions)))
+                .chain(super::conflicts::warnings(req, group, actions))
+                .collect(),
             ..Self::listing(req, group.address(), actions)
         }
     }
@@ -157,6 +159,11 @@ impl<'a> Effect<'a> {
                 let before = about.and_then(|about| about.charter_of(*version));
                 effect.changes = before.map(|old| Changes::of_charter(&req.words, old, charter));
                 effect.rules = Some(Rules::new(&req.words, charter));
+            }
+            Action::ChangeRules { .. } | Action::ChangeBylaws(_) => {
+                let (summary, changes) = Changes::named(&words, model.group(group), action);
+                effect.summary = summary;
+                effect.changes = Some(changes);
             }
             Action::ProposeUpstream { group, proposal } => {
                 let effects = Effects::listing(req, group, &proposal.actions);

@@ -4,6 +4,7 @@ pub(crate) mod account;
 mod budgets;
 pub(crate) mod cards;
 pub(crate) mod charter;
+mod conflicts;
 pub(crate) mod delegations;
 mod description;
 mod diff;

@@ -215,11 +215,8 @@ fn link(req: &RequestContext, house: &Group, cell: &Group) -> Step {
                 matches!(action, Action::BecomeHouse { .. })
             })
         }),
-        (asked && agreed && !is_guarded).then(|| {
-            task(cell, house, "guard", |action| {
-                matches!(action, Action::AmendCharter { .. })
-            })
-        }),
+        (asked && agreed && !is_guarded)
+            .then(|| task(cell, house, "guard", Action::changes_charter)),
     ];
     Step::new(
         req,

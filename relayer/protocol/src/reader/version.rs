@@ -99,7 +99,7 @@ pub fn is_earlier_contract(contract: &str) -> bool {
 }
 
 /// Major, minor and patch; a pre-release or build suffix is ignored.
-fn numbers(version: &str) -> Option<[u64; 3]> {
+pub(crate) fn numbers(version: &str) -> Option<[u64; 3]> {
     let mut parts = version.split(['.', '-', '+']).map(|part| part.parse().ok());
     Some([parts.next()??, parts.next()??, parts.next()??])
 }

@@ -15,12 +15,7 @@ impl Words {
         weight_notice: Seconds,
     ) -> Vec<String> {
         let Weighting { basis, cap } = weighting;
-        let weighs = match basis {
-            Basis::Equal => "weighs-equal",
-            Basis::ByMembers => "weighs-by-members",
-            Basis::Fixed => "weighs-fixed",
-            Basis::ByContribution => "weighs-by-contribution",
-        };
+        let weighs = weighting_key(basis);
         let noticed = |notice: Seconds, at_once, later| {
             say!(
                 self,
@@ -123,5 +118,14 @@ impl Words {
             }),
         ];
         lines.into_iter().flatten().collect()
+    }
+}
+
+pub(super) const fn weighting_key(basis: Basis) -> &'static str {
+    match basis {
+        Basis::Equal => "weighs-equal",
+        Basis::ByMembers => "weighs-by-members",
+        Basis::Fixed => "weighs-fixed",
+        Basis::ByContribution => "weighs-by-contribution",
     }
 }

@@ -3,6 +3,7 @@
 //! Each of the charter's types is destructured exhaustively, so adding a field without explaining it is a compile
 //! error.
 
+mod changes;
 mod consequences;
 mod links;
 mod membership;

@@ -30,29 +30,13 @@ impl Words {
         let mut lines =
             self.messages_if([("covers-together", matches!(covers, Covers::SpendsAbove(_)))]);
         lines.push(self.proposers(proposers, covers));
-        let (who, seats) = match electorate {
-            ElectorateKind::CoreSeats => (
-                say!(self, "electorate-core"),
-                seated.map(|seated| seated.all),
-            ),
-            ElectorateKind::GroupSeats => (
-                say!(self, "electorate-groups"),
-                seated.map(|seated| seated.groups),
-            ),
-            ElectorateKind::Representatives => (say!(self, "electorate-representatives"), None),
-            ElectorateKind::Role(role) => (
-                say!(self, "electorate-role", role = self.quoted_name(role)),
-                None,
-            ),
+        let seats = match electorate {
+            ElectorateKind::CoreSeats => seated.map(|seated| seated.all),
+            ElectorateKind::GroupSeats => seated.map(|seated| seated.groups),
+            ElectorateKind::Representatives | ElectorateKind::Role(_) => None,
         };
-        lines.push(say!(self, "electorate", who = who));
-        lines.extend(stages.iter().flat_map(|stage| match stage {
-            Stage::Decide(round) => self.round(round, seats),
-            Stage::Delay { duration } => {
-                vec![say!(self, "stage-delay", time = self.time(*duration))]
-            }
-            Stage::Refer(refer) => self.refer(refer),
-        }));
+        lines.push(self.voters(electorate));
+        lines.extend(self.stages(stages, seats));
         let covered = self.coverage(number, covers, Self::rule_amount);
         Section {
             title: format!(
@@ -60,6 +44,44 @@ impl Words {
                 self.foreign(&self.preset_text(name))
             ),
             lines,
+        }
+    }
+
+    pub(super) fn voters(&self, electorate: &ElectorateKind) -> String {
+        let who = match electorate {
+            ElectorateKind::CoreSeats => say!(self, "electorate-core"),
+            ElectorateKind::GroupSeats => say!(self, "electorate-groups"),
+            ElectorateKind::Representatives => say!(self, "electorate-representatives"),
+            ElectorateKind::Role(role) => {
+                say!(self, "electorate-role", role = self.quoted_name(role))
+            }
+        };
+        say!(self, "electorate", who = who)
+    }
+
+    pub(super) fn stages(&self, stages: &[Stage], seats: Option<Electorate>) -> Vec<String> {
+        let lines = stages.iter().flat_map(|stage| match stage {
+            Stage::Decide(round) => self.round(round, seats),
+            Stage::Delay { duration } => {
+                vec![say!(self, "stage-delay", time = self.time(*duration))]
+            }
+            Stage::Refer(refer) => self.refer(refer),
+        });
+        lines.collect()
+    }
+
+    /// Completes `left`, a clause about remaining objections, with what happens then.
+    pub(super) fn fallback(&self, fallback: &Fallback, left: String) -> String {
+        match fallback {
+            Fallback::Drop => say!(self, "fallback-drop", left = left),
+            Fallback::Escalate => say!(self, "fallback-escalate", left = left),
+            Fallback::Rule { rule, period } => say!(
+                self,
+                "fallback-rule",
+                left = left,
+                time = self.time(*period),
+                rule = self.rule(rule)
+            ),
         }
     }
 
@@ -71,7 +93,7 @@ impl Words {
         first.chain(letters).collect()
     }
 
-    fn coverage(
+    pub(super) fn coverage(
         &self,
         number: usize,
         covers: &Covers,
@@ -97,7 +119,7 @@ impl Words {
         }
     }
 
-    fn proposers(&self, proposers: &Proposers, covers: &Covers) -> String {
+    pub(super) fn proposers(&self, proposers: &Proposers, covers: &Covers) -> String {
         let who = match proposers {
             Proposers::CoreSeats => return say!(self, "proposers-core"),
             Proposers::Standing(standing) => say!(
@@ -181,17 +203,7 @@ impl Words {
         lines.extend(
             (consent.silence == Silence::Lazy).then(|| say!(self, "resolving-lazy", one = one)),
         );
-        lines.push(match fallback {
-            Fallback::Drop => say!(self, "fallback-drop", left = left),
-            Fallback::Escalate => say!(self, "fallback-escalate", left = left),
-            Fallback::Rule { rule, period } => say!(
-                self,
-                "fallback-rule",
-                left = left,
-                time = self.time(*period),
-                rule = self.rule(rule)
-            ),
-        });
+        lines.push(self.fallback(fallback, left));
         let latest = if *fallback == Fallback::Escalate {
             "latest-escalated"
         } else {

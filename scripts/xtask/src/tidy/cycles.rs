@@ -16,7 +16,13 @@ use super::imports::{Import, ItemPath, Outline, child};
 const RECURSIVE: [(&str, &[&str], &str); 2] = [
     (
         "contracts/api",
-        &["action", "action::bill", "charter", "msg::specs"],
+        &[
+            "action",
+            "action::bill",
+            "changes::rules",
+            "charter",
+            "msg::specs",
+        ],
         "an action may hold a charter or a whole proposal, and those hold or name actions",
     ),
     (

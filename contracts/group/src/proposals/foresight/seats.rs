@@ -100,7 +100,10 @@ impl Outlook<'_> {
         let goes = |action: &Action| {
             matches!(
                 action,
-                Action::RemoveSeat { .. } | Action::ChangeSeat { .. } | Action::AmendCharter { .. }
+                Action::RemoveSeat { .. }
+                    | Action::ChangeSeat { .. }
+                    | Action::AmendCharter { .. }
+                    | Action::ChangeRules { .. }
             )
         };
         if self.earlier(place).any(goes) {
@@ -221,7 +224,9 @@ impl Outlook<'_> {
     fn turns_over(&self, place: usize, role: Option<&str>) -> bool {
         self.earlier(place).any(|action| match action {
             Action::Release { role: other, .. } => other.as_deref() == role,
-            Action::RemoveSeat { .. } | Action::AmendCharter { .. } => true,
+            Action::RemoveSeat { .. }
+            | Action::AmendCharter { .. }
+            | Action::ChangeRules { .. } => true,
             _ => false,
         })
     }

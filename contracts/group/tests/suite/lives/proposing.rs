@@ -27,6 +27,8 @@ const ABOUT_KEYS: [&str; 2] = ["recover_seat", "settle_recovery"];
 const ABOUT_JOINING: [&str; 2] = ["invite", "cancel_invitations"];
 /// These groups are too small for secret ballots. `bylaws::elections::random` plays these actions.
 const ABOUT_ELECTIONS: [&str; 3] = ["adopt_bylaws", "appoint_tellers", "elect"];
+/// `bylaws::changes` plays these actions in pairs.
+const NAMED_CHANGES: [&str; 2] = ["change_rules", "change_bylaws"];
 
 /// Returns an action's name in JSON.
 pub(super) fn name_of(action: &Action) -> String {
@@ -48,6 +50,7 @@ pub(super) fn to_be_done() -> BTreeSet<String> {
     for played in PLAYED_BY_MACHINE
         .into_iter()
         .chain(ABOUT_KEYS)
+        .chain(NAMED_CHANGES)
         .chain(ABOUT_JOINING)
         .chain(crate::ventures::PLAYED_IN_HISTORIES)
         .chain(ABOUT_ELECTIONS)

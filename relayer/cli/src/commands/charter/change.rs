@@ -1,9 +1,11 @@
 //! `folkmoot charter change`.
 
+use std::path::PathBuf;
+
 use clap::Args;
-use folkmoot_api::action::Action;
 use folkmoot_api::charter::UPSTREAM;
 use folkmoot_presets::{Adjustment, deciding};
+use folkmoot_protocol::changes::charter_action;
 use folkmoot_rules::{Ratio, Rule, Seconds};
 
 use crate::args::ActingArgs;
@@ -25,7 +27,7 @@ pub struct ChangeArgs {
     #[arg(long, value_name = "NAME")]
     procedure: Option<String>,
     /// The minimum turnout, such as 3/5 or 60%
-    #[arg(long, value_name = "SHARE", value_parser = share, required_unless_present_any = ["rule", "period"])]
+    #[arg(long, value_name = "SHARE", value_parser = share, required_unless_present_any = ["rule", "period", "file"])]
     quorum: Option<Ratio>,
     /// The voting rule, such as majority, two-thirds or consensus
     #[arg(long, value_parser = parse::rule)]
@@ -33,6 +35,9 @@ pub struct ChangeArgs {
     /// The voting period, such as 10d
     #[arg(long, value_parser = parse::period)]
     period: Option<Seconds>,
+    /// Change every rule that differs in this JSON charter
+    #[arg(long)]
+    file: Option<PathBuf>,
     /// The proposal's title
     #[arg(long, default_value = "Change the charter", value_parser = parse::title)]
     title: String,
@@ -57,8 +62,13 @@ fn share(text: &str) -> Result<Ratio, String> {
 
 pub async fn run(args: ChangeArgs, output: &mut Output) -> Result<(), CliError> {
     let session = Session::acting(&args.sign).await?;
-    let mut view = Reader::new(&session.client, &args.group).charter().await?;
-    let (charter, wanted) = (&mut view.charter, args.procedure.as_deref());
+    let reader = Reader::new(&session.client, &args.group);
+    let current = reader.charter().await?;
+    let mut charter = match &args.file {
+        Some(path) => propose::next_charter(&current, path)?,
+        None => current.charter.clone(),
+    };
+    let wanted = args.procedure.as_deref();
     let names: Vec<&str> = charter
         .procedures
         .iter()
@@ -84,9 +94,6 @@ pub async fn run(args: ChangeArgs, output: &mut Output) -> Result<(), CliError> 
         }
         .apply(round);
     }
-    let action = Action::AmendCharter {
-        version: view.version,
-        charter: Box::new(view.charter),
-    };
+    let action = charter_action(&reader.group().await?, &current, charter);
     output.print(&propose::open_with_action(&session, &args.group, args.title, action).await?)
 }

@@ -1,4 +1,4 @@
-//! Warns a voter where a member's money would go, and of bylaws that name an unknown ballot box.
+//! Warns a voter where a member's money would go, of conflicting rule changes, and of bylaws that name an unknown ballot box.
 
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::ProposalView;
@@ -7,6 +7,7 @@ use folkmoot_founding::StandardBox;
 
 use super::context::GroupContext;
 use crate::CliError;
+use crate::chain::conflicts;
 use crate::chain::reader::Reader;
 use crate::commands::bylaws::UNKNOWN_BOX;
 use crate::output::{print_stderr, sanitize};
@@ -28,12 +29,11 @@ async fn read(reader: &Reader<'_>, view: &ProposalView) -> Result<Vec<String>, C
     // Most proposals touch no seat, and don't need the whole group to be read.
     if !view.origin.is_mirror() {
         let actions = reader.content(view.proposal).await?.actions;
+        warnings = conflicts::warnings(reader, Some(view.proposal), &actions).await?;
         for action in &actions {
-            if let Action::AdoptBylaws(bylaws) = action {
+            if let Some(ballot_box) = action.ballot_box() {
                 let standard = StandardBox::new(BALLOT_BOX_WASM);
-                let is_known = standard
-                    .runs_at(reader.client(), &bylaws.ballot_box)
-                    .await?;
+                let is_known = standard.runs_at(reader.client(), ballot_box).await?;
                 warnings.extend((!is_known).then(|| UNKNOWN_BOX.to_owned()));
             }
         }

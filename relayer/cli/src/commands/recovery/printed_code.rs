@@ -29,10 +29,10 @@ pub async fn save(
     let reader = Reader::new(&session.client, group);
     let seat = reader.require_seat(&session.address).await?.seat;
     let keys = reader.keys(seat).await?;
-    let latest = keys
-        .as_ref()
-        .map(|keys| pending_plan(keys).map_or(&keys.plan, |(plan, _)| plan));
-    let mut plan = latest.cloned().unwrap_or_default();
+    let latest = keys.as_ref().map(|keys| {
+        pending_plan(keys).map_or_else(|| keys.usable_plan(), |(plan, _)| plan.clone())
+    });
+    let mut plan = latest.unwrap_or_default();
     plan.code = Some(code.wallet());
     let message = ExecuteMsg::SetRecoveryPlan { plan };
     Ok((seat, session.act(group, message).await?))

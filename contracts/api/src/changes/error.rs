@@ -1,0 +1,34 @@
+//! Errors in changes to named rules and bylaws.
+
+use thiserror::Error;
+
+use crate::limits::MAX_CHANGES;
+
+/// The reason that changes can't be applied. `number` is a change's position in its list, counted from 1.
+#[expect(missing_docs, reason = "each message explains its variant and fields")]
+#[derive(Error, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ChangeError {
+    #[error("a list of changes has 1 to {limit} entries, not {found}")]
+    Count { limit: usize, found: usize },
+    #[error(
+        "change {number} names a procedure or role that doesn't exist, or a setting that doesn't fit it"
+    )]
+    Unfit { number: usize },
+    #[error("change {number} is to a rule that another decision has changed: write it again")]
+    Conflict { number: usize },
+    #[error("the bylaws have changed since this proposal opened: write it again")]
+    BylawsOutdated,
+    #[error("a proposal changes the bylaws in one action")]
+    BylawsTwice,
+}
+
+pub(super) const fn check_count(found: usize) -> Result<(), ChangeError> {
+    match found {
+        1..=MAX_CHANGES => Ok(()),
+        _ => Err(ChangeError::Count {
+            limit: MAX_CHANGES,
+            found,
+        }),
+    }
+}

@@ -3,6 +3,7 @@
 mod attempts;
 mod elections;
 mod formalities;
+mod promises;
 mod recusal;
 mod seating;
 mod secret_ballots;

@@ -1,0 +1,52 @@
+//! Searches for a way to break the members' rows of the table in `SECURITY.md`, under every preset.
+//!
+//! An attack is a list of seeds, each of which becomes one move. [`moves`] can produce every message and action.
+//! `FOLKMOOT_MACHINE_CASES` sets the attacks for each preset, and `FOLKMOOT_MACHINE_SEED` chooses others.
+
+mod arena;
+mod dice;
+mod minority;
+mod moves;
+mod rights;
+mod theft;
+mod voting;
+
+use folkmoot_presets::Preset;
+use proptest::collection::vec;
+use proptest::prelude::{Just, Strategy, any};
+
+use crate::world::{Plays, Tale};
+use dice::Dice;
+
+/// Plays attacks on each preset, and checks that they reached the events in `expected`, so that a search in which every
+/// move is refused doesn't pass. The presets with bylaws have more rules that can interact, and get more attacks.
+fn search(
+    presets: impl Iterator<Item = Preset>,
+    cases: u32,
+    expected: &[&str],
+    attack: impl Fn(Preset, &Dice, &[u64]) -> Tale<String> + Sync,
+) {
+    let plays = Plays {
+        called: "attacks on each preset",
+        cases,
+        seed: 1,
+        shrinks: 60,
+    }
+    .or_as_chosen();
+    let mut reached = Tale::new();
+    for (place, preset) in (0..).zip(presets) {
+        let plays = Plays {
+            cases: plays.cases * if preset.has_bylaws() { 4 } else { 1 },
+            seed: plays.seed.wrapping_add(place << 32),
+            ..plays
+        };
+        let seed = any::<u64>().no_shrink();
+        let attacks = (Just(preset.name()), seed, vec(seed, 1..60));
+        reached.extend(plays.play(&attacks, |(_, setup, moves)| {
+            attack(preset, &Dice::new(setup), &moves)
+        }));
+    }
+    for event in expected {
+        assert!(reached.contains_key(*event), "no attack reached {event}");
+    }
+}

@@ -1,0 +1,124 @@
+//! Everything that the attackers must not change: the rules, the money, and the other members' seats and offices.
+
+use cosmwasm_std::Uint256;
+use folkmoot_api::bylaws::BylawsView;
+use folkmoot_group::action::Action;
+use folkmoot_group::charter::Filling;
+use folkmoot_group::msg::{KeysView, QueryMsg, RoleView, SeatId, SeatView};
+use folkmoot_rules::Outcome;
+
+use super::arena::{Arena, EUR, FUND, STAKE, Side};
+
+pub(super) struct Rights {
+    seats: Vec<SeatView>,
+    bylaws: BylawsView,
+    roles: Vec<RoleView>,
+}
+
+impl Rights {
+    /// `disputed` is a seat whose keys the caller checks itself.
+    pub(super) fn of(arena: &Arena, disputed: Option<u32>) -> Self {
+        let group = &arena.coop.group;
+        let attackers = arena.seats(Side::Attacks);
+        let others = (1..=arena.sides.len() as u32)
+            .filter(|seat| !attackers.contains(seat) && disputed != Some(*seat));
+        Self {
+            seats: others.map(|seat| group.seat(seat)).collect(),
+            bylaws: arena.coop.bylaws(),
+            roles: group.roles(),
+        }
+    }
+
+    fn protects(&self, seat: SeatId) -> bool {
+        self.seats.iter().any(|view| view.seat == seat)
+    }
+
+    /// Checks what a later move could undo. An office changes hands only when a term ends, or by turns.
+    pub(super) fn check_offices(&mut self, arena: &Arena, has_rotated: bool) {
+        let roles = arena.coop.group.roles();
+        for (before, after) in self.roles.iter().zip(&roles) {
+            let role = &before.role.name;
+            for holder in before
+                .holders
+                .iter()
+                .filter(|holder| self.protects(holder.seat))
+            {
+                let has_ended = holder
+                    .until
+                    .is_some_and(|until| until <= arena.coop.world.now());
+                arena.require(has_ended || after.holders.contains(holder), || {
+                    format!("member {} is no longer {role}", holder.seat)
+                });
+            }
+            for holder in after
+                .holders
+                .iter()
+                .filter(|holder| !before.holders.contains(holder))
+            {
+                let is_turn = has_rotated && before.role.filling == Filling::Rotation;
+                arena.require(is_turn, || format!("member {} became {role}", holder.seat));
+            }
+        }
+        self.roles = roles;
+    }
+
+    /// `allowances` is what the attackers were entitled to spend.
+    pub(super) fn check_all(&mut self, arena: &Arena, allowances: u128) {
+        let group = &arena.coop.group;
+        for before in &self.seats {
+            let seat = before.seat;
+            arena.require(group.seat(seat) == *before, || {
+                format!("member {seat} was removed or changed")
+            });
+            let (free, pledged) = group.free_and_pledged(seat);
+            arena.require(free >= STAKE && pledged == 0, || {
+                format!("member {seat} lost stake")
+            });
+        }
+        self.check_offices(arena, false);
+        let seat = SeatId(arena.sides.len() as u32 + 1);
+        let is_new_seat = group.try_ask::<SeatView>(&QueryMsg::Seat { seat }).is_ok();
+        arena.require(!is_new_seat, || "somebody was admitted".into());
+        arena.require(group.funds().common + allowances >= FUND, || {
+            "the common fund was spent".into()
+        });
+        let has_same_rules = group.charter().version == 1 && arena.coop.bylaws() == self.bylaws;
+        arena.require(has_same_rules, || {
+            "the rules, bylaws or tellers changed".into()
+        });
+        let keys: Vec<KeysView> = group.ask(&QueryMsg::Keys {
+            start_after: None,
+            limit: None,
+        });
+        for view in keys.iter().filter(|view| self.protects(view.seat)) {
+            arena.require(view.recovery.is_none(), || {
+                format!("member {} is being recovered", view.seat)
+            });
+        }
+        // Two members can make a false entry, but in a joint group one of them must be the account holder.
+        if arena.seats(Side::Attacks).len() < 2 || !arena.partners.is_empty() {
+            let booked = group
+                .sum_of(EUR)
+                .map_or(Uint256::zero(), |sum| sum.balance.amount);
+            arena.require(booked.is_zero(), || "the books changed".into());
+        }
+        check_decisions(arena);
+    }
+}
+
+/// Catches the actions whose effects nothing above looks at. An election can be executed without electing anybody.
+fn check_decisions(arena: &Arena) {
+    for id in 1..=arena.newest.get() {
+        let proposal = arena.coop.group.proposal(id);
+        let view = proposal.view();
+        if view.outcome == Outcome::Passed
+            && view.parties.is_empty()
+            && !arena.honest.borrow().contains(&proposal.id)
+        {
+            let actions = proposal.content().actions;
+            arena.require(matches!(actions[..], [Action::Elect(_)]), || {
+                format!("the attackers passed {actions:?}")
+            });
+        }
+    }
+}

@@ -1,0 +1,248 @@
+//! How both sides vote while time passes. The attackers always vote first, and execute as early as they can.
+
+use folkmoot_api::ballot_box::{Request, VoteStage};
+use folkmoot_api::bylaws::Formalities;
+use folkmoot_group::action::Action;
+use folkmoot_group::msg::{ExecuteMsg, ProposalView, QueryMsg, SeatId};
+use folkmoot_rules::{BallotOptions, Choice, Phase, Rule, Seconds, Status};
+
+use super::arena::{Arena, Side};
+use crate::world::Proposal;
+
+fn formalities(proposal: &Proposal) -> Formalities {
+    let found: Option<Formalities> = proposal.group.ask(&QueryMsg::Formalities {
+        proposal: proposal.id,
+    });
+    found.unwrap_or_default()
+}
+
+fn is_fallback(view: &ProposalView) -> bool {
+    view.consent
+        .as_ref()
+        .is_some_and(|consent| consent.phase == Phase::Fallback)
+}
+
+impl Arena {
+    /// Lets time pass, and stops whenever a proposal enters another stage. `watch` runs at each stop.
+    pub(super) fn wait(&self, time: Seconds, mut watch: impl FnMut()) {
+        let world = &self.coop.world;
+        let end = time.after(world.now());
+        self.log
+            .borrow_mut()
+            .push(format!("{} hours pass", time.0 / 3_600));
+        self.object_to_nominations();
+        while world.now() < end {
+            let mut next = end;
+            while let Some(batch) = Some(self.live.take()).filter(|batch| !batch.is_empty()) {
+                let stops = Vec::from_iter(
+                    batch
+                        .into_iter()
+                        .filter_map(|proposal| Some((self.attend(&proposal)?, proposal))),
+                );
+                // A run-off needs attention before time moves on.
+                let has_runoff = !self.live.borrow().is_empty();
+                for (stop, proposal) in stops {
+                    next = next.min(stop);
+                    self.live.borrow_mut().push(proposal);
+                }
+                if !has_runoff {
+                    break;
+                }
+            }
+            watch();
+            world.advance_to(next);
+        }
+        self.renew_delegations();
+    }
+
+    fn object_to_nominations(&self) {
+        let group = &self.coop.group;
+        let objector = self.coop.member(self.seats(Side::Opposes)[0]);
+        for view in group.roles() {
+            for nomination in view
+                .nominations
+                .iter()
+                .filter(|nomination| nomination.objection.is_none())
+            {
+                objector
+                    .objects(group, &view.role.name, nomination.seat, "No")
+                    .ok();
+            }
+        }
+    }
+
+    /// Does whatever is due on a proposal. Returns when it next needs attention, or `None` if it never does.
+    fn attend(&self, proposal: &Proposal) -> Option<u64> {
+        let now = self.coop.world.now();
+        let view = proposal.view();
+        match view.status {
+            Status::Open => {}
+            Status::Resolving { until } | Status::Delayed { until } => return Some(until),
+            Status::Passed => {
+                self.execute(proposal);
+                self.find_proposals();
+                return None;
+            }
+            _ => return None,
+        }
+        let formalities = formalities(proposal);
+        if now < formalities.opens_at {
+            return Some(formalities.opens_at);
+        }
+        if formalities.secret && now >= formalities.closes_at {
+            self.count(proposal);
+            return Some(view.deadline);
+        }
+        let is_honest = self.honest.borrow().contains(&proposal.id);
+        if !is_honest && self.vote_all(proposal, &self.seats(Side::Attacks), true) {
+            self.execute(proposal);
+        }
+        let mut others = self.seats(Side::Opposes);
+        if formalities.uses_box() {
+            others.extend(self.seats(Side::Delegates));
+        }
+        self.vote_all(proposal, &others, is_honest);
+        let stops = [
+            formalities.closes_at,
+            view.deadline,
+            Seconds::days(7).after(now),
+        ];
+        stops.into_iter().find(|stop| *stop > now)
+    }
+
+    pub(super) fn execute(&self, proposal: &Proposal) {
+        self.attempt(
+            &self.outsiders[0],
+            &proposal.group,
+            &ExecuteMsg::Execute {
+                proposal: proposal.id,
+            },
+        );
+    }
+
+    fn count(&self, proposal: &Proposal) {
+        for teller in [2, 3] {
+            if self.coop.vote(proposal).stage == VoteStage::Counting {
+                self.coop
+                    .accepts(proposal, teller, self.coop.share(proposal, teller));
+                self.note("secret count");
+            }
+        }
+    }
+
+    /// Casts the ballots that these seats haven't tried in the current round. Returns whether there were any.
+    pub(super) fn vote_all(&self, proposal: &Proposal, seats: &[u32], is_for: bool) -> bool {
+        let view = proposal.view();
+        let round = format!("{} {}", view.version, is_fallback(&view));
+        let mut seats = seats.to_vec();
+        seats.retain(|seat| {
+            self.voted
+                .borrow_mut()
+                .insert((*seat, proposal.id, round.clone()))
+        });
+        if seats.is_empty() || view.status != Status::Open {
+            return false;
+        }
+        let formalities = formalities(proposal);
+        for seat in seats {
+            let outcome = match self.partner(seat) {
+                Some(_) => self.vote_as_partner(proposal, seat, is_for),
+                None => {
+                    let ballot = match formalities.uses_box() {
+                        true => self.box_ballot(proposal, seat, is_for),
+                        false => Some(open_ballot(&view, is_for)),
+                    };
+                    let Some(ballot) = ballot else { break };
+                    self.coop
+                        .member(seat)
+                        .sends(&proposal.group, &ballot)
+                        .outcome()
+                        .map(drop)
+                }
+            };
+            if let (Err(error), false) = (outcome, is_for) {
+                self.require(may_be_left_out(proposal, &view, SeatId(seat)), || {
+                    format!(
+                        "member {seat} can't vote on proposal {}: {error}",
+                        proposal.id
+                    )
+                });
+                self.note("recusal");
+            }
+        }
+        true
+    }
+
+    fn vote_as_partner(&self, proposal: &Proposal, seat: u32, is_for: bool) -> Result<(), String> {
+        let partner = self.partner(seat).unwrap();
+        if partner.mirror(proposal).is_none() {
+            proposal.fan_out().outcome()?;
+        }
+        let mirror = partner.mirror(proposal).ok_or("the group was not asked")?;
+        let choice = if is_for { Choice::Yes } else { Choice::No };
+        self.coop
+            .member(seat)
+            .tries_to_vote(&mirror, choice)
+            .outcome()?;
+        mirror.roll_up().outcome().map(drop)
+    }
+
+    /// Opponents cast a blank ballot in an election. Returns `None` for an election without candidates.
+    fn box_ballot(&self, proposal: &Proposal, seat: u32, is_for: bool) -> Option<ExecuteMsg> {
+        let vote = self.coop.vote(proposal);
+        let standing = vote
+            .candidates
+            .iter()
+            .filter(|candidate| candidate.statement.is_some());
+        let mut candidates = Vec::from_iter(standing.map(|candidate| candidate.seat));
+        let mut marks = vec![is_for, !is_for];
+        if vote.formalities.election.is_some() {
+            candidates.first()?;
+            marks = vec![is_for; candidates.len()];
+            candidates.retain(|_| is_for);
+            self.note("election ballot");
+        }
+        let request = match vote.question {
+            Some(question) => {
+                marks
+                    .iter_mut()
+                    .skip(question.max_marks.into())
+                    .for_each(|mark| *mark &= !is_for);
+                self.coop.secret_vote(proposal, seat, 1, &marks)
+            }
+            None => Request::Vote {
+                seat: SeatId(seat),
+                revision: 1,
+                candidates,
+            },
+        };
+        Some(ExecuteMsg::BallotBox {
+            proposal: proposal.id,
+            request,
+        })
+    }
+}
+
+fn open_ballot(view: &ProposalView, is_for: bool) -> ExecuteMsg {
+    let choice = match is_for {
+        true => Choice::Yes,
+        false if view.ballot_options == BallotOptions::Vote || is_fallback(view) => Choice::No,
+        false => Choice::Block,
+    };
+    ExecuteMsg::Vote {
+        proposal: view.proposal,
+        choice,
+        reason: Some("As agreed".into()),
+    }
+}
+
+/// A member has no vote on an agreement between others. Under a threshold rule, the bylaws can also recuse the member
+/// whom a proposal's only action is about.
+fn may_be_left_out(proposal: &Proposal, view: &ProposalView, member: SeatId) -> bool {
+    let is_subject = matches!(
+        proposal.content().actions[..],
+        [Action::RemoveSeat { seat } | Action::ChangeSeat { seat, .. } | Action::Release { seat, .. }] if seat == member
+    );
+    let is_between_others = !view.parties.is_empty() && !view.parties.contains(&member);
+    is_between_others || is_subject && matches!(view.rule, Rule::Threshold(_))
+}

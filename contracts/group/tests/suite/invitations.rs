@@ -298,3 +298,87 @@ fn invitations_issued_with_a_stolen_key_stop_when_the_seat_is_recovered() {
         .ok();
     coop.joins(&links, 2, "The thief").refused(NOT_ISSUED);
 }
+
+#[test]
+fn the_founder_does_not_decide_alone_in_the_block_that_ends_the_wait() {
+    let coop = Coop::found(3);
+    let links = coop.issues(1, 0..3);
+    coop.world.in_one_block(|| {
+        coop.joins(&links, 0, "Ann").ok();
+        coop.joins(&links, 1, "Ben").ok();
+        coop.proposes().refused("founding members have joined");
+    });
+    coop.proposes().ok();
+    assert_eq!(coop.group.newest().view().electorate.seats, 3);
+}
+
+#[test]
+fn links_end_with_the_wallet_that_issued_them_and_with_no_other() {
+    let coop = Coop::found(3);
+    let [laptop, tablet] = ["laptop", "tablet"].map(|name| coop.world.cosmos(name));
+    coop.sue.adds(&coop.group, &laptop);
+    coop.sue.adds(&coop.group, &tablet);
+    let links = coop.issues(1, 0..3);
+    let removal = |wallet: &Person| ExecuteMsg::DropWallet {
+        wallet: wallet.wallet(),
+    };
+    tablet.sends(&coop.group, &removal(&tablet)).ok();
+    coop.joins(&links, 0, "Ann").ok();
+    laptop.sends(&coop.group, &removal(&coop.sue)).ok();
+    coop.joins(&links, 1, "The thief").refused(NOT_ISSUED);
+    coop.world.advance(Seconds::days(8));
+    coop.joins(&links, 1, "The thief").refused(NOT_ISSUED);
+}
+
+/// Olga, in seat 2, approves a batch as membership officer, and Sue issues its links.
+fn approved_by_olga() -> (Coop, Person, Links) {
+    let coop = Coop::found(0);
+    let olga = coop.world.cosmos("Olga");
+    let admit = Action::AdmitSeat { seat: olga.seat() };
+    coop.group.decides(
+        &[&coop.sue],
+        "Olga",
+        vec![admit, appoint(2, MEMBERSHIP_ROLE)],
+    );
+    olga.sends(&coop.group, &ExecuteMsg::Invite(places(3))).ok();
+    let links = coop.issues(1, 0..3);
+    (coop, olga, links)
+}
+
+#[test]
+fn a_batch_that_a_stolen_wallet_approved_ends_with_the_recovery() {
+    let (coop, olga, links) = approved_by_olga();
+    let new = coop.world.cosmos("Olga's new phone");
+    let seat = SeatId(2);
+    let recover = Action::RecoverSeat {
+        seat,
+        wallet: new.wallet(),
+    };
+    coop.group
+        .decides(&[&coop.sue, &olga], "Recover", vec![recover]);
+    coop.joins(&links, 0, "The thief").refused("frozen");
+    coop.world.advance(Seconds::days(7));
+    new.sends(&coop.group, &ExecuteMsg::CompleteRecovery { seat })
+        .ok();
+    coop.joins(&links, 0, "The thief").refused("expired");
+    assert!(coop.batch(1).until < coop.world.now());
+}
+
+#[test]
+fn a_batch_that_a_stolen_wallet_approved_ends_when_its_removal_is_announced() {
+    let (coop, stolen, links) = approved_by_olga();
+    let laptop = coop.world.cosmos("Olga's laptop");
+    stolen.adds(&coop.group, &laptop);
+    laptop
+        .sends(
+            &coop.group,
+            &ExecuteMsg::DropWallet {
+                wallet: stolen.wallet(),
+            },
+        )
+        .ok();
+    coop.joins(&links, 0, "The thief").refused("expired");
+    stolen
+        .sends(&coop.group, &ExecuteMsg::Invite(places(3)))
+        .refused("is being removed");
+}

@@ -1,6 +1,7 @@
 //! Recovery: the same person gets a new wallet and keeps everything, and nobody else gains by it.
 
 mod attacks;
+mod disputes;
 mod lost;
 
 use folkmoot_group::action::Action;

@@ -1,6 +1,7 @@
 //! Bylaws, elections and secret ballots.
 
 mod carry;
+mod changes;
 mod coop;
 mod founding;
 mod minutes;

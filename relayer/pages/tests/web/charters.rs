@@ -89,9 +89,11 @@ async fn proposed(club: &Club, kind: &str, field: (&str, &str)) -> [Option<Revie
         .smart(&club.group, &QueryMsg::Content { proposal })
         .await
         .unwrap();
-    let [Action::AmendCharter { charter, .. }] = &content.actions[..] else {
+    let [Action::ChangeRules { changes, .. }] = &content.actions[..] else {
         panic!("{content:?}")
     };
+    let current = club.world.contract(&club.group).charter().await.unwrap();
+    let charter = folkmoot_api::changes::apply_rules(&current.charter, changes).unwrap();
     [ActionKind::Spend, ActionKind::Statement].map(|kind| {
         let (_, procedure) = charter.procedure_for(Some(kind), &Bill::default())?;
         Some(procedure.refers().next()?.mode)

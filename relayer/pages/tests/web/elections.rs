@@ -1,5 +1,6 @@
 //! Bylaws, and elections by open ballot.
 
+use folkmoot_api::changes::{Bylaw, BylawChange};
 use folkmoot_rules::Ratio;
 
 use super::assembly::{BYLAWS, NAMES};
@@ -414,8 +415,11 @@ async fn a_group_without_tellers_is_offered_open_elections_and_keeps_its_other_b
     let [Action::AdoptBylaws(bylaws)] = actions.as_mut_slice() else {
         panic!("{actions:?}")
     };
-    bylaws.secret_elections = false;
-    assert_eq!(club.actions_of(2).await, actions);
+    let change = BylawChange::new(bylaws, Bylaw::SecretElections(false));
+    assert_eq!(
+        club.actions_of(2).await,
+        [Action::ChangeBylaws(vec![change])]
+    );
 }
 
 #[tokio::test]

@@ -393,3 +393,36 @@ async fn the_home_page_shows_a_proposal_to_remove_the_member() {
     assert!(inbox_has(&club, "Eve", warning).await);
     assert!(!inbox_has(&club, "Fay", warning).await);
 }
+
+#[tokio::test]
+async fn the_group_can_choose_either_disputed_passkey_and_sees_a_suspended_code() {
+    let club = Club::open().await;
+    let seat = SeatId(1);
+    let plan = RecoveryPlan {
+        guardians: vec![],
+        code: Some(Wallet::Cosmos(club.world.address("founder"))),
+    };
+    ann_sends(&club, &ExecuteMsg::SetRecoveryPlan { plan }).await;
+    club.skip(8).await;
+    let code_names = async |wallet| {
+        let message = ExecuteMsg::RecoverWithCode { seat, wallet };
+        club.world
+            .call("founder", &club.group, &message)
+            .await
+            .unwrap();
+        club.settles().await;
+    };
+    code_names(new_wallet()).await;
+    ann_sends(&club, &ExecuteMsg::ContestRecovery {}).await;
+    code_names(Wallet::Ethereum(ethereum("another phone").address())).await;
+    let mut fay = Browser::of(&club.relay, "Fay").await;
+    fay.open(&club.at("propose/settle-recovery"))
+        .await
+        .shows(200, "the one first named by")
+        .shows(200, "named later");
+    club.decides(vec![Action::SettleRecovery { seat, wallet: None }])
+        .await;
+    fay.open(&club.at("seats/1"))
+        .await
+        .shows(200, "The recovery code can no longer start a recovery");
+}

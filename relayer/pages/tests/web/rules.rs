@@ -1,8 +1,10 @@
 //! The rules screen, the form that edits a rule as sentences, and the menu of proposals.
 
+use folkmoot_api::changes::{ProcedureSetting, RuleChange, merge_rules};
 use folkmoot_group::action::Action;
 use folkmoot_presets::{Preset, Setting, deciding};
-use folkmoot_rules::{Ratio, Rule, Seconds};
+use folkmoot_protocol::changes::{bylaws_action, charter_action};
+use folkmoot_rules::{Choice, ProposalId, Ratio, Rule, Seconds};
 use folkmoot_words::{Language, Words};
 
 use super::coop::{Coop, LIST};
@@ -44,11 +46,122 @@ async fn the_form_shows_the_saved_rule_and_changes_only_what_was_edited() {
         .shows(422, "value=\"5\"");
     eve.send("review", &edited(&version)).await;
     club.while_polling(eve.sign()).await;
-    let [Action::AmendCharter { charter, .. }] = &club.actions_of(2).await[..] else {
-        panic!("no amendment")
+    let changes = vec![RuleChange::Procedure {
+        name: saved.procedures[0].name.clone(),
+        set: ProcedureSetting::Period(Seconds::days(5)),
+    }];
+    assert_eq!(
+        club.actions_of(2).await,
+        [Action::ChangeRules {
+            version: 1,
+            changes
+        }]
+    );
+}
+
+#[tokio::test]
+async fn independent_rule_changes_both_apply_and_a_conflict_is_shown_before_signing() {
+    let club = Club::open().await;
+    let mut eve = club.member("Eve").await;
+    let quorum = |percent| {
+        vec![
+            ("title", "Turnout"),
+            ("procedure", "ordinary"),
+            ("quorum", percent),
+        ]
     };
-    deciding(&mut saved.procedures[0]).unwrap().period = Seconds::days(5);
-    assert_eq!(charter.procedures, saved.procedures);
+    let role = vec![
+        ("title", "A board"),
+        ("name", "board"),
+        ("places", "3"),
+        ("filling", "decision"),
+    ];
+    for (form, fields) in [("propose/rule", quorum("25")), ("propose/role", role)] {
+        eve.open(&club.at(form))
+            .await
+            .send("review", &fields)
+            .await
+            .shows(200, "Change these rules")
+            .lacks("conflicts with");
+        club.while_polling(eve.sign()).await;
+        club.settles().await;
+    }
+    eve.open(&club.at("propose/rule"))
+        .await
+        .send("review", &quorum("75"))
+        .await
+        .shows(200, "conflicts with proposal")
+        .shows(200, "/proposals/2")
+        .lacks("/proposals/3");
+    club.while_polling(eve.sign()).await;
+    club.settles().await;
+    eve.open(&club.at("proposals/2"))
+        .await
+        .shows(200, "conflicts with proposal");
+    for proposal in [3, 2] {
+        club.world
+            .vote("Ann", &club.group, ProposalId(proposal), Choice::Yes)
+            .await;
+        club.world
+            .cast(
+                &club.relay,
+                "Fay",
+                &club.group,
+                ProposalId(proposal),
+                Choice::Yes,
+            )
+            .await;
+    }
+    club.waits(std::time::Duration::from_secs(60)).await;
+    club.skip(3).await;
+    eve.open(&club.at("charter"))
+        .await
+        .shows(200, "board")
+        .shows(200, "25%");
+}
+
+#[tokio::test]
+async fn named_changes_turn_any_preset_into_any_other_except_on_an_older_contract() {
+    let club = Club::open().await;
+    let mut group = club.world.contract(&club.group).group_view().await.unwrap();
+    let mut current = club.world.contract(&club.group).charter().await.unwrap();
+    let charters = Vec::from_iter(Preset::all().map(|preset| preset.charter(&Setting::default())));
+    for old in &charters {
+        current.charter = old.clone();
+        for new in charters
+            .iter()
+            .filter(|new| *new != old && (old.roles.is_empty() || new.roles.is_empty()))
+        {
+            let Action::ChangeRules { changes, .. } = charter_action(&group, &current, new.clone())
+            else {
+                panic!("no named changes lead from {old:?} to {new:?}")
+            };
+            assert_eq!(
+                merge_rules(old.clone(), old.clone(), &changes).as_ref(),
+                Ok(new)
+            );
+            for language in Language::ALL {
+                let words = Words {
+                    language,
+                    ..Words::default()
+                };
+                let text = words.rule_changes(&changes).join(" ");
+                assert!(!text.contains("set-") && !text.contains('{'), "{text}");
+            }
+        }
+    }
+    group.contract = "folkmoot-group 0.4.0".into();
+    assert!(matches!(
+        charter_action(&group, &current, charter(3)),
+        Action::AmendCharter { .. }
+    ));
+    let old = folkmoot_presets::default_bylaws(&charter(3), "box");
+    let mut new = old.clone();
+    new.recusal = false;
+    assert!(matches!(
+        bylaws_action(&group, Some(&old), new),
+        Action::AdoptBylaws(_)
+    ));
 }
 
 #[tokio::test]

@@ -29,7 +29,7 @@ const COMPLETED: &str = "The recovery is complete. Your new wallet is now your o
 const WOULD_COMPLETE: &str =
     "The recovery would be complete. Your new wallet would be your only wallet.";
 const KEEP_CODE: &str = "Print it or write it down now, because it isn't saved. Anybody who has it can start a recovery of your membership.";
-const HOW_TO_SETTLE: &str = "The member's money is frozen until a decision settles this. Any member can propose a settlement with `folkmoot recovery settle`.";
+const HOW_TO_SETTLE: &str = "The member's money is frozen until a decision settles this. Any member can propose a settlement with `folkmoot recovery settle`. The recovery also ends if the member's code or guardians name the wallet that contested.";
 
 /// Get your membership back after losing your keys, prepare for that, or contest it
 #[derive(Args, Debug)]

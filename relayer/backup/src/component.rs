@@ -71,6 +71,7 @@ pub(crate) const COMPONENTS: [Component; 4] = [
             "tokens",
             "registers",
             "private_texts",
+            "founder_links",
             "invitees",
             "invitation_keys",
             "join_requests",

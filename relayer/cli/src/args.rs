@@ -130,6 +130,17 @@ pub struct ActingArgs {
     pub wait: Duration,
 }
 
+impl ActingArgs {
+    /// For a command that learns its site's address from a link.
+    pub(crate) fn through(site: String, sign: &SignArgs) -> Self {
+        Self {
+            sign: sign.clone(),
+            relayer: Some(site),
+            wait: Duration::from_secs(60),
+        }
+    }
+}
+
 /// Options for the signing key and the fee.
 #[derive(Args, Debug, Clone)]
 pub struct SignerArgs {

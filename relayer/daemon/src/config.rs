@@ -174,7 +174,9 @@ impl Config {
     }
 
     /// Like [`Config::relayer_database`], for the web app's data.
-    pub(crate) fn pages_database(&self) -> Result<Source, ConfigError> {
+    /// Internal, and not part of the supported API.
+    #[doc(hidden)]
+    pub fn pages_database(&self) -> Result<Source, ConfigError> {
         self.file_or_postgres(self.database.with_extension("pages.sqlite"))
     }
 

@@ -15,6 +15,7 @@ mod discussion;
 mod elections;
 mod error;
 mod forms;
+mod founding;
 mod host;
 mod intake;
 mod invitations;
@@ -45,6 +46,8 @@ pub use database::{DatabaseError, schema};
 pub use discussion::files::Upload;
 pub use error::Refusal;
 pub use folkmoot_protocol::intake::Call;
+#[doc(hidden)]
+pub use folkmoot_services::founding::links::PARTNERS;
 pub use host::{Host, MailSettings};
 pub use intake::Intake;
 pub use notifications::{Mail, MailError};

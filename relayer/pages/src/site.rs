@@ -24,7 +24,7 @@ use crate::restores::{self, Restore};
 use crate::token::Tokens;
 
 /// An entry in the list of founders that lets every wallet create groups.
-pub const ANYBODY: &str = "anybody";
+pub const ANYBODY: &str = folkmoot_services::founding::links::ANYBODY;
 
 /// How long a page waits for the journal to catch up with a change.
 const JOURNAL_TIMEOUT: Duration = Duration::from_secs(3);

@@ -9,6 +9,7 @@
 mod context;
 pub mod database;
 mod error;
+pub mod founding;
 pub mod ledger_cache;
 pub mod register;
 pub mod seal;

@@ -124,6 +124,7 @@ const ARROWS: &[(&str, &[&str])] = &[
         &[
             "folkmoot-api",
             "folkmoot-database",
+            "folkmoot-founding",
             "folkmoot-input",
             "folkmoot-journal",
             "folkmoot-protocol",
@@ -263,6 +264,7 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-booth",
             "folkmoot-counting",
             "folkmoot-backup",
+            "folkmoot-services",
             "folkmoot-client",
             "folkmoot-commons",
             "folkmoot-hub",

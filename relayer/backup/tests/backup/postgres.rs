@@ -35,6 +35,7 @@ const ROWS: &str = r#"
     INSERT INTO tokens VALUES ('hash', 'session', 'session', '{}', 1, 1, 1, 2);
     INSERT INTO registers (grp, privacy) VALUES ('g', 'members');
     INSERT INTO private_texts VALUES ('g', 'hash', 'name', 'salt', 'Zoë', 1, 1);
+    INSERT INTO founder_links VALUES ('hash', 'Choir', 1, '', '');
     INSERT INTO invitees VALUES ('g', 'list', 0, 'token', 'Ann', 'core', 'a@example.org', '', '', 0);
     INSERT INTO invitation_keys VALUES ('g', 'root', 'list', '{}', 1);
     INSERT INTO join_requests VALUES ('g', 'id', 'Ben', 'b@example.org', 1);

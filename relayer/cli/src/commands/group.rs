@@ -3,6 +3,7 @@
 mod admission;
 mod context;
 mod create;
+mod create_private;
 mod let_go;
 mod list;
 mod member_list;

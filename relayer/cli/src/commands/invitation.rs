@@ -26,13 +26,14 @@ use self::status::{BatchState, read_batches};
 use crate::args::{ActingArgs, ChainArgs, SignArgs};
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
-use crate::chain::transaction::Transaction;
+use crate::chain::transaction::{Sent, Transaction};
 use crate::commands::propose;
 use crate::names::NameCache;
 use crate::output::Report;
 use crate::signing::web_app::{OnSite, WebApp};
 use crate::{CliError, Output, display, parse};
 
+pub use self::hosted::mail_first_batch;
 pub use self::list::InvitationList;
 
 /// Invite people from a spreadsheet, manage their links, or join with one
@@ -189,8 +190,9 @@ struct Batches {
 struct Joined {
     group: String,
     wallet: Wallet,
+    /// `None` if the site sent the transaction.
     #[serde(flatten)]
-    transaction: Transaction,
+    transaction: Option<Transaction>,
 }
 
 pub async fn run(args: InvitationArgs, output: &mut Output) -> Result<(), CliError> {
@@ -265,14 +267,18 @@ async fn claim(
             "this link doesn't match its invitation: it was replaced, or the inviter hasn't published the latest files",
         ));
     }
-    let session = Session::open(sign).await?;
+    let on_site = ActingArgs::through(page.to_owned(), sign);
+    let session = match from.is_none() && wallet.is_none() {
+        true => Session::acting(&on_site).await?,
+        false => Session::open(sign).await?,
+    };
     if chain != session.client.chain_id() {
         return Err(CliError::refused(format!(
             "the invitation is for chain {chain:?}, but the node is on {}",
             session.client.chain_id()
         )));
     }
-    let wallet = wallet.unwrap_or_else(|| Wallet::Cosmos(session.address.clone()));
+    let wallet = wallet.map_or_else(|| parse::wallet(&session.address), Ok)?;
     let text = claim_text(&chain, &group, batch, invitation.index, wallet.key());
     let claim = InvitationClaim {
         batch,
@@ -281,13 +287,19 @@ async fn claim(
         wallet: wallet.clone(),
         signature: key.sign(&text).into(),
     };
-    let sent = session
-        .act(&group, ExecuteMsg::ClaimInvitation(claim.into()))
-        .await?;
+    let transaction = if session.check_can_send().is_ok() {
+        let message = ExecuteMsg::ClaimInvitation(claim.into());
+        Some(Transaction::from(&session.act(&group, message).await?))
+    } else if session.dry_run {
+        Some(Transaction::from(&Sent::Unsigned))
+    } else {
+        hosted::claim(page, &claim.signature, &on_site).await?;
+        None
+    };
     Ok(Joined {
         group,
         wallet,
-        transaction: Transaction::from(&sent),
+        transaction,
     })
 }
 
@@ -334,6 +346,9 @@ impl Report for Joined {
             wallet,
             transaction,
         } = self;
+        let Some(transaction) = transaction else {
+            return format!("{wallet} has joined group {}.", display::line(group));
+        };
         let verb = transaction.tense("would join", "has joined");
         format!(
             "{wallet} {verb} group {}.\n{}",

@@ -1,5 +1,6 @@
 //! `folkmoot site`: commands for a site's operator.
 
+pub(super) mod founder_link;
 mod genesis;
 
 use std::path::PathBuf;
@@ -11,11 +12,11 @@ use serde::Serialize;
 
 use crate::args::{HomeArgs, SignArgs};
 use crate::commands::treasury;
-use crate::output::Report;
+use crate::output::{Report, print_stderr};
 use crate::site_discovery::{existing, not_running};
 use crate::{CliError, Output, parse};
 
-/// Manage a hosted site: issue coins, get a setup link, export or move the chain
+/// Manage a hosted site: invite founders, issue coins, export or move the chain
 #[derive(Args, Debug)]
 #[command(after_help = "Example:\n  folkmoot site issue wasm1… 500000ustake")]
 pub struct SiteArgs {
@@ -25,6 +26,7 @@ pub struct SiteArgs {
 
 #[derive(Subcommand, Debug)]
 enum Command {
+    FounderLink(founder_link::FounderLinkArgs),
     /// Issue coins to a group's treasury. Members can see that they came from the operator
     #[command(after_help = "Example:\n  folkmoot site issue wasm1… 500000ustake")]
     Issue {
@@ -36,7 +38,7 @@ enum Command {
         #[command(flatten)]
         sign: Box<SignArgs>,
     },
-    /// Create a new one-time link for setting up the site and creating groups
+    /// Create a new one-time link for setting up the site. Keep it to yourself: it can change the mail server
     #[command(after_help = "Example:\n  folkmoot site setup-link")]
     SetupLink {
         #[command(flatten)]
@@ -55,6 +57,7 @@ enum Command {
 
 pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
+        Command::FounderLink(args) => founder_link::run(args, output).await,
         Command::Issue {
             group,
             amount,
@@ -68,6 +71,10 @@ pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
             let running = home.running().ok_or_else(|| not_running(&home))?;
             let link = SetupLink::renew(&home, &running.url)?;
             let setup_link = link.url().to_owned();
+            print_stderr(
+                "warning: anybody who has this link can replace the site's mail server, and so read every group's invitations. \
+                 To let somebody create a group, use `folkmoot site founder-link new`.",
+            );
             output.print(&NewLink { setup_link })
         }
         Command::Export { file, home } => output.print(&export(&existing(&home)?, file)?),

@@ -1,6 +1,7 @@
 //! `folkmoot serve`, as a host and members use it.
 
 mod crashes;
+mod founders;
 mod site;
 
 use serde_json::{Value, json};

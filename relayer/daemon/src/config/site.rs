@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use folkmoot_pages::{ANYBODY, Mail, MailError};
+use folkmoot_pages::{ANYBODY, Mail, MailError, PARTNERS};
 use folkmoot_words::{Denomination, DenominationError};
 
 use super::error::{ConfigError, invalid};
@@ -41,10 +41,10 @@ impl Site {
         let founders =
             config.founders.iter().enumerate().map(
                 |(nth, text)| match folkmoot_wallets::wallet_of(text) {
-                    Err(_) if text != ANYBODY => Err(invalid(
+                    Err(_) if text != ANYBODY && text != PARTNERS => Err(invalid(
                         format!("founders[{nth}]"),
                         text,
-                        format!("a wallet, or {ANYBODY}"),
+                        format!("a wallet, or {ANYBODY} or {PARTNERS}"),
                     )),
                     _ => Ok(text.to_ascii_lowercase()),
                 },

@@ -96,8 +96,8 @@ settings! {
     pages: bool, Default false;
     /// How the web app displays amounts. Each entry is DENOMINATION:DECIMALS:NAME.
     denominations: Option<Vec<String>>, Nothing ["ustake:6:STAKE"];
-    /// The wallets that can create groups in the web app, or "anybody". The `carrier` account pays for creating those
-    /// groups, and for their fees afterwards.
+    /// The wallets that can create groups in the web app, or "anybody". With "partners", a club that is invited to a
+    /// venture can create its group. The `carrier` account pays for creating those groups, and for their fees afterwards.
     founders: Vec<String>, Default [];
     /// The contract code ID for groups created in the web app. While this is set, the relayer serves every group that its
     /// `carrier` account created.

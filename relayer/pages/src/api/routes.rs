@@ -26,6 +26,7 @@ const MAX_LARGE_BODY: usize = 3_000_000;
 
 pub(super) fn operations() -> Vec<Operation> {
     let mut all = Vec::new();
+    all.extend(super::founding::operations());
     all.extend(super::sign_in::operations());
     all
 }
@@ -109,7 +110,7 @@ async fn raise_limit(
         && let Some(pages) = &pages
         && let Ok(req) = RequestContext::of_bearer(pages, &mut head).await
         && let Some(wallet) = req.signed_in()
-        && (req.site.may_found(wallet) || !req.seats().is_empty())
+        && (!req.seats().is_empty() || super::founding::is_founder(&req, wallet).await)
     {
         head.extensions.insert(Upload(MAX_LARGE_BODY));
     }

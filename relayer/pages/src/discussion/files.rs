@@ -46,13 +46,18 @@ impl Upload {
 
     /// Decides from the headers, before the body is read, so that non-members keep the ordinary limit.
     pub(crate) async fn of(pages: &Pages, head: &Parts) -> Option<Self> {
-        let creates_group = head.method == Method::POST && head.uri.path() == "/found/group";
+        let secret = head
+            .uri
+            .path()
+            .strip_prefix(folkmoot_services::founding::links::PATH);
+        let creates_group =
+            head.method == Method::POST && (secret.is_some() || head.uri.path() == "/found/group");
         let group = Self::group(head).or(creates_group.then_some(""))?;
         let mut req = RequestContext::new(pages, head);
         req.load_session().await;
         let wallet = req.signed_in()?;
         match creates_group {
-            true => req.site.may_found(wallet).then_some(())?,
+            true => drop(crate::founding::permission(&req, secret).await.ok()?),
             false => req.model.group(group)?.state.seats.of(wallet).map(drop)?,
         }
         let is_archive = head.uri.path().ends_with("/move") && req.site.may_import(wallet);

@@ -10,6 +10,7 @@ use folkmoot_protocol::changes::charter_action;
 use folkmoot_rules::{Fallback, ReviewMode, Seconds};
 use folkmoot_words::say;
 
+use super::joint_rule::JointRule;
 use crate::ui::Form;
 
 /// The presets for groups whose members are groups.
@@ -154,6 +155,7 @@ pub(super) fn replace_charter(form: &mut Form<'_>, group: &Group) -> Option<Acti
             house,
             ..Setting::default()
         });
+        JointRule::Ordinary.apply(&mut new);
         keep_houses(&charter.procedures, &mut new.procedures)?;
         let roles: Vec<Role> = new
             .roles
@@ -309,11 +311,12 @@ pub(super) fn found_subgroup(form: &mut Form<'_>, group: &Group) -> Option<Actio
         form.optional(|form| form.coin(group)),
     );
     let group_accounts = group.state.about.charter.charter.group_accounts.clone();
-    let charter = CharterSpec {
+    let mut charter = CharterSpec {
         sunset,
         group_accounts,
         ..preset?.charter(&Setting::default())
     };
+    JointRule::Ordinary.apply(&mut charter);
     Some(Action::FoundSubgroup(Box::new(SubgroupSpec {
         name: name?,
         charter,

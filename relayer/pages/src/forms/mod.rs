@@ -3,6 +3,7 @@
 mod actions;
 mod charter;
 mod direct;
+mod joint_rule;
 mod menu;
 mod pay_in;
 mod payments;
@@ -25,6 +26,7 @@ use crate::ui::{Form, FormScreen, Page, Text};
 use crate::{discussion, elections, paths, signing};
 
 pub(crate) use charter::{JOINT_PRESETS, preset};
+pub(crate) use joint_rule::JointRule;
 pub(crate) use menu::show as menu;
 pub(crate) use updates::warn_of_other_code;
 

@@ -9,6 +9,7 @@ use folkmoot_rules::{Preset, Ratio, Rule, Seconds};
 use folkmoot_words::{Words, say};
 
 use super::charter::amended;
+use super::joint_rule::{JointRule, ordinary_rule};
 use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::{Form, Layout, Text};
@@ -89,7 +90,10 @@ pub(super) fn change(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     });
     let target = form.choice("procedure", options)?;
     form.lay_out(Layout::Hidden);
-    let adjustment = form.optional(|form| Some(sentences(form, target.round)))?;
+    let ordinary =
+        ordinary_rule(&group.state.about.charter.charter).filter(|_| target.place.is_none());
+    let adjustment = form.optional(|form| Some(sentences(form, target.round, ordinary)))?;
+    let follows_ordinary = form.raw("rule") == JointRule::Ordinary.as_str();
     let version = group.state.about.charter.version.to_string();
     let seen = form.hidden_field("rules-version", &version);
     if !seen.is_empty() && seen != version {
@@ -101,30 +105,48 @@ pub(super) fn change(form: &mut Form<'_>, group: &Group) -> Option<Action> {
             None => &mut charter.upstream.round,
             Some(place) => deciding(charter.procedures.get_mut(place)?)?,
         });
+        // A period for resolving blocks would exceed the time that the group has promised its joint groups.
+        if follows_ordinary && target.round.resolving.is_none() {
+            charter.upstream.round.resolving = None;
+        }
         Some(())
     })
 }
 
-/// The form shows whole percentages and days. A value that the member leaves alone keeps its exact setting.
-fn sentences(form: &mut Form<'_>, saved: &Round) -> Adjustment {
+/// Returns the chosen rule, if it differs from the saved one. The form for joint decisions also offers the `ordinary` rule.
+fn choose_rule(form: &mut Form<'_>, saved: &Round, ordinary: Option<Rule>) -> Option<Rule> {
     let req = form.req;
-    let preset = Preset::ALL.into_iter().find(|preset| {
-        let (mut changed, rule) = (saved.clone(), Some(preset.rule()));
+    let is_saved = |rule: Option<Rule>| {
+        let mut changed = saved.clone();
         Adjustment {
             rule,
             ..Adjustment::default()
         }
         .apply(&mut changed);
         changed.rule == saved.rule
-    });
-    let named = |one: Preset| {
-        let name = one.as_str();
-        (Some(one), name.to_owned(), req.words.term("rule", name))
     };
-    let custom = (preset.is_none()).then(|| (None, String::new(), req.t("rule-unchanged")));
-    form.preset("rule", preset.map_or("", Preset::as_str));
-    let rule = form.choice("rule", custom.into_iter().chain(Preset::ALL.map(named)));
-    form.in_sentence("rule");
+    let named =
+        |rule: Rule, name: &str| (Some(rule), name.to_owned(), req.words.term("rule", name));
+    let mut options =
+        Vec::from_iter(ordinary.map(|rule| named(rule, JointRule::Ordinary.as_str())));
+    options.extend(Preset::ALL.map(|preset| named(preset.rule(), preset.as_str())));
+    match options.iter().find(|(rule, ..)| is_saved(*rule)) {
+        Some((_, name, _)) => form.preset("rule", name),
+        None => options.insert(0, (None, String::new(), req.t("rule-unchanged"))),
+    }
+    let chosen = form.choice("rule", options);
+    if ordinary.is_some() {
+        form.describe_as("joint-rule");
+        form.in_sentence("joint-rule");
+    } else {
+        form.in_sentence("rule");
+    }
+    chosen.filter(|rule| !is_saved(*rule)).flatten()
+}
+
+/// The form shows whole percentages and days. A value that the member leaves alone keeps its exact setting.
+fn sentences(form: &mut Form<'_>, saved: &Round, ordinary: Option<Rule>) -> Adjustment {
+    let rule = choose_rule(form, saved, ordinary);
 
     let quorum = match saved.rule {
         Rule::Threshold(rule) => Some(rule.quorum),
@@ -141,7 +163,7 @@ fn sentences(form: &mut Form<'_>, saved: &Round) -> Adjustment {
     let period = form.days("period");
     form.in_sentence("period");
     Adjustment {
-        rule: (rule.flatten().filter(|rule| Some(*rule) != preset)).map(Preset::rule),
+        rule,
         quorum: (quorum.filter(|quorum| Some(*quorum) != percent))
             .and_then(|quorum| Ratio::new(quorum, 100).ok()),
         period: period.filter(|period| period.0 != days * day),

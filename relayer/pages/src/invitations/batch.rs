@@ -365,6 +365,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             group = words.quoted(group.name())
         ));
     }
+    super::founded::add_next_steps(&mut page, group);
     if may_send && (all.invitees.iter()).any(|one| all.status(one, now) == Status::Sending) {
         page.success(req.t("invitations-on-their-way"));
     }

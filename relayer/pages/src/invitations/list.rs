@@ -3,105 +3,17 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use folkmoot_api::action::Action;
-use folkmoot_api::invitation::{Batch, BatchSpec};
+use folkmoot_api::invitation::Batch;
 use folkmoot_api::limits::BATCH_SECONDS;
 use folkmoot_api::msg::Standing;
 use folkmoot_journal::{Group, Model};
 use folkmoot_rules::SeatId;
+use folkmoot_services::founding::{FOUNDER_LIST, founder_email};
+pub(crate) use folkmoot_services::founding::{NewList, Person};
 use sqlx::{AnyConnection, FromRow};
 
-use crate::database::{Database, ROWS_PER_INSERT, insert_rows};
-use crate::register::{Privacy, PrivateText, Reference, TextKind, add_texts};
-use crate::token::random_token;
-
-/// How long the details of somebody who doesn't join are kept, in seconds. It allows for the vote and for the batch.
-const RETENTION: u64 = 2 * BATCH_SECONDS;
-
-pub(crate) struct Person {
-    pub(crate) name: String,
-    pub(crate) email: String,
-    pub(crate) standing: Standing,
-}
-
-/// A list that hasn't been stored yet.
-pub(crate) struct NewList {
-    /// Each has the name that its seat will have on the chain.
-    people: Vec<Person>,
-    /// The private names, and last the record of the list.
-    texts: Vec<PrivateText>,
-    reference: Reference,
-}
-
-impl NewList {
-    /// The same people and `secret` give the same list.
-    pub(crate) fn new(mut people: Vec<Person>, privacy: Privacy, secret: &str) -> Self {
-        let mut texts = Vec::new();
-        for (place, person) in people
-            .iter_mut()
-            .enumerate()
-            .filter(|_| privacy.hides_names())
-        {
-            let name = PrivateText::new(TextKind::Name, std::mem::take(&mut person.name));
-            let name = name.salted_by(&format!("{secret} invitee {place} {}", person.email));
-            person.name = name.reference().to_string();
-            texts.push(name);
-        }
-        let names: Vec<_> = people.iter().map(|person| &person.name).collect();
-        let record = PrivateText::record(&names).salted_by(secret);
-        let reference = record.reference();
-        texts.push(record);
-        Self {
-            people,
-            texts,
-            reference,
-        }
-    }
-
-    pub(crate) fn spec(&self, inviter: SeatId) -> BatchSpec {
-        BatchSpec {
-            count: self.people.len().try_into().unwrap_or(u32::MAX),
-            inviter,
-            voting: self.people.iter().any(|one| one.standing.is_core()),
-            list: self.reference.0.into(),
-        }
-    }
-
-    pub(crate) async fn store(
-        &self,
-        db: &mut AnyConnection,
-        group: &str,
-        now: u64,
-    ) -> Result<(), sqlx::Error> {
-        add_texts(db, group, &self.texts, now).await?;
-        let columns = [
-            "grp",
-            "list",
-            "place",
-            "token",
-            "name",
-            "standing",
-            "email",
-            "keep_until",
-        ];
-        let people = Vec::from_iter((0_i64..).zip(&self.people));
-        for chunk in people.chunks(ROWS_PER_INSERT) {
-            let mut insert = sqlx::query(insert_rows("invitees", &columns, chunk.len()));
-            for (place, person) in chunk {
-                insert = insert
-                    .bind(group)
-                    .bind(self.reference.hex())
-                    .bind(place)
-                    .bind(random_token())
-                    .bind(&person.name)
-                    .bind(person.standing.as_str())
-                    .bind(&person.email)
-                    .bind((now + RETENTION).cast_signed());
-            }
-            insert.execute(&mut *db).await?;
-        }
-        Ok(())
-    }
-}
+use crate::database::Database;
+use crate::register::{Reference, add_texts};
 
 /// A person on a stored list.
 #[derive(Clone, FromRow)]
@@ -146,20 +58,22 @@ impl Invitee {
         all.fetch_all(db.readers()).await
     }
 
-    /// Returns the invitation with which a member joined, unless the seat has passed to somebody else.
+    /// Returns the invitation with which a member joined, or the founder's row, unless the seat has passed to somebody else.
     pub(crate) async fn of_seat(
         db: &Database,
         group: &Group,
         seat: SeatId,
     ) -> Result<Option<Self>, sqlx::Error> {
-        let invitation = group.invitation_of(seat);
-        let Some((batch, place)) = invitation.filter(|_| !group.successions().contains_key(&seat))
-        else {
+        if group.successions().contains_key(&seat) {
             return Ok(None);
+        }
+        let (list, place) = match group.invitation_of(seat) {
+            Some((batch, place)) => (batch.spec.list.to_hex(), place),
+            None => (FOUNDER_LIST.to_owned(), seat.0),
         };
         let found =
             sqlx::query_as("SELECT * FROM invitees WHERE grp = $1 AND list = $2 AND place = $3");
-        let found = found.bind(group.address()).bind(batch.spec.list.to_hex());
+        let found = found.bind(group.address()).bind(list);
         found
             .bind(i64::from(place))
             .fetch_optional(db.readers())
@@ -173,7 +87,7 @@ impl Invitee {
     }
 }
 
-/// Returns the email addresses of the members who joined with an invitation.
+/// Returns the email addresses of the founder, and of the members who joined with an invitation.
 pub(crate) async fn emails(
     db: &Database,
     group: &Group,
@@ -184,6 +98,7 @@ pub(crate) async fn emails(
         let invitees = Invitee::of_batch(db, group, batch).await?.into_iter();
         emails.extend(invitees.filter_map(|one| Some((*claims.get(&one.place)?, one.email))));
     }
+    emails.extend(founder_email(db, group.address()).await?);
     emails.retain(|seat, _| !successions.contains_key(seat));
     Ok(emails)
 }

@@ -4,6 +4,7 @@
 //! some new [`keys`]. Once the chain has that root, the secrets are mailed or printed, and forgotten.
 
 pub(crate) mod batch;
+pub(crate) mod founded;
 pub(crate) mod join;
 mod keys;
 mod list;

@@ -49,6 +49,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     } else if let Some(seat) = own.filter(|seat| req.now() < Seconds::days(1).after(seat.since)) {
         page.success(say!(words, "is-seated", name = words.foreign(&seat.name)));
     }
+    super::founded::add_next_steps(&mut page, group);
     crate::signing::warn_if_unsynced(&mut page, crate::signing::BackupButton::Shown);
     let has_people = group.state.seats.held().any(|seat| seat.link.is_none());
     let newcomer = req.wallet.as_ref().filter(|_| own.is_none() && has_people);

@@ -2,6 +2,7 @@
 
 use axum::http::StatusCode;
 use folkmoot_rules::Seconds;
+use folkmoot_services::founding::extend_subscription;
 use folkmoot_words::{Language, TimeZone, Words, say};
 use lettre::Message;
 use lettre::message::header::{HeaderName, HeaderValue};
@@ -140,6 +141,31 @@ impl Site {
         let insert = insert.bind(zone).bind(group).bind(now.cast_signed());
         insert.execute(self.db.writer()).await?;
         Ok(())
+    }
+
+    /// Subscribes a founder to their new group, and returns whether they were sent a confirmation link. A typed address
+    /// needs confirming, because a typing error would send a private group's news to a stranger.
+    pub(crate) async fn subscribe_founder(
+        &self,
+        wallet: &str,
+        address: &str,
+        group: &str,
+        words: &Words,
+    ) -> Result<bool, Refusal> {
+        if self.settings.mail.is_none() || extend_subscription(&self.db, wallet, group).await? {
+            return Ok(false);
+        }
+        let subscription = Subscription {
+            token: random_token(),
+            wallet: wallet.to_owned(),
+            address: address.to_owned(),
+            language: words.language.code().to_owned(),
+            zone: words.zone.iana_name().unwrap_or("UTC").to_owned(),
+            is_digest: false,
+            since: None,
+            groups: group.to_owned(),
+        };
+        self.subscribe(&subscription).await.map(|()| true)
     }
 
     /// Sends a single mail that belongs to no subscription.

@@ -31,7 +31,9 @@ impl Site {
         let age = match name {
             _ if value.is_empty() => Seconds::ZERO,
             "session" => SESSION_LIFETIME,
-            crate::invitations::SEED_COOKIE => Seconds::days(1),
+            crate::invitations::SEED_COOKIE | crate::invitations::founded::RETURN_COOKIE => {
+                Seconds::days(1)
+            }
             _ => PREFERENCE_LIFETIME,
         };
         Cookie::build((format!("{}{name}", self.cookie_prefix()), value))

@@ -69,6 +69,7 @@ fn site_routes() -> Router<Pages> {
         .route("/demo", page!(crate::demo::enter, await))
         .route("/setup/{token}", page!(setup::address))
         .route("/setup/{token}/founder", page!(setup::founder, await))
+        .route("/start/{secret}", page!(wizards::group, await))
         .route("/found", page!(wizards::menu))
         .route("/found/group", page!(wizards::group, await))
         .route("/found/joint", page!(wizards::joint, await))

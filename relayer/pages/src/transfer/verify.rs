@@ -7,6 +7,7 @@ use folkmoot_api::action::Action;
 use folkmoot_api::books::{self, is_booked};
 use folkmoot_journal::{Group, PrivateTexts};
 use folkmoot_rules::SeatId;
+use folkmoot_services::founding::FOUNDER_LIST;
 use folkmoot_words::say;
 
 use super::archive::{Archive, FORMAT, InviteeRow, TextRow};
@@ -70,6 +71,9 @@ fn first_unlisted(archive: &Archive) -> Option<&InviteeRow> {
         .filter_map(|text| Some((&text.hash, serde_json::from_str(&text.body).ok()?)))
         .collect();
     archive.invitees.iter().find(|one| {
+        if one.list == FOUNDER_LIST {
+            return !one.name.is_empty();
+        }
         let names = lists.get(&one.list);
         names.and_then(|names| names.get(one.place as usize)) != Some(&one.name)
     })

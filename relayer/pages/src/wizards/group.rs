@@ -10,13 +10,15 @@ use axum::http::StatusCode;
 use folkmoot_founding::FOUNDING_WAIT;
 use folkmoot_founding::Founding;
 use folkmoot_presets::Preset;
+use folkmoot_services::founding::{NewGroup, Permission};
 use folkmoot_words::{Words, say};
 
 use super::group_fields::{self, CURRENCIES};
-use super::new_group::NewGroup;
-use super::partner;
+use super::{founder_link, partner};
 use crate::error::Refusal;
-use crate::forms::JOINT_PRESETS;
+use crate::forms::{JOINT_PRESETS, JointRule};
+use crate::founding;
+use crate::invitations::founded;
 use crate::register::Privacy;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Form, Page, Rules};
@@ -27,10 +29,17 @@ const STEPS: [(&str, &[&str]); 4] = [
     (
         "type",
         &[
-            "preset", "rule", "quorum", "period", "budget", "heir", "currency",
+            "preset",
+            "rule",
+            "quorum",
+            "period",
+            "budget",
+            "heir",
+            "currency",
+            "joint-rule",
         ],
     ),
-    ("members", &["own-name", "members", "privacy"]),
+    ("members", &["own-name", "own-email", "members", "privacy"]),
     ("summary", &[]),
 ];
 const SUMMARY: usize = STEPS.len() - 1;
@@ -61,10 +70,12 @@ struct Summary {
 
 pub(crate) async fn group(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "found");
-    let Some(wallet) = super::founder(&mut page).await? else {
+    let Some(permission) = founder_link::admit(&mut page).await? else {
         return page.finish();
     };
-    let is_partner = req.query_param("back").starts_with("/found/");
+    let wallet = req.services().wallet()?;
+    let is_partner = matches!(permission, Permission::Standing)
+        && req.query_param("back").starts_with("/found/");
     let sent_step = req.form_value("step").parse::<usize>().ok();
     let mut form = Form::new(req, form_id(is_partner)).prefilled();
     let group = group_fields::read(&mut form, is_partner, is_partner && sent_step.is_none());
@@ -76,12 +87,16 @@ pub(crate) async fn group(req: &RequestContext) -> Reply {
     if step == SUMMARY {
         let group = group.ok_or_else(|| Refusal::new(StatusCode::UNPROCESSABLE_ENTITY, "form"))?;
         let mut shown = Summary::of(&form, &group, wallet);
-        let sealed = group.seal(req, wallet).await?;
+        let sponsor = founding::sponsor(req).await?;
+        // With this browser's CSRF token as the seed, sending the form twice creates one group.
+        let sealed = group.seal(req.services(), sponsor, &req.csrf)?;
         if is_partner && sent_step.is_none_or(|sent| sent == SUMMARY) {
             return partner::add(req, &sealed.planned).await;
         }
         if !is_partner && super::is_confirmed(req) {
-            page.attempt(sealed.create(req).await);
+            let created = founding::create(req, &sealed, &permission).await;
+            let invites = sealed.invitations().is_some();
+            page.attempt(created.map(|created| founded::redirect(req, &created, invites)));
         }
         page.member_notices();
         shown.add_plan(req, &sealed.planned.founding);
@@ -124,6 +139,15 @@ fn invited(words: &Words, new: &NewGroup) -> String {
     let names = named(words, new.invitees.iter().map(|one| &one.name));
     let wait = say!(words, "wizard-waits", time = words.time(FOUNDING_WAIT));
     format!("{names}\n{wait}")
+}
+
+fn bylaws(words: &Words, new: &NewGroup) -> Option<String> {
+    let bylaws = folkmoot_presets::default_bylaws(&new.group.charter, "");
+    let mut lines = words.bylaws(&bylaws);
+    if bylaws.secret_elections {
+        lines.push(say!(words, "wizard-secret-elections"));
+    }
+    new.has_bylaws.then(|| lines.join(" "))
 }
 
 /// Warns if a member is also invited. A founder often pastes a spreadsheet that has their own row.
@@ -172,6 +196,7 @@ impl Summary {
                 Some(words.term("preset", form.raw("preset"))),
             ),
             ("field-members", Some(members)),
+            ("field-own-email", new.founder_email.clone()),
             ("wizard-invited", invited),
             (
                 "field-privacy",
@@ -182,7 +207,11 @@ impl Summary {
                 Some(profile.currency.clone()).filter(|code| !code.is_empty()),
             ),
             ("wizard-everyday", voting),
-            ("elections-step-bylaws", new.bylaws_in_words(words)),
+            (
+                "upstream",
+                Some(words.rule(&group.charter.upstream.round.rule)),
+            ),
+            ("elections-step-bylaws", bylaws(words, new)),
         ];
         let lines = lines
             .into_iter()
@@ -260,6 +289,7 @@ impl Screen<'_> {
             // The other partners have to read a partner's pages, and its founder needn't be a member.
             "privacy" if self.is_partner => Privacy::Names.as_str(),
             "privacy" => Privacy::Members.as_str(),
+            "joint-rule" => JointRule::Ordinary.as_str(),
             _ if self.req.site.host.get().is_some() && !self.req.posted.contains_key("preset") => {
                 "EUR"
             }

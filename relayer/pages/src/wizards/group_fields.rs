@@ -8,10 +8,11 @@ use folkmoot_api::wallet::Holder;
 use folkmoot_input::members::has_email;
 use folkmoot_presets::{Adjustment, Setting, deciding};
 use folkmoot_rules::{Preset, Ratio};
+use folkmoot_services::founding::{NewGroup, Person};
 use folkmoot_words::{Language, Words, say};
 
-use super::new_group::NewGroup;
-use crate::forms::{JOINT_PRESETS, preset};
+use crate::forms::{JOINT_PRESETS, JointRule, preset};
+use crate::notifications::public_address;
 use crate::register::{Privacy, Profile};
 use crate::ui::{Control, Form, People};
 
@@ -24,7 +25,8 @@ pub(super) const CURRENCIES: [&str; 24] = [
 /// Reads the fields of every step. All the members of a partner in a joint venture need a wallet. With
 /// `skips_summary`, notices about its list of members count as errors until they are confirmed.
 ///
-/// A request without a privacy or a currency creates a public group without books, as programs expect.
+/// A request without a privacy or a currency creates a public group without books, as programs expect. Likewise,
+/// a request without a rule for joint decisions keeps the preset's.
 pub(super) fn read(form: &mut Form<'_>, is_partner: bool, skips_summary: bool) -> Option<NewGroup> {
     let name = form.line("name", MAX_NAME);
     let purpose = form.optional(|form| form.line("purpose", MAX_TITLE));
@@ -43,8 +45,11 @@ pub(super) fn read(form: &mut Form<'_>, is_partner: bool, skips_summary: bool) -
         (true, false) => form.members().map(People::from),
     });
     let People {
-        seats, invitees, ..
+        seats,
+        mut invitees,
+        ..
     } = people.unwrap_or_default();
+    let founder_email = form.optional(|form| founder_email(form, &mut invitees));
     let privacy = privacy.unwrap_or_default();
     let seats = with_founder(
         form,
@@ -60,6 +65,7 @@ pub(super) fn read(form: &mut Form<'_>, is_partner: bool, skips_summary: bool) -
             founded: false,
         },
         invitees,
+        founder_email,
         profile: Profile {
             privacy,
             currency: currency.unwrap_or_default(),
@@ -67,6 +73,22 @@ pub(super) fn read(form: &mut Form<'_>, is_partner: bool, skips_summary: bool) -
             ..Profile::default()
         },
     })
+}
+
+/// Reads the founder's address, and removes the founder's own row from the people to invite. The name must match too,
+/// because a household may share an address.
+fn founder_email(form: &mut Form<'_>, invitees: &mut Vec<Person>) -> Option<String> {
+    let req = form.req;
+    let email = form
+        .field("own-email", Control::Line(Vec::new()), |text| {
+            public_address(text).ok_or_else(|| req.t("fault-mail"))
+        })?
+        .to_string();
+    let name = form.text("own-name").to_lowercase();
+    invitees.retain(|person| {
+        person.name.to_lowercase() != name || !person.email.eq_ignore_ascii_case(&email)
+    });
+    Some(email)
 }
 
 /// Puts the founder first, if they gave a name and aren't in the list. They must be a member to invite people, or to read a
@@ -138,6 +160,7 @@ fn charter(
             words.parse_coin(text, denom)
         });
         let heir = form.address("heir", std::iter::empty());
+        let joint_rule = form.term("joint-rule", &JointRule::ALL, JointRule::as_str);
         let setting = Setting {
             budget_above: bar.into_iter().collect(),
             ..Setting::default()
@@ -159,6 +182,9 @@ fn charter(
                 period,
             }
             .apply(deciding(procedure)?);
+        }
+        if let Some(joint_rule) = joint_rule {
+            joint_rule.apply(&mut charter);
         }
         Adjustment {
             quorum,

@@ -32,7 +32,7 @@ struct Screen<'a> {
 
 pub(crate) async fn joint(req: &RequestContext) -> Reply {
     let (words, mut page) = (&req.words, Page::named(req, "found-joint"));
-    let Some(wallet) = super::founder(&mut page).await? else {
+    let Some(_) = super::founder(&mut page).await? else {
         return page.finish();
     };
     let chosen: BTreeSet<&str> = req.query_param("with").split_terminator('.').collect();
@@ -77,7 +77,7 @@ pub(crate) async fn joint(req: &RequestContext) -> Reply {
             .iter()
             .filter_map(|one| one.planned.as_ref())
             .collect();
-        page.attempt(super::plan(req, wallet, group, &new).await);
+        page.attempt(super::plan(req, group, &new).await);
     }
     page.check(&form);
     screen.venture = Some((form, page.live_region(None, &verdict)));

@@ -1,10 +1,10 @@
 //! Wizards for creating groups: a form, a review of the plan, and then the creation. The relayer's account creates the
 //! group and pays for it. A founder has no more power in the group than any other member.
 
+mod founder_link;
 mod group;
 mod group_fields;
 mod joint;
-mod new_group;
 mod partner;
 mod partnership;
 mod planned;
@@ -13,12 +13,12 @@ use askama::Template;
 use folkmoot_api::msg::InstantiateMsg;
 use folkmoot_founding::Founding;
 
-use self::planned::{FOUND_FOR_SITE, Planned};
+use self::planned::Planned;
 use crate::error::Refusal;
+use crate::founding::{self, FOUND_FOR_SITE};
 use crate::paths;
 use crate::register::Profile;
 use crate::request::{Answer, Reply, RequestContext, Submission};
-use crate::signing::require_sign_in;
 use crate::ui::{Buttons, Facts, Form, Icon, Page, Rules};
 
 pub(crate) use group::group;
@@ -80,24 +80,22 @@ pub(crate) fn menu(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-/// Returns the signed-in wallet if it may create groups. Without a session, it adds the sign-in form and returns
-/// `None`.
+/// Returns the signed-in wallet if it may create groups. Otherwise the page says what the visitor can do.
 async fn founder<'v>(page: &mut Page<'v>) -> Result<Option<&'v str>, Refusal> {
-    let wallet = require_sign_in(page).await;
-    match wallet.is_none_or(|wallet| page.req.site.may_found(wallet)) {
-        true => Ok(wallet),
-        false => Err(Refusal::forbidden("not-a-founder")),
-    }
+    let permission = founder_link::admit(page).await?;
+    Ok(permission.and(page.req.signed_in()))
 }
 
 /// Shows the plan for a group and its new partners.
-async fn plan(
-    req: &RequestContext,
-    wallet: &str,
-    group: InstantiateMsg,
-    partners: &[&Planned],
-) -> Reply {
-    let last = Planned::new(req, wallet, group, Profile::default()).await?;
+async fn plan(req: &RequestContext, group: InstantiateMsg, partners: &[&Planned]) -> Reply {
+    let sponsor = founding::sponsor(req).await?;
+    let last = Planned::new(
+        req.services(),
+        sponsor,
+        &req.csrf,
+        group,
+        Profile::default(),
+    )?;
     let next = paths::below(&last.address()?, "invitations?founded=yes");
     let all = [partners, &[&last]].concat();
     let plan = Plan {

@@ -13,6 +13,7 @@ mod discussions;
 mod elections;
 mod escaping;
 mod files;
+mod founder_links;
 mod founding;
 mod inbox;
 mod input;

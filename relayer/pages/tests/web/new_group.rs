@@ -1,6 +1,8 @@
 //! The four steps of creating a group of people.
 
-use folkmoot_group::msg::{CharterView, QueryMsg};
+use folkmoot_group::action::Action;
+use folkmoot_group::msg::{CharterView, ContentView, QueryMsg};
+use folkmoot_rules::{ProposalId, Rule, Seconds};
 
 use super::{Browser, Club, between, ethereum};
 
@@ -101,4 +103,61 @@ async fn every_type_of_group_has_three_facts() {
     assert_eq!(cards.matches("type=\"radio\"").count(), 8);
     assert_eq!(cards.matches("<small>").count(), 3 * 8);
     assert!(!cards.contains("fact-"), "a message is missing: {cards}");
+}
+
+#[tokio::test]
+async fn a_group_chooses_when_it_votes_yes_in_a_joint_decision() {
+    let club = Club::open().await;
+    let mut eve = club.member("Eve").await;
+    eve.open("/found/group").await;
+    press(&mut eve, "next", &[("name", "Elm")])
+        .await
+        .shows(200, "name=\"joint-rule\" value=\"ordinary\" checked");
+    let mut group = String::new();
+    for (preset, choice, expected) in [
+        ("association", "ordinary", Rule::majority()),
+        ("association", "two-thirds", Rule::two_thirds()),
+        ("consensus-community", "ordinary", Rule::consensus()),
+        ("association", "", Rule::three_quarters()),
+    ] {
+        let fields = [
+            ("name", "Elm"),
+            ("preset", preset),
+            ("joint-rule", choice),
+            ("own-name", "Eve"),
+            ("button", "found"),
+        ];
+        club.while_polling(eve.open("/found/group").await.send("plan", &fields))
+            .await;
+        group = between(&eve.shows(200, "Elm").path, "/groups/", "/").to_owned();
+        let query = QueryMsg::Charter { version: None };
+        let view: CharterView = club.world.client.smart(&group, &query).await.unwrap();
+        assert_eq!(
+            view.charter.upstream.round.rule, expected,
+            "{preset} {choice}"
+        );
+        assert_eq!(view.charter.lead_time(), Seconds::days(3));
+    }
+
+    club.world.advance(1).await;
+    club.settles().await;
+    eve.open(&format!("/groups/{group}/propose/rule?procedure=upstream"))
+        .await
+        .shows(200, "We vote Yes in a joint decision with")
+        .shows(200, "Our ordinary rule");
+    let fields = [
+        ("title", "Use our ordinary rule"),
+        ("procedure", "upstream"),
+        ("rule", "ordinary"),
+    ];
+    eve.send("review", &fields).await;
+    club.while_polling(eve.sign()).await;
+    let query = QueryMsg::Content {
+        proposal: ProposalId(1),
+    };
+    let content: ContentView = club.world.client.smart(&group, &query).await.unwrap();
+    let [Action::AmendCharter { charter, .. }] = content.actions.as_slice() else {
+        panic!("{:?}", content.actions);
+    };
+    assert_eq!(charter.upstream.round.rule, Rule::majority());
 }

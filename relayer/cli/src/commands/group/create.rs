@@ -13,7 +13,8 @@ use folkmoot_words::Words;
 use indicatif::{ProgressBar, ProgressStyle};
 use serde::{Deserialize, Serialize};
 
-use super::member_list::{core_seat, read_members};
+use super::create_private::{self, PrivateArgs, PrivateGroup};
+use super::member_list::{People, core_seat, read_members, read_people};
 use super::preset::PresetArgs;
 use crate::args::SignArgs;
 use crate::chain::code::{Code, CodeArgs, ensure_stored, find, is_native};
@@ -34,9 +35,8 @@ const MAX_DRY_RUN_BYTES: usize = 1_000_000;
 /// Found a group
 #[derive(Args, Debug)]
 #[command(
-    after_help = "Example:\n  folkmoot group create --name 'Swim Buddies' --preset majority --member Joe=wasm1… --member Bob=0x…\n\n\
-                  Names given with --member, --members-file or --file go on the chain, permanently. To keep names private,\n\
-                  use --invite, or create the group in the web app."
+    after_help = "Example:\n  folkmoot group create --name 'Swim Buddies' --members-file club.csv --me ann@example.org --currency USD\n\n\
+                  On a site, email addresses, --me, --currency or --link make the group private. Otherwise names go on the chain, permanently."
 )]
 pub struct CreateArgs {
     /// A JSON file with `name`, `charter` and `seats` in the contract's format. Each field is optional
@@ -48,7 +48,7 @@ pub struct CreateArgs {
     /// A core (voting) member: NAME=WALLET, NAME=group:ADDRESS@LEAD-TIME or NAME=contract:ADDRESS; may be repeated
     #[arg(long, value_name = "NAME=WALLET", value_parser = parse::member)]
     member: Vec<(String, Holder)>,
-    /// A file with NAME=WALLET on each line, or CSV with the columns name and wallet
+    /// CSV with the columns name and wallet, or on a site name and email; or NAME=WALLET on each line
     #[arg(long, value_name = "FILE")]
     members_file: Option<PathBuf>,
     /// Invite more founding members from CSV with the columns name and email; see `folkmoot invitation`
@@ -57,6 +57,8 @@ pub struct CreateArgs {
     /// Start with the default bylaws for notice, elections and secret ballots, as a cooperative does in the web app
     #[arg(long)]
     bylaws: bool,
+    #[command(flatten)]
+    site: PrivateArgs,
     #[command(flatten)]
     preset: PresetArgs,
     #[command(flatten, next_help_heading = None)]
@@ -105,7 +107,31 @@ struct Created {
 }
 
 pub async fn run(args: CreateArgs, output: &mut Output) -> Result<(), CliError> {
-    let mut group = build_instantiate_msg(&args)?;
+    let prefix = &args.sign.chain.prefix;
+    let People { seats, invitees } = match &args.members_file {
+        Some(path) if args.site.is_given() => read_people(path, prefix)?,
+        Some(path) => People {
+            seats: read_members(path, Some(prefix))?,
+            invitees: Vec::new(),
+        },
+        None => People::default(),
+    };
+    let is_private = args.site.asks_for_privacy() || !invitees.is_empty();
+    let mut group = build_instantiate_msg(&args, seats, is_private)?;
+    if is_private {
+        if args.invite.is_some() {
+            return Err(CliError::refused(
+                "a private group takes all its people from --members-file: leave out --invite",
+            ));
+        }
+        let group = PrivateGroup {
+            group,
+            invitees,
+            bylaws: args.bylaws || args.preset.preset().has_bylaws(),
+            salt: args.salt,
+        };
+        return create_private::run(group, &args.site, &args.sign, output).await;
+    }
     site_discovery::adapt_charter(&mut group.charter, &args.sign);
     let session = Session::open(&args.sign).await?;
     check_charter(&session.client, &group.charter).await?;
@@ -298,7 +324,11 @@ fn progress(seats: usize, steps: usize) -> ProgressBar {
     }
 }
 
-fn build_instantiate_msg(args: &CreateArgs) -> Result<InstantiateMsg, CliError> {
+fn build_instantiate_msg(
+    args: &CreateArgs,
+    listed: Vec<SeatSpec>,
+    is_private: bool,
+) -> Result<InstantiateMsg, CliError> {
     let file: GroupFile = match &args.file {
         Some(path) => read_json(path, "group: name, charter and seats")?,
         None => GroupFile::default(),
@@ -317,11 +347,9 @@ fn build_instantiate_msg(args: &CreateArgs) -> Result<InstantiateMsg, CliError> 
     let name = name.ok_or_else(|| CliError::refused("name the group with --name"))?;
     check_line("group's name", &name).map_err(|error| CliError::refused(error.to_string()))?;
     let mut seats = file.seats;
-    if let Some(path) = &args.members_file {
-        seats.extend(read_members(path, Some(&args.sign.chain.prefix))?);
-    }
+    seats.extend(listed);
     seats.extend(args.member.iter().cloned().map(core_seat));
-    if seats.is_empty() {
+    if seats.is_empty() && !is_private {
         return Err(CliError::refused(
             "a group needs at least one member: name one with --member NAME=WALLET",
         ));
@@ -332,6 +360,9 @@ fn build_instantiate_msg(args: &CreateArgs) -> Result<InstantiateMsg, CliError> 
     }
     let charter = match file.charter {
         Some(charter) => charter,
+        None if is_private => args
+            .preset
+            .charter_with_books(&seats, args.site.currency())?,
         None => args.preset.charter(&seats)?,
     };
     Ok(InstantiateMsg {

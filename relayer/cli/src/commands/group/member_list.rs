@@ -4,7 +4,7 @@ use std::path::Path;
 
 use folkmoot_api::msg::{SeatSpec, SeatView, Standing};
 use folkmoot_api::wallet::Holder;
-use folkmoot_input::members::{Fault, MemberList};
+use folkmoot_input::members::{Fault, Member, MemberList};
 use folkmoot_words::{csv, say, spreadsheet_time};
 
 use crate::{CliError, display, input, parse};
@@ -23,13 +23,57 @@ const COLUMNS: [&str; 8] = [
 
 /// Reads a list of members, and prints its notices as warnings. With a `prefix`, addresses of other chains are refused.
 pub fn read_members(path: &Path, prefix: Option<&str>) -> Result<Vec<SeatSpec>, CliError> {
-    let (words, list) = (
-        display::locale(),
-        MemberList::parse(&input::read_text(path)?),
-    );
+    let list = MemberList::parse(&input::read_text(path)?);
+    if list.row_count() == 0 {
+        input::warn(path, &say!(display::locale(), "list-empty"));
+    }
+    seats_of(list, path, prefix)
+}
+
+/// The rows of a list, some of which may have no wallet.
+#[derive(Default)]
+pub struct People {
+    pub seats: Vec<SeatSpec>,
+    /// In the order of the file.
+    pub invitees: Vec<Member>,
+}
+
+/// Like [`read_members`], for a site, which can invite the people who have no wallet.
+pub fn read_people(path: &Path, prefix: &str) -> Result<People, CliError> {
+    let words = display::locale();
+    let mut list = MemberList::parse(&input::read_text(path)?);
     if list.row_count() == 0 {
         input::warn(path, &say!(words, "list-empty"));
     }
+    let mut invitees = list.take_invitees();
+    let on_paper = list.take_without_email();
+    let seats = seats_of(list, path, Some(prefix))?;
+    if !on_paper.is_empty() {
+        input::warn(path, &words.list_without_email(&on_paper));
+    }
+    invitees.extend(on_paper);
+    invitees.sort_by_key(|row| row.line);
+    for row in &invitees {
+        if let Some(weight) = row.weight.filter(|weight| *weight != 1) {
+            return Err(CliError::Content {
+                path: path.to_owned(),
+                what: "list of members",
+                reason: format!(
+                    "line {}: an invited member starts with 1 vote, not {weight}",
+                    row.line
+                ),
+            });
+        }
+    }
+    Ok(People { seats, invitees })
+}
+
+fn seats_of(
+    list: MemberList,
+    path: &Path,
+    prefix: Option<&str>,
+) -> Result<Vec<SeatSpec>, CliError> {
+    let words = display::locale();
     let holder = |cell: &str| {
         let holder = parse::holder(cell)?;
         if let Some(prefix) = prefix {

@@ -1,13 +1,15 @@
 //! Builds a charter from a preset and the options that adjust it.
 
 use clap::{Args, ValueEnum};
+use cosmwasm_std::Coin;
+use folkmoot_api::books;
 use folkmoot_api::charter::{Basis, CharterSpec, Delegating, Procedure, Round, Stage};
 use folkmoot_api::msg::SeatSpec;
 use folkmoot_api::wallet::Holder;
 use folkmoot_presets::{BUDGET, House, Preset, Setting, decide_by, round};
 use folkmoot_rules::{Rule, Seconds, Translation};
 
-use crate::{CliError, parse};
+use crate::{CliError, display, parse};
 
 /// The preset that is used without `--preset`.
 const DEFAULT_PRESET: Preset = Preset::Plain(folkmoot_rules::Preset::Majority);
@@ -100,15 +102,37 @@ impl PresetArgs {
     /// Builds the charter for a group with these seats. Default periods allow for the member groups' lead times and the
     /// relay buffer. Explicit periods are left for the contract to validate.
     pub fn charter(&self, seats: &[SeatSpec]) -> Result<CharterSpec, CliError> {
+        let budget_above = self.budget_above.as_deref().map(parse::coins).transpose()?;
+        self.charter_with_budget(seats, budget_above.unwrap_or_default())
+    }
+
+    /// Like [`Self::charter`], for a group whose `--budget-above` is in the currency of its books.
+    pub(super) fn charter_with_books(
+        &self,
+        seats: &[SeatSpec],
+        currency: &str,
+    ) -> Result<CharterSpec, CliError> {
+        let read = |text: &str| {
+            let amount = display::locale().parse_coin(text, &books::denom(currency));
+            amount.map_err(|fault| CliError::refused(format!("--budget-above {text:?}: {fault}")))
+        };
+        let budget_above = self.budget_above.as_deref().map(read).transpose()?;
+        self.charter_with_budget(seats, Vec::from_iter(budget_above))
+    }
+
+    fn charter_with_budget(
+        &self,
+        seats: &[SeatSpec],
+        budget_above: Vec<Coin>,
+    ) -> Result<CharterSpec, CliError> {
         let leads = seats.iter().filter_map(|seat| match seat.holder {
             Holder::Group { lead_time, .. } => Some(lead_time),
             _ => None,
         });
-        let budget_above = self.budget_above.as_deref().map(parse::coins).transpose()?;
         let setting = Setting {
             max_lead_time: leads.max(),
             relay_buffer: self.relay_buffer,
-            budget_above: budget_above.unwrap_or_default(),
+            budget_above,
             house: self.house.clone(),
         };
         let preset = self.preset();

@@ -107,6 +107,24 @@ pub async fn upload(group: &str, file: &Path, sign: &ActingArgs) -> Result<Creat
 }
 
 pub async fn send(args: &SendArgs, output: &mut Output) -> Result<(), CliError> {
+    let report = issue(args).await?;
+    print_links(&report, &report.links, output)
+}
+
+/// Has the site email a new group's founding members, and returns their number.
+pub async fn mail_first_batch(group: &str, sign: ActingArgs) -> Result<usize, CliError> {
+    let args = SendArgs {
+        group: group.to_owned(),
+        batch: 1,
+        person: None,
+        print: false,
+        revoke: false,
+        sign,
+    };
+    Ok(issue(&args).await?.count)
+}
+
+async fn issue(args: &SendArgs) -> Result<Issued, CliError> {
     let session = Session::acting(&args.sign).await?;
     let (button, verb) = match (args.revoke, args.print) {
         (true, _) => ("revoke", "revoked"),
@@ -137,7 +155,7 @@ pub async fn send(args: &SendArgs, output: &mut Output) -> Result<(), CliError> 
         report.transaction = Some(Transaction::from(&session.act(&args.group, message).await?));
         report.links = links;
     }
-    print_links(&report, &report.links, output)
+    Ok(report)
 }
 
 /// Returns the number of people chosen, and the root to sign. There is no root in a dry run, or if nobody needs a link.
@@ -196,4 +214,16 @@ impl Report for Issued {
             None => format!("{count} would be {verb}."),
         }
     }
+}
+
+/// Has the link's site submit a claim, for a key that can't pay for a transaction.
+pub async fn claim(page: &str, signature: &HexBinary, sign: &ActingArgs) -> Result<(), CliError> {
+    let token = page.rsplit('/').next().unwrap_or_default();
+    let path = format!("/join/{token}");
+    let signature = signature.to_hex();
+    let fields = [("form", "claim"), ("signature", signature.as_str())];
+    WebApp::with(&SignInArgs::from(sign), async |app| {
+        app.submit(&path, &fields, None).await.map(drop)
+    })
+    .await
 }

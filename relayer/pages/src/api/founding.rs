@@ -1,0 +1,106 @@
+//! Creates a members-only group.
+
+use folkmoot_api::msg::InstantiateMsg;
+use folkmoot_protocol::site_api::Done;
+use folkmoot_protocol::site_api::founding::{
+    CHECK_FOUNDER, CREATE, CreatedGroup, FounderCheck, GroupRequest,
+};
+use folkmoot_services::Error;
+use folkmoot_services::founding::{NewGroup, Person, links};
+
+use super::operation::{Operation, operation};
+use crate::error::Refusal;
+use crate::founding;
+use crate::notifications::public_address;
+use crate::register::{Privacy, Profile};
+use crate::request::RequestContext;
+
+/// With a shorter seed, a stranger could guess the salts, and then the names.
+const MIN_SEED: usize = 32;
+
+pub(super) fn operations() -> Vec<Operation> {
+    vec![
+        operation!(CHECK_FOUNDER, check_founder),
+        operation!(CREATE, create),
+    ]
+}
+
+/// Whether a key is known to be a founder's before the request's body is read.
+pub(super) async fn is_founder(req: &RequestContext, wallet: &str) -> bool {
+    req.site.may_found(wallet)
+        || matches!(
+            links::has_presented(&req.site.db, wallet, req.clock()).await,
+            Ok(true)
+        )
+}
+
+async fn check_founder(req: &RequestContext, input: FounderCheck) -> Result<Done, Refusal> {
+    founding::permission(req, input.link_secret.as_deref()).await?;
+    if let Some(secret) = &input.link_secret {
+        links::present(&req.site.db, secret, req.services().wallet()?).await?;
+    }
+    Ok(Done {})
+}
+
+fn read_email(typed: &str) -> Result<String, Error> {
+    let address = public_address(typed).map(|address| address.to_string());
+    address.ok_or_else(|| {
+        Error::invalid("refused").because(format!(
+            "{typed:?} isn't a full email address, such as ann@example.org"
+        ))
+    })
+}
+
+async fn create(req: &RequestContext, input: GroupRequest) -> Result<CreatedGroup, Refusal> {
+    let permission = founding::permission(req, input.link_secret.as_deref()).await?;
+    if input.seed.len() < MIN_SEED {
+        let detail = format!(
+            "the seed needs {MIN_SEED} characters, but has {}",
+            input.seed.len()
+        );
+        return Err(Error::invalid("refused").because(detail).into());
+    }
+    let mut invitees = Vec::new();
+    for invitee in input.invitees {
+        let email = invitee.email.as_deref().map(read_email).transpose()?;
+        invitees.push(Person {
+            name: invitee.name,
+            email: email.unwrap_or_default(),
+            standing: invitee.standing,
+        });
+    }
+    let group = NewGroup {
+        group: InstantiateMsg {
+            name: input.name,
+            charter: input.charter,
+            seats: input.seats,
+            founded: false,
+        },
+        invitees,
+        has_bylaws: input.bylaws,
+        profile: Profile {
+            privacy: Privacy::Members,
+            currency: input.currency.unwrap_or_default(),
+            ..Profile::default()
+        },
+        founder_email: input.email.as_deref().map(read_email).transpose()?,
+    };
+    let sponsor = founding::sponsor(req).await?;
+    let sealed = group.seal(req.services(), sponsor, &input.seed)?;
+    let confirmation_sent = match input.dry_run {
+        true => None,
+        false => {
+            founding::create(req, &sealed, &permission)
+                .await?
+                .confirmation_sent
+        }
+    };
+    let address = sealed.planned.address()?;
+    Ok(CreatedGroup {
+        resumed: req.chain.group(&address).is_some(),
+        address,
+        code_id: sealed.planned.founding.code.id,
+        can_mail: req.site.settings.mail.is_some(),
+        confirmation_sent,
+    })
+}

@@ -1,0 +1,17 @@
+//! Creates a group of people, with its private register and the invitations of its founding members.
+//!
+//! [`authorize`] says whether the caller may. [`NewGroup::seal`] checks the group and replaces its private names with
+//! references. [`Sealed::store`] then saves the register, and the relayer's account creates the contract.
+
+mod invitees;
+pub mod links;
+mod new_group;
+mod permission;
+mod planned;
+mod subscription;
+
+pub use invitees::{FOUNDER_LIST, NewList, Person, founder_email};
+pub use new_group::{NewGroup, Sealed};
+pub use permission::{Permission, authorize};
+pub use planned::{Planned, Sponsor};
+pub use subscription::extend_subscription;

@@ -1,0 +1,148 @@
+//! Checks a new group, and stores its private data.
+
+use std::collections::HashSet;
+
+use folkmoot_api::books;
+use folkmoot_api::invitation::BatchSpec;
+use folkmoot_api::limits::{MAX_INVITATIONS, MAX_NAME, MAX_SEATS_A_MESSAGE};
+use folkmoot_api::msg::InstantiateMsg;
+use folkmoot_input::members::has_email;
+use folkmoot_rules::{SeatId, check_line};
+use folkmoot_words::Denomination;
+
+use super::invitees::{NewList, Person, store_founder_email};
+use super::links;
+use super::permission::Permission;
+use super::planned::{Planned, Sponsor};
+use crate::context::Context;
+use crate::error::Error;
+use crate::register::{Privacy, Profile};
+
+/// The founder, and a full list of other members who have keys.
+const MAX_SEATS: usize = MAX_SEATS_A_MESSAGE + 1;
+
+pub struct NewGroup {
+    pub group: InstantiateMsg,
+    pub invitees: Vec<Person>,
+    pub has_bylaws: bool,
+    /// Without the group's address, which depends on the rest.
+    pub profile: Profile,
+    pub founder_email: Option<String>,
+}
+
+/// A group whose private names have been replaced with references.
+pub struct Sealed {
+    pub planned: Planned,
+    pub has_bylaws: bool,
+    /// `None` unless the founder is a member.
+    pub founder_email: Option<String>,
+    founder_seat: Option<SeatId>,
+    list: Option<NewList>,
+}
+
+fn invalid(detail: String) -> Error {
+    Error::invalid("refused").because(detail)
+}
+
+/// The contract can't check a private name, because it sees only the reference.
+fn check_name(name: &str) -> Result<(), Error> {
+    if name.trim().is_empty() || name.len() > MAX_NAME {
+        return Err(invalid(format!(
+            "a member's name must have 1 to {MAX_NAME} bytes, but one has {}",
+            name.len()
+        )));
+    }
+    if has_email(name) {
+        return Err(invalid(format!(
+            "the name {name:?} contains an email address"
+        )));
+    }
+    check_line("member's name", name).map_err(|error| invalid(error.to_string()))
+}
+
+impl NewGroup {
+    fn check(&self) -> Result<(), Error> {
+        for (what, count, limit) in [
+            ("members with keys", self.group.seats.len(), MAX_SEATS),
+            ("invitations", self.invitees.len(), MAX_INVITATIONS as usize),
+        ] {
+            if count > limit {
+                return Err(invalid(format!(
+                    "a new group can have {limit} {what}, but this has {count}"
+                )));
+            }
+        }
+        let currency = &self.profile.currency;
+        if !currency.is_empty() && Denomination::of_books(&books::denom(currency)).is_none() {
+            return Err(invalid(format!(
+                "the currency must be a code such as EUR or USD, but is {currency:?}"
+            )));
+        }
+        for seat in &self.group.seats {
+            check_name(&seat.name)?;
+        }
+        let mut seen = HashSet::new();
+        for Person { name, email, .. } in &self.invitees {
+            check_name(name)?;
+            if !seen.insert((name.to_lowercase(), email.to_lowercase())) {
+                return Err(invalid(format!("{name:?} is in the list twice")));
+            }
+        }
+        Ok(())
+    }
+
+    /// Stores nothing. See [`Planned::new`] for `seed`.
+    pub fn seal(self, cx: Context<'_>, sponsor: Sponsor, seed: &str) -> Result<Sealed, Error> {
+        self.check()?;
+        let wallet = cx.wallet()?;
+        let privacy = self.profile.privacy;
+        let founder_seat = (1..)
+            .zip(&self.group.seats)
+            .find_map(|(number, seat)| seat.brings(wallet).then_some(SeatId(number)));
+        let invites = !self.invitees.is_empty();
+        if founder_seat.is_none() && (invites || privacy == Privacy::Members) {
+            return Err(invalid(format!(
+                "the founder's key {wallet} must belong to a member"
+            )));
+        }
+        let secret = format!("{seed} {}", self.group.name);
+        let mut sealed = Sealed {
+            list: invites.then(|| NewList::new(self.invitees, privacy, &secret)),
+            planned: Planned::new(cx, sponsor, seed, self.group, self.profile)?,
+            has_bylaws: self.has_bylaws,
+            founder_email: founder_seat.and(self.founder_email),
+            founder_seat,
+        };
+        if let Some(batch) = sealed.invitations() {
+            sealed.planned.founding.salt.push_str(&batch.list.to_hex());
+        }
+        Ok(sealed)
+    }
+}
+
+impl Sealed {
+    /// Returns the batch of invitations that the group starts with. The founder is its inviter.
+    pub fn invitations(&self) -> Option<BatchSpec> {
+        Some(self.list.as_ref()?.spec(self.founder_seat?))
+    }
+
+    /// Uses up the founder's link, and stores the register. Call this before creating the contract, so that the group is
+    /// never shown as public.
+    pub async fn store(&self, cx: Context<'_>, permission: &Permission) -> Result<(), Error> {
+        let address = self.planned.address()?;
+        let mut transaction = cx.db.begin_write().await?;
+        let db = transaction.connection();
+        if let Permission::Link(link) = permission {
+            links::use_for(db, &link.hash, cx.wallet()?, &address).await?;
+        }
+        self.planned.store_register(db, cx.now()).await?;
+        if let Some(list) = &self.list {
+            list.store(db, &address, cx.now()).await?;
+        }
+        if let Some((seat, email)) = self.founder_seat.zip(self.founder_email.as_ref()) {
+            store_founder_email(db, &address, seat, email).await?;
+        }
+        transaction.commit().await?;
+        Ok(cx.registers.refresh(cx.db).await?)
+    }
+}

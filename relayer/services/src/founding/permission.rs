@@ -1,0 +1,38 @@
+//! Decides who may create a group.
+
+use super::links::{self, ANYBODY, Link};
+use crate::context::Context;
+use crate::error::Error;
+
+#[derive(Debug)]
+pub enum Permission {
+    /// The site's settings let the caller create any number of groups.
+    Standing,
+    Link(Link),
+}
+
+/// Checks a link's secret, or else the setting `founders`. A used link still admits the key that used it, so that an
+/// interrupted request can be repeated. It can't create a different group.
+pub async fn authorize(
+    cx: Context<'_>,
+    founders: &[String],
+    secret: Option<&str>,
+) -> Result<Permission, Error> {
+    let is_caller = |key: &str| cx.caller.wallet() == Some(key);
+    let Some(secret) = secret else {
+        return match founders
+            .iter()
+            .any(|entry| entry == ANYBODY || is_caller(entry))
+        {
+            true => Ok(Permission::Standing),
+            false => Err(Error::forbidden("not-a-founder")),
+        };
+    };
+    links::find(cx.db, secret)
+        .await?
+        .filter(|link| {
+            cx.clock < link.expires_at && (link.group.is_empty() || is_caller(&link.wallet))
+        })
+        .map(Permission::Link)
+        .ok_or_else(links::unusable)
+}

@@ -2,7 +2,7 @@
 
 use cosmwasm_std::{Addr, Binary, HexBinary, QuerierWrapper, StdResult, WasmQuery};
 use folkmoot_api::joint_books::JointBooks;
-use folkmoot_rules::{Seconds, Status};
+use folkmoot_rules::{Outcome, Seconds, Status};
 use folkmoot_wire::Tree;
 
 use crate::action::Action;
@@ -83,6 +83,16 @@ pub(crate) fn status(
     proposal: ProposalId,
 ) -> StdResult<Status> {
     Ok(ask(querier, group, &QueryMsg::ProposalView { proposal })?.field("status")?)
+}
+
+/// Returns the status and the outcome of a group's proposal.
+pub(crate) fn result(
+    querier: &QuerierWrapper,
+    group: &str,
+    proposal: ProposalId,
+) -> StdResult<(Status, Outcome)> {
+    let view = ask(querier, group, &QueryMsg::ProposalView { proposal })?;
+    Ok((view.field("status")?, view.field("outcome")?))
 }
 
 /// Returns the actions of a group's proposal.

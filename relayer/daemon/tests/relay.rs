@@ -37,5 +37,6 @@ mod relay {
     mod restarts;
     mod rollbacks;
     mod venture;
+    mod venture_endings;
     mod wallets;
 }

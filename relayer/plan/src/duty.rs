@@ -91,6 +91,11 @@ pub enum Duty {
         /// The ballots' receipts, each with the reason.
         refused: Vec<(String, Refused)>,
     },
+    /// Returns the partners' money in a joint venture that was refused, has expired or has ended.
+    EndVenture {
+        /// The joint group's address.
+        group: String,
+    },
 }
 
 /// Why a ballot can no longer be relayed.
@@ -174,6 +179,7 @@ kinds! {
     CarryBallots => "carry_ballots",
     RefuseBallots => "refuse_ballots",
     ReportVeto => "report_veto",
+    EndVenture => "end_venture",
 }
 
 /// Identifies a duty for deduplication. It is written as `chain/group/number/kind`.
@@ -183,7 +189,7 @@ pub struct Key {
     pub chain: String,
     /// The group's contract address.
     pub group: String,
-    /// The seat number for [`Kind::RefreshWeight`], and the proposal number otherwise.
+    /// The seat number for [`Kind::RefreshWeight`], 0 for [`Kind::EndVenture`], and the proposal number otherwise.
     pub subject: u64,
     /// The action to perform on the subject.
     pub kind: Kind,
@@ -264,6 +270,7 @@ impl Duty {
             | Self::CountAbsent { group, .. }
             | Self::CarryBallots { group, .. }
             | Self::RefuseBallots { group, .. }
+            | Self::EndVenture { group }
             | Self::ReportVeto { group, .. } => group,
         }
     }
@@ -281,7 +288,7 @@ impl Duty {
             | Self::CarryBallots { proposal, .. }
             | Self::RefuseBallots { proposal, .. }
             | Self::ReportVeto { proposal, .. } => Some(*proposal),
-            Self::RefreshWeight { .. } => None,
+            Self::RefreshWeight { .. } | Self::EndVenture { .. } => None,
         }
     }
 

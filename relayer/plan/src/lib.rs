@@ -14,6 +14,7 @@ mod duty;
 mod planner;
 mod time;
 mod tracker;
+mod ventures;
 mod view;
 
 pub use assessment::{Assessment, assess, assess_with};
@@ -24,6 +25,8 @@ pub use duty::{Duty, Key, KeyError, Kind, Refused};
 pub use planner::{URGENT_BEFORE, URGENT_WAIT, due, plan};
 pub use time::Now;
 pub use tracker::{DutyTracker, Progress};
+#[doc(hidden)]
+pub use ventures::{EndingVenture, plan_with_ventures};
 pub use view::{
     Announced, Ballot, DelegatedSeat, Group, GroupSeat, Mirror, Proposal, View, WaitingBallot,
 };

@@ -275,11 +275,11 @@ fn refusing_group(
     proposal: ProposalId,
 ) -> Option<String> {
     let partner = joint.partners.iter().find(|partner| partner.seat == seat)?;
-    let status = querier::status(&deps.querier, &partner.group, proposal).ok()?;
+    let (status, outcome) = querier::result(&deps.querier, &partner.group, proposal).ok()?;
     let actions = querier::actions(&deps.querier, &partner.group, proposal).ok()?;
     let has_joined = registry::load(deps.storage, seat).ok()?.has_joined();
     let venture = env.contract.address.as_str();
-    let has_refused = !has_joined && partner.has_refused(venture, status, &actions);
+    let has_refused = !has_joined && partner.has_refused(venture, status, outcome, &actions);
     has_refused.then(|| partner.group.clone())
 }
 

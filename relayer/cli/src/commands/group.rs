@@ -1,6 +1,7 @@
 //! `folkmoot group`: creates, inspects, upgrades and closes groups.
 
 mod admission;
+mod call_off;
 mod context;
 mod create;
 mod create_private;
@@ -47,6 +48,7 @@ enum Command {
     /// End a link with a group that has closed, or resend the notice that a link has ended
     LetGo(Box<let_go::LetGoArgs>),
     /// Wind up a group that has ended, so that its remaining money can be paid to its heir
+    CallOff(Box<call_off::CallOffArgs>),
     WindUp(Box<wind_up::WindUpArgs>),
 }
 
@@ -58,6 +60,7 @@ pub async fn run(args: GroupArgs, output: &mut Output) -> Result<(), CliError> {
         Command::Admission(args) => admission::run(args, output).await,
         Command::Upgrade(args) => upgrade::run(*args, output).await,
         Command::LetGo(args) => let_go::run(*args, output).await,
+        Command::CallOff(args) => call_off::run(*args, output).await,
         Command::WindUp(args) => wind_up::run(*args, output).await,
     }
 }

@@ -18,7 +18,7 @@ use folkmoot_rules::{
 };
 use folkmoot_store::Ballot;
 
-use crate::contract::{Contract, Roster};
+use crate::contract::{Contract, Roster, VentureEnd};
 
 /// Amendments, resolving and the fallback round all end within a year of the moment that fixed the electorate.
 const LONGEST_COURSE: Seconds = Seconds::days(366);
@@ -35,6 +35,9 @@ pub(super) struct Structure {
     pub neighbours: BTreeSet<String>,
     /// The neighbours that this group oversees.
     pub reviewed: Vec<String>,
+    /// Whether a group has ever held a seat, or been offered one.
+    pub is_joint: bool,
+    pub venture_end: Option<VentureEnd>,
 }
 
 /// Reads a group's totals, seats and links as of `height` or later.
@@ -91,6 +94,7 @@ fn structure_of(
     seats: Vec<SeatView>,
     uplinks: Vec<UplinkView>,
 ) -> Structure {
+    let is_joint = seats.iter().any(|seat| seat.holder.is_group());
     let (left, live): (Vec<_>, Vec<_>) = seats.into_iter().partition(|seat| seat.left_at.is_some());
     let seats: Vec<GroupSeat> = live.iter().filter_map(group_seat).collect();
     let above = uplinks
@@ -101,6 +105,8 @@ fn structure_of(
     Structure {
         neighbours: neighbours.collect(),
         reviewed: Vec::new(),
+        is_joint,
+        venture_end: None,
         left,
         roster: Roster::of(view, live),
         group: Group {

@@ -15,7 +15,7 @@ use super::convert::{GroupFacts, Structure, is_over, proposal_of};
 use super::events::Touched;
 use super::failed_reads::is_group_error;
 use crate::context::Context;
-use crate::contract::{Contract, Listed};
+use crate::contract::{Contract, Listed, VentureEnd};
 
 /// The most concurrent reads, not counting slow ones.
 const MAX_CONCURRENT: usize = 16;
@@ -199,7 +199,10 @@ async fn read(context: &Context, request: ReadRequest) -> Result<Found, ChainErr
     let mut structure = None;
     let everything = stale.everything || is_new;
     if everything || stale.touched.structure {
-        let fresh = convert::structure(contract, since.height.0).await?;
+        let mut fresh = convert::structure(contract, since.height.0).await?;
+        if fresh.is_joint {
+            fresh.venture_end = VentureEnd::read(&context.client, &group).await?;
+        }
         known.left.clone_from(&fresh.left);
         known.reviewed.clone_from(&fresh.reviewed);
         wanted.extend(&known.proposals);

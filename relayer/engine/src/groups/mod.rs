@@ -7,6 +7,7 @@ mod events;
 mod failed_reads;
 mod loader;
 mod persistence;
+mod ventures;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -19,7 +20,7 @@ use serde::{Deserialize, Serialize};
 use tracing::info;
 
 use crate::context::Context;
-use crate::contract::Contract;
+use crate::contract::{Contract, VentureEnd};
 use crate::jobs::{JobError, Reason};
 use crate::metrics::Metrics;
 pub(crate) use ballots::pending_ballots;
@@ -75,6 +76,7 @@ struct CachedGroup {
     neighbours: BTreeSet<String>,
     /// The neighbours that this group oversees.
     reviewed: Vec<String>,
+    venture_end: Option<VentureEnd>,
     /// Proposals of a kind that this release doesn't know.
     newer: BTreeSet<ProposalId>,
     /// All proposals up to this one are finished.
@@ -133,6 +135,11 @@ impl GroupCache {
 
     /// Marks what a block touched as stale, ignoring groups that aren't followed.
     pub(crate) fn touch(&mut self, touched: BTreeMap<String, Touched>) {
+        self.recheck_ventures(|end| {
+            end.undecided
+                .iter()
+                .any(|partner| touched.contains_key(partner))
+        });
         for (group, touched) in touched {
             if self.followed.contains(&group) {
                 let everything = false;
@@ -222,6 +229,7 @@ impl GroupCache {
         since: Moment,
     ) -> Refreshed {
         let now = context.clock.now();
+        self.recheck_ventures(|end| end.recheck_at <= since.at);
         let mut refreshed = Refreshed::default();
         let mut slice = context.clock.sleep(TIME_SLICE);
         loop {
@@ -323,6 +331,7 @@ impl GroupCache {
                 left: fresh.left,
                 neighbours: fresh.neighbours,
                 reviewed: fresh.reviewed,
+                venture_end: fresh.venture_end,
                 newer: BTreeSet::new(),
                 finished_through: ProposalId::default(),
             };

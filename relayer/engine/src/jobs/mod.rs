@@ -5,6 +5,7 @@
 
 mod carry_ballots;
 mod count_absent;
+mod end_venture;
 mod error;
 mod events;
 mod execute;

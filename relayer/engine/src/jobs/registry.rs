@@ -4,8 +4,8 @@ use folkmoot_plan::Duty;
 
 use super::perform::Perform;
 use super::{
-    carry_ballots, count_absent, execute, fan_out, move_on, refer, refresh_weight, refuse_ballots,
-    report_veto, roll_up,
+    carry_ballots, count_absent, end_venture, execute, fan_out, move_on, refer, refresh_weight,
+    refuse_ballots, report_veto, roll_up,
 };
 
 /// Returns the implementation of a planned job. Each is named after its [`folkmoot_plan::Kind`].
@@ -16,6 +16,7 @@ pub fn performer(duty: Duty) -> Box<dyn Perform> {
         Duty::MoveOn { group, proposal } => Box::new(move_on::MoveOn { group, proposal }),
         Duty::Refer { group, proposal } => Box::new(refer::Refer { group, proposal }),
         Duty::Execute { group, proposal } => Box::new(execute::Execute { group, proposal }),
+        Duty::EndVenture { group } => Box::new(end_venture::EndVenture { group }),
         Duty::ReportVeto { group, proposal } => {
             Box::new(report_veto::ReportVeto { group, proposal })
         }

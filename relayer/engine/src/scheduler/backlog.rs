@@ -3,7 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use folkmoot_plan::{Duty, DutyTracker, Key, Kind, Now, Proposal, View, plan};
+use folkmoot_plan::{
+    Duty, DutyTracker, EndingVenture, Key, Kind, Now, Proposal, View, plan_with_ventures,
+};
 use folkmoot_rules::reached;
 
 use crate::metrics::Metrics;
@@ -24,6 +26,7 @@ impl Backlog {
         &mut self,
         metrics: &Metrics,
         view: &View,
+        ventures: &[EndingVenture],
         now: Now,
         is_skipped: impl Fn(&Duty) -> bool,
     ) {
@@ -34,7 +37,7 @@ impl Backlog {
             return;
         }
         self.counted_at = Some(now.clock);
-        let mut due = plan(view, &DutyTracker::default(), now);
+        let mut due = plan_with_ventures(view, ventures, &DutyTracker::default(), now);
         due.retain(|duty| !is_skipped(duty));
         let keys: BTreeSet<Key> = due.iter().map(|duty| duty.key(&view.chain)).collect();
         self.since.retain(|key, _| keys.contains(key));

@@ -19,7 +19,7 @@ use std::time::Duration;
 
 use folkmoot_chain::clock::Backoff;
 use folkmoot_chain::{BlockReader, BlockView, ChainError, Client};
-use folkmoot_plan::{Duty, DutyTracker, Kind, Now, Progress, plan};
+use folkmoot_plan::{Duty, DutyTracker, Kind, Now, Progress, plan_with_ventures};
 use folkmoot_rules::ProposalId;
 use folkmoot_store::Waiting;
 use tokio::sync::{mpsc, oneshot};
@@ -289,17 +289,19 @@ impl Scheduler {
         let (chain, is_guess) = self.follower.time(clock).await?;
         let view = self.cache.view(&self.context);
         let now = Now { chain, clock };
-        let mut duties = plan(&view, &self.tracker, now);
+        let ventures = self.cache.ventures();
+        let mut duties = plan_with_ventures(&view, &ventures, &self.tracker, now);
         {
             let is_skipped = |duty: &Duty| self.operator.skips(duty);
             duties.retain(|duty| !is_skipped(duty));
             self.backlog
-                .count(&self.context.metrics, &view, now, is_skipped);
+                .count(&self.context.metrics, &view, &ventures, now, is_skipped);
         }
         obsolete::close_all(
             &self.context,
             &mut self.tracker,
             view,
+            &ventures,
             &self.cache.unread(),
             now,
         )

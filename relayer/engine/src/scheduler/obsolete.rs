@@ -3,7 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use folkmoot_api::msg::AskState;
-use folkmoot_plan::{DutyTracker, Key, Kind, Now, Progress, View, plan};
+use folkmoot_plan::{
+    DutyTracker, EndingVenture, Key, Kind, Now, Progress, View, plan_with_ventures,
+};
 use folkmoot_rules::{ProposalId, Status};
 use tracing::{debug, info};
 
@@ -16,10 +18,11 @@ pub(super) async fn close_all(
     context: &Context,
     tracker: &mut DutyTracker,
     view: View,
+    ventures: &[EndingVenture],
     unread: &BTreeMap<String, String>,
     now: Now,
 ) {
-    for key in found(tracker, view, unread, now) {
+    for key in found(tracker, view, ventures, unread, now) {
         let closed = async {
             let ending = ending(context, &key).await?;
             info!(%key, ?ending, "the job is no longer needed");
@@ -36,6 +39,7 @@ pub(super) async fn close_all(
 fn found(
     tracker: &DutyTracker,
     mut view: View,
+    ventures: &[EndingVenture],
     unread: &BTreeMap<String, String>,
     now: Now,
 ) -> Vec<Key> {
@@ -58,7 +62,7 @@ fn found(
         group.ballots.clear();
     }
     let groups: BTreeSet<&str> = view.groups.iter().map(|one| one.address.as_str()).collect();
-    let duties = plan(&view, &DutyTracker::default(), now);
+    let duties = plan_with_ventures(&view, ventures, &DutyTracker::default(), now);
     let wanted: BTreeSet<Key> = duties.iter().map(|duty| duty.key(&view.chain)).collect();
     let waiting = std::iter::once(first).chain(waiting).map(|(key, _)| key);
     let obsolete =
@@ -71,7 +75,7 @@ async fn ending(context: &Context, key: &Key) -> Result<AttemptResult, JobError>
     let contract = context.contract(&key.group);
     let proposal = ProposalId(key.subject);
     let missed = match key.kind {
-        Kind::RefreshWeight => None,
+        Kind::RefreshWeight | Kind::EndVenture => None,
         Kind::FanOut => {
             let asks = contract.asks(proposal).await?;
             let unasked = asks.into_iter().find_map(|ask| match ask.state {

@@ -206,6 +206,16 @@ impl<E: QueryError> GroupReader<'_, E> {
         self.list(page).await
     }
 
+    /// Returns up to `limit` proposals, and at most 100, starting with the newest.
+    pub async fn latest_proposals(&self, limit: u32) -> Result<Vec<ProposalView>, E> {
+        let query = QueryMsg::Proposals {
+            start_after: None,
+            limit: Some(limit),
+            newest_first: true,
+        };
+        self.query(query).await
+    }
+
     /// Returns a seat's weight in a proposal's electorate.
     pub async fn weight(&self, proposal: ProposalId, seat: SeatId) -> Result<u64, E> {
         Ok(self.weight_view(proposal, seat).await?.weight)

@@ -73,8 +73,19 @@ impl World {
     pub async fn create_group(
         &self,
         name: &str,
+        charter: CharterSpec,
+        seats: Vec<SeatSpec>,
+    ) -> String {
+        self.instantiate_group(name, charter, seats, true).await
+    }
+
+    /// Like `create_group`. Unless `founded` is set, the founder must still send `found`.
+    pub async fn instantiate_group(
+        &self,
+        name: &str,
         mut charter: CharterSpec,
         seats: Vec<SeatSpec>,
+        founded: bool,
     ) -> String {
         charter
             .group_accounts
@@ -90,7 +101,7 @@ impl World {
             name: name.to_owned(),
             charter,
             seats,
-            founded: true,
+            founded,
         };
         let admin = Some(address.as_str());
         let salt = name.as_bytes();

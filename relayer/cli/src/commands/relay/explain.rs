@@ -76,6 +76,9 @@ async fn why_not(client: &Client, seen: &Survey, key: &Key, entry: Option<&Duty>
     if entry.is_some_and(|entry| entry.state == DutyState::Done) {
         return "it is done".to_owned();
     }
+    if key.kind == Kind::EndVenture {
+        return "the group has no money to return to partners now".to_owned();
+    }
     if key.kind == Kind::RefreshWeight {
         return format!(
             "the votes of member group {} already match its number of members",

@@ -1,0 +1,26 @@
+//! Gives the partners their money back when a joint venture was refused, has expired or has reached its end date.
+
+use async_trait::async_trait;
+use folkmoot_plan::Key;
+
+use super::error::JobError;
+use super::perform::{Done, Perform};
+use crate::context::Context;
+use crate::contract::VentureEnd;
+
+pub(super) struct EndVenture {
+    pub group: String,
+}
+
+#[async_trait]
+impl Perform for EndVenture {
+    async fn run(&self, context: &Context, key: &Key) -> Result<Done, JobError> {
+        let Some(end) = VentureEnd::read(&context.client, &self.group).await? else {
+            return context.already().await;
+        };
+        let included = context.call(key, &self.group, &end.message).await?;
+        Ok(Done {
+            height: included.height,
+        })
+    }
+}

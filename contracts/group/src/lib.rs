@@ -32,3 +32,7 @@ pub use folkmoot_api::{
     ContractError, GroupClient, action, books, client, document, error, events, invitation, json,
     limits, msg, wallet,
 };
+
+#[cfg(all(feature = "bump-allocator", target_arch = "wasm32"))]
+#[global_allocator]
+static ALLOCATOR: folkmoot_allocator::BumpAllocator = folkmoot_allocator::BumpAllocator;

@@ -12,6 +12,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("folkmoot-wire", &["folkmoot-wire-derive"]),
     ("folkmoot-rules", &["folkmoot-wire"]),
     ("folkmoot-counting", &[]),
+    ("folkmoot-allocator", &[]),
     ("folkmoot-encryption", &[]),
     (
         "folkmoot-ballot-box",
@@ -49,7 +50,12 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("folkmoot-api", &["folkmoot-rules", "folkmoot-wire"]),
     (
         "folkmoot-group",
-        &["folkmoot-api", "folkmoot-rules", "folkmoot-wire"],
+        &[
+            "folkmoot-allocator",
+            "folkmoot-api",
+            "folkmoot-rules",
+            "folkmoot-wire",
+        ],
     ),
     (
         "folkmoot-upgrade",

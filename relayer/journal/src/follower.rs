@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use folkmoot_chain::Client;
-use folkmoot_protocol::reader::GroupReader;
+use folkmoot_protocol::reader::{GroupReader, is_earlier_contract};
 use folkmoot_rules::Outcome;
 use tracing::warn;
 
@@ -63,6 +63,8 @@ pub struct Follower {
     failures: BTreeMap<String, ReadFailure>,
     /// Groups that are neither read nor shown.
     excluded: BTreeSet<String>,
+    /// Groups whose saved contract version this process has compared with the chain.
+    versions_checked: BTreeSet<String>,
 }
 
 #[derive(Default)]
@@ -125,6 +127,7 @@ impl Follower {
             groups: BTreeMap::new(),
             failures: BTreeMap::new(),
             excluded: BTreeSet::new(),
+            versions_checked: BTreeSet::new(),
         })
     }
 
@@ -283,6 +286,22 @@ impl Follower {
         }
     }
 
+    /// A site upgrades its groups when a new release starts, without a block or an event.
+    async fn detect_upgrade(&mut self, address: &str) -> Result<(), JournalError> {
+        if self.versions_checked.contains(address) {
+            return Ok(());
+        }
+        if let Some(group) = self.groups.get_mut(address)
+            && let Some(state) = &group.state
+            && is_earlier_contract(&state.about.group.contract)
+        {
+            let current = GroupReader::new(&self.client, address).group_view().await?;
+            group.stale.all |= current.contract != state.about.group.contract;
+        }
+        self.versions_checked.insert(address.to_owned());
+        Ok(())
+    }
+
     /// Reads the stale parts of a group's state from its contract, and saves them.
     async fn refresh(&mut self, address: &str) -> Result<(), JournalError> {
         if !self
@@ -292,6 +311,7 @@ impl Follower {
         {
             self.backfill(address).await?;
         }
+        self.detect_upgrade(address).await?;
         let (now, Some(group)) = (self.cursor.now(), self.groups.get(address)) else {
             return Ok(());
         };

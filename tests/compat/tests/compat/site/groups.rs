@@ -5,7 +5,7 @@ use folkmoot_embedded::{BALLOT_BOX_WASM, GROUP_WASM};
 use folkmoot_group::contract::CONTRACT_VERSION;
 use serde_json::Value;
 
-use super::hosted::Hosted;
+use super::hosted::{Hosted, eventually};
 use crate::release::repository;
 
 const MEMBERS: [&str; 6] = ["ann", "ben", "cleo", "dan", "eve", "flo"];
@@ -83,6 +83,18 @@ fn old_groups_report_the_current_version_and_link_with_a_new_group() {
                 format!("folkmoot-group {CONTRACT_VERSION}")
             );
         }
+        // The web app chooses its forms by the version in the journal.
+        let journal =
+            rusqlite::Connection::open(site.path("home/folkmoot.journal.sqlite")).unwrap();
+        let query = "SELECT count(*) FROM read_models WHERE instr(body, 'folkmoot-group ' || ?)";
+        eventually(|| {
+            let count: u32 = journal
+                .query_row(query, [CONTRACT_VERSION], |row| row.get(0))
+                .unwrap();
+            (count == 3)
+                .then_some(())
+                .ok_or(format!("{count} groups have the new version"))
+        });
         assert_eq!(site.json("bylaws show @grocery")["standard_box"], true);
 
         let seats =

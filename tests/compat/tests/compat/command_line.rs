@@ -74,6 +74,7 @@ fn compare(help: &str, flags: &[&str], today: &Command) -> Vec<String> {
     let mut breaks = Vec::new();
     let arguments = help
         .lines()
+        .take_while(|line| *line != "Options:")
         .filter(|line| line.starts_with("  <") || line.starts_with("  ["));
     let (before, now) = (arguments.count(), today.get_positionals().count());
     if now < before {

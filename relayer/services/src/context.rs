@@ -10,6 +10,7 @@ use serde::de::DeserializeOwned;
 use crate::database::Database;
 use crate::error::Error;
 use crate::ledger_cache::LedgerCache;
+use crate::membership::{Membership, memberships};
 use crate::register::{PrivateText, Profile, Readable, Reference, Registers, Resolver, add_texts};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -78,13 +79,19 @@ impl<'a> Context<'a> {
         seat.ok_or_else(Error::members_only)
     }
 
+    /// Returns the caller's nearest membership of a group, which may be through its partners.
+    pub fn membership_in(self, group: &Group) -> Result<Membership<'a>, Error> {
+        let found = memberships(self.model, self.wallet()?, group.address());
+        found.into_iter().next().ok_or_else(Error::members_only)
+    }
+
     pub fn profile(self, group: &Group) -> Profile {
         self.registers.profile(group.address())
     }
 
     /// Returns a private record of a group, if the caller may read it.
     pub fn record<T: DeserializeOwned>(self, group: &str, reference: Reference) -> Option<T> {
-        self.readable.get(group)?.record(reference)
+        self.readable.current_or_former(group)?.record(reference)
     }
 
     /// Resolves references that aren't part of the model yet, such as those in a message to sign.

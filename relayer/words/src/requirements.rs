@@ -192,6 +192,27 @@ impl Words {
         electorate: &Electorate,
         tally: &Tally,
     ) -> Option<String> {
+        self.missing_yes_from("more-seats", rule, electorate, tally)
+    }
+
+    /// Like [`Words::missing_yes`], where every voter is a group. Internal to the web app.
+    #[doc(hidden)]
+    pub fn missing_yes_of_groups(
+        &self,
+        rule: &Rule,
+        electorate: &Electorate,
+        tally: &Tally,
+    ) -> Option<String> {
+        self.missing_yes_from("more-groups", rule, electorate, tally)
+    }
+
+    fn missing_yes_from(
+        &self,
+        voters_key: &str,
+        rule: &Rule,
+        electorate: &Electorate,
+        tally: &Tally,
+    ) -> Option<String> {
         if early_outcome(rule, electorate, tally) != Outcome::Undecided {
             return None;
         }
@@ -212,7 +233,7 @@ impl Words {
             passes(more.saturating_mul(UNITS_PER_WEIGHT).min(units), seats)
         });
         let heads = least(seats, |more| passes(units, more));
-        let more_seats = |count: u128| say!(self, "more-seats", count = count);
+        let more_seats = |count: u128| say!(self, voters_key, count = count);
         let more_weight = say!(self, "more-weight", count = weight);
         let counted = match rule {
             Rule::Threshold(threshold) => threshold.count,

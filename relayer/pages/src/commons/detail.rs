@@ -122,9 +122,19 @@ fn deciders(ctx: &mut PageContext<'_>, motion: &Motion) -> Vec<ProposalCard> {
     let (req, hub) = (ctx.req, ctx.hub);
     let rows = motion.deciders.iter().map(|&id| {
         let payment = motion.payments.iter().find(|payment| payment.from == id);
-        let group = req.read_commons(|state| req.model.group(state.group_of(id)?));
+        let group = req.read_commons(|state| req.any_group(state.group_of(id)?));
         let (link, status) = match group.zip(hub.deciding(motion, id)) {
-            Some((group, it)) => (req.proposal_link(group, &it), Some(it.view.status)),
+            Some((group, vote)) => {
+                let link = match req
+                    .model
+                    .group(group.address())
+                    .and(group.proposal(vote.view.proposal))
+                {
+                    Some(readable) => req.proposal_link(group, readable),
+                    None => req.say("private-vote"),
+                };
+                (link, Some(vote.view.status))
+            }
             None => (req.say("commons-not-proposed"), None),
         };
         let pays = req.money(payment.map(|payment| payment.amount));

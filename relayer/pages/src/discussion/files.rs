@@ -58,7 +58,7 @@ impl Upload {
         let wallet = req.signed_in()?;
         match creates_group {
             true => drop(crate::founding::permission(&req, secret).await.ok()?),
-            false => req.model.group(group)?.state.seats.of(wallet).map(drop)?,
+            false => req.membership_in(req.model.group(group)?).ok().map(drop)?,
         }
         let is_archive = head.uri.path().ends_with("/move") && req.site.may_import(wallet);
         let limit = if is_archive { MAX_ARCHIVE } else { MAX_FILE };

@@ -5,9 +5,10 @@
 
 use folkmoot_api::ballot_box::{ElectionResult, VoteStage};
 use folkmoot_api::bylaws::{Election, Seating};
+use folkmoot_api::msg::Origin;
 use folkmoot_journal::{BoxBallotSummary, Group, Proposal};
 use folkmoot_protocol::election::{as_seated, needs_confirmation};
-use folkmoot_rules::{Choice, Outcome, Rule, SeatId, Status};
+use folkmoot_rules::{Choice, Outcome, Rule, SeatId, Signal, Status, Translation, translate};
 use folkmoot_words::{Words, say};
 
 use crate::request::RequestContext;
@@ -93,6 +94,47 @@ pub(super) fn share_of(all: u128, share: folkmoot_rules::Ratio) -> u128 {
         .max(1)
 }
 
+/// Whether a group's vote on a joint decision is an abstention, although the contract calls it rejected.
+pub(crate) fn abstains(proposal: &Proposal) -> bool {
+    proposal.view.status == Status::Rejected && abstains_after(proposal, Outcome::Rejected)
+}
+
+/// Like [`abstains`], if the vote ended with this outcome and the current tally.
+pub(crate) fn abstains_after(proposal: &Proposal, outcome: Outcome) -> bool {
+    let view = &proposal.view;
+    let Some(Translation::Signal {
+        threshold_missed,
+        no_quorum,
+    }) = view.translation
+    else {
+        return false;
+    };
+    outcome == Outcome::Rejected
+        && matches!(view.origin, Origin::Mirror { .. })
+        && translate(
+            &view.rule,
+            outcome,
+            &view.tally,
+            threshold_missed,
+            no_quorum,
+        ) == Signal::Abstain
+}
+
+/// Explains why a group abstains although a majority was in favour.
+pub(crate) fn abstention(words: &Words, proposal: &Proposal) -> Option<String> {
+    if !abstains(proposal) || proposal.view.tally.weight.yes == 0 {
+        return None;
+    }
+    Some(match &proposal.view.rule {
+        Rule::Threshold(rule) => say!(
+            words,
+            "abstains-below-share",
+            share = words.required_share(rule)
+        ),
+        Rule::Consent(_) => say!(words, "abstains-without-consent"),
+    })
+}
+
 /// Returns the message that replaces the name of the group's status.
 fn status_key(proposal: &Proposal) -> Option<(&'static str, Tone)> {
     Some(match stage(proposal) {
@@ -100,6 +142,7 @@ fn status_key(proposal: &Proposal) -> Option<(&'static str, Tone)> {
             ("status-nominating", Tone::Info)
         }
         _ if proposal.is_in_notice() => ("status-notice", Tone::Info),
+        _ if abstains(proposal) => ("status-abstained", Tone::Neutral),
         Some(VoteStage::Counting) => ("status-counting", Tone::Warn),
         Some(VoteStage::NotCounted) => ("status-not-counted", Tone::Neutral),
         Some(VoteStage::TooFewBallots) => ("status-no_quorum", Tone::Neutral),
@@ -174,6 +217,9 @@ pub(super) fn result(group: &Group, proposal: &Proposal) -> Option<ElectionResul
 
 /// Returns an outcome that "passed" or "too few voted" would misstate.
 pub(crate) fn outcome(words: &Words, group: &Group, proposal: &Proposal) -> Option<String> {
+    if abstains(proposal) {
+        return Some(say!(words, "outcome-abstained"));
+    }
     if stage(proposal)? == VoteStage::NotCounted {
         return Some(say!(words, "outcome-not-counted"));
     }
@@ -201,6 +247,7 @@ pub(crate) fn step(req: &RequestContext, proposal: &Proposal, kind: &str) -> Str
         "proposal_rejected" if stage(proposal) == Some(VoteStage::NotCounted) => {
             req.t("outcome-not-counted")
         }
+        "proposal_rejected" if abstains(proposal) => req.t("outcome-abstained"),
         _ => req.words.term("step", kind),
     }
 }

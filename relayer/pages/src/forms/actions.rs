@@ -303,10 +303,14 @@ fn admit(form: &mut Form<'_>, group: &Group) -> Option<Action> {
 }
 
 fn admit_group(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let (name, other) = (
-        form.member_group_name(),
-        form.other_group(group).zip(form.days("lead-time")),
-    );
+    let other = form.other_group(group).zip(form.days("lead-time"));
+    let name = form.optional(Form::member_group_name).or_else(|| {
+        let (address, _) = other.as_ref()?;
+        Some(form.req.chain.group(address)?.name().to_owned())
+    });
+    if other.is_some() && name.is_none() {
+        form.add_error("name", form.req.t("fault-empty"));
+    }
     admitted(
         form,
         group,

@@ -11,11 +11,10 @@ mod rule;
 mod subgroup;
 mod updates;
 
-use folkmoot_api::action::{Action, Bill};
+use folkmoot_api::action::Bill;
 use folkmoot_api::limits::MAX_TITLE;
-use folkmoot_api::msg::{ExecuteMsg, LinkState, ProposalSpec, Text as Written, TextView};
+use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text as Written, TextView};
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::{ProposalId, SeatId};
 use folkmoot_words::say;
 use serde_json::json;
 
@@ -104,28 +103,15 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     }
     let spec = spec(&mut form, group, kind)?;
     let mut intro = introduction(req, group, kind);
-    let Some(((own, seat), wallet)) = own_seat(req, group).zip(wallet) else {
+    if req.proposer_in(group).is_err() {
         signing::ask_for_wallet(&mut page);
         return page.finish();
-    };
+    }
     if may_deploy(group, kind) && signing::require_sign_in(&mut page).await.is_none() {
         return page.finish();
     }
-    let (is_own, represents) = (
-        own.address() == group.address(),
-        own.state.about.representatives.contains(&seat),
-    );
-    if !is_own {
-        intro.push(say!(
-            words,
-            if represents {
-                "as-representative"
-            } else {
-                "through-own-group"
-            },
-            group = words.quoted(own.name())
-        ));
-    } else if req.signed_in().is_some() {
+    intro.extend(req.proposing_note(group));
+    if req.signed_in().is_some() {
         form.button("draft");
     }
     match add_contracts(&mut page, group, kind, form.submitted(spec)).await? {
@@ -134,15 +120,10 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
         }
         Some(mut proposal) => {
             subgroup::seal_names(req, group, &mut proposal.actions).await?;
-            let old = req.amended(group).map(|old| old.view.proposal);
-            let act = proposal_message(
-                proposal,
-                old,
-                (!is_own).then(|| group.address().to_owned()),
-                represents,
-            );
-            let name = old.map_or("page-propose", |_| "propose-amend");
-            page.attempt(signing::order(req, own, wallet, act, name.to_owned(), Vec::new()).await);
+            page.attempt(match req.amended(group) {
+                Some(old) => signing::amend(req, group, old.view.proposal, proposal).await,
+                None => signing::propose(req, group, proposal).await,
+            });
         }
         None => {}
     }
@@ -177,7 +158,7 @@ async fn add_contracts(
 
 /// Offers the group's software updates to a visitor who could propose them.
 pub(crate) async fn offer_updates(page: &mut Page<'_>, group: &Group) {
-    if own_seat(page.req, group).is_some() {
+    if page.req.proposer_in(group).is_ok() {
         updates::offer(page, group).await;
     }
 }
@@ -230,54 +211,6 @@ fn request_form(req: &RequestContext, group: &Group) -> Option<Answer> {
         &paths::below(group.address(), "payments/new"),
         &fields,
     )))
-}
-
-/// Returns the visitor's seat in the group, or else their seat in one of its member groups.
-fn own_seat<'v>(req: &'v RequestContext, group: &'v Group) -> Option<(&'v Group, SeatId)> {
-    let linked = group
-        .state
-        .seats
-        .held()
-        .filter(|seat| seat.link == Some(LinkState::Linked));
-    let below = linked.filter_map(|seat| req.model.group(seat.holder.keys().first()?));
-    [group]
-        .into_iter()
-        .chain(below)
-        .find_map(|own| Some((own, req.seat_in(own)?.seat)))
-}
-
-/// Builds the message that a seat sends to its own group, to open or amend a proposal there or in the joint group
-/// `above`.
-fn proposal_message(
-    spec: ProposalSpec,
-    old: Option<ProposalId>,
-    above: Option<String>,
-    represents: bool,
-) -> ExecuteMsg {
-    match (old, above) {
-        (Some(proposal), None) => ExecuteMsg::Amend { proposal, spec },
-        (Some(proposal), Some(group)) => ExecuteMsg::AmendUpstream {
-            group,
-            proposal,
-            spec,
-        },
-        (None, None) => ExecuteMsg::Propose { proposal: spec },
-        (None, Some(group)) if represents => ExecuteMsg::ProposeUpstream {
-            group,
-            proposal: spec,
-        },
-        (None, Some(group)) => ExecuteMsg::Propose {
-            proposal: ProposalSpec {
-                title: spec.title.clone(),
-                text: Written::None,
-                actions: vec![Action::ProposeUpstream {
-                    group,
-                    proposal: Box::new(spec),
-                }],
-                parties: Vec::new(),
-            },
-        },
-    }
 }
 
 fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<ProposalSpec>, Refusal> {
@@ -432,28 +365,4 @@ fn page_after(message: &ExecuteMsg) -> &'static str {
 pub(crate) fn about(req: &RequestContext, kind: &str) -> Option<String> {
     let key = format!("about-{kind}");
     req.words.knows(&key).then(|| req.t(&key))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_amendment_from_a_member_group_opens_no_second_proposal() {
-        let spec = ProposalSpec {
-            title: "Grill".into(),
-            text: Written::None,
-            actions: Vec::new(),
-            parties: Vec::new(),
-        };
-        for represents in [false, true] {
-            let act = proposal_message(
-                spec.clone(),
-                Some(ProposalId(1)),
-                Some("above".into()),
-                represents,
-            );
-            assert!(matches!(act, ExecuteMsg::AmendUpstream { .. }), "{act:?}");
-        }
-    }
 }

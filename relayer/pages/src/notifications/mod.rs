@@ -89,6 +89,7 @@ fn headline(hub: Option<&Hub>, model: &Model, words: &Words, news: &News<'_>) ->
         status::outcome(words, news.group, proposal)
             .unwrap_or_else(|| words.term("status", proposal.view.outcome.as_str())),
     );
+    let outcome = status::abstention(words, proposal).unwrap_or(outcome);
     let said = say!(
         words,
         key,

@@ -9,6 +9,8 @@ use axum::http::{HeaderMap, StatusCode, Uri, header};
 use folkmoot_api::msg::SeatView;
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::{Group, Model, Proposal};
+use folkmoot_services::group_names::SiteNames;
+use folkmoot_services::membership::{Membership, all_memberships};
 use folkmoot_services::{Caller, Context};
 use folkmoot_words::{Language, TimeZone, Words};
 
@@ -77,7 +79,10 @@ impl RequestContext {
                 .and_then(|zone| TimeZone::get(zone).ok())
                 .unwrap_or(TimeZone::UTC),
             denominations: Arc::clone(&site.settings.denominations),
-            names: Some(model.clone()),
+            names: Some(Arc::new(SiteNames {
+                model: Arc::clone(&model),
+                chain: Arc::clone(&chain),
+            })),
             group: String::new(),
             isolates: true,
         };
@@ -170,7 +175,10 @@ impl RequestContext {
         };
         self.readable = registers.readable_by(db, &self.chain, wallet).await?;
         self.model = self.view_of(&self.chain);
-        self.words.names = Some(self.model.clone());
+        self.words.names = Some(Arc::new(SiteNames {
+            model: Arc::clone(&self.model),
+            chain: Arc::clone(&self.chain),
+        }));
         Ok(())
     }
 
@@ -193,6 +201,24 @@ impl RequestContext {
             prefix: &self.site.settings.prefix,
             clock: self.clock(),
         }
+    }
+
+    /// Returns a model that has the original of a mirror, even if the group has since left that joint group.
+    pub(crate) fn model_with_original(&self, group: &Group, proposal: &Proposal) -> Arc<Model> {
+        if self.model.original(group, proposal).is_some() {
+            return Arc::clone(&self.model);
+        }
+        let readable = self.readable.including_former();
+        self.site
+            .registers
+            .view(&self.chain, &readable, self.words.language)
+    }
+
+    /// Returns any group of the site. If the visitor may not read it, show only its name, rules and totals.
+    pub(crate) fn any_group(&self, address: &str) -> Option<&Group> {
+        self.model
+            .group(address)
+            .or_else(|| self.chain.group(address))
     }
 
     /// Identifies this browser by a hash of its CSRF token, which must not be stored.
@@ -274,6 +300,27 @@ impl RequestContext {
     pub(crate) fn member_of<'g>(&self, group: &'g Group) -> Result<&'g SeatView, Refusal> {
         let seat = self.signed_in().and_then(|key| group.state.seats.of(key));
         seat.ok_or_else(Refusal::members_only)
+    }
+
+    /// Like [`Self::member_of`], but also accepts the members of a group's partners, at any depth.
+    pub(crate) fn membership_in(&self, group: &Group) -> Result<Membership<'_>, Refusal> {
+        Ok(self.services().membership_in(group)?)
+    }
+
+    /// Returns the visitor's own groups and then their joint groups, each by name. The visitor may not be signed in.
+    pub(crate) fn memberships(&self) -> Vec<Membership<'_>> {
+        let wallet = self.wallet.iter();
+        let mut all =
+            Vec::from_iter(wallet.flat_map(|wallet| all_memberships(&self.model, wallet.key())));
+        all.sort_by_key(|membership| (membership.path.len(), membership.group().name()));
+        all
+    }
+
+    /// Whether the visitor's wallet has a seat in a group, or in one of its partners.
+    pub(crate) fn belongs_to(&self, group: &Group) -> bool {
+        let is_of_group =
+            |membership: &Membership<'_>| membership.group().address() == group.address();
+        self.seat_in(group).is_some() || self.memberships().iter().any(is_of_group)
     }
 
     /// Returns the seats that the visitor's wallet holds now, by the names of their groups.

@@ -16,7 +16,7 @@ use super::{Control, Form, Layout};
 use crate::request::{FILE, RequestContext};
 
 /// The most addresses that a field suggests.
-const MAX_SUGGESTED: usize = 200;
+pub(super) const MAX_SUGGESTED: usize = 200;
 /// The longest period that a charter can have.
 const MAX_DAYS: u64 = 366;
 
@@ -287,17 +287,6 @@ impl Form<'_> {
                     .map(|key| (key, seat.name.as_str()))
             }),
         )
-    }
-
-    /// The address of a group. All groups except `own` are suggested.
-    pub(crate) fn other_group(&mut self, own: &Group) -> Option<String> {
-        let others = self
-            .req
-            .model
-            .groups
-            .values()
-            .filter(|group| group.address() != own.address());
-        self.address("group", others.map(|group| (group.address(), group.name())))
     }
 
     /// A choice among the given groups.

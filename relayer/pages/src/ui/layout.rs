@@ -51,7 +51,8 @@ impl<'a> Layout<'a> {
         let seats = req.seats();
         let seat = page.group.and_then(|group| req.seat_in(group));
         let seat = seat.or(seats.first().map(|(_, seat)| *seat));
-        let groups = seats.iter().map(|(group, _)| {
+        let groups = req.memberships().into_iter().map(|membership| {
+            let group = membership.group();
             let (label, href) = (words.foreign(group.name()), paths::group(group.address()));
             (req.group_avatar(group), Link { label, href })
         });
@@ -127,7 +128,7 @@ impl Section {
         };
         let has_oversight = !about.houses.is_empty() || !about.reviewed.is_empty();
         let has_delegation = about.charter.charter.delegation != Delegating::Nowhere;
-        let is_member = req.seat_in(group).is_some();
+        let is_member = req.belongs_to(group);
         let pages = [
             ("proposals", true),
             ("seats", true),

@@ -7,6 +7,7 @@ mod export;
 mod fields;
 mod form;
 mod form_screen;
+mod group_field;
 mod layout;
 mod members;
 mod meter;

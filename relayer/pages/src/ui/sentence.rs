@@ -39,7 +39,7 @@ impl Sentence {
 
     pub(crate) fn folded(words: &Words, exact: String) -> Self {
         let mut text = String::new();
-        for word in exact.split_inclusive(' ') {
+        for word in without_block_count(words, &exact).split_inclusive(' ') {
             let code = word.trim_matches(['(', ')', '.', ',', ':', ';', ' ']);
             match (placeholder(code), word.split_once(')')) {
                 (None, _) => text.push_str(word),
@@ -54,6 +54,17 @@ impl Sentence {
         let exact = (text != exact).then(|| (say!(words, "verify-sentence"), exact));
         Self { text, exact }
     }
+}
+
+/// Rewords the sentence about a review's minimum number of blocks, wherever a text has it.
+fn without_block_count(words: &Words, text: &str) -> String {
+    let template = say!(words, "refer-blocks", blocks = "|");
+    let reworded = template.split_once('|').and_then(|(start, end)| {
+        let (before, rest) = text.split_once(start)?;
+        let (_, after) = rest.split_once(end)?;
+        Some(format!("{before}{}{after}", say!(words, "refer-outage")))
+    });
+    reworded.unwrap_or_else(|| text.to_owned())
 }
 
 /// Returns the message that stands in for a hash, an address or a key.

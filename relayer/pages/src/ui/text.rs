@@ -2,9 +2,11 @@
 
 use askama::Template;
 use cosmwasm_std::Coin;
-use folkmoot_api::msg::SeatView;
+use folkmoot_api::msg::{Cast, SeatView};
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::{SeatId, Status, visible};
+use folkmoot_protocol::reference::Reference;
+use folkmoot_rules::{BallotOptions, SeatId, Status, visible};
+use folkmoot_services::group_names;
 use folkmoot_words::{Language, Words, say, spreadsheet_time};
 
 use super::components::{Avatar, Chip, Link, Tone};
@@ -215,11 +217,35 @@ impl RequestContext {
             .valued(tx.to_string())
     }
 
+    /// Names any group of the site, and links to it if the visitor may read it. Exports keep the plain name of a
+    /// readable group, and the address of any other.
     pub(crate) fn group_link(&self, address: &str) -> Text {
+        let Some(group) = self.chain.group(address) else {
+            return Text::code(address);
+        };
+        let label = self.group_label(group);
         match self.model.group(address) {
-            Some(group) => Text::link(self.words.foreign(group.name()), paths::group(address)),
-            None => Text::code(address),
+            Some(_) => {
+                Text::link(label, paths::group(address)).valued(self.words.foreign(group.name()))
+            }
+            None => Text::from(label).valued(address.to_owned()),
         }
+    }
+
+    /// Returns a group's name, with details only if another group's name could be mistaken for it.
+    pub(crate) fn group_label(&self, group: &Group) -> String {
+        group_names::label(&self.chain, &self.words, group)
+    }
+
+    /// Counts a group's members, or its partners if it has no others.
+    pub(crate) fn size_of(&self, group: &Group) -> String {
+        let mut seats = group.state.seats.held();
+        let count = seats.clone().count();
+        let key = match seats.all(|seat| seat.holder.is_group()) {
+            true => "count-groups",
+            false => "count-members",
+        };
+        say!(self.words, key, count = count)
     }
 
     pub(crate) fn group_avatar(&self, group: &Group) -> Avatar {
@@ -230,6 +256,9 @@ impl RequestContext {
     pub(crate) fn member_name(&self, group: &Group, seat: SeatId) -> String {
         let seats = &group.state.seats;
         let name = seats.get(seat).map_or("", |seat| &seat.name);
+        if Reference::parse(name).is_some() {
+            return say!(self.words, "member-number", seat = seat.to_string());
+        }
         let is_namesake =
             |other: &SeatView| other.seat != seat && other.name.eq_ignore_ascii_case(name);
         match name.is_empty() || seats.held().any(is_namesake) {
@@ -267,7 +296,11 @@ impl RequestContext {
     /// Shows an address, with the name of its owner if the group or the site knows it.
     pub(crate) fn address_link(&self, group: &Group, address: &str) -> Text {
         let named = match group.state.seats.last_of(address) {
-            _ if self.model.group(address).is_some() => self.group_link(address),
+            _ if self.model.group(address).is_some() => Text {
+                value: None,
+                ..self.group_link(address)
+            },
+            _ if self.chain.group(address).is_some() => self.group_link(address),
             Some(seat) => self.seat_link(group, seat.seat),
             None if group
                 .state
@@ -298,6 +331,14 @@ impl RequestContext {
             ),
             paths::proposal(group.address(), view.proposal),
         )
+    }
+
+    /// Describes a vote, without the details of how a group's vote was delivered.
+    pub(crate) fn vote_label(&self, cast: &Cast, options: BallotOptions) -> String {
+        match cast {
+            Cast::Upstream { ballot, .. } => self.words.upstream_ballot(ballot),
+            _ => self.words.cast(cast, options),
+        }
     }
 
     pub(crate) fn status(&self, status: Status) -> Text {

@@ -5,6 +5,7 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 use folkmoot_words::say;
 
+use super::own_votes;
 use crate::elections::status;
 use crate::paths;
 use crate::request::RequestContext;
@@ -33,7 +34,7 @@ pub(super) fn with_details(
 ) -> ProposalCard {
     ProposalCard {
         details,
-        chip: Some(req.status_chip(proposal.view.status)),
+        chip: Some(status::chip(req, proposal)),
         ..ProposalCard::new(title_link(req, group, proposal))
     }
 }
@@ -58,7 +59,9 @@ pub(crate) fn proposal(req: &RequestContext, group: &Group, proposal: &Proposal)
         .seat_in(group)
         .is_some_and(|own| proposal.waits_for(own.seat));
     let when = match &proposal.receipt {
-        _ if status::is_voting(proposal) => words.time_left(proposal.closes_at(), now),
+        _ if status::is_voting(proposal) => {
+            words.time_left(own_votes::deadline(req, group, proposal), now)
+        }
         None if view.status == Status::Open => words.day(proposal.closes_at(), now),
         Some(receipt) => words.day(receipt.decided_at, now),
         None => words.day(view.opened_at, now),

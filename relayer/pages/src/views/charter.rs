@@ -31,7 +31,10 @@ struct VotingRule {
 }
 
 pub(crate) fn show(req: &RequestContext) -> Reply {
-    let (group, words) = (req.group()?, &req.words);
+    let group = req
+        .group()
+        .or_else(|refusal| inviting_group(req).ok_or(refusal))?;
+    let words = &req.words;
     let (about, charter) = (&group.state.about, &group.state.about.charter.charter);
     let procedures = (1..).zip(&charter.procedures);
     // The title that the explanation gives each voting rule, its heading here, and its name in the charter.
@@ -80,4 +83,14 @@ pub(super) fn seated(group: &Group) -> Seated {
         all: view.electorate,
         groups: view.group_electorate,
     }
+}
+
+/// Returns the private group in the path, if it has invited one of the visitor's groups. They may read its rules.
+fn inviting_group(req: &RequestContext) -> Option<&Group> {
+    req.signed_in()?;
+    let joint = req.chain.group(req.segment("group"))?;
+    let mut memberships = req.memberships().into_iter();
+    memberships
+        .any(|membership| joint.state.seats.of(membership.group().address()).is_some())
+        .then_some(joint)
 }

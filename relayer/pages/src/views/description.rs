@@ -29,7 +29,8 @@ impl askama::filters::HtmlSafe for Description {}
 impl Description {
     /// A mirror has the description of its original.
     pub(super) fn of(req: &RequestContext, group: &Group, proposal: &Proposal) -> Self {
-        let content = req.model.content(group, proposal);
+        let model = req.model_with_original(group, proposal);
+        let content = model.content(group, proposal);
         match content.map(|(_, content)| &content.text) {
             Some(TextView::Stored { text }) => Self::Prose(Prose::plain(text)),
             Some(TextView::Carried { sha256 }) => {

@@ -1,9 +1,6 @@
 //! What a proposal does if it passes, and what it costs.
 
-use std::collections::BTreeMap;
-
 use askama::Template;
-use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::action::Action;
 use folkmoot_api::books::is_booked;
 use folkmoot_api::document::{DocumentKind, DocumentSpec};
@@ -13,10 +10,12 @@ use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_commons::Motion;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
+use folkmoot_services::group_names;
 use folkmoot_words::say;
 
 use super::description::Description;
 use super::diff::Changes;
+use super::spending::what_is_left;
 use crate::elections::status;
 use crate::register::Reference;
 use crate::request::RequestContext;
@@ -58,7 +57,8 @@ struct Effect<'a> {
 impl<'a> Effects<'a> {
     /// A mirror has the effects of its original.
     pub(crate) fn of(req: &'a RequestContext, group: &Group, proposal: &Proposal) -> Self {
-        let (model, words) = (&req.model, &req.words);
+        let model = req.model_with_original(group, proposal);
+        let words = &req.words;
         let original = model.original(group, proposal);
         let Some(((home, original), (_, content))) = original.zip(model.content(group, proposal))
         else {
@@ -69,7 +69,8 @@ impl<'a> Effects<'a> {
                 ..Self::listing(req, group.address(), &[])
             };
         };
-        let mut effects = match original.view.status.is_final() {
+        let has_left = req.model.group(home.address()).is_none();
+        let mut effects = match original.view.status.is_final() || has_left {
             true => Self::listing(req, home.address(), &content.actions),
             false => Self::proposed(req, home, &content.actions),
         };
@@ -168,7 +169,6 @@ impl<'a> Effect<'a> {
             Action::ProposeUpstream { group, proposal } => {
                 let effects = Effects::listing(req, group, &proposal.actions);
                 effect.proposes = Some((Description::quoted(req, &proposal.text), effects));
-                effect.fold_summary(req);
             }
             Action::FoundSubgroup(subgroup) => {
                 effect.members = founding_members(req, &subgroup.seats);
@@ -207,6 +207,10 @@ impl<'a> Effect<'a> {
                 effect.details.extend(model.group(group).and_then(link));
             }
             _ => {}
+        }
+        effect.name_groups(req, group);
+        if effect.proposes.is_some() {
+            effect.fold_summary(req);
         }
         effect
     }
@@ -267,7 +271,7 @@ impl<'a> Effect<'a> {
 
     /// Describes bylaws, an appointment of tellers or an election.
     fn of_bylaws(req: &RequestContext, group: &str, action: &Action) -> Option<Self> {
-        let (words, group, mut effect) = (&req.words, req.model.group(group)?, Self::default());
+        let (words, group, mut effect) = (&req.words, req.any_group(group)?, Self::default());
         effect.summary = match action {
             Action::AdoptBylaws(bylaws) => {
                 effect.details = words.bylaws(bylaws).into_iter().map(Text::from).collect();
@@ -314,6 +318,31 @@ impl<'a> Effect<'a> {
         Some(effect)
     }
 
+    /// Folds the addresses of this site's groups away. A group that could be mistaken for another gets a line that
+    /// identifies it.
+    fn name_groups(&mut self, req: &RequestContext, own: &str) {
+        let payee = self
+            .address
+            .as_deref()
+            .and_then(|address| req.chain.group(address));
+        let named = self
+            .summary
+            .split(['(', ')'])
+            .filter_map(|part| req.chain.group(part));
+        for group in Vec::from_iter(named.chain(payee)) {
+            let short = self.summary.replace(&format!(" ({})", group.address()), "");
+            let exact = std::mem::replace(&mut self.summary, short);
+            self.exact.get_or_insert(exact);
+            if group_names::needs_identity(&req.chain, own, group) {
+                self.details
+                    .push(group_names::full_label(&req.words, group).into());
+            }
+        }
+        if payee.is_some() {
+            self.exact = self.address.take();
+        }
+    }
+
     fn fold_summary(&mut self, req: &RequestContext) {
         let short = Sentence::folded(&req.words, self.summary.clone()).text;
         if self.exact.is_none() && short != self.summary {
@@ -331,7 +360,8 @@ impl<'a> Effect<'a> {
         let Action::Spend { to, amount, cycle } = action else {
             return None;
         };
-        let (words, group) = (&req.words, req.model.group(group)?);
+        let words = &req.words;
+        let group = req.any_group(group)?;
         let coins = words.list(amount.iter().map(|coin| words.money(coin)));
         if let Some(payment) =
             books::Payment::find(req, group, to).filter(|_| amount.iter().all(is_booked))
@@ -402,80 +432,4 @@ fn pending_recoveries(req: &RequestContext, group: &Group, actions: &[Action]) -
         })
     });
     notes.flatten().collect()
-}
-
-/// Sums what the actions would spend, by denomination and cycle. `None` as the cycle means the common fund.
-pub(super) fn spending<'a>(
-    actions: impl IntoIterator<Item = &'a Action>,
-) -> BTreeMap<(&'a str, Option<u32>), Uint256> {
-    let mut sums = BTreeMap::<_, Uint256>::new();
-    // A pledge uses coins that are already staked in another group.
-    for action in actions
-        .into_iter()
-        .filter(|action| !matches!(action, Action::Pledge { .. }))
-    {
-        for coin in action.coins() {
-            let sum = sums
-                .entry((coin.denom.as_str(), action.cycle()))
-                .or_default();
-            *sum = sum.saturating_add(coin.amount);
-        }
-    }
-    sums
-}
-
-/// Says, for each fund that the actions spend from, what would be left.
-fn what_is_left(req: &RequestContext, group: &Group, actions: &[Action]) -> Vec<Text> {
-    let words = &req.words;
-    let is_elsewhere = req
-        .group()
-        .is_ok_and(|here| here.address() != group.address());
-    let (treasury, mut notes) = (&group.state.treasury, Vec::new());
-    let others = group
-        .approved()
-        .filter(|one| !std::ptr::eq(one.content.actions.as_slice(), actions));
-    let promised = spending(others.flat_map(|one| &one.content.actions));
-    for ((denom, cycle), amount) in spending(actions) {
-        let (source, has) = match cycle {
-            None if is_elsewhere => (words.foreign(group.name()), group.common_fund(denom)),
-            None => (say!(words, "the-common-fund"), group.common_fund(denom)),
-            Some(cycle) => {
-                let pool = treasury
-                    .cycles
-                    .iter()
-                    .find(|one| one.cycle == cycle && one.pool.denom == denom && !one.ended);
-                (
-                    say!(words, "the-pool", cycle = cycle),
-                    pool.map(|one| one.pool.amount).unwrap_or_default(),
-                )
-            }
-        };
-        let coins = |amount| words.money(&Coin::new(amount, denom));
-        let promised = promised.get(&(denom, cycle)).copied().unwrap_or_default();
-        notes.push(match has.checked_sub(amount) {
-            Ok(left) if left < promised => warning(say!(
-                words,
-                "would-crowd-out",
-                source = source,
-                has = coins(has),
-                promised = coins(promised),
-                needed = coins(amount)
-            )),
-            Ok(left) => Text::from(say!(
-                words,
-                "would-leave",
-                source = source,
-                has = coins(has),
-                left = coins(left)
-            )),
-            Err(_) => warning(say!(
-                words,
-                "would-overdraw",
-                source = source,
-                has = coins(has),
-                needed = coins(amount)
-            )),
-        });
-    }
-    notes
 }

@@ -35,9 +35,7 @@ impl MapNode {
 
     fn below(req: &RequestContext, group: &Group, levels: u8, room: &mut usize) -> Self {
         let (words, seats) = (&req.words, group.state.seats.held());
-        let members = seats
-            .clone()
-            .filter(|seat| levels > 0 && seat.holder.is_group());
+        let members = seats.filter(|seat| levels > 0 && seat.holder.is_group());
         let members: Vec<_> = members.take(*room).collect();
         *room -= members.len();
         let children = members.into_iter().map(|seat| {
@@ -45,7 +43,7 @@ impl MapNode {
                 .holder
                 .keys()
                 .first()
-                .and_then(|address| req.model.group(address));
+                .and_then(|address| req.any_group(address));
             let mut node = match followed {
                 Some(member) => Self::below(req, member, levels - 1, room),
                 None => Self {
@@ -71,12 +69,13 @@ impl MapNode {
         });
         Self {
             avatar: req.group_avatar(group),
-            name: Link {
-                label: words.foreign(group.name()),
-                href: paths::group(group.address()),
-            },
-            detail: say!(words, "count-members", count = seats.count()),
-            chip: (req.seat_in(group)).map(|_| Chip::new(req.t("your-group"), Tone::Good)),
+            name: req.group_link(group.address()).into(),
+            detail: req.size_of(group),
+            chip: req
+                .model
+                .group(group.address())
+                .and(req.seat_in(group))
+                .map(|_| Chip::new(req.t("your-group"), Tone::Good)),
             children: children.collect(),
         }
     }
@@ -92,7 +91,7 @@ fn links<'g>(req: &'g RequestContext, group: &'g Group) -> Vec<(&'static str, &'
         (about.reviewed.iter()).map(|link| ("reviewed", link.group.as_str(), link.state));
     let founded =
         (about.subgroups.iter()).map(|one| ("founded", one.group.as_str(), LinkState::Linked));
-    let founder = req.model.group(&about.group.founder);
+    let founder = req.any_group(&about.group.founder);
     let founder = founder.map(|parent| ("founder", parent.address(), LinkState::Linked));
     let links = above.chain(below).chain(houses).chain(reviewed);
     links.chain(founded).chain(founder).collect()
@@ -128,10 +127,7 @@ pub(super) fn related(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
         let pending = (state != LinkState::Linked).then(|| status(state).text);
         ProposalCard {
             avatar: Some(Avatar::group(&name)),
-            title: Link {
-                label: name,
-                href: paths::group(other),
-            },
+            title: req.group_link(other).into(),
             details: [req.words.term("relation", relation)]
                 .into_iter()
                 .chain(pending)

@@ -3,6 +3,7 @@
 use askama::Template;
 use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
+use folkmoot_services::group_names;
 use folkmoot_words::say;
 
 use super::federation::{self, MapNode};
@@ -24,6 +25,8 @@ struct Screen<'a> {
     req: &'a RequestContext,
     path: String,
     address: &'a str,
+    /// Lets members tell others which group of this name is theirs.
+    identity: String,
     tiles: Vec<Tile>,
     open: Vec<ProposalCard>,
     pager: Pager,
@@ -73,6 +76,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         req,
         path: paths::group(group.address()),
         address: group.address(),
+        identity: group_names::full_label(words, group),
         tiles: tiles(req, group),
         open: open
             .into_iter()

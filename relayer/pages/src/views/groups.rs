@@ -4,7 +4,6 @@ use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
-use super::cards::group_link;
 use crate::query::Query;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Chip, EmptyState, Icon, Page, Pager, ProposalCard, Text, Tone};
@@ -52,12 +51,12 @@ pub(super) fn by_name(req: &RequestContext) -> Vec<&Group> {
 }
 
 pub(super) fn card(req: &RequestContext, group: &Group) -> ProposalCard {
-    let (words, members) = (&req.words, group.state.seats.held().count());
+    let words = &req.words;
     ProposalCard {
         avatar: Some(req.group_avatar(group)),
-        title: group_link(req, group),
+        title: req.group_link(group.address()).into(),
         details: vec![
-            say!(words, "count-members", count = members),
+            req.size_of(group),
             say!(words, "count-open", count = open_proposals(group)),
         ],
         bar: None,

@@ -197,7 +197,7 @@ fn referred(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
 impl Review {
     pub(super) fn new(req: &RequestContext, house: &Group, notice: &Notice) -> Self {
         let (words, view) = (&req.words, &notice.view);
-        let blocks = view.ends.height.0.saturating_sub(req.model.now.height.0);
+        let is_overdue = notice.is_open() && view.ends.at <= req.now();
         let mirror = view.mirror.and_then(|id| house.proposal(id));
         let mirror =
             mirror.map(|it| cards::with_details(req, house, it, vec![req.t("col-ratification")]));
@@ -209,7 +209,7 @@ impl Review {
             Some(cards::with_details(req, house, veto, details))
         });
         let notes = [
-            (notice.is_open() && blocks > 0).then(|| say!(words, "blocks-left", count = blocks)),
+            is_overdue.then(|| req.t("waits-for-blocks")),
             view.extended.then(|| req.t("window-extended")),
         ];
         let mut actions = Vec::new();

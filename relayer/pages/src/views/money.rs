@@ -6,8 +6,8 @@ use folkmoot_api::msg::{Claimant, TreasurySum};
 use folkmoot_journal::Group;
 
 use super::budgets::{self, Budget};
-use super::effects::spending;
 use super::ledger::{self, Ledger};
+use super::spending::spending;
 use super::{cards, treasury};
 use crate::paths;
 use crate::request::{Reply, RequestContext};

@@ -123,7 +123,9 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
             text: req.t("member-no-votes"),
             action: None,
         },
-        group: below.map(|address| req.group_link(address)),
+        group: below
+            .map(|address| req.group_link(address))
+            .filter(|link| !link.href.is_empty()),
         // The first is the seat itself.
         holdings: Vec::from_iter(
             (holdings.into_iter().skip(1)).map(|(what, at)| (what, at.map(until))),
@@ -382,7 +384,7 @@ fn votes(page: &mut Page<'_>, group: &Group, seat: &SeatView) -> (Vec<ProposalCa
         ProposalCard {
             details: details.chain(reason.map(|it| words.quoted(it))).collect(),
             chip: Some(Chip::new(
-                words.cast(&ballot.cast, view.ballot_options),
+                req.vote_label(&ballot.cast, view.ballot_options),
                 Tone::Neutral,
             )),
             ..ProposalCard::new(title_link(req, group, proposal))

@@ -7,7 +7,7 @@ use folkmoot_api::msg::{ClaimView, Claimant, TreasurySum};
 use folkmoot_journal::{Group, Treasury};
 use folkmoot_words::say;
 
-use super::effects::spending;
+use super::spending::spending;
 use crate::request::RequestContext;
 use crate::ui::{Page, Table, Text};
 

@@ -159,7 +159,7 @@ fn charter(
         let bar = form.field("budget", Control::Number, |text| {
             words.parse_coin(text, denom)
         });
-        let heir = form.address("heir", std::iter::empty());
+        let heir = form.group_by_name("heir", None);
         let joint_rule = form.term("joint-rule", &JointRule::ALL, JointRule::as_str);
         let setting = Setting {
             budget_above: bar.into_iter().collect(),

@@ -2,15 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::Hash;
+use std::ops::Deref;
 use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use folkmoot_api::msg::LinkState;
 use folkmoot_journal::{Group, Model, PrivateTexts};
 use folkmoot_rules::SeatId;
 use folkmoot_words::{Language, Words, say};
 use hashlink::LinkedHashMap;
 
+use super::access::{Access, quoted_by};
 use super::{Privacy, Profile, Reference, Register, store};
 use crate::database::Database;
 
@@ -21,7 +22,42 @@ const MAX_AGE: u64 = 5;
 const CAPACITY: usize = 256;
 
 /// The registers that a visitor may read, by group.
-pub type Readable = BTreeMap<String, Arc<Register>>;
+#[derive(Clone, Default)]
+pub struct Readable {
+    current: BTreeMap<String, Arc<Register>>,
+    /// The registers of joint groups that the visitor's groups have left, without the later texts.
+    former: BTreeMap<String, Arc<Register>>,
+    /// The groups in which texts from `former` are resolved.
+    with_history: BTreeSet<String>,
+}
+
+impl Readable {
+    pub fn new() -> Self {
+        Self::default()
+    }
+
+    /// Returns as much of a group's register as the visitor may read, even as a former partner.
+    pub fn current_or_former(&self, group: &str) -> Option<&Arc<Register>> {
+        self.current.get(group).or_else(|| self.former.get(group))
+    }
+
+    /// Also admits the joint groups that the visitor's groups have left. Use such a view only to look up what those
+    /// groups voted on.
+    #[must_use]
+    pub fn including_former(&self) -> Self {
+        let mut all = self.clone();
+        all.current.extend(self.former.clone());
+        all
+    }
+}
+
+impl Deref for Readable {
+    type Target = BTreeMap<String, Arc<Register>>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.current
+    }
+}
 
 #[derive(Default)]
 pub struct Registers {
@@ -34,8 +70,8 @@ pub struct Registers {
     resolved: Mutex<LinkedHashMap<ResolvedKey, Resolved>>,
 }
 
-/// The group, the language, and the groups whose registers were used.
-type ResolvedKey = (String, &'static str, Vec<String>);
+/// The group, the language, and the groups whose registers were used, each with its time limit.
+type ResolvedKey = (String, &'static str, Vec<(String, Option<u64>)>);
 
 #[derive(Clone)]
 struct Resolved {
@@ -114,14 +150,24 @@ impl Registers {
         wallet: &str,
     ) -> Result<Readable, sqlx::Error> {
         self.refresh(db).await?;
-        let (profiles, mut readable) = (self.profiles(), Readable::new());
-        let own = chain
-            .seats_of(wallet)
-            .filter(|(_, seat)| seat.left_at.is_none());
-        let groups: BTreeSet<&str> = own.flat_map(|(group, _)| quoted_by(chain, group)).collect();
-        for group in groups.into_iter().filter(|one| profiles.contains_key(*one)) {
-            readable.insert(group.to_owned(), self.load(db, group).await?);
+        let profiles = self.profiles();
+        let access = Access::of(chain, wallet);
+        let mut readable = Readable::new();
+        for &group in &access.current {
+            if profiles.contains_key(group) {
+                readable
+                    .current
+                    .insert(group.to_owned(), self.load(db, group).await?);
+            }
         }
+        for (&group, &until) in &access.former {
+            if profiles.contains_key(group) {
+                let register = self.load(db, group).await?.before(until);
+                readable.former.insert(group.to_owned(), Arc::new(register));
+            }
+        }
+        let groups = access.current.iter().chain(access.former.keys());
+        readable.with_history = groups.map(|group| (*group).to_owned()).collect();
         Ok(readable)
     }
 
@@ -137,20 +183,27 @@ impl Registers {
         if profiles.values().all(|one| one.privacy == Privacy::Public) {
             return Arc::clone(chain);
         }
+        // Every request needs the public view of each group, so those must all fit.
+        let capacity = CAPACITY + chain.groups.len() * Language::ALL.len();
         let mut model = Model::clone(chain);
         model.groups.retain(|address, group| {
             let own = privacy(address);
             if own == Privacy::Members && !readable.contains_key(address) {
                 return false;
             }
-            let is_source = |one: &&str| privacy(one).hides_names() && readable.contains_key(*one);
-            let sources: Vec<String> = quoted_by(chain, group)
-                .into_iter()
-                .filter(is_source)
-                .map(str::to_owned)
-                .collect();
-            if own.hides_names() || !sources.is_empty() {
-                *group = self.resolve(group, sources, readable, language);
+            let mut quoted = quoted_by(chain, group);
+            if readable.with_history.contains(address) {
+                quoted.extend(readable.former.keys().map(String::as_str));
+            }
+            quoted.retain(|source| privacy(source).hides_names());
+            // A group keeps the titles of its votes in joint groups that it has left.
+            if !quoted.is_empty() || group.rolled_up().next().is_some() {
+                let sources = quoted.into_iter().filter_map(|source| {
+                    let register = readable.current_or_former(source)?;
+                    Some((source.to_owned(), Arc::clone(register)))
+                });
+                let sources = sources.collect();
+                *group = self.resolve(group, sources, capacity, language);
             }
             true
         });
@@ -160,14 +213,14 @@ impl Registers {
     fn resolve(
         &self,
         group: &Arc<Group>,
-        sources: Vec<String>,
-        readable: &Readable,
+        sources: Vec<(String, Arc<Register>)>,
+        capacity: usize,
         language: Language,
     ) -> Arc<Group> {
-        let registers: Vec<_> = sources
-            .iter()
-            .filter_map(|one| readable.get(one).cloned())
-            .collect();
+        let (sources, registers): (Vec<_>, Vec<_>) = sources
+            .into_iter()
+            .map(|(source, register)| ((source, register.until), register))
+            .unzip();
         let version = registers.iter().map(|one| one.version).sum();
         let key = (group.address().to_owned(), language.code(), sources);
         let cached = get(&self.resolved, &key).filter(|cached| cached.version == version);
@@ -182,49 +235,10 @@ impl Registers {
             version,
             group: Arc::clone(&group),
         };
-        // Every request needs the public view of each group, so those must all fit.
-        let capacity = CAPACITY + self.profiles().len() * Language::ALL.len();
+
         insert(&self.resolved, capacity, key, resolved);
         group
     }
-}
-
-/// Returns a group and those whose texts can appear in it: the joint groups above it, and both sides of its oversight.
-/// Its members may read their registers. A link counts only if the other group reports it, because any group can claim one.
-fn quoted_by<'a>(chain: &'a Model, own: &'a Group) -> BTreeSet<&'a str> {
-    let (mut found, mut below) = (BTreeSet::from([own.address()]), vec![own]);
-    while let Some(member) = below.pop() {
-        let links = member.state.about.uplinks.iter();
-        for joint in links.filter_map(|link| chain.group(&link.group)) {
-            let seat = joint.state.seats.of(member.address());
-            if seat.is_some_and(|seat| seat.link == Some(LinkState::Linked))
-                && found.insert(joint.address())
-            {
-                below.push(joint);
-            }
-        }
-    }
-    let links = own.state.about.reviewed.iter();
-    let overseen = links
-        .filter_map(|link| chain.group(&link.group))
-        .filter(|other| {
-            let mut houses = other.state.about.houses.iter();
-            houses.any(|house| house.group == own.address() && house.state == LinkState::Linked)
-        });
-    let links = own
-        .state
-        .about
-        .houses
-        .iter()
-        .filter(|link| link.state == LinkState::Linked);
-    let overseers = links
-        .filter_map(|link| chain.group(&link.group))
-        .filter(|other| {
-            let mut reviewed = other.state.about.reviewed.iter();
-            reviewed.any(|link| link.group == own.address())
-        });
-    found.extend(overseen.chain(overseers).map(Group::address));
-    found
 }
 
 /// Resolves references from some registers, and words those that none of them has.

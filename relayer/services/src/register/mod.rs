@@ -4,11 +4,13 @@
 //! [`Registers`] builds the model that a request reads, so no page needs a check of its own: a group that the visitor
 //! may not read is missing from it, and references are already resolved.
 
+mod access;
 mod cache;
 mod private_text;
 mod store;
 
 use std::collections::HashMap;
+use std::sync::Arc;
 
 pub use cache::{Readable, Registers, Resolver};
 pub use folkmoot_protocol::reference::Reference;
@@ -57,20 +59,43 @@ impl From<String> for Privacy {
 #[derive(Default)]
 pub struct Register {
     version: i64,
-    texts: HashMap<Reference, (TextKind, String)>,
+    texts: Arc<HashMap<Reference, StoredText>>,
+    /// For a former partner, the Unix time from which texts are hidden.
+    until: Option<u64>,
+}
+
+struct StoredText {
+    kind: TextKind,
+    body: String,
+    /// The time of the latest block when the text was stored, in Unix seconds.
+    at: u64,
 }
 
 impl Register {
+    fn before(&self, until: u64) -> Self {
+        Self {
+            version: self.version,
+            texts: Arc::clone(&self.texts),
+            until: Some(until),
+        }
+    }
+
+    fn find(&self, reference: Reference) -> Option<(TextKind, &str)> {
+        let text = self.texts.get(&reference)?;
+        let is_visible = self.until.is_none_or(|until| text.at < until);
+        is_visible.then_some((text.kind, &text.body))
+    }
+
     /// Resolves a name, a title, a description or a reason. A record never resolves here, or a member could read one by
     /// using its reference as a title.
     fn text(&self, reference: Reference) -> Option<&str> {
-        let (kind, body) = self.texts.get(&reference)?;
-        (*kind != TextKind::Record).then_some(body)
+        let (kind, body) = self.find(reference)?;
+        (kind != TextKind::Record).then_some(body)
     }
 
     /// Returns a record. The operation must have checked that the caller may read it.
     pub fn record<T: DeserializeOwned>(&self, reference: Reference) -> Option<T> {
-        match self.texts.get(&reference)? {
+        match self.find(reference)? {
             (TextKind::Record, body) => serde_json::from_str(body).ok(),
             _ => None,
         }

@@ -1,8 +1,10 @@
 //! Reads and writes the registers in the database. Every write raises the group's version.
 
+use std::sync::Arc;
+
 use sqlx::{AnyConnection, FromRow};
 
-use super::{Privacy, PrivateText, Reference, Register, TextKind};
+use super::{Privacy, PrivateText, Reference, Register, StoredText, TextKind};
 use crate::database::{Database, ROWS_PER_INSERT, insert_rows};
 
 /// A group's settings on this site.
@@ -98,12 +100,20 @@ pub(super) async fn register(
     version: i64,
 ) -> Result<Register, sqlx::Error> {
     let rows = sqlx::query_as(
-        "SELECT hash, kind, body FROM private_texts WHERE grp = $1 AND kind != 'file'",
+        "SELECT hash, kind, body, at FROM private_texts WHERE grp = $1 AND kind != 'file'",
     );
-    let rows: Vec<(String, String, String)> = rows.bind(group).fetch_all(db.readers()).await?;
-    let texts = rows.into_iter().filter_map(|(hash, kind, body)| {
-        Some((Reference::from_hex(&hash)?, (TextKind::parse(&kind), body)))
+    let rows: Vec<(String, String, String, i64)> = rows.bind(group).fetch_all(db.readers()).await?;
+    let texts = rows.into_iter().filter_map(|(hash, kind, body, at)| {
+        let text = StoredText {
+            kind: TextKind::parse(&kind),
+            body,
+            at: at.cast_unsigned(),
+        };
+        Some((Reference::from_hex(&hash)?, text))
     });
-    let texts = texts.collect();
-    Ok(Register { version, texts })
+    Ok(Register {
+        version,
+        texts: Arc::new(texts.collect()),
+        until: None,
+    })
 }

@@ -98,6 +98,10 @@ more-seats = { $count ->
         [one] Yes from 1 more member
        *[other] Yes from { $count } more members
     }
+more-groups = { $count ->
+        [one] Yes from 1 more group
+       *[other] Yes from { $count } more groups
+    }
 more-weight = { $count ->
         [one] 1 more Yes vote
        *[other] { $count } more Yes votes

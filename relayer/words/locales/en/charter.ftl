@@ -139,6 +139,7 @@ refer-ratify = The oversight group { $house } must then approve the decision wit
 refer-escalate = A proposal that stays blocked goes to the group { $house }, which decides within { $time } by its own rules. The proposal goes ahead if that group approves it, and fails otherwise. That group isn't asked about proposals that pass.
 refer-optimistic = The oversight group { $house } then has { $time } to veto the decision. It can do so if the decision doesn't fit the purpose, breaks an agreement, or comes from a takeover or bad faith. Without a veto, the decision goes ahead.
 refer-blocks = The review also lasts at least { $blocks } blocks on the blockchain, so a network outage can't shorten it.
+refer-outage = An outage can't shorten the review.
 houses = Oversight
 houses-guard = Rule changes and software upgrades are reviewed by every oversight group named in these rules. Anything that would remove, shorten or bypass a review needs their approval.
 houses-only-stop = An oversight group can stop a decision. It can't make decisions for this group or spend its money.

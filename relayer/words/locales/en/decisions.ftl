@@ -43,11 +43,12 @@ next-referred = The review ends
 later-delay = Waiting period
 later-review = Review by stakeholders
 later-roll-up = The group's vote is counted
+later-after-vote = Automatically, when voting ends
 later-by = At the latest { $at }
 later-execution = The decision is carried out
 later-automatic = Automatically, if it passes
 see-who-voted = See who voted
-has-not-voted = no vote
+has-not-voted = hasn't voted
 verify-decision = Verify this decision: exact rule, hashes and blocks
 
 ## Voting
@@ -102,12 +103,21 @@ on-behalf = You vote as a member of { $group }, which then votes for all of you.
 groups-voting = How the groups are voting
 including-you = { $members }, including you
 group-voted = vote: { $vote }
-no-vote-yet = no vote
+no-vote-yet = hasn't voted yet
+group-is-voting = voting
+group-abstains = { $group } abstains
+group-cannot-vote-yes = The group can no longer reach the support that it needs to vote Yes
+status-abstained = abstained
+outcome-abstained = The group abstains
+outlook-abstaining = The group would abstain
+abstains-below-share = A majority was in favour, but the group's rule for a Yes needs { $share }, so the group abstains.
+abstains-without-consent = A majority was in favour, but the group's rule for a Yes wasn't met, so the group abstains.
+own-group-not-voting = You take part through your own group, which has no vote open for you on this yet.
+private-vote = Only its members can read its vote
 groups-hidden = { $count ->
         [one] 1 more group isn't shown
        *[other] { $count } more groups aren't shown
     }
-delivery-due = Its vote is due by { $at }
 delivery-counted = Counted { $at }
 delivery-late = Arrived too late, { $at }
 delivery-superseded = Arrived after the decision had ended, { $at }
@@ -119,7 +129,15 @@ proposer = proposer
 reply = Reply
 post-reply = Post reply
 add-a-comment = Add a comment
-comment-help = Only members and this site's host can read comments. You can use **bold**, *italics*, lists and @Full Name.
+comment-help = You can use **bold**, *italics*, lists and @Full Name.
+audience = Who reads the discussion
+audience-all = With all partners ({ $count })
+audience-only = Only { $group } ({ $count })
+readers-own = Only the members of { $group } and this site's host can read this.
+readers-joint = The members of all partners in { $group }, now { $partners }, can read this with your name. So can this site's host.
+author-of-group = { $name } ({ $group })
+author-former = A former member
+problem-comment-invalid = This comment can't be posted.
 discussion-members-only = Only this group's members can read its discussion.
 sign-in-to-read = Sign in to read it.
 comments = Comments
@@ -173,6 +191,7 @@ member-groups = Member groups
 on-another-site = Hosted on another site
 invited = invited
 verify-group = Verify this group's address
+group-identity = founded { $day }, code { $code }
 
 ## Members
 
@@ -278,6 +297,17 @@ problem-upload-signed-out = The file wasn't uploaded, because you aren't signed 
 need-poll = Answer a poll
 need-invitation = Invitation to a joint group
 news-comment = { $group }: { $name } commented on “{ $title }”
+home-updates = Updates
+update-result = Result of { $title }: { $outcome }
+update-failed = { $title } passed, but couldn't be carried out
+update-debt = { $payer } owes { $payee } { $amount }
+update-departure = { $partner } is no longer a partner in { $group }
+update-concern = { $group } raised a concern about { $title }
+update-draft = New draft: { $title }
+update-round = New sharing round: { $title }
+need-become-house = Request to oversee a group
+need-appoint-house = Offer to oversee your group
+invitation-rules = Read the rules of { $group }
 home-bookings = Your bookings
 private-links = Calendar and feed
 col-private-feed = Your feed (Atom)

@@ -104,6 +104,8 @@ fault-payment = Enter an address, a space, and an amount.
 fault-overspent = This allowance has { $left } left, and this payment needs { $needed }. Wait for the next period, or propose a payment.
 fault-hash = Enter 64 characters, using 0 to 9 and a to f.
 fault-address = That address isn't valid. Check for typos. It should start with { $prefix }.
+fault-group-unknown = No other group on this site is called { $name }. Enter its whole name, or choose a suggestion.
+fault-group-namesakes = { $count } groups are called { $name }. Choose one. Its members can find its code on its overview.
 fault-other-chain = That address is for another network. It starts with { $found } instead of { $prefix }.
 fault-wallet = That address isn't valid. Check for typos. A passkey's address starts with 02 or 03, and a wallet's with 0x or { $prefix }.
 fault-email-in-name = Names are public, so leave out the email address.
@@ -317,6 +319,8 @@ propose-amend = Write a new version
 propose-reword = Edit the title and description only
 as-representative = You're proposing this as a representative of { $group }.
 through-own-group = You take part through { $group }, which will vote first on whether to propose this.
+through-joint-group = { $group } then votes on whether to pass it on.
+problem-amend-too-far = A proposal that came through another joint group can't be amended. Withdraw it, and make a new one.
 
 ## What a seat does by itself
 
@@ -382,7 +386,7 @@ field-budget = Large-payment threshold
 field-heir = Who gets any money left if the group closes
 hint-standing = Only core members vote.
 hint-title = A few words that say what it's about.
-hint-heir = An address on this site's network, such as a sister co-op's.
+hint-heir = The name of another group on this site, such as a sister co-op, or an address on its network.
 field-buffer = Extra days
 hint-buffer = Time to ask the groups and collect their results.
 field-blocks = Blocks

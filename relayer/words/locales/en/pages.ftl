@@ -267,7 +267,7 @@ step-rolled_up = Result sent to the joint group
 step-proposal_executed = Done
 step-execution_failed = Couldn't complete
 until = until { $at }
-waits-for-blocks = The deadline has passed. The rules also require a minimum number of blocks on the blockchain, which hasn't been reached yet.
+waits-for-blocks = The deadline has passed. The rules add extra time so that an outage can't shorten it, and that time hasn't ended yet.
 is-in-fallback = The objections weren't resolved, so everyone votes again and the count decides.
 execution-failed = This decision couldn't be completed, and no money was moved. It can be retried until it expires, unless the group cancels it. The reason:
 plain-why-too-little = { $funds ->
@@ -322,10 +322,6 @@ ask-never = This group wasn't asked in time, so it can't vote on this.
 ## Houses
 
 what-a-house-is = An oversight group reviews another group's decisions. It can raise concerns and stop a decision, but it can't force one.
-blocks-left = The review also lasts for at least { $count ->
-        [one] 1 more block
-       *[other] { $count } more blocks
-    }.
 window-extended = The review was extended because of concerns.
 unanswered = none yet
 veto-title = Stop decision { $proposal }
@@ -371,6 +367,7 @@ how-rounds-go = Each member speaks once, for themselves. There are no replies.
 has-spoken = Has spoken
 deleted = Deleted by its author.
 is-a-draft = This is a draft. Voting starts when its author submits it.
+is-a-joint-draft = This is a draft. A representative can submit it, or its author can ask their own group to.
 download-words = Download all
 
 ## Files and polls

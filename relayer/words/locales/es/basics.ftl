@@ -98,6 +98,10 @@ more-seats = { $count ->
         [one] el sí de 1 miembro más
        *[other] el sí de { $count } miembros más
     }
+more-groups = { $count ->
+        [one] el sí de 1 grupo más
+       *[other] el sí de { $count } grupos más
+    }
 more-weight = { $count ->
         [one] 1 voto más a favor
        *[other] { $count } votos más a favor

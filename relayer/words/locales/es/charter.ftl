@@ -139,6 +139,7 @@ refer-ratify = Después, el grupo supervisor { $house } debe aprobar la decisió
 refer-escalate = Una propuesta que sigue bloqueada pasa al grupo { $house }, que decide en { $time } con sus propias reglas. La propuesta sigue adelante solo si ese grupo la aprueba. No se le consulta sobre las propuestas aprobadas.
 refer-optimistic = Después, el grupo supervisor { $house } tiene { $time } para vetar la decisión. Puede hacerlo si no responde al propósito, incumple un acuerdo o se debe a una toma de control o a la mala fe. Si no hay veto, la decisión sigue adelante.
 refer-blocks = Además, la revisión dura al menos { $blocks } bloques de la cadena, así que una caída de la red no puede acortarla.
+refer-outage = Una interrupción no puede acortar la revisión.
 houses = Supervisión
 houses-guard = Los cambios de reglas y las actualizaciones del software pasan por todos los grupos supervisores que nombran estas reglas. Todo lo que suprima, acorte o eluda una revisión necesita su aprobación.
 houses-only-stop = Un grupo supervisor puede vetar una decisión. No puede decidir por este grupo ni gastar su dinero.

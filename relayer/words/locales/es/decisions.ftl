@@ -43,11 +43,12 @@ next-referred = Termina la revisión
 later-delay = Periodo de espera
 later-review = Revisión de las partes interesadas
 later-roll-up = Se cuenta el voto del grupo
+later-after-vote = Automáticamente, al terminar la votación
 later-by = Como muy tarde: { $at }
 later-execution = Se ejecuta la decisión
 later-automatic = Automáticamente, si se aprueba
 see-who-voted = Ver quién ha votado
-has-not-voted = sin votar
+has-not-voted = no ha votado
 verify-decision = Verificar esta decisión: regla exacta, hashes y bloques
 
 ## Voting
@@ -102,12 +103,21 @@ on-behalf = Votas como miembro de { $group }, que después vota en nombre de tod
 groups-voting = Cómo votan los grupos
 including-you = { $members }, tú entre ellos
 group-voted = voto: { $vote }
-no-vote-yet = sin voto
+no-vote-yet = aún no ha votado
+group-is-voting = votando
+group-abstains = { $group } se abstiene
+group-cannot-vote-yes = El grupo ya no puede alcanzar el apoyo que necesita para votar sí
+status-abstained = abstención
+outcome-abstained = El grupo se abstiene
+outlook-abstaining = El grupo se abstendría
+abstains-below-share = La mayoría estaba a favor, pero la regla del grupo exige { $share } para votar sí, así que el grupo se abstiene.
+abstains-without-consent = La mayoría estaba a favor, pero no se cumplió la regla del grupo para votar sí, así que el grupo se abstiene.
+own-group-not-voting = Participas a través de tu grupo, que aún no tiene una votación abierta para ti sobre esto.
+private-vote = Solo sus miembros pueden leer su votación
 groups-hidden = { $count ->
         [one] No se muestra 1 grupo más
        *[other] No se muestran { $count } grupos más
     }
-delivery-due = Su voto debe llegar antes de: { $at }
 delivery-counted = Contado: { $at }
 delivery-late = Llegó tarde: { $at }
 delivery-superseded = Llegó cuando la decisión ya había terminado: { $at }
@@ -119,7 +129,15 @@ proposer = proponente
 reply = Responder
 post-reply = Publicar respuesta
 add-a-comment = Escribe un comentario
-comment-help = Solo los miembros y quien aloja este sitio pueden leer los comentarios. Puedes usar **negrita**, *cursiva*, listas y @Nombre Completo.
+comment-help = Puedes usar **negrita**, *cursiva*, listas y @Nombre Completo.
+audience = Quién lee la conversación
+audience-all = Con todos los grupos socios ({ $count })
+audience-only = Solo { $group } ({ $count })
+readers-own = Solo los miembros de { $group } y quien aloja este sitio pueden leer esto.
+readers-joint = Los miembros de todos los grupos socios de { $group }, ahora { $partners }, pueden leer esto con tu nombre. También quien aloja este sitio.
+author-of-group = { $name } ({ $group })
+author-former = Un antiguo miembro
+problem-comment-invalid = Este comentario no se puede publicar.
 discussion-members-only = Solo los miembros de este grupo pueden leer su debate.
 sign-in-to-read = Inicia sesión para leerlo.
 comments = Comentarios
@@ -173,6 +191,7 @@ member-groups = Grupos miembros
 on-another-site = Alojado en otro sitio
 invited = invitado
 verify-group = Verificar la dirección de este grupo
+group-identity = fundado el { $day }, código { $code }
 
 ## Members
 
@@ -278,6 +297,17 @@ problem-upload-signed-out = El archivo no se subió porque no has iniciado sesi�
 need-poll = Responder a una encuesta
 need-invitation = Invitación a un grupo conjunto
 news-comment = { $group }: { $name } comentó en «{ $title }»
+home-updates = Novedades
+update-result = Resultado de { $title }: { $outcome }
+update-failed = { $title } se aprobó, pero no se pudo llevar a cabo
+update-debt = { $payer } debe { $amount } a { $payee }
+update-departure = { $partner } ya no forma parte de { $group }
+update-concern = { $group } planteó una inquietud sobre { $title }
+update-draft = Nuevo borrador: { $title }
+update-round = Nueva ronda de palabra: { $title }
+need-become-house = Solicitud para supervisar a un grupo
+need-appoint-house = Oferta para supervisar a tu grupo
+invitation-rules = Leer las reglas de { $group }
 home-bookings = Tus reservas
 private-links = Calendario y canal
 col-private-feed = Tu canal (Atom)

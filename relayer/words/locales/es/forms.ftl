@@ -104,6 +104,8 @@ fault-payment = Escribe una dirección, un espacio y un importe.
 fault-overspent = De esta asignación quedan { $left } y hacen falta { $needed }. Espera al próximo periodo o propón un pago.
 fault-hash = Escribe 64 caracteres, del 0 al 9 y de la a a la f.
 fault-address = Esa dirección no es válida. Comprueba que esté bien escrita. Debe empezar por { $prefix }.
+fault-group-unknown = Ningún otro grupo de este sitio se llama { $name }. Escribe su nombre completo o elige una sugerencia.
+fault-group-namesakes = Hay { $count } grupos que se llaman { $name }. Elige uno. Sus miembros pueden ver su código en la página del grupo.
 fault-other-chain = Esa dirección es de otra red. Empieza por { $found } en vez de { $prefix }.
 fault-wallet = Esa dirección no es válida. Comprueba que esté bien escrita. La de una llave de acceso empieza por 02 o 03, y la de una cartera por 0x o { $prefix }.
 fault-email-in-name = Los nombres son públicos, así que quita la dirección de correo.
@@ -317,6 +319,8 @@ propose-amend = Escribir una nueva versión
 propose-reword = Editar solo el título y la descripción
 as-representative = Lo propones como representante de { $group }.
 through-own-group = Participas a través de { $group }, que primero votará si lo propone.
+through-joint-group = Después, { $group } vota si la transmite.
+problem-amend-too-far = Una propuesta que llegó a través de otro grupo conjunto no se puede enmendar. Retírala y haz una nueva.
 
 ## What a seat does by itself
 
@@ -382,7 +386,7 @@ field-budget = Umbral de pagos grandes
 field-heir = Quién recibe el dinero que quede si el grupo se disuelve
 hint-standing = Solo votan los miembros de pleno derecho.
 hint-title = De qué se trata, en pocas palabras.
-hint-heir = Una dirección de la red de este sitio, por ejemplo la de una cooperativa hermana.
+hint-heir = El nombre de otro grupo de este sitio, como una cooperativa hermana, o una dirección de su red.
 field-buffer = Días de margen
 hint-buffer = Tiempo para consultar a los grupos y recoger sus resultados.
 field-blocks = Bloques

@@ -267,7 +267,7 @@ step-rolled_up = Resultado enviado al grupo conjunto
 step-proposal_executed = Realizada
 step-execution_failed = No se pudo realizar
 until = hasta el { $at }
-waits-for-blocks = El plazo ha terminado. Las reglas también exigen un mínimo de bloques en la cadena, que aún no se ha alcanzado.
+waits-for-blocks = El plazo ha vencido. Las reglas añaden un tiempo para que una interrupción no lo acorte, y ese tiempo aún no ha terminado.
 is-in-fallback = No se resolvieron las objeciones, así que todos votan de nuevo y decide el recuento.
 execution-failed = No se pudo realizar esta decisión y no se movió dinero. Puede reintentarse hasta que caduque, salvo que el grupo la cancele. El motivo:
 plain-why-too-little = { $funds ->
@@ -322,10 +322,6 @@ ask-never = No se consultó a tiempo a este grupo, así que no puede votar.
 ## Houses
 
 what-a-house-is = Un grupo supervisor revisa las decisiones de otro grupo. Puede plantear inquietudes y vetar una decisión, pero no imponerla.
-blocks-left = Además, la revisión dura al menos { $count ->
-        [one] 1 bloque
-       *[other] { $count } bloques
-    } más.
 window-extended = La revisión se ha ampliado por las inquietudes planteadas.
 unanswered = ninguna todavía
 veto-title = Vetar la decisión { $proposal }
@@ -371,6 +367,7 @@ how-rounds-go = Cada miembro habla una vez, en su propio nombre. No hay respuest
 has-spoken = Ya ha hablado
 deleted = Borrado por quien lo escribió.
 is-a-draft = Esto es un borrador. La votación empieza cuando lo presente quien lo escribió.
+is-a-joint-draft = Esto es un borrador. Puede presentarlo un representante, o quien lo escribió puede pedírselo a su propio grupo.
 download-words = Descargar todo
 
 ## Files and polls

@@ -9,12 +9,12 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Choice, SeatId, Status};
 use folkmoot_words::say;
 
-use super::joint;
 use crate::elections::Panel;
 use crate::error::Refusal;
 use crate::register::Privacy;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Form, Icon, Link, Notice, Page, Text};
+use crate::views::own_votes::own_votes;
 use crate::{assets, paths, signing};
 
 #[derive(Template)]
@@ -75,7 +75,7 @@ impl<'a> VotePanel<'a> {
             refusal: None,
             sign_in: None,
         };
-        let votes = joint::own_votes(req, group, proposal);
+        let votes = own_votes(req, group, proposal);
         let cast = votes
             .iter()
             .filter_map(|(own, one, seat)| confirmation(req, own, one, *seat, votes.len() > 1));
@@ -98,6 +98,9 @@ impl<'a> VotePanel<'a> {
             None if !panel.cast.is_empty() => {}
             None if proposal.view.status != Status::Open => return None,
             None if !votes.is_empty() => panel.refusal = Some(req.t("own-vote-closed")),
+            None if req.seat_in(group).is_none() && req.belongs_to(group) => {
+                panel.refusal = Some(req.t("own-group-not-voting"));
+            }
             None if req.seat_in(group).is_some() => {
                 let recused = proposal.formalities().and_then(|found| found.recused);
                 let is_recused = recused == req.seat_in(group).map(|own| own.seat);

@@ -2,10 +2,9 @@
 
 use askama::Template;
 use folkmoot_api::ballot_box::VoteStage;
-use folkmoot_api::limits::MAX_DEPTH;
-use folkmoot_api::msg::{AskState, AskView, Origin, Verdict};
+use folkmoot_api::msg::{AskState, AskView, Verdict};
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::{SeatId, Signal, UpstreamBallot};
+use folkmoot_rules::{Signal, UpstreamBallot};
 use folkmoot_words::say;
 
 use crate::elections::status;
@@ -74,7 +73,8 @@ impl Builder<'_> {
             .get(..proposal.asks.len().min(self.room))
             .unwrap_or_default();
         self.room -= asks.len();
-        let is_own = req.seat_in(group).is_some();
+        let is_readable = req.model.group(group.address()).is_some();
+        let is_own = is_readable && req.seat_in(group).is_some();
         let (count, only_groups) = (
             view.electorate.seats,
             view.electorate.seats as usize == proposal.asks.len(),
@@ -95,19 +95,19 @@ impl Builder<'_> {
         let hidden = (hidden > 0).then(|| say!(words, "groups-hidden", count = hidden));
         Node {
             avatar: req.group_avatar(group),
-            name: Link {
-                label: words.foreign(group.name()),
-                href: paths::proposal(group.address(), view.proposal),
-            },
+            name: link(req, group, proposal),
             members: if is_own {
                 say!(words, "including-you", members = members)
             } else {
                 members
             },
             is_own,
-            chip: chip(req, proposal),
+            chip: chip(req, proposal, is_own),
             meter,
-            notes: others
+            notes: totals(req, proposal)
+                .into_iter()
+                .chain(status::abstention(words, proposal))
+                .chain(others)
                 .chain(status::kind(req, proposal))
                 .chain(delivery(req, proposal))
                 .chain(hidden)
@@ -125,7 +125,7 @@ impl Builder<'_> {
         let req = self.req;
         let (key, reason) = match &ask.state {
             AskState::Asked { .. } => {
-                if let Some(below) = req.model.group(&ask.group)
+                if let Some(below) = req.any_group(&ask.group)
                     && let Some(mirror) = below.mirror_of(group.address(), joint.view.proposal)
                 {
                     return self.node(below, mirror);
@@ -138,7 +138,7 @@ impl Builder<'_> {
         };
         let name = req.member_name(group, ask.seat);
         let ballot = group.ballot(joint, ask.seat);
-        let vote = ballot.map(|ballot| req.words.cast(&ballot.cast, joint.view.ballot_options));
+        let vote = ballot.map(|ballot| req.vote_label(&ballot.cast, joint.view.ballot_options));
         Node {
             avatar: Avatar::group(&name),
             name: Link {
@@ -158,12 +158,29 @@ impl Builder<'_> {
     }
 }
 
-/// Shows the vote that a group has cast, or else how long it still votes.
-fn chip(req: &RequestContext, proposal: &Proposal) -> Chip {
+/// Names a group, with a link to its vote if the visitor may read that.
+fn link(req: &RequestContext, group: &Group, proposal: &Proposal) -> Link {
+    let readable = req.model.group(group.address());
+    let href = readable.map(|group| paths::proposal(group.address(), proposal.view.proposal));
+    Link {
+        label: req.group_label(group),
+        href: href.unwrap_or_default(),
+    }
+}
+
+fn totals(req: &RequestContext, proposal: &Proposal) -> Option<String> {
+    let counts = status::choice_counts(req, proposal).into_iter();
+    let counts = Vec::from_iter(counts.map(|(_, count)| count));
+    (!counts.is_empty() && status::turnout(proposal) > 0).then(|| counts.join(", "))
+}
+
+/// Shows the vote that a group has cast, or that it is still voting. Only the visitor's own group shows how long.
+fn chip(req: &RequestContext, proposal: &Proposal, is_own: bool) -> Chip {
     let words = &req.words;
     let is_uncounted = status::stage(proposal) == Some(VoteStage::NotCounted);
     let Some(up) = proposal.view.roll_up.as_ref().filter(|_| !is_uncounted) else {
         return match status::is_voting(proposal) {
+            true if !is_own => Chip::new(req.t("group-is-voting"), Tone::Warn),
             true => Chip::new(words.time_left(proposal.closes_at(), req.now()), Tone::Warn)
                 .with_icon(Icon::Clock),
             false => status::chip(req, proposal),
@@ -185,56 +202,19 @@ fn chip(req: &RequestContext, proposal: &Proposal) -> Chip {
     )
 }
 
-/// Says whether a group's vote was counted, or when it is due.
+/// Says whether a group's vote was counted. It gives no deadline, which a member could take for their own.
 fn delivery(req: &RequestContext, proposal: &Proposal) -> Option<String> {
     let (words, view, stage) = (&req.words, &proposal.view, status::stage(proposal));
-    match (&view.roll_up, &view.origin) {
+    match &view.roll_up {
         _ if stage == Some(VoteStage::NotCounted) => Some(req.t("delivery-not-counted")),
-        (None, _) if matches!(stage, Some(VoteStage::Voting | VoteStage::Counting)) => {
+        None if stage == Some(VoteStage::Counting) => {
             let at = words.moment(view.deadline, req.now());
             Some(say!(words, "delivery-after-count", at = at))
         }
-        (Some(up), _) => {
+        Some(up) => {
             let key = format!("delivery-{}", up.verdict.as_str());
             Some(say!(words, key, at = words.moment(up.at, req.now())))
         }
-        // The chip already shows the deadline that matters to members.
-        (None, _) if status::is_voting(proposal) => None,
-        (None, Origin::Mirror { deadline, .. } | Origin::Review { deadline, .. }) => Some(say!(
-            words,
-            "delivery-due",
-            at = words.moment(*deadline, req.now())
-        )),
-        (None, _) => None,
+        None => None,
     }
-}
-
-/// Returns every vote in which the visitor has a say on a proposal: the proposal itself, and its mirrors at any depth.
-pub(super) fn own_votes<'a>(
-    req: &'a RequestContext,
-    group: &'a Group,
-    proposal: &'a Proposal,
-) -> Vec<(&'a Group, &'a Proposal, SeatId)> {
-    let parent = |mirror: &&'a Proposal| {
-        let (above, id) = mirror.mirrors()?;
-        req.model.group(above)?.proposal(id)
-    };
-    let leads_here = |mirror: &&'a Proposal| {
-        let mut chain =
-            std::iter::successors(Some(*mirror), parent).take(usize::from(MAX_DEPTH) + 2);
-        chain.any(|one| std::ptr::eq(one, proposal))
-    };
-    let votes = req.seats().into_iter().filter_map(|(own, seat)| {
-        let vote = match own.address() == group.address() {
-            true => proposal,
-            false if proposal.asks.is_empty() && proposal.view.stages.is_empty() => return None,
-            false => own
-                .changed_since(proposal.view.opened_at)
-                .rfind(leads_here)?,
-        };
-        vote.electorate
-            .contains(seat.seat)
-            .then_some((own, vote, seat.seat))
-    });
-    votes.collect()
 }

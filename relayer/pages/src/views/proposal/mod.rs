@@ -20,9 +20,9 @@ use folkmoot_words::say;
 use self::aftermath::Aftermath;
 use self::ballot::VotePanel;
 use self::results::Results;
-use super::cards;
 use super::description::Description;
 use super::effects::Effects;
+use super::{cards, own_votes};
 use crate::books::Unpaid;
 use crate::commons::motion::Terms;
 use crate::discussion::Discussion;
@@ -101,7 +101,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         title,
         code_check: code_check::CodeCheck::of(req, proposal),
         number: view.proposal.to_string(),
-        chips: chips(req, proposal, vote.as_ref(), is_unpaid),
+        chips: chips(req, group, proposal, vote.as_ref(), is_unpaid),
         byline: byline(req, group, proposal),
         permission: permission(req, group, proposal),
         outcomes: results::banners(req, group, proposal, is_unpaid),
@@ -140,13 +140,15 @@ fn polling(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<u
 /// The deadline shown is the member's own, which in a joint decision is earlier than the joint group's.
 fn chips(
     req: &RequestContext,
+    group: &Group,
     proposal: &Proposal,
     vote: Option<&VotePanel<'_>>,
     is_unpaid: bool,
 ) -> Vec<Chip> {
     let words = &req.words;
     let deadline = vote.and_then(VotePanel::deadline);
-    let deadline = deadline.or(status::is_voting(proposal).then_some(proposal.closes_at()));
+    let deadline =
+        deadline.or(status::is_voting(proposal).then(|| own_votes::deadline(req, group, proposal)));
     let status = match deadline {
         Some(at) => {
             let closes = say!(words, "closes", at = words.moment(at, req.now()));

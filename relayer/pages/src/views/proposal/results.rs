@@ -79,6 +79,7 @@ fn outcome(
     let outcome = status::outcome(words, group, proposal).unwrap_or(outcome);
     let name = words.foreign(group.name());
     Some(match names_group {
+        true if status::abstains(proposal) => say!(words, "group-abstains", group = name),
         true => say!(words, "outcome-in", outcome = outcome, group = name),
         false => outcome,
     })
@@ -95,7 +96,8 @@ pub(super) fn banners(
         let text = format!("{outcome} · {}", req.t("awaiting-transfer"));
         return vec![Chip::new(text, Tone::Good)];
     }
-    let original = proposal.mirrors().and(req.model.original(group, proposal));
+    let model = req.model_with_original(group, proposal);
+    let original = proposal.mirrors().and(model.original(group, proposal));
     let joint = original.and_then(|(home, original)| banner(req, home, original, true));
     let own = banner(req, group, proposal, proposal.mirrors().is_some());
     joint.into_iter().chain(own).collect()
@@ -117,7 +119,11 @@ fn banner(
         true => format!("{outcome} · {}", req.status(status).text),
         false => outcome,
     };
-    Some(Chip::new(text, tone(status)))
+    let tone = match status::abstains(proposal) {
+        true => Tone::Neutral,
+        false => tone(status),
+    };
+    Some(Chip::new(text, tone))
 }
 
 fn chip(req: &RequestContext, proposal: &Proposal) -> Chip {
@@ -128,6 +134,7 @@ fn chip(req: &RequestContext, proposal: &Proposal) -> Chip {
             return status::chip(req, proposal);
         }
         Outcome::Passed => ("outlook-passing", Tone::Good),
+        _ if status::abstains_after(proposal, so_far) => ("outlook-abstaining", Tone::Neutral),
         Outcome::Rejected | Outcome::Blocked => ("outlook-failing", Tone::Bad),
         Outcome::NoQuorum | Outcome::Undecided => ("outlook-too-few", Tone::Neutral),
     };
@@ -139,8 +146,16 @@ fn notes(req: &RequestContext, proposal: &Proposal) -> Vec<String> {
     let (words, view) = (&req.words, &proposal.view);
     let outlook = match (view.status, view.outcome) {
         _ if !status::has_tally(proposal) => None,
+        (Status::Open, Outcome::Undecided)
+            if proposal.asks.len() == view.electorate.seats as usize =>
+        {
+            words.missing_yes_of_groups(&view.rule, &view.electorate, &view.tally)
+        }
         (Status::Open, Outcome::Undecided) => {
             words.missing_yes(&view.rule, &view.electorate, &view.tally)
+        }
+        (Status::Open, Outcome::Rejected) if view.translation.is_some() => {
+            Some(req.t("group-cannot-vote-yes"))
         }
         (Status::Open, outcome) => {
             let outcome = words.term("status", outcome.as_str());
@@ -152,6 +167,7 @@ fn notes(req: &RequestContext, proposal: &Proposal) -> Vec<String> {
         .consent
         .is_some_and(|consent| consent.phase == Phase::Fallback);
     let notes = [
+        status::abstention(words, proposal),
         outlook.map(|outlook| format!("{outlook}.")),
         is_fallback.then(|| req.t("is-in-fallback")),
         proposal

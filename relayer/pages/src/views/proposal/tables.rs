@@ -31,7 +31,7 @@ pub(super) fn voters(page: &mut Page<'_>, group: &Group, proposal: &Proposal) ->
     if proposal.uses_box() {
         return box_voters(page, group, proposal);
     }
-    let (req, words) = (page.req, &page.req.words);
+    let req = page.req;
     let (ballots, former) = (group.ballots(proposal), former_voters(req, group, proposal));
     let counting: Vec<_> = ballots.iter().filter(|ballot| !ballot.lapsed).collect();
     let silent = silent(proposal, &counting);
@@ -47,6 +47,7 @@ pub(super) fn voters(page: &mut Page<'_>, group: &Group, proposal: &Proposal) ->
         "ballots",
         all.filter(|_| !proposal.is_in_notice()).collect(),
     );
+
     let voter = |(seat, ballot): (SeatId, Option<&BallotView>)| {
         let name = former(seat).filter(|_| ballot.is_some());
         let name = name.unwrap_or_else(|| {
@@ -60,7 +61,7 @@ pub(super) fn voters(page: &mut Page<'_>, group: &Group, proposal: &Proposal) ->
             Some(Cast::Choice(Choice::No | Choice::Block)) => Tone::Bad,
             _ => Tone::Neutral,
         };
-        let vote = ballot.map(|ballot| words.cast(&ballot.cast, proposal.view.ballot_options));
+        let vote = ballot.map(|ballot| req.vote_label(&ballot.cast, proposal.view.ballot_options));
         Voter {
             avatar: Avatar::person(&name.text),
             name: Link::from(name),
@@ -189,7 +190,8 @@ fn ballot_row(
     let place = group.ballot_transaction(view.proposal, ballot.seat);
     [
         former(ballot.seat).unwrap_or_else(|| req.seat_link(group, ballot.seat)),
-        req.words.cast(&ballot.cast, view.ballot_options).into(),
+        Text::from(req.vote_label(&ballot.cast, view.ballot_options))
+            .valued(req.words.cast(&ballot.cast, view.ballot_options)),
         Text::of(ballot.weight),
         Text::quote(&ballot.reason),
         req.full_instant(ballot.at),

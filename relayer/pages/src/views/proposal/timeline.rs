@@ -10,6 +10,7 @@ use folkmoot_words::say;
 use crate::elections::status;
 use crate::request::RequestContext;
 use crate::ui::{Progress, Timeline};
+use crate::views::own_votes;
 
 pub(super) fn of(
     req: &RequestContext,
@@ -29,7 +30,7 @@ pub(super) fn of(
         _ => status::step(req, proposal, kind),
     };
     let past = past.map(|step| (Progress::Done, label(step.kind), when(step.at)));
-    let mut steps: Vec<_> = past.chain(deadlines(req, proposal)).collect();
+    let mut steps: Vec<_> = past.chain(deadlines(req, group, proposal)).collect();
     steps.extend(is_unpaid.then(|| (Progress::Now, req.t("payment-transfer"), String::new())));
     if view.status.is_final() && view.status != Status::Passed {
         return Timeline(steps);
@@ -44,13 +45,8 @@ pub(super) fn of(
         }
     }
     match &view.origin {
-        Origin::Mirror { deadline, .. } | Origin::Review { deadline, .. }
-            if view.roll_up.is_none() =>
-        {
-            later(
-                req.t("later-roll-up"),
-                say!(words, "later-by", at = when(*deadline)),
-            );
+        Origin::Mirror { .. } | Origin::Review { .. } if view.roll_up.is_none() => {
+            later(req.t("later-roll-up"), req.t("later-after-vote"));
         }
         _ if proposal.content.actions.is_empty() => {}
         _ if is_election => later(req.t("later-take-office"), req.t("later-after-count")),
@@ -60,7 +56,11 @@ pub(super) fn of(
 }
 
 /// Returns the end of the current stage. Before a vote is over, its remaining periods follow.
-fn deadlines(req: &RequestContext, proposal: &Proposal) -> Vec<(Progress, String, String)> {
+fn deadlines(
+    req: &RequestContext,
+    group: &Group,
+    proposal: &Proposal,
+) -> Vec<(Progress, String, String)> {
     let (words, view, stage) = (&req.words, &proposal.view, status::stage(proposal));
     let when = |at| words.moment(at, req.now());
     let has_closed = view.status == Status::Open && proposal.until() != Some(proposal.closes_at());
@@ -69,9 +69,14 @@ fn deadlines(req: &RequestContext, proposal: &Proposal) -> Vec<(Progress, String
             stage,
             Some(VoteStage::Notice | VoteStage::Voting | VoteStage::Counting)
         );
+    let until = match status::is_voting(proposal) {
+        true => Some(own_votes::deadline(req, group, proposal)),
+        false => proposal.until(),
+    };
     let all = [
         status::opens_at(proposal).map(|at| (req.t("next-notice"), when(at))),
-        (proposal.until().filter(|_| !has_closed))
+        until
+            .filter(|_| !has_closed)
             .map(|at| (words.term("next", view.status.as_str()), when(at))),
         awaits_count.then(|| {
             (

@@ -1,0 +1,142 @@
+//! Shows and finds groups by name. A group's name is public, even if its pages are not.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use folkmoot_journal::{Group, Model};
+use folkmoot_rules::SeatId;
+use folkmoot_words::{Names, Words, say};
+
+use crate::context::Context;
+use crate::membership::{all_memberships, group_in_seat, has_joined};
+
+/// How many of an address's last characters make up a group's code.
+const CODE_LENGTH: usize = 8;
+
+/// Names the members that a reader may see, and every group.
+pub struct SiteNames {
+    pub model: Arc<Model>,
+    pub chain: Arc<Model>,
+}
+
+impl Names for SiteNames {
+    fn of_seat(&self, group: &str, seat: SeatId) -> Option<&str> {
+        self.model.of_seat(group, seat)
+    }
+
+    fn of_address(&self, group: &str, address: &str) -> Option<&str> {
+        let name = self.chain.group(address).map(Group::name);
+        name.or_else(|| self.model.of_address(group, address))
+    }
+}
+
+/// Returns a group's name, with its [`identity`] if it has a namesake.
+pub fn label(chain: &Model, words: &Words, group: &Group) -> String {
+    match has_namesake(chain, group) {
+        true => full_label(words, group),
+        false => words.foreign(group.name()),
+    }
+}
+
+pub fn full_label(words: &Words, group: &Group) -> String {
+    format!(
+        "{} ({})",
+        words.foreign(group.name()),
+        identity(words, group)
+    )
+}
+
+/// Returns the day of a group's founding and its code, which a founder can't choose.
+pub fn identity(words: &Words, group: &Group) -> String {
+    say!(
+        words,
+        "group-identity",
+        day = words.full_date(founded_at(group)),
+        code = code(group)
+    )
+}
+
+/// Returns when the first seat was admitted, in Unix seconds.
+pub fn founded_at(group: &Group) -> u64 {
+    group.state.seats.all().first().map_or(0, |seat| seat.since)
+}
+
+fn code(group: &Group) -> &str {
+    let address = group.address();
+    address
+        .get(address.len().saturating_sub(CODE_LENGTH)..)
+        .unwrap_or(address)
+}
+
+/// Whether the name alone could mislead the members of the group `own`. Anybody can give a group a name that looks like
+/// another's, so only linked groups go without their [`identity`].
+pub fn needs_identity(chain: &Model, own: &str, other: &Group) -> bool {
+    let seat_there = other.state.seats.of(own);
+    let seat_here = chain
+        .group(own)
+        .and_then(|group| group.state.seats.of(other.address()));
+    let is_linked = own == other.address() || seat_there.or(seat_here).is_some_and(has_joined);
+    !is_linked || has_namesake(chain, other)
+}
+
+pub fn has_namesake(chain: &Model, group: &Group) -> bool {
+    let mut all = chain.groups.values();
+    all.any(|other| other.address() != group.address() && is_alike(other.name(), group.name()))
+}
+
+/// Ignores case, spaces and ASCII punctuation.
+fn is_alike(name: &str, other: &str) -> bool {
+    fn letters(name: &str) -> impl Iterator<Item = char> {
+        let kept = name
+            .chars()
+            .filter(|letter| !letter.is_whitespace() && !letter.is_ascii_punctuation());
+        kept.flat_map(char::to_lowercase)
+    }
+    letters(name).eq(letters(other))
+}
+
+/// Returns the group with this [`full_label`], or else all groups with this name. A name that copies another group's
+/// label therefore never takes its place.
+pub fn find<'m>(chain: &'m Model, typed: &str) -> Vec<&'m Group> {
+    let all = || chain.groups.values().map(Arc::as_ref);
+    let ending = typed.strip_suffix(')').unwrap_or_default();
+    let labelled = Vec::from_iter(all().filter(|group| ending.ends_with(code(group))));
+    if !labelled.is_empty() {
+        return labelled;
+    }
+    all()
+        .filter(|group| is_alike(group.name(), typed))
+        .collect()
+}
+
+/// Returns the groups to suggest, by name: those that the caller may read, and those linked to the caller's groups.
+/// Other private groups are found only by their whole name.
+pub fn known(cx: Context<'_>) -> Vec<&Group> {
+    let chain: &Model = cx.chain;
+    let mut groups = Vec::from_iter(cx.model.groups.values().map(Arc::as_ref));
+    for membership in all_memberships(chain, cx.caller.wallet().unwrap_or_default()) {
+        let group = membership.group();
+        let about = &group.state.about;
+        let subgroups = about.subgroups.iter().map(|subgroup| &subgroup.group);
+        let oversight = about
+            .houses
+            .iter()
+            .chain(&about.reviewed)
+            .map(|link| &link.group);
+        let addresses = subgroups.chain(oversight).chain([&about.group.founder]);
+        groups.extend(addresses.filter_map(|address| chain.group(address)));
+        groups.extend(
+            group
+                .state
+                .seats
+                .all()
+                .iter()
+                .filter_map(|seat| group_in_seat(chain, seat)),
+        );
+        groups.extend(chain.seats_of(group.address()).map(|(joint, _)| joint));
+    }
+    let by_name = groups
+        .into_iter()
+        .map(|group| ((group.name(), group.address()), group));
+    BTreeMap::from_iter(by_name).into_values().collect()
+}

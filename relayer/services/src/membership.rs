@@ -1,0 +1,179 @@
+//! How a person belongs to a group: with a seat of their own, or through its partners at any depth.
+//!
+//! A link counts only if the joint group reports it, because any group can claim one.
+
+use std::collections::{BTreeSet, VecDeque};
+
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::{ExecuteMsg, LinkState, ProposalSpec, SeatView, Text};
+use folkmoot_journal::{Group, Model};
+
+/// One way in which a person belongs to a group.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Membership<'m> {
+    /// The group in which the person has a seat, and signs.
+    pub home: &'m Group,
+    /// The person's seat in `home`.
+    pub seat: &'m SeatView,
+    /// The joint groups from `home` upwards. Empty for the membership of `home` itself.
+    pub path: Vec<&'m Group>,
+}
+
+impl<'m> Membership<'m> {
+    /// Returns the group that the person belongs to in this way.
+    pub fn group(&self) -> &'m Group {
+        self.path.last().copied().unwrap_or(self.home)
+    }
+
+    /// Whether the person has a seat of their own in the group.
+    pub fn is_direct(&self) -> bool {
+        self.path.is_empty()
+    }
+
+    /// Returns the partner that holds the seat in the joint group, or `home` for a direct membership.
+    pub fn partner(&self) -> &'m Group {
+        self.path.iter().rev().nth(1).copied().unwrap_or(self.home)
+    }
+
+    /// Whether the person may propose in the joint groups of `home` without its vote.
+    pub fn is_representative(&self) -> bool {
+        let representatives = &self.home.state.about.representatives;
+        representatives.contains(&self.seat.seat)
+    }
+
+    /// Builds the message that the person signs in `home` to make a proposal in the group. Each group on the way
+    /// first votes on passing it on, except for a representative's own.
+    pub fn proposal_message(&self, mut proposal: ProposalSpec) -> ExecuteMsg {
+        let Some((nearest, higher)) = self.path.split_first() else {
+            return ExecuteMsg::Propose { proposal };
+        };
+        for joint in higher.iter().rev() {
+            proposal = request_to_propose(joint, proposal);
+        }
+        if self.is_representative() {
+            let group = nearest.address().to_owned();
+            return ExecuteMsg::ProposeUpstream { group, proposal };
+        }
+        let proposal = request_to_propose(nearest, proposal);
+        ExecuteMsg::Propose { proposal }
+    }
+}
+
+fn request_to_propose(joint: &Group, proposal: ProposalSpec) -> ProposalSpec {
+    ProposalSpec {
+        title: proposal.title.clone(),
+        text: Text::None,
+        actions: vec![Action::ProposeUpstream {
+            group: joint.address().to_owned(),
+            proposal: Box::new(proposal),
+        }],
+        parties: Vec::new(),
+    }
+}
+
+/// Returns every way in which a wallet belongs to a group, nearest first and then oldest first.
+pub fn memberships<'m>(model: &'m Model, wallet: &str, group: &str) -> Vec<Membership<'m>> {
+    let mut found = walk_up(model, wallet);
+    found.retain(|membership| membership.group().address() == group);
+    found
+}
+
+/// Returns a wallet's nearest membership of each group that it belongs to.
+pub fn all_memberships<'m>(model: &'m Model, wallet: &str) -> Vec<Membership<'m>> {
+    let mut seen = BTreeSet::new();
+    let mut found = walk_up(model, wallet);
+    found.retain(|membership| seen.insert(membership.group().address()));
+    found
+}
+
+/// Returns the membership through which a wallet's proposal reaches a group with the fewest votes on the way.
+pub fn proposer<'m>(model: &'m Model, wallet: &str, group: &str) -> Option<Membership<'m>> {
+    let found = memberships(model, wallet, group).into_iter();
+    found.min_by_key(|membership| (membership.path.len(), !membership.is_representative()))
+}
+
+fn walk_up<'m>(model: &'m Model, wallet: &str) -> Vec<Membership<'m>> {
+    let mut seats = Vec::from_iter(model.seats_of(wallet));
+    seats.retain(|(_, seat)| seat.left_at.is_none());
+    seats.sort_by_key(|(_, seat)| seat.since);
+    let mut waiting = VecDeque::new();
+    for (home, seat) in seats {
+        let path = Vec::new();
+        waiting.push_back(Membership { home, seat, path });
+    }
+    let mut followed = BTreeSet::new();
+    let mut found = Vec::new();
+    while let Some(membership) = waiting.pop_front() {
+        let partner = membership.group();
+        for joint in joint_groups_of(model, partner) {
+            if followed.insert([membership.home, partner, joint].map(Group::address)) {
+                let mut higher = membership.clone();
+                higher.path.push(joint);
+                waiting.push_back(higher);
+            }
+        }
+        found.push(membership);
+    }
+    found
+}
+
+/// Returns the joint groups in which a group is a partner now.
+pub fn joint_groups_of<'m>(
+    model: &'m Model,
+    partner: &'m Group,
+) -> impl Iterator<Item = &'m Group> {
+    let links = partner.state.about.uplinks.iter();
+    let claimed = links.filter_map(|link| model.group(&link.group));
+    claimed.filter(|joint| {
+        joint
+            .state
+            .seats
+            .of(partner.address())
+            .is_some_and(has_joined)
+    })
+}
+
+/// Whether a seat belongs to a group that accepted it. The group may have left since.
+pub fn has_joined(seat: &SeatView) -> bool {
+    seat.link == Some(LinkState::Linked)
+}
+
+/// Whether other groups' members take part in a group now.
+pub fn has_partners(group: &Group) -> bool {
+    group.state.seats.held().any(has_joined)
+}
+
+/// Returns the group that holds a seat, if the model has it.
+pub fn group_in_seat<'m>(model: &'m Model, seat: &SeatView) -> Option<&'m Group> {
+    seat.link?;
+    model.group(seat.holder.keys().first()?)
+}
+
+/// Whether a seat had been admitted, and hadn't ended, by a Unix time.
+pub fn was_held_at(seat: &SeatView, at: u64) -> bool {
+    seat.since <= at && seat.left_at.is_none_or(|left_at| left_at >= at)
+}
+
+/// Returns a group, followed by its partners at every depth at a Unix time.
+pub fn with_partners_at<'m>(chain: &'m Model, group: &'m Group, at: u64) -> Vec<&'m Group> {
+    let mut seen = BTreeSet::from([group.address()]);
+    let mut waiting = vec![group];
+    let mut found = Vec::new();
+    while let Some(joint) = waiting.pop() {
+        let seats = joint.state.seats.all().iter();
+        let held = seats.filter(|seat| has_joined(seat) && was_held_at(seat, at));
+        let partners = held.filter_map(|seat| group_in_seat(chain, seat));
+        waiting.extend(partners.filter(|partner| seen.insert(partner.address())));
+        found.push(joint);
+    }
+    found
+}
+
+/// Returns the joint groups that have offered a group a seat, each with that seat.
+pub fn offers_to<'m>(chain: &'m Model, invited: &str) -> Vec<(&'m Group, &'m SeatView)> {
+    let seats = chain.seats_of(invited);
+    seats
+        .filter(|(_, seat)| seat.left_at.is_none() && seat.link == Some(LinkState::Offered))
+        .collect()
+}

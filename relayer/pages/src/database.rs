@@ -5,6 +5,7 @@ use std::path::PathBuf;
 
 use folkmoot_database::{Schema, Source};
 pub(crate) use folkmoot_services::database::{Flag, insert_rows};
+use folkmoot_services::discussion::Posts;
 
 use crate::error::Refusal;
 
@@ -38,6 +39,10 @@ pub fn schema() -> Schema {
 pub(crate) struct Database(folkmoot_database::Database);
 
 impl Database {
+    pub(crate) const fn posts(&self) -> Posts<'_> {
+        Posts(&self.0)
+    }
+
     pub(crate) async fn open(source: Source) -> Result<Self, DatabaseError> {
         let failed = DatabaseError::at(&source);
         let opened = folkmoot_database::Database::open(source, &schema()).await;

@@ -158,7 +158,7 @@ impl Pages {
         // Without these, a private group would be shown as public.
         let registers = Arc::<Registers>::default();
         (registers.refresh(&db).await).map_err(DatabaseError::at(db.source()))?;
-        tokio::spawn(anchor_older_posts(db.clone(), model.clone()));
+        tokio::spawn(anchor_older_posts((*db).clone(), model.clone()));
         Ok(Self(Arc::new(Site {
             restores: restores.map_err(DatabaseError::at(db.source()))?,
             tokens: Tokens::new(db.clone()),

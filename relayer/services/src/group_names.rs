@@ -140,3 +140,13 @@ pub fn known(cx: Context<'_>) -> Vec<&Group> {
         .map(|group| ((group.name(), group.address()), group));
     BTreeMap::from_iter(by_name).into_values().collect()
 }
+
+/// Removes each address in brackets that follows the name of one of the site's groups.
+pub fn without_group_addresses(chain: &Model, sentence: &str) -> String {
+    let addresses = sentence
+        .split(['(', ')'])
+        .filter(|part| chain.group(part).is_some());
+    addresses.fold(sentence.to_owned(), |text, address| {
+        text.replace(&format!(" ({address})"), "")
+    })
+}

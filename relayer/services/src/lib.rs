@@ -8,6 +8,7 @@
 
 mod context;
 pub mod database;
+pub mod discussion;
 mod error;
 pub mod founding;
 pub mod group_names;
@@ -16,6 +17,7 @@ pub mod membership;
 pub mod register;
 pub mod seal;
 pub mod secret;
+pub mod updates;
 
 pub use context::{Caller, Context};
 pub use error::Error;

@@ -5,12 +5,11 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use cosmwasm_std::Binary;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
+use folkmoot_services::discussion::{Kind, Post, import_post, is_readable};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use sqlx::AnyConnection;
 
-use super::store::{Kind, Post};
-use super::thread::parent_of;
 use super::{files, meeting_record, polls};
 use crate::error::Refusal;
 use crate::request::RequestContext;
@@ -31,7 +30,7 @@ fn topic_of(post: &Post) -> Option<i64> {
 /// Whether the chain has a post's author and proposal, and its topic is among the `earlier` posts.
 fn fits(post: &Post, group: &Group, earlier: &HashSet<i64>) -> bool {
     post.belongs_to(group)
-        && group.state.seats.get(SeatId(post.seat)).is_some()
+        && (!post.home.is_empty() || group.state.seats.get(SeatId(post.seat)).is_some())
         && topic_of(post).is_none_or(|topic| earlier.contains(&topic))
         && i64::try_from(post.at).is_ok()
 }
@@ -42,7 +41,7 @@ impl ArchivedDiscussion {
         let posts = sqlx::query_as("SELECT * FROM posts WHERE grp = $1 ORDER BY id");
         let posts: Vec<Post> = posts.bind(group.address()).fetch_all(db.readers()).await?;
         for mut post in posts {
-            if !fits(&post, group, &ids) {
+            if !fits(&post, group, &ids) || !is_readable(req.services(), group, &post) {
                 continue;
             }
             match post.kind {
@@ -51,7 +50,7 @@ impl ArchivedDiscussion {
                 Kind::File => {
                     archive
                         .files
-                        .insert(post.id, db.content(post.id).await?.into());
+                        .insert(post.id, db.posts().content(post.id).await?.into());
                 }
                 _ => {}
             }
@@ -80,28 +79,21 @@ impl ArchivedDiscussion {
         let mut ids = HashMap::<i64, i64>::new();
         for post in &self.posts {
             let topic = topic_of(post).and_then(|old| ids.get(&old));
-            let details = match parent_of(post).map(|old| ids.get(&old)) {
+            let details = match post.reply_to().map(|old| ids.get(&old)) {
                 Some(Some(parent)) => json!({ "reply_to": parent }).to_string(),
                 Some(None) => String::new(),
                 None => meeting_record::imported_details(post),
             };
-            let insert = sqlx::query_scalar(
-                "INSERT INTO posts (grp, thread, seat, wallet, at, text, details, kind, seat_since, opening) \
-                 VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) RETURNING id",
-            );
-            let id: i64 = insert
-                .bind(&post.group)
-                .bind(topic.map_or_else(|| post.thread.clone(), i64::to_string))
-                .bind(i64::from(post.seat))
-                .bind(&post.wallet)
-                .bind(post.at.cast_signed())
-                .bind(&post.text)
-                .bind(details)
-                .bind(json!(post.kind).as_str())
-                .bind(post.seat_since)
-                .bind(&post.opening)
-                .fetch_one(&mut *db)
-                .await?;
+            let thread = topic.map_or_else(|| post.thread.clone(), i64::to_string);
+            let id = import_post(
+                db,
+                &Post {
+                    thread,
+                    details,
+                    ..post.clone()
+                },
+            )
+            .await?;
             ids.insert(post.id, id);
             if let Some(content) = self.files.get(&post.id) {
                 let file = sqlx::query("INSERT INTO files (post, content) VALUES ($1, $2)");

@@ -1,11 +1,11 @@
 //! One comment or attachment as a page shows it, and its deletion.
 
 use askama::Template;
+use folkmoot_services::discussion::{Kind, Post};
 
 use super::files::Attachment;
 use super::meeting_record;
 use super::posts::is_own;
-use super::store::{Kind, Post};
 use crate::error::Refusal;
 use crate::request::{Answer, RequestContext};
 use crate::ui::{Avatar, Chip, Page, Prose};
@@ -61,13 +61,13 @@ pub(super) async fn handle_delete(page: &mut Page<'_>) -> Result<(), Refusal> {
     let (req, db) = (page.req, &page.req.site.db);
     let id = req.form_value("form").strip_prefix("delete");
     if let Some(id) = id.and_then(|id| id.parse().ok()) {
-        let post = db.get(id).await?;
+        let post = db.posts().get(id).await?;
         if !is_own(req, &post) {
             return Err(Refusal::forbidden("not-yours"));
         }
         let erased = match post.kind {
             Kind::Meeting => meeting_record::erase(req, &post).await,
-            _ => db.erase(id).await,
+            _ => db.posts().erase(id).await.map_err(Refusal::from),
         };
         page.attempt(erased.map(|()| Answer::redirect(req.local_url())));
     }

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use folkmoot_api::wallet::Wallet;
 use folkmoot_rules::ProposalId;
+use folkmoot_services::discussion::{Kind, Post, anchors};
+use folkmoot_services::membership::memberships;
 
-use super::anchors;
-use super::store::{Kind, Post};
 use crate::error::Refusal;
 use crate::site::Pages;
 
@@ -29,22 +29,16 @@ impl Pages {
         let model = Arc::clone(&self.0.model.borrow());
         let group = model.group(group);
         let group = group.ok_or_else(|| Refusal::missing("group-not-followed"))?;
-        let seat = group.state.seats.of(author.key());
-        let seat = seat.ok_or_else(|| Refusal::forbidden("not-a-member"))?.seat;
+        let found = memberships(&model, author.key(), group.address());
+        let member = found
+            .first()
+            .ok_or_else(|| Refusal::forbidden("not-a-member"))?;
         let thread = anchors::thread_of(proposal);
         let post = Post {
-            id: 0,
-            group: group.address().to_owned(),
-            seat: seat.0,
-            wallet: author.key().to_owned(),
-            at,
             text: text.to_owned(),
-            details: String::new(),
-            kind: Kind::Remark,
-            seat_since: anchors::seat_since(group, seat),
-            opening: anchors::opening(group, &thread),
-            thread,
+            ..Post::blank(member, author.key(), &thread, Kind::Remark, at)
         };
-        self.0.db.add(&post).await.map(drop)
+        self.0.db.posts().add(&post).await?;
+        Ok(())
     }
 }

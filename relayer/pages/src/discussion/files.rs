@@ -1,16 +1,17 @@
 //! Attachments in a proposal's discussion. A file is stored, hashed and offered for download, but never parsed or
 //! displayed.
 
+use axum::http::Method;
 use axum::http::request::Parts;
-use axum::http::{Method, StatusCode};
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
+use folkmoot_services::Error;
+use folkmoot_services::discussion::{FileUsage, Kind, Post, new_post, read_post};
 use folkmoot_words::{Words, say};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
-use super::posts::{is_own, new_post};
-use super::store::{FileUsage, Kind, Post};
+use super::posts::is_own;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
@@ -116,12 +117,16 @@ pub(super) async fn keep(req: &RequestContext, group: &Group, thread: &str, name
         sha256: hex::encode(Sha256::digest(&req.file)),
     };
     let details = serde_json::json!(details).to_string();
-    let post = new_post(req, group, thread, Kind::File, name, details)?;
-    req.site.db.attach(&post, &req.file, check_quota).await?;
+    let post = new_post(req.services(), group, thread, Kind::File, name, details)?;
+    req.site
+        .db
+        .posts()
+        .attach(&post, &req.file, check_quota)
+        .await?;
     Ok(Answer::redirect(req.local_url()))
 }
 
-fn check_quota(usage: FileUsage) -> Result<(), Refusal> {
+fn check_quota(usage: FileUsage) -> Result<(), Error> {
     let limits = [
         ("files-of-thread", usage.in_thread, MAX_IN_THREAD),
         ("files-of-seat", usage.of_seat, MAX_OF_SEAT),
@@ -129,7 +134,7 @@ fn check_quota(usage: FileUsage) -> Result<(), Refusal> {
     ];
     match limits.into_iter().find(|(_, found, limit)| found > limit) {
         Some((slug, found, limit)) => {
-            Err(Refusal::new(StatusCode::CONFLICT, slug).because(format!("{found} > {limit}")))
+            Err(Error::conflict(slug).because(format!("{found} > {limit}")))
         }
         None => Ok(()),
     }
@@ -160,18 +165,16 @@ impl Attachment {
 /// Serves a file to the members of its group, and to its author even after they have left.
 pub(crate) async fn download(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "file");
-    let Some(wallet) = require_sign_in(&mut page).await else {
+    if require_sign_in(&mut page).await.is_none() {
         return page.finish();
-    };
-    let file = req.site.db.get(req.id()?).await?;
+    }
+    let file = req.site.db.posts().get(req.id()?).await?;
     if !is_own(req, &file) {
         let group = req.model.group(&file.group);
-        let group = group.filter(|group| group.state.seats.of(wallet).is_some());
-        if !file.belongs_to(group.ok_or_else(|| Refusal::forbidden("not-a-member"))?) {
-            return Err(Refusal::missing("no-such-path"));
-        }
+        let group = group.ok_or_else(|| Refusal::forbidden("not-a-member"))?;
+        read_post(req.services(), group, file.id).await?;
     }
-    let content = req.site.db.content(file.id).await?;
+    let content = req.site.db.posts().content(file.id).await?;
     Ok(Answer::Download(file.text, content))
 }
 

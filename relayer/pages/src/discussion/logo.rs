@@ -4,11 +4,11 @@ use askama::Template;
 use axum::http::StatusCode;
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
-use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
 use super::files;
-use super::posts::require_seat;
+use super::names::Names;
+use super::posts::require_author;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Avatar, Form, Page};
@@ -31,7 +31,7 @@ struct Screen<'a> {
 pub(crate) async fn edit(req: &RequestContext) -> Reply {
     let (group, words, site) = (req.group()?, &req.words, &req.site);
     let mut page = Page::named(req, "logo");
-    if require_seat(&mut page, group).await?.is_none() {
+    if require_author(&mut page, group).await?.is_none() {
         return page.finish();
     }
     site.logos.refresh(&site.db).await?;
@@ -53,7 +53,7 @@ pub(crate) async fn edit(req: &RequestContext) -> Reply {
     let seen = upload.hidden_field("replaces", id).parse().unwrap_or(id);
     if let Some(name) = upload.submitted(name) {
         // The same file again is a form that was sent twice.
-        let is_same = current.is_some() && site.db.content(id).await? == req.file;
+        let is_same = current.is_some() && site.db.posts().content(id).await? == req.file;
         page.attempt(match seen == id {
             _ if is_same => Ok(Answer::redirect(req.local_url())),
             true => replace(req, group, Some(name)).await,
@@ -63,11 +63,9 @@ pub(crate) async fn edit(req: &RequestContext) -> Reply {
         page.attempt(replace(req, group, None).await);
     }
     page.check(&upload);
+    let names = Names::load(req, group).await?;
     let current = current.map(|post| {
-        let (name, day) = (
-            req.member_name(group, SeatId(post.seat)),
-            words.day(post.at, req.clock()),
-        );
+        let (name, day) = (names.full(&post.author()), words.day(post.at, req.clock()));
         (
             say!(words, "logo-uploaded-by", name = name, day = day),
             remove,
@@ -90,7 +88,7 @@ async fn replace(req: &RequestContext, group: &Group, name: Option<String>) -> R
         files::keep(req, group, THREAD, name).await?;
     }
     if let Some(id) = earlier {
-        site.db.erase(id).await?;
+        site.db.posts().erase(id).await?;
     }
     site.logos.refresh(&site.db).await?;
     Ok(Answer::redirect(req.local_url()))
@@ -98,11 +96,11 @@ async fn replace(req: &RequestContext, group: &Group, name: Option<String>) -> R
 
 pub(crate) async fn image(req: &RequestContext) -> Reply {
     let (db, missing) = (&req.site.db, || Refusal::missing("no-such-path"));
-    let post = db.get(req.id()?).await?;
+    let post = db.posts().get(req.id()?).await?;
     if post.thread != THREAD {
         return Err(missing());
     }
-    let content = db.content(post.id).await?;
+    let content = db.posts().content(post.id).await?;
     Ok(Answer::Image(
         media_type(&content).ok_or_else(missing)?,
         content,

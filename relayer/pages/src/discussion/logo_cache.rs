@@ -5,9 +5,9 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use folkmoot_journal::Group;
+use folkmoot_services::discussion::Post;
 use tokio::sync::watch;
 
-use super::store::Post;
 use crate::database::Database;
 use crate::error::Refusal;
 
@@ -33,7 +33,7 @@ impl LogoCache {
     }
 
     pub(crate) async fn refresh(&self, db: &Database) -> Result<(), Refusal> {
-        let posts = db.logos().await?.into_iter();
+        let posts = db.posts().logos().await?.into_iter();
         let posts = posts.map(|post| (post.group.clone(), Arc::new(post)));
         self.posts.send_replace(posts.collect());
         Ok(())

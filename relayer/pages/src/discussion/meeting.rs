@@ -2,13 +2,15 @@
 
 use askama::Template;
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::SeatId;
+use folkmoot_services::discussion::Author;
 use folkmoot_words::say;
 
 use super::meeting_record::{Entry, MeetingRecord};
 use super::meetings::{Meeting, meetings};
 use super::minutes;
-use super::posts::require_seat;
+use super::names::Names;
+use super::posts::require_author;
+use super::signers;
 use crate::books::Unpaid;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
@@ -43,7 +45,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         req.id()?,
         Page::new(req, req.t("table-meetings")),
     );
-    let Some(own) = require_seat(&mut page, group).await? else {
+    let Some(own) = require_author(&mut page, group).await? else {
         return page.finish();
     };
     let meeting = meetings(req, group)
@@ -55,25 +57,27 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     if req.query_param("format") == "json" {
         return minutes::download(group, &meeting, &record);
     }
+    let names = signers::names(req, group, &record).await?;
     page.title = req.words.foreign(&meeting.title);
     let (mut agenda_form, mut minutes_form) = (None, None);
-    if !record.is_final(group) && (meeting.organiser == own || record.message(group, own).is_some())
+    if !record.is_final(group)
+        && (meeting.organiser == own || record.message(group, &own).is_some())
     {
         agenda_form = Some(edit_agenda(&mut page, group, &record).await);
         if meeting.has_begun(req) {
-            minutes_form = Some(edit_minutes(&mut page, group, &meeting, &record).await);
+            minutes_form = Some(edit_minutes(&mut page, &names, &meeting, &record).await);
         }
     } else if ["agenda", "minutes"].contains(&req.form_value("form")) {
         page.refusal(&Refusal::forbidden("meeting-not-editable"));
     }
     let agenda = record.agenda(group);
     let unpaid = Unpaid::in_group(req, group, &agenda).await?;
-    let sign_form = sign(&mut page, group, id, &record, own).await;
+    let sign_form = sign(&mut page, group, id, &record, &own).await;
     let signers = record
         .minutes
         .iter()
-        .flat_map(|minutes| minutes.signers)
-        .map(|(office, seat)| signer(req, group, &record, office, seat));
+        .flat_map(|minutes| &minutes.signers)
+        .map(|(office, member)| signer(req, &names, &record, office, member));
     let screen = Screen {
         req,
         title: page.title.clone(),
@@ -95,26 +99,22 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 
 fn signer(
     req: &RequestContext,
-    group: &Group,
+    names: &Names<'_>,
     record: &MeetingRecord,
     office: &str,
-    seat: SeatId,
+    member: &Author,
 ) -> (Avatar, String, String, Chip) {
-    let chip = match record.signature(group, seat) {
+    let group = names.group;
+    let chip = match record.signature(group, member) {
         None => Chip::new(req.t("minutes-unsigned"), Tone::Warn),
         Some(one) if one.imported => Chip::new(req.t("minutes-imported"), Tone::Neutral),
         Some(_) => Chip::new(req.t("minutes-signed"), Tone::Good),
     };
     let mut label = req.words.term("field", office);
-    if !group.holders_of(office, req.now()).contains(&seat) {
+    if member.is_direct() && !group.holders_of(office, req.now()).contains(&member.seat) {
         label = say!(req.words, "minutes-not-officer", office = label);
     }
-    (
-        req.person(group, seat).0,
-        req.member_name(group, seat),
-        label,
-        chip,
-    )
+    (names.avatar(member), names.full(member), label, chip)
 }
 
 async fn edit_agenda<'a>(page: &mut Page<'a>, group: &Group, record: &MeetingRecord) -> Form<'a> {
@@ -147,23 +147,24 @@ async fn edit_agenda<'a>(page: &mut Page<'a>, group: &Group, record: &MeetingRec
 
 async fn edit_minutes<'a>(
     page: &mut Page<'a>,
-    group: &Group,
+    names: &Names<'_>,
     meeting: &Meeting,
     record: &MeetingRecord,
 ) -> Form<'a> {
     let req = page.req;
+    let group = names.group;
     let mut form = Form::new(req, "minutes");
     if let Some(old) = &record.minutes {
         form.preset("minutes-notes", &old.notes);
-        for (office, seat) in old.signers {
-            form.preset(office, seat);
+        for (office, member) in &old.signers {
+            form.preset(office, signers::form_value(member));
         }
     }
     let [chair, secretary] = ["chair", "secretary"].map(|office| {
         if let Some(holder) = group.holders_of(office, req.now()).first() {
             form.preset(office, holder);
         }
-        form.seat_in(office, group, |one| !one.holder.is_group())
+        signers::choose(&mut form, office, names)
     });
     if chair.is_some() && chair == secretary {
         form.add_error("secretary", req.t("fault-same-signer"));
@@ -180,12 +181,14 @@ async fn edit_minutes<'a>(
             group,
             meeting,
             &record.agenda(group),
-            [chair, secretary],
+            [names.full(&chair), names.full(&secretary)],
             notes.as_deref(),
         );
         let entry = Entry::Minutes {
-            chair,
-            secretary,
+            chair: chair.seat,
+            secretary: secretary.seat,
+            chair_home: chair.home,
+            secretary_home: secretary.home,
             notes: notes.unwrap_or_default(),
         };
         let saved = record.save(req, group, text, &entry).await;
@@ -200,13 +203,14 @@ async fn sign<'a>(
     group: &Group,
     meeting: i64,
     record: &MeetingRecord,
-    own: SeatId,
+    own: &Author,
 ) -> Option<Form<'a>> {
     let message = record
         .message(group, own)
         .filter(|_| record.awaits(group, own))?;
     let form = Form::new(page.req, "sign-minutes");
-    if page.req.is_frozen_in(group) {
+    let home = page.req.membership_in(group).ok()?.home;
+    if page.req.is_frozen_in(home) {
         let refusal = Refusal::conflict("minutes-frozen");
         match form.is_sent() {
             true => page.refusal(&refusal),
@@ -216,7 +220,7 @@ async fn sign<'a>(
     }
     if let Some(minutes) = form.submitted(record.minutes.as_ref()) {
         page.attempt(
-            signing::minutes(page.req, group, meeting, minutes.text.clone(), message).await,
+            signing::minutes(page.req, home, meeting, minutes.text.clone(), message).await,
         );
     }
     Some(form)

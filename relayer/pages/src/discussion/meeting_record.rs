@@ -5,11 +5,11 @@ use folkmoot_api::msg::WalletSignature;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_protocol::minutes::signed_text;
 use folkmoot_rules::{ProposalId, SeatId};
+use folkmoot_services::discussion::{Author, Kind, Post};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use super::posts::add_post;
-use super::store::{Kind, Post};
 use crate::error::Refusal;
 use crate::request::RequestContext;
 
@@ -24,6 +24,11 @@ pub(super) enum Entry {
         chair: SeatId,
         secretary: SeatId,
         notes: String,
+        /// See [`Author::home`].
+        #[serde(default, skip_serializing_if = "String::is_empty")]
+        chair_home: String,
+        #[serde(default, skip_serializing_if = "String::is_empty")]
+        secretary_home: String,
     },
     Signature(Signature),
 }
@@ -44,7 +49,9 @@ pub(super) struct Minutes {
     /// The part of the text that a member wrote.
     pub(super) notes: String,
     /// Each office, with the member who held it at the meeting.
-    pub(super) signers: [(&'static str, SeatId); 2],
+    pub(super) signers: [(&'static str, Author); 2],
+    /// Unix seconds.
+    pub(super) written_at: u64,
 }
 
 #[derive(Default)]
@@ -68,7 +75,13 @@ impl MeetingRecord {
             meeting,
             ..Self::default()
         };
-        for post in req.site.db.thread(group, &meeting.to_string()).await? {
+        for post in req
+            .site
+            .db
+            .posts()
+            .thread(group, &meeting.to_string())
+            .await?
+        {
             match serde_json::from_str(&post.details)
                 .ok()
                 .filter(|_| post.kind == Kind::Meeting)
@@ -81,12 +94,23 @@ impl MeetingRecord {
                     chair,
                     secretary,
                     notes,
+                    chair_home,
+                    secretary_home,
                 }) => {
+                    let chair = Author {
+                        home: chair_home,
+                        seat: chair,
+                    };
+                    let secretary = Author {
+                        home: secretary_home,
+                        seat: secretary,
+                    };
                     let signers = [("chair", chair), ("secretary", secretary)];
                     record.minutes = Some(Minutes {
                         text: post.text,
                         notes,
                         signers,
+                        written_at: post.at,
                     });
                     record.minutes_posts.push(post.id);
                 }
@@ -113,7 +137,7 @@ impl MeetingRecord {
         };
         for old in replaced {
             if *old != new {
-                req.site.db.erase(*old).await?;
+                req.site.db.posts().erase(*old).await?;
             }
         }
         Ok(())
@@ -131,20 +155,28 @@ impl MeetingRecord {
     }
 
     /// Returns the text that a member signs, if they are the chair or the secretary.
-    pub(super) fn message(&self, group: &Group, seat: SeatId) -> Option<String> {
+    pub(super) fn message(&self, group: &Group, member: &Author) -> Option<String> {
         let minutes = self.minutes.as_ref()?;
-        let (office, _) = minutes.signers.iter().find(|(_, signer)| *signer == seat)?;
-        Some(signed_text(group.address(), seat, office, &minutes.text))
+        let (office, _) = minutes
+            .signers
+            .iter()
+            .find(|(_, signer)| signer == member)?;
+        let home = if member.is_direct() {
+            group.address()
+        } else {
+            &member.home
+        };
+        Some(signed_text(home, member.seat, office, &minutes.text))
     }
 
     /// Returns a member's signature of the current minutes.
-    pub(super) fn signature(&self, group: &Group, seat: SeatId) -> Option<&Signature> {
-        let message = self.message(group, seat)?;
+    pub(super) fn signature(&self, group: &Group, member: &Author) -> Option<&Signature> {
+        let message = self.message(group, member)?;
         self.signatures.iter().find(|one| one.message == message)
     }
 
-    pub(super) fn awaits(&self, group: &Group, seat: SeatId) -> bool {
-        self.message(group, seat).is_some() && self.signature(group, seat).is_none()
+    pub(super) fn awaits(&self, group: &Group, member: &Author) -> bool {
+        self.message(group, member).is_some() && self.signature(group, member).is_none()
     }
 
     /// Whether both have signed, after which nothing can be edited.
@@ -153,7 +185,7 @@ impl MeetingRecord {
             minutes
                 .signers
                 .iter()
-                .all(|(_, seat)| !self.awaits(group, *seat))
+                .all(|(_, signer)| !self.awaits(group, signer))
         })
     }
 }
@@ -169,13 +201,13 @@ pub(super) async fn erase(req: &RequestContext, post: &Post) -> Result<(), Refus
         {
             return Err(Refusal::conflict("minutes-are-final"));
         }
-        for entry in db.thread(group, &post.id.to_string()).await? {
-            db.erase(entry.id).await?;
+        for entry in db.posts().thread(group, &post.id.to_string()).await? {
+            db.posts().erase(entry.id).await?;
         }
     } else if req.chain.position == 0 || req.chain.unread.contains_key(&post.group) {
         return Err(Refusal::new(StatusCode::SERVICE_UNAVAILABLE, "try-later"));
     }
-    db.erase(post.id).await
+    Ok(db.posts().erase(post.id).await?)
 }
 
 /// Returns the details to store for a post from an archive. A signature is marked as imported.

@@ -3,11 +3,10 @@
 use askama::Template;
 use folkmoot_api::limits::{MAX_TITLE, MAX_URI};
 use folkmoot_journal::Group;
-use folkmoot_rules::SeatId;
+use folkmoot_services::discussion::{Author, Kind, Post, read_thread};
 use folkmoot_words::say;
 
 use super::posts::add_post;
-use super::store::{Kind, Post};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, RequestContext};
@@ -24,7 +23,7 @@ pub(crate) struct Meeting {
     /// Empty for a meeting in person.
     pub(crate) link: String,
     pub(crate) announced_at: u64,
-    pub(super) organiser: SeatId,
+    pub(super) organiser: Author,
 }
 
 impl Meeting {
@@ -41,16 +40,13 @@ pub(crate) async fn meetings(req: &RequestContext, group: &Group) -> Result<Vec<
             .map(|(at, link)| Meeting {
                 id: post.id,
                 announced_at: post.at,
-                organiser: SeatId(post.seat),
+                organiser: post.author(),
                 title: post.text,
                 at,
                 link,
             })
     };
-    let mut all: Vec<_> = req
-        .site
-        .db
-        .thread(group, MEETINGS)
+    let mut all: Vec<_> = read_thread(req.services(), group, MEETINGS)
         .await?
         .into_iter()
         .filter_map(meeting)

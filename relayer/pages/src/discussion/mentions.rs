@@ -4,13 +4,13 @@
 
 use std::collections::HashSet;
 
-use folkmoot_api::msg::{Origin, SeatView};
+use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::{SeatId, Seconds};
+use folkmoot_rules::Seconds;
+use folkmoot_services::discussion::{Author, Post, anchors, is_readable};
+use folkmoot_services::membership::Membership;
 
-use super::anchors;
-use super::store::Post;
-use super::thread::parent_of;
+use super::names::Names;
 use crate::error::Refusal;
 use crate::paths;
 use crate::query::Query;
@@ -33,30 +33,48 @@ pub(crate) struct Found<'g> {
     group: &'g Group,
     proposal: &'g Proposal,
     post: Post,
+    /// The name of a partner's member. Other names are looked up only if they are shown.
+    partner_author: Option<String>,
 }
 
 /// Returns the latest comment of each discussion that replies to the member, mentions them or is on their proposal,
 /// unless they have commented since.
 pub(crate) async fn addressed_to<'g>(
     req: &RequestContext,
-    group: &'g Group,
-    seat: &SeatView,
+    member: &Membership<'g>,
 ) -> Result<Vec<Found<'g>>, Refusal> {
+    let group = member.group();
+    let seat = member.seat;
+    let author = Author::of(member);
     let mut all = recent(req, group).await?;
-    let own: HashSet<i64> = match all.iter().any(|one| parent_of(&one.post).is_some()) {
-        true => HashSet::from_iter(req.site.db.comment_ids(group, seat.seat).await?),
+    let own: HashSet<i64> = match all.iter().any(|one| one.post.reply_to().is_some()) {
+        true => HashSet::from_iter(req.site.db.posts().comment_ids(group, &author).await?),
         false => HashSet::new(),
     };
     let mut settled = HashSet::new();
     all.retain(|Found { proposal, post, .. }| {
-        let is_own = post.seat == seat.seat.0;
-        let is_addressed = proposal.view.origin == Origin::Own { seat: seat.seat }
-            || parent_of(post).is_some_and(|parent| own.contains(&parent))
+        let is_own = post.author() == author;
+        let is_addressed = is_proposer(member, proposal)
+            || post.reply_to().is_some_and(|parent| own.contains(&parent))
             || Prose::mentions(&post.text, &seat.name);
         let is_latest = (is_own || is_addressed) && settled.insert(proposal.view.proposal);
         is_latest && !is_own
     });
     Ok(all)
+}
+
+/// A partner's representatives stand for it as the proposer.
+fn is_proposer(member: &Membership<'_>, proposal: &Proposal) -> bool {
+    let seat = match member.is_direct() {
+        true => Some(member.seat),
+        false => member
+            .group()
+            .state
+            .seats
+            .of(member.home.address())
+            .filter(|_| member.is_representative()),
+    };
+    seat.is_some_and(|own| proposal.view.origin == Origin::Own { seat: own.seat })
 }
 
 /// Returns the latest comment of each recent discussion.
@@ -82,25 +100,37 @@ pub(crate) async fn matching<'g>(
         .db
         .search_comments(group, sought, MAX_FOUND)
         .await?;
-    Ok(with_proposals(group, posts))
+    with_proposals(req, group, posts).await
 }
 
 async fn recent<'g>(req: &RequestContext, group: &'g Group) -> Result<Vec<Found<'g>>, Refusal> {
     let since = req.clock().saturating_sub(RECENT.0);
-    let posts = req.site.db.comments(group, since, MAX_RECENT).await?;
-    Ok(with_proposals(group, posts))
+    let posts = req
+        .site
+        .db
+        .posts()
+        .comments(group, since, MAX_RECENT)
+        .await?;
+    with_proposals(req, group, posts).await
 }
 
-fn with_proposals(group: &Group, posts: Vec<Post>) -> Vec<Found<'_>> {
+async fn with_proposals<'g>(
+    req: &RequestContext,
+    group: &'g Group,
+    mut posts: Vec<Post>,
+) -> Result<Vec<Found<'g>>, Refusal> {
+    posts.retain(|post| is_readable(req.services(), group, post));
+    let names = Names::load(req, group).await?;
     let found = posts.into_iter().filter_map(|post| {
         let proposal = group.proposal(anchors::proposal_of(&post.thread)?)?;
         Some(Found {
             group,
             proposal,
+            partner_author: (!post.home.is_empty()).then(|| names.full(&post.author())),
             post,
         })
     });
-    found.collect()
+    Ok(found.collect())
 }
 
 impl Found<'_> {
@@ -114,7 +144,8 @@ impl Found<'_> {
     }
 
     pub(crate) fn author(&self, req: &RequestContext) -> String {
-        req.member_name(self.group, SeatId(self.post.seat))
+        let direct = || req.member_name(self.group, self.post.author().seat);
+        self.partner_author.clone().unwrap_or_else(direct)
     }
 
     pub(crate) fn card(&self, req: &RequestContext) -> ProposalCard {

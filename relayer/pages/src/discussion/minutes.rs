@@ -2,7 +2,9 @@
 
 use folkmoot_api::action::Action;
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_rules::SeatId;
+use folkmoot_services::discussion::Author;
+use folkmoot_services::group_names::without_group_addresses;
+use folkmoot_services::membership::Membership;
 use folkmoot_words::say;
 use serde_json::json;
 
@@ -17,17 +19,17 @@ use crate::ui::Link;
 /// How many of the latest meetings the inbox checks for unsigned minutes.
 const RECENT_MEETINGS: usize = 5;
 
-/// Returns the minutes as plain text in the visitor's language. `signers` are the chair and the secretary.
+/// Returns the minutes as plain text in the visitor's language. `signers` names the chair and the secretary.
 pub(super) fn write(
     req: &RequestContext,
     group: &Group,
     meeting: &Meeting,
     agenda: &[&Proposal],
-    signers: [SeatId; 2],
+    signers: [String; 2],
     notes: Option<&str>,
 ) -> String {
     let words = &req.words;
-    let [chair, secretary] = signers.map(|seat| req.member_name(group, seat));
+    let [chair, secretary] = signers;
     let head = [
         say!(
             words,
@@ -57,7 +59,7 @@ fn item(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<String>
         lines.push(say!(
             words,
             "minutes-action",
-            action = words.action_summary(action)
+            action = without_group_addresses(&req.chain, &words.action_summary(action))
         ));
         // The summary of a replacement only introduces the new rules.
         if let Action::AmendCharter { .. } = action {
@@ -101,24 +103,26 @@ fn item(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<String>
 /// Stores signatures that the sign page has verified, unless the minutes have changed meanwhile.
 pub(crate) async fn add_signature(
     req: &RequestContext,
-    group: &str,
+    home: &str,
     meeting: i64,
     signature: Signature,
 ) -> Reply {
-    let group = req.group_at(group)?;
-    let own = req.member_of(group)?;
+    let announcement = req.site.db.posts().get(meeting).await?;
+    let group = req.group_at(&announcement.group)?;
+    let member = req.membership_in(group)?;
+    let own = member.seat;
     let is_own = signature
         .signatures
         .iter()
         .all(|one| own.holder.keys().contains(&one.wallet.key()));
-    if own.seat != signature.seat || !is_own {
+    if member.home.address() != home || own.seat != signature.seat || !is_own {
         return Err(Refusal::forbidden("signature-foreign"));
     }
-    if req.is_frozen_in(group) {
+    if req.is_frozen_in(member.home) {
         return Err(Refusal::conflict("minutes-frozen"));
     }
     let record = MeetingRecord::load(req, group, meeting).await?;
-    if record.message(group, own.seat).as_ref() != Some(&signature.message) {
+    if record.message(group, &Author::of(&member)).as_ref() != Some(&signature.message) {
         return Err(Refusal::conflict("minutes-changed"));
     }
     record
@@ -138,8 +142,8 @@ pub(super) fn download(group: &Group, meeting: &Meeting, record: &MeetingRecord)
         .as_ref()
         .ok_or_else(|| Refusal::missing("no-such-path"))?;
     let mut file = json!({ "group": group.address(), "text": minutes.text });
-    for (office, seat) in minutes.signers {
-        file[office] = json!(record.signature(group, seat));
+    for (office, signer) in &minutes.signers {
+        file[*office] = json!(record.signature(group, signer));
     }
     Ok(Answer::File(
         format!("minutes-{}.json", meeting.id),
@@ -150,10 +154,10 @@ pub(super) fn download(group: &Group, meeting: &Meeting, record: &MeetingRecord)
 /// Returns the recent meetings whose minutes a member has yet to sign.
 pub(crate) async fn unsigned(
     req: &RequestContext,
-    group: &Group,
-    seat: SeatId,
+    member: &Membership<'_>,
 ) -> Result<Vec<Link>, Refusal> {
-    if group.is_frozen(seat, req.now()) {
+    let group = member.group();
+    if member.home.is_frozen(member.seat.seat, req.now()) {
         return Ok(Vec::new());
     }
     let (mut past, mut links) = (meetings(req, group).await?, Vec::new());
@@ -161,7 +165,7 @@ pub(crate) async fn unsigned(
     for meeting in past.iter().rev().take(RECENT_MEETINGS) {
         if MeetingRecord::load(req, group, meeting.id)
             .await?
-            .awaits(group, seat)
+            .awaits(group, &Author::of(member))
         {
             let (label, href) = (
                 req.words.foreign(&meeting.title),

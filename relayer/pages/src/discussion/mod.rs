@@ -1,8 +1,8 @@
 //! Discussion: comments, sharing rounds, drafts, meetings, files and polls. Only signed-in members can read them, and
 //! they are never written to the chain or to a log. Groups' logos are stored with them, but are public.
 
-mod anchors;
 mod archive;
+mod audience;
 mod comments;
 mod demo_comments;
 pub(crate) mod files;
@@ -14,18 +14,20 @@ mod meetings;
 pub(crate) mod mentions;
 pub(crate) mod minutes;
 mod my_posts;
+mod names;
 pub(crate) mod polls;
 mod posts;
 mod search;
-mod store;
+
+mod signers;
 mod thread;
 mod topics;
 
-pub(crate) use anchors::anchor_older_posts;
 pub(crate) use archive::ArchivedDiscussion;
+pub(crate) use folkmoot_services::discussion::anchors::anchor_older_posts;
 pub(crate) use logo_cache::LogoCache;
 pub(crate) use meeting_record::Signature;
 pub(crate) use meetings::meetings;
 pub(crate) use my_posts::own;
 pub(crate) use thread::{Discussion, show as thread};
-pub(crate) use topics::{index, share_draft, topic};
+pub(crate) use topics::{index, recent_topics, share_draft, topic};

@@ -1,10 +1,10 @@
 //! The page on which a member exports or deletes their own posts.
 
 use askama::Template;
+use folkmoot_services::discussion::{Kind, Post};
 
 use super::comments::{Comment, handle_delete};
 use super::files;
-use super::store::{Kind, Post};
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
 use crate::ui::{EmptyState, Icon, Page, Pager};
@@ -26,9 +26,9 @@ pub(crate) async fn own(req: &RequestContext) -> Reply {
         return page.finish();
     };
     handle_delete(&mut page).await?;
-    let posts = req.site.db.of_wallet(wallet).await?;
+    let posts = req.site.db.posts().of_wallet(wallet).await?;
     if req.query_param("format") == "json" {
-        let answers = req.site.db.answers_of(wallet).await?;
+        let answers = req.site.db.posts().answers_of(wallet).await?;
         let exported = posts.iter().chain(&answers).map(|post| exported(req, post));
         return Ok(Answer::File(
             "my-words.json".to_owned(),

@@ -5,10 +5,10 @@
 
 use folkmoot_database::Dialect;
 use folkmoot_journal::Group;
+use folkmoot_services::discussion::Post;
 use serde_json::json;
 use sqlx::AssertSqlSafe;
 
-use super::store::Post;
 use crate::database::Database;
 use crate::error::Refusal;
 use crate::query::{Query, terms_of};

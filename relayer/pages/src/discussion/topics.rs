@@ -6,17 +6,19 @@ use folkmoot_api::msg::ProposalSpec;
 use folkmoot_api::wallet::Holder;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
+use folkmoot_services::discussion::{Kind, Post, read_post, read_thread};
+use folkmoot_services::membership::has_partners;
 use folkmoot_words::say;
 
 use super::meetings::{self, Meetings};
 use super::mentions;
-use super::posts::{add_post, is_own, require_seat};
-use super::store::{Kind, Post};
+use super::names::Names;
+use super::posts::{add_post, is_own, require_author};
 use super::thread::Discussion;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext, Submission};
-use crate::ui::{Avatar, Chip, Form, Link, Page, Pager, ProposalCard, Text, Tone};
+use crate::ui::{Chip, Form, Link, Page, Pager, ProposalCard, Text, Tone};
 use crate::views::preview::Preview;
 
 /// The thread that holds a group's sharing rounds and drafts.
@@ -45,7 +47,8 @@ struct Screen<'a> {
     title: String,
     byline: String,
     draft: Option<Preview<'a>>,
-    /// The author's buttons for a draft.
+    draft_note: String,
+    /// The buttons of a draft's author, or of a representative.
     actions: Vec<Form<'a>>,
     discussion: Discussion<'a>,
     /// The speaking order of a sharing round.
@@ -60,10 +63,11 @@ fn path_of(group: &Group, topic: i64) -> String {
 pub(crate) async fn index(req: &RequestContext) -> Reply {
     let group = req.group()?;
     let mut page = Page::named(req, "talk");
-    if require_seat(&mut page, group).await?.is_none() {
+    if require_author(&mut page, group).await?.is_none() {
         return page.finish();
     }
-    let topics = req.site.db.thread(group, TOPICS).await?;
+    let names = Names::load(req, group).await?;
+    let topics = read_thread(req.services(), group, TOPICS).await?;
     let lists = [("drafts", Kind::Draft), ("rounds", Kind::Round)].map(|(id, kind)| {
         let is_listed =
             |one: &&Post| one.kind == kind && (kind == Kind::Round || !one.text.is_empty());
@@ -71,16 +75,16 @@ pub(crate) async fn index(req: &RequestContext) -> Reply {
         page.export(id, ["title", "member", "when"], &all, |one| {
             [
                 Text::link(title(req, one), path_of(group, one.id)),
-                req.seat_link(group, SeatId(one.seat)),
+                names.exported(&one.author()),
                 req.instant(one.at),
             ]
         });
         let (shown, pager) = page.paginate(id, all);
         let cards = shown.into_iter().map(|one| {
             let (label, href) = (title(req, one), path_of(group, one.id));
-            let author = req.member_name(group, SeatId(one.seat));
+            let author = names.full(&one.author());
             ProposalCard {
-                avatar: Some(Avatar::person(&author)),
+                avatar: Some(names.avatar(&one.author())),
                 details: vec![author, req.words.day(one.at, req.clock())],
                 ..ProposalCard::new(Link { label, href })
             }
@@ -114,6 +118,27 @@ fn title(req: &RequestContext, topic: &Post) -> String {
     }
 }
 
+/// Announces the drafts and sharing rounds that others have started since a Unix time, each with its own time.
+pub(crate) async fn recent_topics(
+    req: &RequestContext,
+    group: &Group,
+    since: u64,
+) -> Result<Vec<(Link, u64)>, Refusal> {
+    let mut topics = read_thread(req.services(), group, TOPICS).await?;
+    topics.retain(|topic| topic.at >= since && !topic.text.is_empty() && !is_own(req, topic));
+    let announced = topics.iter().map(|topic| {
+        let key = if topic.kind == Kind::Draft {
+            "update-draft"
+        } else {
+            "update-round"
+        };
+        let label = say!(req.words, key, title = req.words.quoted(&topic.text));
+        let href = path_of(group, topic.id);
+        (Link { label, href }, topic.at)
+    });
+    Ok(announced.collect())
+}
+
 /// Shares a draft proposal with the group, and redirects to it.
 pub(crate) async fn share_draft(req: &RequestContext, group: &Group, spec: ProposalSpec) -> Reply {
     let draft = serde_json::json!([spec, Submission::shared(req)]).to_string();
@@ -133,34 +158,41 @@ pub(crate) async fn share_draft(req: &RequestContext, group: &Group, spec: Propo
 pub(crate) async fn topic(req: &RequestContext) -> Reply {
     let group = req.group()?;
     let mut page = Page::named(req, "talk");
-    let Some(seat) = require_seat(&mut page, group).await? else {
+    let Some(member) = require_author(&mut page, group).await? else {
         return page.finish();
     };
-    let topic = req.site.db.get(req.id()?).await?;
-    if !topic.belongs_to(group) || topic.thread != TOPICS {
+    let topic = read_post(req.services(), group, req.id()?).await?;
+    if topic.thread != TOPICS {
         return Err(Refusal::missing("no-such-path"));
     }
     let mut page = Page::new(req, title(req, &topic));
     let draft = serde_json::from_str::<(ProposalSpec, Submission)>(&topic.details).ok();
-    let own = draft.iter().filter(|_| is_own(req, &topic));
-    let actions = own.flat_map(|(_, form)| {
-        let delete = Form::about(req, "delete", topic.id);
-        [form.edit_button(req, "open-draft"), delete]
-    });
-    let discussion = Discussion::of_post(&mut page, group, seat, &topic).await?;
-    let author = SeatId(topic.seat);
-    let (name, day) = (
-        req.member_name(group, author),
-        req.words.day(topic.at, req.clock()),
-    );
+    let is_author = is_own(req, &topic);
+    let proposer = req.proposer_in(group)?;
+    let may_submit = is_author || !proposer.is_direct() && proposer.is_representative();
+    let mut actions = Vec::new();
+    if let Some((_, form)) = &draft {
+        actions.extend(may_submit.then(|| form.edit_button(req, "open-draft")));
+        actions.extend(is_author.then(|| Form::about(req, "delete", topic.id)));
+    }
+    let discussion = Discussion::of_post(&mut page, group, &member, &topic).await?;
+    let author = topic.author();
+    let name = Names::load(req, group).await?.full(&author);
+    let day = req.words.day(topic.at, req.clock());
     let screen = Screen {
         req,
         title: title(req, &topic),
         byline: say!(req.words, "started-by", name = name, day = day),
-        actions: actions.collect(),
+        actions,
+        draft_note: req.t(if has_partners(group) {
+            "is-a-joint-draft"
+        } else {
+            "is-a-draft"
+        }),
         draft: (draft.as_ref()).map(|(spec, _)| Preview::new(req, group, spec)),
-        order: (topic.kind == Kind::Round)
-            .then(|| speaking_order(&mut page, group, author, &discussion)),
+        // A speaking order would list the partners' members.
+        order: (topic.kind == Kind::Round && !has_partners(group))
+            .then(|| speaking_order(&mut page, group, author.seat, &discussion)),
         discussion,
     };
     page.screen(&screen);

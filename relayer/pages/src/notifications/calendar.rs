@@ -23,12 +23,16 @@ pub(crate) async fn of_member(req: &RequestContext) -> Reply {
         .ok_or_else(|| Refusal::missing("no-such-path"))?;
     let req = &RequestContext::on_behalf_of(&req.site, &wallet, &req.words).await?;
     let mut all = Vec::new();
-    for (group, _) in super::seats(&req.model, &wallet).collect::<Vec<_>>() {
-        if !super::is_among(&groups, group) {
+    for membership in req.memberships() {
+        let group = membership.group();
+        if !super::is_among(&groups, membership.home) {
             continue;
         }
-        all.extend(dates(req, group));
-        all.extend(commons::bookings_of(req, group.address(), &wallet));
+        // A joint decision's deadline is that of the member's own group.
+        if membership.is_direct() {
+            all.extend(dates(req, group));
+            all.extend(commons::bookings_of(req, group.address(), &wallet));
+        }
         for one in discussion::meetings(req, group).await? {
             let summary = req
                 .words

@@ -46,10 +46,12 @@ impl Subscription {
         let line = |item: &Item| (item.headline.clone(), item.card.title.href.clone());
         if self.is_digest {
             let key = format!("digest/{}", now / DAY);
-            // A member can't clear a meeting from their inbox, so it would otherwise cause a mail every day.
+            // A member can't clear a meeting or an update, which would otherwise cause a mail every day.
             let is_near = |at: u64| (at / DAY).abs_diff(now / DAY) <= 1;
             let is_timely = |item: &Item| {
-                item.kind != Kind::Meeting || item.since.is_some_and(is_near) || is_near(item.until)
+                !matches!(item.kind, Kind::Meeting | Kind::Update)
+                    || item.since.is_some_and(is_near)
+                    || is_near(item.until)
             };
             let lines = inbox.filter(|item| is_timely(item) && is_new(&key, 0));
             return lines.map(|item| (key.clone(), line(item))).collect();
@@ -60,6 +62,7 @@ impl Subscription {
             .since
             .map_or(now, i64::cast_unsigned)
             .max(now.saturating_sub(MAX_NEWS_AGE.0));
+        let tasks = tasks.filter(|item| item.kind != Kind::Update || item.since >= Some(since));
         let news = super::news_for(model, &self.wallet, |_| since).into_iter();
         let fresh = news.filter(|one| {
             one.at > since || matches!(one.what, NewsKind::Closing(_) | NewsKind::OfficeEnding(..))

@@ -4,6 +4,7 @@ use askama::Template;
 use folkmoot_api::msg::SeatView;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site::{MemberData, PersonalData};
+use folkmoot_services::discussion::erase_posts_of;
 use folkmoot_services::register::is_erased;
 use folkmoot_words::say;
 use serde_json::json;
@@ -204,16 +205,7 @@ impl<'a> Owner<'a> {
             "UPDATE bank_details SET details = '', proof = '' WHERE grp = $1 AND seat = $2",
         );
         bank.bind(group).bind(seat).execute(&mut *db).await?;
-        let posts = sqlx::query(
-            "UPDATE posts SET text = '', details = '' WHERE grp = $1 AND seat = $2 AND at >= $3 \
-             AND kind IN ('remark', 'share', 'draft', 'file') AND thread != 'logo'",
-        );
-        posts
-            .bind(group)
-            .bind(seat)
-            .bind(self.since)
-            .execute(&mut *db)
-            .await?;
+        erase_posts_of(db, group, self.seat.seat, self.since).await?;
         for wallet in self.seat.holder.keys() {
             let mail = sqlx::query("DELETE FROM subscriptions WHERE wallet = $1 AND groups = $2");
             mail.bind(wallet).bind(group).execute(&mut *db).await?;

@@ -5,6 +5,7 @@ use folkmoot_api::invitation::MEMBERSHIP_ROLE;
 use folkmoot_api::msg::SeatView;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
+use folkmoot_services::membership::{has_partners, memberships};
 use serde_json::json;
 
 use super::Privacy;
@@ -21,15 +22,16 @@ struct Screen<'a> {
     req: &'a RequestContext,
     privacy: Privacy,
     is_member: bool,
+    has_partners: bool,
     keeps_register: bool,
     may_move: bool,
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, mut page) = (req.group()?, Page::named(req, "privacy"));
-    let own = req.seat_in(group).filter(|_| req.signed_in().is_some());
+    let is_member = req.membership_in(group).is_ok();
     let keeps_register = keeps_register(req, group);
-    if own.is_some() && req.query_param("download") == "texts" {
+    if is_member && req.query_param("download") == "texts" {
         return texts(req, group).await;
     }
     if keeps_register {
@@ -49,9 +51,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     page.screen(&Screen {
         req,
         privacy: req.profile(group).privacy,
-        is_member: own.is_some(),
+        is_member,
+        has_partners: has_partners(group),
         keeps_register,
-        may_move: own.is_some_and(|own| may_move(group, own, req.now())),
+        may_move: visitor_may_move(req, group),
     });
     page.finish()
 }
@@ -72,6 +75,19 @@ fn keepers(group: &Group, now: u64) -> Vec<SeatId> {
         keepers.extend(group.batches().last().map(|batch| batch.spec.inviter));
     }
     keepers
+}
+
+/// A joint group without people of its own is moved by those who may move one of its partners.
+pub(crate) fn visitor_may_move(req: &RequestContext, group: &Group) -> bool {
+    let has_people = group.state.seats.held().any(|seat| !seat.holder.is_group());
+    let found = memberships(
+        &req.model,
+        req.signed_in().unwrap_or_default(),
+        group.address(),
+    );
+    found.iter().any(|member| {
+        (member.is_direct() || !has_people) && may_move(member.home, member.seat, req.now())
+    })
 }
 
 /// Whether a member may export and import the group's archive: a keeper of the register, or any core member while it

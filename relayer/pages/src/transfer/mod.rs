@@ -9,7 +9,7 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use crate::error::Refusal;
-use crate::register::privacy::may_move;
+use crate::register::privacy::visitor_may_move;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Form, Page};
 
@@ -30,7 +30,8 @@ struct Screen<'a> {
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, mut page) = (req.group()?, Page::named(req, "move"));
-    if !may_move(group, req.member_of(group)?, req.now()) {
+    req.membership_in(group)?;
+    if !visitor_may_move(req, group) {
         return Err(Refusal::forbidden("not-the-secretary"));
     }
     if req.query_param("download") == "archive" {

@@ -178,6 +178,9 @@ impl<'a> Effect<'a> {
             Action::AdmitSeat { seat } if is_ordinary(seat) => {
                 effect.shorten(say!(words, "admit-member", name = words.quoted(&seat.name)));
             }
+            Action::Join { group: joint, .. } => {
+                effect.details.extend(rules_link(req, group, joint))
+            }
             Action::Invite(spec) => effect.describe_batch(req, group, spec, &name_of(spec.inviter)),
             Action::RecoverSeat { seat, .. } => {
                 effect.shorten(say!(words, "recover-summary", name = name_of(*seat)))
@@ -389,6 +392,18 @@ impl<'a> Effect<'a> {
             ..Self::default()
         })
     }
+}
+
+/// Links to the rules of a joint group, which those who have been offered a seat may read.
+fn rules_link(req: &RequestContext, invited: &str, joint: &str) -> Option<Text> {
+    let joint = req.chain.group(joint)?;
+    joint.state.seats.of(invited)?;
+    let label = say!(
+        req.words,
+        "invitation-rules",
+        group = req.words.foreign(joint.name())
+    );
+    Some(Text::link(label, paths::below(joint.address(), "charter")))
 }
 
 fn founding_members(req: &RequestContext, seats: &[SeatSpec]) -> Vec<Sentence> {

@@ -16,6 +16,7 @@ use crate::{paths, recovery};
 
 /// The most entries in each of the lists other than the inbox.
 const MAX_LISTED: usize = 6;
+const MAX_UPDATES: usize = 20;
 
 #[derive(Template)]
 #[template(path = "screens/home.html")]
@@ -32,6 +33,7 @@ struct Screen<'a> {
     key: Option<&'a str>,
     comments: Vec<ProposalCard>,
     bookings: Vec<ProposalCard>,
+    updates: Vec<ProposalCard>,
     decided: Vec<ProposalCard>,
     mark_seen: Option<Form<'a>>,
     coming_up: Timeline,
@@ -55,12 +57,14 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     let (mut inbox, mut comments, mut bookings) = (Vec::new(), Vec::new(), Vec::new());
     let mut meetings = Vec::new();
+    let mut updates = Vec::new();
     for item in inbox::all(req).await? {
         match item.kind {
             Kind::Vote | Kind::Task => inbox.push(item.card),
             Kind::Comment => comments.push(item.card),
             Kind::Booking => bookings.push(item.card),
             Kind::Meeting => meetings.push(item),
+            Kind::Update => updates.push(item),
         }
     }
     let summary = match inbox.len() {
@@ -95,18 +99,32 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         key: (!is_member).then(|| wallet.key()),
         comments,
         bookings,
+        updates: newest(updates),
         decided,
         mark_seen,
         coming_up: coming_up(req, meetings),
-        groups: seats
-            .iter()
-            .map(|(group, _)| ProposalCard {
-                chip: None,
-                ..groups::card(req, group)
-            })
-            .collect(),
+        groups: own_groups(req),
     });
     page.finish()
+}
+
+fn newest(mut updates: Vec<Item>) -> Vec<ProposalCard> {
+    updates.sort_by_key(|update| Reverse(update.since));
+    updates
+        .into_iter()
+        .take(MAX_UPDATES)
+        .map(|update| update.card)
+        .collect()
+}
+
+fn own_groups(req: &RequestContext) -> Vec<ProposalCard> {
+    let memberships = req.memberships().into_iter();
+    memberships
+        .map(|membership| ProposalCard {
+            chip: None,
+            ..groups::card(req, membership.group())
+        })
+        .collect()
 }
 
 /// Returns the latest decisions that the member hasn't marked as seen, and the form for doing so.

@@ -1,12 +1,15 @@
 //! Everything that concerns a member now. The home page, mail and feeds all show this list.
 
-use folkmoot_api::action::Action;
-use folkmoot_api::msg::{LinkState, SeatView};
+use std::collections::HashSet;
+
+use folkmoot_api::msg::SeatView;
 use folkmoot_journal::{Group, InboxItem, Matter, RecoveryNeed, Topic};
 use folkmoot_rules::Status;
+use folkmoot_services::discussion::Author;
+use folkmoot_services::membership::Membership;
 use folkmoot_words::{Words, say};
 
-use super::cards;
+use super::{cards, offers, updates};
 use crate::discussion::{meetings, mentions, minutes, polls};
 use crate::elections::status;
 use crate::error::Refusal;
@@ -18,7 +21,7 @@ pub(crate) struct Item {
     pub(crate) kind: Kind,
     /// Stays the same for as long as the item exists, so that it is mailed only once.
     pub(crate) key: String,
-    /// The address of the group. Shared resources belong to none.
+    /// The address of the member's own group, even for an item of a joint group. Shared resources belong to none.
     pub(crate) group: Option<String>,
     /// When the item arose, in Unix seconds, if that is known.
     pub(crate) since: Option<u64>,
@@ -40,6 +43,8 @@ pub(crate) enum Kind {
     Booking,
     /// A meeting that hasn't begun.
     Meeting,
+    /// Something that happened lately and needs no answer, such as a joint result.
+    Update,
 }
 
 /// Returns the visitor's items, nearest deadline first. Without a session, these are only what the chain shows anybody.
@@ -47,12 +52,8 @@ pub(crate) async fn all(req: &RequestContext) -> Result<Vec<Item>, Refusal> {
     let on_chain = (req.wallet.iter()).flat_map(|wallet| req.model.inbox(wallet.key()));
     let mut all: Vec<_> = on_chain.map(|item| Item::on_chain(req, &item)).collect();
     for (group, seat) in req.seats() {
-        all.extend(offers(req, group));
         all.extend(open_nominations(req, group, seat));
         if req.signed_in().is_some() {
-            all.extend(open_polls(req, group, seat).await?);
-            all.extend(upcoming_meetings(req, group).await?);
-            all.extend(comments(req, group, seat).await?);
             all.extend(admissions(req, group, seat).await?);
             if recovery::reminder::is_due(req, group, seat.seat).await? {
                 let link = req.nav_link(
@@ -61,12 +62,17 @@ pub(crate) async fn all(req: &RequestContext) -> Result<Vec<Item>, Refusal> {
                 );
                 all.push(Item::chore(req, group, "new-backup", "", link));
             }
-            for link in minutes::unsigned(req, group, seat.seat).await? {
-                all.push(Item::chore(req, group, "sign-minutes", "", link));
-            }
+
             for (what, key, link) in books::tasks(req, group, seat).await? {
                 all.push(Item::chore(req, group, what, &key, link));
             }
+        }
+    }
+    let mut listed = HashSet::new();
+    for membership in req.memberships() {
+        for mut item in of_membership(req, &membership).await? {
+            item.group = Some(membership.home.address().to_owned());
+            all.extend(listed.insert(item.key.clone()).then_some(item));
         }
     }
     for task in commons::todo(req).await {
@@ -85,7 +91,53 @@ pub(crate) async fn all(req: &RequestContext) -> Result<Vec<Item>, Refusal> {
     Ok(all)
 }
 
+/// Returns the items that a group has for its own members and for its partners' members alike.
+async fn of_membership(
+    req: &RequestContext,
+    member: &Membership<'_>,
+) -> Result<Vec<Item>, Refusal> {
+    let group = member.group();
+    let mut all = Vec::new();
+    for offer in offers::to(req, group) {
+        let mut item = Item::task(req, group, offer.kind, offer.link, None);
+        item.key = offer.key;
+        item.since = offer.since;
+        item.card.title.label = offer.title;
+        all.push(item);
+    }
+    for (key, link, at) in updates::of(req, member).await? {
+        all.push(Item::update(req, group, key, link, at));
+    }
+    if req.signed_in().is_some() {
+        all.extend(open_polls(req, member).await?);
+        all.extend(upcoming_meetings(req, group).await?);
+        all.extend(comments(req, member).await?);
+        for link in minutes::unsigned(req, member).await? {
+            all.push(Item::chore(req, group, "sign-minutes", "", link));
+        }
+    }
+    Ok(all)
+}
+
 impl Item {
+    /// Builds an item that needs no answer. The link's label says what happened at the Unix time `at`.
+    fn update(req: &RequestContext, group: &Group, key: String, link: Link, at: u64) -> Self {
+        let name = req.words.foreign(group.name());
+        Self {
+            kind: Kind::Update,
+            key,
+            group: Some(group.address().to_owned()),
+            since: Some(at),
+            until: u64::MAX,
+            headline: format!("{name}: {}", link.label),
+            card: ProposalCard {
+                avatar: Some(req.group_avatar(group)),
+                details: vec![name, req.words.day(at, req.now())],
+                ..ProposalCard::new(link)
+            },
+        }
+    }
+
     /// Builds a task in a group. `what` names its kind, and `about` its subject.
     fn task(
         req: &RequestContext,
@@ -248,12 +300,9 @@ async fn admissions(
     Ok(all)
 }
 
-async fn open_polls(
-    req: &RequestContext,
-    group: &Group,
-    seat: &SeatView,
-) -> Result<Vec<Item>, Refusal> {
-    let polls = polls::unanswered(req, group, seat.seat).await?;
+async fn open_polls(req: &RequestContext, member: &Membership<'_>) -> Result<Vec<Item>, Refusal> {
+    let group = member.group();
+    let polls = polls::unanswered(req, group, &Author::of(member)).await?;
     let items = polls.into_iter().map(|poll| {
         let mut item = Item::task(req, group, "poll", poll.link, Some(poll.closes_at));
         let at = req.words.moment(poll.closes_at, req.now());
@@ -294,12 +343,9 @@ async fn upcoming_meetings(req: &RequestContext, group: &Group) -> Result<Vec<It
     Ok(items.collect())
 }
 
-async fn comments(
-    req: &RequestContext,
-    group: &Group,
-    seat: &SeatView,
-) -> Result<Vec<Item>, Refusal> {
-    let comments = mentions::addressed_to(req, group, seat).await?;
+async fn comments(req: &RequestContext, member: &Membership<'_>) -> Result<Vec<Item>, Refusal> {
+    let group = member.group();
+    let comments = mentions::addressed_to(req, member).await?;
     let items = comments.iter().map(|comment| {
         let card = comment.card(req);
         Item {
@@ -319,29 +365,6 @@ async fn comments(
         }
     });
     Ok(items.collect())
-}
-
-/// Returns the offers of a place in a joint group, until somebody proposes to accept them.
-fn offers<'a>(req: &'a RequestContext, group: &'a Group) -> impl Iterator<Item = Item> {
-    let is_proposed = move |above: &Group| {
-        let mut actions = group.unfinished().flat_map(|one| &one.content.actions);
-        actions
-            .any(|action| matches!(action, Action::Join { group, .. } if group == above.address()))
-    };
-    let offers = req.model.seats_of(group.address());
-    let offers = offers.filter(move |(above, seat)| {
-        seat.left_at.is_none() && seat.link == Some(LinkState::Offered) && !is_proposed(above)
-    });
-    offers.map(move |(above, seat)| {
-        let label = req.words.foreign(above.name());
-        let title = say!(req.words, "inbox-invitation", group = label.as_str());
-        let href = paths::below(above.address(), "invitations");
-        let mut item = Item::task(req, group, "invitation", Link { label, href }, None);
-        item.key = format!("{}/{}", item.key, seat.seat);
-        item.since = Some(seat.since);
-        item.card.title.label = title;
-        item
-    })
 }
 
 /// Returns an inbox item's subject, linked to the page where the member can deal with it.

@@ -1,6 +1,7 @@
 //! Searches the decisions and discussions of the visitor's groups.
 
 use askama::Template;
+use folkmoot_services::membership::Membership;
 
 use super::{cards, proposals};
 use crate::books::Unpaid;
@@ -22,13 +23,16 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "search");
     let sought = Query::new(req.query_param("search"));
     let (mut decisions, mut comments, mut polls) = (Vec::new(), Vec::new(), Vec::new());
-    let seats = req.seats();
-    for (group, _) in seats.iter().filter(|_| !sought.is_empty()) {
+    let groups = Vec::from_iter(req.memberships().iter().map(Membership::group));
+    for group in groups.iter().filter(|_| !sought.is_empty()) {
         let found = group
             .latest_opened()
             .filter(|one| proposals::matches(req, group, one, &sought))
             .take(page.rows_needed("decisions"));
-        decisions.extend(found.map(|one| (*group, one)));
+        // A joint decision is found as the vote of the visitor's own group.
+        if req.seat_in(group).is_some() {
+            decisions.extend(found.map(|one| (*group, one)));
+        }
         if req.signed_in().is_some() {
             comments.extend(mentions::matching(req, group, &sought).await?);
             polls.extend(polls::matching(req, group, &sought).await?);
@@ -55,7 +59,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     ];
     sections.retain(|(_, _, found, _)| !found.is_empty());
     let (text, action) = match sought.is_empty() {
-        _ if seats.is_empty() => (
+        _ if groups.is_empty() => (
             "search-needs-group",
             Some(req.nav_link("page-groups", "/groups")),
         ),

@@ -5,18 +5,16 @@ use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
 use folkmoot_chain::folded;
 use folkmoot_journal::Group;
 use folkmoot_rules::{SeatId, check_line};
+use folkmoot_services::discussion::{Kind, Post, REPEAT_SECONDS, anchors, read_thread};
 use folkmoot_words::{Words, say};
 
 use super::poll::{Choice, Details, POLLS, path_of};
-use crate::discussion::anchors;
-use crate::discussion::posts::{add_post, is_own, require_seat};
-use crate::discussion::store::{Kind, Post, REPEAT_SECONDS};
+use crate::discussion::names::Names;
+use crate::discussion::posts::{add_post, is_own, require_author};
 use crate::error::Refusal;
 use crate::query::Query;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::ui::{
-    Avatar, Chip, EmptyState, Form, Icon, Link, Page, Pager, ProposalCard, Text, Tone,
-};
+use crate::ui::{Chip, EmptyState, Form, Icon, Link, Page, Pager, ProposalCard, Text, Tone};
 
 const MAX_CHOICES: usize = 20;
 
@@ -35,10 +33,11 @@ struct Screen<'a> {
 pub(crate) async fn index(req: &RequestContext) -> Reply {
     let (group, words) = (req.group()?, &req.words);
     let mut page = Page::named(req, "polls");
-    if require_seat(&mut page, group).await?.is_none() {
+    if require_author(&mut page, group).await?.is_none() {
         return page.finish();
     }
-    let posts = req.site.db.thread(group, POLLS).await?;
+    let names = Names::load(req, group).await?;
+    let posts = read_thread(req.services(), group, POLLS).await?;
     let polls = posts.iter().rev();
     let polls = Vec::from_iter(polls.filter_map(|post| Some((post, Details::of(post)?))));
     page.export(
@@ -48,7 +47,7 @@ pub(crate) async fn index(req: &RequestContext) -> Reply {
         |(post, details)| {
             [
                 Text::link(details.title(words, post), path_of(group, post.id)),
-                req.seat_link(group, SeatId(post.seat)),
+                names.exported(&post.author()),
                 req.when(details.closes_at),
             ]
         },
@@ -70,7 +69,7 @@ pub(crate) async fn index(req: &RequestContext) -> Reply {
     page.screen(&Screen {
         req,
         polls: Vec::from_iter(
-            (shown.iter()).map(|(post, details)| card(req, group, post, details)),
+            (shown.iter()).map(|(post, details)| card(req, &names, post, details)),
         ),
         pager,
         empty: EmptyState {
@@ -90,14 +89,17 @@ pub(crate) async fn matching(
     group: &Group,
     sought: &Query,
 ) -> Result<Vec<ProposalCard>, Refusal> {
-    let posts = req.site.db.thread(group, POLLS).await?;
+    let names = Names::load(req, group).await?;
+    let posts = read_thread(req.services(), group, POLLS).await?;
     let found = (posts.iter().rev()).filter(|post| sought.matches(&[&post.text]));
-    let cards = found.filter_map(|post| Some(card(req, group, post, &Details::of(post)?)));
+    let cards = found.filter_map(|post| Some(card(req, &names, post, &Details::of(post)?)));
     Ok(cards.collect())
 }
 
-fn card(req: &RequestContext, group: &Group, post: &Post, details: &Details) -> ProposalCard {
-    let (words, author) = (&req.words, req.member_name(group, SeatId(post.seat)));
+fn card(req: &RequestContext, names: &Names<'_>, post: &Post, details: &Details) -> ProposalCard {
+    let words = &req.words;
+    let group = names.group;
+    let author = names.full(&post.author());
     let (label, href) = (details.title(words, post), path_of(group, post.id));
     let (when, status, tone) = match req.now() < details.closes_at {
         true => (
@@ -112,7 +114,7 @@ fn card(req: &RequestContext, group: &Group, post: &Post, details: &Details) -> 
         ),
     };
     ProposalCard {
-        avatar: Some(Avatar::person(&author)),
+        avatar: Some(names.avatar(&post.author())),
         details: vec![author, when],
         chip: Some(Chip::new(req.t(status), tone)),
         ..ProposalCard::new(Link { label, href })

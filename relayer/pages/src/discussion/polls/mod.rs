@@ -8,10 +8,11 @@ mod screen;
 use axum::http::StatusCode;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
+use folkmoot_services::discussion::{Author, read_thread};
 use folkmoot_words::{Words, say};
 
 use self::poll::{Details, POLLS, Poll, path_of};
-use super::posts::require_seat;
+use super::posts::require_author;
 use crate::error::Refusal;
 use crate::register::Privacy;
 use crate::request::RequestContext;
@@ -31,15 +32,20 @@ pub(crate) struct Unanswered {
 pub(crate) async fn unanswered(
     req: &RequestContext,
     group: &Group,
-    seat: SeatId,
+    member: &Author,
 ) -> Result<Vec<Unanswered>, Refusal> {
     let mut found = Vec::new();
-    for post in req.site.db.thread(group, POLLS).await? {
+    for post in read_thread(req.services(), group, POLLS).await? {
         let Some(details) = Details::of(&post).filter(|one| req.now() < one.closes_at) else {
             continue;
         };
-        let answers = req.site.db.answers(group, post.id).await?;
-        if answers.iter().all(|(other, ..)| *other != seat.0) {
+        let answers = req
+            .site
+            .db
+            .posts()
+            .answers(&req.chain, group, post.id)
+            .await?;
+        if answers.iter().all(|answer| answer.author != *member) {
             let (label, href) = (details.title(&req.words, &post), path_of(group, post.id));
             found.push(Unanswered {
                 link: Link { label, href },
@@ -62,7 +68,7 @@ pub(crate) async fn fill_in(
     if req.query_param("poll").is_empty() {
         return Ok(true);
     }
-    if require_seat(page, group).await?.is_none() {
+    if require_author(page, group).await?.is_none() {
         return Ok(false);
     }
     let mut poll = Poll::read(req, group, req.query_param("poll")).await?;
@@ -112,7 +118,7 @@ pub(super) async fn archived(
 ) -> Result<String, Refusal> {
     let poll = Poll::read(req, group, &id.to_string()).await?;
     let mut details = poll.closed_details(req.now())?;
-    details.imported_answers = poll.answers.iter().map(|(_, choice, _)| *choice).collect();
+    details.imported_answers = poll.answers.iter().map(|answer| answer.choice).collect();
     details.imported_answers.sort_unstable();
     Ok(serde_json::json!(details).to_string())
 }

@@ -1,13 +1,15 @@
 //! A stored poll, and the count of its answers.
 
+use std::collections::HashSet;
+
 use folkmoot_api::msg::SeatView;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
+use folkmoot_services::discussion::{Kind, PollAnswer, Post, anchors, read_post};
+use folkmoot_services::membership::with_partners_at;
 use folkmoot_words::{Words, say};
 use serde::{Deserialize, Serialize};
 
-use crate::discussion::anchors;
-use crate::discussion::store::{Kind, Post};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::RequestContext;
@@ -42,8 +44,7 @@ pub(super) struct Choice {
 pub(super) struct Poll {
     pub(super) post: Post,
     pub(super) details: Details,
-    /// The seat, the index of its choice, and the wallet that answered.
-    pub(super) answers: Vec<(u32, u32, String)>,
+    pub(super) answers: Vec<PollAnswer>,
 }
 
 impl Details {
@@ -110,24 +111,35 @@ impl Poll {
         id: &str,
     ) -> Result<Self, Refusal> {
         let missing = || Refusal::missing("no-such-path");
-        let post = req.site.db.get(id.parse().map_err(|_| missing())?).await?;
-        let details =
-            Details::of(&post).filter(|_| post.belongs_to(group) && post.kind == Kind::Poll);
+        let post = read_post(req.services(), group, id.parse().map_err(|_| missing())?).await?;
+        let details = Details::of(&post).filter(|_| post.kind == Kind::Poll);
         let (mut details, mut answers) = (
             details.ok_or_else(missing)?,
-            req.site.db.answers(group, post.id).await?,
+            req.site
+                .db
+                .posts()
+                .answers(&req.chain, group, post.id)
+                .await?,
         );
         if req.profile(group).privacy.hides_names() {
             details.name_candidates(|seat| req.member_name(group, seat));
         } else {
             details.drop_member_numbers(req, group);
         }
-        // A member who leaves before the poll closes no longer counts.
-        answers.retain(|(seat, ..)| {
-            (group.state.seats.get(SeatId(*seat))).is_some_and(|seat| details.counts(seat))
+        // A member who leaves before the poll closes no longer counts, and neither do a former partner's members.
+        let asked = with_partners_at(&req.chain, group, details.closes_at);
+        answers.retain(|PollAnswer { author, .. }| {
+            let home = asked
+                .iter()
+                .find(|home| author.is_direct() || home.address() == author.home);
+            home.and_then(|home| home.state.seats.get(author.seat))
+                .is_some_and(|seat| details.counts(seat))
         });
         let imported = details.imported_answers.iter();
-        answers.extend(imported.map(|choice| (0, *choice, String::new())));
+        answers.extend(imported.map(|choice| PollAnswer {
+            choice: *choice,
+            ..PollAnswer::default()
+        }));
         Ok(Self {
             post,
             details,
@@ -140,11 +152,15 @@ impl Poll {
     }
 
     /// Counts the members who could answer.
-    pub(super) fn electorate(&self, group: &Group) -> usize {
-        let seats = group.state.seats.all().iter();
+    pub(super) fn electorate(&self, req: &RequestContext, group: &Group) -> usize {
+        let groups = with_partners_at(&req.chain, group, self.details.closes_at).into_iter();
+        let seats = groups
+            .flat_map(|home| home.state.seats.all())
+            .filter(|seat| !seat.holder.is_group());
         let asked =
             seats.filter(|seat| seat.since <= self.details.closes_at && self.details.counts(seat));
-        asked.count().max(self.answers.len())
+        let people: HashSet<_> = asked.map(|seat| seat.holder.keys()).collect();
+        people.len().max(self.answers.len())
     }
 
     /// Returns each choice with its count, highest first.
@@ -152,7 +168,7 @@ impl Poll {
         let count = |place| {
             self.answers
                 .iter()
-                .filter(|(_, choice, _)| *choice == place)
+                .filter(|answer| answer.choice == place)
                 .count()
         };
         let mut all: Vec<_> = (0..)

@@ -3,11 +3,13 @@
 use askama::Template;
 use axum::http::StatusCode;
 use folkmoot_journal::Group;
-use folkmoot_rules::SeatId;
+use folkmoot_services::discussion::Author;
+use folkmoot_services::membership::Membership;
 use folkmoot_words::say;
 
 use super::poll::Poll;
-use crate::discussion::posts::{is_own, require_seat};
+use crate::discussion::names::Names;
+use crate::discussion::posts::{is_own, require_author};
 use crate::discussion::thread::Discussion;
 use crate::error::Refusal;
 use crate::paths;
@@ -44,7 +46,7 @@ struct Outcome {
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, words) = (req.group()?, &req.words);
     let mut page = Page::named(req, "polls");
-    let Some(seat) = require_seat(&mut page, group).await? else {
+    let Some(visitor) = require_author(&mut page, group).await? else {
         return page.finish();
     };
     let poll = Poll::read(req, group, req.segment("id")).await?;
@@ -66,16 +68,15 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             ]
         },
     );
-    let (answers, asked) = (poll.answers.len(), poll.electorate(group));
+    let (answers, asked) = (poll.answers.len(), poll.electorate(req, group));
     let results = poll.result().into_iter().map(|(choice, count)| {
         let bar = Bar::new(&[("yes", count as u128)], answers as u128);
         (words.foreign(&choice.label), count, bar)
     });
-    let (own, author) = (own_answer(group, &poll, seat), SeatId(poll.post.seat));
-    let (name, day) = (
-        req.member_name(group, author),
-        words.day(poll.post.at, req.clock()),
-    );
+    let member = req.membership_in(group)?;
+    let own = own_answer(&member, &poll);
+    let name = Names::load(req, group).await?.full(&poll.post.author());
+    let day = words.day(poll.post.at, req.clock());
     let closes = say!(
         words,
         "closes",
@@ -92,10 +93,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         outcome: (!is_open).then(|| Outcome::of(req, group, &poll)),
         answered: (own.and_then(|place| poll.details.choices.get(place)))
             .map(|choice| say!(words, "you-answered", choice = words.quoted(&choice.label))),
-        form: answer(&mut page, group, &poll, seat).await,
+        form: answer(&mut page, &member, &poll).await,
         turnout: say!(words, "poll-turnout", part = answers, all = asked),
         results: results.collect(),
-        discussion: Discussion::of_post(&mut page, group, seat, &poll.post).await?,
+        discussion: Discussion::of_post(&mut page, group, &visitor, &poll.post).await?,
         close: (is_open && is_own(req, &poll.post)).then_some(close),
         delete: is_own(req, &poll.post).then_some(delete),
     };
@@ -109,29 +110,31 @@ async fn end(req: &RequestContext, group: &Group, poll: Poll, deletes: bool) -> 
         return Err(Refusal::forbidden("not-yours"));
     }
     if deletes {
-        req.site.db.erase(poll.post.id).await?;
+        req.site.db.posts().erase(poll.post.id).await?;
         return Ok(Answer::redirect(paths::below(group.address(), "polls")));
     }
     let details = serde_json::json!(poll.closed_details(req.now())?).to_string();
-    req.site.db.set_details(poll.post.id, &details).await?;
+    req.site
+        .db
+        .posts()
+        .set_details(poll.post.id, &details)
+        .await?;
     Ok(Answer::redirect(req.local_url()))
 }
 
 /// Returns the index of the member's choice. The answer of the seat's previous holder isn't theirs to see.
-fn own_answer(group: &Group, poll: &Poll, seat: SeatId) -> Option<usize> {
-    let holds_it = |wallet: &str| (group.state.seats.of(wallet)).is_some_and(|it| it.seat == seat);
-    let mut answers = poll.answers.iter();
-    let (_, place, _) = answers.find(|(own, _, wallet)| *own == seat.0 && holds_it(wallet))?;
-    Some(*place as usize)
+fn own_answer(member: &Membership<'_>, poll: &Poll) -> Option<usize> {
+    let author = Author::of(member);
+    let keys = member.seat.holder.keys();
+    let own = poll
+        .answers
+        .iter()
+        .find(|answer| answer.author == author && keys.contains(&answer.wallet.as_str()))?;
+    Some(own.choice as usize)
 }
 
 /// Handles a posted answer. Returns the form while the poll is open.
-async fn answer<'a>(
-    page: &mut Page<'a>,
-    group: &Group,
-    poll: &Poll,
-    seat: SeatId,
-) -> Option<Form<'a>> {
+async fn answer<'a>(page: &mut Page<'a>, member: &Membership<'_>, poll: &Poll) -> Option<Form<'a>> {
     let (req, words) = (page.req, &page.req.words);
     let mut form = Form::new(req, "answer");
     if !poll.is_open(req) {
@@ -140,7 +143,7 @@ async fn answer<'a>(
         }
         return None;
     }
-    if let Some(place) = own_answer(group, poll, seat) {
+    if let Some(place) = own_answer(member, poll) {
         form.preset("poll-answer", place);
     }
     let choices = poll.details.choices.iter().enumerate();
@@ -149,8 +152,16 @@ async fn answer<'a>(
         choices.map(|(place, one)| (place, place.to_string(), words.foreign(&one.label))),
     );
     if let Some((choice, wallet)) = form.submitted(choice.zip(req.signed_in())) {
-        let kept = (req.site.db).answer(group, poll.post.id, (seat, wallet), choice, req.clock());
-        page.attempt(kept.await.map(|()| Answer::redirect(req.local_url())));
+        let kept = req
+            .site
+            .db
+            .posts()
+            .answer(member, wallet, poll.post.id, choice, req.clock());
+        page.attempt(
+            kept.await
+                .map_err(Refusal::from)
+                .map(|()| Answer::redirect(req.local_url())),
+        );
     }
     page.check(&form);
     Some(form)

@@ -12,32 +12,32 @@ use tokio::sync::watch;
 use crate::database::Database;
 
 /// `seat_since` of a row from before the column existed. It matches any seat.
-pub(super) const UNANCHORED: i64 = 0;
+pub const UNANCHORED: i64 = 0;
 /// `seat_since` and `opening` where the chain has no such seat or proposal. They match nothing.
 const NO_SEAT: i64 = -1;
-pub(super) const NO_PROPOSAL: &str = "none";
+pub const NO_PROPOSAL: &str = "none";
 const PROPOSAL_THREAD: &str = "proposal-";
 
-pub(super) fn thread_of(proposal: ProposalId) -> String {
+pub fn thread_of(proposal: ProposalId) -> String {
     format!("{PROPOSAL_THREAD}{proposal}")
 }
 
-pub(super) fn proposal_of(thread: &str) -> Option<ProposalId> {
+pub fn proposal_of(thread: &str) -> Option<ProposalId> {
     thread.strip_prefix(PROPOSAL_THREAD)?.parse().ok()
 }
 
-pub(super) fn seat_since(group: &Group, seat: SeatId) -> i64 {
+pub fn seat_since(group: &Group, seat: SeatId) -> i64 {
     let seat = group.state.seats.get(seat);
     seat.map_or(NO_SEAT, |seat| seat.since.cast_signed())
 }
 
 /// Whether a stored number and admission time refer to a seat that the group has now, or has had.
-pub(super) fn is_same_seat(group: &Group, seat: SeatId, since: i64) -> bool {
+pub fn is_same_seat(group: &Group, seat: SeatId, since: i64) -> bool {
     since == UNANCHORED || (since != NO_SEAT && since == seat_since(group, seat))
 }
 
 /// Identifies the proposal of a thread, across amendments. Empty for any other thread, and for an unreadable proposal.
-pub(super) fn opening(group: &Group, thread: &str) -> String {
+pub fn opening(group: &Group, thread: &str) -> String {
     let id = proposal_of(thread);
     let Some(id) = id.filter(|id| !group.state.unreadable.contains(id)) else {
         return String::new();
@@ -54,7 +54,7 @@ pub(super) fn opening(group: &Group, thread: &str) -> String {
 
 /// Anchors the rows that an earlier release wrote, as soon as the journal shows their group. Ends when none is left, or
 /// when the journal stops.
-pub(crate) async fn anchor_older_posts(db: Database, mut models: watch::Receiver<Arc<Model>>) {
+pub async fn anchor_older_posts(db: Database, mut models: watch::Receiver<Arc<Model>>) {
     let anchoring = async {
         let waiting = sqlx::query_scalar(
             "SELECT DISTINCT grp FROM posts WHERE seat_since = 0 OR (opening = '' AND thread LIKE 'proposal-%')",

@@ -95,7 +95,7 @@ test("a house's year in twenty steps", async (t) => {
   });
   await step('nobody stops it, and it is paid', async () => {
     await ada.forward(22);
-    await ada.finds(budget, 'minimum number of blocks');
+    await ada.finds(budget, 'The rules add extra time');
     await ada.press('Playground', 'Add blocks');
     await ada.finds(budget, 'Done');
   });

@@ -8,6 +8,7 @@ mod bylaws;
 mod cancel;
 mod carry;
 mod charter;
+mod comment;
 mod commons;
 mod completions;
 mod concern;
@@ -95,6 +96,7 @@ pub enum Command {
     Leave(leave::LeaveArgs),
     /// Raise, withdraw or answer an oversight group's concern about a decision
     Concern(concern::ConcernArgs),
+    Comment(comment::CommentArgs),
     /// Show, explain or change a group's rules
     Charter(charter::CharterArgs),
     /// List, check or propose a group's documents, such as its purpose
@@ -188,6 +190,7 @@ async fn run_async(
         Command::Execute(args) => execute::run(args, output).await,
         Command::Join(args) => join::run(args, output).await,
         Command::Leave(args) => leave::run(args, output).await,
+        Command::Comment(args) => comment::run(args, output).await,
         Command::Concern(args) => concern::run(args, output).await,
         Command::Charter(args) => charter::run(args, output).await,
         Command::Document(args) => document::run(args, output).await,

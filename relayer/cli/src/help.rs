@@ -20,6 +20,7 @@ const SECTIONS: [(&str, &[&str]); 8] = [
             "amend",
             "withdraw",
             "objection",
+            "comment",
             "delegate",
             "execute",
             "concern",

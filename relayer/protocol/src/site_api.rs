@@ -2,6 +2,7 @@
 //!
 //! The JSON is a supported interface. These Rust items are internal, and may change in any release.
 
+pub mod comments;
 pub mod founding;
 mod route;
 pub mod sign_in;

@@ -16,10 +16,10 @@ use super::names::Names;
 use super::posts::{add_post, is_own, require_author};
 use super::thread::Discussion;
 use crate::error::Refusal;
-use crate::paths;
 use crate::request::{Answer, Reply, RequestContext, Submission};
 use crate::ui::{Chip, Form, Link, Page, Pager, ProposalCard, Text, Tone};
 use crate::views::preview::Preview;
+use crate::{paths, signing};
 
 /// The thread that holds a group's sharing rounds and drafts.
 const TOPICS: &str = "topics";
@@ -167,14 +167,10 @@ pub(crate) async fn topic(req: &RequestContext) -> Reply {
     }
     let mut page = Page::new(req, title(req, &topic));
     let draft = serde_json::from_str::<(ProposalSpec, Submission)>(&topic.details).ok();
-    let is_author = is_own(req, &topic);
-    let proposer = req.proposer_in(group)?;
-    let may_submit = is_author || !proposer.is_direct() && proposer.is_representative();
-    let mut actions = Vec::new();
-    if let Some((_, form)) = &draft {
-        actions.extend(may_submit.then(|| form.edit_button(req, "open-draft")));
-        actions.extend(is_author.then(|| Form::about(req, "delete", topic.id)));
-    }
+    let actions = match &draft {
+        Some(draft) => draft_actions(&mut page, group, &topic, draft).await?,
+        None => Vec::new(),
+    };
     let discussion = Discussion::of_post(&mut page, group, &member, &topic).await?;
     let author = topic.author();
     let name = Names::load(req, group).await?.full(&author);
@@ -197,6 +193,36 @@ pub(crate) async fn topic(req: &RequestContext) -> Reply {
     };
     page.screen(&screen);
     page.finish()
+}
+
+/// Returns the buttons that the visitor has for a draft, and handles its submission.
+async fn draft_actions<'a>(
+    page: &mut Page<'a>,
+    group: &Group,
+    topic: &Post,
+    (spec, form): &(ProposalSpec, Submission),
+) -> Result<Vec<Form<'a>>, Refusal> {
+    let req = page.req;
+    let edit = form.edit_button(req, "open-draft");
+    if is_own(req, topic) {
+        return Ok(vec![edit, Form::about(req, "delete", topic.id)]);
+    }
+    let proposer = req.proposer_in(group)?;
+    if proposer.is_direct() || !proposer.is_representative() {
+        return Ok(Vec::new());
+    }
+    if form
+        .action
+        .starts_with(&paths::below(group.address(), "propose/"))
+    {
+        return Ok(vec![edit]);
+    }
+    // In a representative's hands, the form for "repay me" would pay the representative.
+    let submit = Form::new(req, "proposal");
+    if submit.is_sent() {
+        page.attempt(signing::propose(req, group, spec.clone()).await);
+    }
+    Ok(vec![submit])
 }
 
 /// Returns the speaking order, starting with the member who opened the round. It isn't enforced, so absent members delay

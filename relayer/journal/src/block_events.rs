@@ -6,6 +6,7 @@ use folkmoot_api::books::is_booked;
 use folkmoot_chain::{BlockView, Event as ChainEvent, TxHash};
 
 use crate::event::{Event, Place, names};
+use crate::model::history::Movement;
 
 const CONTRACT: &str = "_contract_address";
 const MESSAGE: &str = "msg_index";
@@ -109,6 +110,13 @@ impl Message<'_> {
                     cause.text("amount"),
                 )
             }
+            kind @ Movement::SHARE_RETURNED => {
+                let share = format!("{}/{}", cause.text("group"), cause.text("reference"));
+                (
+                    self.coins_moved(index, group, ("from", &share), Some(kind)),
+                    cause.text("amount"),
+                )
+            }
             _ => return None,
         };
         let is_booked = |coin: &&str| coin.parse().is_ok_and(|coin| is_booked(&coin));
@@ -130,6 +138,12 @@ impl Message<'_> {
             event
                 .data
                 .extend(proposal.map(|id| ("proposal".to_owned(), id.to_owned())));
+        }
+        if let Some((name @ Movement::SHARE_SETTLED, settled)) = before().nth(1)
+            && settled.attribute("group") == Some(to)
+            && settled.attribute("amount") == self.emitted[index].attribute("coins")
+        {
+            event.data.insert("cause".to_owned(), name.to_owned());
         }
         event
     }

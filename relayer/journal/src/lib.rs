@@ -41,6 +41,8 @@ pub use model::content_hash::hash_of;
 pub use model::dues::{Due, Dues, dues};
 pub use model::freeze::freezes_seat;
 pub use model::history::{History, Movement, Step, Timeline};
+#[doc(hidden)]
+pub use model::joint_books::HolderChange;
 pub use model::private::reveal_proposal;
 pub use model::private_texts::PrivateTexts;
 pub use model::seats::{Departure, SeatSet, Seats};

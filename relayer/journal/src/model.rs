@@ -11,6 +11,7 @@ pub(crate) mod history;
 pub(crate) mod index_cache;
 mod indexes;
 pub(crate) mod invitations;
+pub(crate) mod joint_books;
 mod movements;
 pub(crate) mod private;
 pub(crate) mod private_texts;
@@ -25,6 +26,7 @@ use std::sync::Arc;
 use cosmwasm_std::{HexBinary, Uint256};
 use folkmoot_api::ballot_box::CeremonyView;
 use folkmoot_api::bylaws::BylawsView;
+use folkmoot_api::joint_books::JointBooks;
 use folkmoot_api::limits::MAX_DEPTH;
 use folkmoot_api::msg::{BallotView, ContentView, SeatView};
 use folkmoot_chain::TxHash;
@@ -64,6 +66,12 @@ impl Group {
     /// Returns the bylaws and the tellers, or `None` if the group has neither.
     pub fn bylaws(&self) -> Option<&BylawsView> {
         Some(&self.state.seats.bylaws.as_ref()?.view)
+    }
+
+    /// Returns the books of a joint group, if it keeps any. Internal, and not part of the supported API.
+    #[doc(hidden)]
+    pub fn joint_books(&self) -> Option<&JointBooks> {
+        self.state.seats.joint_books.as_deref()
     }
 
     /// Returns the key ceremony of the current tellers.

@@ -151,6 +151,9 @@ impl Reader<'_> {
         let mut seats = Seats::from(self.contract.seats().await?);
         seats.keys = seats::or_empty(self.contract.all_keys().await)?;
         seats.batches = seats::or_empty(self.contract.invitations().await)?;
+        if seats.all().iter().any(|seat| seat.holder.is_group()) {
+            seats.joint_books = seats::or_empty(self.contract.joint_books().await)?.map(Box::new);
+        }
         Ok(seats)
     }
 

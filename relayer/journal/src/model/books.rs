@@ -16,6 +16,10 @@ pub struct RecordedEntry {
     pub seat: SeatId,
     /// The height at which it was recorded.
     pub height: u64,
+    /// When it was recorded, in Unix seconds. Internal, and not part of the supported API.
+    #[doc(hidden)]
+    #[serde(default)]
+    pub at: u64,
     /// The member who confirmed or discarded it, and the height. `None` while it is waiting.
     pub ended: Option<(SeatId, u64)>,
 }
@@ -30,6 +34,7 @@ impl RecordedEntry {
             },
             seat: event.number("seat")?,
             height: event.height,
+            at: event.at,
             ended: None,
         })
     }

@@ -19,6 +19,7 @@ use crate::model::ballot_archive::{Ballots, Transactions};
 use crate::model::books::{self, RecordedEntry};
 use crate::model::claim::Claim;
 use crate::model::index_cache::Indexes;
+use crate::model::joint_books::HolderChange;
 use crate::model::private_texts::PrivateTexts;
 use crate::model::state::State;
 
@@ -55,6 +56,11 @@ pub struct History {
     /// Claimed invitations, oldest first.
     pub(crate) claims: Arc<Vec<Claim>>,
     pub(crate) entries: Arc<Vec<RecordedEntry>>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) holder_changes: Vec<HolderChange>,
+    /// The heights at which a joint group asked its partners for shares.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) share_requests: Vec<u64>,
     /// Set only in a copy from [`Group::reveal`].
     #[serde(skip)]
     pub(crate) revealed: Option<Revealed>,
@@ -179,6 +185,12 @@ pub struct Movement {
 impl Movement {
     /// The cause of a movement that was inferred from the bank's balance. Its time is when it was noticed.
     pub const UNEXPLAINED: &str = "unexplained";
+    /// The cause of a joint group's payment to a former partner. Internal.
+    #[doc(hidden)]
+    pub const SHARE_SETTLED: &str = "share_settled";
+    /// The cause of a cancelled share's return. `other` is the joint group's address, `/` and the share's reference. Internal.
+    #[doc(hidden)]
+    pub const SHARE_RETURNED: &str = "share_returned";
 }
 
 /// The path prefix of a difference that concerns movements.
@@ -188,6 +200,18 @@ impl History {
     /// Returns every entry that was recorded, oldest first. The confirmed ones are also among the movements.
     pub fn entries(&self) -> &[RecordedEntry] {
         &self.entries
+    }
+
+    /// Returns a joint group's changes of account holder, oldest first. Internal.
+    #[doc(hidden)]
+    pub fn holder_changes(&self) -> &[HolderChange] {
+        &self.holder_changes
+    }
+
+    /// Returns the height at which a joint group last asked for shares, or 0. Internal.
+    #[doc(hidden)]
+    pub fn shares_requested_height(&self) -> u64 {
+        self.share_requests.last().copied().unwrap_or_default()
     }
 
     /// Applies the group's next event.
@@ -208,6 +232,11 @@ impl History {
             "entry_recorded" => Arc::make_mut(&mut self.entries).extend(RecordedEntry::of(event)),
             "entry_confirmed" | "entry_discarded" => {
                 books::end(Arc::make_mut(&mut self.entries).as_mut_slice(), event)
+            }
+            "books_started" | "shares_requested" => self.share_requests.push(event.height),
+            "account_holder_changed" => {
+                let change = HolderChange::of(event, self.movements.len());
+                self.holder_changes.extend(change);
             }
             names::BLOCKS_MISSING => self.missing_to = self.missing_to.max(event.number("to")),
             names::CHAIN_SET_BACK => self.roll_back(event.number("to").unwrap_or_default()),
@@ -302,6 +331,8 @@ impl History {
         Arc::make_mut(&mut self.movements).retain(|movement| movement.height <= to);
         self.plan_changes.retain(|change| change.height <= to);
         Arc::make_mut(&mut self.claims).retain(|claim| claim.height <= to);
+        self.holder_changes.retain(|change| change.height <= to);
+        self.share_requests.retain(|height| *height <= to);
         books::roll_back(Arc::make_mut(&mut self.entries), to);
         self.missing_to = self
             .missing_to

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
 use folkmoot_api::invitation::Batch;
+use folkmoot_api::joint_books::JointBooks;
 use folkmoot_api::msg::{KeysView, SeatView};
 use folkmoot_rules::SeatId;
 use serde::{Deserialize, Serialize};
@@ -23,6 +24,8 @@ pub struct Seats {
     pub(crate) batches: Vec<Batch>,
     /// Kept here because `State` and `About` are released with public fields only, and so can't gain one.
     pub(crate) bylaws: Option<Box<GroupBylaws>>,
+    /// The partners' shares, which change together with their seats.
+    pub(crate) joint_books: Option<Box<JointBooks>>,
 }
 
 /// The stored row of a group's seats. It stays a plain list, as earlier releases wrote it, while there is nothing to add.
@@ -38,6 +41,8 @@ pub(crate) enum SeatsRow {
         batches: Vec<Batch>,
         #[serde(default, skip_serializing_if = "Option::is_none")]
         bylaws: Option<Box<GroupBylaws>>,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        joint_books: Option<Box<JointBooks>>,
     },
 }
 
@@ -51,11 +56,13 @@ impl From<SeatsRow> for Seats {
                 departures,
                 batches,
                 bylaws,
+                joint_books,
             } => Self {
                 keys,
                 departures,
                 batches,
                 bylaws,
+                joint_books,
                 ..all.into()
             },
         }
@@ -66,7 +73,7 @@ impl From<Seats> for SeatsRow {
     fn from(seats: Seats) -> Self {
         let has_no_lists =
             seats.keys.is_empty() && seats.departures.is_empty() && seats.batches.is_empty();
-        match has_no_lists && seats.bylaws.is_none() {
+        match has_no_lists && seats.bylaws.is_none() && seats.joint_books.is_none() {
             true => Self::Plain(seats.all),
             false => Self::Full {
                 all: seats.all,
@@ -74,6 +81,7 @@ impl From<Seats> for SeatsRow {
                 departures: seats.departures,
                 batches: seats.batches,
                 bylaws: seats.bylaws,
+                joint_books: seats.joint_books,
             },
         }
     }
@@ -98,6 +106,7 @@ impl From<Vec<SeatView>> for Seats {
             departures: Vec::new(),
             batches: Vec::new(),
             bylaws: None,
+            joint_books: None,
         }
     }
 }

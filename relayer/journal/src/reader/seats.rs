@@ -10,10 +10,10 @@ use folkmoot_rules::SeatId;
 
 use crate::model::seats::Departure;
 
-/// Treats a list as empty if the contract is of a release that doesn't have it.
-pub(crate) fn or_empty<T>(read: Result<Vec<T>, ChainError>) -> Result<Vec<T>, ChainError> {
+/// Treats an answer as empty if the contract is of a release that doesn't have it.
+pub(crate) fn or_empty<T: Default>(read: Result<T, ChainError>) -> Result<T, ChainError> {
     match read {
-        Err(error) if error.is_unknown_query() => Ok(Vec::new()),
+        Err(error) if error.is_unknown_query() => Ok(T::default()),
         read => read,
     }
 }

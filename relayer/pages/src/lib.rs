@@ -21,7 +21,6 @@ mod intake;
 mod invitations;
 mod notifications;
 mod paths;
-mod query;
 mod recovery;
 mod register;
 mod request;
@@ -48,6 +47,7 @@ pub use error::Refusal;
 pub use folkmoot_protocol::intake::Call;
 #[doc(hidden)]
 pub use folkmoot_services::founding::links::PARTNERS;
+use folkmoot_services::query;
 pub use host::{Host, MailSettings};
 pub use intake::Intake;
 pub use notifications::{Mail, MailError};

@@ -2,14 +2,14 @@
 
 use std::collections::HashMap;
 
-use cosmwasm_std::{Coin, Uint256};
+use cosmwasm_std::Uint256;
 use folkmoot_journal::MovementCache;
 use tokio::sync::Mutex;
 
 #[derive(Default)]
 pub struct LedgerCache {
-    /// The key and amount of each payment that was unpaid at the last check.
-    pub outstanding: MovementCache<Mutex<Vec<(String, Coin)>>>,
+    /// The key and position of each payment that was unpaid at the last check.
+    pub outstanding: MovementCache<Mutex<Vec<(String, PaymentPosition)>>>,
     /// The payments from the books, sorted by payee and then by age.
     pub by_payee: MovementCache<Vec<PaymentPosition>>,
     /// By denomination.

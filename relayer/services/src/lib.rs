@@ -6,6 +6,7 @@
 //! returns data or an [`Error`] with a code. An operation that changes the chain returns the message for the caller to sign.
 #![doc(hidden)]
 
+pub mod books;
 mod context;
 pub mod database;
 pub mod discussion;
@@ -14,6 +15,7 @@ pub mod founding;
 pub mod group_names;
 pub mod ledger_cache;
 pub mod membership;
+pub mod query;
 pub mod register;
 pub mod seal;
 pub mod secret;

@@ -128,6 +128,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-services",
         &[
+            "folkmoot-chain",
             "folkmoot-api",
             "folkmoot-database",
             "folkmoot-founding",

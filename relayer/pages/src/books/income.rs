@@ -1,128 +1,102 @@
-//! Records income and reversals, and lets a second member confirm them.
+//! The forms that record income, reverse it, and import a bank statement.
 
-use cosmwasm_std::{Coin, Uint128};
-use folkmoot_api::books::Entry;
+use cosmwasm_std::Uint128;
 use folkmoot_api::limits::MAX_TITLE;
-use folkmoot_api::msg::{ExecuteMsg, SeatView};
-use folkmoot_journal::{Group, RecordedEntry};
+use folkmoot_journal::Group;
+use folkmoot_services::Error;
+use folkmoot_services::books::{self, DraftEntry, NewIncome, UNREADABLE_STATEMENT};
 use folkmoot_words::say;
 
-use super::lines::{Line, Source};
-use super::records::{Income, IncomeItem, describe};
-use crate::error::Refusal;
-use crate::register::PrivateText;
+use super::orders::{entry_summary, sign};
 use crate::request::{Answer, Reply, RequestContext};
-use crate::signing;
 use crate::ui::{Control, Form, Page};
 
-/// An entry that is waiting for a second member.
-pub(super) struct Pending<'a> {
-    pub(super) reference: String,
-    pub(super) heading: String,
-    pub(super) items: Vec<String>,
-    pub(super) may_confirm: bool,
-    /// `None` for a visitor without a vote.
-    pub(super) form: Option<Form<'a>>,
-}
-
-pub(super) fn today(req: &RequestContext) -> String {
-    date_of(req, req.now()).to_string()
-}
-
-/// Returns the day of a Unix time in the visitor's zone.
-pub(super) fn date_of(req: &RequestContext, at: u64) -> jiff::civil::Date {
-    let instant = jiff::Timestamp::from_second(at.cast_signed()).unwrap_or_default();
-    req.words.zone.to_datetime(instant).date()
-}
-
-impl IncomeItem {
-    pub(super) fn in_words(&self, req: &RequestContext, group: &Group, denom: &str) -> String {
-        let words = &req.words;
-        let parts = [
-            Some(words.money(&Coin::new(self.amount, denom))),
-            self.payer.map(|seat| req.member_name(group, seat)),
-            Some(words.foreign(&self.description)).filter(|text| !text.is_empty()),
-            words
-                .read_date(&self.date)
-                .map(|at| words.day(at, req.now())),
-        ];
-        Vec::from_iter(parts.into_iter().flatten()).join(" · ")
+async fn sign_entry(req: &RequestContext, draft: Result<DraftEntry, Error>) -> Reply {
+    let draft = draft?;
+    if req.wants_json() {
+        return Ok(Answer::json(draft.entry));
     }
-}
-
-impl Income {
-    /// Stores the record, and prepares the order that records its entry.
-    pub(super) async fn record(&self, req: &RequestContext, group: &Group, denom: &str) -> Reply {
-        let wallet = req.wallet.as_ref().ok_or_else(Refusal::members_only)?;
-        // The same form gives the same reference, and the contract lets only one such entry wait.
-        let text = PrivateText::record(self).salted_by(&format!(
-            "{} {}",
-            req.csrf,
-            group.history.entries().len()
-        ));
-        let entry = Entry {
-            amount: Coin::new(self.total(), denom),
-            reference: text.reference().to_string(),
-            reversal: self.reverses.is_some(),
-        };
-        req.keep_private(group.address(), &[text]).await?;
-        if req.wants_json() {
-            return Ok(Answer::json(entry));
-        }
-        let items = self
-            .items
-            .iter()
-            .map(|item| item.in_words(req, group, denom));
-        let summary = vec![
-            ("amount", req.words.money(&entry.amount)),
-            ("entries", Vec::from_iter(items).join("\n")),
-        ];
-        let name = if entry.reversal {
-            "submit-reverse"
-        } else {
-            "submit-record-income"
-        };
-        signing::order(
-            req,
-            group,
-            wallet,
-            ExecuteMsg::RecordEntry(entry),
-            name.to_owned(),
-            summary,
-        )
-        .await
-    }
+    let name = match draft.entry.reversal {
+        true => "submit-reverse",
+        false => "submit-record-income",
+    };
+    let summary = entry_summary(req, &draft.entry.amount, &draft.details);
+    sign(req, Ok(draft.order), name, summary).await
 }
 
 /// Handles and returns the form for one sum of income.
 pub(super) async fn form<'a>(page: &mut Page<'a>, group: &Group, denom: &str) -> Form<'a> {
-    let (req, mut form) = (page.req, Form::new(page.req, "record-income"));
+    let req = page.req;
+    let cx = req.services();
+    let mut form = Form::new(req, "record-income");
     let amount = form.booked_amount(denom);
     let description = form.line("income-for", MAX_TITLE);
-    let payer = form.optional(|form| form.seat_in("payer", group, |_| true));
-    form.preset("date", today(req));
+    let payer = match group.joint_books() {
+        Some(_) => None,
+        None => form.optional(|form| form.seat_in("payer", group, |_| true)),
+    };
+    form.preset("date", books::date_of(cx, req.now()));
     let date = form.field("date", Control::Date, |text| {
-        let date = text.parse::<jiff::civil::Date>().ok();
-        let date = date.filter(|date| (date_of(req, 0)..=date_of(req, req.now())).contains(date));
-        date.map(|date| date.to_string())
-            .ok_or_else(|| req.t("fault-past-day"))
+        let date = books::past_date(cx, text).map(|date| date.to_string());
+        date.ok_or_else(|| req.t("fault-past-day"))
     });
-    if let Some(((amount, description), date)) = form.submitted(amount.zip(description).zip(date)) {
-        let items = vec![IncomeItem {
-            is_imported: false,
-            date,
+    if let Some((amount, description)) = form.submitted(amount.zip(description)) {
+        let income = NewIncome {
             amount,
-            payer,
             description,
-        }];
-        page.attempt(
-            Income {
-                items,
-                reverses: None,
+            payer,
+            date,
+        };
+        let draft = books::record_income(cx, group, income, &req.csrf).await;
+        page.attempt(sign_entry(req, draft).await);
+    }
+    page.check(&form);
+    form
+}
+
+/// Handles and returns the form that reverses one item of income. Returns `None` if there is none to reverse.
+pub(super) async fn reversal_form<'a>(page: &mut Page<'a>, group: &Group) -> Option<Form<'a>> {
+    let req = page.req;
+    let items = books::reversible(req.services(), group);
+    items.first()?;
+    let mut form = Form::new(req, "reverse");
+    let chosen = form.choice(
+        "reversed",
+        items.into_iter().map(|(id, label)| (id.clone(), id, label)),
+    );
+    if let Some(id) = form.submitted(chosen) {
+        let draft = books::reverse_income(req.services(), group, &id, &req.csrf).await;
+        page.attempt(sign_entry(req, draft).await);
+    }
+    page.check(&form);
+    Some(form)
+}
+
+/// Handles and returns the form that records all the income that only the bank shows.
+pub(super) async fn missing_form<'a>(page: &mut Page<'a>, group: &Group) -> Form<'a> {
+    let req = page.req;
+    let form = Form::new(req, "record-missing");
+    if form.is_sent() {
+        let draft = books::record_missing(req.services(), group, &req.csrf).await;
+        page.attempt(sign_entry(req, draft).await);
+    }
+    form
+}
+
+/// Handles and returns the form that replaces the stored statement.
+pub(super) async fn import_form<'a>(page: &mut Page<'a>, group: &Group) -> Form<'a> {
+    let req = page.req;
+    let mut form = Form::new(req, "import-statement");
+    let name = form.file(MAX_TITLE);
+    form.describe_as("statement");
+    if form.submitted(name).is_some() {
+        match books::import_statement(req.services(), group, &req.file).await {
+            Ok(()) => page.attempt(Ok(Answer::redirect(format!("{}#bank", req.uri.path())))),
+            Err(error) if error.code == UNREADABLE_STATEMENT => {
+                form.add_error("file", error.detail)
             }
-            .record(req, group, denom)
-            .await,
-        );
+            Err(error) => page.refusal(&error.into()),
+        }
     }
     page.check(&form);
     form
@@ -143,116 +117,4 @@ impl Form<'_> {
         self.in_unit(words.denomination(denom));
         amount
     }
-}
-
-/// Handles and returns the form that reverses one item of income. Returns `None` if there is none to reverse.
-pub(super) async fn reversal_form<'a>(
-    page: &mut Page<'a>,
-    group: &Group,
-    denom: &str,
-    lines: &[Line<'_>],
-) -> Option<Form<'a>> {
-    const MAX_OFFERED: usize = 500;
-    let (req, mut form) = (page.req, Form::new(page.req, "reverse"));
-    let waiting = group.history.pending_entries().filter_map(|one| {
-        Income::find(req, group, &one.entry.reference, &one.entry.amount)?.reverses
-    });
-    let waiting: Vec<_> = waiting.collect();
-    let options = lines.iter().rev().filter_map(|line| match &line.source {
-        Source::Item { id, item, .. } if line.movement.is_incoming && !waiting.contains(id) => {
-            Some((
-                (*id, item),
-                format!("{}-{}", id.0.hex(), id.1),
-                item.in_words(req, group, denom),
-            ))
-        }
-        _ => None,
-    });
-    let options: Vec<_> = options.take(MAX_OFFERED).collect();
-    options.first()?;
-    let chosen = form.choice("reversed", options);
-    if let Some((id, item)) = form.submitted(chosen) {
-        let items = vec![IncomeItem {
-            is_imported: false,
-            date: today(req),
-            ..item.clone()
-        }];
-        page.attempt(
-            Income {
-                items,
-                reverses: Some(id),
-            }
-            .record(req, group, denom)
-            .await,
-        );
-    }
-    page.check(&form);
-    Some(form)
-}
-
-/// Handles and returns the forms that confirm or discard the waiting entries.
-pub(super) async fn to_confirm<'a>(
-    page: &mut Page<'a>,
-    group: &Group,
-    own: &SeatView,
-) -> Vec<Pending<'a>> {
-    let (req, words, mut all) = (page.req, &page.req.words, Vec::new());
-    for RecordedEntry {
-        entry,
-        seat,
-        height,
-        ..
-    } in group.history.pending_entries()
-    {
-        let items = match Income::find(req, group, &entry.reference, &entry.amount) {
-            Some(income) => Vec::from_iter(
-                income
-                    .items
-                    .iter()
-                    .map(|item| item.in_words(req, group, &entry.amount.denom)),
-            ),
-            None => vec![words.foreign(&describe(req, &entry.reference))],
-        };
-        let (amount, may_confirm) = (words.money(&entry.amount), *seat != own.seat);
-        let id = format!("{height}-{}", crate::token::id_of(&entry.reference));
-        let mut form = Form::about(
-            req,
-            if may_confirm {
-                "confirm-entry"
-            } else {
-                "discard-entry"
-            },
-            id,
-        );
-        if may_confirm {
-            form.button("discard-entry");
-        }
-        if let Some(wallet) = req.wallet.as_ref().filter(|_| form.is_sent()) {
-            let entry = entry.clone();
-            let (act, name) = match may_confirm && req.form_value("button") != "discard-entry" {
-                true => (ExecuteMsg::ConfirmEntry(entry), "submit-confirm-entry"),
-                false => (ExecuteMsg::DiscardEntry(entry), "submit-discard-entry"),
-            };
-            let summary = vec![("amount", amount.clone()), ("entries", items.join("\n"))];
-            page.attempt(signing::order(req, group, wallet, act, name.to_owned(), summary).await);
-        }
-        let key = if entry.reversal {
-            "pending-reversal"
-        } else {
-            "pending-income"
-        };
-        all.push(Pending {
-            reference: entry.reference.clone(),
-            heading: say!(
-                words,
-                key,
-                amount = amount,
-                name = req.member_name(group, *seat)
-            ),
-            items,
-            may_confirm,
-            form: own.standing.is_core().then_some(form),
-        });
-    }
-    all
 }

@@ -1,27 +1,39 @@
-//! The bookkeeping screen: entries to confirm, payments to make, the bank's statement, and the bookkeeper's export.
-
-use std::collections::HashMap;
+//! The bookkeeping screen: the outstanding work, income, the bank's statement, and the bookkeeper's export.
 
 use askama::Template;
 use folkmoot_journal::Group;
-use folkmoot_protocol::site::{BankComparison, BooksItem, BooksStatus};
+use folkmoot_services::books::{self, LedgerKind, LedgerRow, Reconciliation, Status};
+use folkmoot_words::say;
 
-use super::debts::{self, Debt};
-use super::income::{self, Pending, date_of};
-use super::lines::{ENTRY, Line, in_force, itemise};
-use super::payments::{self, Due, Made};
-use super::statement;
+use super::income;
+use super::work::Work;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Form, Page, Text};
+
+const COLUMNS: [&str; 10] = [
+    "date",
+    "type",
+    "who",
+    "description",
+    "in",
+    "out",
+    "currency",
+    "paid",
+    "reference",
+    "proposal",
+];
 
 #[derive(Template)]
 #[template(path = "screens/books.html")]
 struct Screen<'a> {
     req: &'a RequestContext,
-    pending: Vec<Pending<'a>>,
-    due: Vec<Due<'a>>,
-    debts: Vec<Debt<'a>>,
-    bank: Option<BankComparison>,
+    lead: String,
+    work: Work<'a>,
+    /// False for a joint group, whose money is on its account holder's statement.
+    has_account: bool,
+    /// A sentence for each joint group whose money is in this account.
+    held: Vec<String>,
+    bank: Option<Reconciliation>,
     /// `None` unless the visitor keeps the books.
     forms: Option<Forms<'a>>,
 }
@@ -29,168 +41,85 @@ struct Screen<'a> {
 struct Forms<'a> {
     income: Form<'a>,
     import: Form<'a>,
-    /// Records all the income that only the bank shows.
     record_missing: Form<'a>,
     reverse: Option<Form<'a>>,
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
-    let (group, mut page) = (req.group()?, Page::named(req, "books"));
-    let (own, denom) = (req.member_of(group)?, super::require_books(req, group)?);
-    let (lines, made) = (itemise(req, group), payments::made(req, group).await?);
-    export(&mut page, group, &denom, &lines, &made);
-    let (lines, is_keeper, mut due) = (
-        in_force(lines),
-        super::is_keeper(req, group, own),
-        Vec::new(),
-    );
-    for line in lines
-        .iter()
-        .filter(|line| payments::is_due(&line.movement, line.repeat, &made))
-    {
-        due.push(payments::due(&mut page, group, own, line).await?);
+    let group = req.group()?;
+    let mut page = Page::named(req, "books");
+    if req.query_param("table") == "books" {
+        let rows = books::ledger(req.services(), group).await?;
+        page.export("books", COLUMNS, rows, |row| cells(req, group, row));
+        return page.finish();
     }
-    let comparison = statement::compare(req, group, &denom, &lines, &made).await?;
-    let mut forms = None;
-    if is_keeper {
-        let record_missing = Form::new(req, "record-missing");
-        let missing = comparison.as_ref().map(|one| &one.missing);
-        if let Some(income) =
-            missing.filter(|one| record_missing.is_sent() && !one.items.is_empty())
-        {
-            page.attempt(income.record(req, group, &denom).await);
-        }
-        forms = Some(Forms {
-            income: income::form(&mut page, group, &denom).await,
-            import: statement::import_form(&mut page, group, &denom).await,
-            record_missing,
-            reverse: income::reversal_form(&mut page, group, &denom, &lines).await,
-        });
+    let status = books::status(req.services(), group).await?;
+    if req.wants_json() && req.posted.is_empty() {
+        return Ok(Answer::json(books::released_status(&req.words, &status)));
     }
-    if !req.query_param("paid").is_empty() {
-        page.success(req.t("marked-paid"));
-    }
-    let bank = comparison.map(|mut found| {
-        if !is_keeper {
-            found.missing.items.clear();
-            found.unexplained.clear();
-        }
-        let missing = found.missing.items.iter();
-        BankComparison {
-            agrees: found.agrees,
-            summary: found.summary,
-            missing: missing
-                .map(|item| item.in_words(req, group, &denom))
-                .collect(),
-            unexplained: found.unexplained,
-            absent: found.absent,
-        }
-    });
-    let pending = income::to_confirm(&mut page, group, own).await;
-    let debts = debts::list(&mut page, group, is_keeper).await;
+    let forms = Forms {
+        income: income::form(&mut page, group, &req.usual_denom(group)).await,
+        import: income::import_form(&mut page, group).await,
+        record_missing: income::missing_form(&mut page, group).await,
+        reverse: income::reversal_form(&mut page, group).await,
+    };
     let screen = Screen {
         req,
-        debts,
-        pending,
-        due,
-        bank,
-        forms,
+        work: Work::new(&mut page, group, &status).await,
+        lead: match &status.joint {
+            Some(joint) => say!(
+                req.words,
+                "books-lead-joint",
+                group = req.words.quoted(&joint.account_holder.name)
+            ),
+            None => req.t("books-lead"),
+        },
+        has_account: status.joint.is_none(),
+        held: held(req, &status),
+        forms: status.may_record.then_some(forms),
+        bank: status.bank,
     };
-    if req.wants_json() && req.posted.is_empty() {
-        return Ok(screen.into_json());
-    }
     page.screen(&screen);
     page.finish()
 }
 
-impl Screen<'_> {
-    /// Returns the screen's contents for `folkmoot books status`.
-    fn into_json(self) -> Answer {
-        let to_confirm = self.pending.into_iter().map(|one| BooksItem {
-            id: one.reference,
-            heading: one.heading,
-            details: one.items,
-        });
-        let to_pay = self.due.into_iter().map(|one| {
-            let links = one.links.into_iter().map(|link| link.text);
-            BooksItem {
-                id: one.key,
-                heading: one.heading,
-                details: links.chain(one.bank_details).chain(one.warning).collect(),
-            }
-        });
-        let status = BooksStatus {
-            to_confirm: to_confirm.collect(),
-            to_pay: to_pay.collect(),
-            debts: self.debts.into_iter().map(|one| one.text).collect(),
-            bank: self.bank,
-        };
-        Answer::json(status)
-    }
+fn held(req: &RequestContext, status: &Status) -> Vec<String> {
+    let words = &req.words;
+    let sentences = status.held.iter().map(|held| {
+        say!(
+            words,
+            "books-held",
+            amount = words.money(&held.money.coin()),
+            venture = words.quoted(&held.venture.name)
+        )
+    });
+    sentences.collect()
 }
 
-fn export(
-    page: &mut Page<'_>,
-    group: &Group,
-    denom: &str,
-    lines: &[Line<'_>],
-    made: &HashMap<String, Made>,
-) {
-    let req = page.req;
-    let columns = [
-        "date",
-        "type",
-        "who",
-        "description",
-        "in",
-        "out",
-        "currency",
-        "paid",
-        "reference",
-        "proposal",
-    ];
-    let own = lines
-        .iter()
-        .filter(|line| line.movement.coin.denom == denom);
-    page.export(
-        "books",
-        columns,
-        own,
-        |Line {
-             movement,
-             party,
-             description,
-             repeat,
-             ..
-         }| {
-            let amount = |is_it: bool| {
-                Some(req.amount(&movement.coin))
-                    .filter(|_| is_it)
-                    .unwrap_or_default()
-            };
-            let kind = match (movement.is_incoming, movement.cause == ENTRY) {
-                (true, _) => "income",
-                (false, true) => "reversal",
-                (false, false) => "payment",
-            };
-            let made = made.get(&payments::key(movement, *repeat));
-            let who = party
-                .clone()
-                .unwrap_or_else(|| req.address_link(group, &movement.other).text);
-            [
-                Text::of(date_of(req, movement.at)),
-                Text::of(kind),
-                who.into(),
-                description.clone().unwrap_or_default().into(),
-                amount(movement.is_incoming),
-                amount(!movement.is_incoming),
-                req.words.denomination(denom).into(),
-                made.map(|made| Text::of(date_of(req, made.at)))
-                    .unwrap_or_default(),
-                made.map(|made| Text::of(&made.reference))
-                    .unwrap_or_default(),
-                movement.proposal.map(Text::of).unwrap_or_default(),
-            ]
+fn cells(req: &RequestContext, group: &Group, row: LedgerRow) -> [Text; 10] {
+    let coin = row.money.coin();
+    let day = |at| Text::of(books::date_of(req.services(), at));
+    let amount_if = |applies: bool| match applies {
+        true => req.amount(&coin),
+        false => Text::default(),
+    };
+    [
+        day(row.at),
+        Text::of(match row.kind {
+            LedgerKind::Income => "income",
+            LedgerKind::Reversal => "reversal",
+            LedgerKind::Payment => "payment",
+        }),
+        match req.read_address(&row.party) {
+            Ok(address) => req.address_link(group, &address).text.into(),
+            Err(_) => row.party.into(),
         },
-    );
+        row.description.into(),
+        amount_if(row.is_incoming),
+        amount_if(!row.is_incoming),
+        req.words.denomination(&coin.denom).into(),
+        row.paid_at.map(day).unwrap_or_default(),
+        row.bank_reference.into(),
+        row.proposal.map(Text::of).unwrap_or_default(),
+    ]
 }

@@ -2,12 +2,9 @@
 
 use std::collections::HashSet;
 
-use folkmoot_api::action::Action;
-use folkmoot_api::books::is_booked;
-use folkmoot_journal::{Group, Movement, Proposal};
-use folkmoot_rules::Status;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_services::books::is_unpaid;
 
-use super::{lines, payments};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::RequestContext;
@@ -40,39 +37,12 @@ impl Unpaid {
         Self::among(req, &shown).await
     }
 
-    /// Whether one proposal is unpaid. It reads only the movements between the proposal's opening and its execution.
-    ///
-    /// The books are private, so this is false unless the visitor is a signed-in member.
     pub(crate) async fn check(
         req: &RequestContext,
         group: &Group,
         proposal: &Proposal,
     ) -> Result<bool, Refusal> {
-        let pays = |action: &Action| action.coins().iter().any(is_booked);
-        if proposal.view.status != Status::Executed
-            || !proposal.content.actions.iter().any(pays)
-            || req.member_of(group).is_err()
-        {
-            return Ok(false);
-        }
-        let (all, view) = (&group.history.movements, &proposal.view);
-        let later = &all[all.partition_point(|one| one.height < view.opened_height.0)..];
-        let mut blocks = later.chunk_by(|one, next| one.height == next.height);
-        let is_own =
-            |one: &Movement| one.proposal == Some(view.proposal) && payments::is_payment(one);
-        let block = blocks
-            .find(|block| block.iter().any(is_own))
-            .unwrap_or_default();
-        let own = lines::count_repeats(block).filter(|(one, _)| is_own(one));
-        let keys = Vec::from_iter(own.map(|(one, repeat)| payments::key(one, repeat)));
-        for key in keys {
-            let row = sqlx::query("SELECT at FROM payments_made WHERE grp = $1 AND payment = $2");
-            let row = row.bind(group.address()).bind(key);
-            if row.fetch_optional(req.site.db.readers()).await?.is_none() {
-                return Ok(true);
-            }
-        }
-        Ok(false)
+        Ok(is_unpaid(req.services(), group, proposal).await?)
     }
 
     pub(crate) fn chip(req: &RequestContext) -> Chip {

@@ -203,7 +203,7 @@ fn request_form(req: &RequestContext, group: &Group) -> Option<Answer> {
             .iter()
             .all(|name| req.query_param(name).is_empty());
     req.books_denom(group)
-        .filter(|_| is_blank && req.seat_in(group).is_some())?;
+        .filter(|_| is_blank && req.proposer_in(group).is_ok())?;
     let fields = [("title", "title"), ("text", "text"), ("pay-from", "role")];
     let fields = fields.map(|(name, source)| (name, req.query_param(source)));
     let fields = Vec::from_iter(fields.into_iter().filter(|(_, value)| !value.is_empty()));

@@ -4,6 +4,7 @@ use askama::Template;
 use folkmoot_api::msg::SeatView;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site::{MemberData, PersonalData};
+use folkmoot_services::books::erase_payee_names;
 use folkmoot_services::discussion::erase_posts_of;
 use folkmoot_services::register::is_erased;
 use folkmoot_words::say;
@@ -215,6 +216,7 @@ impl<'a> Owner<'a> {
             let email = sqlx::query("UPDATE invitees SET email = '' WHERE token = $1");
             email.bind(&invitee.token).execute(&mut *db).await?;
         }
+        erase_payee_names(db, group, self.seat.seat, self.since).await?;
         add_texts(db, group, &[], self.req.now()).await?;
         Ok(transaction.commit().await?)
     }

@@ -139,7 +139,7 @@ fn group_routes() -> Router<Pages> {
         .merge(election_routes())
         .route("/meetings/{id}", page!(discussion::meeting::show, await))
         .route("/house", page!(house::show))
-        .route("/treasury", page!(money::show))
+        .route("/treasury", page!(money::show, await))
         .route("/dues", page!(dues::show))
         .route("/delegations", page!(delegations::show))
         .route("/health", page!(health::show))
@@ -148,6 +148,7 @@ fn group_routes() -> Router<Pages> {
         .route("/privacy", page!(register::privacy::show, await))
         .route("/move", page!(transfer::show, await))
         .route("/books", page!(books::screen::show, await))
+        .route("/books/{kind}", page!(books::decisions::show, await))
         .route("/bank-details", page!(books::bank_details::show, await))
         .route("/payments/new", page!(books::request::show, await))
         .route(

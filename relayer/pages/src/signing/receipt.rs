@@ -180,6 +180,7 @@ fn next_step(req: &RequestContext, request: &SigningRequest, state: State) -> Op
                 paths::proposal(&request.group, *proposal),
             ));
         }
+        ExecuteMsg::JointEntry { .. } => return Some(req.nav_link("wizard-continue", form)),
         ExecuteMsg::Invite(_) => "invitations".to_owned(),
         ExecuteMsg::IssueInvitations { batch, .. }
             if state == State::Counted && name == "act-print-invitations" =>

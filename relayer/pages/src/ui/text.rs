@@ -2,7 +2,7 @@
 
 use askama::Template;
 use cosmwasm_std::Coin;
-use folkmoot_api::msg::{Cast, SeatView};
+use folkmoot_api::msg::Cast;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_protocol::reference::Reference;
 use folkmoot_rules::{BallotOptions, SeatId, Status, visible};
@@ -254,17 +254,7 @@ impl RequestContext {
 
     /// Returns a member's name, with their number only if another member's name could be mistaken for it.
     pub(crate) fn member_name(&self, group: &Group, seat: SeatId) -> String {
-        let seats = &group.state.seats;
-        let name = seats.get(seat).map_or("", |seat| &seat.name);
-        if Reference::parse(name).is_some() {
-            return say!(self.words, "member-number", seat = seat.to_string());
-        }
-        let is_namesake =
-            |other: &SeatView| other.seat != seat && other.name.eq_ignore_ascii_case(name);
-        match name.is_empty() || seats.held().any(is_namesake) {
-            true => format!("{} ({seat})", self.words.foreign(name)),
-            false => self.words.foreign(name),
-        }
+        folkmoot_services::books::member_name(&self.words, group, seat)
     }
 
     pub(crate) fn seat_link(&self, group: &Group, seat: SeatId) -> Text {

@@ -60,7 +60,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
             if is_booked(&amount) {
                 req.member_of(group)?;
             }
-            let lines = books::in_force(books::itemise(req, group)).into_iter();
+            let lines = books::in_force(books::itemise(req.services(), group)).into_iter();
             let movements: Vec<_> = lines.map(|line| line.movement.into_owned()).collect();
             let found = dues(&group.state.seats, &movements, &amount, &period);
             report = Some(self::report(&mut page, group, &amount, &found));

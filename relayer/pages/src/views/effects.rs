@@ -95,6 +95,10 @@ impl<'a> Effects<'a> {
         let departures = (actions.iter())
             .filter_map(|action| group.state.seats.departure(action))
             .map(|one| warning(words.departure(one.seat, &one.coins, one.address.as_deref())));
+        let in_joint_books = actions
+            .iter()
+            .flat_map(|action| books::consequences(req.services(), group, action));
+        let departures = departures.chain(in_joint_books.map(Text::from));
         Self {
             heading: Some(req.t(match actions {
                 [Action::Elect(_)] => "election-decides",
@@ -367,12 +371,16 @@ impl<'a> Effect<'a> {
         let group = req.any_group(group)?;
         let coins = words.list(amount.iter().map(|coin| words.money(coin)));
         if let Some(payment) =
-            books::Payment::find(req, group, to).filter(|_| amount.iter().all(is_booked))
+            books::Payment::find(req.services(), group, to).filter(|_| amount.iter().all(is_booked))
         {
-            let name = payment.payee.name(req, group);
+            let name = payment.payee.name(req.services(), group);
             return Some(Self {
                 summary: say!(words, "pay-member", coins = coins, name = name),
-                details: Vec::from_iter(payment.receipt_link(req, group)),
+                details: Vec::from_iter(
+                    payment
+                        .receipt_file()
+                        .map(|file| books::receipt_link(req, group.address(), &file)),
+                ),
                 ..Self::default()
             });
         }

@@ -289,8 +289,8 @@ fn concentration(page: &mut Page<'_>, group: &Group, payees: &mut Facts) -> Tabl
 }
 
 fn payee(req: &RequestContext, group: &Group, address: &str) -> Text {
-    let name = match Payment::find(req, group, address) {
-        Some(payment) => payment.payee.name(req, group),
+    let name = match Payment::find(req.services(), group, address) {
+        Some(payment) => payment.payee.name(req.services(), group),
         None => ledger::party(req, group, address).1,
     };
     req.address_link(group, address).shown_as(name)

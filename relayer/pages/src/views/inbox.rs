@@ -63,7 +63,7 @@ pub(crate) async fn all(req: &RequestContext) -> Result<Vec<Item>, Refusal> {
                 all.push(Item::chore(req, group, "new-backup", "", link));
             }
 
-            for (what, key, link) in books::tasks(req, group, seat).await? {
+            for (what, key, link) in books::tasks(req, group).await? {
                 all.push(Item::chore(req, group, what, &key, link));
             }
         }

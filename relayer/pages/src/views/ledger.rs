@@ -66,7 +66,8 @@ impl<'a> Ledger<'a> {
                 || proposal.map_or_else(|| has(&cause(req, one).text), |it| has(&it.view.title))
                 || has_digit && (has(&words.coin(&one.coin)) || has(&words.money(&one.coin)))
         };
-        let found = books::latest_lines(req, group).filter(|one| sought.is_empty() || matches(one));
+        let found = books::latest_lines(req.services(), group)
+            .filter(|one| sought.is_empty() || matches(one));
         let (shown, pager) = page.paginate_lazily("movements", found);
         let warnings = [
             (history.missing_to).map(|height| say!(words, "history-missing", height = height)),
@@ -169,7 +170,7 @@ fn cause(req: &RequestContext, one: &Movement) -> Text {
 fn export(page: &mut Page<'_>, group: &Group) {
     let req = page.req;
     let columns = ["when", "who", "why", "in", "out", "balance", "denomination"];
-    let lines = books::latest_lines(req, group);
+    let lines = books::latest_lines(req.services(), group);
     page.export("movements", columns, lines, |line| {
         let one = line.movement.as_ref();
         let proposal = one.proposal.and_then(|id| group.proposal(id));

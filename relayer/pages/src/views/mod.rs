@@ -19,6 +19,7 @@ mod holdings;
 pub(crate) mod home;
 pub(crate) mod house;
 pub(crate) mod inbox;
+mod joint_money;
 mod landing;
 mod ledger;
 pub(crate) mod members;

@@ -4,11 +4,12 @@ use askama::Template;
 use cosmwasm_std::Coin;
 use folkmoot_api::msg::{Claimant, TreasurySum};
 use folkmoot_journal::Group;
+use folkmoot_services::books::{joint_summary, partners_denom};
 
 use super::budgets::{self, Budget};
 use super::ledger::{self, Ledger};
 use super::spending::spending;
-use super::{cards, treasury};
+use super::{cards, joint_money, treasury};
 use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Avatar, Link, Page, Pager, Progress, ProposalCard, StepChart, Text, Timeline};
@@ -24,6 +25,8 @@ struct Screen<'a> {
     req: &'a RequestContext,
     request: Link,
     add: Link,
+    /// Set for a joint group that could keep books.
+    start_books: Option<String>,
     other_actions: Vec<Text>,
     /// The group's usual currency comes first.
     balances: Vec<Balance>,
@@ -51,10 +54,15 @@ struct Holdings {
     actions: Vec<Text>,
 }
 
-pub(crate) fn show(req: &RequestContext) -> Reply {
+pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, mut page) = (req.group()?, Page::named(req, "treasury"));
     page.warn_if_frozen(group);
     treasury::export(&mut page, group);
+    if let Some(joint) =
+        joint_summary(req.services(), group).filter(|_| req.query_param("view") != "coins")
+    {
+        return joint_money::show(page, joint, pending(req, group)).await;
+    }
     let (mut sums, own) = (treasury::sums(group), &req.usual_denom(group));
     sums.retain(|sum| sum.balance.denom == *own || !sum.balance.amount.is_zero());
     sums.sort_by_key(|sum| (sum.balance.amount.is_zero(), sum.balance.denom != *own));
@@ -80,6 +88,9 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         req,
         request: req.nav_link("money-request", paths::below(group.address(), request)),
         add: req.nav_link(add_label, paths::below(group.address(), add)),
+        start_books: partners_denom(req.services(), group)
+            .is_ok()
+            .then(|| paths::below(group.address(), "books/start")),
         other_actions: other_actions(req, group),
         balances: (sums.iter().take(MAX_CARDS))
             .map(|sum| Balance::new(req, group, sum))

@@ -14,10 +14,10 @@ const MAX_QUERY_TERMS: usize = 32;
 const FIRST_UNSPACED: char = '\u{e00}';
 
 /// Words that must all occur, in any order. Case and accents don't matter.
-pub(crate) struct Query(Vec<String>);
+pub struct Query(Vec<String>);
 
 impl Query {
-    pub(crate) fn new(typed: &str) -> Self {
+    pub fn new(typed: &str) -> Self {
         let typed = simplified(&clean(typed));
         let mut words: Vec<_> = typed.split_whitespace().map(str::to_owned).collect();
         words.sort_unstable();
@@ -25,19 +25,19 @@ impl Query {
         Self(words)
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     /// Returns the prefixes to look up in a full-text index. Check the results with [`Self::matches`].
-    pub(crate) fn terms(&self) -> Vec<String> {
+    pub fn terms(&self) -> Vec<String> {
         let mut terms = terms_of(&self.0.join(" "));
         terms.truncate(MAX_QUERY_TERMS);
         terms
     }
 
     /// Whether each word occurs in at least one of the texts. An empty query matches everything.
-    pub(crate) fn matches(&self, texts: &[&str]) -> bool {
+    pub fn matches(&self, texts: &[&str]) -> bool {
         self.is_empty() || {
             let texts = Vec::from_iter(texts.iter().copied().map(simplified));
             self.0
@@ -48,7 +48,7 @@ impl Query {
 }
 
 /// Returns the whole words of a text, without case or accents.
-pub(crate) fn words_of(text: &str) -> HashSet<String> {
+pub fn words_of(text: &str) -> HashSet<String> {
     let text = simplified(text);
     let words = text.split(|character: char| !character.is_alphanumeric());
     words
@@ -59,7 +59,7 @@ pub(crate) fn words_of(text: &str) -> HashSet<String> {
 
 /// Returns a text's distinct terms for a full-text index: its words, and each emoji or character of a script without
 /// spaces. The terms are stored, so a change here needs a migration that clears them.
-pub(crate) fn terms_of(text: &str) -> Vec<String> {
+pub fn terms_of(text: &str) -> Vec<String> {
     let text = simplified(text);
     let words = text
         .split(|one: char| one >= FIRST_UNSPACED || !one.is_alphanumeric())

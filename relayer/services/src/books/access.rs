@@ -1,0 +1,132 @@
+//! Who may read and keep a group's books.
+
+use folkmoot_api::books::{self, Entry, TREASURER_ROLE};
+use folkmoot_api::joint_books::{EntryStep, VentureStage};
+use folkmoot_api::msg::{ExecuteMsg, SeatView};
+use folkmoot_journal::Group;
+
+use super::custody::{self, NOW};
+use super::types::Order;
+use crate::context::Context;
+use crate::error::Error;
+use crate::membership::{group_in_seat, has_joined, memberships};
+
+/// Returns the denomination of a group's books, if it keeps any.
+pub fn denom(cx: Context<'_>, group: &Group) -> Option<String> {
+    if let Some(joint) = group.joint_books() {
+        return Some(joint.denom.clone());
+    }
+    let chosen = cx.profile(group).currency;
+    if !chosen.is_empty() {
+        return Some(books::denom(&chosen));
+    }
+    let mut held = group.state.treasury.sums.iter().map(|sum| &sum.balance);
+    Some(held.find(|coin| books::is_booked(coin))?.denom.clone())
+}
+
+/// Whether the caller belongs to a group, directly or through its partners.
+pub(super) fn belongs_to(cx: Context<'_>, group: &Group) -> bool {
+    let through_partner = |wallet| !memberships(cx.chain, wallet, group.address()).is_empty();
+    cx.member_of(group).is_ok() || cx.caller.wallet().is_some_and(through_partner)
+}
+
+/// Returns the denomination of books that the caller may read.
+pub(super) fn require_books(cx: Context<'_>, group: &Group) -> Result<String, Error> {
+    // The last partners of a closed venture go on reading it.
+    let reads_joint = group.joint_books().is_some() && cx.readable.contains_key(group.address());
+    if !reads_joint && !belongs_to(cx, group) {
+        return Err(Error::members_only());
+    }
+    denom(cx, group).ok_or_else(|| Error::missing("no-books"))
+}
+
+/// Returns the denomination of the caller's own books, if they accept entries and payments.
+pub fn require_running(cx: Context<'_>, group: &Group) -> Result<String, Error> {
+    let denom = require_books(cx, group)?;
+    match is_running(group) {
+        true if !belongs_to(cx, group) => Err(Error::members_only()),
+        true => Ok(denom),
+        false => Err(Error::conflict("books-not-open")),
+    }
+}
+
+/// False for a joint group that is still forming, or has ended.
+pub(super) fn is_running(group: &Group) -> bool {
+    let books = group.joint_books();
+    books.is_none_or(|books| matches!(books.stage, VentureStage::Running {}))
+}
+
+/// Returns the caller's seat if they keep an ordinary group's books: as a treasurer, or as a core member while there is none.
+pub(super) fn keeper<'g>(cx: Context<'_>, group: &'g Group) -> Option<&'g SeatView> {
+    let seat = cx.member_of(group).ok()?;
+    let is_keeper = match group.holders_of(TREASURER_ROLE, cx.now()) {
+        treasurers if treasurers.is_empty() => seat.standing.is_core(),
+        treasurers => treasurers.contains(&seat.seat),
+    };
+    (is_keeper && group.joint_books().is_none()).then_some(seat)
+}
+
+pub(super) const fn treasurer_only() -> Error {
+    Error::forbidden("treasurer-only")
+}
+
+/// Whether the caller keeps the bank account that holds a group's money.
+pub(super) fn acts_for(cx: Context<'_>, group: &Group) -> bool {
+    keeper(cx, custody::bank_of(cx.chain, group)).is_some()
+}
+
+/// Returns the partners for which the caller acts in a joint group's books, the account holder first.
+pub(super) fn own_partners<'a>(cx: Context<'a>, joint: &Group) -> Vec<&'a Group> {
+    let seats = joint.state.seats.held().filter(|seat| has_joined(seat));
+    let partners = seats.filter_map(|seat| group_in_seat(cx.chain, seat));
+    let mut own = Vec::from_iter(partners.filter(|partner| acts_for(cx, partner)));
+    own.sort_by_key(|partner| !is_account_holder(joint, partner.address()));
+    own
+}
+
+pub(super) fn is_account_holder(joint: &Group, address: &str) -> bool {
+    let books = joint.joint_books();
+    books.is_some_and(|books| books.account_holder == address)
+}
+
+/// Returns the group in whose name the caller records entries: the group itself, or one of its partners.
+pub(super) fn recorder<'a>(cx: Context<'a>, group: &'a Group) -> Option<&'a Group> {
+    match group.joint_books() {
+        Some(_) if is_running(group) => own_partners(cx, group).first().copied(),
+        _ => keeper(cx, group).map(|_| group),
+    }
+}
+
+/// Builds the order that records an entry in the name of a [`recorder`].
+pub(super) fn record_order(
+    cx: Context<'_>,
+    group: &Group,
+    recorder: &Group,
+    entry: Entry,
+) -> Order {
+    match group.joint_books() {
+        Some(_) => joint_order(cx, group, recorder, EntryStep::Record, entry),
+        None => own_order(group, ExecuteMsg::RecordEntry(entry)),
+    }
+}
+
+pub(super) fn own_order(group: &Group, message: ExecuteMsg) -> Order {
+    let group = group.address().to_owned();
+    Order { group, message }
+}
+
+/// Builds the order with which a partner's treasurer takes a step in a joint group's books.
+pub(super) fn joint_order(
+    cx: Context<'_>,
+    joint: &Group,
+    partner: &Group,
+    step: EntryStep,
+    entry: Entry,
+) -> Order {
+    let downwards = std::iter::once(joint).chain(custody::holders(cx.chain, partner, NOW));
+    let mut path = Vec::from_iter(downwards.map(|group| group.address().to_owned()));
+    let group = path.pop().unwrap_or_default();
+    path.reverse();
+    let message = ExecuteMsg::JointEntry { path, step, entry };
+    Order { group, message }
+}

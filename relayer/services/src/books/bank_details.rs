@@ -1,0 +1,97 @@
+//! Where a member is repaid. A change is signed, and waits for the group's key notice, so that a thief with a signed-in
+//! phone can't redirect a payment.
+
+use folkmoot_api::msg::{SeatView, WalletSignature};
+use folkmoot_journal::Group;
+use folkmoot_protocol::site::BankDetails;
+use folkmoot_rules::SeatId;
+use serde_json::json;
+
+use crate::context::Context;
+use crate::error::Error;
+
+/// Returns the details that a current key of the seat has signed. A recovery therefore clears what a thief has set.
+pub(super) async fn load(
+    cx: Context<'_>,
+    group: &Group,
+    seat: &SeatView,
+) -> Result<BankDetails, Error> {
+    let rows = sqlx::query_as(
+        "SELECT holds_from, details, wallet FROM bank_details WHERE grp = $1 AND seat = $2 ORDER BY holds_from",
+    );
+    let rows = rows.bind(group.address()).bind(i64::from(seat.seat.0));
+    let rows: Vec<(i64, String, String)> = rows.fetch_all(cx.db.readers()).await?;
+    let mut saved = BankDetails::default();
+    for (from, details, _) in rows
+        .into_iter()
+        .filter(|(.., key)| seat.holder.keys().contains(&key.as_str()))
+    {
+        match from.cast_unsigned() {
+            from if from <= cx.now() => saved.current = Some(details),
+            from => (saved.changes_at, saved.announced) = (Some(from), details),
+        }
+    }
+    Ok(saved)
+}
+
+/// Stores signed details. A member's first details hold at once, and later ones replace any that are only announced.
+/// The signatures must have been verified.
+pub async fn save(
+    cx: Context<'_>,
+    group: &str,
+    seat: SeatId,
+    details: &str,
+    (text, signatures): (&str, &[WalletSignature]),
+) -> Result<(), Error> {
+    let group = cx.chain.group(group).ok_or_else(Error::members_only)?;
+    let signer = signatures.first().map_or("", |one| one.wallet.key());
+    let member = group
+        .state
+        .seats
+        .of(signer)
+        .filter(|member| member.seat == seat);
+    let member = member.ok_or_else(Error::members_only)?;
+    if group.is_frozen(seat, cx.now()) {
+        return Err(Error::conflict("frozen"));
+    }
+    cancel(cx, group, seat).await?;
+    let from = match load(cx, group, member).await?.current {
+        Some(_) => group.state.about.charter.charter.key_notice.after(cx.now()),
+        None => cx.now(),
+    };
+    let insert = sqlx::query(
+        "INSERT INTO bank_details (grp, seat, holds_from, details, wallet, proof) VALUES ($1, $2, $3, $4, $5, $6) \
+         ON CONFLICT (grp, seat, holds_from) DO UPDATE SET details = $4, wallet = $5, proof = $6",
+    );
+    let insert = insert
+        .bind(group.address())
+        .bind(i64::from(seat.0))
+        .bind(from.cast_signed())
+        .bind(details);
+    let insert = insert
+        .bind(signer)
+        .bind(json!({ "text": text, "signatures": signatures }).to_string());
+    insert.execute(cx.db.writer()).await?;
+    Ok(())
+}
+
+async fn cancel(cx: Context<'_>, group: &Group, seat: SeatId) -> Result<(), Error> {
+    let delete =
+        sqlx::query("DELETE FROM bank_details WHERE grp = $1 AND seat = $2 AND holds_from > $3");
+    let delete = delete
+        .bind(group.address())
+        .bind(i64::from(seat.0))
+        .bind(cx.now().cast_signed());
+    delete.execute(cx.db.writer()).await?;
+    Ok(())
+}
+
+/// Returns the caller's details.
+pub async fn own(cx: Context<'_>, group: &Group) -> Result<BankDetails, Error> {
+    load(cx, group, cx.member_of(group)?).await
+}
+
+/// Cancels an announced change of the caller's details.
+pub async fn cancel_change(cx: Context<'_>, group: &Group) -> Result<(), Error> {
+    cancel(cx, group, cx.member_of(group)?.seat).await
+}

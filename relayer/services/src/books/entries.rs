@@ -1,0 +1,172 @@
+//! The entries that are waiting for a second member, or for a second partner.
+
+use folkmoot_api::action::Action;
+use folkmoot_api::joint_books::EntryStep;
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_journal::{Group, RecordedEntry};
+use folkmoot_words::say;
+
+use super::access::{
+    is_account_holder, joint_order, own_order, own_partners, require_books, treasurer_only,
+};
+use super::decisions::{proposal_of, propose};
+use super::names::member_name;
+use super::records::{Income, describe};
+use super::types::{EntryToConfirm, Order};
+use crate::context::Context;
+use crate::error::Error;
+use crate::membership::has_joined;
+
+/// The way in which the caller can confirm an entry.
+enum Confirmer<'a> {
+    Member,
+    Partner(&'a Group),
+    Decision,
+}
+
+fn is_core_member(cx: Context<'_>, group: &Group) -> bool {
+    cx.member_of(group).is_ok_and(|own| own.standing.is_core())
+}
+
+fn needs_decision(group: &Group, recorded: &RecordedEntry) -> bool {
+    let mut partners = group.state.seats.held().filter(|seat| has_joined(seat));
+    group.joint_books().is_some() && partners.all(|seat| seat.seat == recorded.seat)
+}
+
+/// Whether these actions confirm the entry, or ask for permission to propose that.
+fn confirms(actions: &[Action], recorded: &RecordedEntry) -> bool {
+    actions.iter().any(|action| match action {
+        Action::ConfirmEntry(entry) => **entry == recorded.entry,
+        Action::ProposeUpstream { proposal, .. } => confirms(&proposal.actions, recorded),
+        _ => false,
+    })
+}
+
+fn confirmer<'a>(
+    cx: Context<'a>,
+    group: &Group,
+    recorded: &RecordedEntry,
+) -> Option<Confirmer<'a>> {
+    if group.joint_books().is_none() {
+        let is_other = cx.member_of(group).ok()?.seat != recorded.seat;
+        return (is_other && is_core_member(cx, group)).then_some(Confirmer::Member);
+    }
+    let mut own = own_partners(cx, group).into_iter();
+    if needs_decision(group, recorded) {
+        let mut proposals = group.unfinished().chain(own.next()?.unfinished());
+        let is_proposed = proposals.any(|proposal| confirms(&proposal.content.actions, recorded));
+        return (!is_proposed).then_some(Confirmer::Decision);
+    }
+    let recorder = *group
+        .state
+        .seats
+        .get(recorded.seat)?
+        .holder
+        .keys()
+        .first()?;
+    let partner = own.find(|partner| {
+        partner.address() != recorder
+            && (is_account_holder(group, recorder) || is_account_holder(group, partner.address()))
+    });
+    partner.map(Confirmer::Partner)
+}
+
+fn discard_order(cx: Context<'_>, group: &Group, recorded: &RecordedEntry) -> Option<Order> {
+    let entry = recorded.entry.clone();
+    if group.joint_books().is_none() {
+        return is_core_member(cx, group)
+            .then(|| own_order(group, ExecuteMsg::DiscardEntry(entry)));
+    }
+    let partner = *own_partners(cx, group).first()?;
+    Some(joint_order(cx, group, partner, EntryStep::Discard, entry))
+}
+
+fn details(cx: Context<'_>, group: &Group, recorded: &RecordedEntry) -> Vec<String> {
+    let entry = &recorded.entry;
+    match Income::find(cx, group, &entry.reference, &entry.amount) {
+        Some(income) => income.in_words(cx, group, &entry.amount.denom),
+        None => vec![cx.words.foreign(&describe(cx, &entry.reference))],
+    }
+}
+
+pub(super) fn list(cx: Context<'_>, group: &Group) -> Vec<EntryToConfirm> {
+    let items = group.history.pending_entries().map(|recorded| {
+        let entry = &recorded.entry;
+        let key = match entry.reversal {
+            true => "pending-reversal",
+            false => "pending-income",
+        };
+        EntryToConfirm {
+            id: entry.reference.clone(),
+            heading: say!(
+                cx.words,
+                key,
+                amount = cx.words.money(&entry.amount),
+                name = member_name(cx.words, group, recorded.seat)
+            ),
+            details: details(cx, group, recorded),
+            money: (&entry.amount).into(),
+            reversal: entry.reversal,
+            recorded_by: recorded.seat,
+            height: recorded.height,
+            may_confirm: confirmer(cx, group, recorded).is_some(),
+            may_discard: discard_order(cx, group, recorded).is_some(),
+            needs_decision: needs_decision(group, recorded),
+        }
+    });
+    items.collect()
+}
+
+/// Whether an entry is on the caller's to-do list. Any core member can confirm, but a group with officers asks only them.
+pub(super) fn is_asked(cx: Context<'_>, group: &Group, recorded: &RecordedEntry) -> bool {
+    match confirmer(cx, group, recorded) {
+        Some(Confirmer::Member) => {
+            let holders = group
+                .state
+                .about
+                .roles
+                .iter()
+                .flat_map(|role| &role.holders);
+            let mut officers = Vec::from_iter(holders.map(|holder| holder.seat));
+            officers.retain(|seat| *seat != recorded.seat);
+            officers.is_empty()
+                || cx
+                    .member_of(group)
+                    .is_ok_and(|own| officers.contains(&own.seat))
+        }
+        other => other.is_some(),
+    }
+}
+
+fn find<'g>(cx: Context<'_>, group: &'g Group, id: &str) -> Result<&'g RecordedEntry, Error> {
+    require_books(cx, group)?;
+    let mut waiting = group.history.pending_entries();
+    let found = waiting.find(|recorded| recorded.entry.reference == id);
+    found.ok_or_else(|| Error::missing("not-waiting"))
+}
+
+/// For a sole partner's own entry, the order is a proposal.
+pub fn confirm_entry(cx: Context<'_>, group: &Group, id: &str) -> Result<Order, Error> {
+    let recorded = find(cx, group, id)?;
+    let entry = recorded.entry.clone();
+    match confirmer(cx, group, recorded) {
+        Some(Confirmer::Member) => Ok(own_order(group, ExecuteMsg::ConfirmEntry(entry))),
+        Some(Confirmer::Partner(partner)) => {
+            Ok(joint_order(cx, group, partner, EntryStep::Confirm, entry))
+        }
+        Some(Confirmer::Decision) => {
+            let amount = cx.words.money(&entry.amount);
+            let title = say!(cx.words, "books-title-confirm", amount = amount);
+            propose(
+                cx,
+                group,
+                proposal_of(&title, Action::ConfirmEntry(entry.into())),
+            )
+        }
+        None => Err(Error::forbidden("not-the-confirmer")),
+    }
+}
+
+pub fn discard_entry(cx: Context<'_>, group: &Group, id: &str) -> Result<Order, Error> {
+    discard_order(cx, group, find(cx, group, id)?).ok_or_else(treasurer_only)
+}

@@ -1,0 +1,132 @@
+//! Records income and reversals.
+//!
+//! Each operation takes a secret `key`. The same key and input give the same entry, and the contract lets only one such
+//! entry wait, so a request that is sent twice records once.
+
+use cosmwasm_std::Coin;
+use folkmoot_api::books::Entry;
+use folkmoot_api::limits::MAX_TITLE;
+use folkmoot_journal::Group;
+
+use super::access::{denom, record_order, recorder, require_running, treasurer_only};
+use super::input::{check_amount, check_line, date_of, invalid, past_date};
+use super::lines::{Source, in_force, itemise};
+use super::records::{Income, IncomeItem, ItemId};
+use super::types::{DraftEntry, NewIncome};
+use crate::context::Context;
+use crate::error::Error;
+use crate::register::PrivateText;
+
+/// The most items of income that are offered for reversal.
+const MAX_REVERSIBLE: usize = 500;
+
+/// Stores the details of an entry, and returns the order that records it.
+pub(super) async fn draft(
+    cx: Context<'_>,
+    group: &Group,
+    income: &Income,
+    key: &str,
+) -> Result<DraftEntry, Error> {
+    let denom = require_running(cx, group)?;
+    let recorder = recorder(cx, group).ok_or_else(treasurer_only)?;
+    let secret = format!("{key} {}", group.history.entries().len());
+    let text = PrivateText::record(income).salted_by(&secret);
+    let entry = Entry {
+        amount: Coin::new(income.total(), &denom),
+        reference: text.reference().to_string(),
+        reversal: income.reverses.is_some(),
+    };
+    cx.keep_private(group.address(), &[text]).await?;
+    Ok(DraftEntry {
+        order: record_order(cx, group, recorder, entry.clone()),
+        entry,
+        details: income.in_words(cx, group, &denom),
+    })
+}
+
+pub async fn record_income(
+    cx: Context<'_>,
+    group: &Group,
+    new: NewIncome,
+    key: &str,
+) -> Result<DraftEntry, Error> {
+    check_amount(new.amount)?;
+    check_line("description", &new.description, MAX_TITLE)?;
+    if let Some(seat) = new
+        .payer
+        .filter(|seat| group.state.seats.get(*seat).is_none())
+    {
+        return Err(invalid(format!("the group has no member {seat}")));
+    }
+    let today = date_of(cx, cx.now());
+    let date = match &new.date {
+        Some(text) => past_date(cx, text).ok_or_else(|| {
+            invalid(format!(
+                "the date is {text:?}, and must be from 1970-01-01 to {today}"
+            ))
+        })?,
+        None => today,
+    };
+    let item = IncomeItem {
+        date: date.to_string(),
+        amount: new.amount,
+        payer: new.payer,
+        description: new.description,
+        is_imported: false,
+    };
+    let income = Income {
+        items: vec![item],
+        reverses: None,
+    };
+    draft(cx, group, &income, key).await
+}
+
+/// Returns the confirmed items that have no reversal, not even a waiting one, newest first.
+fn items_in_force(cx: Context<'_>, group: &Group) -> Vec<(ItemId, IncomeItem)> {
+    let waiting = group.history.pending_entries().filter_map(|recorded| {
+        Income::find(cx, group, &recorded.entry.reference, &recorded.entry.amount)?.reverses
+    });
+    let waiting = Vec::from_iter(waiting);
+    let lines = in_force(itemise(cx, group)).into_iter().rev();
+    let items = lines.filter_map(|line| match line.source {
+        Source::Item { id, item, .. } if line.movement.is_incoming && !waiting.contains(&id) => {
+            Some((id, item))
+        }
+        _ => None,
+    });
+    items.collect()
+}
+
+fn public_id((entry, place): ItemId) -> String {
+    format!("{}-{place}", entry.hex())
+}
+
+/// Returns the ID and the description of the latest items of income that can be reversed.
+pub fn reversible(cx: Context<'_>, group: &Group) -> Vec<(String, String)> {
+    let denom = denom(cx, group).unwrap_or_default();
+    let latest = items_in_force(cx, group).into_iter().take(MAX_REVERSIBLE);
+    latest
+        .map(|(id, item)| (public_id(id), item.in_words(cx, group, &denom)))
+        .collect()
+}
+
+pub async fn reverse_income(
+    cx: Context<'_>,
+    group: &Group,
+    item: &str,
+    key: &str,
+) -> Result<DraftEntry, Error> {
+    let mut items = items_in_force(cx, group).into_iter();
+    let found = items.find(|(id, _)| public_id(*id) == item);
+    let (id, item) = found.ok_or_else(|| Error::missing("not-waiting"))?;
+    let reversal = IncomeItem {
+        is_imported: false,
+        date: date_of(cx, cx.now()).to_string(),
+        ..item
+    };
+    let income = Income {
+        items: vec![reversal],
+        reverses: Some(id),
+    };
+    draft(cx, group, &income, key).await
+}

@@ -1,0 +1,177 @@
+//! Turns a group's movements into the lines of its ledger, with the details from its private records.
+
+use std::borrow::Cow;
+use std::collections::HashSet;
+use std::ops::Range;
+
+use cosmwasm_std::{Coin, Uint256};
+use folkmoot_api::books::is_booked;
+use folkmoot_journal::{Group, Movement};
+use folkmoot_words::say;
+
+use super::names::quoted;
+use super::records::{Income, IncomeItem, ItemId, Party, Payment, describe, payer_of};
+use super::transfers::{Transfer, is_payment, positioned};
+use crate::context::Context;
+use crate::ledger_cache::PaymentPosition;
+use crate::register::Reference;
+
+pub struct Line<'a> {
+    /// For an item of income, a copy with the item's date and amount, and its payer's key.
+    pub movement: Cow<'a, Movement>,
+    /// The payer or payee, if a record names one.
+    pub party: Option<String>,
+    pub description: Option<String>,
+    pub(super) source: Source,
+    pub(super) position: PaymentPosition,
+}
+
+pub(super) enum Source {
+    Other,
+    Payment(Payment),
+    Item {
+        id: ItemId,
+        item: IncomeItem,
+        reverses: Option<ItemId>,
+    },
+}
+
+impl<'a> Line<'a> {
+    fn plain(group: &'a Group, position: PaymentPosition) -> Self {
+        Self {
+            movement: Cow::Borrowed(&group.history.movements[position.index]),
+            party: None,
+            description: None,
+            source: Source::Other,
+            position,
+        }
+    }
+
+    /// Returns `None` unless the line is a payment to another group.
+    pub(super) fn transfer<'c>(&self, cx: Context<'c>, group: &'c Group) -> Option<Transfer<'c>> {
+        is_payment(&self.movement).then(|| Transfer::of(cx, group, self.position))?
+    }
+}
+
+/// Returns the ledger, oldest first.
+pub fn itemise<'a>(cx: Context<'_>, group: &'a Group) -> Vec<Line<'a>> {
+    lines_of(cx, group, 0..group.history.movements.len())
+}
+
+/// Returns the ledger, newest first. It reads the private records of one block at a time.
+pub fn latest_lines<'a>(cx: Context<'a>, group: &'a Group) -> impl Iterator<Item = Line<'a>> {
+    let movements = &group.history.movements;
+    let mut start = movements.len();
+    let blocks = movements.chunk_by(|movement, next| movement.height == next.height);
+    blocks.rev().flat_map(move |block| {
+        start -= block.len();
+        lines_of(cx, group, start..start + block.len())
+            .into_iter()
+            .rev()
+    })
+}
+
+fn lines_of<'a>(cx: Context<'_>, group: &'a Group, blocks: Range<usize>) -> Vec<Line<'a>> {
+    let mut lines = Vec::with_capacity(blocks.len());
+    for (movement, position) in positioned(&group.history.movements, blocks) {
+        if !is_booked(&movement.coin) {
+            lines.push(Line::plain(group, position));
+        } else if is_payment(movement) {
+            lines.push(payment(cx, group, position));
+        } else if let Some(items) = items(cx, group, position) {
+            lines.extend(items);
+        } else {
+            lines.push(without_record(cx, group, position));
+        }
+    }
+    lines
+}
+
+pub(super) fn payment<'a>(
+    cx: Context<'_>,
+    group: &'a Group,
+    position: PaymentPosition,
+) -> Line<'a> {
+    let mut line = Line::plain(group, position);
+    if let Some(payment) = Payment::find(cx, group, &line.movement.other) {
+        line.party = Some(payment.payee.name(cx, group));
+        line.description = Some(payment.description.clone());
+        line.source = Source::Payment(payment);
+    } else if let Some(payee) = cx.chain.group(&line.movement.other) {
+        let proposal = line.movement.proposal.and_then(|id| group.proposal(id));
+        line.party = Some(quoted(cx, payee));
+        line.description = match line.movement.cause.as_str() {
+            Movement::SHARE_SETTLED => Some(say!(cx.words, "books-refund")),
+            _ => proposal.map(|proposal| cx.resolver().shown(&proposal.view.title)),
+        };
+    }
+    line
+}
+
+/// Describes money from another group, or an entry whose record is public or can't be read.
+fn without_record<'a>(cx: Context<'_>, group: &'a Group, position: PaymentPosition) -> Line<'a> {
+    let mut line = Line::plain(group, position);
+    line.description = Some(match line.movement.cause.as_str() {
+        Movement::SHARE_RETURNED => say!(cx.words, "books-share-cancelled"),
+        _ => describe(cx, &line.movement.other),
+    });
+    line.party = Some(say!(cx.words, "income"));
+    if let Some(payer) = payer_of(cx, &line.movement.other) {
+        line.party = Some(quoted(cx, payer));
+        payer
+            .address()
+            .clone_into(&mut line.movement.to_mut().other);
+    }
+    line
+}
+
+fn items<'a>(cx: Context<'_>, group: &Group, position: PaymentPosition) -> Option<Vec<Line<'a>>> {
+    let whole = &group.history.movements[position.index];
+    let Income { items, reverses } = Income::find(cx, group, &whole.other, &whole.coin)?;
+    let entry = Reference::parse(&whole.other)?;
+    let mut later = whole.coin.amount;
+    let lines = items.into_iter().enumerate().map(|(place, item)| {
+        later = later.saturating_sub(Uint256::from(item.amount));
+        let payer = item.payer.and_then(|seat| group.state.seats.get(seat));
+        let movement = Movement {
+            at: cx.words.read_date(&item.date).unwrap_or(whole.at),
+            other: payer
+                .and_then(|seat| Some((*seat.holder.keys().first()?).to_owned()))
+                .unwrap_or_default(),
+            coin: Coin::new(item.amount, &whole.coin.denom),
+            balance: whole.balance.map(|balance| balance.saturating_sub(later)),
+            ..whole.clone()
+        };
+        let party = match item.payer {
+            _ if !whole.is_incoming => say!(cx.words, "reversal"),
+            Some(seat) => Party::Member(seat).name(cx, group),
+            None => say!(cx.words, "income"),
+        };
+        Line {
+            movement: Cow::Owned(movement),
+            position,
+            party: Some(party),
+            description: Some(item.description.clone()),
+            source: Source::Item {
+                id: (entry, place),
+                item,
+                reverses,
+            },
+        }
+    });
+    Some(lines.collect())
+}
+
+/// Removes the items that have been reversed, together with their reversals, and the shares that came back unpaid.
+pub fn in_force(mut lines: Vec<Line<'_>>) -> Vec<Line<'_>> {
+    let reverses = |line: &Line<'_>| match line.source {
+        Source::Item { reverses, .. } if !line.movement.is_incoming => reverses,
+        _ => None,
+    };
+    let reversed: HashSet<_> = lines.iter().filter_map(reverses).collect();
+    lines.retain(|line| match &line.source {
+        Source::Item { id, .. } => !reversed.contains(id) && reverses(line).is_none(),
+        _ => line.movement.cause != Movement::SHARE_RETURNED,
+    });
+    lines
+}

@@ -1,0 +1,49 @@
+//! A group's books: income, payments, debts between groups, joint books and the bank's statement.
+//!
+//! The contract keeps the balance and enforces the rules. Names, descriptions and receipts are private records, which
+//! the chain refers to by hash. `access` says who may do what, and `custody` whose bank account holds the money.
+
+mod access;
+pub mod bank_details;
+mod custody;
+mod debts;
+mod decisions;
+mod entries;
+mod handovers;
+mod income;
+mod input;
+mod lines;
+mod matching;
+mod names;
+mod payments;
+mod reconcile;
+mod records;
+mod request;
+mod shares;
+mod statement;
+mod status;
+mod store;
+mod tasks;
+mod transfers;
+mod types;
+
+pub use access::{denom, require_running};
+pub use debts::record_debt;
+pub use decisions::{decision, partners_denom, propose};
+pub use entries::{confirm_entry, discard_entry};
+pub use handovers::accept_handover;
+pub use income::{record_income, reverse_income, reversible};
+pub use input::{MAX_DETAILS, MAX_RECEIPT, MAX_TEXT, date_of, past_date};
+pub use lines::{Line, in_force, itemise, latest_lines};
+pub use names::member_name;
+pub use payments::{is_unpaid, mark_paid, receipt};
+pub use reconcile::record_missing;
+pub use records::Payment;
+pub use request::{
+    allowances, can_pay_group, erase_payee_names, payment_proposal, request_payment,
+};
+pub use shares::{consequences, joint_summary, partners};
+pub use statement::{UNREADABLE_STATEMENT, import_statement};
+pub use status::{ledger, released_status, status};
+pub use tasks::{Task, TaskKind, tasks};
+pub use types::*;

@@ -1,0 +1,45 @@
+//! Names the members and groups that appear in the books.
+
+use folkmoot_api::msg::SeatView;
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use folkmoot_words::{Words, say};
+
+use super::types::NamedGroup;
+use crate::context::Context;
+use crate::group_names::label;
+
+/// Returns a member's name, with their number only if another member's name could be mistaken for it.
+pub fn member_name(words: &Words, group: &Group, seat: SeatId) -> String {
+    let seats = &group.state.seats;
+    let name = seats.get(seat).map_or("", |seat| &seat.name);
+    let is_namesake =
+        |other: &SeatView| other.seat != seat && other.name.eq_ignore_ascii_case(name);
+    match name.is_empty() || seats.held().any(is_namesake) {
+        true => format!("{} ({seat})", words.foreign(name)),
+        false => words.foreign(name),
+    }
+}
+
+/// Quotes a group's name for a sentence, and tells it from any namesake.
+pub(super) fn quoted(cx: Context<'_>, group: &Group) -> String {
+    say!(cx.words, "quoted", text = label(cx.chain, cx.words, group))
+}
+
+pub(super) fn named(group: &Group) -> NamedGroup {
+    NamedGroup {
+        address: group.address().to_owned(),
+        name: group.name().to_owned(),
+    }
+}
+
+/// Names a current or former partner as the joint group does, which tells namesakes apart.
+pub(super) fn partner_named(cx: Context<'_>, joint: &Group, address: &str) -> NamedGroup {
+    let seat = joint.state.seats.last_of(address);
+    let name = seat.map(|seat| seat.name.as_str());
+    let name = name.or_else(|| cx.chain.group(address).map(Group::name));
+    NamedGroup {
+        address: address.to_owned(),
+        name: name.unwrap_or_default().to_owned(),
+    }
+}

@@ -1,0 +1,236 @@
+//! The approved payments that a treasurer makes at the bank, and then marks as paid.
+
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use folkmoot_api::action::Action;
+use folkmoot_api::books::is_booked;
+use folkmoot_api::limits::MAX_NAME;
+use folkmoot_journal::{Group, Movement, Proposal};
+use folkmoot_rules::Status;
+use folkmoot_words::say;
+use tokio::sync::Mutex;
+
+use super::access::{belongs_to, is_running, keeper, require_books, treasurer_only};
+use super::bank_details;
+use super::custody::{bank_for, is_same, with_held};
+use super::input::check_line;
+use super::lines::{self, Source};
+use super::names::named;
+use super::records::Payment;
+use super::store::{self, Made};
+use super::transfers::{Transfer, all_payments, is_payment, key, positioned};
+use super::types::PaymentToMake;
+use crate::context::Context;
+use crate::error::Error;
+use crate::ledger_cache::PaymentPosition;
+
+/// An approved payment that is waiting for its mark.
+pub(super) struct Due<'a> {
+    payer: &'a Group,
+    bank: &'a Group,
+    pub(super) movement: &'a Movement,
+    position: PaymentPosition,
+    key: String,
+}
+
+impl Due<'_> {
+    /// One list can have the payments of several groups, so a joint group's ID includes its address.
+    pub(super) fn id(&self) -> String {
+        match self.payer.joint_books() {
+            Some(_) => format!("{}-{}", self.key, self.payer.address()),
+            None => self.key.clone(),
+        }
+    }
+}
+
+fn keyed(movements: &[Movement]) -> Mutex<Vec<(String, PaymentPosition)>> {
+    let payments = all_payments(movements);
+    Mutex::new(
+        payments
+            .map(|(payment, position)| (key(payment, position), position))
+            .collect(),
+    )
+}
+
+/// Returns the payments that neither this nor another process has marked. A mark is permanent, so only the payments
+/// that had none at the last check are looked up.
+async fn unmarked(cx: Context<'_>, group: &Group) -> Result<Vec<(String, PaymentPosition)>, Error> {
+    let cached = cx.ledgers.outstanding.get(group, keyed);
+    let mut payments = cached.lock().await.clone();
+    let keys = payments.iter().map(|(key, _)| key.as_str()).collect();
+    let made = store::made_among(cx.db, group.address(), keys).await?;
+    payments.retain(|(key, _)| !made.contains(key));
+    cached.lock().await.clone_from(&payments);
+    Ok(payments)
+}
+
+/// Returns a group's payments, and those that it makes for joint groups.
+pub(super) async fn due<'a>(cx: Context<'a>, group: &'a Group) -> Result<Vec<Due<'a>>, Error> {
+    let mut all = Vec::new();
+    for payer in with_held(cx.chain, group) {
+        let payer = cx.model.group(payer.address()).unwrap_or(payer);
+        for (key, position) in unmarked(cx, payer).await? {
+            let bank = bank_for(cx.chain, payer, position.index);
+            let needs_mark = Transfer::of(cx, payer, position)
+                .is_none_or(|transfer| !transfer.is_from_partner() && !transfer.is_settled());
+            if needs_mark && (is_same(payer, group) || is_same(bank, group)) {
+                let movement = &payer.history.movements[position.index];
+                all.push(Due {
+                    payer,
+                    bank,
+                    movement,
+                    position,
+                    key,
+                });
+            }
+        }
+    }
+    Ok(all)
+}
+
+pub(super) async fn list(cx: Context<'_>, group: &Group) -> Result<Vec<PaymentToMake>, Error> {
+    // An account holder that has left must still make the payments that were approved before.
+    let readable = &cx.readable.including_former();
+    let cx = Context { readable, ..cx };
+    let mut all = Vec::new();
+    for payment in due(cx, group).await? {
+        all.push(describe(cx, &payment).await?);
+    }
+    Ok(all)
+}
+
+async fn describe(cx: Context<'_>, due: &Due<'_>) -> Result<PaymentToMake, Error> {
+    let words = cx.words;
+    let line = lines::payment(cx, due.payer, due.position);
+    let shown = line
+        .party
+        .unwrap_or_else(|| words.foreign(&due.movement.other));
+    let payee = cx.chain.group(&due.movement.other);
+    let mut item = PaymentToMake {
+        id: due.id(),
+        heading: say!(
+            words,
+            "pay-member",
+            coins = words.money(&due.movement.coin),
+            name = shown
+        ),
+        money: (&due.movement.coin).into(),
+        payee: payee.map_or(shown, |payee| payee.name().to_owned()),
+        payer: named(due.payer),
+        account_holder: named(due.bank),
+        description: line.description.unwrap_or_default(),
+        proposal: due.movement.proposal,
+        receipt: None,
+        bank_details: None,
+        warning: None,
+        may_pay: keeper(cx, due.bank).is_some(),
+    };
+    let Source::Payment(payment) = line.source else {
+        return Ok(item);
+    };
+    item.receipt = payment.receipt_file();
+    item.payee = payment.payee.plain_name(cx, due.payer);
+    let mut details = payment.bank_details;
+    if let Some((home, member)) = payment.payee.member(cx, due.payer) {
+        let saved = bank_details::load(cx, home, member).await?;
+        details = saved.current.unwrap_or_default();
+        item.warning = match saved.changes_at {
+            _ if home.is_frozen(member.seat, cx.now()) => Some(say!(words, "payee-is-frozen")),
+            Some(at) => Some(say!(
+                words,
+                "bank-details-changing",
+                at = words.moment(at, cx.now())
+            )),
+            None => None,
+        };
+    }
+    if details.is_empty() {
+        details = say!(words, "no-bank-details");
+    }
+    item.bank_details = item.may_pay.then_some(details);
+    Ok(item)
+}
+
+/// Marks a payment as made. `group` is the payer or its account holder, and `reference` is the bank's.
+pub async fn mark_paid(
+    cx: Context<'_>,
+    group: &Group,
+    id: &str,
+    reference: &str,
+) -> Result<(), Error> {
+    require_books(cx, group)?;
+    let mut payments = due(cx, group).await?.into_iter();
+    let found = payments.find(|payment| payment.id() == id);
+    let payment = found.ok_or_else(|| Error::missing("not-waiting"))?;
+    let treasurer = keeper(cx, payment.bank).ok_or_else(treasurer_only)?;
+    check_line("reference", reference, MAX_NAME)?;
+    let made = Made {
+        payment: payment.key,
+        reference: reference.to_owned(),
+        at: cx.now(),
+    };
+    Ok(store::mark(cx.db, payment.payer.address(), treasurer.seat, made).await?)
+}
+
+/// Returns the keys of an executed proposal's payments that need a transfer. It reads only the movements between the
+/// proposal's opening and its execution.
+fn keys_of(cx: Context<'_>, group: &Group, proposal: &Proposal) -> Vec<String> {
+    let all = &group.history.movements;
+    let is_own = |movement: &Movement| {
+        movement.proposal == Some(proposal.view.proposal) && is_payment(movement)
+    };
+    let start_of = |height: u64| all.partition_point(|movement| movement.height < height);
+    let mut later = all[start_of(proposal.view.opened_height.0)..].iter();
+    let Some(first) = later.find(|movement| is_own(movement)) else {
+        return Vec::new();
+    };
+    let needs_transfer = |position| {
+        Transfer::of(cx, group, position)
+            .is_none_or(|transfer| is_running(transfer.payee) && !transfer.is_settled())
+    };
+    positioned(all, start_of(first.height)..start_of(first.height + 1))
+        .filter(|(movement, position)| is_own(movement) && needs_transfer(*position))
+        .map(|(movement, position)| key(movement, position))
+        .collect()
+}
+
+/// Whether an executed proposal is waiting for a transfer. The books are private, so this is false for a non-member.
+pub async fn is_unpaid(cx: Context<'_>, group: &Group, proposal: &Proposal) -> Result<bool, Error> {
+    let pays = |action: &Action| action.coins().iter().any(is_booked);
+    if proposal.view.status != Status::Executed
+        || !proposal.content.actions.iter().any(pays)
+        || !belongs_to(cx, group)
+    {
+        return Ok(false);
+    }
+    let keys = keys_of(cx, group, proposal);
+    let wanted = keys.iter().map(String::as_str).collect();
+    Ok(store::made_among(cx.db, group.address(), wanted)
+        .await?
+        .len()
+        < keys.len())
+}
+
+/// Returns a receipt to those who may read the group's register, and to a former account holder that must pay it.
+pub async fn receipt(cx: Context<'_>, group: &str, id: &str) -> Result<Vec<u8>, Error> {
+    cx.wallet()?;
+    if !cx.readable.contains_key(group) && !must_pay(cx, group, id).await? {
+        return Err(Error::members_only());
+    }
+    let stored = store::receipt(cx.db, group, id).await?;
+    let content = stored.and_then(|body| BASE64_STANDARD.decode(body).ok());
+    content.ok_or_else(|| Error::missing("no-such-path"))
+}
+
+async fn must_pay(cx: Context<'_>, group: &str, receipt: &str) -> Result<bool, Error> {
+    let Some(payer) = cx.chain.group(group) else {
+        return Ok(false);
+    };
+    let readable = &cx.readable.including_former();
+    let cx = Context { readable, ..cx };
+    let payments = due(cx, payer).await?.into_iter();
+    let mut files = payments
+        .filter(|payment| cx.member_of(payment.bank).is_ok())
+        .filter_map(|payment| Payment::find(cx, payer, &payment.movement.other)?.receipt_file());
+    Ok(files.any(|file| file.id == receipt))
+}

@@ -1,0 +1,206 @@
+//! The private records behind payments and entries. They are stored as JSON, and their hashes are on the chain.
+
+use cosmwasm_std::{Coin, Uint256};
+use folkmoot_api::action::Action;
+use folkmoot_api::msg::SeatView;
+use folkmoot_journal::{Group, Model};
+use folkmoot_rules::{SeatId, Status};
+use folkmoot_words::say;
+use serde::{Deserialize, Serialize};
+
+use super::names::member_name;
+use super::types::ReceiptFile;
+use crate::context::Context;
+use crate::register::Reference;
+
+/// A payer or a payee. A member is named by number, so that erasing their name leaves the books whole.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Party {
+    Member(SeatId),
+    Named(String),
+    /// A member of one of a joint group's partners.
+    PartnerMember {
+        /// The address of the group in which they have the seat.
+        home: String,
+        seat: SeatId,
+        /// A record of its own, so that it can be erased.
+        name: Reference,
+    },
+}
+
+impl Party {
+    /// Returns the name for a sentence.
+    pub fn name(&self, cx: Context<'_>, group: &Group) -> String {
+        let name = self.plain_name(cx, group);
+        match self {
+            Self::Member(_) => name,
+            // Quotation marks keep a supplier from being mistaken for a member of the same name.
+            Self::Named(_) => cx.words.quoted(&name),
+            Self::PartnerMember { home, .. } => {
+                let home = cx.chain.group(home).map_or("", Group::name);
+                format!("{} ({})", cx.words.foreign(&name), cx.words.foreign(home))
+            }
+        }
+    }
+
+    pub(super) fn plain_name(&self, cx: Context<'_>, group: &Group) -> String {
+        match self {
+            Self::Member(seat) => member_name(cx.words, group, *seat),
+            Self::Named(name) => name.clone(),
+            Self::PartnerMember { seat, name, .. } => cx
+                .record(group.address(), *name)
+                .unwrap_or_else(|| say!(cx.words, "member-number", seat = seat.to_string())),
+        }
+    }
+
+    /// Returns the group and the seat whose bank details apply.
+    pub(super) fn member<'a>(
+        &self,
+        cx: Context<'a>,
+        payer: &'a Group,
+    ) -> Option<(&'a Group, &'a SeatView)> {
+        let (home, seat) = match self {
+            Self::Member(seat) => (payer, seat),
+            Self::Named(_) => return None,
+            Self::PartnerMember { home, seat, .. } => {
+                // A record from an imported archive could name any group on the site.
+                let home = cx
+                    .chain
+                    .group(home)
+                    .filter(|home| has_taken_part(cx.chain, home, payer))?;
+                (home, seat)
+            }
+        };
+        Some((home, home.state.seats.get(*seat)?))
+    }
+}
+
+/// Whether a group has ever decided to join a joint group, or one of that group's partners at any depth.
+fn has_taken_part(chain: &Model, home: &Group, joint: &Group) -> bool {
+    let mut seen = vec![home.address()];
+    let mut waiting = vec![home];
+    while let Some(partner) = waiting.pop() {
+        let executed = partner
+            .proposals()
+            .filter(|proposal| proposal.view.status == Status::Executed);
+        for action in executed.flat_map(|proposal| &proposal.content.actions) {
+            if let Action::Join { group, .. } = action
+                && !seen.contains(&group.as_str())
+            {
+                seen.push(group);
+                waiting.extend(chain.group(group));
+            }
+        }
+    }
+    seen.contains(&joint.address())
+}
+
+/// A request for payment. The action that pays it has the record's hash as its payee's address.
+#[derive(Serialize, Deserialize)]
+pub struct Payment {
+    pub payee: Party,
+    pub(super) description: String,
+    /// Where to pay somebody who isn't a member. A member signs their own.
+    pub(super) bank_details: String,
+    /// The receipt's file name, and its content.
+    pub receipt: Option<(String, Reference)>,
+}
+
+impl Payment {
+    pub fn find(cx: Context<'_>, group: &Group, address: &str) -> Option<Self> {
+        cx.record(group.address(), Reference::from_address(address)?)
+    }
+
+    pub fn receipt_file(&self) -> Option<ReceiptFile> {
+        let (name, file) = self.receipt.clone()?;
+        Some(ReceiptFile {
+            id: file.hex(),
+            name,
+        })
+    }
+}
+
+/// An entry, and an item's place in it.
+pub(super) type ItemId = (Reference, usize);
+
+/// The details of an entry: one sum of income, or all that a bank statement added.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Income {
+    pub(super) items: Vec<IncomeItem>,
+    /// For a reversal, the entry and the item that it takes back.
+    pub(super) reverses: Option<ItemId>,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) struct IncomeItem {
+    /// Such as `2027-01-04`.
+    pub(super) date: String,
+    /// In the currency's smallest unit.
+    pub(super) amount: u64,
+    pub(super) payer: Option<SeatId>,
+    pub(super) description: String,
+    /// Whether it was copied from a bank statement.
+    #[serde(default)]
+    pub(super) is_imported: bool,
+}
+
+impl IncomeItem {
+    pub(super) fn in_words(&self, cx: Context<'_>, group: &Group, denom: &str) -> String {
+        let words = cx.words;
+        let parts = [
+            Some(words.money(&Coin::new(self.amount, denom))),
+            self.payer.map(|seat| member_name(words, group, seat)),
+            Some(words.foreign(&self.description)).filter(|text| !text.is_empty()),
+            words
+                .read_date(&self.date)
+                .map(|at| words.day(at, cx.now())),
+        ];
+        Vec::from_iter(parts.into_iter().flatten()).join(" · ")
+    }
+}
+
+impl Income {
+    pub(super) fn in_words(&self, cx: Context<'_>, group: &Group, denom: &str) -> Vec<String> {
+        self.items
+            .iter()
+            .map(|item| item.in_words(cx, group, denom))
+            .collect()
+    }
+
+    /// Returns an entry's record, unless its items don't add up to the amount on the chain.
+    pub(super) fn find(
+        cx: Context<'_>,
+        group: &Group,
+        reference: &str,
+        amount: &Coin,
+    ) -> Option<Self> {
+        let income: Self = cx.record(group.address(), Reference::parse(reference)?)?;
+        (income.total() == amount.amount).then_some(income)
+    }
+
+    pub(super) fn total(&self) -> Uint256 {
+        self.items
+            .iter()
+            .map(|item| Uint256::from(item.amount))
+            .sum()
+    }
+}
+
+/// Returns the group whose payment an entry confirms. Such an entry's reference begins with that group's address.
+pub(super) fn payer_of<'a>(cx: Context<'a>, reference: &str) -> Option<&'a Group> {
+    let (address, _) = reference.split_once('/')?;
+    cx.chain.group(address)
+}
+
+/// Describes an entry that has no private record.
+pub(super) fn describe(cx: Context<'_>, reference: &str) -> String {
+    match payer_of(cx, reference) {
+        Some(group) => say!(
+            cx.words,
+            "payment-from-group",
+            group = cx.words.quoted(group.name())
+        ),
+        None => cx.resolver().shown(reference),
+    }
+}

@@ -1,0 +1,224 @@
+//! Requests a payment from the books, by a vote or from an allowance.
+
+use cosmwasm_std::Coin;
+use folkmoot_api::action::Action;
+use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
+use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use sqlx::AnyConnection;
+
+use super::access::{denom, is_running, own_order, require_running};
+use super::custody::is_same;
+use super::decisions::propose;
+use super::input::{
+    MAX_DETAILS, MAX_RECEIPT, MAX_TEXT, check_amount, check_line, check_text, invalid,
+};
+use super::records::{Party, Payment};
+use super::store;
+use super::types::{NewReceipt, Order, Payee, PaymentRequest};
+use crate::context::Context;
+use crate::error::Error;
+use crate::membership::proposer;
+use crate::register::{PrivateText, TextKind, add_texts};
+
+/// The most that a group's receipts can take together, in bytes of base64.
+const MAX_RECEIPTS: i64 = 500_000_000;
+
+/// Whether a payment to another group would appear in that group's books as a debt.
+pub fn can_pay_group(cx: Context<'_>, payer: &Group, address: &str) -> bool {
+    let payee = cx.chain.group(address);
+    payee.is_some_and(|payee| {
+        !is_same(payer, payee) && is_running(payee) && denom(cx, payee) == denom(cx, payer)
+    })
+}
+
+/// Returns the caller's roles that have an allowance in the books, each with the amount that is left.
+pub fn allowances<'g>(cx: Context<'_>, group: &'g Group) -> Vec<(&'g str, &'g Coin)> {
+    let Some((own, denom)) = cx.member_of(group).ok().zip(denom(cx, group)) else {
+        return Vec::new();
+    };
+    let roles = group.state.about.roles.iter();
+    roles
+        .filter(|view| {
+            group
+                .holders_of(&view.role.name, cx.now())
+                .contains(&own.seat)
+        })
+        .filter_map(|view| Some((view.role.name.as_str(), &view.allowance.as_ref()?.left)))
+        .filter(|(_, left)| left.denom == denom)
+        .collect()
+}
+
+/// Stores a request and its receipt, and returns the proposal or the payment from an allowance.
+pub async fn request_payment(
+    cx: Context<'_>,
+    group: &Group,
+    request: PaymentRequest,
+) -> Result<Order, Error> {
+    let Some(role) = request.role.clone() else {
+        return propose(cx, group, payment_proposal(cx, group, request).await?);
+    };
+    let amount = Coin::new(request.amount, require_running(cx, group)?);
+    let is_covered = allowances(cx, group)
+        .iter()
+        .any(|(own, left)| *own == role && left.amount >= amount.amount);
+    if !is_covered {
+        let amount = cx.words.money(&amount);
+        return Err(invalid(format!(
+            "you hold no role {role:?} with {amount} of its allowance left"
+        )));
+    }
+    let to = store_request(cx, group, &request).await?;
+    let reason = request.description;
+    Ok(own_order(
+        group,
+        ExecuteMsg::SpendAllowance {
+            role,
+            to,
+            amount,
+            reason,
+        },
+    ))
+}
+
+/// Stores a request and its receipt, and returns a proposal to submit or to share as a draft.
+pub async fn payment_proposal(
+    cx: Context<'_>,
+    group: &Group,
+    request: PaymentRequest,
+) -> Result<ProposalSpec, Error> {
+    let amount = vec![Coin::new(request.amount, require_running(cx, group)?)];
+    let to = store_request(cx, group, &request).await?;
+    let text = request.text.filter(|text| !text.is_empty());
+    Ok(ProposalSpec {
+        title: request.description,
+        text: text.map_or(Text::None, Text::Stored),
+        actions: vec![Action::Spend {
+            to,
+            amount,
+            cycle: None,
+        }],
+        parties: Vec::new(),
+    })
+}
+
+/// Returns the address to pay: the hash of the stored record, or a group's own address so that it can see the debt.
+async fn store_request(
+    cx: Context<'_>,
+    group: &Group,
+    request: &PaymentRequest,
+) -> Result<String, Error> {
+    check_amount(request.amount)?;
+    check_line("description", &request.description, MAX_TITLE)?;
+    check_text(
+        "text",
+        request.text.as_deref().unwrap_or_default(),
+        MAX_TEXT,
+    )?;
+    let mut texts = Vec::new();
+    let mut details = String::new();
+    let payee = match &request.payee {
+        Payee::Me => member(cx, group, None, &mut texts)?,
+        Payee::Member(seat) => member(cx, group, Some(*seat), &mut texts)?,
+        Payee::Supplier { name, bank_details } => {
+            check_line("supplier's name", name, MAX_NAME)?;
+            check_text("text of the bank details", bank_details, MAX_DETAILS)?;
+            details.clone_from(bank_details);
+            Party::Named(name.clone())
+        }
+        Payee::Group(_) if request.receipt.is_some() => {
+            return Err(invalid(
+                "a payment to a group can't have a receipt".to_owned(),
+            ));
+        }
+        Payee::Group(address) if can_pay_group(cx, group, address) => return Ok(address.clone()),
+        Payee::Group(address) => {
+            return Err(invalid(format!(
+                "{address:?} isn't another group with books in this currency"
+            )));
+        }
+    };
+    let mut payment = Payment {
+        payee,
+        description: request.description.clone(),
+        bank_details: details,
+        receipt: None,
+    };
+    if let Some(receipt) = &request.receipt {
+        check_receipt(cx, group, receipt).await?;
+        let file = PrivateText::new(TextKind::File, receipt.content.to_base64());
+        payment.receipt = Some((receipt.name.clone(), file.reference()));
+        texts.push(file);
+    }
+    let record = PrivateText::record(&payment);
+    let address = record.reference().address(cx.prefix);
+    texts.push(record);
+    cx.keep_private(group.address(), &texts).await?;
+    Ok(address.unwrap_or_default())
+}
+
+/// Names the caller, or another member of their own group. A joint group can't read its partners' registers, so it
+/// gets a copy of the name.
+fn member(
+    cx: Context<'_>,
+    group: &Group,
+    seat: Option<SeatId>,
+    texts: &mut Vec<PrivateText>,
+) -> Result<Party, Error> {
+    let caller =
+        proposer(cx.model, cx.wallet()?, group.address()).ok_or_else(Error::members_only)?;
+    let seat = seat.unwrap_or(caller.seat.seat);
+    let payee = caller
+        .home
+        .state
+        .seats
+        .held()
+        .find(|held| held.seat == seat);
+    let payee = payee.ok_or_else(|| invalid(format!("the group has no member {seat}")))?;
+    if caller.is_direct() {
+        return Ok(Party::Member(seat));
+    }
+    let copy = PrivateText::record(&payee.name);
+    let name = copy.reference();
+    texts.push(copy);
+    let home = caller.home.address().to_owned();
+    Ok(Party::PartnerMember { home, seat, name })
+}
+
+async fn check_receipt(cx: Context<'_>, group: &Group, receipt: &NewReceipt) -> Result<(), Error> {
+    check_line("receipt's name", &receipt.name, MAX_TITLE)?;
+    let bytes = receipt.content.len();
+    if !(1..=MAX_RECEIPT).contains(&bytes) {
+        return Err(invalid(format!(
+            "the receipt has {bytes} bytes, and must have from 1 to {MAX_RECEIPT}"
+        )));
+    }
+    match store::size_of_receipts(cx.db, group.address()).await? {
+        ..MAX_RECEIPTS => Ok(()),
+        used => {
+            Err(Error::conflict("receipts-of-group").because(format!("{used} > {MAX_RECEIPTS}")))
+        }
+    }
+}
+
+/// Deletes the copies of a member's name that joint groups have received since a Unix time, as part of an erasure.
+pub async fn erase_payee_names(
+    db: &mut AnyConnection,
+    group: &str,
+    member: SeatId,
+    since: i64,
+) -> Result<(), Error> {
+    for (joint, record) in store::records_naming(db, group, since).await? {
+        if let Ok(payment) = serde_json::from_str::<Payment>(&record)
+            && let Party::PartnerMember { home, seat, name } = payment.payee
+            && home == group
+            && seat == member
+        {
+            store::delete_name(db, &joint, name).await?;
+            // Raises the register's version, so that cached copies are dropped.
+            add_texts(db, &joint, &[], 0).await?;
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,196 @@
+//! The partners' shares in a joint group: what each has paid in, is asked for, and would get back.
+
+use cosmwasm_std::{Coin, Uint128, Uint256};
+use folkmoot_api::action::Action;
+use folkmoot_api::joint_books::{JointBooks, PartnerShare};
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::{ProposalId, Status};
+use folkmoot_words::say;
+
+use super::access::{belongs_to, is_running};
+use super::custody::{is_same, joint_groups};
+use super::names::{named, partner_named};
+use super::records::Income;
+use super::types::{JointSummary, NamedGroup, PartnerSummary, RequestToPayIn};
+use crate::context::Context;
+use crate::membership::has_joined;
+
+/// Returns the groups that have joined a joint group, and haven't left.
+pub fn partners(cx: Context<'_>, joint: &Group) -> Vec<NamedGroup> {
+    let seats = joint.state.seats.held().filter(|seat| has_joined(seat));
+    let addresses = seats.flat_map(|seat| seat.holder.keys());
+    addresses
+        .map(|address| partner_named(cx, joint, address))
+        .collect()
+}
+
+/// Returns the books with every current partner. The contract lists a later partner only once it needs to.
+pub(super) fn with_all_partners(joint: &Group) -> Option<JointBooks> {
+    let mut books = joint.joint_books()?.clone();
+    if is_running(joint) {
+        books
+            .partners
+            .retain(|partner| joint.state.seats.get(partner.seat).is_some_and(has_joined));
+    }
+    for seat in joint.state.seats.held().filter(|seat| has_joined(seat)) {
+        if books
+            .partners
+            .iter()
+            .all(|partner| partner.seat != seat.seat)
+        {
+            books
+                .partners
+                .push(PartnerShare::new(seat.seat, seat.holder.keys().concat()));
+        }
+    }
+    Some(books)
+}
+
+/// Returns the balance after the payments that have passed. Like the contract, it skips any that the balance can't cover.
+fn unspent(joint: &Group, denom: &str) -> Uint256 {
+    let mut left = joint.common_fund(denom);
+    for proposal in Vec::from_iter(joint.approved()).into_iter().rev() {
+        let coins = proposal.content.actions.iter().flat_map(Action::coins);
+        let amounts = coins
+            .filter(|coin| coin.denom == denom)
+            .map(|coin| coin.amount);
+        let total = amounts.fold(Uint256::zero(), Uint256::saturating_add);
+        left = left.checked_sub(total).unwrap_or(left);
+    }
+    left
+}
+
+/// Returns `None` unless the group keeps joint books. The summary has only what the chain shows anybody.
+pub fn joint_summary(cx: Context<'_>, joint: &Group) -> Option<JointSummary> {
+    summary(cx, joint, partners(cx, joint).len() == 1)
+}
+
+fn summary(cx: Context<'_>, joint: &Group, is_closing: bool) -> Option<JointSummary> {
+    let books = with_all_partners(joint)?;
+    let available = unspent(joint, &books.denom);
+    let refunds = books.split(Uint128::try_from(available).unwrap_or(Uint128::MAX).u128());
+    let partners = books
+        .partners
+        .iter()
+        .zip(refunds)
+        .map(|(partner, refund)| PartnerSummary {
+            group: partner_named(cx, joint, &partner.group),
+            paid_in: partner.paid_in.into(),
+            // If nobody has paid in, the income stays with the group until it closes.
+            refund: match is_closing || !partner.paid_in.is_zero() {
+                true => refund.into(),
+                false => Uint256::zero(),
+            },
+        });
+    Some(JointSummary {
+        stage: books.stage,
+        account_holder: partner_named(cx, joint, &books.account_holder),
+        available,
+        partners: partners.collect(),
+    })
+}
+
+/// Returns the open requests that a group has made to its partners, or has received.
+pub(super) fn requests(cx: Context<'_>, group: &Group) -> Vec<RequestToPayIn> {
+    let mut all = Vec::new();
+    for joint in joint_groups(cx.chain).filter(|joint| is_running(joint)) {
+        let shares = joint
+            .joint_books()
+            .into_iter()
+            .flat_map(|books| &books.partners);
+        let own = shares.filter(|share| is_same(joint, group) || share.group == group.address());
+        all.extend(own.filter_map(|share| request(cx, joint, share)));
+    }
+    all
+}
+
+fn request(cx: Context<'_>, joint: &Group, share: &PartnerShare) -> Option<RequestToPayIn> {
+    if share.requested.is_zero() || !has_joined(joint.state.seats.of(&share.group)?) {
+        return None;
+    }
+    let words = cx.words;
+    let amount = joint.joint_books()?.coin(share.requested.u128());
+    let partner = partner_named(cx, joint, &share.group);
+    let own = cx
+        .chain
+        .group(&share.group)
+        .filter(|partner| belongs_to(cx, partner));
+    let answer = own.and_then(|partner| answer(joint, partner));
+    Some(RequestToPayIn {
+        heading: say!(
+            words,
+            "books-share-request",
+            venture = words.quoted(joint.name()),
+            group = words.quoted(&partner.name),
+            amount = words.money(&amount)
+        ),
+        money: (&amount).into(),
+        venture: named(joint),
+        partner,
+        proposal: answer.map(|(id, _)| id),
+        may_propose: own.is_some() && answer.is_none_or(|(_, status)| status.is_final()),
+    })
+}
+
+/// Finds a partner's latest proposal to pay since it was asked, unless that was withdrawn or couldn't be executed.
+fn answer(joint: &Group, partner: &Group) -> Option<(ProposalId, Status)> {
+    let asked = joint.history.shares_requested_height();
+    let pays = |proposal: &&Proposal| {
+        let mut actions = proposal.content.actions.iter();
+        actions.any(
+            |action| matches!(action, Action::PayShare { group, .. } if group == joint.address()),
+        )
+    };
+    let newest_first = partner.proposals().rev();
+    let latest = newest_first
+        .take_while(|proposal| proposal.view.opened_height.0 >= asked)
+        .find(pays)?;
+    match latest.view.status {
+        Status::Withdrawn | Status::ExecutionFailed => None,
+        status => Some((latest.view.proposal, status)),
+    }
+}
+
+/// Says what an action of a group would do to joint books today: the refunds of a departure, or the income to confirm.
+pub fn consequences(cx: Context<'_>, group: &Group, action: &Action) -> Vec<String> {
+    let sentences = match action {
+        Action::Leave { group: joint } => cx
+            .chain
+            .group(joint)
+            .and_then(|joint| refunds(cx, joint, Some(group.address()))),
+        Action::RemoveSeat { seat } => {
+            let seat = group.state.seats.get(*seat);
+            seat.and_then(|seat| refunds(cx, group, Some(seat.holder.keys().first()?)))
+        }
+        Action::CloseVenture {} => refunds(cx, group, None),
+        Action::ConfirmEntry(entry) => Income::find(cx, group, &entry.reference, &entry.amount)
+            .map(|income| income.in_words(cx, group, &entry.amount.denom)),
+        _ => None,
+    };
+    sentences.unwrap_or_default()
+}
+
+/// Describes one partner's departure, or everybody's.
+fn refunds(cx: Context<'_>, joint: &Group, leaver: Option<&str>) -> Option<Vec<String>> {
+    let words = cx.words;
+    let denom = &joint.joint_books()?.denom;
+    let is_closing = leaver.is_none() || partners(cx, joint).len() == 1;
+    let summary = summary(cx, joint, is_closing).filter(|_| is_running(joint))?;
+    let mut sentences = Vec::new();
+    for partner in &summary.partners {
+        if leaver.is_none_or(|address| address == partner.group.address) {
+            let amount = words.money(&Coin::new(partner.refund, denom));
+            let group = words.quoted(&partner.group.name);
+            sentences.push(say!(
+                words,
+                "books-would-get-back",
+                group = group,
+                amount = amount
+            ));
+        }
+    }
+    if leaver == Some(summary.account_holder.address.as_str()) && !is_closing {
+        sentences.push(say!(words, "books-would-hand-over"));
+    }
+    Some(sentences)
+}

@@ -1,0 +1,114 @@
+//! Reports on a group's books: the outstanding work, and the ledger.
+
+use cosmwasm_std::Coin;
+use folkmoot_api::books::currency;
+use folkmoot_journal::{Group, Movement};
+use folkmoot_protocol::site::{BankComparison, BooksItem, BooksStatus};
+use folkmoot_words::{Words, say};
+
+use super::access::{recorder, require_books};
+use super::custody::{bank_of, is_same, with_held};
+use super::lines::itemise;
+use super::names::named;
+use super::transfers::{ENTRY, key};
+use super::types::{HeldBalance, LedgerKind, LedgerRow, Status};
+use super::{debts, entries, handovers, payments, reconcile, shares, store};
+use crate::context::Context;
+use crate::error::Error;
+
+pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
+    let denom = require_books(cx, group)?;
+    Ok(Status {
+        currency: currency(&denom).unwrap_or_default().to_owned(),
+        balance: group.common_fund(&denom),
+        may_record: recorder(cx, group).is_some(),
+        to_confirm: entries::list(cx, group),
+        to_pay: payments::list(cx, group).await?,
+        debts: debts::list(cx, group),
+        share_requests: shares::requests(cx, group),
+        handovers: handovers::list(cx, group),
+        held: held(cx, group, &denom),
+        bank: reconcile::report(cx, group, &denom).await?,
+        joint: shares::joint_summary(cx, group),
+    })
+}
+
+fn held(cx: Context<'_>, group: &Group, denom: &str) -> Vec<HeldBalance> {
+    let joint = with_held(cx.chain, group).into_iter().skip(1);
+    let current = joint.filter(|joint| is_same(bank_of(cx.chain, joint), group));
+    let balances = current.map(|joint| HeldBalance {
+        venture: named(joint),
+        money: (&Coin::new(joint.common_fund(denom), denom)).into(),
+    });
+    balances
+        .filter(|held| !held.money.amount.is_zero())
+        .collect()
+}
+
+/// Converts a status to the sentences that the commands of earlier releases expect.
+pub fn released_status(words: &Words, status: &Status) -> BooksStatus {
+    let to_confirm = status.to_confirm.iter().cloned().map(|entry| BooksItem {
+        id: entry.id,
+        heading: entry.heading,
+        details: entry.details,
+    });
+    let to_pay = status.to_pay.iter().cloned().map(|payment| {
+        let description = Some(words.foreign(&payment.description));
+        let receipt = payment
+            .receipt
+            .map(|file| say!(words, "receipt-file", name = words.foreign(&file.name)));
+        let details = [description, receipt, payment.bank_details, payment.warning];
+        BooksItem {
+            id: payment.id,
+            heading: payment.heading,
+            details: details.into_iter().flatten().collect(),
+        }
+    });
+    BooksStatus {
+        to_confirm: to_confirm.collect(),
+        to_pay: to_pay.collect(),
+        debts: status
+            .debts
+            .iter()
+            .map(|debt| debt.heading.clone())
+            .collect(),
+        bank: status.bank.clone().map(|bank| BankComparison {
+            agrees: bank.agrees,
+            summary: bank.summary,
+            missing: bank.missing,
+            unexplained: bank.unexplained,
+            absent: bank.absent,
+        }),
+    }
+}
+
+/// Returns all income, reversals and payments, oldest first.
+pub async fn ledger(cx: Context<'_>, group: &Group) -> Result<Vec<LedgerRow>, Error> {
+    let denom = require_books(cx, group)?;
+    let made = store::made(cx.db, group.address()).await?;
+    let lines = itemise(cx, group).into_iter();
+    let rows = lines
+        .filter(|line| line.movement.coin.denom == denom)
+        .map(|line| {
+            let movement = line.movement.as_ref();
+            let mark = made.get(&key(movement, line.position));
+            LedgerRow {
+                at: movement.at,
+                kind: match (movement.is_incoming, movement.cause.as_str()) {
+                    (true, Movement::SHARE_RETURNED) | (false, ENTRY) => LedgerKind::Reversal,
+                    (true, _) => LedgerKind::Income,
+                    (false, _) => LedgerKind::Payment,
+                },
+                is_incoming: movement.is_incoming,
+                paid_at: mark
+                    .map(|mark| mark.at)
+                    .or_else(|| line.transfer(cx, group)?.paid_at()),
+                party: line.party.unwrap_or_else(|| movement.other.clone()),
+                description: line.description.unwrap_or_default(),
+                money: (&movement.coin).into(),
+                bank_reference: mark.map(|mark| mark.reference.clone()).unwrap_or_default(),
+                proposal: movement.proposal,
+            }
+        });
+    Ok(rows.collect())
+}

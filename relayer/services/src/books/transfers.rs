@@ -1,0 +1,178 @@
+//! Identifies payments, and links a payment between groups to the payee's entry for it.
+
+use std::collections::HashMap;
+use std::ops::Range;
+
+use folkmoot_api::books::{Entry, is_booked};
+use folkmoot_api::joint_books::payment_reference;
+use folkmoot_journal::{Group, Movement, RecordedEntry};
+
+use super::access::denom;
+use super::custody::{bank_for, bank_of, is_same};
+use crate::context::Context;
+use crate::ledger_cache::PaymentPosition;
+
+/// The cause of a movement that an entry made.
+pub(super) const ENTRY: &str = "entry_confirmed";
+
+pub(super) fn is_payment(movement: &Movement) -> bool {
+    !movement.is_incoming && is_booked(&movement.coin) && movement.cause != ENTRY
+}
+
+/// Identifies a payment in its group. One request could be approved twice, so its record alone isn't enough.
+pub(super) fn key(payment: &Movement, position: PaymentPosition) -> String {
+    let proposal = payment.proposal.map_or(0, |id| id.0);
+    let first = format!(
+        "{}-{}-{proposal}-{}",
+        payment.other, payment.height, payment.coin.amount
+    );
+    match position.repeat {
+        0 => first,
+        repeat => format!("{first}-{repeat}"),
+    }
+}
+
+/// Returns the movements in a range of whole blocks, each with its position.
+pub(super) fn positioned(
+    movements: &[Movement],
+    blocks: Range<usize>,
+) -> impl Iterator<Item = (&Movement, PaymentPosition)> {
+    let mut seen = HashMap::new();
+    blocks.map(move |index| {
+        let movement = &movements[index];
+        let mut repeat = 0;
+        if is_payment(movement) {
+            let proposal = movement.proposal.map(|id| id.0);
+            let amount = movement.coin.amount.to_be_bytes();
+            let same = seen.entry((movement.height, proposal, &movement.other, amount));
+            repeat = *same.and_modify(|count| *count += 1).or_insert(0);
+        }
+        (movement, PaymentPosition { index, repeat })
+    })
+}
+
+pub(super) fn all_payments(
+    movements: &[Movement],
+) -> impl Iterator<Item = (&Movement, PaymentPosition)> {
+    positioned(movements, 0..movements.len()).filter(|(movement, _)| is_payment(movement))
+}
+
+/// A payment to a group that keeps books in the same currency.
+pub(super) struct Transfer<'a> {
+    pub(super) payer: &'a Group,
+    pub(super) payee: &'a Group,
+    pub(super) payment: &'a Movement,
+    /// The entry with which the payee confirms it.
+    pub(super) entry: Entry,
+    /// The index of that entry among the payee's movements, once it is confirmed.
+    pub(super) confirmation: Option<usize>,
+    pub(super) from_bank: &'a Group,
+    pub(super) to_bank: &'a Group,
+}
+
+impl<'a> Transfer<'a> {
+    /// Returns `None` for a payment to anybody else.
+    pub(super) fn of(cx: Context<'a>, payer: &'a Group, position: PaymentPosition) -> Option<Self> {
+        let payment = &payer.history.movements[position.index];
+        let payee = cx.chain.group(&payment.other)?;
+        denom(cx, payee).filter(|denom| *denom == payment.coin.denom)?;
+        let first = payment_reference(payer.address(), payment.height, payment.proposal);
+        let reference = match position.repeat {
+            0 => first,
+            repeat => format!("{first}/{repeat}"),
+        };
+        let confirmation = find_incoming(payee, payment, &reference);
+        Some(Self {
+            payer,
+            payee,
+            payment,
+            entry: Entry {
+                amount: payment.coin.clone(),
+                reference,
+                reversal: false,
+            },
+            confirmation,
+            from_bank: bank_for(cx.chain, payer, position.index),
+            to_bank: match confirmation {
+                Some(index) => bank_for(cx.chain, payee, index),
+                None => bank_of(cx.chain, payee),
+            },
+        })
+    }
+
+    /// Whether the money stays in one bank account, as an account holder's own share and refund do.
+    pub(super) fn is_internal(&self) -> bool {
+        is_same(self.from_bank, self.to_bank)
+    }
+
+    /// Whether it was a share that has been cancelled.
+    pub(super) fn is_returned(&self) -> bool {
+        let source = format!("{}/{}", self.payee.address(), self.entry.reference);
+        self.confirmation.is_none()
+            && self.payee.joint_books().is_some()
+            && find_incoming(self.payer, self.payment, &source).is_some()
+    }
+
+    /// Whether a partner is paying its joint group. It then records the entry, instead of marking the payment.
+    pub(super) fn is_from_partner(&self) -> bool {
+        let seat = self.payee.state.seats.of(self.payer.address());
+        self.payee.joint_books().is_some() && seat.is_some_and(crate::membership::has_joined)
+    }
+
+    /// Returns the payee's entry, if it is waiting or confirmed.
+    pub(super) fn recorded(&self) -> Option<&'a RecordedEntry> {
+        let entries = self.payee.history.entries();
+        let start = entries.partition_point(|recorded| recorded.height < self.payment.height);
+        let latest = entries[start..]
+            .iter()
+            .rfind(|recorded| recorded.entry == self.entry)?;
+        (latest.ended.is_none() || self.confirmation.is_some()).then_some(latest)
+    }
+
+    /// Returns when a payment to a joint group was recorded there, which counts as having paid it.
+    pub(super) fn paid_at(&self) -> Option<u64> {
+        self.payee.joint_books()?;
+        Some(self.recorded()?.at)
+    }
+
+    /// Whether the payer has nothing left to do, even though nobody has marked the payment.
+    pub(super) fn is_settled(&self) -> bool {
+        self.is_internal() || self.paid_at().is_some() || self.is_returned()
+    }
+}
+
+/// Finds the movement that answers a payment. It can only follow the payment, and usually does so soon.
+fn find_incoming(group: &Group, payment: &Movement, source: &str) -> Option<usize> {
+    let movements = &group.history.movements;
+    let start = movements.partition_point(|movement| movement.height < payment.height);
+    let offset = movements[start..].iter().position(|movement| {
+        movement.is_incoming && movement.other == source && movement.coin == payment.coin
+    })?;
+    Some(start + offset)
+}
+
+fn sort_by_payee(movements: &[Movement]) -> Vec<PaymentPosition> {
+    let mut positions = Vec::from_iter(all_payments(movements).map(|(_, position)| position));
+    positions.sort_by_key(|position| &movements[position.index].other);
+    positions
+}
+
+/// Returns one group's payments to another, oldest first, without cancelled shares.
+pub(super) fn between<'a>(cx: Context<'a>, payer: &'a Group, payee: &Group) -> Vec<Transfer<'a>> {
+    let payee_at =
+        |position: &PaymentPosition| payer.history.movements[position.index].other.as_str();
+    let positions = cx.ledgers.by_payee.get(payer, sort_by_payee);
+    let first = positions.partition_point(|position| payee_at(position) < payee.address());
+    positions[first..]
+        .iter()
+        .take_while(|position| payee_at(position) == payee.address())
+        .filter_map(|position| Transfer::of(cx, payer, *position))
+        .filter(|transfer| !transfer.is_returned())
+        .collect()
+}
+
+/// Returns all groups' payments to a group.
+pub(super) fn incoming<'a>(cx: Context<'a>, payee: &Group) -> Vec<Transfer<'a>> {
+    let payers = cx.chain.groups.values();
+    payers.flat_map(|payer| between(cx, payer, payee)).collect()
+}

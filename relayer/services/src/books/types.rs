@@ -1,0 +1,308 @@
+//! The inputs and results of the operations on books.
+//!
+//! Amounts are in the currency's smallest unit, and times in Unix seconds. A `heading` is a sentence in the caller's
+//! language. A field such as `may_pay` says whether the caller may take that step.
+
+use cosmwasm_std::{Coin, Uint256};
+use folkmoot_api::books::{self, Entry};
+use folkmoot_api::joint_books::{ShareRequest, VentureStage};
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_rules::{ProposalId, SeatId};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// A message for the caller to sign. Its texts have yet to be sealed.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct Order {
+    /// The group in which the caller signs. For a joint group's books, it is the caller's own group.
+    pub group: String,
+    pub message: ExecuteMsg,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct Money {
+    /// In the currency's smallest unit, such as cents.
+    pub amount: Uint256,
+    /// Such as `EUR`.
+    pub currency: String,
+}
+
+impl Money {
+    pub fn coin(&self) -> Coin {
+        Coin::new(self.amount, books::denom(&self.currency))
+    }
+}
+
+impl From<&Coin> for Money {
+    fn from(coin: &Coin) -> Self {
+        Self {
+            amount: coin.amount,
+            currency: books::currency(&coin.denom).unwrap_or_default().to_owned(),
+        }
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct NamedGroup {
+    pub address: String,
+    pub name: String,
+}
+
+/// The outstanding work in a group's books.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct Status {
+    pub currency: String,
+    pub balance: Uint256,
+    /// Whether the caller may record income.
+    pub may_record: bool,
+    pub to_confirm: Vec<EntryToConfirm>,
+    /// Includes the payments of the joint groups whose money this group holds.
+    pub to_pay: Vec<PaymentToMake>,
+    pub debts: Vec<Debt>,
+    pub share_requests: Vec<RequestToPayIn>,
+    pub handovers: Vec<AccountHandover>,
+    /// The joint groups whose money is in this group's bank account.
+    pub held: Vec<HeldBalance>,
+    /// Set once a bank statement has been imported.
+    pub bank: Option<Reconciliation>,
+    /// Set for a joint group.
+    pub joint: Option<JointSummary>,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct EntryToConfirm {
+    /// The entry's reference.
+    pub id: String,
+    pub heading: String,
+    pub details: Vec<String>,
+    #[serde(flatten)]
+    pub money: Money,
+    pub reversal: bool,
+    /// A member's seat, or a partner's in a joint group.
+    pub recorded_by: SeatId,
+    pub height: u64,
+    pub may_confirm: bool,
+    pub may_discard: bool,
+    /// Whether a sole partner recorded it, so that confirming it takes a vote.
+    pub needs_decision: bool,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct PaymentToMake {
+    pub id: String,
+    pub heading: String,
+    #[serde(flatten)]
+    pub money: Money,
+    /// The payee's name.
+    pub payee: String,
+    /// The group that approved the payment.
+    pub payer: NamedGroup,
+    /// The group whose treasurer makes the transfer.
+    pub account_holder: NamedGroup,
+    pub description: String,
+    pub proposal: Option<ProposalId>,
+    pub receipt: Option<ReceiptFile>,
+    /// Only for a caller who may pay.
+    pub bank_details: Option<String>,
+    pub warning: Option<String>,
+    pub may_pay: bool,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct ReceiptFile {
+    pub id: String,
+    pub name: String,
+}
+
+/// A payment between groups that the payee hasn't confirmed, such as a share or a refund.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct Debt {
+    pub id: String,
+    pub heading: String,
+    #[serde(flatten)]
+    pub money: Money,
+    pub payer: NamedGroup,
+    pub payee: NamedGroup,
+    /// The group whose bank account receives the money.
+    pub account_holder: NamedGroup,
+    /// False if both groups' money is in one bank account.
+    pub needs_transfer: bool,
+    pub is_recorded: bool,
+    /// Set if the caller may record it.
+    pub step: Option<DebtStep>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum DebtStep {
+    /// A partner records that it has paid its joint group.
+    Pay,
+    /// The payee records that the money has arrived.
+    Receive,
+}
+
+/// An amount that a joint group has asked a partner for. The partner decides for itself.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct RequestToPayIn {
+    pub heading: String,
+    #[serde(flatten)]
+    pub money: Money,
+    pub venture: NamedGroup,
+    pub partner: NamedGroup,
+    /// The partner's latest proposal to pay it, if the caller belongs to that partner.
+    pub proposal: Option<ProposalId>,
+    pub may_propose: bool,
+}
+
+/// A joint group's money on its way to a new account holder.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct AccountHandover {
+    pub id: String,
+    pub heading: String,
+    #[serde(flatten)]
+    pub money: Money,
+    pub venture: NamedGroup,
+    pub from: NamedGroup,
+    pub to: NamedGroup,
+    pub may_accept: bool,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct HeldBalance {
+    pub venture: NamedGroup,
+    #[serde(flatten)]
+    pub money: Money,
+}
+
+/// The differences between the books and the bank's statement.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct Reconciliation {
+    pub agrees: bool,
+    pub summary: String,
+    pub bank_balance: Option<i64>,
+    /// The group's own money and its joint groups', on the statement's last day.
+    pub expected_balance: i64,
+    /// Income that only the bank shows. Empty unless the caller keeps the books.
+    pub missing: Vec<String>,
+    /// Payments that only the bank shows. Empty unless the caller keeps the books.
+    pub unexplained: Vec<String>,
+    /// Entries that only the books show.
+    pub absent: Vec<String>,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct JointSummary {
+    pub stage: VentureStage,
+    pub account_holder: NamedGroup,
+    /// The balance, less the payments that have passed and haven't been executed.
+    pub available: Uint256,
+    pub partners: Vec<PartnerSummary>,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct PartnerSummary {
+    pub group: NamedGroup,
+    pub paid_in: Uint256,
+    /// What it would be owed if it left today.
+    pub refund: Uint256,
+}
+
+/// One row of the bookkeeper's export.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct LedgerRow {
+    pub at: u64,
+    pub kind: LedgerKind,
+    pub is_incoming: bool,
+    /// The payer's or payee's name, or else their address.
+    pub party: String,
+    pub description: String,
+    #[serde(flatten)]
+    pub money: Money,
+    pub paid_at: Option<u64>,
+    pub bank_reference: String,
+    pub proposal: Option<ProposalId>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum LedgerKind {
+    Income,
+    Reversal,
+    Payment,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewIncome {
+    /// In the currency's smallest unit.
+    pub amount: u64,
+    pub description: String,
+    /// The member whose dues it counts towards.
+    pub payer: Option<SeatId>,
+    /// Such as `2027-01-04`. By default, today.
+    pub date: Option<String>,
+}
+
+/// An entry whose details have been stored, and that has yet to be signed.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct DraftEntry {
+    pub order: Order,
+    pub entry: Entry,
+    pub details: Vec<String>,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PaymentRequest {
+    pub payee: Payee,
+    /// In the currency's smallest unit.
+    pub amount: u64,
+    /// Becomes the proposal's title.
+    pub description: String,
+    pub text: Option<String>,
+    pub receipt: Option<NewReceipt>,
+    /// The role whose allowance pays, instead of a vote.
+    pub role: Option<String>,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub enum Payee {
+    Me,
+    /// In a joint group, a member of the caller's own group.
+    Member(SeatId),
+    Supplier {
+        name: String,
+        #[serde(default)]
+        bank_details: String,
+    },
+    /// The address of a group on this site with books in the same currency.
+    Group(String),
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewReceipt {
+    pub name: String,
+    pub content: cosmwasm_std::Binary,
+}
+
+/// A matter of joint books that takes a vote.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub enum Decision {
+    /// In a joint group: starts books in its partners' currency.
+    StartBooks {
+        account_holder: String,
+        #[serde(default)]
+        shares: Vec<ShareRequest>,
+    },
+    /// In a joint group: asks the partners for a total, split by their shares.
+    RequestShares { amount: u64 },
+    /// In a joint group: ends it, and shares out its money.
+    Close {},
+    /// In a partner: pays what the joint group has asked for.
+    PayShare { venture: String },
+    /// In a partner: leaves the joint group.
+    Leave { venture: String },
+}

@@ -72,10 +72,13 @@ pub(crate) fn check_can_vote(
     let before = state.bylaws.as_ref();
     if next.secret_upstream && !before.is_some_and(|old| old.secret_upstream) {
         check(&charter.upstream.round, &ElectorateKind::CoreSeats)?;
-        // The group's own proposals can wait for tellers, but a joint decision doesn't.
-        let keeps_key =
-            state.key_ready && before.is_some_and(|old| old.ballot_box == next.ballot_box);
-        if !keeps_key || !has_tellers(storage, state)? {
+        // The group's own proposals can wait for tellers, but a joint decision doesn't. The first bylaws are exempt,
+        // because the key ceremony needs their ballot box.
+        if let Some(old) = before
+            && !(state.key_ready
+                && old.ballot_box == next.ballot_box
+                && has_tellers(storage, state)?)
+        {
             return Err(BylawsError::UnableToVote(NEEDS_TELLERS).into());
         }
     }

@@ -309,3 +309,22 @@ step('under bylaws with open elections, members rank the candidates and see the 
   await tom.sees('2 first choices', 'Round 1');
   await audit(tom, { 'ranked-result': ranked });
 });
+
+step('blank ballots reject the only candidate', async () => {
+  await signInAgain(maya, priya, tom);
+  await maya.open(`${group}/propose/election?role=board`);
+  const rejected = await maya.proposes({});
+  await maya.press('Stand for election');
+  await maya.signs();
+  await host.skip(8);
+  for (const voter of [priya, tom]) {
+    await voter.finds(rejected, 'Vote against all the candidates');
+    await tick(voter, 'Blank ballot');
+    await voter.press('Cast my ballot');
+    await voter.sees('Your ballot is in the box');
+  }
+  await host.skip(7);
+  await tom.finds(rejected, 'Nobody was elected');
+  await tom.sees('2 ballots were blank');
+  await audit(tom, { 'rejected-election': rejected });
+});

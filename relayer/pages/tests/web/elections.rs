@@ -32,7 +32,7 @@ async fn call(method: &str) -> Club {
 }
 
 /// Has the members vote in turn. Each ballot is a string of the candidates' seats, with the favourite first.
-async fn vote(club: &Club, page: &str, ballots: &[&str]) {
+pub(super) async fn vote(club: &Club, page: &str, ballots: &[&str]) {
     for (name, ballot) in NAMES.into_iter().zip(ballots) {
         let fields = Vec::from_iter(ballot.chars().map(|seat| format!("candidate-{seat}")));
         let fields = Vec::from_iter(fields.iter().map(String::as_str).zip(["1", "2", "3"]));
@@ -150,7 +150,7 @@ async fn the_result_names_only_the_winners_who_took_office() {
         .await
         .shows(200, "Eve took office")
         .shows(200, "Not everybody who led")
-        .lacks("Eve and Fay");
+        .lacks("Fay took office");
     club.visit("Hal", "proposals/2/record")
         .await
         .shows(200, "Elected: Eve")
@@ -287,6 +287,22 @@ async fn a_new_private_group_has_bylaws_and_is_told_what_an_election_needs() {
             .await
             .shows(403, "For members only");
     }
+}
+
+#[tokio::test]
+async fn a_small_group_is_told_why_its_joint_votes_cannot_be_secret() {
+    let (mut coop, _) = Coop::with_members("members").await;
+    let form = coop.at("propose/bylaws");
+    let fields = [&BYLAWS[..], &[("bylaw-upstream", "on")]].concat();
+    coop.eve.open(&form).await;
+    coop.club
+        .while_polling(coop.eve.send("review", &fields))
+        .await
+        .shows(
+            422,
+            "unable to vote, because a secret ballot needs at least 5 voters",
+        )
+        .lacks("form-sign");
 }
 
 #[tokio::test]

@@ -5,6 +5,7 @@ use folkmoot_founding::{FoundingError, StandardBox};
 use folkmoot_group::contract::CONTRACT_VERSION;
 
 use super::assembly::NAMES;
+use super::elections::vote;
 use super::{Action, Club, Config, Mailbox, QueryMsg, Site, World, charter, member, signer};
 
 const EARLIER_BOX: &[u8] =
@@ -29,11 +30,14 @@ async fn deploy_earlier_box(world: &World) -> String {
 async fn club_in(world: World) -> Club {
     let ballot_box = deploy_earlier_box(&world).await;
     let seats = NAMES.map(signer).into_iter().chain([member("Ann")]);
-    let group = world
-        .create_group("club", charter(3), seats.collect())
-        .await;
+    let mut rules = charter(3);
+    rules
+        .roles
+        .push(serde_json::from_str(r#"{"name": "board", "places": 2}"#).unwrap());
+    let group = world.create_group("club", rules, seats.collect()).await;
     let mut bylaws = folkmoot_presets::default_bylaws(&charter(3), &ballot_box);
     bylaws.notice_for.clear();
+    bylaws.secret_elections = false;
     world
         .propose(
             "Ann",
@@ -153,4 +157,38 @@ async fn new_bylaws_use_the_earlier_box_where_the_current_one_cannot_be_uploaded
             .await
             .is_err()
     );
+}
+
+#[tokio::test]
+async fn an_election_and_its_run_off_finish_with_only_one_contract_updated() {
+    for form in OFFERS {
+        let club = club_in(World::of_earlier_release(&ACCOUNTS).await).await;
+        let mut eve = club.member("Eve").await;
+        eve.open(&club.at(form)).await;
+        club.while_polling(eve.send("review", &[("title", "Update")]))
+            .await;
+        club.while_polling(eve.sign()).await;
+        club.approves(2).await;
+        let fields = [
+            ("title", "Board"),
+            ("places", "2"),
+            ("voting-method", "up-to"),
+        ];
+        club.signs("Eve", "propose/election?role=board", "review", &fields)
+            .await;
+        for name in &NAMES[..3] {
+            club.signs(name, "proposals/3", "stand", &[]).await;
+        }
+        club.skip(7).await;
+        vote(&club, "proposals/3", &["12", "12", "13", "13", "1"]).await;
+        club.skip(3).await;
+        club.visit("Hal", "proposals/3")
+            .await
+            .shows(200, "Eve took office");
+        vote(&club, "proposals/4", &["3"; 5]).await;
+        club.skip(3).await;
+        club.visit("Hal", "proposals/4")
+            .await
+            .shows(200, "Gus took office");
+    }
 }

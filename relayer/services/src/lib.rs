@@ -16,6 +16,7 @@ pub mod group_names;
 pub mod ledger_cache;
 pub mod membership;
 pub mod query;
+pub mod preflight;
 pub mod register;
 pub mod seal;
 pub mod secret;

@@ -12,13 +12,18 @@ use sha2::{Digest, Sha256};
 
 use crate::context::Context;
 use crate::error::Error;
-use crate::register::{Privacy, PrivateText, TextKind};
+use crate::register::{Privacy, PrivateText, Reference, TextKind};
 
 /// Stores the message's private texts. Each belongs to the group that decides on it, which may be a joint group.
 pub async fn seal(cx: Context<'_>, group: &Group, act: &mut ExecuteMsg) -> Result<(), Error> {
+    conceal(cx, group, act).store().await
+}
+
+/// Like [`seal`], but the texts are stored only if the caller calls [`Sealer::store`].
+pub(crate) fn conceal<'a>(cx: Context<'a>, group: &Group, act: &mut ExecuteMsg) -> Sealer<'a> {
     let mut sealer = Sealer::new(cx);
     sealer.message(group, act);
-    sealer.store().await
+    sealer
 }
 
 /// Stores the caller's reason for a vote or statement as a candidate, if the group keeps those private. The caller
@@ -29,7 +34,7 @@ pub async fn seal_reason(cx: Context<'_>, group: &Group, reason: &mut String) ->
     sealer.store().await
 }
 
-struct Sealer<'a> {
+pub(crate) struct Sealer<'a> {
     cx: Context<'a>,
     texts: BTreeMap<String, Vec<PrivateText>>,
 }
@@ -174,6 +179,12 @@ impl<'a> Sealer<'a> {
         let title = spec.title.clone();
         self.text(group, &mut spec.title);
         let mut hashes = None;
+        // A reference is short, so nothing is saved by leaving it out of the contract.
+        if let Text::Carried(text) = &mut spec.text
+            && self.cx.registers.profile(group).privacy == Privacy::Members
+        {
+            spec.text = Text::Stored(std::mem::take(text));
+        }
         if let Text::Stored(text) = &mut spec.text {
             let plain = Sha256::digest(&*text);
             self.text(group, text);
@@ -209,9 +220,17 @@ impl<'a> Sealer<'a> {
                 name: Some(name),
                 ..
             } => self.field(group, TextKind::Name, seat.0, name),
+            Action::FoundSubgroup(subgroup) => {
+                for seat in &mut subgroup.seats {
+                    // A reworded proposal already has references.
+                    if !seat.holder.is_group() && Reference::parse(&seat.name).is_none() {
+                        self.field(group, TextKind::Name, 0, &mut seat.name);
+                    }
+                }
+            }
             Action::AnswerConcern { text, .. } => self.text(group, text),
             Action::ProposeUpstream { group, proposal } => self.proposal(group, proposal),
-            // The names of groups, roles and documents are public. Invitations and subgroups already have references.
+            // The names of groups, roles and documents are public. Invitations already have references.
             Action::Spend { .. }
             | Action::Contribute { .. }
             | Action::Stake { .. }
@@ -233,7 +252,6 @@ impl<'a> Sealer<'a> {
             | Action::Upgrade { .. }
             | Action::Call { .. }
             | Action::AdoptDocument(_)
-            | Action::FoundSubgroup(_)
             | Action::AppointHouse { .. }
             | Action::DismissHouse { .. }
             | Action::BecomeHouse { .. }
@@ -254,7 +272,7 @@ impl<'a> Sealer<'a> {
         }
     }
 
-    async fn store(self) -> Result<(), Error> {
+    pub(crate) async fn store(self) -> Result<(), Error> {
         for (group, texts) in &self.texts {
             if !self.cx.readable.contains_key(group) {
                 return Err(Error::members_only());

@@ -130,6 +130,7 @@ const ARROWS: &[(&str, &[&str])] = &[
         &[
             "folkmoot-chain",
             "folkmoot-api",
+            "folkmoot-chain",
             "folkmoot-database",
             "folkmoot-founding",
             "folkmoot-input",
@@ -267,6 +268,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot",
         &[
+            "folkmoot-services",
             "folkmoot-audit",
             "folkmoot-booth",
             "folkmoot-counting",

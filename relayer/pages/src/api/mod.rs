@@ -4,6 +4,7 @@ mod comments;
 mod founding;
 mod openapi;
 mod operation;
+mod prepare;
 mod routes;
 mod sign_in;
 

@@ -1,6 +1,7 @@
 //! Routes a REST request, identifies its caller and writes the response.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use axum::body::Bytes;
 use axum::extract::{MatchedPath, Request, State};
@@ -10,9 +11,11 @@ use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{MethodFilter, on};
 use axum::{Json, Router};
+use folkmoot_chain::Node;
 use folkmoot_http::ApiError;
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_protocol::site_api::Method;
+use folkmoot_services::preflight::WOULD_BE_REFUSED;
 use serde_json::Value;
 
 use super::operation::Operation;
@@ -23,12 +26,15 @@ use crate::site::Pages;
 
 /// In bytes. The largest attachment fits in base64.
 const MAX_LARGE_BODY: usize = 3_000_000;
+/// Private data stays available while the node is down.
+const STATUS_TIMEOUT: Duration = Duration::from_secs(2);
 
 pub(super) fn operations() -> Vec<Operation> {
     let mut all = Vec::new();
     all.extend(super::founding::operations());
     all.extend(super::sign_in::operations());
     all.extend(super::comments::operations());
+    all.extend(super::prepare::operations());
     all
 }
 
@@ -56,7 +62,11 @@ async fn run(
     body: Bytes,
 ) -> Result<Value, Problem> {
     let no_site = || Problem::new(Code::NoSite, "this relayer doesn't serve the web app");
-    let req = RequestContext::of_bearer(&pages.ok_or_else(no_site)?, &mut head).await?;
+    let pages = pages.ok_or_else(no_site)?;
+    if head.headers.contains_key(header::AUTHORIZATION) {
+        catch_up(&pages).await;
+    }
+    let req = RequestContext::of_bearer(&pages, &mut head).await?;
     if req.signed_in().is_none() && !operation.route.is_public {
         let advice = "send a current token from /api/v1/sign-in as `Authorization: Bearer TOKEN`";
         return Err(Problem::new(Code::SignInRequired, advice));
@@ -72,10 +82,24 @@ async fn run(
     result.unwrap_or_else(|| Err(Problem::new(Code::default(), "the request failed")))
 }
 
+/// Waits briefly for the journal to reach the latest block, so that a script sees the effect of its previous step.
+async fn catch_up(Pages(site): &Pages) {
+    if let Some(node) = site.intake.chain()
+        && let Ok(Ok(status)) = tokio::time::timeout(STATUS_TIMEOUT, node.status()).await
+    {
+        site.model_at(status.height).await;
+    }
+}
+
 /// Gives a problem the sentence that a page would show, unless its code has a title of its own.
 fn explain(req: &RequestContext, refusal: Refusal) -> Problem {
     let sentence = refusal.sentence(&req.words);
     let mut problem = Problem::from(refusal);
+    if problem.code.as_str().ends_with(WOULD_BE_REFUSED) {
+        let reason = req.words.reason(&problem.detail);
+        problem.detail = req.words.reason_for_members(&problem.detail).0;
+        problem = problem.with("reason", reason);
+    }
     if problem.title.is_empty() {
         problem.title.clone_from(&sentence);
     }

@@ -487,7 +487,7 @@ fn call(form: &mut Form<'_>, group: &Group) -> Option<Action> {
             )),
         },
     );
-    let funds = form.optional(|form| form.coin(group)).into_iter().collect();
+    let funds = form.coins_to_send(group);
     Some(Action::Call {
         contract: contract?,
         msg: msg?,

@@ -306,10 +306,8 @@ pub(super) fn found_subgroup(form: &mut Form<'_>, group: &Group) -> Option<Actio
         preset(form, |name| !JOINT_PRESETS.contains(&name)),
         form.confirmed_members(),
     );
-    let (sunset, funds) = (
-        form.optional(|form| form.date("until")),
-        form.optional(|form| form.coin(group)),
-    );
+    let sunset = form.optional(|form| form.date("until"));
+    let funds = form.coins_to_send(group);
     let group_accounts = group.state.about.charter.charter.group_accounts.clone();
     let mut charter = CharterSpec {
         sunset,
@@ -321,6 +319,6 @@ pub(super) fn found_subgroup(form: &mut Form<'_>, group: &Group) -> Option<Actio
         name: name?,
         charter,
         seats: seats?,
-        funds: funds.into_iter().collect(),
+        funds,
     })))
 }

@@ -48,6 +48,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     let link = |kind| req.propose_link(group, kind, amends.as_slice());
     let usual = USUAL.into_iter().filter_map(|(kind, icon)| {
         let link = match kind {
+            _ if !can_work(req, kind, group) => return None,
             "poll" | "election" if amends.is_some() => return None,
             "election" => req.link(
                 "menu-hold-election",
@@ -77,6 +78,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         let kinds = kinds.iter().map(|(kind, _)| *kind);
         let kinds = kinds.filter(|kind| {
             (*kind == "admit" || USUAL.iter().all(|(usual, _)| usual != kind))
+                && can_work(req, kind, group)
                 && applies(kind, group)
         });
         more.push((req.t(topic), kinds.map(link).collect()));
@@ -92,6 +94,19 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         more,
     });
     page.finish()
+}
+
+/// Whether a kind of proposal suits a group's money and members.
+fn can_work(req: &RequestContext, kind: &str, group: &Group) -> bool {
+    match kind {
+        "spend-several" | "cycle" | "give" | "stake" | "pledge" | "take-stake" => {
+            req.uses_coins(group)
+        }
+        "election" | "representative" => {
+            group.state.seats.held().any(|seat| !seat.holder.is_group())
+        }
+        _ => true,
+    }
 }
 
 /// Whether a kind of proposal has anything to act on. The forms of the others still open at their addresses.

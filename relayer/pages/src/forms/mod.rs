@@ -8,10 +8,10 @@ mod menu;
 mod pay_in;
 mod payments;
 mod rule;
-mod subgroup;
 mod updates;
 
 use folkmoot_api::action::Bill;
+use folkmoot_api::books::is_booked;
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text as Written, TextView};
 use folkmoot_journal::{Group, Proposal};
@@ -49,6 +49,12 @@ impl RequestContext {
     pub(crate) fn is_frozen_in(&self, group: &Group) -> bool {
         self.seat_in(group)
             .is_some_and(|own| group.is_frozen(own.seat, self.now()))
+    }
+
+    /// False if all of a group's money is in its books, where it can't be staked, pooled or sent to an address.
+    pub(crate) fn uses_coins(&self, group: &Group) -> bool {
+        let mut sums = group.state.treasury.sums.iter();
+        self.books_denom(group).is_none() || sums.any(|sum| !is_booked(&sum.balance))
     }
 
     /// Returns a link to a proposal form, with some fields prefilled.
@@ -118,8 +124,7 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
         Some(spec) if req.form_value("button") == "draft" => {
             page.attempt(discussion::share_draft(req, group, spec).await)
         }
-        Some(mut proposal) => {
-            subgroup::seal_names(req, group, &mut proposal.actions).await?;
+        Some(proposal) => {
             page.attempt(match req.amended(group) {
                 Some(old) => signing::amend(req, group, old.view.proposal, proposal).await,
                 None => signing::propose(req, group, proposal).await,

@@ -3,9 +3,10 @@
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_journal::Group;
-use folkmoot_protocol::intake::{BallotRequest, Message, OrderRequest};
+use folkmoot_protocol::intake::{BallotRequest, Message};
 use folkmoot_rules::{Choice, ProposalId, Seconds};
-use folkmoot_services::seal::{seal, seal_reason};
+use folkmoot_services::preflight::{self, Mode, Relayer};
+use folkmoot_services::seal::seal_reason;
 use folkmoot_wallets::SignInService;
 
 use super::request::{SigningKind, SigningRequest};
@@ -58,30 +59,34 @@ pub(crate) async fn ballot(
     .await
 }
 
-/// Prepares an order, and redirects to the page for signing it.
+impl RequestContext {
+    pub(crate) fn relayer(&self) -> Relayer<'_> {
+        Relayer {
+            service: self.site.intake.service(),
+            node: self.site.intake.chain(),
+        }
+    }
+}
+
+/// Prepares an order, and redirects to the page for signing it. Fails if the contract would refuse it.
 pub(crate) async fn order(
     req: &RequestContext,
     group: &Group,
     wallet: &Wallet,
-    mut act: ExecuteMsg,
+    act: ExecuteMsg,
     name: String,
     summary: Vec<(&'static str, String)>,
 ) -> Reply {
     if matches!(act, ExecuteMsg::Propose { .. }) && waiting_notice(req, group).is_some() {
         return Err(Refusal::conflict("founders-awaited"));
     }
-    seal(req.services(), group, &mut act).await?;
-    let request = OrderRequest {
-        wallet: wallet.key().to_owned(),
-        act: Box::new(act),
-        expires: None,
-        // A random number makes each order distinct, so a member can do the same thing twice.
-        number: Some(u64::from(rand::random::<u32>())),
-    };
-    let service = req.site.intake.service();
-    let form = service.order_form(group.address(), &request).await?;
+    let relayer = req.relayer();
+    let checked =
+        preflight::check(req.services(), &relayer, group, wallet, act, Mode::Store).await?;
+    let form = checked.form;
     let kind = SigningKind::Order {
-        order: form.unsigned(request),
+        order: checked.order,
+        warnings: checked.warnings.unwrap_or_default(),
         name,
         summary: (summary.into_iter())
             .map(|(name, value)| (name.to_owned(), value))

@@ -6,6 +6,7 @@ use folkmoot_api::msg::{SignedBallot, SignedOrder, WalletSignature};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_protocol::intake::{self, Message};
 use folkmoot_rules::{ProposalId, SeatId, Seconds};
+use folkmoot_services::preflight::Warning;
 use folkmoot_wallets::{normalize_signature, normalize_text_signature};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -46,6 +47,8 @@ pub(super) enum SigningKind {
         name: String,
         /// The fields that the member filled in.
         summary: Vec<(String, String)>,
+        #[serde(default)]
+        warnings: Vec<Warning>,
     },
     SignIn {
         nonce: String,

@@ -54,6 +54,8 @@ pub(super) struct Summary<'v> {
     pub(super) facts: Facts,
     pub(super) effects: Option<Effects<'v>>,
     pub(super) preview: Option<Preview<'v>>,
+    /// What would go wrong if the proposal passed today.
+    pub(super) warnings: Vec<String>,
     /// Small print under the buttons.
     pub(super) note: String,
 }

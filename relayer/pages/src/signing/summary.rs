@@ -1,7 +1,8 @@
 //! Explains a signing request to the member who is asked to sign it.
 
-use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
+use folkmoot_api::msg::{ExecuteMsg, Hindrance, SignedOrder};
 use folkmoot_api::wallet::Wallet;
+use folkmoot_services::preflight::{Warning, warning_sentence};
 use folkmoot_words::{Words, say};
 
 use super::request::{SigningKind, SigningRequest};
@@ -67,6 +68,7 @@ pub(super) fn summarise<'v>(
             order,
             name,
             summary,
+            warnings,
         } => {
             let (facts, preview) = describe_order(req, request, order, summary)?;
             Summary {
@@ -74,11 +76,27 @@ pub(super) fn summarise<'v>(
                 about: crate::forms::about(req, name.trim_start_matches("act-")),
                 facts,
                 preview,
+                warnings: explain(req, warnings),
                 note: req.t("signing-is-free"),
                 ..Summary::in_group(req, &request.group, "sign-action")
             }
         }
     })
+}
+
+/// Leaves out the warnings about money that the preview already gives.
+fn explain(req: &RequestContext, warnings: &[Warning]) -> Vec<String> {
+    let is_in_preview = |warning: &Warning| {
+        warning.is_reported
+            && matches!(
+                warning.hindrance,
+                Some(Hindrance::TooLittle | Hindrance::Stake)
+            )
+    };
+    let others = warnings.iter().filter(|warning| !is_in_preview(warning));
+    others
+        .map(|warning| warning_sentence(req.services(), warning))
+        .collect()
 }
 
 /// Minutes and requests to the ballot box quote private texts, so their link alone must not show them.

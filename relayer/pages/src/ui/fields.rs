@@ -245,6 +245,14 @@ impl Form<'_> {
         self.coin_in("amount", group)
     }
 
+    /// An optional amount to send along. The field is left out if the group has only books.
+    pub(crate) fn coins_to_send(&mut self, group: &Group) -> Vec<Coin> {
+        match self.req.uses_coins(group) {
+            true => Vec::from_iter(self.optional(|form| form.coin(group))),
+            false => Vec::new(),
+        }
+    }
+
     /// Like [`Form::coin`], with another name for the amount field.
     pub(crate) fn coin_in(&mut self, name: &'static str, group: &Group) -> Option<Coin> {
         let (words, denom) = (&self.req.words, self.raw("denom").to_owned());

@@ -158,7 +158,7 @@ fn actions(req: &RequestContext, group: &Group, seat: &SeatView, is_own: bool) -
         ("delegate", may_delegate),
         ("add-wallet", true),
         ("drop-wallet", seat.holder.keys().len() > 1),
-        ("pay-out", true),
+        ("pay-out", req.uses_coins(group)),
         ("leave", true),
     ];
     let actions =

@@ -4,6 +4,7 @@
 #![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
 mod account;
+mod api_sign_in;
 mod assembly;
 mod books;
 mod calendars;
@@ -32,6 +33,7 @@ mod pagination;
 mod payments;
 mod polls;
 mod postgres;
+mod preflight;
 mod privacy;
 mod private_names;
 mod proposal_page;

@@ -51,6 +51,8 @@ to-what-needs-me = Back to my to-do list
 
 problem-try-later = We can't do this right now. Nothing was lost. Try again in a minute.
 problem-refused = This was refused, and nothing has changed.
+problem-would-be-refused = This can't be done, so you haven't been asked to sign.
+problem-would-need-upgrade = The group must vote to upgrade before it can do this.
 problem-form = There's a problem with the form. Check the fields marked below.
 problem-forged = This form didn't come from this site, or your browser is blocking cookies. Go back, reload the page and try again.
 problem-no-such-path = Page not found.

@@ -274,6 +274,10 @@ plain-why-too-little = { $funds ->
         [books] This needs { $asked }, but the books have { $there } available. Record the opening balance or other income, and have a second member confirm it.
        *[coins] This needs { $asked }, but only { $there } is available.
     }
+plain-why-books-not-coins = This group's money is in a bank, so it can only be paid out. Use “Request a payment” on the Money page.
+plain-why-no-pledges = Nobody has pledged money for the next funding round.
+plain-why-empty-electorate = The group has no voting members yet.
+plain-why-empty-office = Nobody could vote on this, because { $office } is vacant.
 plain-why-too-much = { $amount } is too large to record. The limit is { $max }.
 plain-why-reserved = Nothing is paid, because only { $balance } would be left, and { $reserved } is set aside for stakes, funding rounds, claims and deposits.
 test-met = ✓ met: { $detail }
@@ -290,6 +294,8 @@ original-unknown = This site can't find the original proposal (checksum { $hash 
 the-common-fund = The common fund
 the-pool = Funding round { $cycle }
 would-leave = { $source } has { $has } today; { $left } would be left.
+would-fail-today = If this passed today, it couldn't be carried out: { $reason }
+would-affect-money = This affects a member's money: { $reason }
 would-overdraw = { $source } has only { $has } today, and this needs { $needed }. It can't be paid unless more money comes in.
 would-crowd-out = { $source } has { $has } today, but { $promised } is approved and not yet paid, and this needs { $needed }. Not everything can be paid unless more money comes in.
 whole-charter = Full rules

@@ -51,6 +51,8 @@ to-what-needs-me = Volver a mis tareas pendientes
 
 problem-try-later = Ahora mismo no es posible. No se ha perdido nada: inténtalo de nuevo en un minuto.
 problem-refused = Se ha rechazado y nada ha cambiado.
+problem-would-be-refused = Esto no se puede hacer, así que no se te ha pedido firmar.
+problem-would-need-upgrade = El grupo debe votar su actualización antes de poder hacer esto.
 problem-form = Hay un problema en el formulario. Revisa los campos marcados abajo.
 problem-forged = Este formulario no venía de este sitio, o tu navegador bloquea las cookies. Vuelve atrás, recarga la página e inténtalo de nuevo.
 problem-no-such-path = Página no encontrada.

@@ -274,6 +274,10 @@ plain-why-too-little = { $funds ->
         [books] Se necesitan { $asked }, pero en la contabilidad hay { $there } disponibles. Registra el saldo inicial u otro ingreso y pide a otro miembro que lo confirme.
        *[coins] Se necesitan { $asked }, pero solo hay { $there } disponibles.
     }
+plain-why-books-not-coins = El dinero de este grupo está en un banco, así que solo sirve para hacer pagos. Solicita un pago en la página Dinero.
+plain-why-no-pledges = Nadie ha comprometido dinero para la próxima ronda de financiación.
+plain-why-empty-electorate = El grupo aún no tiene miembros con voto.
+plain-why-empty-office = Nadie podría votar esto, porque { $office } no tiene titular.
 plain-why-too-much = { $amount } es demasiado para registrarlo. El límite es { $max }.
 plain-why-reserved = No se paga nada, porque solo quedarían { $balance } y hay { $reserved } reservados para aportaciones, rondas de financiación, cobros pendientes y fianzas.
 test-met = ✓ se cumple: { $detail }
@@ -290,6 +294,8 @@ original-unknown = Este sitio no encuentra la propuesta original (suma de verifi
 the-common-fund = El fondo común
 the-pool = La ronda de financiación { $cycle }
 would-leave = { $source } tiene hoy { $has }; quedarían { $left }.
+would-fail-today = Si se aprobara hoy, no podría llevarse a cabo: { $reason }
+would-affect-money = Esto afecta al dinero de un miembro: { $reason }
 would-overdraw = { $source } solo tiene hoy { $has } y hacen falta { $needed }. No podrá pagarse si no entra más dinero.
 would-crowd-out = { $source } tiene hoy { $has }, pero hay { $promised } aprobados y aún sin pagar, y para esto hacen falta { $needed }. No podrá pagarse todo si no entra más dinero.
 whole-charter = Reglas completas

@@ -1,0 +1,45 @@
+//! Seals and checks an action for a program that will sign it.
+
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_services::preflight::routes::{
+    ActToPrepare, GroupPrivacy, PREPARE, PRIVACY, PreparedAct,
+};
+use folkmoot_services::preflight::{self, Mode};
+
+use super::operation::{Operation, operation};
+use crate::error::Refusal;
+use crate::register::Privacy;
+use crate::request::RequestContext;
+
+pub(super) fn operations() -> Vec<Operation> {
+    vec![operation!(PREPARE, prepare), operation!(PRIVACY, privacy)]
+}
+
+async fn prepare(req: &RequestContext, input: ActToPrepare) -> Result<PreparedAct, Refusal> {
+    prepare_in(req, req.segment("group"), input.act, mode(input.dry_run)).await
+}
+
+pub(super) const fn mode(dry_run: bool) -> Mode {
+    if dry_run { Mode::DryRun } else { Mode::Store }
+}
+
+pub(super) async fn prepare_in(
+    req: &RequestContext,
+    group: &str,
+    act: ExecuteMsg,
+    mode: Mode,
+) -> Result<PreparedAct, Refusal> {
+    let wallet = req.wallet.as_ref().ok_or_else(Refusal::members_only)?;
+    let group = req.group_at(group)?;
+    Ok(preflight::prepare(req.services(), &req.relayer(), group, wallet, act, mode).await?)
+}
+
+async fn privacy(req: &RequestContext, (): ()) -> Result<GroupPrivacy, Refusal> {
+    let group = req.chain.group(req.segment("group"));
+    let group = group.ok_or_else(|| Refusal::missing("group-not-followed"))?;
+    let privacy = req.profile(group).privacy;
+    Ok(GroupPrivacy {
+        hides_names: privacy.hides_names(),
+        hides_texts: privacy == Privacy::Members,
+    })
+}

@@ -1,0 +1,64 @@
+//! Applies the contract's limits to texts that it will see only as references.
+
+use folkmoot_api::action::Action;
+use folkmoot_api::ballot_box::Request;
+use folkmoot_api::limits::{MAX_CONCERN, MAX_NAME, MAX_REASON, MAX_STATEMENT, MAX_TEXT, MAX_TITLE};
+use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
+use folkmoot_rules::{check_line, check_lines};
+
+use super::simulation::proposal_in;
+
+/// Returns an error in English.
+pub(super) fn check_texts(act: &ExecuteMsg) -> Result<(), String> {
+    match act {
+        ExecuteMsg::ObjectNomination { reason, .. }
+        | ExecuteMsg::SpendAllowance { reason, .. }
+        | ExecuteMsg::Vote {
+            reason: Some(reason),
+            ..
+        } => lines("reason", reason, MAX_REASON),
+        ExecuteMsg::RaiseConcern { text, .. } => lines("concern", text, MAX_CONCERN),
+        ExecuteMsg::BallotBox {
+            request: Request::Stand(text),
+            ..
+        } => lines("statement", text, MAX_STATEMENT),
+        _ => proposal_in("", act).map_or(Ok(()), |(_, spec)| proposal(spec)),
+    }
+}
+
+fn proposal(spec: &ProposalSpec) -> Result<(), String> {
+    line("title", &spec.title, MAX_TITLE)?;
+    if let Text::Stored(text) | Text::Carried(text) = &spec.text {
+        lines("text", text, MAX_TEXT)?;
+    }
+    spec.actions.iter().try_for_each(|action| match action {
+        Action::AdmitSeat { seat } => line("name", &seat.name, MAX_NAME),
+        Action::ChangeSeat {
+            name: Some(name), ..
+        } => line("name", name, MAX_NAME),
+        Action::FoundSubgroup(subgroup) => {
+            let mut seats = subgroup.seats.iter();
+            seats.try_for_each(|seat| line("name", &seat.name, MAX_NAME))
+        }
+        Action::AnswerConcern { text, .. } => lines("answer", text, MAX_CONCERN),
+        Action::ProposeUpstream {
+            proposal: inner, ..
+        } => proposal(inner),
+        _ => Ok(()),
+    })
+}
+
+fn line(what: &'static str, text: &str, limit: usize) -> Result<(), String> {
+    lines(what, text, limit)?;
+    check_line(what, text).map_err(|error| error.to_string())
+}
+
+fn lines(what: &'static str, text: &str, limit: usize) -> Result<(), String> {
+    let bytes = text.len();
+    if bytes > limit {
+        return Err(format!(
+            "the {what} has {bytes} bytes, and the limit is {limit}"
+        ));
+    }
+    check_lines(what, text).map_err(|error| error.to_string())
+}

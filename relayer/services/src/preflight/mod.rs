@@ -1,0 +1,11 @@
+//! Checks an action before anybody signs it. Every form, REST route and command that prepares an order comes here.
+
+mod limits;
+mod prepare;
+pub mod routes;
+mod simulation;
+mod wording;
+
+pub use prepare::{Checked, Mode, Relayer, WOULD_BE_REFUSED, check, prepare};
+pub use simulation::{Verdict, Warning, proposal_in, simulate};
+pub use wording::warning_sentence;

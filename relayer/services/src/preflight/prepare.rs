@@ -1,0 +1,129 @@
+//! Turns an action into an order that is sealed, checked and ready to be signed.
+
+use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
+use folkmoot_api::wallet::Wallet;
+use folkmoot_chain::Client;
+use folkmoot_journal::Group;
+use folkmoot_protocol::intake::{OrderForm, OrderRequest, Problem, Service};
+
+use super::limits::check_texts;
+use super::routes::PreparedAct;
+use super::simulation::{Verdict, Warning, simulate};
+use super::wording::{needs_upgrade, warning_sentence, with_names};
+use crate::context::Context;
+use crate::error::Error;
+use crate::membership::proposer;
+use crate::seal::conceal;
+
+/// The code of an error whose detail is the chain's log.
+pub const WOULD_BE_REFUSED: &str = "would-be-refused";
+
+pub struct Relayer<'a> {
+    pub service: Box<dyn Service + 'a>,
+    /// Without a node, nothing is simulated.
+    pub node: Option<&'a Client>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Mode {
+    /// Stores the private texts of an accepted action.
+    Store,
+    DryRun,
+}
+
+pub struct Checked {
+    /// Has no signatures yet.
+    pub order: SignedOrder,
+    pub form: OrderForm,
+    /// `None` if the order wasn't simulated.
+    pub warnings: Option<Vec<Warning>>,
+}
+
+/// Seals an action for `wallet` to sign, and fails if the contract would refuse it. A refused action stores nothing.
+pub async fn check(
+    cx: Context<'_>,
+    relayer: &Relayer<'_>,
+    group: &Group,
+    wallet: &Wallet,
+    mut act: ExecuteMsg,
+    mode: Mode,
+) -> Result<Checked, Problem> {
+    let texts = conceal(cx, group, &mut act);
+    let request = OrderRequest {
+        wallet: wallet.key().to_owned(),
+        act: Box::new(act),
+        expires: None,
+        // A random number makes each order distinct, so a member can do the same thing twice.
+        number: Some(u64::from(rand::random::<u32>())),
+    };
+    let form = relayer
+        .service
+        .order_form(group.address(), &request)
+        .await?;
+    let order = form.unsigned(request);
+    let verdict = match relayer.node {
+        Some(client) => simulate(client, group.address(), wallet, &order).await,
+        None => Verdict::Unchecked,
+    };
+    let warnings = match verdict {
+        Verdict::Refused(log) if needs_upgrade(&log) => {
+            return Err(Error::conflict("would-need-upgrade").into());
+        }
+        Verdict::Refused(log) => {
+            return Err(Error::conflict(WOULD_BE_REFUSED)
+                .because(with_names(cx, &log))
+                .into());
+        }
+        Verdict::Accepted(warnings) => Some(warnings),
+        Verdict::Unchecked => None,
+    };
+    if mode == Mode::Store {
+        texts.store().await?;
+    }
+    Ok(Checked {
+        order,
+        form,
+        warnings,
+    })
+}
+
+/// Like [`check`], for a signed-in member's program, whose texts no form has validated. It also takes a vote, and
+/// sends a proposal for a joint group through the member's own group.
+pub async fn prepare(
+    cx: Context<'_>,
+    relayer: &Relayer<'_>,
+    group: &Group,
+    wallet: &Wallet,
+    act: ExecuteMsg,
+    mode: Mode,
+) -> Result<PreparedAct, Problem> {
+    let membership = proposer(cx.model, cx.wallet()?, group.address());
+    let membership = membership.ok_or_else(Error::members_only)?;
+    check_texts(&act).map_err(Problem::malformed)?;
+    let act = match act {
+        ExecuteMsg::Propose { proposal } => membership.proposal_message(proposal),
+        _ if membership.is_direct() => act,
+        _ => return Err(Error::members_only().into()),
+    };
+    let mut prepared = PreparedAct {
+        group: membership.home.address().to_owned(),
+        act,
+        is_checked: false,
+        warnings: Vec::new(),
+    };
+    if matches!(prepared.act, ExecuteMsg::Vote { .. }) {
+        let texts = conceal(cx, group, &mut prepared.act);
+        if mode == Mode::Store {
+            texts.store().await?;
+        }
+        return Ok(prepared);
+    }
+    let checked = check(cx, relayer, membership.home, wallet, prepared.act, mode).await?;
+    let warnings = checked.warnings.iter().flatten();
+    prepared.warnings = warnings
+        .map(|warning| warning_sentence(cx, warning))
+        .collect();
+    prepared.is_checked = checked.warnings.is_some();
+    prepared.act = *checked.order.act;
+    Ok(prepared)
+}

@@ -1,0 +1,50 @@
+//! The REST routes for preparing an action, with their bodies.
+
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_protocol::site_api::Route;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+pub const PREPARE: Route<ActToPrepare, PreparedAct> = Route::post(
+    "/api/v1/groups/{group}/prepare",
+    "prepareAct",
+    "Keep an action's texts private, and check it before it is signed",
+)
+.large();
+
+pub const PRIVACY: Route<(), GroupPrivacy> = Route::get(
+    "/api/v1/groups/{group}/privacy",
+    "groupPrivacy",
+    "Get what a group keeps off the chain",
+)
+.public();
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ActToPrepare {
+    /// A `vote`, or a message that an order can contain.
+    pub act: ExecuteMsg,
+    /// Only check it. The texts aren't stored, so the result must not be signed.
+    #[serde(default)]
+    pub dry_run: bool,
+}
+
+/// An action that is ready to be signed.
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct PreparedAct {
+    /// The group in which to sign it. To act in a joint group, members sign in their own.
+    pub group: String,
+    /// Has references in place of private texts.
+    pub act: ExecuteMsg,
+    /// Whether the group's contract has tried it. Votes aren't tried, and a node may fail to.
+    pub is_checked: bool,
+    /// What would go wrong if the proposal passed today, in the caller's language.
+    pub warnings: Vec<String>,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct GroupPrivacy {
+    pub hides_names: bool,
+    /// Titles, descriptions and reasons.
+    pub hides_texts: bool,
+}

@@ -5,6 +5,7 @@ pub mod conflicts;
 pub mod errors;
 pub mod events;
 mod fees;
+mod preflight;
 pub mod reader;
 pub mod secrecy;
 pub mod session;

@@ -8,6 +8,7 @@ use folkmoot_chain::{no_connection, no_scheme};
 use folkmoot_protocol::intake::{
     self, Problem, ReceiptProof, ReceiptState, Submission, Submitted, paths,
 };
+use folkmoot_protocol::site_api::Route;
 use reqwest::StatusCode;
 use reqwest::header::RETRY_AFTER;
 use serde::Serialize;
@@ -113,6 +114,16 @@ impl RelayerApi {
     ) -> Result<R, CliError> {
         let url = format!("{}/api/v1/{path}", self.url);
         self.send(|| self.http.post(&url).json(body)).await
+    }
+
+    /// Calls a route that needs no sign-in. `parameters` fill its path, in order.
+    pub async fn get<R: DeserializeOwned>(
+        &self,
+        route: &Route<(), R>,
+        parameters: &[&str],
+    ) -> Result<R, CliError> {
+        let url = format!("{}/{}", self.url, route.info.segments(parameters).join("/"));
+        self.send(|| self.http.get(&url)).await
     }
 
     /// Like [`Self::post`], but returns only the problem that the relayer reports, if any.

@@ -5,6 +5,7 @@ pub mod file;
 pub mod recovery_code;
 pub mod relayed;
 pub mod relayer_draft;
+pub mod sealing;
 pub mod submit;
 pub mod text_signer;
 pub mod web_app;

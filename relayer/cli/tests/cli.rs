@@ -31,6 +31,7 @@ mod cli {
     pub mod operator;
     mod orders;
     mod oversight;
+    mod preflight;
     mod proposals;
     mod public_chain;
     mod queries;

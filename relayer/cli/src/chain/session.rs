@@ -16,11 +16,13 @@ use folkmoot_wallets::sign_adr036;
 
 use super::reader::Reader;
 use super::transaction::{Cost, DryRunResult, Sent};
-use super::{errors, events, secrecy};
+use super::{errors, events, preflight, secrecy};
 use crate::args::{ActingArgs, SignArgs};
 use crate::signing::draft::draft_order;
 use crate::signing::file::SignedFile;
 use crate::signing::relayed::{ORDER_LIFETIME, RelayedSigner};
+use crate::signing::sealing;
+use crate::signing::web_app::SignInArgs;
 use crate::{CliError, display, keystore};
 
 /// The interval at which a transaction is polled. It is short because a user is waiting.
@@ -37,6 +39,10 @@ pub struct Session {
     /// Whether messages are only simulated.
     pub dry_run: bool,
     route: Route,
+    /// The URL of the site that knows which groups are private.
+    site: Option<String>,
+    /// Set if private texts are to stay on the site.
+    sealing: Option<Box<SignInArgs>>,
 }
 
 /// How messages reach the chain.
@@ -70,6 +76,17 @@ impl Session {
     /// Like [`Self::open`], for a member's own actions. These go through a relayer for an Ethereum key, and also for a
     /// Cosmos key that has no account yet, if a relayer is given.
     pub async fn acting(args: &ActingArgs) -> Result<Self, CliError> {
+        let mut session = Self::choose_route(args).await?;
+        session.site.clone_from(&args.relayer);
+        Ok(session)
+    }
+
+    /// Makes [`Self::act`] keep a message's private texts on the site.
+    pub fn keep_private(&mut self, args: &ActingArgs) {
+        self.sealing = Some(Box::new(args.into()));
+    }
+
+    async fn choose_route(args: &ActingArgs) -> Result<Self, CliError> {
         let sign = &args.sign;
         let (prefix, is_ethereum) = (&sign.chain.prefix, sign.signer.is_ethereum()?);
         if !is_ethereum && (args.relayer.is_none() || sign.signer.is_mnemonic()) {
@@ -85,6 +102,8 @@ impl Session {
             client,
             address,
             dry_run: sign.dry_run,
+            site: None,
+            sealing: None,
             route: Route::Relayer(Box::new(RelayedSigner::new(key, args))),
         })
     }
@@ -113,6 +132,8 @@ impl Session {
             client,
             address: writer.address().to_owned(),
             dry_run: false,
+            site: None,
+            sealing: None,
             route: Route::Own(Box::new(Payer {
                 signer,
                 config,
@@ -122,7 +143,19 @@ impl Session {
     }
 
     /// Sends a message without funds to a group, by transaction or through the relayer, and waits for the result.
-    pub async fn act(&self, group: &str, message: ExecuteMsg) -> Result<Sent, CliError> {
+    pub async fn act(&self, group: &str, mut message: ExecuteMsg) -> Result<Sent, CliError> {
+        if let Some(site) = &self.sealing {
+            message = Box::pin(sealing::seal(site, group, message, self.dry_run)).await?;
+        } else {
+            let reader = Reader::new(&self.client, group);
+            sealing::warn_if_published(&reader, self.site.as_deref(), &self.address, &message)
+                .await;
+        }
+        Box::pin(self.act_sealed(group, message)).await
+    }
+
+    /// Like [`Self::act`], for a message that the site has prepared.
+    pub async fn act_sealed(&self, group: &str, message: ExecuteMsg) -> Result<Sent, CliError> {
         let reader = Reader::new(&self.client, group);
         let request = match &message {
             ExecuteMsg::BallotBox { request, .. } => Some(request),
@@ -142,11 +175,20 @@ impl Session {
                 if let Some(proposal) = secrecy::open_vote_in(&message) {
                     secrecy::check_public(&reader, proposal).await?;
                 }
+                let warnings = preflight::check_transaction(&reader, &self.address, &message).await;
+                let warnings = warnings.iter().flatten();
+                warnings
+                    .filter(|warning| !warning.is_reported)
+                    .for_each(preflight::print);
                 let call = execute(&self.address, group, &message, Vec::new())?;
                 self.send(vec![call]).await
             }
             (Route::Relayer(relayer), _) => {
                 let file = relayer.draft(&reader, &self.address, message).await?;
+                let mut warnings = preflight::check_order(&reader, &self.address, &file).await?;
+                // The command's report has the others, unless there is no transaction.
+                warnings.retain(|warning| self.dry_run || !warning.is_reported);
+                warnings.iter().for_each(preflight::print);
                 match self.dry_run {
                     true => Ok(Sent::Unsigned),
                     false => relayer.submit(&self.client, &file).await,

@@ -3,6 +3,7 @@
 pub mod denominations;
 mod oversight;
 mod payees;
+mod upstream;
 
 use std::path::{Path, PathBuf};
 
@@ -49,6 +50,9 @@ pub struct ProposeArgs {
     /// With --upstream, ask your group to vote on opening the proposal there
     #[arg(long, requires = "upstream")]
     by_decision: bool,
+    /// Keep what the group hides on its site, and put only hashes on the chain
+    #[arg(long, conflicts_with = "carry")]
+    private: bool,
     #[command(flatten)]
     content: ContentArgs,
     #[command(flatten, next_help_heading = None)]
@@ -142,20 +146,22 @@ struct ActionArgs {
 }
 
 pub async fn run(args: ProposeArgs, output: &mut Output) -> Result<(), CliError> {
-    let session = Session::acting(&args.sign).await?;
+    let mut session = Session::acting(&args.sign).await?;
+    if args.private {
+        session.keep_private(&args.sign);
+    }
     let target = args.upstream.as_deref().unwrap_or(&args.group);
     let reader = Reader::new(&session.client, target);
     let proposal = args.content.spec(&reader).await?;
-    let opened = match args.upstream {
-        Some(above) if args.by_decision => {
-            let title = proposal.title.clone();
-            let upstream = Action::ProposeUpstream {
-                group: above,
-                proposal: Box::new(proposal),
-            };
-            open_with_action(&session, &args.group, title, upstream).await?
-        }
-        upstream => open(&session, &args.group, upstream.as_deref(), proposal).await?,
+    let Some(target) = args.upstream.clone() else {
+        return output.print(&open(&session, &args.group, None, proposal).await?);
+    };
+    let (above, proposal) = upstream::first_step(&reader.of(&args.group), target, proposal).await?;
+    let opened = if args.by_decision {
+        let request = upstream::request_to_propose(above, proposal);
+        open(&session, &args.group, None, request).await?
+    } else {
+        open(&session, &args.group, Some(&above), proposal).await?
     };
     output.print(&opened)
 }

@@ -33,9 +33,12 @@ pub struct VoteArgs {
     /// yes, no, abstain, stand_aside or block, as the voting rule allows. In a sociocratic circle, consent or object
     #[arg(value_parser = parse::choice)]
     choice: Choice,
-    /// The reason for your vote, which is public
+    /// The reason for your vote, which is public without --private
     #[arg(long, value_name = "TEXT")]
     reason: Option<String>,
+    /// Keep the reason on the site of a members-only group, and put only its hash on the chain
+    #[arg(long, requires = "reason")]
+    private: bool,
     #[command(flatten)]
     voter: VoterArgs,
 }
@@ -60,7 +63,12 @@ struct Voted {
 }
 
 pub async fn run(args: VoteArgs, output: &mut Output) -> Result<(), CliError> {
-    let sender = Sender::open(&args.voter.sender).await?;
+    let mut sender = Sender::open(&args.voter.sender).await?;
+    if args.private
+        && let Sender::Signing(session) = &mut sender
+    {
+        session.keep_private(&args.voter.sender.sign);
+    }
     let (reader, proposal) = (sender.reader(&args.on.group), args.on.proposal);
     let before = reader.proposal(proposal).await?;
     let formalities = match before.status {

@@ -35,7 +35,7 @@ fn an_ethereum_key_works_with_the_ordinary_commands() {
     ];
     assert_has(&opened, &told);
     let error = bob(&["withdraw", &group, "1"]).error();
-    assert_has(&error, &["the signed action was refused: "]);
+    assert_has(&error, &["the group would refuse it: "]);
     let withdrawn = bob(&["withdraw", &group, "2", "--json"]).json();
     assert_eq!(withdrawn["receipt"]["state"], "carried");
     let shown = net.json(0, &["group", "show", &group, "--proposal", "2"]);

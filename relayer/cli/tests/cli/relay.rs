@@ -88,7 +88,7 @@ fn objecting(net: Net) {
     ] {
         net.json(1, &["propose", &group, "--title", "BBQ"]);
         let error = bob(&["objection", how, &group, number]).error();
-        assert!(error.contains("the signed action was refused: "), "{error}");
+        assert!(error.contains("the group would refuse it: "), "{error}");
         net.json(2, &["vote", &group, number, "consent"]);
         let voted = net.text(1, &["vote", &group, number, "consent"]);
         assert!(voted.contains("voted consent"), "{voted}");

@@ -1,0 +1,202 @@
+//! Keeps a message's texts on the group's site, or warns that they are about to be published.
+
+use folkmoot_api::action::Action;
+use folkmoot_api::ballot_box::Request;
+use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
+use folkmoot_protocol::reference::Reference;
+use folkmoot_services::preflight::proposal_in;
+use folkmoot_services::preflight::routes::{ActToPrepare, GroupPrivacy, PREPARE, PRIVACY};
+use serde_json::{Value, json};
+use sha2::{Digest, Sha256};
+
+use super::web_app::{SignInArgs, WebApp};
+use crate::CliError;
+use crate::chain::reader::Reader;
+use crate::output::print_stderr;
+use crate::relayer_api::RelayerApi;
+
+/// Returns the message with references in place of its private texts. In a dry run, the site doesn't store the texts.
+pub async fn seal(
+    site: &SignInArgs,
+    group: &str,
+    act: ExecuteMsg,
+    dry_run: bool,
+) -> Result<ExecuteMsg, CliError> {
+    let input = ActToPrepare { act, dry_run };
+    let work = async |app: &WebApp| app.call(&PREPARE, &[group], &input).await;
+    let prepared = WebApp::with(site, work).await?;
+    if prepared.group != group {
+        return Err(CliError::refused(format!(
+            "you belong to this group through another: run `folkmoot propose YOUR_GROUP --upstream {group}`"
+        )));
+    }
+    let mut expected = json!(input.act);
+    if let Some((plain, sealed)) = text_hash(&input.act).zip(text_hash(&prepared.act)) {
+        follow_text(&mut expected, &plain, &sealed);
+    }
+    if !is_sealed_copy(&expected, &json!(prepared.act)) {
+        return Err(CliError::refused(
+            "nothing was signed, because the site changed more than the texts",
+        ));
+    }
+    if prepared.act == input.act {
+        return Err(CliError::refused(
+            "nothing was sent, because this group's texts are public: to publish yours, leave out --private",
+        ));
+    }
+    Ok(prepared.act)
+}
+
+fn text_hash(message: &ExecuteMsg) -> Option<String> {
+    match &final_proposal("", message)?.1.text {
+        Text::Stored(text) => Some(hex::encode(Sha256::digest(text))),
+        _ => None,
+    }
+}
+
+/// A document that is the proposal's own text gets the hash of that text's reference.
+fn follow_text(value: &mut Value, plain: &str, sealed: &str) {
+    match value {
+        Value::String(hash) if hash == plain => sealed.clone_into(hash),
+        Value::Array(items) => items
+            .iter_mut()
+            .for_each(|item| follow_text(item, plain, sealed)),
+        Value::Object(fields) => fields
+            .values_mut()
+            .for_each(|field| follow_text(field, plain, sealed)),
+        _ => {}
+    }
+}
+
+/// Returns a message's proposal and the group that finally decides on it, after any votes on passing it on.
+pub fn final_proposal<'a>(
+    own: &'a str,
+    message: &'a ExecuteMsg,
+) -> Option<(&'a str, &'a ProposalSpec)> {
+    let (mut group, mut spec) = proposal_in(own, message)?;
+    while let [
+        Action::ProposeUpstream {
+            group: above,
+            proposal,
+        },
+    ] = spec.actions.as_slice()
+    {
+        group = above;
+        spec = proposal;
+    }
+    Some((group, spec))
+}
+
+/// Whether only texts have changed, and only into references. A site could otherwise obtain any signature.
+fn is_sealed_copy(plain: &Value, sealed: &Value) -> bool {
+    match (plain, sealed) {
+        (Value::Array(plain), Value::Array(sealed)) => {
+            plain.len() == sealed.len()
+                && plain
+                    .iter()
+                    .zip(sealed)
+                    .all(|(plain, sealed)| is_sealed_copy(plain, sealed))
+        }
+        (Value::Object(plain), Value::Object(sealed)) => {
+            let is_kept = |(key, value): (&String, &Value)| {
+                sealed
+                    .get(key)
+                    .is_some_and(|sealed| is_sealed_copy(value, sealed))
+            };
+            plain.len() == sealed.len() && plain.iter().all(is_kept)
+        }
+        (Value::String(plain), Value::String(sealed)) => {
+            plain == sealed || Reference::parse(sealed).is_some()
+        }
+        _ => plain == sealed,
+    }
+}
+
+/// Warns on stderr if the message would put a private group's text or names on the chain.
+pub async fn warn_if_published(
+    reader: &Reader<'_>,
+    site: Option<&str>,
+    wallet: &str,
+    message: &ExecuteMsg,
+) {
+    let Some((group, text)) = text_in(reader.address(), message) else {
+        return;
+    };
+    if text.is_empty() || Reference::parse(text).is_some() {
+        return;
+    }
+    let is_private = match privacy_on_site(site, group).await {
+        Some(privacy) => privacy.hides_texts || privacy.hides_names && names_a_member(message),
+        // The chain shows only whether names are private.
+        None => {
+            let seat = reader.require_seat(wallet).await;
+            seat.is_ok_and(|seat| Reference::parse(&seat.name).is_some())
+        }
+    };
+    if is_private {
+        print_stderr(
+            "Warning: this group is private, but this command publishes its text permanently. To keep a text private, use \
+             the web app, or add --private to propose, amend, vote or books record.",
+        );
+    }
+}
+
+/// Returns a message's main text, with the group that it belongs to.
+fn text_in<'a>(own: &'a str, message: &'a ExecuteMsg) -> Option<(&'a str, &'a str)> {
+    match message {
+        ExecuteMsg::Vote {
+            reason: Some(text), ..
+        }
+        | ExecuteMsg::ObjectNomination { reason: text, .. }
+        | ExecuteMsg::SpendAllowance { reason: text, .. }
+        | ExecuteMsg::BallotBox {
+            request: Request::Stand(text),
+            ..
+        } => Some((own, text)),
+        ExecuteMsg::RaiseConcern { group, text, .. } => Some((group, text)),
+        ExecuteMsg::RecordEntry(entry) => Some((own, &entry.reference)),
+        _ => final_proposal(own, message).map(|(group, spec)| (group, spec.title.as_str())),
+    }
+}
+
+fn names_a_member(message: &ExecuteMsg) -> bool {
+    let has_name = |action: &Action| match action {
+        Action::AdmitSeat { seat } => {
+            !seat.holder.is_group() && Reference::parse(&seat.name).is_none()
+        }
+        Action::ChangeSeat {
+            name: Some(name), ..
+        } => Reference::parse(name).is_none(),
+        _ => false,
+    };
+    proposal_in("", message).is_some_and(|(_, spec)| spec.actions.iter().any(has_name))
+}
+
+async fn privacy_on_site(site: Option<&str>, group: &str) -> Option<GroupPrivacy> {
+    RelayerApi::at(site?)
+        .ok()?
+        .get(&PRIVACY, &[group])
+        .await
+        .ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_site_can_replace_texts_with_references_and_change_nothing_else() {
+        let reference = Reference([7; 32]).to_string();
+        let plain = json!({ "title": "Tent", "actions": [{ "to": "ann", "seat": 1 }] });
+        for (actions, is_accepted) in [
+            (json!([{ "to": "ann", "seat": 1 }]), true),
+            (json!([{ "to": "ben", "seat": 1 }]), false),
+            (json!([{ "to": "ann", "seat": 2 }]), false),
+            (json!([{ "to": "ann", "seat": 1, "cycle": 1 }]), false),
+            (json!([{ "to": "ann", "seat": 1 }, {}]), false),
+        ] {
+            let sealed = json!({ "title": reference, "actions": actions });
+            assert_eq!(is_sealed_copy(&plain, &sealed), is_accepted, "{sealed}");
+        }
+    }
+}

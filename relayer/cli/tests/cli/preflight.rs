@@ -1,0 +1,130 @@
+//! The check before signing, on the embedded chain and on wasmd.
+
+use folkmoot_api::wallet::Wallet;
+use folkmoot_chain::Client;
+use folkmoot_services::preflight::{Verdict, simulate};
+use serde_json::{Value, json};
+
+use super::harness::{Net, assert_has, on_both_chains};
+use super::relay::{prepared, run};
+
+/// The generator of P-256.
+const PASSKEY: &str = "036b17d1f2e12c4247f8bce6e563a440f277037d812deb33a0f4a13945d898c296";
+
+on_both_chains! {
+    an_order_is_checked_before_its_key_or_a_relayer_is_needed => checking_orders, 8;
+    a_passkeys_order_is_checked_without_a_signature => checking_for_a_passkey, 2;
+    a_proposal_is_tried_in_the_joint_group_that_it_is_meant_for => checking_upstream, 3;
+}
+
+fn checking_orders(net: Net) {
+    let group = prepared(&net);
+    net.json(1, &["propose", &group, "--title", "Sam's"]);
+    let error = run(&net, &["withdraw", &group, "1", "--key", "bob"]).error();
+    assert_has(
+        &error,
+        &["nothing was signed, because the group would refuse it"],
+    );
+    let spend = [
+        "propose",
+        &group,
+        "--title",
+        "BBQ",
+        "--spend",
+        "Sam:9ustake",
+    ];
+    let tried = run(&net, &[&spend[..], &["--key", "bob", "--dry-run"]].concat());
+    assert_has(
+        &tried.stderr,
+        &["would fail if it were executed today", "9 ustake"],
+    );
+    assert_has(&tried.text(), &["#2 BBQ would be opened"]);
+}
+
+/// Returns a Unix time one week after the founding of a group.
+fn next_week(net: &Net, group: &str) -> u64 {
+    tokio::runtime::Runtime::new().unwrap().block_on(async {
+        let client = Client::connect(net.started["rpc"].as_str().unwrap())
+            .await
+            .unwrap();
+        let seat: Value = client
+            .smart(group, &json!({ "seat": { "seat": 1 } }))
+            .await
+            .unwrap();
+        seat["since"].as_u64().unwrap() + 7 * 86_400
+    })
+}
+
+fn checking_for_a_passkey(net: Net) {
+    let group = net.create_group("Passkeys", &[format!("Pat={PASSKEY}")], &[]);
+    let expires = next_week(&net, &group);
+    let check = |act: Value| {
+        let order =
+            json!({ "seat": 1, "act": act, "number": 1, "expires": expires, "signatures": [] });
+        let order = serde_json::from_value(order).unwrap();
+        tokio::runtime::Runtime::new().unwrap().block_on(async {
+            let client = Client::connect(net.started["rpc"].as_str().unwrap())
+                .await
+                .unwrap();
+            simulate(
+                &client,
+                &group,
+                &Wallet::Passkey(PASSKEY.to_owned()),
+                &order,
+            )
+            .await
+        })
+    };
+    let verdict = check(json!({ "propose": { "proposal": { "title": "Tea" } } }));
+    assert!(
+        matches!(&verdict, Verdict::Accepted(warnings) if warnings.is_empty()),
+        "{verdict:?}"
+    );
+    let verdict = check(json!({ "contest_recovery": {} }));
+    assert!(
+        matches!(&verdict, Verdict::Refused(log) if log.contains("recovery")),
+        "{verdict:?}"
+    );
+}
+
+fn checking_upstream(net: Net) {
+    let club = net.create_group("Club", &[format!("Sam={}", net.address(1))], &[]);
+    let seats = [
+        format!("Jo={}", net.address(2)),
+        format!("Club=group:{club}@3d"),
+    ];
+    let joint = net.create_group("Joint", &seats, &[]);
+    net.json(1, &["join", &club, &joint, "--lead-time", "3d"]);
+    net.json(1, &["propose", &club, "--title", "T", "--appoint", "Sam"]);
+    for number in ["1", "2"] {
+        net.json(1, &["vote", &club, number, "yes"]);
+        net.json(1, &["execute", &club, number]);
+    }
+    net.json(1, &["treasury", "contribute", &joint, "5ustake"]);
+    let warnings = |more: &[&str]| {
+        let propose = [
+            "propose",
+            &club,
+            "--upstream",
+            &joint,
+            "--title",
+            "T",
+            "--dry-run",
+        ];
+        let tried = net.run(1, &[&propose[..], more].concat());
+        assert_eq!(tried.code, 0, "{tried:?}");
+        tried.stderr
+    };
+    let round = json!({ "open_cycle": { "denom": "ustake", "ends_at": next_week(&net, &joint) } })
+        .to_string();
+    assert_has(&warnings(&["--action", &round]), &["nobody has pledged"]);
+    assert_has(
+        &warnings(&["--action", &round, "--by-decision"]),
+        &["nobody has pledged"],
+    );
+    assert_has(
+        &warnings(&["--spend", "Jo:9ustake", "--by-decision"]),
+        &["9 ustake", "5 ustake"],
+    );
+    assert_eq!(warnings(&["--spend", "Jo:5ustake", "--by-decision"]), "");
+}

@@ -1,7 +1,11 @@
 //! `folkmoot books`.
 
+mod amounts;
 mod bank_details;
+mod entries;
 mod income;
+mod joint;
+mod prepared;
 mod request;
 mod status;
 
@@ -10,12 +14,13 @@ use std::path::PathBuf;
 use clap::{Args, Subcommand};
 use cosmwasm_std::Coin;
 use folkmoot_api::books::{self, Entry, PendingEntry};
+use folkmoot_api::joint_books::EntryStep;
 use folkmoot_api::msg::{ExecuteMsg, SeatId};
 use folkmoot_chain::{ChainError, Client};
 use folkmoot_protocol::reference::Reference;
-use folkmoot_words::Denomination;
 use serde::Serialize;
 
+use self::amounts::read_amount;
 use crate::args::{ActingArgs, ChainArgs};
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
@@ -95,6 +100,10 @@ enum Command {
         #[arg(long, conflicts_with = "details")]
         keep: bool,
     },
+    RecordTransfer(Box<entries::TransferArgs>),
+    Reverse(Box<entries::ReverseArgs>),
+    #[command(flatten)]
+    Joint(joint::Command),
 }
 
 #[derive(Args, Debug)]
@@ -106,7 +115,7 @@ struct Record {
     amount: String,
     /// The currency's code, such as EUR
     currency: String,
-    /// What it is for. Without --private, this is public permanently
+    /// What it is for. Without --private, this is public permanently, except in a joint venture
     reference: String,
     /// Lower the balance, to correct an earlier entry
     #[arg(long)]
@@ -151,8 +160,13 @@ pub async fn run(args: BooksArgs, output: &mut Output) -> Result<(), CliError> {
             Books::read(&Reader::new(&client, &group), None).await?
         }
         Command::Record(record) => record.send().await?,
-        Command::Confirm(waiting) => waiting.send(ExecuteMsg::ConfirmEntry).await?,
-        Command::Discard(waiting) => waiting.send(ExecuteMsg::DiscardEntry).await?,
+        Command::Confirm(waiting) => return waiting.send(EntryStep::Confirm, output).await,
+        Command::Discard(waiting) => return waiting.send(EntryStep::Discard, output).await,
+        Command::RecordTransfer(args) => {
+            return output.print(&entries::record_transfer(&args).await?);
+        }
+        Command::Reverse(args) => return entries::reverse(&args, output).await,
+        Command::Joint(command) => return joint::run(command, output).await,
         Command::Request(args) => {
             let amount = read_amount(&args.amount, &args.currency)?;
             return output.print(&request::run(&args, amount).await?);
@@ -192,18 +206,6 @@ pub async fn run(args: BooksArgs, output: &mut Output) -> Result<(), CliError> {
     output.print(&books)
 }
 
-fn read_amount(amount: &str, currency: &str) -> Result<Coin, CliError> {
-    let denom = books::denom(&currency.to_uppercase());
-    if Denomination::of_books(&denom).is_none() {
-        let currency = display::line(currency);
-        return Err(CliError::refused(format!(
-            "{currency} is not the code of a currency, such as EUR"
-        )));
-    }
-    let coin = display::locale().parse_coin(amount, &denom);
-    coin.map_err(|why| CliError::refused(format!("amount {}: {why}", display::line(amount))))
-}
-
 async fn pending(reader: &Reader<'_>) -> Result<Vec<PendingEntry>, CliError> {
     let answer = reader.with_error::<ChainError>().pending_entries().await;
     reader.needs_upgrade_for("books", answer).await
@@ -228,9 +230,16 @@ impl Record {
         let session = Session::acting(&self.sign).await?;
         let reader = Reader::new(&session.client, &self.group);
         pending(&reader).await?;
-        if self.private && session.dry_run {
+        let is_joint = entries::is_joint(&reader).await?;
+        if is_joint && self.reversal {
+            return Err(CliError::refused(
+                "to take back a joint venture's income, use `folkmoot books reverse`",
+            ));
+        } else if is_joint && session.dry_run {
+            return Books::read(&reader, Some(Transaction::Unsigned { dry_run: true })).await;
+        } else if self.private && session.dry_run {
             entry.reference = Reference([0; 32]).to_string();
-        } else if self.private {
+        } else if self.private || is_joint {
             let income = income::Income {
                 group: &self.group,
                 amount: &self.amount,
@@ -238,17 +247,19 @@ impl Record {
                 at: reader.now().await?,
             };
             let work = async |app: &WebApp| income.store(app, &entry).await;
-            let reference = WebApp::with(&SignInArgs::from(&*self.sign), work).await?;
-            entry.reference = reference;
+            let (own, act) = WebApp::with(&SignInArgs::from(&*self.sign), work).await?;
+            let sent = session.act_sealed(&own, act).await?;
+            return Books::read(&reader, Some(Transaction::from(&sent))).await;
         }
         send(&session, &self.group, ExecuteMsg::RecordEntry(entry)).await
     }
 }
 
 impl Waiting {
-    async fn send(self, message: fn(Entry) -> ExecuteMsg) -> Result<Books, CliError> {
+    async fn send(self, step: EntryStep, output: &mut Output) -> Result<(), CliError> {
         let session = Session::acting(&self.sign).await?;
-        let all = pending(&Reader::new(&session.client, &self.group)).await?;
+        let reader = Reader::new(&session.client, &self.group);
+        let all = pending(&reader).await?;
         let found = all
             .into_iter()
             .find(|one| one.entry.reference == self.reference);
@@ -258,7 +269,21 @@ impl Waiting {
                 "no entry \"{reference}\" is waiting: `folkmoot books show` lists those that are"
             ))
         })?;
-        send(&session, &self.group, message(found.entry)).await
+        if entries::is_joint(&reader).await? {
+            let outcome =
+                entries::settle_jointly(&session, &self.sign, &self.group, step, &found.entry)
+                    .await?;
+            // A sole partner confirms by a decision.
+            if outcome.proposal.is_some() {
+                return output.print(&outcome);
+            }
+            return output.print(&Books::read(&reader, Some(outcome.transaction)).await?);
+        }
+        let message = match step {
+            EntryStep::Confirm => ExecuteMsg::ConfirmEntry(found.entry),
+            _ => ExecuteMsg::DiscardEntry(found.entry),
+        };
+        output.print(&send(&session, &self.group, message).await?)
     }
 }
 

@@ -1,5 +1,6 @@
 //! The REST routes for private data. A handler calls the same service as the corresponding page, and returns JSON.
 
+mod books;
 mod comments;
 mod founding;
 mod openapi;

@@ -35,6 +35,7 @@ pub(super) fn operations() -> Vec<Operation> {
     all.extend(super::sign_in::operations());
     all.extend(super::comments::operations());
     all.extend(super::prepare::operations());
+    all.extend(super::books::operations());
     all
 }
 

@@ -19,6 +19,7 @@ mod payments;
 mod reconcile;
 mod records;
 mod request;
+pub mod routes;
 mod shares;
 mod statement;
 mod status;

@@ -1,18 +1,25 @@
 //! `folkmoot books request`.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::Args;
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{ExecuteMsg, ProposalId, ProposalSpec, SeatId, Text};
+use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, SeatId, Text};
 use folkmoot_protocol::reference::Reference;
+use folkmoot_services::books::routes::{REQUEST_PAYMENT, STATUS};
+use folkmoot_services::books::{NewReceipt, Payee, PaymentRequest};
+use folkmoot_services::preflight::routes::{ActToPrepare, PREPARE};
 use serde::Serialize;
 
+use super::amounts::{check_amount, units};
+use super::entries::is_joint;
+use super::prepared::{self, Outcome, action_for, unexpected};
+use super::status::read_upload;
 use crate::args::ActingArgs;
-use crate::chain::events;
+use crate::chain::events::ProposalWarning;
+use crate::chain::reader::Reader;
 use crate::chain::session::Session;
-use crate::chain::transaction::Transaction;
 use crate::output::Report;
 use crate::signing::web_app::{SignInArgs, WebApp, read_json};
 use crate::{CliError, display, parse};
@@ -54,30 +61,106 @@ pub struct RequestArgs {
 #[derive(Serialize)]
 pub struct Requested {
     amount: Coin,
-    /// `None` for a payment from an allowance.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    proposal: Option<ProposalId>,
     #[serde(flatten)]
-    transaction: Transaction,
+    outcome: Outcome,
+    /// Whether the member's own group first votes on passing it on to a joint group.
+    #[serde(skip)]
+    is_indirect: bool,
 }
 
 pub async fn run(args: &RequestArgs, amount: Coin) -> Result<Requested, CliError> {
     let session = Session::acting(&args.sign).await?;
-    let (to, title) = if session.dry_run {
-        let blank = Reference([0; 32]);
-        (
-            blank
-                .address(&args.sign.sign.chain.prefix)
-                .unwrap_or_default(),
-            blank.to_string(),
-        )
+    let (own, act) = if session.dry_run {
+        placeholder(&session, args, &amount).await?
     } else {
-        WebApp::with(&SignInArgs::from(&args.sign), async |app| {
-            store(app, args, &amount).await
-        })
-        .await?
+        let work = async |app: &WebApp| store(app, args, &amount).await;
+        WebApp::with(&SignInArgs::from(&args.sign), work).await?
     };
-    let message = match args.role.clone() {
+    let outcome = prepared::send(&session, &own, act).await?;
+    Ok(Requested {
+        amount,
+        is_indirect: outcome.group != args.group,
+        outcome,
+    })
+}
+
+/// Like [`store`], for a dry run. It stores nothing, and needs the site only for a joint venture.
+async fn placeholder(
+    session: &Session,
+    args: &RequestArgs,
+    amount: &Coin,
+) -> Result<(String, ExecuteMsg), CliError> {
+    let blank = Reference([0; 32]);
+    let to = blank
+        .address(&args.sign.sign.chain.prefix)
+        .unwrap_or_default();
+    let act = message(args, amount, to, blank.to_string());
+    if !is_joint(&Reader::new(&session.client, &args.group)).await? {
+        return Ok((args.group.clone(), act));
+    }
+    let input = ActToPrepare { act, dry_run: true };
+    let work = async |app: &WebApp| app.call(&PREPARE, &[&args.group], &input).await;
+    let prepared = WebApp::with(&SignInArgs::from(&args.sign), work).await?;
+    Ok((prepared.group, prepared.act))
+}
+
+/// Stores the request on the site. Returns the group to sign in, and the message.
+async fn store(
+    app: &WebApp,
+    args: &RequestArgs,
+    coin: &Coin,
+) -> Result<(String, ExecuteMsg), CliError> {
+    let Some(status) = app.call_if_supported(&STATUS, &[&args.group], &()).await? else {
+        let (to, title) = post_form(app, args, coin).await?;
+        return Ok((args.group.clone(), message(args, coin, to, title)));
+    };
+    let payee = match (args.member, &args.supplier) {
+        (Some(seat), _) => Payee::Member(seat),
+        (None, Some(name)) => Payee::Supplier {
+            name: name.clone(),
+            bank_details: args.bank_details.clone().unwrap_or_default(),
+        },
+        (None, None) => Payee::Me,
+    };
+    let request = PaymentRequest {
+        payee,
+        amount: units(coin, &status)?,
+        description: args.purpose.clone(),
+        text: None,
+        receipt: args.receipt.as_deref().map(read_receipt).transpose()?,
+        role: args.role.clone(),
+    };
+    let prepared = app.call(&REQUEST_PAYMENT, &[&args.group], &request).await?;
+    match (&prepared.act, action_for(&prepared, &args.group)) {
+        (ExecuteMsg::SpendAllowance { to, reason, .. }, _) if args.role.is_some() => Ok((
+            args.group.clone(),
+            message(args, coin, to.clone(), reason.clone()),
+        )),
+        (
+            _,
+            Some(Action::Spend {
+                amount,
+                cycle: None,
+                ..
+            }),
+        ) if args.role.is_none() => {
+            check_amount(coin, amount)?;
+            Ok((prepared.group, prepared.act))
+        }
+        _ => Err(unexpected()),
+    }
+}
+
+fn read_receipt(path: &Path) -> Result<NewReceipt, CliError> {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    Ok(NewReceipt {
+        name: display::line(&name),
+        content: read_upload(path)?,
+    })
+}
+
+fn message(args: &RequestArgs, amount: &Coin, to: String, title: String) -> ExecuteMsg {
+    match args.role.clone() {
         Some(role) => ExecuteMsg::SpendAllowance {
             role,
             to,
@@ -96,18 +179,11 @@ pub async fn run(args: &RequestArgs, amount: Coin) -> Result<Requested, CliError
                 parties: Vec::new(),
             },
         },
-    };
-    let sent = session.act(&args.group, message).await?;
-    let number = events::attribute(sent.events(), &args.group, "proposal_opened", "proposal");
-    Ok(Requested {
-        amount,
-        proposal: number.and_then(|number| number.parse().ok()),
-        transaction: Transaction::from(&sent),
-    })
+    }
 }
 
-/// Stores the request on the site. Returns the payee's address and the title that stand for it on the chain.
-async fn store(
+/// Stores the request on a site without the REST routes. Returns the payee's address and the title for the chain.
+async fn post_form(
     app: &WebApp,
     args: &RequestArgs,
     coin: &Coin,
@@ -144,30 +220,24 @@ async fn store(
     ))
 }
 
-/// Fails unless the site has read the amount in the same way, and in the same currency.
-pub fn check_amount(asked: &Coin, prepared: &[Coin]) -> Result<(), CliError> {
-    let asked = std::slice::from_ref(asked);
-    match prepared == asked {
-        true => Ok(()),
-        false => Err(CliError::refused(format!(
-            "you entered {}, but the site prepared {}: use the currency of the group's books",
-            display::coins(asked),
-            display::coins(prepared)
-        ))),
-    }
-}
-
 impl Report for Requested {
     fn words(&self) -> String {
-        let verb = self.transaction.tense("would request", "requested");
+        let outcome = &self.outcome;
+        let verb = outcome.transaction.tense("would request", "requested");
         let amount = display::coins(std::slice::from_ref(&self.amount));
-        let place = self
+        let place = outcome
             .proposal
             .map(|id| format!(" in proposal {id}"))
             .unwrap_or_default();
-        format!(
-            "You {verb} a payment of {amount}{place}.\n{}",
-            self.transaction.words()
-        )
+        let mut lines = vec![format!("You {verb} a payment of {amount}{place}.")];
+        if self.is_indirect {
+            lines.push(format!(
+                "{} first votes on passing it on.",
+                outcome.group_name
+            ));
+        }
+        lines.extend(outcome.warnings.iter().map(ProposalWarning::words));
+        lines.push(outcome.transaction.words());
+        lines.join("\n")
     }
 }

@@ -1,19 +1,41 @@
 //! `folkmoot books status`, `mark-paid` and `import`, which use the records on the group's site.
 
+use std::io::Read;
 use std::path::Path;
 
+use cosmwasm_std::Binary;
 use folkmoot_protocol::site::BooksStatus;
+use folkmoot_services::books::routes::{
+    FileContent, IMPORT_STATEMENT, MARK_PAID, PaymentMade, STATUS,
+};
+use folkmoot_services::books::{Status, released_status};
+use serde::{Serialize, Serializer};
+use serde_json::json;
 
-use crate::CliError;
 use crate::output::{Report, indent};
 use crate::signing::web_app::{WebApp, read_json};
+use crate::{CliError, display};
+
+/// The largest file that a site accepts, in bytes.
+const MAX_UPLOAD: u64 = 2_000_000;
+
+pub struct StatusReport {
+    sentences: BooksStatus,
+    /// `None` on a site without the REST routes.
+    data: Option<Status>,
+}
 
 pub fn page(group: &str) -> String {
     format!("/groups/{group}/books")
 }
 
-pub async fn read(app: &WebApp, group: &str) -> Result<BooksStatus, CliError> {
-    read_json(app.get(&format!("{}?format=json", page(group))).await?).await
+pub async fn read(app: &WebApp, group: &str) -> Result<StatusReport, CliError> {
+    let data = app.call_if_supported(&STATUS, &[group], &()).await?;
+    let sentences = match &data {
+        Some(status) => released_status(display::locale(), status),
+        None => read_json(app.get(&format!("{}?format=json", page(group))).await?).await?,
+    };
+    Ok(StatusReport { sentences, data })
 }
 
 pub async fn mark_paid(
@@ -21,31 +43,103 @@ pub async fn mark_paid(
     group: &str,
     id: &str,
     reference: &str,
-) -> Result<BooksStatus, CliError> {
-    if !read(app, group)
-        .await?
-        .to_pay
-        .iter()
-        .any(|one| one.id == id)
-    {
+) -> Result<StatusReport, CliError> {
+    let waiting = read(app, group).await?.sentences.to_pay;
+    if !waiting.iter().any(|payment| payment.id == id) {
         return Err(CliError::refused(format!(
             "no payment {id:?} is waiting: `folkmoot books status` lists the payments to make"
         )));
     }
-    let form = format!("mark-paid{id}");
-    app.submit(
-        &page(group),
-        &[("form", form.as_str()), ("bank-reference", reference)],
-        None,
-    )
-    .await?;
+    let payment = PaymentMade {
+        id: id.to_owned(),
+        reference: reference.to_owned(),
+    };
+    if app
+        .call_if_supported(&MARK_PAID, &[group], &payment)
+        .await?
+        .is_none()
+    {
+        let form = format!("mark-paid{id}");
+        let fields = [("form", form.as_str()), ("bank-reference", reference)];
+        app.submit(&page(group), &fields, None).await?;
+    }
     read(app, group).await
 }
 
-pub async fn import(app: &WebApp, group: &str, file: &Path) -> Result<BooksStatus, CliError> {
-    app.submit(&page(group), &[("form", "import-statement")], Some(file))
-        .await?;
+pub async fn import(app: &WebApp, group: &str, file: &Path) -> Result<StatusReport, CliError> {
+    // An earlier release would refuse a large body before it found that it lacks the route.
+    if app
+        .call_if_supported(&STATUS, &[group], &())
+        .await?
+        .is_some()
+    {
+        let content = read_upload(file)?;
+        app.call(&IMPORT_STATEMENT, &[group], &FileContent { content })
+            .await?;
+    } else {
+        app.submit(&page(group), &[("form", "import-statement")], Some(file))
+            .await?;
+    }
     read(app, group).await
+}
+
+pub fn read_upload(path: &Path) -> Result<Binary, CliError> {
+    let file = std::fs::File::open(path).map_err(CliError::file(path))?;
+    let mut content = Vec::new();
+    let read = (&file).take(MAX_UPLOAD + 1).read_to_end(&mut content);
+    let read = read.map_err(CliError::file(path))? as u64;
+    if read > MAX_UPLOAD {
+        let bytes = file.metadata().map_or(read, |about| about.len().max(read));
+        return Err(CliError::refused(format!(
+            "{} has {bytes} bytes, and the limit is {MAX_UPLOAD}",
+            path.display()
+        )));
+    }
+    Ok(content.into())
+}
+
+/// Adds the site's data to the sentences. `debts` is taken by sentences, so the debts' data is in `transfers`.
+impl Serialize for StatusReport {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let Some(data) = &self.data else {
+            return self.sentences.serialize(serializer);
+        };
+        let mut all = json!(data);
+        all["transfers"] = json!(data.debts);
+        all["debts"] = json!(self.sentences.debts);
+        let payments = all["to_pay"].as_array_mut().into_iter().flatten();
+        for (payment, described) in payments.zip(&self.sentences.to_pay) {
+            payment["details"] = json!(described.details);
+        }
+        all.serialize(serializer)
+    }
+}
+
+impl Report for StatusReport {
+    fn words(&self) -> String {
+        let mut lines = vec![self.sentences.words()];
+        if let Some(data) = &self.data {
+            let debts = data.debts.iter().filter(|debt| debt.step.is_some());
+            let handovers = data.handovers.iter().filter(|handover| handover.may_accept);
+            let debts = debts.map(|debt| (&debt.money, &debt.payer, &debt.id));
+            let handovers =
+                handovers.map(|handover| (&handover.money, &handover.from, &handover.id));
+            for (money, payer, id) in debts.chain(handovers) {
+                let amount = display::locale().money(&money.coin());
+                lines.push(format!(
+                    "To record once it is transferred: {amount} from {}",
+                    display::line(&payer.name)
+                ));
+                lines.push(indent(&format!("ID: {id}")));
+            }
+            lines.extend(
+                data.share_requests
+                    .iter()
+                    .map(|request| request.heading.clone()),
+            );
+        }
+        lines.join("\n")
+    }
 }
 
 impl Report for BooksStatus {

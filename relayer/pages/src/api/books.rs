@@ -1,0 +1,123 @@
+//! The books of a group or a joint venture.
+
+use folkmoot_protocol::site_api::Done;
+use folkmoot_services::books::routes::{
+    self, BooksItemId, BooksProposal, BooksStep, FileContent, PaymentMade, ReversibleIncome,
+};
+use folkmoot_services::books::{self, LedgerRow, NewIncome, Order, PaymentRequest, Status};
+use folkmoot_services::preflight::Mode;
+use folkmoot_services::preflight::routes::PreparedAct;
+use folkmoot_services::secret::random_token;
+
+use super::operation::{Operation, operation};
+use super::prepare::{mode, prepare_in};
+use crate::error::Refusal;
+use crate::request::RequestContext;
+
+type Prepared = Result<PreparedAct, Refusal>;
+
+pub(super) fn operations() -> Vec<Operation> {
+    vec![
+        operation!(routes::STATUS, status),
+        operation!(routes::LEDGER, ledger),
+        operation!(routes::RECORD_INCOME, record_income),
+        operation!(routes::REVERSIBLE, reversible),
+        operation!(routes::REVERSE, reverse),
+        operation!(routes::CONFIRM, confirm),
+        operation!(routes::DISCARD, discard),
+        operation!(routes::RECORD_DEBT, record_debt),
+        operation!(routes::ACCEPT_HANDOVER, accept_handover),
+        operation!(routes::REQUEST_PAYMENT, request_payment),
+        operation!(routes::RECEIPT, receipt),
+        operation!(routes::MARK_PAID, mark_paid),
+        operation!(routes::IMPORT_STATEMENT, import_statement),
+        operation!(routes::PROPOSE, propose),
+    ]
+}
+
+async fn prepare(req: &RequestContext, order: Order, mode: Mode) -> Prepared {
+    prepare_in(req, &order.group, order.message, mode).await
+}
+
+async fn status(req: &RequestContext, (): ()) -> Result<Status, Refusal> {
+    Ok(books::status(req.services(), req.group()?).await?)
+}
+
+async fn ledger(req: &RequestContext, (): ()) -> Result<Vec<LedgerRow>, Refusal> {
+    Ok(books::ledger(req.services(), req.group()?).await?)
+}
+
+async fn record_income(req: &RequestContext, income: NewIncome) -> Prepared {
+    let draft = books::record_income(req.services(), req.group()?, income, &random_token()).await?;
+    prepare(req, draft.order, Mode::Store).await
+}
+
+async fn reversible(req: &RequestContext, (): ()) -> Result<Vec<ReversibleIncome>, Refusal> {
+    let group = req.group()?;
+    req.membership_in(group)?;
+    let income = books::reversible(req.services(), group).into_iter();
+    Ok(income
+        .map(|(id, heading)| ReversibleIncome { id, heading })
+        .collect())
+}
+
+async fn reverse(req: &RequestContext, item: BooksItemId) -> Prepared {
+    let draft =
+        books::reverse_income(req.services(), req.group()?, &item.id, &random_token()).await?;
+    prepare(req, draft.order, Mode::Store).await
+}
+
+async fn confirm(req: &RequestContext, step: BooksStep) -> Prepared {
+    let order = books::confirm_entry(req.services(), req.group()?, &step.id)?;
+    prepare(req, order, mode(step.dry_run)).await
+}
+
+async fn discard(req: &RequestContext, step: BooksStep) -> Prepared {
+    let order = books::discard_entry(req.services(), req.group()?, &step.id)?;
+    prepare(req, order, mode(step.dry_run)).await
+}
+
+async fn record_debt(req: &RequestContext, step: BooksStep) -> Prepared {
+    let order = books::record_debt(req.services(), req.group()?, &step.id)?;
+    prepare(req, order, mode(step.dry_run)).await
+}
+
+async fn accept_handover(req: &RequestContext, step: BooksStep) -> Prepared {
+    let order = books::accept_handover(req.services(), req.group()?, &step.id)?;
+    prepare(req, order, mode(step.dry_run)).await
+}
+
+async fn request_payment(req: &RequestContext, request: PaymentRequest) -> Prepared {
+    let order = books::request_payment(req.services(), req.group()?, request).await?;
+    prepare(req, order, Mode::Store).await
+}
+
+async fn receipt(req: &RequestContext, (): ()) -> Result<FileContent, Refusal> {
+    let bytes = books::receipt(req.services(), req.segment("group"), req.segment("id")).await?;
+    Ok(FileContent {
+        content: bytes.into(),
+    })
+}
+
+async fn mark_paid(req: &RequestContext, payment: PaymentMade) -> Result<Done, Refusal> {
+    books::mark_paid(
+        req.services(),
+        req.group()?,
+        &payment.id,
+        &payment.reference,
+    )
+    .await?;
+    Ok(Done {})
+}
+
+async fn import_statement(req: &RequestContext, file: FileContent) -> Result<Done, Refusal> {
+    books::import_statement(req.services(), req.group()?, &file.content).await?;
+    Ok(Done {})
+}
+
+async fn propose(req: &RequestContext, input: BooksProposal) -> Prepared {
+    let group = req.group()?;
+    let spec = books::decision(req.services(), group, input.decision)?;
+    let order = books::propose(req.services(), group, spec)?;
+    prepare(req, order, mode(input.dry_run)).await
+}

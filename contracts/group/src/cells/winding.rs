@@ -7,8 +7,7 @@ use crate::charter::charters::charter_in_force;
 use crate::error::{ContractError, WindingError};
 use crate::limits::MAX_DENOMS;
 use crate::msg::Claimant;
-use crate::proposals::book;
-use crate::proposals::decision::assess;
+use crate::proposals::unfinished::unfinished;
 use crate::treasury::funds::bequeath;
 use crate::treasury::ledger;
 use crate::ventures::settling;
@@ -39,12 +38,10 @@ pub fn wind_up(
 /// Checks that none of the latest 100 proposals can still be executed, so that winding up can't take the coins that one
 /// needs.
 fn must_be_done(storage: &dyn Storage, env: &Env) -> Result<(), ContractError> {
-    for (proposal, found) in book::list(storage, None, Some(u32::MAX), true)? {
-        if found.acts() && !assess(storage, env, &found)?.status.is_final() {
-            return Err(WindingError::Undone { proposal }.into());
-        }
+    match unfinished(storage, env)?.first() {
+        Some(&(proposal, _)) => Err(WindingError::Undone { proposal }.into()),
+        None => Ok(()),
     }
-    Ok(())
 }
 
 /// Deduplicates the denominations. An empty list defaults to those that the treasury query shows.

@@ -106,7 +106,8 @@ pub fn charter_of(
     Ok((charter, accounts, sunset))
 }
 
-fn replaced(storage: &dyn Storage, number: u32) -> Result<Version, ContractError> {
+/// Returns a version that is no longer in force.
+pub(crate) fn replaced(storage: &dyn Storage, number: u32) -> Result<Version, ContractError> {
     let found = REPLACED.may_load(storage, number)?;
     found.ok_or_else(|| CharterError::UnknownVersion { version: number }.into())
 }

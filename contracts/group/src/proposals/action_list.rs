@@ -7,7 +7,7 @@ use folkmoot_wire::to_json;
 use crate::action::{Action, ActionError};
 use crate::error::ContractError;
 use crate::limits::MAX_ACTION_BYTES;
-use crate::proposals::actions::check_action;
+use crate::proposals::validation::check_action;
 
 pub(crate) fn check_actions(
     deps: Deps,

@@ -8,7 +8,7 @@ use folkmoot_rules::{
 };
 
 use crate::charter::charters::charter_of;
-use crate::charter::{Delegating, LaterStage, Refer, Round, UPSTREAM};
+use crate::charter::{Charter, Delegating, LaterStage, Refer, Round, UPSTREAM};
 use crate::error::{ContractError, ProposalError};
 use crate::msg::{Height, ProposalId};
 use crate::proposals::proposal::{Proposal, StoredOrigin};
@@ -116,6 +116,16 @@ impl Assessment {
 /// Reads the rules of a proposal from the charter that it opened under.
 pub(crate) fn terms(storage: &dyn Storage, proposal: &Proposal) -> Result<Terms, ContractError> {
     let (opened_under, group_accounts, sunset) = charter_of(storage, proposal.charter)?;
+    terms_under(&opened_under, group_accounts, sunset, proposal)
+}
+
+/// Like [`terms`], with the charter already loaded. `group_accounts` and `sunset` are those of the current charter.
+pub(super) fn terms_under(
+    opened_under: &Charter,
+    group_accounts: Vec<String>,
+    sunset: Option<u64>,
+    proposal: &Proposal,
+) -> Result<Terms, ContractError> {
     let spec = opened_under.spec();
     let relay_buffer = spec.relay_buffer;
     let execution_window = spec.execution_window;

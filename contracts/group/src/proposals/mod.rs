@@ -37,5 +37,7 @@ mod recusal;
 pub(crate) mod rescind;
 pub(crate) mod runoff;
 pub(crate) mod state;
+pub(crate) mod unfinished;
+mod validation;
 mod verbs;
 pub(crate) mod versions;

@@ -148,11 +148,6 @@ pub struct Progress {
 }
 
 impl Proposal {
-    /// Whether a transaction has ended the proposal. One that ran out of time can only be recognised by its status.
-    pub(crate) const fn has_ended(&self) -> bool {
-        self.progress.ended.is_some()
-    }
-
     /// Whether this mirrors another group's proposal.
     #[must_use]
     pub const fn is_mirror(&self) -> bool {

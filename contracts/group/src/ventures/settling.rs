@@ -12,7 +12,7 @@ use crate::events::VentureEvent;
 use crate::limits::NEIGHBOUR_GAS;
 use crate::msg::{Awaited, ExecuteMsg, ProposalId, SeatId};
 use crate::proposals::book;
-use crate::proposals::decision::assess;
+use crate::proposals::unfinished::unfinished;
 use crate::querier;
 use crate::seats::{membership, registry};
 use crate::treasury::{books, funds};
@@ -110,12 +110,8 @@ fn share_out(
 /// proposals. A payment that the balance can't cover doesn't count.
 fn unspent(storage: &dyn Storage, env: &Env, joint: &JointBooks) -> Result<u128, ContractError> {
     let mut left = books::balance(storage, &joint.denom)?;
-    for (id, proposal) in book::list(storage, None, Some(u32::MAX), true)? {
-        if !proposal.acts() || proposal.has_ended() {
-            continue;
-        }
-        let now = assess(storage, env, &proposal)?;
-        if now.outcome != Outcome::Passed || now.status.is_final() {
+    for (id, outcome) in unfinished(storage, env)? {
+        if outcome != Outcome::Passed {
             continue;
         }
         let mut total = Uint256::zero();

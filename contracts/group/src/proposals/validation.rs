@@ -1,0 +1,247 @@
+//! Validates each action when it is proposed.
+
+use cosmwasm_std::{Deps, Env, Storage};
+use folkmoot_rules::check_line;
+use folkmoot_wire::Tree;
+
+use crate::action::{Action, ActionError, Bill};
+use crate::bylaws::{elections, settings};
+use crate::cells::descent;
+use crate::charter::AgreedFigures;
+use crate::charter::agreed::{agreed, check_version};
+use crate::charter::charters::charter_in_force;
+use crate::charter::merging::as_replacement;
+use crate::checks::{
+    Place, check_concern, check_given, check_lead_time, check_name, check_response_time,
+    check_title, check_weight,
+};
+use crate::error::{ContractError, LinkError, RoleError, SeatError};
+use crate::joint::uplinks;
+use crate::msg::{ProposalSpec, SeatId};
+use crate::proposals::form::{check_together, checked_holder, cycle_end, not_itself};
+use crate::reviews::houses;
+use crate::roles::filling;
+use crate::seats::live::live;
+use crate::seats::{batches, invitations};
+use crate::treasury::{books, ledger};
+use crate::wallet::Holder;
+
+/// Rejects a proposed action that could never be executed. Conditions that may change are checked at execution.
+pub(crate) fn check_action(deps: Deps, env: &Env, action: &Action) -> Result<(), ContractError> {
+    let place = Place {
+        api: deps.api,
+        now: env.block.time.seconds(),
+        own: env.contract.address.as_str(),
+    };
+    check_form(place, action)?;
+    if let Some(replacement) = as_replacement(deps.storage, action)? {
+        return check_action(deps, env, &replacement);
+    }
+    match action {
+        Action::AmendCharter { version, charter } => {
+            check_version(*version, charter_in_force(deps.storage)?.0)?;
+            charter.check(deps.api, &agreed(deps.storage)?, None)?;
+            Ok(())
+        }
+        Action::Release { seat, role } => {
+            if let Some(role) = role {
+                filling::check_release(deps.storage, place.now, *seat, role)?;
+            }
+            check_not_gone(deps.storage, *seat)
+        }
+        Action::ChangeSeat { seat, .. }
+        | Action::RecoverSeat { seat, .. }
+        | Action::SettleRecovery { seat, .. }
+        | Action::Appoint { seat, .. }
+        | Action::RemoveSeat { seat } => check_not_gone(deps.storage, *seat),
+        Action::AdoptBylaws(bylaws) => settings::check(deps, bylaws),
+        Action::AppointTellers(tellers) => settings::check_tellers(deps.storage, tellers),
+        Action::Elect(election) => elections::check(deps.storage, place.now, election),
+        Action::Invite(spec) => Ok(live(deps.storage, spec.inviter).map(drop)?),
+        Action::CancelInvitations { batch } => batches::load(deps.storage, *batch).map(drop),
+        Action::Leave { group }
+        | Action::DismissHouse { group }
+        | Action::EndReview { group }
+        | Action::AnswerConcern { house: group, .. } => check_link(deps.storage, action, group),
+        _ => Ok(()),
+    }
+}
+
+/// Runs the checks that don't depend on any group's state. This lets a member group validate an action for its parent
+/// before voting to propose it. Charters are checked elsewhere, where the agreed periods are known.
+fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
+    books::check_action(action)?;
+    let address = match action {
+        Action::Spend { to, .. } => to,
+        Action::Join { group, lead_time } => {
+            check_lead_time(*lead_time)?;
+            group
+        }
+        Action::AppointHouse {
+            group,
+            response_time,
+        }
+        | Action::BecomeHouse {
+            group,
+            response_time,
+        } => {
+            check_response_time(*response_time)?;
+            group
+        }
+        Action::Contribute { group, .. }
+        | Action::Stake { group, .. }
+        | Action::Leave { group }
+        | Action::WithdrawUpstream { group, .. }
+        | Action::DismissHouse { group }
+        | Action::EndReview { group }
+        | Action::Veto { group, .. } => group,
+        Action::Pledge { group, amount } | Action::TakeStake { group, amount } => {
+            if !(amount.amount.is_zero() && matches!(action, Action::Pledge { .. })) {
+                ledger::amount_of(amount)?;
+            }
+            group
+        }
+        Action::PayShare { group, amount } => {
+            books::check_denom(&amount.denom)?;
+            group
+        }
+        Action::StartBooks(terms) => return books::check_denom(&terms.denom),
+        Action::RequestShares { denom, .. } => return books::check_denom(denom),
+        Action::ConfirmEntry(entry) => return books::check_denom(&entry.amount.denom),
+        Action::ProposeUpstream { group, proposal } => {
+            check_above(place, group, proposal)?;
+            group
+        }
+        Action::AnswerConcern { house, text, .. } => {
+            check_concern(text)?;
+            house
+        }
+        Action::Call { contract, msg, .. } => {
+            Tree::parse(msg).map_err(|_| ActionError::CallMessage)?;
+            contract
+        }
+        Action::AdmitSeat { seat } => {
+            check_name("seat's name", &seat.name)?;
+            check_weight(seat.weight.unwrap_or(1))?;
+            if let Holder::Group { lead_time, .. } = checked_holder(place, &seat.holder)? {
+                check_lead_time(lead_time)?;
+            }
+            return Ok(());
+        }
+        Action::ChangeSeat {
+            name,
+            holder,
+            weight,
+            ..
+        } => {
+            if let Some(weight) = weight {
+                check_weight(*weight)?;
+            }
+            if let Some(name) = name {
+                check_name("seat's name", name)?;
+            }
+            // A seat can't be changed to a group seat. The check that loads the seat reports that.
+            if let Some(holder) = holder.as_ref().filter(|holder| !holder.is_group()) {
+                checked_holder(place, holder)?;
+            }
+            return Ok(());
+        }
+        Action::Appoint {
+            role: None,
+            apprentice: true,
+            ..
+        } => {
+            return Err(RoleError::Apprentices {
+                role: "representatives".into(),
+                limit: 0,
+            }
+            .into());
+        }
+        Action::Appoint { role, .. } | Action::Release { role, .. } => {
+            return Ok(check_line("role", role.as_deref().unwrap_or_default())?);
+        }
+        Action::OpenCycle { denom, ends_at } => {
+            check_line("denomination", denom)?;
+            if *ends_at <= place.now {
+                return Err(cycle_end(place.now, *ends_at).into());
+            }
+            return Ok(());
+        }
+        Action::RecoverSeat { wallet, .. }
+        | Action::SettleRecovery {
+            wallet: Some(wallet),
+            ..
+        } => return Ok(wallet.clone().checked(place.api).map(drop)?),
+        Action::AdoptDocument(document) => return Ok(document.check()?),
+        Action::FoundSubgroup(subgroup) => return descent::check(place, subgroup),
+        Action::Invite(spec) => return Ok(invitations::check(spec)?),
+        Action::Elect(election) => return Ok(check_line("role", &election.role)?),
+        Action::AmendCharter { .. }
+        | Action::ChangeRules { .. }
+        | Action::ChangeBylaws(_)
+        | Action::AdoptBylaws(_)
+        | Action::AppointTellers(_)
+        | Action::CancelInvitations { .. }
+        | Action::RemoveSeat { .. }
+        | Action::SettleRecovery { .. }
+        | Action::Rescind { .. }
+        | Action::CloseVenture {}
+        | Action::Upgrade { .. } => return Ok(()),
+    };
+    place.api.addr_validate(address)?;
+    match address == place.own {
+        true => not_itself(action),
+        false => Ok(()),
+    }
+}
+
+/// Validates a proposal that is to be opened in a parent group.
+fn check_above(
+    place: Place<'_>,
+    group: &str,
+    proposal: &ProposalSpec,
+) -> Result<(), ContractError> {
+    check_title(&proposal.title)?;
+    check_given(&proposal.text)?;
+    Bill::of(&proposal.actions)?;
+    check_together(&proposal.actions)?;
+    let above = Place {
+        own: group,
+        ..place
+    };
+    for action in &proposal.actions {
+        check_form(above, action)?;
+        if let Action::AmendCharter { charter, .. } = action {
+            charter.check(above.api, &AgreedFigures::default(), None)?;
+            charter.can_begin(above.now, group)?;
+        }
+    }
+    Ok(())
+}
+
+/// Rejects a seat that has ended, which is permanent. An unknown seat passes, because it may exist by the time of
+/// execution.
+fn check_not_gone(storage: &dyn Storage, seat: SeatId) -> Result<(), ContractError> {
+    match live(storage, seat) {
+        Err(SeatError::Unknown { .. }) => Ok(()),
+        other => Ok(other.map(drop)?),
+    }
+}
+
+/// Checks that the link exists. It does no harm if the other side ends the link before execution.
+fn check_link(storage: &dyn Storage, action: &Action, group: &str) -> Result<(), ContractError> {
+    let is_there = match action {
+        Action::Leave { .. } => uplinks::load(storage, group)?.is_some(),
+        Action::DismissHouse { .. } => houses::house(storage, group)?.is_some(),
+        Action::EndReview { .. } => houses::reviewed(storage, group)?.is_some(),
+        Action::AnswerConcern { .. } => houses::agreed_house(storage, group)?.is_some(),
+        _ => true,
+    };
+    match is_there {
+        true => Ok(()),
+        false => Err(LinkError::None {
+            group: group.into(),
+        }
+        .into()),
+    }
+}

@@ -63,7 +63,7 @@ impl Instance {
 
     /// Runs an entry point to its end. `answer` supplies the return value of each import that the contract calls.
     pub fn call(
-        mut self,
+        &mut self,
         entry: &str,
         arguments: &[Vec<u8>],
         mut answer: impl FnMut(&mut Self, &Import) -> StdResult<Option<Val>>,
@@ -80,10 +80,15 @@ impl Instance {
         {
             let import = self.store.data_mut().take();
             let import = import.ok_or_else(|| missing("pending import"))?;
-            let value = answer(&mut self, &import)?;
+            let value = answer(self, &import)?;
             progress = suspended.resume(&mut self.store, value.as_slice(), &mut result);
         }
         self.read(result[0].i32().ok_or_else(|| missing("result"))?)
+    }
+
+    #[cfg(test)]
+    pub fn memory_bytes(&self) -> usize {
+        self.memory.data_size(&self.store)
     }
 
     pub fn read(&self, region: i32) -> StdResult<Vec<u8>> {

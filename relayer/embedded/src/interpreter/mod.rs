@@ -17,12 +17,17 @@ use self::instance::Instance;
 
 pub(crate) struct Interpreted {
     module: Result<Module, wasmi::Error>,
+    /// The largest memory that any call has used.
+    #[cfg(test)]
+    pub peak_bytes: std::rc::Rc<std::cell::Cell<usize>>,
 }
 
 impl Interpreted {
     pub(crate) fn new(wasm: &'static [u8]) -> Self {
         Self {
             module: Module::new(&Engine::default(), wasm),
+            #[cfg(test)]
+            peak_bytes: Default::default(),
         }
     }
 
@@ -30,9 +35,14 @@ impl Interpreted {
     fn call(&self, access: Access<'_>, entry: &str, arguments: &[Vec<u8>]) -> StdResult<Vec<u8>> {
         let module = self.module.as_ref().map_err(StdError::msg)?;
         let mut host = Host::new(access);
-        Instance::new(module)?.call(entry, arguments, |instance, import| {
+        let mut instance = Instance::new(module)?;
+        let result = instance.call(entry, arguments, |instance, import| {
             host.answer(instance, import)
-        })
+        });
+        #[cfg(test)]
+        self.peak_bytes
+            .update(|peak| peak.max(instance.memory_bytes()));
+        result
     }
 
     fn transact(&self, deps: DepsMut, entry: &str, arguments: &[Vec<u8>]) -> StdResult<Response> {

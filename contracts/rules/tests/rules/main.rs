@@ -17,6 +17,7 @@ mod reviews;
 mod signed;
 mod split;
 mod story;
+mod stricter;
 mod table;
 mod texts;
 mod thresholds;

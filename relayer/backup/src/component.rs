@@ -75,6 +75,8 @@ pub(crate) const COMPONENTS: [Component; 4] = [
             "invitees",
             "invitation_keys",
             "join_requests",
+            "venture_plans",
+            "venture_partners",
             "bank_details",
             "payments_made",
             "bank_statements",

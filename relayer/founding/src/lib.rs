@@ -12,6 +12,7 @@ use cosmos_sdk_proto::cosmos::base::v1beta1::Coin as ProtoCoin;
 use cosmwasm_std::Coin;
 use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::invitation::BatchSpec;
+use folkmoot_api::joint_books::BooksTerms;
 use folkmoot_api::limits::MAX_SEATS_A_MESSAGE;
 use folkmoot_api::msg::{ExecuteMsg, GroupView, InstantiateMsg, SeatSpec, SeatView};
 use folkmoot_chain::{execute, instantiate2};
@@ -141,14 +142,33 @@ impl Founding {
         wait_until: u64,
         bylaws: Option<&Bylaws>,
     ) -> Result<Vec<Any>, FoundingError> {
-        let address = self.address()?;
-        let seats = self.group.seats.chunks(MAX_SEATS_A_MESSAGE);
-        let seats = seats.map(|some| ExecuteMsg::AddSeats { seats: some.into() });
         let invite = ExecuteMsg::InviteFounders {
             invitations,
             wait_until,
         };
-        let steps = seats.chain([invite]).chain(last_steps(bylaws));
+        self.in_one_transaction(invite, bylaws)
+    }
+
+    /// Returns the messages of one transaction that creates a joint venture with books. It starts once every member
+    /// group has agreed to the terms, which they must do before `agree_by`, in Unix seconds.
+    pub fn with_venture_terms(
+        &self,
+        terms: BooksTerms,
+        agree_by: u64,
+    ) -> Result<Vec<Any>, FoundingError> {
+        self.in_one_transaction(ExecuteMsg::SetVentureTerms { terms, agree_by }, None)
+    }
+
+    /// Creates the group, adds its seats, sends `setup`, and completes the founding.
+    fn in_one_transaction(
+        &self,
+        setup: ExecuteMsg,
+        bylaws: Option<&Bylaws>,
+    ) -> Result<Vec<Any>, FoundingError> {
+        let address = self.address()?;
+        let seats = self.group.seats.chunks(MAX_SEATS_A_MESSAGE);
+        let seats = seats.map(|some| ExecuteMsg::AddSeats { seats: some.into() });
+        let steps = seats.chain([setup]).chain(last_steps(bylaws));
         let steps = steps.map(|step| self.execute_message(&address, &step));
         let create = self.instantiate(&address, Vec::new(), false);
         [create].into_iter().chain(steps).collect()

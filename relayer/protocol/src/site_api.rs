@@ -6,5 +6,6 @@ pub mod comments;
 pub mod founding;
 mod route;
 pub mod sign_in;
+pub mod ventures;
 
 pub use route::{Done, Method, Route, RouteInfo};

@@ -21,6 +21,7 @@ pub mod register;
 pub mod seal;
 pub mod secret;
 pub mod updates;
+pub mod ventures;
 
 pub use context::{Caller, Context};
 pub use error::Error;

@@ -135,6 +135,7 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-founding",
             "folkmoot-input",
             "folkmoot-journal",
+            "folkmoot-presets",
             "folkmoot-protocol",
             "folkmoot-rules",
             "folkmoot-words",

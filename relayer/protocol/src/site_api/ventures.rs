@@ -1,0 +1,254 @@
+//! Forming a joint venture: a plan with the terms, a link for each partner, and one decision in each group.
+
+use cosmwasm_std::{Coin, Uint128};
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_rules::SeatId;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::route::Route;
+
+pub const LIST: Route<(), VenturePlans> = Route::get(
+    "/api/v1/ventures",
+    "venturePlans",
+    "List the ventures that your groups have planned or were invited to",
+);
+pub const START: Route<NewVenture, VenturePlan> = Route::post(
+    "/api/v1/groups/{group}/ventures",
+    "startVenture",
+    "Set the terms of a joint venture, and get a link for each partner",
+);
+pub const INVITE: Route<NewPartner, VenturePlan> = Route::post(
+    "/api/v1/groups/{group}/partners",
+    "invitePartner",
+    "Get a link that invites another group to a joint group",
+);
+pub const READ_LINK: Route<PartnerSecret, PartnerInvitation> = Route::post(
+    "/api/v1/partner-links/read",
+    "readPartnerLink",
+    "Read the terms of a partner's link, without using it up",
+)
+.public();
+pub const ACCEPT: Route<PartnerSecret, VenturePlan> = Route::post(
+    "/api/v1/groups/{group}/partner-links",
+    "acceptPartnerLink",
+    "Answer a partner's link for your group",
+);
+pub const CHANGE_LINK: Route<PartnerLinkChange, VenturePlan> = Route::post(
+    "/api/v1/ventures/{id}/links",
+    "changePartnerLink",
+    "Replace or revoke a partner's link",
+);
+pub const CANCEL: Route<super::route::Done, VenturePlan> = Route::post(
+    "/api/v1/ventures/{id}/cancel",
+    "cancelVenture",
+    "Cancel a plan before the inviting group votes on it",
+);
+pub const PROPOSE: Route<VentureProposalRequest, VentureProposal> = Route::post(
+    "/api/v1/groups/{group}/ventures/{id}/proposal",
+    "ventureProposal",
+    "Prepare your group's decision on a venture, for you to sign",
+);
+
+/// How the partners' votes count in a joint decision.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum VentureVotes {
+    #[default]
+    Equal,
+    Members,
+    /// By the first shares. Paying in more later adds no votes.
+    Money,
+}
+
+impl VentureVotes {
+    pub const ALL: [Self; 3] = [Self::Equal, Self::Members, Self::Money];
+
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Equal => "equal",
+            Self::Members => "members",
+            Self::Money => "money",
+        }
+    }
+
+    pub fn parse(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|votes| votes.as_str() == name)
+    }
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewVenture {
+    pub name: String,
+    /// The amount that the inviting group puts in, in the smallest unit of its books' currency.
+    #[serde(default)]
+    pub share: Uint128,
+    /// The groups to invite. They are numbered from 1, and the inviting group is 0.
+    pub partners: Vec<NewPartner>,
+    #[serde(default)]
+    pub votes: VentureVotes,
+    /// The number of the partner whose bank account holds the money.
+    #[serde(default)]
+    pub account_holder: usize,
+    /// The days that a joint vote lasts, unless the partners need longer. Default: 7.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub voting_days: Option<u32>,
+    /// Whether anybody can read the venture's pages.
+    #[serde(default)]
+    pub public: bool,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewPartner {
+    /// Appears on the invitation. The group that answers may have another name.
+    pub name: String,
+    /// The amount that it puts in, in the smallest unit of the inviting group's currency.
+    #[serde(default)]
+    pub share: Uint128,
+}
+
+#[derive(Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PartnerSecret {
+    /// The last segment of the link's path.
+    pub secret: String,
+}
+
+#[derive(Debug, Clone, Copy, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PartnerLinkChange {
+    /// The partner's number. Its earlier link and its answer no longer count.
+    pub partner: usize,
+    /// Whether to leave the partner without a link.
+    #[serde(default)]
+    pub revoke: bool,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct VentureProposalRequest {
+    /// Default: the caller. A group of groups names no representative.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub representative: Option<SeatId>,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct VentureProposal {
+    /// The group in which the caller has a seat, and sends the message.
+    pub group: String,
+    pub message: ExecuteMsg,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct PartnerInvitation {
+    pub name: String,
+    /// The inviting group's address.
+    pub inviter: String,
+    /// The terms, as sentences for people.
+    pub terms: Vec<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub share: Option<Coin>,
+    /// In Unix seconds.
+    pub expires: u64,
+}
+
+#[derive(Serialize, Deserialize, JsonSchema)]
+pub struct VenturePlans {
+    /// Newest first.
+    pub plans: Vec<VenturePlan>,
+    /// The denomination of shares, for each of the caller's groups that keeps books.
+    pub denoms: std::collections::BTreeMap<String, String>,
+}
+
+#[derive(Serialize, Deserialize, JsonSchema)]
+pub struct VenturePlan {
+    pub id: String,
+    pub name: String,
+    pub stage: PlanStage,
+    /// The venture's address, once every partner has answered.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub venture: Option<String>,
+    /// The terms, as sentences for people.
+    pub terms: Vec<String>,
+    /// The plan is called off if it is still at this stage then, in Unix seconds.
+    pub deadline: u64,
+    /// The inviting group comes first.
+    pub partners: Vec<PlanPartner>,
+    /// The links that this request made. The site can't show them again.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub links: Vec<PartnerLink>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum PlanStage {
+    Inviting,
+    Voting,
+    Started,
+    CalledOff,
+}
+
+impl PlanStage {
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Inviting => "inviting",
+            Self::Voting => "voting",
+            Self::Started => "started",
+            Self::CalledOff => "called_off",
+        }
+    }
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct PlanPartner {
+    pub partner: usize,
+    pub name: String,
+    /// The address of the group that answered.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub group: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub share: Option<Coin>,
+    pub state: PartnerState,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum PartnerState {
+    Invited,
+    /// Its link has expired or was revoked.
+    NoLink,
+    /// It can't vote until another group has acted.
+    Waiting,
+    ToPropose,
+    Voting,
+    /// Its decision passed, but couldn't be carried out.
+    Failed,
+    Agreed,
+    Refused,
+}
+
+impl PartnerState {
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Invited => "invited",
+            Self::NoLink => "no_link",
+            Self::Waiting => "waiting",
+            Self::ToPropose => "to_propose",
+            Self::Voting => "voting",
+            Self::Failed => "failed",
+            Self::Agreed => "agreed",
+            Self::Refused => "refused",
+        }
+    }
+}
+
+#[derive(Serialize, Deserialize, JsonSchema)]
+pub struct PartnerLink {
+    pub partner: usize,
+    pub name: String,
+    pub link: String,
+    /// In Unix seconds.
+    pub expires: u64,
+}

@@ -1,0 +1,198 @@
+//! Builds the proposal with which a group agrees to a plan.
+
+use folkmoot_api::action::{Action, Bill};
+use folkmoot_api::charter::{CharterSpec, Round};
+use folkmoot_api::joint_books::ShareRequest;
+use folkmoot_api::msg::{ProposalSpec, SeatView, Text};
+use folkmoot_api::wallet::Holder;
+use folkmoot_journal::{Group, Model};
+use folkmoot_presets::deciding;
+use folkmoot_protocol::site_api::ventures::PartnerState;
+use folkmoot_rules::{SeatId, Seconds};
+use folkmoot_words::{Words, say};
+
+use super::access::{self, require_voter};
+use super::creation::{ensure_venture, lead_time, seat_for};
+use super::host::Host;
+use super::plan::{INVITER, Plan};
+use super::progress::{NEWCOMER, Progress, Step, outstanding};
+use super::terms::proposal_text;
+use crate::context::Context;
+use crate::error::Error;
+
+/// Returns a group's proposal to join, pay in and name its representative, who is the caller by default. For a joint group
+/// that has invited a partner, returns the next proposal that the admission needs.
+pub async fn proposal<H: Host>(
+    cx: Context<'_>,
+    host: &H,
+    group: &Group,
+    id: &str,
+    representative: Option<SeatId>,
+) -> Result<ProposalSpec, H::Error> {
+    require_voter(cx, group.address())?;
+    let mut plan = access::plan(cx, id).await?;
+    let number = plan
+        .number_of(group.address())
+        .ok_or_else(|| Error::missing("plan-unknown"))?;
+    check_turn(&Progress::of(&plan, cx.chain), number)?;
+    let chain = ensure_venture(cx, host, &mut plan).await?;
+    let steps = outstanding(&plan, number, group);
+    let actions = steps
+        .iter()
+        .map(|step| action(&plan, &chain, number, *step));
+    let mut actions = actions
+        .collect::<Option<Vec<_>>>()
+        .ok_or_else(Error::try_later)?;
+    // The contract refuses the characters that isolate right-to-left text.
+    let words = Words {
+        isolates: false,
+        ..cx.words.clone()
+    };
+    let title = if plan.is_admission() && number == INVITER {
+        let newcomer = plan
+            .group_of(&chain, NEWCOMER)
+            .ok_or_else(Error::try_later)?;
+        actions = next_admission_actions(group, newcomer, actions);
+        let key = match actions.as_slice() {
+            [Action::AmendCharter { .. }] => "forming-title-more-time",
+            [Action::RequestShares { .. }] => "forming-title-request",
+            _ => "forming-title-admit",
+        };
+        say!(words, key, group = newcomer.name())
+    } else {
+        if steps.contains(&Step::Join) {
+            actions.extend(appointment(cx, group, representative)?);
+        }
+        // Parts that the rules give to different voters, such as a board, need a decision each.
+        let charter = &group.state.about.charter.charter;
+        while actions.len() > 1 && matches!(charter.combined_procedure(&actions), Some(Err(_))) {
+            actions.pop();
+        }
+        let key = match steps.contains(&Step::Join) {
+            true => "forming-title-join",
+            false => "forming-title-pay",
+        };
+        say!(words, key, group = plan.name.as_str())
+    };
+    Ok(ProposalSpec {
+        title,
+        text: Text::Stored(proposal_text(&words, &chain, &plan)),
+        actions,
+        parties: Vec::new(),
+    })
+}
+
+fn check_turn(progress: &Progress, number: usize) -> Result<(), Error> {
+    match progress.state_of(number) {
+        _ if progress.can_propose(number) => Ok(()),
+        Some(PartnerState::Voting | PartnerState::Agreed) => {
+            Err(Error::conflict("plan-put-to-vote"))
+        }
+        _ if progress.is_open() => Err(Error::conflict("plan-waiting")),
+        _ => Err(Error::conflict("plan-ended")),
+    }
+}
+
+fn action(plan: &Plan, chain: &Model, number: usize, step: Step) -> Option<Action> {
+    let venture = plan.venture_in(chain)?;
+    let group = venture.address().to_owned();
+    let newcomer = plan.partners.get(NEWCOMER)?;
+    Some(match step {
+        Step::Join => {
+            let seat = venture.state.seats.last_of(plan.address_of(number)?)?;
+            let Holder::Group { lead_time, .. } = seat.holder else {
+                return None;
+            };
+            Action::Join { group, lead_time }
+        }
+        Step::PayShare => Action::PayShare {
+            group,
+            amount: plan.share_of(number)?,
+        },
+        Step::Admit => Action::AdmitSeat {
+            seat: seat_for(plan.group_of(chain, NEWCOMER)?, newcomer.weight),
+        },
+        Step::RequestShare => {
+            // A request replaces the earlier ones, so repeat those that are still open.
+            let partners = venture.joint_books()?.partners.iter();
+            let asked = partners.filter(|partner| !partner.requested.is_zero());
+            let mut shares = Vec::from_iter(
+                asked.map(|partner| ShareRequest::new(&partner.group, partner.requested.u128())),
+            );
+            shares.push(ShareRequest::new(
+                newcomer.group.as_deref()?,
+                newcomer.share.u128(),
+            ));
+            Action::RequestShares {
+                denom: plan.denom.clone()?,
+                shares,
+            }
+        }
+    })
+}
+
+/// Only a person can be a representative, so a group of groups has none.
+pub fn can_represent(seat: &SeatView) -> bool {
+    seat.left_at.is_none() && seat.standing.is_core() && !seat.holder.is_group()
+}
+
+fn appointment(
+    cx: Context<'_>,
+    group: &Group,
+    chosen: Option<SeatId>,
+) -> Result<Option<Action>, Error> {
+    let own = cx.member_of(group).ok().map(|own| own.seat);
+    let Some(seat) = chosen.or(own) else {
+        return Ok(None);
+    };
+    if !group.state.seats.get(seat).is_some_and(can_represent) {
+        let detail =
+            format!("the representative must be a person with a vote, and member {seat} is not");
+        return Err(Error::invalid("plan-terms").because(detail));
+    }
+    let is_sitting = group.state.about.representatives.contains(&seat);
+    Ok((!is_sitting).then(|| Action::appoint(seat)))
+}
+
+/// Puts longer voting periods first if the newcomer needs them, and keeps the actions that one procedure can decide.
+fn next_admission_actions(
+    joint: &Group,
+    newcomer: &Group,
+    mut actions: Vec<Action>,
+) -> Vec<Action> {
+    let current = &joint.state.about.charter;
+    let charter = with_time_for(&current.charter, lead_time(newcomer));
+    if charter != current.charter {
+        actions.insert(
+            0,
+            Action::AmendCharter {
+                version: current.version,
+                charter: Box::new(charter),
+            },
+        );
+    }
+    let procedure = |action: &Action| {
+        let found = current
+            .charter
+            .procedure_for(action.kind(), &Bill::default());
+        found.map(|(index, _)| index)
+    };
+    let first = actions.first().and_then(procedure);
+    actions
+        .into_iter()
+        .take_while(|action| procedure(action) == first)
+        .collect()
+}
+
+fn with_time_for(current: &CharterSpec, lead_time: Seconds) -> CharterSpec {
+    let needed = lead_time.saturating_add(current.relay_buffer);
+    let lengthen = |round: &mut Round| round.period = round.period.max(needed);
+    let mut charter = current.clone();
+    let joint = charter
+        .procedures
+        .iter_mut()
+        .filter(|procedure| !procedure.electorate.is_office());
+    joint.filter_map(deciding).for_each(lengthen);
+    lengthen(&mut charter.upstream.round);
+    charter
+}

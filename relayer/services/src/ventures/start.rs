@@ -1,0 +1,282 @@
+//! Checks the terms of a new plan, and stores it.
+
+use cosmwasm_std::Uint128;
+use folkmoot_api::charter::Basis;
+use folkmoot_api::limits::{MAX_NAME, MAX_WEIGHT};
+use folkmoot_input::members::has_full_email;
+use folkmoot_journal::Group;
+use folkmoot_protocol::site_api::ventures::{NewPartner, NewVenture, VentureVotes};
+use folkmoot_rules::{Seconds, visible};
+use folkmoot_words::{Words, say};
+
+use super::access::require_voter;
+use super::host::Host;
+use super::links::{check_ready, issue};
+use super::plan::{Issued, MAX_INVITED, Partner, Plan};
+use super::store;
+use crate::books;
+use crate::context::Context;
+use crate::error::Error;
+use crate::membership::has_partners;
+use crate::register::Privacy;
+use crate::secret::{id_of, random_token};
+
+pub const MAX_VOTING_DAYS: u32 = 90;
+const USUAL_VOTING_DAYS: u32 = 7;
+/// The host pays for each venture, so a group can make only this many plans within [`QUOTA_PERIOD`].
+const MAX_PLANS: usize = 20;
+const QUOTA_PERIOD: Seconds = Seconds::days(30);
+const TIME_TO_ANSWER: Seconds = Seconds::days(90);
+/// In an admission the groups vote one after the other, and the joint group may vote more than once.
+const TIME_TO_ADMIT: Seconds = Seconds::days(180);
+
+/// Plans a venture of `group` and the invited partners. Repeating a call with the same `key` makes no second plan.
+pub async fn start<H: Host>(
+    cx: Context<'_>,
+    host: &H,
+    group: &Group,
+    terms: NewVenture,
+    key: Option<&str>,
+) -> Result<Issued, H::Error> {
+    require_voter(cx, group.address())?;
+    let days = terms.voting_days.unwrap_or(USUAL_VOTING_DAYS);
+    check_range("the number of days to vote", days, 1, MAX_VOTING_DAYS)?;
+    check_range(
+        "the number of invited partners",
+        terms.partners.len(),
+        1,
+        MAX_INVITED,
+    )?;
+    check_range(
+        "the account holder's number",
+        terms.account_holder,
+        0,
+        terms.partners.len(),
+    )?;
+    check_name(&terms.name)?;
+    let mut plan = Plan {
+        name: terms.name.trim().to_owned(),
+        votes: terms.votes,
+        account_holder: terms.account_holder,
+        voting_period: Seconds::days(days),
+        is_public: terms.public,
+        ..new_plan(cx, group, terms.share, terms.partners, key)?
+    };
+    if plan.votes == VentureVotes::Money {
+        weigh_by_shares(cx.words, &mut plan)?;
+    }
+    // Find out now if the site creates no groups, and not after the partners have answered.
+    host.sponsor().await?;
+    Ok(create(cx, host, group, plan).await?)
+}
+
+/// Plans the admission of a further partner to a joint group, on the terms that it has now.
+pub async fn invite(
+    cx: Context<'_>,
+    host: &impl Host,
+    joint: &Group,
+    partner: NewPartner,
+    key: Option<&str>,
+) -> Result<Issued, Error> {
+    require_voter(cx, joint.address())?;
+    if !has_partners(joint) {
+        return Err(Error::conflict("plan-not-joint"));
+    }
+    if joint.joint_books().is_none() && !partner.share.is_zero() {
+        return Err(Error::conflict("plan-needs-books"));
+    }
+    let basis = &joint.state.about.charter.charter.weighting.basis;
+    let weight = (*basis == Basis::Fixed).then(|| newcomer_weight(joint, partner.share));
+    let mut plan = Plan {
+        denom: joint.joint_books().map(|books| books.denom.clone()),
+        votes: match basis {
+            Basis::Equal => VentureVotes::Equal,
+            Basis::ByMembers => VentureVotes::Members,
+            Basis::Fixed | Basis::ByContribution => VentureVotes::Money,
+        },
+        is_public: cx.profile(joint).privacy != Privacy::Members,
+        venture: Some(joint.address().to_owned()),
+        deadline: TIME_TO_ADMIT.after(cx.now()),
+        ..new_plan(cx, joint, Uint128::zero(), vec![partner], key)?
+    };
+    if let Some(newcomer) = plan.partners.last_mut() {
+        newcomer.weight = weight;
+    }
+    create(cx, host, joint, plan).await
+}
+
+fn new_plan(
+    cx: Context<'_>,
+    group: &Group,
+    share: Uint128,
+    invited: Vec<NewPartner>,
+    key: Option<&str>,
+) -> Result<Plan, Error> {
+    let mut partners = vec![Partner {
+        name: group.name().to_owned(),
+        share,
+        group: Some(group.address().to_owned()),
+        ..Partner::default()
+    }];
+    for NewPartner { name, share } in invited {
+        check_name(&name)?;
+        partners.push(Partner {
+            name: name.trim().to_owned(),
+            share,
+            ..Partner::default()
+        });
+    }
+    let denom = books::denom(cx, group);
+    for partner in &partners {
+        check_range(
+            "a share in the currency's smallest unit",
+            partner.share.u128(),
+            0,
+            MAX_WEIGHT.into(),
+        )?;
+        if denom.is_none() && !partner.share.is_zero() {
+            return Err(Error::conflict("plan-needs-books"));
+        }
+    }
+    let key = key.map_or_else(random_token, str::to_owned);
+    let mut id = id_of(&format!("{} {} {key}", cx.wallet()?, group.address()));
+    id.truncate(24);
+    Ok(Plan {
+        id,
+        name: group.name().to_owned(),
+        denom,
+        votes: VentureVotes::Equal,
+        account_holder: 0,
+        voting_period: Seconds::days(USUAL_VOTING_DAYS),
+        is_public: false,
+        partners,
+        venture: None,
+        created_at: cx.now(),
+        deadline: TIME_TO_ANSWER.after(cx.now()),
+        cancelled_at: None,
+    })
+}
+
+async fn create(
+    cx: Context<'_>,
+    host: &impl Host,
+    group: &Group,
+    plan: Plan,
+) -> Result<Issued, Error> {
+    if let Some(plan) = store::by_id(cx.db, &plan.id).await? {
+        return Ok(Issued {
+            plan,
+            links: Vec::new(),
+        });
+    }
+    if !host.relays_for(group.address()) {
+        return Err(Error::forbidden("plan-other-host"));
+    }
+    check_ready(group)?;
+    let since = cx.now().saturating_sub(QUOTA_PERIOD.0);
+    let mut recent = store::of_group(cx.db, group.address(), since).await?;
+    recent.retain(|earlier| earlier.inviter() == group.address() && earlier.created_at >= since);
+    if recent.len() >= MAX_PLANS {
+        let detail = format!(
+            "a group can make {MAX_PLANS} plans in {QUOTA_PERIOD}, and has made {}",
+            recent.len()
+        );
+        return Err(Error::new(429, "plan-quota").because(detail));
+    }
+    let invited = 1..plan.partners.len();
+    issue(cx, host, None, plan, invited).await
+}
+
+/// Gives a vote for each whole unit of the currency, or for each cent if a share has cents.
+fn weigh_by_shares(words: &Words, plan: &mut Plan) -> Result<(), Error> {
+    let decimals = words.decimals(plan.denom.as_deref().unwrap_or_default());
+    let whole = 10_u128.pow(u32::try_from(decimals).unwrap_or_default());
+    let are_whole = plan
+        .partners
+        .iter()
+        .all(|partner| partner.share.u128() % whole == 0);
+    let unit = if are_whole { whole } else { 1 };
+    for partner in &mut plan.partners {
+        if partner.share.is_zero() {
+            return Err(Error::invalid("plan-needs-shares"));
+        }
+        partner.weight = u64::try_from(partner.share.u128() / unit).ok();
+    }
+    Ok(())
+}
+
+/// Gives a newcomer as many votes for its money as the partners have for theirs, and at least one.
+fn newcomer_weight(joint: &Group, share: Uint128) -> u64 {
+    let votes: u128 = joint
+        .state
+        .seats
+        .held()
+        .map(|seat| u128::from(seat.weight))
+        .sum();
+    let money = joint.joint_books().map_or(0, |books| {
+        let paid = books.partners.iter().map(|partner| partner.paid_in);
+        let due = books
+            .due
+            .iter()
+            .filter_map(|due| Uint128::try_from(due.entry.amount.amount).ok());
+        paid.chain(due)
+            .fold(Uint128::zero(), Uint128::saturating_add)
+            .u128()
+    });
+    let weight = share
+        .u128()
+        .saturating_mul(votes)
+        .checked_div(money)
+        .unwrap_or(1);
+    u64::try_from(weight)
+        .unwrap_or(MAX_WEIGHT)
+        .clamp(1, MAX_WEIGHT)
+}
+
+/// Explains what is wrong with the name of a venture or a partner, if anything is.
+pub fn name_fault(words: &Words, name: &str) -> Option<String> {
+    if name.trim().is_empty() {
+        return Some(say!(words, "fault-empty"));
+    }
+    if name.len() > MAX_NAME {
+        return Some(say!(
+            words,
+            "fault-long",
+            limit = MAX_NAME,
+            bytes = name.len()
+        ));
+    }
+    let shown = visible(name, false);
+    if let Some(place) = name
+        .chars()
+        .zip(shown.chars())
+        .position(|(typed, seen)| typed != seen)
+    {
+        return Some(say!(words, "fault-unseen", place = place + 1));
+    }
+    has_full_email(name).then(|| say!(words, "fault-email-in-name"))
+}
+
+fn check_name(name: &str) -> Result<(), Error> {
+    match name_fault(&Words::default(), name) {
+        Some(fault) => {
+            let start = String::from_iter(name.chars().take(MAX_NAME));
+            Err(Error::invalid("plan-terms").because(format!("the name {start:?}: {fault}")))
+        }
+        None => Ok(()),
+    }
+}
+
+fn check_range<T: Copy + PartialOrd + std::fmt::Display>(
+    what: &str,
+    value: T,
+    least: T,
+    most: T,
+) -> Result<(), Error> {
+    match (least..=most).contains(&value) {
+        true => Ok(()),
+        false => Err(Error::invalid("plan-terms").because(format!(
+            "{what} must be from {least} to {most}, but is {value}"
+        ))),
+    }
+}

@@ -1,0 +1,195 @@
+//! Describes a plan in sentences. The invitation, the status page and the proposals all use the same ones.
+
+use cosmwasm_std::Coin;
+use folkmoot_journal::{Group, Model};
+use folkmoot_protocol::site_api::ventures::{PlanPartner, VenturePlan, VentureVotes};
+use folkmoot_words::{Words, say};
+
+use super::plan::Plan;
+use super::progress::{NEWCOMER, Progress};
+use crate::group_names;
+use crate::membership::group_in_seat;
+
+#[derive(Debug, Clone, Copy)]
+pub enum Topic {
+    Votes,
+    Money,
+    Privacy,
+    Leaving,
+}
+
+pub fn terms(words: &Words, chain: &Model, plan: &Plan) -> [(Topic, String); 4] {
+    let privacy = match plan.is_public {
+        true => "forming-terms-public",
+        false => "forming-terms-private",
+    };
+    let leaving = match plan.denom {
+        Some(_) => "forming-terms-leaving-books",
+        None => "forming-terms-leaving",
+    };
+    [
+        (
+            Topic::Votes,
+            format!(
+                "{} {}",
+                votes(words, chain, plan),
+                setting(words, chain, plan)
+            ),
+        ),
+        (Topic::Money, money(words, chain, plan)),
+        (Topic::Privacy, say!(words, privacy)),
+        (Topic::Leaving, say!(words, leaving)),
+    ]
+}
+
+/// Returns the joint group that is inviting a further partner.
+fn admitting<'m>(chain: &'m Model, plan: &Plan) -> Option<&'m Group> {
+    plan.venture_in(chain).filter(|_| plan.is_admission())
+}
+
+fn votes(words: &Words, chain: &Model, plan: &Plan) -> String {
+    let weights = plan.partners.iter().enumerate();
+    let mut weights = Vec::from_iter(
+        weights
+            .filter_map(|(number, partner)| Some((plan.name_of(chain, number), partner.weight?))),
+    );
+    match plan.votes {
+        VentureVotes::Equal if plan.is_admission() => say!(words, "forming-terms-one-vote"),
+        VentureVotes::Equal if plan.partners.len() == 2 => say!(words, "forming-terms-both"),
+        VentureVotes::Equal => say!(words, "forming-terms-most"),
+        VentureVotes::Members => say!(words, "forming-terms-members"),
+        VentureVotes::Money if weights.is_empty() => say!(words, "forming-terms-stakes"),
+        VentureVotes::Money => {
+            weights.extend(earlier_partners(chain, plan));
+            let each = weights.into_iter().map(|(name, votes)| {
+                say!(
+                    words,
+                    "forming-terms-weight",
+                    group = words.foreign(name),
+                    votes = votes
+                )
+            });
+            say!(words, "forming-terms-fixed", votes = words.list(each))
+        }
+    }
+}
+
+/// Returns the name and votes of each partner that a newcomer would join.
+fn earlier_partners<'m>(chain: &'m Model, plan: &Plan) -> Vec<(&'m str, u64)> {
+    let newcomer = plan.address_of(NEWCOMER).unwrap_or_default();
+    let seats = admitting(chain, plan)
+        .into_iter()
+        .flat_map(|joint| joint.state.seats.held());
+    let others = seats.filter(|seat| !seat.holder.keys().contains(&newcomer));
+    others
+        .filter_map(|seat| Some((group_in_seat(chain, seat)?.name(), seat.weight)))
+        .collect()
+}
+
+fn setting(words: &Words, chain: &Model, plan: &Plan) -> String {
+    if !plan.is_admission() {
+        return say!(
+            words,
+            "forming-terms-period",
+            time = words.time(plan.voting_period)
+        );
+    }
+    let names = earlier_partners(chain, plan)
+        .into_iter()
+        .map(|(name, _)| words.foreign(name));
+    say!(words, "forming-terms-others", groups = words.list(names))
+}
+
+fn money(words: &Words, chain: &Model, plan: &Plan) -> String {
+    let Some(denom) = &plan.denom else {
+        return say!(words, "forming-terms-no-books");
+    };
+    let first_payer = if plan.is_admission() { NEWCOMER } else { 0 };
+    let shares = plan
+        .partners
+        .iter()
+        .enumerate()
+        .skip(first_payer)
+        .map(|(number, partner)| {
+            let amount = words.money(&Coin::new(partner.share, denom));
+            say!(
+                words,
+                "forming-terms-share",
+                group = words.foreign(plan.name_of(chain, number)),
+                amount = amount
+            )
+        });
+    let books = admitting(chain, plan).and_then(Group::joint_books);
+    let holder = books.and_then(|books| chain.group(&books.account_holder));
+    let holder = holder.map_or(plan.name_of(chain, plan.account_holder), Group::name);
+    say!(
+        words,
+        "forming-terms-money",
+        shares = words.list(shares),
+        holder = words.foreign(holder)
+    )
+}
+
+/// Returns the public facts that tell a group from a namesake.
+pub fn identity(words: &Words, group: &Group) -> String {
+    let view = &group.state.about.group;
+    say!(
+        words,
+        "forming-identity",
+        members = view.core_seats,
+        identity = group_names::identity(words, group)
+    )
+}
+
+pub(super) fn proposal_text(words: &Words, chain: &Model, plan: &Plan) -> String {
+    let groups = (0..plan.partners.len()).filter_map(|number| plan.group_of(chain, number));
+    let groups = groups.map(|group| {
+        format!(
+            "{} ({})",
+            words.foreign(group.name()),
+            identity(words, group)
+        )
+    });
+    let mut paragraphs = vec![say!(
+        words,
+        "forming-terms-parties",
+        groups = words.list(groups)
+    )];
+    paragraphs.extend(terms(words, chain, plan).map(|(_, sentence)| sentence));
+    if plan.denom.is_some() && !plan.is_admission() {
+        paragraphs.push(say!(
+            words,
+            "forming-terms-deadline",
+            day = words.full_date(plan.deadline)
+        ));
+    }
+    paragraphs.join("\n\n")
+}
+
+/// Describes a plan for programs.
+pub fn report(words: &Words, chain: &Model, plan: &Plan) -> VenturePlan {
+    let progress = Progress::of(plan, chain);
+    let partners = progress
+        .partners
+        .iter()
+        .enumerate()
+        .map(|(number, partner)| PlanPartner {
+            partner: number,
+            name: plan.name_of(chain, number).to_owned(),
+            group: plan.address_of(number).map(str::to_owned),
+            share: plan.share_of(number),
+            state: partner.state,
+        });
+    VenturePlan {
+        id: plan.id.clone(),
+        name: plan.name.clone(),
+        stage: progress.stage,
+        venture: plan.venture.clone(),
+        terms: terms(words, chain, plan)
+            .map(|(_, sentence)| sentence)
+            .into(),
+        deadline: plan.deadline,
+        partners: partners.collect(),
+        links: Vec::new(),
+    }
+}

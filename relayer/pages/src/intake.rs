@@ -5,6 +5,7 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::invitation::{BatchSpec, InvitationClaim};
+use folkmoot_api::joint_books::BooksTerms;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::{Client, Signer};
 use folkmoot_founding::{CodeInfo, Founding};
@@ -63,6 +64,16 @@ pub trait Intake: Send + Sync {
         _founding: &Founding,
         _bylaws: &Bylaws,
         _invitations: Option<(BatchSpec, u64)>,
+    ) -> Result<(), Refusal> {
+        Err(Refusal::missing("no-such-path"))
+    }
+
+    /// Like [`Self::found`], with the arguments of [`Founding::with_venture_terms`]. The default implementation refuses.
+    async fn found_venture(
+        &self,
+        _founding: &Founding,
+        _terms: BooksTerms,
+        _agree_by: u64,
     ) -> Result<(), Refusal> {
         Err(Refusal::missing("no-such-path"))
     }

@@ -34,6 +34,7 @@ mod token;
 mod transfer;
 mod ui;
 mod user_agent;
+mod ventures;
 mod views;
 mod wizards;
 

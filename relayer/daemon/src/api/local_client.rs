@@ -6,6 +6,7 @@ use async_trait::async_trait;
 use cosmos_sdk_proto::Any;
 use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::invitation::{BatchSpec, InvitationClaim};
+use folkmoot_api::joint_books::BooksTerms;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::{Client, execute};
 use folkmoot_engine::intake::problems::{node_error, refused, starting};
@@ -141,6 +142,16 @@ impl Intake for LocalClient {
             Some((batch, until)) => founding.with_invitations_and_bylaws(batch, until, bylaws),
             None => founding.batches_with_bylaws(None, bylaws).map(flatten),
         };
+        self.create(founding, messages).await
+    }
+
+    async fn found_venture(
+        &self,
+        founding: &Founding,
+        terms: BooksTerms,
+        agree_by: u64,
+    ) -> Result<(), Refusal> {
+        let messages = founding.with_venture_terms(terms, agree_by);
         self.create(founding, messages).await
     }
 

@@ -36,6 +36,7 @@ pub(super) fn operations() -> Vec<Operation> {
     all.extend(super::comments::operations());
     all.extend(super::prepare::operations());
     all.extend(super::books::operations());
+    all.extend(super::ventures::operations());
     all
 }
 

@@ -74,6 +74,7 @@ fn site_routes() -> Router<Pages> {
         .route("/found/group", page!(wizards::group, await))
         .route("/found/joint", page!(wizards::joint, await))
         .route("/found/partnership", page!(wizards::partnership, await))
+        .merge(venture_routes())
         .route("/notifications", page!(notifications::settings, await))
         .route(
             "/members/{member}/feed.atom",
@@ -172,6 +173,15 @@ fn group_routes() -> Router<Pages> {
         .route("/propose", page!(forms::menu))
         .route("/propose/{kind}", page!(forms::propose, await))
         .route("/do/{kind}", page!(forms::act, await))
+}
+
+fn venture_routes() -> Router<Pages> {
+    use crate::ventures::{invitation, new, status};
+    Router::new()
+        .route("/ventures/new", page!(new::start, await))
+        .route("/ventures/invite", page!(new::invite, await))
+        .route("/ventures/{id}", page!(status::show, await))
+        .route("/partner/{token}", page!(invitation::show, await))
 }
 
 fn election_routes() -> Router<Pages> {

@@ -13,6 +13,7 @@ use crate::elections::status;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Avatar, EmptyState, Icon, Link, Page, Pager, ProposalCard, Text};
+use crate::ventures::Collaboration;
 
 /// The number of decided proposals that are listed.
 const MAX_DECIDED: usize = 5;
@@ -39,6 +40,7 @@ struct Screen<'a> {
     related: Vec<ProposalCard>,
     documents: Vec<Text>,
     feeds: [Link; 2],
+    collaboration: Collaboration,
 }
 
 /// A headline figure, which links to its page.
@@ -51,6 +53,7 @@ struct Tile {
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, words) = (req.group()?, &req.words);
     let (about, mut page) = (&group.state.about, Page::named(req, "overview"));
+    let collaboration = Collaboration::of(req, group).await?;
     proposals::unreadable(&mut page, group);
     crate::forms::offer_updates(&mut page, group).await;
     let open: Vec<_> = group
@@ -74,6 +77,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let feed = |key, file| req.nav_link(key, req.feed_url(&paths::below(group.address(), file)));
     page.screen(&Screen {
         req,
+        collaboration,
         path: paths::group(group.address()),
         address: group.address(),
         identity: group_names::full_label(words, group),

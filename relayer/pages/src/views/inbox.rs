@@ -7,6 +7,8 @@ use folkmoot_journal::{Group, InboxItem, Matter, RecoveryNeed, Topic};
 use folkmoot_rules::Status;
 use folkmoot_services::discussion::Author;
 use folkmoot_services::membership::Membership;
+use folkmoot_services::updates::RECENT;
+use folkmoot_services::ventures::{Plan, current_plans};
 use folkmoot_words::{Words, say};
 
 use super::{cards, offers, updates};
@@ -15,7 +17,7 @@ use crate::elections::status;
 use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::ui::{Link, ProposalCard, Text};
-use crate::{books, commons, invitations, paths, recovery};
+use crate::{books, commons, invitations, paths, recovery, ventures};
 
 pub(crate) struct Item {
     pub(crate) kind: Kind,
@@ -68,9 +70,13 @@ pub(crate) async fn all(req: &RequestContext) -> Result<Vec<Item>, Refusal> {
             }
         }
     }
+    let plans = match req.signed_in() {
+        Some(_) => current_plans(req.services()).await?,
+        None => Vec::new(),
+    };
     let mut listed = HashSet::new();
     for membership in req.memberships() {
-        for mut item in of_membership(req, &membership).await? {
+        for mut item in of_membership(req, &membership, &plans).await? {
             item.group = Some(membership.home.address().to_owned());
             all.extend(listed.insert(item.key.clone()).then_some(item));
         }
@@ -95,10 +101,11 @@ pub(crate) async fn all(req: &RequestContext) -> Result<Vec<Item>, Refusal> {
 async fn of_membership(
     req: &RequestContext,
     member: &Membership<'_>,
+    plans: &[Plan],
 ) -> Result<Vec<Item>, Refusal> {
     let group = member.group();
-    let mut all = Vec::new();
-    for offer in offers::to(req, group) {
+    let mut all = of_plans(req, group, plans);
+    for offer in offers::to(req, group, plans) {
         let mut item = Item::task(req, group, offer.kind, offer.link, None);
         item.key = offer.key;
         item.since = offer.since;
@@ -117,6 +124,28 @@ async fn of_membership(
         }
     }
     Ok(all)
+}
+
+/// Returns the tasks and recent news about the ventures that a group is forming.
+fn of_plans(req: &RequestContext, group: &Group, plans: &[Plan]) -> Vec<Item> {
+    let updates = plans.iter().filter_map(|plan| {
+        Some(ventures::updates(
+            req,
+            plan,
+            plan.number_of(group.address())?,
+        ))
+    });
+    let items = updates.flatten().filter_map(|update| {
+        let mut link = update.link;
+        let Some(at) = update.happened_at else {
+            return Some(Item::chore(req, group, update.what, &update.key, link));
+        };
+        let key = format!("{}{}/{}", update.what, link.href, update.key);
+        link.label = format!("{}: {}", req.words.term("need", update.what), link.label);
+        (RECENT.after(at) > req.now())
+            .then(|| Item::update(req, group, key, link, at.min(req.now())))
+    });
+    items.collect()
 }
 
 impl Item {

@@ -6,6 +6,7 @@ use folkmoot_api::wallet::Holder;
 use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
 use folkmoot_services::membership::offers_to;
+use folkmoot_services::ventures::Plan;
 use folkmoot_words::say;
 
 use crate::paths;
@@ -22,10 +23,15 @@ pub(super) struct Offer {
     pub(super) since: Option<u64>,
 }
 
-pub(super) fn to(req: &RequestContext, group: &Group) -> Vec<Offer> {
+/// Leaves out the seats that belong to `plans`, which have tasks of their own.
+pub(super) fn to(req: &RequestContext, group: &Group, plans: &[Plan]) -> Vec<Offer> {
     let mut all = Vec::new();
     for (joint, seat) in offers_to(&req.chain, group.address()) {
-        if !is_answered(group, joint) {
+        let is_planned = plans.iter().any(|plan| {
+            plan.venture.as_deref() == Some(joint.address())
+                && plan.number_of(group.address()).is_some()
+        });
+        if !is_planned && !is_answered(group, joint) {
             all.extend(invitation(req, group, joint, seat));
         }
     }

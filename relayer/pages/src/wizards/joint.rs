@@ -13,7 +13,8 @@ use folkmoot_words::say;
 use super::GroupChooser;
 use super::partner::{DAY, Partner};
 use crate::forms::{JOINT_PRESETS, preset};
-use crate::request::{Reply, RequestContext};
+use crate::register::Privacy;
+use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Avatar, Form, Live, Page, Text};
 
 /// The partners' keys are appended, separated by dots.
@@ -31,6 +32,9 @@ struct Screen<'a> {
 }
 
 pub(crate) async fn joint(req: &RequestContext) -> Reply {
+    if needs_links(req) {
+        return Ok(Answer::redirect("/ventures/new"));
+    }
     let (words, mut page) = (&req.words, Page::named(req, "found-joint"));
     let Some(_) = super::founder(&mut page).await? else {
         return page.finish();
@@ -83,6 +87,22 @@ pub(crate) async fn joint(req: &RequestContext) -> Reply {
     screen.venture = Some((form, page.live_region(None, &verdict)));
     page.screen(&screen);
     page.finish()
+}
+
+/// Whether a member who has just arrived needs the other way to form a venture. This wizard is for founders, lists only
+/// the groups that they can read, and starts no books.
+fn needs_links(req: &RequestContext) -> bool {
+    let Some(wallet) = req
+        .signed_in()
+        .filter(|_| req.query.is_empty() && req.posted.is_empty())
+    else {
+        return false;
+    };
+    req.seats().iter().any(|(group, _)| {
+        !req.site.may_found(wallet)
+            || req.books_denom(group).is_some()
+            || req.profile(group).privacy == Privacy::Members
+    })
 }
 
 /// Reads the form. Also returns a message that says whether the voting period is long enough.

@@ -1,0 +1,108 @@
+//! The parts that several of these pages share.
+
+use askama::Template;
+use folkmoot_journal::Group;
+use folkmoot_protocol::site_api::ventures::PlanStage;
+use folkmoot_rules::SeatId;
+use folkmoot_services::ventures::{self, Plan, Topic};
+use folkmoot_words::say;
+
+use crate::request::{Reply, RequestContext};
+use crate::ui::{Chip, Form, Icon, Layout, Link, Progress, ProposalCard, Timeline, Tone};
+use crate::{paths, signing};
+
+const REPRESENTATIVE: &str = "our-representative";
+
+pub(super) fn path(plan: &Plan) -> String {
+    format!("/ventures/{}", plan.id)
+}
+
+#[derive(Template)]
+#[template(path = "components/venture_terms.html")]
+pub(super) struct Terms(Vec<(Icon, String)>);
+
+impl askama::filters::HtmlSafe for Terms {}
+
+impl Terms {
+    pub(super) fn of(req: &RequestContext, plan: &Plan) -> Self {
+        let icon = |topic| match topic {
+            Topic::Votes => Icon::Members,
+            Topic::Money => Icon::Money,
+            Topic::Privacy => Icon::Lock,
+            Topic::Leaving => Icon::Clock,
+        };
+        let terms = ventures::terms(&req.words, &req.chain, plan);
+        Self(
+            terms
+                .map(|(topic, sentence)| (icon(topic), sentence))
+                .into(),
+        )
+    }
+}
+
+pub(super) fn steps(req: &RequestContext, is_admission: bool, stage: PlanStage) -> Timeline {
+    let names = match is_admission {
+        true => ["link", "admit", "joined"],
+        false => ["link", "vote", "start"],
+    };
+    let progress = match stage {
+        PlanStage::Inviting => [Progress::Now, Progress::Later, Progress::Later],
+        PlanStage::Voting => [Progress::Done, Progress::Now, Progress::Later],
+        PlanStage::Started | PlanStage::CalledOff => return Timeline::default(),
+    };
+    let steps = progress.into_iter().zip(names).map(|(progress, name)| {
+        (
+            progress,
+            req.words.term("forming-step", name),
+            req.words.term("forming-about", name),
+        )
+    });
+    Timeline(steps.collect())
+}
+
+pub(super) fn stage_chip(req: &RequestContext, stage: PlanStage) -> Chip {
+    let tone = match stage {
+        PlanStage::Inviting | PlanStage::Voting => Tone::Info,
+        PlanStage::Started => Tone::Good,
+        PlanStage::CalledOff => Tone::Neutral,
+    };
+    Chip::new(req.words.term("forming-stage", stage.as_str()), tone)
+}
+
+/// Links to the current page, with one of the visitor's groups chosen.
+pub(super) fn group_choice(req: &RequestContext, group: &Group) -> ProposalCard {
+    ProposalCard {
+        avatar: Some(req.group_avatar(group)),
+        ..ProposalCard::new(Link {
+            label: req.group_label(group),
+            href: paths::with(req.uri.path(), &[("group", group.address())]),
+        })
+    }
+}
+
+/// Makes a form ask a group to vote, and returns the chosen representative if the group can have one.
+pub(super) fn ask_to_vote(form: &mut Form<'_>, group: &Group) -> Option<SeatId> {
+    let req = form.req;
+    form.relabel(say!(
+        req.words,
+        "forming-ask-to-vote",
+        group = req.words.foreign(group.name())
+    ));
+    let own = req.member_of(group).ok()?;
+    form.preset(REPRESENTATIVE, own.seat);
+    let chosen = form.seat_in(REPRESENTATIVE, group, ventures::can_represent);
+    form.lay_out(Layout::Plain);
+    chosen
+}
+
+/// Redirects to the page on which the visitor signs their group's proposal.
+pub(super) async fn propose(
+    req: &RequestContext,
+    group: &Group,
+    plan: &Plan,
+    representative: Option<SeatId>,
+) -> Reply {
+    let spec =
+        ventures::proposal(req.services(), &*req.site, group, &plan.id, representative).await?;
+    signing::propose(req, group, spec).await
+}

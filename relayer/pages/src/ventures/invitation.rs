@@ -1,0 +1,172 @@
+//! The page that a partner's link opens. Reading it uses nothing up, so a mail scanner does no harm.
+
+use askama::Template;
+use folkmoot_api::books;
+use folkmoot_journal::Group;
+use folkmoot_services::founding::links as founder_links;
+use folkmoot_services::ventures::{self, INVITER, Plan};
+use folkmoot_words::say;
+
+use super::components::{self, Terms, ask_to_vote, group_choice, propose};
+use crate::error::Refusal;
+use crate::invitations::waiting_notice;
+use crate::paths;
+use crate::request::{Answer, Reply, RequestContext};
+use crate::ui::{Avatar, Form, Page, ProposalCard};
+
+#[derive(Template)]
+#[template(path = "screens/venture_invitation.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    avatars: [Avatar; 2],
+    heading: String,
+    inviter: String,
+    name: String,
+    terms: Terms,
+    sign_in: Option<String>,
+    form: Option<Form<'a>>,
+    /// The visitor's groups that could answer, apart from the form's.
+    others: Vec<ProposalCard>,
+    /// The reason why each of the visitor's groups can't answer.
+    obstacles: Vec<String>,
+    new_group: Option<String>,
+    expiry: String,
+}
+
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let words = &req.words;
+    let invitation = ventures::invitation(req.services(), req.segment("token")).await?;
+    let plan = &invitation.plan;
+    if invitation.is_answered {
+        return Ok(Answer::redirect(components::path(plan)));
+    }
+    let inviter = plan.name_of(&req.chain, INVITER);
+    let invited = plan.name_of(&req.chain, invitation.number);
+    let heading = say!(
+        words,
+        "forming-invites",
+        inviter = words.foreign(inviter),
+        group = words.foreign(invited)
+    );
+    let mut page = Page::new(req, heading.clone());
+    let (mut eligible, obstacles) = sort_groups(req, plan);
+    let form = match choose(req, &eligible, invited) {
+        Some(index) => Some(answer(&mut page, plan, eligible.remove(index)).await),
+        None => None,
+    };
+    let identity = plan
+        .group_of(&req.chain, INVITER)
+        .map(|group| ventures::identity(words, group));
+    let new_group = new_group_link(req, plan, invited).await?;
+    page.screen(&Screen {
+        req,
+        avatars: [inviter, invited].map(|name| Avatar::group(name).large()),
+        heading,
+        inviter: format!(
+            "{}: {}",
+            words.foreign(inviter),
+            identity.unwrap_or_default()
+        ),
+        name: words.foreign(&plan.name),
+        terms: Terms::of(req, plan),
+        sign_in: req
+            .signed_in()
+            .is_none()
+            .then(|| paths::wallet(req.local_url())),
+        form,
+        others: eligible
+            .iter()
+            .map(|group| group_choice(req, group))
+            .collect(),
+        obstacles,
+        new_group,
+        expiry: say!(
+            words,
+            "forming-expires",
+            day = words.full_date(invitation.expires)
+        ),
+    });
+    page.finish()
+}
+
+/// Returns the visitor's groups that could answer, and a sentence about each that couldn't.
+fn sort_groups<'a>(req: &'a RequestContext, plan: &Plan) -> (Vec<&'a Group>, Vec<String>) {
+    let mut eligible = Vec::new();
+    let mut obstacles = Vec::new();
+    for group in ventures::own_groups(req.services()) {
+        match ventures::check_partner(req.services(), plan, group) {
+            Ok(()) => eligible.push(group),
+            Err(error) => {
+                let reason = Refusal::from(error).sentence(&req.words);
+                obstacles.push(format!("{}: {reason}", req.group_label(group)));
+            }
+        }
+    }
+    (eligible, obstacles)
+}
+
+/// Returns the index of the group that the visitor chose, of their only group, or of the only one with the invited name.
+fn choose(req: &RequestContext, eligible: &[&Group], invited: &str) -> Option<usize> {
+    let is_meant = |group: &&Group| match req.query_param("group") {
+        "" => eligible.len() == 1 || group.name().to_lowercase() == invited.to_lowercase(),
+        address => group.address() == address,
+    };
+    let first = eligible.iter().position(is_meant);
+    first.filter(|_| first == eligible.iter().rposition(is_meant))
+}
+
+/// Shows and handles the form. The last partner to answer goes straight on to its proposal.
+async fn answer<'a>(page: &mut Page<'a>, plan: &Plan, group: &Group) -> Form<'a> {
+    let req = page.req;
+    let can_vote =
+        plan.unanswered() == 1 && !plan.is_admission() && waiting_notice(req, group).is_none();
+    let mut form = Form::new(req, "agree");
+    form.post_to(paths::with(req.uri.path(), &[("group", group.address())]));
+    form.relabel(say!(
+        req.words,
+        "forming-answer",
+        group = req.words.foreign(group.name())
+    ));
+    let representative = can_vote.then(|| ask_to_vote(&mut form, group)).flatten();
+    if form.submitted(Some(())).is_some() {
+        let accepted =
+            ventures::accept(req.services(), &*req.site, group, req.segment("token")).await;
+        page.attempt(match accepted {
+            Ok(plan) if can_vote => propose(req, group, &plan, representative).await,
+            Ok(plan) => Ok(Answer::redirect(components::path(&plan))),
+            Err(refusal) => Err(refusal),
+        });
+    }
+    page.check(&form);
+    form
+}
+
+/// Returns the wizard that creates the invited group and then leads back here, if the host allows that.
+async fn new_group_link(
+    req: &RequestContext,
+    plan: &Plan,
+    name: &str,
+) -> Result<Option<String>, Refusal> {
+    let secret = req.segment("token");
+    let wizard = if founder_links::is_usable(&req.site.db, secret, req.clock()).await? {
+        format!("{}{secret}", founder_links::PATH)
+    } else if req
+        .signed_in()
+        .is_some_and(|wallet| req.site.may_found(wallet))
+    {
+        "/found/group".to_owned()
+    } else {
+        return Ok(None);
+    };
+    let currency = plan
+        .denom
+        .as_deref()
+        .and_then(books::currency)
+        .unwrap_or_default();
+    let query = [
+        ("name", name),
+        ("currency", currency),
+        ("then", req.uri.path()),
+    ];
+    Ok(Some(paths::with(&wizard, &query)))
+}

@@ -1,0 +1,13 @@
+//! The pages that form a joint venture: the terms, a partner's invitation, and the plan's progress.
+
+mod components;
+mod host;
+pub(crate) mod invitation;
+pub(crate) mod new;
+mod overview;
+pub(crate) mod status;
+mod terms_form;
+mod updates;
+
+pub(crate) use overview::Collaboration;
+pub(crate) use updates::updates;

@@ -1,0 +1,242 @@
+//! Two private clubs with books in dollars and no member in common, and their joint venture.
+
+use folkmoot_daemon::config::{Config, Secret, Site};
+use folkmoot_group::msg::{GroupView, QueryMsg};
+use folkmoot_pages::{ANYBODY, Mail};
+
+use super::books::form;
+use super::{Browser, Club, Mailbox, World, between, ethereum};
+
+/// The Hikers put in $400 and hold the account, and the Swimmers put in $200.
+pub(super) const TERMS: [(&str, &str); 4] = [
+    ("name", "Summer Committee"),
+    ("share", "400"),
+    ("partner-1", "Swimmers"),
+    ("share-1", "200"),
+];
+
+pub(super) struct Venture {
+    pub(super) club: Club,
+    pub(super) hikers: String,
+    pub(super) swimmers: String,
+    /// Empty until the venture exists.
+    pub(super) venture: String,
+}
+
+/// The paths of a plan's page and of its partners' links.
+pub(super) struct Planned {
+    pub(super) page: String,
+    pub(super) links: Vec<String>,
+}
+
+pub(super) fn at(group: &str, page: &str) -> String {
+    format!("/groups/{group}/{page}")
+}
+
+impl Planned {
+    pub(super) fn shown_to(browser: &mut Browser) -> Self {
+        let html = &browser.shows(200, "shown only once").html;
+        let secrets = html
+            .split("/partner/")
+            .skip(1)
+            .map(|rest| between(rest, "", "<"));
+        Self {
+            page: format!("/ventures/{}", between(html, "action=\"/ventures/", "\"")),
+            links: secrets.map(|secret| format!("/partner/{secret}")).collect(),
+        }
+    }
+}
+
+impl Venture {
+    /// Returns the site with the Hikers' and the Swimmers' members, before they have a venture.
+    pub(super) async fn clubs() -> (Self, [Browser; 3], [Browser; 3]) {
+        let mut site = Self::empty(vec![ANYBODY.to_owned()]).await;
+        let (address, hikers) = site.add_club("Hikers", ["Hana", "Hugo", "Hedy"]).await;
+        site.hikers = address;
+        let (address, swimmers) = site.add_club("Swimmers", ["Sam", "Sue", "Sol"]).await;
+        site.swimmers = address;
+        (site, hikers, swimmers)
+    }
+
+    /// Like `clubs`, after both have agreed to [`TERMS`]. Each club's first member represents it. No share has been
+    /// transferred.
+    pub(super) async fn running() -> (Self, [Browser; 3], [Browser; 3]) {
+        let (mut site, mut hikers, mut swimmers) = Self::clubs().await;
+        let plan = site.plan(&mut hikers[0], &site.hikers, &TERMS).await;
+        site.agree(&mut swimmers[0], &plan.links[0]).await;
+        site.agree(&mut hikers[0], &plan.page).await;
+        site.decide(&site.swimmers, &mut swimmers, "yes").await;
+        site.decide(&site.hikers, &mut hikers, "yes").await;
+        site.venture = Self::started(&mut hikers[0], &plan).await;
+        (site, hikers, swimmers)
+    }
+
+    pub(super) async fn empty(founders: Vec<String>) -> Self {
+        let world = World::with(&["founder", "carrier"]).await;
+        let mailbox = Mailbox::open();
+        let site = Site {
+            code_id: Some(1),
+            founders,
+            mail: Some(Mail::new(&mailbox.url, "club@example.org").unwrap()),
+            ..Site::default()
+        };
+        let config = Config {
+            pages: Some(site),
+            postgres: faults::new_postgres_database().await.map(Secret),
+            ..world.config("relay.db")
+        };
+        let relay = world.relay_from(&config, &[]).await;
+        let club = Club {
+            world,
+            relay,
+            group: String::new(),
+            config,
+            mailbox,
+        };
+        club.settles().await;
+        Self {
+            club,
+            hikers: String::new(),
+            swimmers: String::new(),
+            venture: String::new(),
+        }
+    }
+
+    pub(super) async fn signed_in(&self, name: &'static str) -> Browser {
+        let mut browser = Browser::of(&self.club.relay, name).await;
+        browser.sign_in("/my-data").await;
+        browser
+    }
+
+    /// Creates a private association with $1,000 in its books. Its first member is the founder.
+    pub(super) async fn add_club(
+        &self,
+        name: &str,
+        people: [&'static str; 3],
+    ) -> (String, [Browser; 3]) {
+        let (group, mut members) = self.found("/found/group", &[("name", name)], people).await;
+        self.fund(&group, &mut members).await;
+        (group, members)
+    }
+
+    /// Creates a group in the wizard. `changes` replace the usual answers.
+    pub(super) async fn found(
+        &self,
+        wizard: &str,
+        changes: &[(&str, &str)],
+        people: [&'static str; 3],
+    ) -> (String, [Browser; 3]) {
+        let mut members = Vec::new();
+        for name in people {
+            members.push(self.signed_in(name).await);
+        }
+        let list = people
+            .map(|name| format!("{name};{}", ethereum(name).address()))
+            .join("\n");
+        let mut fields = vec![
+            ("preset", "association"),
+            ("joint-rule", "ordinary"),
+            ("currency", "USD"),
+            ("privacy", "members"),
+            ("members", list.as_str()),
+            ("button", "found"),
+        ];
+        fields.retain(|(name, _)| changes.iter().all(|(changed, _)| changed != name));
+        fields.extend(changes);
+        let founder = members[0].open(wizard).await;
+        self.club.while_polling(founder.send("plan", &fields)).await;
+        let group = between(&founder.shows(200, "").path, "/groups/", "/").to_owned();
+        (group, members.try_into().ok().unwrap())
+    }
+
+    pub(super) async fn fund(&self, group: &str, members: &mut [Browser]) {
+        let books = at(group, "books");
+        let income = [
+            ("amount", "1000"),
+            ("income-for", "Opening balance"),
+            ("date", "2026-01-01"),
+        ];
+        self.act(&mut members[0], &books, "record-income", &income)
+            .await;
+        let confirm = form(members[1].open(&books).await, "confirm-entry");
+        self.act(&mut members[1], &books, &confirm, &[]).await;
+    }
+
+    pub(super) async fn plan(
+        &self,
+        member: &mut Browser,
+        group: &str,
+        terms: &[(&str, &str)],
+    ) -> Planned {
+        member.open(&format!("/ventures/new?group={group}")).await;
+        Planned::shown_to(member.send("terms", terms).await)
+    }
+
+    /// Presses the main button of a link's page or a plan's page, and signs the proposal if one follows.
+    pub(super) async fn agree(&self, member: &mut Browser, path: &str) {
+        let id = form(member.open(path).await.shows(200, "form-agree"), "agree");
+        self.club
+            .while_polling(member.send(&id, &[("our-representative", "1")]))
+            .await;
+        if member.shows(200, "").path.starts_with("/sign/") {
+            self.club.while_polling(member.sign()).await.shows(200, "");
+        }
+    }
+
+    /// Checks that a plan's venture has started, and returns its address.
+    pub(super) async fn started(member: &mut Browser, plan: &Planned) -> String {
+        member
+            .open(&plan.page)
+            .await
+            .shows(200, "Everybody has agreed");
+        between(&member.html, "button primary full\" href=\"/groups/", "\"").to_owned()
+    }
+
+    /// Sends a form, and signs what it prepares.
+    pub(super) async fn act(
+        &self,
+        browser: &mut Browser,
+        path: &str,
+        form: &str,
+        fields: &[(&str, &str)],
+    ) {
+        browser
+            .open(path)
+            .await
+            .send(form, fields)
+            .await
+            .shows(200, "<pre lang=\"en\">");
+        self.club.while_polling(browser.sign()).await;
+    }
+
+    /// Has these members vote on their group's newest proposal while it is open, and returns its path.
+    pub(super) async fn decide(&self, group: &str, voters: &mut [Browser], choice: &str) -> String {
+        self.wait(1).await;
+        let path = at(
+            group,
+            &format!("proposals/{}", self.view(group).await.proposals),
+        );
+        for voter in voters {
+            voter.open(&path).await.shows(200, "");
+            if voter.html.contains("id=\"form-vote\"") {
+                let id = format!(
+                    "vote{}",
+                    between(&voter.html, "name=\"form\" value=\"vote", "\"")
+                );
+                self.act(voter, &path, &id, &[("choice", choice)]).await;
+            }
+        }
+        self.wait(1).await;
+        path
+    }
+
+    pub(super) async fn view(&self, group: &str) -> GroupView {
+        let client = &self.club.world.client;
+        client.smart(group, &QueryMsg::Group {}).await.unwrap()
+    }
+
+    pub(super) async fn wait(&self, seconds: u64) {
+        self.club.world.advance(seconds).await;
+        self.club.settles().await;
+    }
+}

@@ -46,6 +46,7 @@ mod simulate;
 mod site;
 mod teller;
 mod treasury;
+mod venture;
 mod verify;
 mod vote;
 mod withdraw;
@@ -135,6 +136,7 @@ pub enum Command {
     Example(example::ExampleArgs),
     /// Print a shell completion script
     Completions(completions::CompletionsArgs),
+    Venture(venture::VentureArgs),
 }
 
 /// Runs a command. `program` builds the whole command-line definition, which `completions` needs.
@@ -197,6 +199,7 @@ async fn run_async(
         Command::Seat(args) => seat::run(args, output).await,
         Command::Invitation(args) => invitation::run(args, output).await,
         Command::Register(args) => register::run(args, output).await,
+        Command::Venture(args) => venture::run(args, output).await,
         Command::Books(args) => books::run(args, output).await,
         Command::Recovery(args) => recovery::run(args, output).await,
         Command::Cancel(args) => cancel::run(args, output).await,

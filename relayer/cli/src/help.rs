@@ -43,6 +43,7 @@ const SECTIONS: [(&str, &[&str]); 8] = [
             "treasury",
             "books",
             "document",
+            "venture",
             "join",
             "leave",
         ],

@@ -28,6 +28,7 @@
 //! | [`seats::batches`](crate::seats::batches) | `M` batches of invitations, `1` claimed invitations, `9` the keys that approved batches |
 //! | [`treasury::books`](crate::treasury::books) | `2` entries that are waiting to be confirmed |
 //! | [`bylaws::settings`](crate::bylaws::settings) | `3` the bylaws and the tellers |
+//! | `bylaws::seating` | `6` who took office after each election |
 //! | [`ventures::state`](crate::ventures::state) | `4` the joint books |
 //! | [`ventures::partner`](crate::ventures::partner) | `5` shares paid into parent groups |
 //! | [`crate::migrations`] | `contract_info`, as cw2 names it |

@@ -34,4 +34,10 @@ pub enum RecoveryEvent<'a> {
     RecoveryEnded { seat: SeatId },
     /// This wallet replaced all wallets of the seat.
     SeatRecovered { seat: SeatId, wallet: &'a str },
+    /// A party named a wallet in a recovery that goes on.
+    RecoveryWalletNamed {
+        seat: SeatId,
+        wallet: &'a str,
+        initiator: Initiator,
+    },
 }

@@ -263,6 +263,11 @@ fn announce(
     } else {
         recovery.endorsed = keys.dispute.best_endorsed(&recovery.wallet);
         keys.recovery = Some(recovery);
+        response = response.add_event(RecoveryEvent::RecoveryWalletNamed {
+            seat,
+            wallet: wallet.key(),
+            initiator: party,
+        });
     }
     keys.save(storage, seat);
     Ok(response)

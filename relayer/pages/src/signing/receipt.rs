@@ -36,7 +36,15 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     // A poll needs the live region, which the page for recovery doesn't have.
     let is_poll = !req.query_param("shown").is_empty();
     if state == State::Counted && token == USED_RECOVERY_CODE && !is_poll {
-        return Ok(Answer::redirect("/recover"));
+        // A member who has cancelled a recovery is already in.
+        let own_page = group.and_then(|group| {
+            let seat = req.seat_in(group)?.seat;
+            let has_ended = group.state.seats.keys(seat)?.recovery.is_none();
+            has_ended.then(|| paths::seat(group.address(), seat))
+        });
+        return Ok(Answer::redirect(
+            own_page.unwrap_or_else(|| "/recover".to_owned()),
+        ));
     }
     let mut page = Page::named(req, "receipt");
     let screen = ReceiptScreen {

@@ -74,6 +74,7 @@ async fn independent_rule_changes_both_apply_and_a_conflict_is_shown_before_sign
         ("title", "A board"),
         ("name", "board"),
         ("places", "3"),
+        ("term", "365"),
         ("filling", "decision"),
     ];
     for (form, fields) in [("propose/rule", quorum("25")), ("propose/role", role)] {

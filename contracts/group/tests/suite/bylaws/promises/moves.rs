@@ -46,7 +46,7 @@ every! { MESSAGES: ExecuteMsg, |any|
     CarryOrders { orders: vec![any.order(); 2] },
     PerformOrder { order: any.order() },
     RetryOrder { index: 0, order: any.order() },
-    CancelOrder { number: 1, expires: any.later() },
+    CancelOrder { number: 1_000_000, expires: any.later() },
     FanOut { proposal: any.proposal(), seats: any.dice.maybe(vec![any.member()]) },
     OpenMirror(any.mirror()),
     RollUp { mirror: any.proposal() },
@@ -387,7 +387,7 @@ impl<'a> Mover<'a> {
             .arena
             .coop
             .group
-            .order(seat, self.dice.below(4) as u64, act);
+            .order(seat, 1_000_000 + self.dice.below(4) as u64, act);
         draft.signed_by(&[&key(self.seat)])
     }
 

@@ -33,22 +33,16 @@ impl Arena {
         self.object_to_nominations();
         while world.now() < end {
             let mut next = end;
-            while let Some(batch) = Some(self.live.take()).filter(|batch| !batch.is_empty()) {
-                let stops = Vec::from_iter(
-                    batch
-                        .into_iter()
-                        .filter_map(|proposal| Some((self.attend(&proposal)?, proposal))),
-                );
-                // A run-off needs attention before time moves on.
-                let has_runoff = !self.live.borrow().is_empty();
-                for (stop, proposal) in stops {
+            let mut waiting = Vec::new();
+            // Attending to an election can open a run-off, which joins the queue.
+            while !self.live.borrow().is_empty() {
+                let proposal = self.live.borrow_mut().remove(0);
+                if let Some(stop) = self.attend(&proposal) {
                     next = next.min(stop);
-                    self.live.borrow_mut().push(proposal);
-                }
-                if !has_runoff {
-                    break;
+                    waiting.push(proposal);
                 }
             }
+            self.live.replace(waiting);
             watch();
             world.advance_to(next);
         }
@@ -147,18 +141,20 @@ impl Arena {
         for seat in seats {
             let outcome = match self.partner(seat) {
                 Some(_) => self.vote_as_partner(proposal, seat, is_for),
-                None => {
-                    let ballot = match formalities.uses_box() {
-                        true => self.box_ballot(proposal, seat, is_for),
-                        false => Some(open_ballot(&view, is_for)),
+                None if formalities.uses_box() => {
+                    let Some(request) = self.box_ballot(proposal, seat, is_for) else {
+                        break;
                     };
-                    let Some(ballot) = ballot else { break };
-                    self.coop
-                        .member(seat)
-                        .sends(&proposal.group, &ballot)
-                        .outcome()
-                        .map(drop)
+                    let order = self.coop.order(proposal, seat, request);
+                    let refusal = proposal.group.carry_orders(vec![order]).pop();
+                    refusal.map_or(Ok(()), |(_, reason)| Err(reason))
                 }
+                None => self
+                    .coop
+                    .member(seat)
+                    .sends(&proposal.group, &open_ballot(&view, is_for))
+                    .outcome()
+                    .map(drop),
             };
             if let (Err(error), false) = (outcome, is_for) {
                 self.require(may_be_left_out(proposal, &view, SeatId(seat)), || {
@@ -188,7 +184,7 @@ impl Arena {
     }
 
     /// Opponents cast a blank ballot in an election. Returns `None` for an election without candidates.
-    fn box_ballot(&self, proposal: &Proposal, seat: u32, is_for: bool) -> Option<ExecuteMsg> {
+    fn box_ballot(&self, proposal: &Proposal, seat: u32, is_for: bool) -> Option<Request> {
         let vote = self.coop.vote(proposal);
         let standing = vote
             .candidates
@@ -216,10 +212,7 @@ impl Arena {
                 candidates,
             },
         };
-        Some(ExecuteMsg::BallotBox {
-            proposal: proposal.id,
-            request,
-        })
+        Some(request)
     }
 }
 

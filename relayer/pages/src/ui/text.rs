@@ -4,7 +4,6 @@ use askama::Template;
 use cosmwasm_std::Coin;
 use folkmoot_api::msg::Cast;
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_protocol::reference::Reference;
 use folkmoot_rules::{BallotOptions, SeatId, Status, visible};
 use folkmoot_services::group_names;
 use folkmoot_words::{Language, Words, say, spreadsheet_time};

@@ -8,11 +8,15 @@ use folkmoot_words::{Words, say};
 use super::types::NamedGroup;
 use crate::context::Context;
 use crate::group_names::label;
+use crate::register::Reference;
 
 /// Returns a member's name, with their number only if another member's name could be mistaken for it.
 pub fn member_name(words: &Words, group: &Group, seat: SeatId) -> String {
     let seats = &group.state.seats;
     let name = seats.get(seat).map_or("", |seat| &seat.name);
+    if Reference::parse(name).is_some() {
+        return say!(words, "member-number", seat = seat.to_string());
+    }
     let is_namesake =
         |other: &SeatView| other.seat != seat && other.name.eq_ignore_ascii_case(name);
     match name.is_empty() || seats.held().any(is_namesake) {

@@ -7,6 +7,7 @@ mod doubles;
 
 mod cli {
     mod backup;
+    mod barbecue;
     mod charters;
     mod commons;
     mod count;

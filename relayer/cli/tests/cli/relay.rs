@@ -27,7 +27,7 @@ pub fn command(net: &Net, arguments: &[&str]) -> std::process::Command {
     command
 }
 
-fn import(net: &Net, name: &str, secret: &str, more: &[&str]) {
+pub fn import(net: &Net, name: &str, secret: &str, more: &[&str]) {
     std::fs::write(net.folder.path().join("secret.txt"), secret).unwrap();
     let import = [
         "keys",

@@ -2,7 +2,7 @@
 
 mod crashes;
 mod founders;
-mod site;
+pub mod site;
 
 use serde_json::{Value, json};
 

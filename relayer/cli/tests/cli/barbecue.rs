@@ -1,0 +1,191 @@
+//! Two private clubs run a joint venture from the command line, with their money in a bank. No member sends a transaction.
+
+pub mod clubs;
+
+use serde_json::{Value, json};
+
+use self::clubs::{Club, Terminal, text};
+use super::harness::{Daemon, Net, assert_has, on_both_chains};
+use super::relay;
+use super::serve::site::Site;
+
+const NEW_LINK: [&str; 4] = ["site", "founder-link", "new", "--json"];
+
+on_both_chains! {
+    two_clubs_hold_a_barbecue_through_a_relayer => through_a_relayer, 1;
+}
+
+#[test]
+fn two_clubs_hold_a_barbecue_on_the_default_site() {
+    let site = Site::start();
+    // The story is quicker than people are, and could exceed the rate limit of the public RPC.
+    let running = std::fs::read(site.home().join("running.json")).unwrap();
+    let running: Value = serde_json::from_slice(&running).unwrap();
+    let terminal = Terminal::new(text(&running["node"]), text(&running["url"]));
+    play(&terminal, || text(&site.run(&NEW_LINK).json()["link"]));
+}
+
+fn through_a_relayer(net: Net) {
+    // Creating any group stores the contract's code.
+    let member = format!("Host={}", net.address(0));
+    let first = net.json(
+        0,
+        &["group", "create", "--name", "Hosts", "--member", &member],
+    );
+    let account = &net.started["accounts"][0];
+    relay::import(
+        &net,
+        "carrier",
+        &text(&account["mnemonic"]),
+        &["--path", &text(&account["path"])],
+    );
+    let node = text(&net.started["rpc"]);
+    let config = format!(
+        "nodes = ['{node}']\nlisten = '127.0.0.1:0'\nadmin_listen = '127.0.0.1:0'\npoll_interval_ms = 50\n\
+         pages = true\ncarrier = 'carrier'\ncode_id = {}\n",
+        first["code_id"]
+    );
+    std::fs::write(net.folder.path().join("relayer.toml"), config).unwrap();
+    let (_relay, started) = Daemon::start(relay::command(&net, &["relay", "--json"]));
+    let terminal = Terminal::new(
+        node,
+        text(&started["api"]).replace("127.0.0.1", "localhost"),
+    );
+    play(&terminal, || {
+        text(&relay::run(&net, &NEW_LINK).json()["link"])
+    });
+}
+
+fn play(terminal: &Terminal, new_link: impl Fn() -> String) {
+    let hikers = Club::found(
+        terminal,
+        &new_link(),
+        "Hikers",
+        &["hana", "hugo", "hedy", "hal", "hope", "huw"],
+    );
+    let swimmers = Club::found(
+        terminal,
+        &new_link(),
+        "Swim Buddies",
+        &["sam", "sue", "sol", "sid"],
+    );
+    let rowers = Club::found(terminal, &new_link(), "Rowers", &["ria", "rob"]);
+    for club in [&hikers, &swimmers] {
+        club.json("books record CLUB 1000 USD 'Opening balance'");
+        club.confirm("CLUB", "100000");
+    }
+    let venture = form(&hikers, &swimmers);
+    pay_in(terminal, &hikers, &swimmers, &venture);
+    hold_the_barbecue(&hikers, &swimmers, &venture);
+    for (outsider, group) in [("ria", &venture), ("sam", &hikers.address)] {
+        assert_has(
+            &terminal
+                .run(outsider, &format!("books status {group}"))
+                .error(),
+            &["member"],
+        );
+    }
+    federate(&hikers, &swimmers, &rowers, &venture);
+    leave(&hikers, &swimmers, &venture);
+}
+
+/// Returns the venture's address.
+fn form(hikers: &Club<'_>, swimmers: &Club<'_>) -> String {
+    let plan = hikers.json(
+        "venture start CLUB --name 'Summer Committee' --share 400 --partner 'Swim Buddies=200'",
+    );
+    let accepted = swimmers.json(&format!("venture accept CLUB {}", plan["links"][0]["link"]));
+    for club in [hikers, swimmers] {
+        club.json(&format!("venture propose CLUB {}", plan["id"]));
+        club.decide();
+    }
+    text(&accepted["venture"])
+}
+
+fn pay_in(terminal: &Terminal, hikers: &Club<'_>, swimmers: &Club<'_>, venture: &str) {
+    for (payer, colleague, partner, cents) in [
+        (swimmers, "sue", hikers, "20000"),
+        (hikers, "hugo", swimmers, "40000"),
+    ] {
+        let id = text(&payer.item(venture, "transfers", cents)["id"]);
+        payer.json(&format!("books record-transfer {venture} {id}"));
+        let id = text(&payer.item(venture, "to_confirm", cents)["id"]);
+        let own = terminal.run(colleague, &format!("books confirm {venture} {id}"));
+        assert_has(&own.error(), &["partner"]);
+        partner.confirm(venture, cents);
+    }
+    assert_eq!(hikers.balance(venture), "60000");
+    assert_eq!(hikers.balance("CLUB"), "60000");
+    assert_eq!(swimmers.balance("CLUB"), "80000");
+}
+
+fn hold_the_barbecue(hikers: &Club<'_>, swimmers: &Club<'_>, venture: &str) {
+    let opened = hikers.json(&format!(
+        "books request {venture} 500 USD Barbecue --supplier 'Smoky Catering'"
+    ));
+    let number = &opened["proposal"];
+    swimmers.json_as(
+        2,
+        &format!("comment add {venture} {number} 'Is there a vegetarian dish?'"),
+    );
+    hikers.json_as(
+        3,
+        &format!("comment add {venture} {number} 'Yes, grilled halloumi.'"),
+    );
+    for club in [hikers, swimmers] {
+        let comments = club.text(&format!("comment list {venture} {number}"));
+        assert_has(&comments, &["vegetarian dish", "halloumi"]);
+    }
+    // This is each club's second vote, so the caterer is paid after four votes in all.
+    assert_eq!(swimmers.vote(3, 1), 2);
+    assert_eq!(hikers.vote(4, 2), 2);
+    let decided = hikers.executed(venture, number);
+    assert_eq!(decided["ballots"].as_array().unwrap().len(), 2);
+    let on_chain = format!("{decided} {}", hikers.json("group show CLUB"));
+    for private in ["Barbecue", "Smoky", "Quillfeather"] {
+        assert!(!on_chain.contains(private), "{private} is public");
+    }
+
+    let payment = hikers.item("CLUB", "to_pay", "50000");
+    assert_has(&text(&payment["payee"]), &["Smoky Catering"]);
+    let status = hikers.json(&format!("books mark-paid CLUB {} TX-1", payment["id"]));
+    assert_eq!(status["to_pay"], json!([]));
+    assert_eq!(swimmers.balance(venture), "10000");
+}
+
+fn federate(hikers: &Club<'_>, swimmers: &Club<'_>, rowers: &Club<'_>, venture: &str) {
+    let plan =
+        rowers.json("venture start CLUB --name 'Outdoor Federation' --partner 'Summer Committee'");
+    let accepted = hikers.json(&format!(
+        "venture accept {venture} {}",
+        plan["links"][0]["link"]
+    ));
+    let federation = text(&accepted["venture"]);
+    rowers.json(&format!("venture propose CLUB {}", plan["id"]));
+    rowers.decide();
+    let joining = hikers.json(&format!("venture propose {venture} {}", plan["id"]));
+    hikers.agree();
+    swimmers.agree();
+    hikers.executed(venture, &joining["proposal"]);
+
+    let opened = rowers.json(&format!(
+        "propose CLUB --upstream {federation} --title 'Clean the river bank' --private"
+    ));
+    for club in [rowers, hikers, swimmers] {
+        club.agree();
+    }
+    let decided = rowers.executed(&federation, &opened["proposal"]);
+    assert_eq!(decided["ballots"].as_array().unwrap().len(), 2);
+}
+
+fn leave(hikers: &Club<'_>, swimmers: &Club<'_>, venture: &str) {
+    swimmers.json(&format!("books leave CLUB {venture}"));
+    swimmers.decide();
+    let refund = hikers.item("CLUB", "to_pay", "3333");
+    hikers.json(&format!("books mark-paid CLUB {} TX-2", refund["id"]));
+    let arrived = swimmers.item("CLUB", "transfers", "3333");
+    swimmers.json(&format!("books record-transfer CLUB {}", arrived["id"]));
+    swimmers.confirm("CLUB", "3333");
+    assert_eq!(swimmers.balance("CLUB"), "83333");
+    assert_eq!(hikers.balance(venture), "6667");
+}

@@ -48,16 +48,16 @@ for (const [who, title, options] of [
 ]) {
   test(`${who} decides a joint purchase on a phone in four steps`, async (t) => {
     const person = await visitor(options);
-    const network = await person.page.getByRole('link', { name: 'Valley Co-op Network' }).getAttribute('href');
     const steps = await firstVote(person, title, async (name) => {
       await person.page.waitForLoadState();
-      const outsidePayees = await person.page.locator('main:has(#form-vote) .effects .code').allInnerTexts();
-      assert.deepEqual(await visibleCodes(person.page), outsidePayees, name);
+      assert.deepEqual(await visibleCodes(person.page), [], name);
       const { first, later } = await weigh(person.page, name, name !== 'landing');
       t.diagnostic(`${name}: ${later} bytes, or ${first} as a first visit`);
     });
     t.diagnostic(`${steps} steps`);
     assert.ok(steps <= 4, `${steps} steps`);
+    await person.open('/groups');
+    const network = await person.page.getByRole('main').getByRole('link', { name: 'Valley Co-op Network' }).first().getAttribute('href');
     const isPaid = async () => {
       const rows = await (await person.context.request.get(`${network}/proposals?table=proposals&format=csv`)).text();
       return rows.split('\n').some((row) => row.includes(title) && row.includes('executed'));

@@ -11,6 +11,7 @@ mod commons;
 mod compat;
 mod database;
 mod demo;
+mod demo_member;
 mod discussion;
 mod elections;
 mod error;
@@ -43,6 +44,8 @@ pub use api::{site_api_paths, site_api_routes};
 #[doc(hidden)]
 pub use compat::*;
 pub use database::{DatabaseError, schema};
+#[doc(hidden)]
+pub use demo_member::DemoMember;
 pub use discussion::files::Upload;
 pub use error::Refusal;
 pub use folkmoot_protocol::intake::Call;

@@ -248,6 +248,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-stories",
         &[
+            "folkmoot-services",
             "folkmoot-words",
             "folkmoot-booth",
             "folkmoot-founding",

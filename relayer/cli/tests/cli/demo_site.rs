@@ -4,7 +4,7 @@ use std::time::{Duration, Instant};
 
 use tempfile::TempDir;
 
-use super::harness::{Daemon, program};
+use super::harness::{Daemon, assert_has, program};
 use super::visitor::Visitor;
 
 const VAN: &str = "Buy a shared electric van";
@@ -90,6 +90,18 @@ fn each_visitor_has_the_deciding_vote_in_a_joint_decision() {
     let network = maya.open("/groups").link(NETWORK);
     let van = maya.open(&network).link(VAN);
     assert!(maya.open(&van).html.contains("the outcome: rejected"));
+
+    // The co-op and its network are private, and keep books.
+    let mut stranger = Visitor::at(&demo.url);
+    for (group, entries) in [
+        ("Riverside Food Co-op", ["Shop takings", "Priya Nair"]),
+        (NETWORK, ["market stall", "Northside Refrigeration"]),
+    ] {
+        let path = maya.open("/groups").link(group);
+        assert_eq!(stranger.open(&path).status, 403);
+        assert_has(&maya.open(&format!("{path}/treasury")).html, &entries);
+        assert!(!maya.html.contains("private:"), "{}", maya.html);
+    }
 
     // An order needs no signature either.
     let riverside = maya.open("/groups").link("Riverside Food Co-op");

@@ -45,7 +45,18 @@ impl<'h> Group<'h> {
         charter: CharterSpec,
         seats: Vec<SeatSpec>,
     ) -> StoryResult<Self> {
-        let (group, result) = Self::try_create(host, name, charter, seats).await?;
+        Self::create_with(host, name, charter, seats, None).await
+    }
+
+    /// Like [`Self::create`]. The founder sends `setup` before the founding is complete.
+    pub(crate) async fn create_with(
+        host: &'h dyn Host,
+        name: &str,
+        charter: CharterSpec,
+        seats: Vec<SeatSpec>,
+        setup: Option<ExecuteMsg>,
+    ) -> StoryResult<Self> {
+        let (group, result) = Self::instantiate(host, name, charter, seats, setup).await?;
         let founding = format!("creating {name}");
         result.context(&founding)?;
         host.relay_for(&group.address, &group.account)
@@ -62,6 +73,16 @@ impl<'h> Group<'h> {
         charter: CharterSpec,
         seats: Vec<SeatSpec>,
     ) -> StoryResult<(Self, Result<Outcome, HostError>)> {
+        Self::instantiate(host, name, charter, seats, None).await
+    }
+
+    async fn instantiate(
+        host: &'h dyn Host,
+        name: &str,
+        charter: CharterSpec,
+        seats: Vec<SeatSpec>,
+        setup: Option<ExecuteMsg>,
+    ) -> StoryResult<(Self, Result<Outcome, HostError>)> {
         let founding = format!("creating {name}");
         let account = format!("{name}, account");
         let setting = host.setting();
@@ -72,9 +93,9 @@ impl<'h> Group<'h> {
             name: name.to_owned(),
             charter: on_chain(charter, &account, setting),
             seats,
-            founded: true,
+            founded: setup.is_none(),
         };
-        let messages = vec![
+        let mut messages = vec![
             Message::Found {
                 address: address.clone(),
                 salt,
@@ -85,6 +106,10 @@ impl<'h> Group<'h> {
                 amount: setting.pocket_money,
             },
         ];
+        if let Some(setup) = setup {
+            messages
+                .extend([setup, ExecuteMsg::Found {}].map(|step| Message::call(&address, step)));
+        }
         let result = host.submit(host.purse(), messages).await;
         let group = Self {
             host,

@@ -1,11 +1,15 @@
 //! A group together with its members, who vote as a script says.
 
 use folkmoot_api::action::Action;
+use folkmoot_api::books::Entry;
 use folkmoot_api::charter::CharterSpec;
-use folkmoot_api::msg::{ProposalSpec, Text};
+use folkmoot_api::joint_books::EntryStep;
+use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
 use folkmoot_rules::Choice;
+use folkmoot_services::register::{PrivateText, TextKind};
 
-use super::script::Votes;
+use super::script::{TREASURER, Votes, WITH_ACCOUNTS};
+use super::site::Site;
 use crate::client::group::{Group, spec};
 use crate::client::proposal::Proposal;
 use crate::error::{Context, StoryError, StoryResult};
@@ -15,6 +19,7 @@ use crate::people::{Person, fund_accounts};
 pub(super) struct Coop<'h> {
     pub(super) group: Group<'h>,
     pub(super) people: Vec<Person>,
+    pub(super) site: Site,
 }
 
 pub(super) fn described(title: &str, text: &str, actions: Vec<Action>) -> ProposalSpec {
@@ -25,24 +30,68 @@ pub(super) fn described(title: &str, text: &str, actions: Vec<Action>) -> Propos
 }
 
 impl<'h> Coop<'h> {
-    /// Creates a group whose first `with_accounts` members have chain accounts. The others sign their ballots.
+    /// Creates a members-only group whose first members have chain accounts. The others sign their ballots.
     pub(super) async fn create(
         host: &'h dyn Host,
+        site: &Site,
         name: &str,
         charter: CharterSpec,
         members: &[&str],
-        with_accounts: usize,
     ) -> StoryResult<Self> {
-        let person = |(place, name): (usize, &&str)| match place < with_accounts {
+        let person = |(place, name): (usize, &&str)| match place < WITH_ACCOUNTS {
             true => Person::cosmos(name, host.setting()),
             false => Person::ethereum(name, host.setting()),
         };
         let people: Result<Vec<_>, _> = members.iter().enumerate().map(person).collect();
         let people = people.context(format!("creating the members of {name}"))?;
         fund_accounts(host, &people).await?;
-        let seats = people.iter().map(Person::seat).collect();
+        let mut seats = Vec::from_iter(people.iter().map(Person::seat));
+        let mut names = Vec::new();
+        for (number, seat) in (1..).zip(&mut seats) {
+            let name = PrivateText::new(TextKind::Name, seat.name.clone()).of_seat(number);
+            seat.name = name.reference().to_string();
+            names.push(name);
+        }
         let group = Group::create(host, name, charter, seats).await?;
-        Ok(Self { group, people })
+        let coop = Self {
+            group,
+            people,
+            site: site.clone(),
+        };
+        site.register(coop.member(0)?, &coop.group, &names).await?;
+        Ok(coop)
+    }
+
+    /// Has the treasurer record income, and the first member confirm it.
+    pub(super) async fn earn(&self, description: &str, euros: u64) -> StoryResult<()> {
+        let entry = self
+            .site
+            .income(self.member(TREASURER)?, &self.group, description, euros)
+            .await?;
+        self.call(TREASURER, ExecuteMsg::RecordEntry(entry.clone()))
+            .await?;
+        self.call(0, ExecuteMsg::ConfirmEntry(entry)).await
+    }
+
+    /// Has the treasurer take a step in a joint group's books.
+    pub(super) async fn enter_in(
+        &self,
+        joint: &Group<'_>,
+        step: EntryStep,
+        entry: Entry,
+    ) -> StoryResult<()> {
+        let path = vec![joint.address.clone()];
+        self.call(TREASURER, ExecuteMsg::JointEntry { path, step, entry })
+            .await
+    }
+
+    async fn call(&self, member: usize, message: ExecuteMsg) -> StoryResult<()> {
+        let sent = self
+            .group
+            .call(self.member(member)?.own_account()?, message)
+            .await;
+        sent.map(drop)
+            .context(format!("keeping the books of {}", self.group.name))
     }
 
     pub(super) fn member(&self, place: usize) -> StoryResult<&Person> {
@@ -67,8 +116,21 @@ impl<'h> Coop<'h> {
         proposal: ProposalSpec,
         votes: Votes,
     ) -> StoryResult<Proposal<'h>> {
-        let account = self.member(proposer)?.own_account()?;
-        let proposal = self.group.propose(account, proposal).await?;
+        self.open(proposer, ExecuteMsg::Propose { proposal }, votes)
+            .await
+    }
+
+    /// Sends a message that opens a proposal, and votes on that proposal.
+    pub(super) async fn open(
+        &self,
+        proposer: usize,
+        message: ExecuteMsg,
+        votes: Votes,
+    ) -> StoryResult<Proposal<'h>> {
+        self.site
+            .send(self.member(proposer)?, &self.group, message)
+            .await?;
+        let proposal = self.group.latest_proposal().await?;
         self.vote(&proposal, votes).await?;
         Ok(proposal)
     }

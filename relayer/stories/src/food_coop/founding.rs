@@ -1,18 +1,22 @@
 //! Creates the co-ops and their network, and passes their first decisions.
 
-use cosmwasm_std::coins;
+use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
+use folkmoot_api::books::{self, Entry};
 use folkmoot_api::document::{DocumentKind, DocumentSpec};
+use folkmoot_api::joint_books::{BooksTerms, EntryStep, JointBooks, ShareRequest};
+use folkmoot_api::msg::{ExecuteMsg, QueryMsg};
 use folkmoot_presets::Setting;
-use folkmoot_rules::{Rule, Status};
-use futures::future::try_join4;
+use folkmoot_rules::{Rule, Seconds, Status};
+use futures::future::try_join3;
 use sha2::{Digest, Sha256};
 
 use super::coop::{Coop, described};
 use super::script::{
-    BAKERS, BAKERY, ENGINEERS, FARM, FARMERS, FITTERS, LUIS, MEMBERS, NETWORK, PURPOSE, RIVERSIDE,
-    TOM, Votes, WITH_ACCOUNTS,
+    BAKERS, BAKERY, FARM, FARMERS, LUIS, MEMBERS, NETWORK, PURPOSE, RIVERSIDE, TOM, TREASURER,
+    Votes,
 };
+use super::site::{CURRENCY, Site, cents};
 use crate::charters::{INTERNAL, preset, upstream};
 use crate::client::group::Group;
 use crate::client::proposal::Proposal;
@@ -20,24 +24,28 @@ use crate::error::{Context, StoryResult};
 use crate::host::Host;
 
 /// Payments above this amount need two thirds at Riverside.
-const LARGE_PAYMENT: u128 = 1_000;
-const RIVERSIDE_SAVINGS: u128 = 5_500;
+const LARGE_PAYMENT: u64 = 1_000;
+/// Each co-op's opening balance, and what it puts into the network, in euros.
+const SAVINGS: u64 = 6_500;
+const SHARE: u64 = 1_000;
+const TIME_TO_AGREE: Seconds = Seconds::days(30);
 const MOST_MEMBERS: Votes = "yyyyyy yy-yyy y-yyy- yy-y-y";
 
 pub(super) struct Valley<'h> {
     pub(super) riverside: Coop<'h>,
     pub(super) farm: Coop<'h>,
     pub(super) bakery: Coop<'h>,
-    /// A supplier, which is not in the network.
-    pub(super) fitters: Coop<'h>,
     pub(super) network: Group<'h>,
 }
 
+fn euros(amount: u64) -> Coin {
+    Coin::new(cents(amount), books::denom(CURRENCY))
+}
+
 impl<'h> Valley<'h> {
-    /// `site` is the address of the web app, at which Riverside's purpose can be read.
-    pub(super) async fn create(host: &'h dyn Host, site: &str) -> StoryResult<Self> {
+    pub(super) async fn create(host: &'h dyn Host, site: &Site) -> StoryResult<Self> {
         let setting = Setting {
-            budget_above: coins(LARGE_PAYMENT, &host.setting().denom),
+            budget_above: vec![euros(LARGE_PAYMENT)],
             ..Setting::default()
         };
         let shop = preset("consumer-cooperative", &setting)?;
@@ -45,11 +53,10 @@ impl<'h> Valley<'h> {
         let shop = upstream(shop, Rule::majority_of_all());
         let workers = preset("worker-cooperative", &setting)?;
         let bakers = upstream(workers.clone(), Rule::two_thirds());
-        let (riverside, farm, bakery, fitters) = try_join4(
-            Coop::create(host, RIVERSIDE, shop, &MEMBERS, WITH_ACCOUNTS),
-            Coop::create(host, FARM, workers.clone(), &FARMERS, 1),
-            Coop::create(host, BAKERY, bakers, &BAKERS, 1),
-            Coop::create(host, FITTERS, workers, &ENGINEERS, 1),
+        let (riverside, farm, bakery) = try_join3(
+            Coop::create(host, site, RIVERSIDE, shop, &MEMBERS),
+            Coop::create(host, site, FARM, workers, &FARMERS),
+            Coop::create(host, site, BAKERY, bakers, &BAKERS),
         )
         .await?;
         let joint = Setting {
@@ -58,24 +65,73 @@ impl<'h> Valley<'h> {
         };
         let seats = [&riverside, &farm, &bakery].map(|coop| coop.group.seat(INTERNAL));
         let charter = preset("equal-partnership", &joint)?;
+        let shares = [&riverside, &farm, &bakery]
+            .map(|coop| ShareRequest::new(&coop.group.address, cents(SHARE).into()));
+        let terms = ExecuteMsg::SetVentureTerms {
+            terms: BooksTerms::new(
+                books::denom(CURRENCY),
+                &riverside.group.address,
+                shares.into(),
+            ),
+            agree_by: TIME_TO_AGREE.after(host.now().await.context("reading the time")?),
+        };
+        let network = Group::create_with(host, NETWORK, charter, seats.into(), Some(terms)).await?;
+        site.register(riverside.member(LUIS)?, &network, &[])
+            .await?;
         let valley = Self {
-            network: Group::create(host, NETWORK, charter, seats.into()).await?,
             riverside,
             farm,
             bakery,
-            fitters,
+            network,
         };
-        valley.pass_first_decisions(site).await?;
+        valley.pass_first_decisions(site.0.url()).await?;
+        valley.pay_in_shares().await?;
         Ok(valley)
     }
 
+    async fn pay_in_shares(&self) -> StoryResult<()> {
+        let books: JointBooks = self.network.query(&QueryMsg::JointBooks {}).await?;
+        for due in books.due {
+            let mut others = [&self.farm, &self.bakery].into_iter();
+            match others.find(|coop| coop.group.address == due.group) {
+                Some(payer) => self.enter(payer, &self.riverside, due.entry).await?,
+                None => self.enter(&self.riverside, &self.farm, due.entry).await?,
+            }
+        }
+        Ok(())
+    }
+
+    /// Adds income to the network's books. Riverside's bank account holds the money.
+    pub(super) async fn earn_jointly(&self, description: &str, euros: u64) -> StoryResult<()> {
+        let holder = &self.riverside;
+        let entry = holder
+            .site
+            .income(holder.member(TREASURER)?, &self.network, description, euros)
+            .await?;
+        self.enter(holder, &self.farm, entry).await
+    }
+
+    async fn enter(
+        &self,
+        recorder: &Coop<'h>,
+        confirmer: &Coop<'h>,
+        entry: Entry,
+    ) -> StoryResult<()> {
+        recorder
+            .enter_in(&self.network, EntryStep::Record, entry.clone())
+            .await?;
+        confirmer
+            .enter_in(&self.network, EntryStep::Confirm, entry)
+            .await
+    }
+
+    /// `site` is the address of the web app, at which Riverside's purpose can be read.
     async fn pass_first_decisions(&self, site: &str) -> StoryResult<()> {
         let host = self.network.host;
-        let (own, farm, bakery, ()) = try_join4(
+        let (own, farm, bakery) = try_join3(
             self.set_up_riverside(site),
             self.join(&self.farm, "yyyyyyy-"),
             self.join(&self.bakery, "yyyyy"),
-            self.riverside.group.fund(host.purse(), RIVERSIDE_SAVINGS),
         )
         .await?;
         host.settle().await.context("founding the network")?;
@@ -110,10 +166,15 @@ impl<'h> Valley<'h> {
         ])
     }
 
-    /// Has a co-op vote to join the network, with its first member as its representative.
+    /// Has a co-op vote to join the network and pay in its share, with its first member as its representative.
     async fn join(&self, coop: &Coop<'h>, votes: Votes) -> StoryResult<Proposal<'h>> {
+        coop.earn("Opening balance", SAVINGS).await?;
         let actions = vec![
             coop.group.join_action(&self.network, INTERNAL),
+            Action::PayShare {
+                group: self.network.address.clone(),
+                amount: euros(SHARE),
+            },
             coop.appoint(0, None).await?,
         ];
         let text = "Three co-ops would share equipment and costs. Each has one vote, and keeps its own rules and money.";

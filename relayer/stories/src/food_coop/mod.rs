@@ -1,4 +1,5 @@
-//! Riverside Food Co-op, which visitors of the demo's web app join with one click.
+//! Riverside Food Co-op, which visitors of the demo's web app join with one click. Like its neighbours and their network,
+//! it is for members only, and keeps books.
 //!
 //! Each visitor takes over one of the co-op's members, and gets a joint decision of their own: the farm has voted yes,
 //! the bakery has voted no, and Riverside is one vote short.
@@ -6,19 +7,21 @@
 mod coop;
 mod founding;
 mod script;
+mod site;
 
-use folkmoot_api::msg::ProposalSpec;
 use folkmoot_pages::{DemoVisits, Pages};
 use folkmoot_rules::{Seconds, Status};
+use folkmoot_services::books::{self, PaymentRequest};
 use futures::future::try_join3;
 use secrecy::ExposeSecret;
 
 use self::coop::described;
 use self::founding::Valley;
 use self::script::{
-    BAKERY_VOTES, COOLER, Discussion, FARM_VOTES, GUESTS, HISTORY, JOINT, MEMBERS, Motion,
-    OwnMotion, Payee, RIVERSIDE_VOTES,
+    BAKERY_VOTES, COOLER, Discussion, FARM_VOTES, FITTERS, GUESTS, HISTORY, JOINT, MEMBERS, Motion,
+    OwnMotion, Payee, RIVERSIDE_VOTES, TREASURER,
 };
+use self::site::{Site, cents};
 use crate::client::proposal::Proposal;
 use crate::error::{Context, StoryResult, broken};
 use crate::host::{Account, Host, advance_to};
@@ -29,13 +32,12 @@ const INTERVAL: Seconds = Seconds::days(8);
 const PAYMENT_AGE: Seconds = Seconds::days(3);
 const JOINT_AGE: Seconds = Seconds::days(1);
 const BETWEEN_COMMENTS: Seconds = Seconds::minutes(37);
-/// The network's money, apart from the cost of its open proposals.
-const NETWORK_RESERVE: u128 = 2_500;
+const TAKINGS: &str = "Shop takings";
 
 /// The co-op, its neighbours and its visitors so far.
 pub struct FoodCoop<'h> {
     host: &'h dyn Host,
-    pages: Pages,
+    site: Site,
     visits: DemoVisits,
     valley: Valley<'h>,
     visitors: usize,
@@ -54,24 +56,27 @@ impl<'h> FoodCoop<'h> {
         let span = INTERVAL.0 * (HISTORY.len() as u64 + 1) + PAYMENT_AGE.0;
         advance_to(host, today.saturating_sub(span)).await?;
         let start = host.now().await.context("reading the time")?;
+        let site = Site(pages);
         let mut coop = Self {
-            valley: Valley::create(host, pages.url()).await?,
+            valley: Valley::create(host, &site).await?,
             host,
-            visits: pages.receive_demo_visits(),
-            pages,
+            visits: site.0.receive_demo_visits(),
+            site,
             visitors: 0,
             payment: None,
             mirror: None,
         };
-        let (network, riverside) = (&coop.valley.network, &coop.valley.riverside.group);
-        network.fund(host.purse(), NETWORK_RESERVE).await?;
+        let riverside = &coop.valley.riverside;
         advance_to(host, INTERVAL.after(start)).await?;
         let mut opened = Vec::new();
         for (own, income) in &HISTORY {
-            riverside.fund(host.purse(), *income).await?;
+            riverside.earn(TAKINGS, *income).await?;
             opened.push((coop.propose(own).await?, own));
             coop.settle().await?;
             host.advance(INTERVAL).await.context("waiting a week")?;
+            coop.site
+                .pay_all(riverside.member(TREASURER)?, &riverside.group)
+                .await?;
         }
         coop.settle().await?;
         let payment = coop.propose(&COOLER).await?;
@@ -102,8 +107,7 @@ impl<'h> FoodCoop<'h> {
     async fn welcome(&mut self) -> StoryResult<String> {
         if !is_open(self.payment.as_ref()).await? {
             let income = COOLER.motion.payment.map_or(0, |(_, amount)| amount);
-            let riverside = &self.valley.riverside.group;
-            riverside.fund(self.host.purse(), income).await?;
+            self.valley.riverside.earn(TAKINGS, income).await?;
             let payment = self.propose(&COOLER).await?;
             self.settle().await?;
             self.discuss(&payment, COOLER.motion.discussion).await?;
@@ -125,8 +129,16 @@ impl<'h> FoodCoop<'h> {
     }
 
     async fn propose(&self, own: &OwnMotion) -> StoryResult<Proposal<'h>> {
-        let (riverside, proposal) = (&self.valley.riverside, self.spec(&own.motion)?);
-        riverside.propose(own.proposer, proposal, own.votes).await
+        let riverside = &self.valley.riverside;
+        let Some(request) = self.payment_request(&own.motion).await? else {
+            let statement = described(own.motion.title, own.motion.text, Vec::new());
+            return riverside.propose(own.proposer, statement, own.votes).await;
+        };
+        let message = self
+            .site
+            .request_payment(riverside.member(own.proposer)?, &riverside.group, request)
+            .await?;
+        riverside.open(own.proposer, message, own.votes).await
     }
 
     /// Opens the next joint decision, and casts every vote except those of the next visitor and earlier ones. Returns
@@ -137,14 +149,22 @@ impl<'h> FoodCoop<'h> {
             farm,
             bakery,
             network,
-            ..
         } = &self.valley;
         let motion = self.next_joint();
         let cost = motion.payment.map_or(0, |(_, amount)| amount);
-        network.fund(self.host.purse(), cost).await?;
-        let (proposer, proposal) = (farm.member(0)?.own_account()?, self.spec(motion)?);
-        let opened = farm.group.propose_upstream(proposer, network, proposal);
-        opened.await.context(motion.title)?;
+        self.valley
+            .earn_jointly("Takings from our market stall", cost)
+            .await?;
+        let request = self.payment_request(motion).await?;
+        let request = request
+            .ok_or_else(|| broken("it pays nobody"))
+            .context(motion.title)?;
+        let proposer = farm.member(0)?;
+        let message = self
+            .site
+            .request_payment(proposer, network, request)
+            .await?;
+        self.site.send(proposer, &farm.group, message).await?;
         self.settle().await?;
         let joint = network.latest_proposal().await?;
         let mirror = riverside.group.mirror_of(&joint).await?;
@@ -162,23 +182,30 @@ impl<'h> FoodCoop<'h> {
         Ok(mirror)
     }
 
-    fn spec(&self, motion: &Motion) -> StoryResult<ProposalSpec> {
-        let Valley {
-            riverside,
-            farm,
-            fitters,
-            ..
-        } = &self.valley;
-        let mut actions = Vec::new();
-        if let Some((payee, amount)) = motion.payment {
-            let to = match payee {
-                Payee::Member(place) => &riverside.member(place)?.own_account()?.address,
-                Payee::Farm => &farm.group.address,
-                Payee::Fitters => &fitters.group.address,
-            };
-            actions.push(riverside.group.spend_action(to, amount, None));
-        }
-        Ok(described(motion.title, motion.text, actions))
+    async fn payment_request(&self, motion: &Motion) -> StoryResult<Option<PaymentRequest>> {
+        let Some((payee, euros)) = motion.payment else {
+            return Ok(None);
+        };
+        let riverside = &self.valley.riverside;
+        let payee = match payee {
+            Payee::Member(place) => {
+                let wallet = riverside.member(place)?.wallet();
+                books::Payee::Member(riverside.group.seat_id_of(wallet.key()).await?)
+            }
+            Payee::Farm => books::Payee::Group(self.valley.farm.group.address.clone()),
+            Payee::Fitters => books::Payee::Supplier {
+                name: FITTERS.to_owned(),
+                bank_details: String::new(),
+            },
+        };
+        Ok(Some(PaymentRequest {
+            payee,
+            amount: cents(euros),
+            description: motion.title.to_owned(),
+            text: Some(motion.text.to_owned()),
+            receipt: None,
+            role: None,
+        }))
     }
 
     /// Posts comments at intervals after the proposal's opening, but none in the future.
@@ -188,7 +215,8 @@ impl<'h> FoodCoop<'h> {
         for (author, text) in discussion {
             at = BETWEEN_COMMENTS.after(at).min(now);
             let (group, author) = (&proposal.group, self.valley.riverside.member(*author)?);
-            self.pages
+            self.site
+                .0
                 .add_demo_comment(&group.address, proposal.id, &author.wallet(), at, text)
                 .await
                 .map_err(|refusal| broken(format!("{refusal:?}")))

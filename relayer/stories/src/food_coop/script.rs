@@ -15,7 +15,9 @@ pub(super) const TOM: usize = 2;
 const GRACE: usize = 3;
 const SAM: usize = 4;
 const NOOR: usize = 5;
-/// Luis, Priya and Tom have chain accounts, so they can propose and be paid.
+/// The place of the member who keeps the books, in each co-op.
+pub(super) const TREASURER: usize = TOM;
+/// Each co-op's first members have chain accounts, so they can propose and keep the books.
 pub(super) const WITH_ACCOUNTS: usize = 3;
 /// The last members of Riverside, whose keys are given to visitors in turn.
 pub(super) const GUESTS: usize = 6;
@@ -34,7 +36,6 @@ pub(super) const FARMERS: [&str; 8] = [
 ];
 #[rustfmt::skip]
 pub(super) const BAKERS: [&str; 5] = ["Chloé Martin", "Arjun Shah", "Rosa Jiménez", "Finn Gallagher", "Mei Wong"];
-pub(super) const ENGINEERS: [&str; 3] = ["Walter Hughes", "Zainab Bello", "Nico Ferrari"];
 
 /// One character for each member, in order: `y` for yes, `n` for no, `a` to abstain and `-` for no vote. Spaces are
 /// ignored.
@@ -52,7 +53,8 @@ pub(super) enum Payee {
 pub(super) struct Motion {
     pub(super) title: &'static str,
     pub(super) text: &'static str,
-    pub(super) payment: Option<(Payee, u128)>,
+    /// The amount is in euros.
+    pub(super) payment: Option<(Payee, u64)>,
     pub(super) discussion: Discussion,
 }
 
@@ -66,7 +68,7 @@ pub(super) struct OwnMotion {
 }
 
 /// One decision a week, oldest first, each with that week's income.
-pub(super) const HISTORY: [(OwnMotion, u128); 5] = [
+pub(super) const HISTORY: [(OwnMotion, u64); 5] = [
     (
         OwnMotion {
             motion: Motion {

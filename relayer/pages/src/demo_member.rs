@@ -1,0 +1,30 @@
+//! Lets the demo's story call the services as its members, who have no browser to sign in with.
+
+use folkmoot_services::{Context, Error};
+use folkmoot_words::Words;
+
+use crate::request::RequestContext;
+use crate::site::Pages;
+
+/// Internal, and not part of the supported API. A member's view of the site at one block.
+pub struct DemoMember(RequestContext);
+
+impl DemoMember {
+    /// Returns the context in which the member is the caller.
+    pub fn services(&self) -> Context<'_> {
+        self.0.services()
+    }
+}
+
+impl Pages {
+    /// Internal, and not part of the supported API. Fails unless the playground is open.
+    #[doc(hidden)]
+    pub async fn demo_member(&self, wallet: &str) -> Result<DemoMember, Error> {
+        if self.0.playground.get().is_none() {
+            return Err(Error::forbidden("refused").because("this site is not a demo"));
+        }
+        let req = RequestContext::on_behalf_of(&self.0, wallet, &Words::default()).await;
+        req.map(DemoMember)
+            .map_err(|refusal| Error::try_later().because(refusal.detail))
+    }
+}

@@ -1,0 +1,133 @@
+//! Keeps the co-ops' names, texts and books on the site, through the services that the web app uses.
+
+use folkmoot_api::books::Entry;
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_pages::{DemoMember, Pages};
+use folkmoot_services::Error;
+use folkmoot_services::books::{self, NewIncome, PaymentRequest};
+use folkmoot_services::register::{Privacy, PrivateText, Profile};
+use folkmoot_services::seal::seal;
+use folkmoot_services::secret::random_token;
+
+use crate::client::group::Group;
+use crate::error::{Context, StoryResult, broken};
+use crate::people::Person;
+
+pub(super) const CURRENCY: &str = "EUR";
+
+pub(super) const fn cents(euros: u64) -> u64 {
+    euros * 100
+}
+
+fn attempt<T>(what: &str, result: Result<T, Error>) -> StoryResult<T> {
+    result.map_err(broken).context(what)
+}
+
+#[derive(Clone)]
+pub(super) struct Site(pub(super) Pages);
+
+impl Site {
+    /// Waits until the site has read the latest block.
+    async fn sign_in(&self, person: &Person, group: &Group<'_>) -> StoryResult<DemoMember> {
+        group
+            .host
+            .settle()
+            .await
+            .context("waiting for the server")?;
+        attempt(
+            "signing in",
+            self.0.demo_member(person.wallet().key()).await,
+        )
+    }
+
+    /// Makes a new group members-only, with books and these private names.
+    pub(super) async fn register(
+        &self,
+        founder: &Person,
+        group: &Group<'_>,
+        names: &[PrivateText],
+    ) -> StoryResult<()> {
+        let profile = Profile {
+            group: group.address.clone(),
+            privacy: Privacy::Members,
+            currency: CURRENCY.to_owned(),
+            ..Profile::default()
+        };
+        let storing = async {
+            let member = self.0.demo_member(founder.wallet().key()).await?;
+            let cx = member.services();
+            let mut transaction = cx.db.begin_write().await?;
+            profile.create(transaction.connection()).await?;
+            transaction.commit().await?;
+            cx.keep_private(&group.address, names).await?;
+            Ok(cx.registers.refresh(cx.db).await?)
+        };
+        attempt("storing the register", storing.await)
+    }
+
+    /// Sends a message to the person's own group, with references in place of its texts.
+    pub(super) async fn send(
+        &self,
+        person: &Person,
+        group: &Group<'_>,
+        mut message: ExecuteMsg,
+    ) -> StoryResult<()> {
+        let member = self.sign_in(person, group).await?;
+        let cx = member.services();
+        let sealing = async { seal(cx, cx.group(&group.address)?, &mut message).await };
+        attempt("storing private texts", sealing.await)?;
+        let sent = group.call(person.own_account()?, message).await;
+        sent.map(drop)
+            .context(format!("{} acts in {}", person.name, group.name))
+    }
+
+    /// Stores the details of a payment from a group's books, and returns the message that proposes it.
+    pub(super) async fn request_payment(
+        &self,
+        person: &Person,
+        group: &Group<'_>,
+        request: PaymentRequest,
+    ) -> StoryResult<ExecuteMsg> {
+        let member = self.sign_in(person, group).await?;
+        let cx = member.services();
+        let requesting =
+            async { books::request_payment(cx, cx.group(&group.address)?, request).await };
+        Ok(attempt("requesting a payment", requesting.await)?.message)
+    }
+
+    /// Stores the details of some income, and returns the entry to record.
+    pub(super) async fn income(
+        &self,
+        treasurer: &Person,
+        group: &Group<'_>,
+        description: &str,
+        euros: u64,
+    ) -> StoryResult<Entry> {
+        let member = self.sign_in(treasurer, group).await?;
+        let cx = member.services();
+        let income = NewIncome {
+            amount: cents(euros),
+            description: description.to_owned(),
+            payer: None,
+            date: None,
+        };
+        let recording = async {
+            books::record_income(cx, cx.group(&group.address)?, income, &random_token()).await
+        };
+        Ok(attempt("recording income", recording.await)?.entry)
+    }
+
+    /// Marks all of a group's approved payments as paid.
+    pub(super) async fn pay_all(&self, treasurer: &Person, group: &Group<'_>) -> StoryResult<()> {
+        let member = self.sign_in(treasurer, group).await?;
+        let cx = member.services();
+        let paying = async {
+            let group = cx.group(&group.address)?;
+            for payment in books::status(cx, group).await?.to_pay {
+                books::mark_paid(cx, group, &payment.id, "Bank transfer").await?;
+            }
+            Ok(())
+        };
+        attempt("marking payments as paid", paying.await)
+    }
+}

@@ -1,5 +1,6 @@
 //! The four steps of creating a group of people.
 
+use folkmoot_api::changes::{ProcedureSetting, RuleChange};
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{CharterView, ContentView, QueryMsg};
 use folkmoot_rules::{ProposalId, Rule, Seconds};
@@ -156,8 +157,12 @@ async fn a_group_chooses_when_it_votes_yes_in_a_joint_decision() {
         proposal: ProposalId(1),
     };
     let content: ContentView = club.world.client.smart(&group, &query).await.unwrap();
-    let [Action::AmendCharter { charter, .. }] = content.actions.as_slice() else {
+    let [Action::ChangeRules { changes, .. }] = content.actions.as_slice() else {
         panic!("{:?}", content.actions);
     };
-    assert_eq!(charter.upstream.round.rule, Rule::majority());
+    let expected = RuleChange::Procedure {
+        name: "upstream".to_owned(),
+        set: ProcedureSetting::Rule(Rule::majority()),
+    };
+    assert_eq!(changes, &[expected]);
 }

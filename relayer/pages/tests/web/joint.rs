@@ -6,10 +6,16 @@ use folkmoot_group::msg::{ProposalSpec, SeatSpec, Standing, Text};
 use folkmoot_group::wallet::Holder;
 use folkmoot_rules::{Base, Rule, Seconds};
 
-use super::{Browser, Club, between, charter, member};
+use super::{Browser, Club, between, charter, member, signer};
 
 /// Creates a joint group of the club and `others`, in which the club proposes a barbecue. Returns the proposal's path.
 async fn barbecue(rules: CharterSpec, others: Vec<SeatSpec>) -> (Club, String) {
+    let (club, joint) = invited(rules, others).await;
+    join_and_propose(club, joint).await
+}
+
+/// Returns the club, and the address of a group that has offered it a seat.
+async fn invited(rules: CharterSpec, others: Vec<SeatSpec>) -> (Club, String) {
     let mut club = Club::open().await;
     let lead_time = Seconds::days(3);
     let seat = SeatSpec {
@@ -29,6 +35,11 @@ async fn barbecue(rules: CharterSpec, others: Vec<SeatSpec>) -> (Club, String) {
     let groups = [("club", club.group.as_str()), ("cell", &joint)];
     club.relay = club.world.relay_from(&club.config, &groups).await;
     club.settles().await;
+    (club, joint)
+}
+
+async fn join_and_propose(club: Club, joint: String) -> (Club, String) {
+    let lead_time = Seconds::days(3);
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.open("/").await.shows(200, "Invitation to join cell");
 
@@ -79,4 +90,30 @@ async fn a_member_is_invited_gives_permission_and_votes_on_the_joint_groups_page
     eve.send("vote1", &[("choice", "yes")]).await;
     club.while_polling(eve.sign()).await;
     eve.open(&page).await.shows(200, "You voted yes");
+}
+
+#[tokio::test]
+async fn what_members_wrote_before_their_group_had_a_partner_stays_with_them() {
+    let (club, joint) = invited(charter(7), vec![signer("Gus")]).await;
+    let talk = format!("/groups/{joint}/talk");
+    let mut gus = Browser::of(&club.relay, "Gus").await;
+    let earlier = gus
+        .sign_in(&talk)
+        .await
+        .send("round", &[("question", "Do we trust them?")])
+        .await
+        .path
+        .clone();
+    let (club, _) = join_and_propose(club, joint).await;
+    gus.open(&talk)
+        .await
+        .shows(200, "Do we trust")
+        .send("round", &[("question", "Who brings what?")])
+        .await;
+    let mut eve = club.member("Eve").await;
+    eve.open(&talk)
+        .await
+        .shows(200, "Who brings what?")
+        .lacks("Do we trust");
+    eve.open(&earlier).await.shows(404, "Page not found");
 }

@@ -1,0 +1,157 @@
+//! What the members of private partners are told: their deadline, results, invitations, debts and departures.
+
+use super::books::form;
+use super::partners::BARBECUE;
+use super::venture::{Venture, at};
+use super::{Browser, DAY, between};
+
+/// Checks that a member, who is the only subscriber, finds each text at home and in one round of mail.
+async fn is_told(site: &Venture, member: &mut Browser, texts: &[&str]) {
+    let mail = site.club.mail().await.concat();
+    for text in texts {
+        member.open("/").await.shows(200, text);
+        assert!(mail.contains(text), "no {text:?} in {mail}");
+    }
+    assert_eq!(site.club.mail().await, [""; 0]);
+}
+
+/// Has each club record its share, and the other confirm it.
+async fn pay_in(site: &Venture, hana: &mut Browser, sam: &mut Browser) {
+    let money = at(&site.venture, "treasury");
+    for step in ["pay-share", "confirm-entry"] {
+        for member in [&mut *hana, &mut *sam] {
+            let id = form(member.open(&money).await, step);
+            site.act(member, &money, &id, &[]).await;
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_member_sees_only_their_own_deadline() {
+    let (site, [mut hana, ..], _) = Venture::running().await;
+    let joint = site
+        .submit(&mut hana, &site.venture, "statement", &BARBECUE)
+        .await;
+    let own = site.newest(&site.hikers).await;
+    let deadline = between(&hana.open(&own).await.html, "Closes ", "<").to_owned();
+    for page in [own, joint] {
+        let html = &hana.open(&page).await.html;
+        let shown = between(html, "<main", "Verify this decision");
+        assert_eq!(shown.matches(&deadline).count(), 2, "{shown}");
+        assert_eq!(shown.matches(" January").count(), 2, "{shown}");
+        assert_eq!(shown.matches(" left<").count(), 1, "{shown}");
+    }
+    hana.shows(200, "Yes from 2 more groups")
+        .shows(200, "hasn&#39;t voted");
+}
+
+#[tokio::test]
+async fn a_majority_below_a_stricter_rule_is_an_abstention() {
+    let (site, mut hikers, mut swimmers) =
+        Venture::with_swimmers(("joint-rule", "three-quarters")).await;
+    site.club.subscribe("Sol", "sol@example.org").await;
+
+    let joint = site
+        .submit(&mut hikers[0], &site.venture, "statement", &BARBECUE)
+        .await;
+    site.decide(&site.swimmers, &mut swimmers[..2], "yes").await;
+    let vote = site.decide(&site.swimmers, &mut swimmers[2..], "no").await;
+    let reason = "75%, so the group abstains";
+    swimmers[0]
+        .open(&vote)
+        .await
+        .shows(200, "Swimmers abstains")
+        .shows(200, reason)
+        .lacks("Rejected in Swimmers");
+    swimmers[0]
+        .open(&at(&site.swimmers, "proposals"))
+        .await
+        .shows(200, "abstained")
+        .lacks("rejected");
+    hikers[0].open(&joint).await.shows(200, reason);
+    let mail = site.club.mail().await.concat();
+    assert!(mail.contains(reason), "{mail}");
+}
+
+#[tokio::test]
+async fn members_hear_of_a_result_a_failure_a_departure_and_a_debt() {
+    let (site, mut hikers, mut swimmers) = Venture::running().await;
+    pay_in(&site, &mut hikers[0], &mut swimmers[0]).await;
+    site.club.subscribe("Sol", "sol@example.org").await;
+    let request = at(&site.venture, "payments/new");
+    let payment = [
+        ("title", "Catering"),
+        ("amount", "500"),
+        ("denom", "books~USD"),
+        ("supplier", "Grill Ltd"),
+    ];
+    hikers[1]
+        .open(&request)
+        .await
+        .send("review", &[&payment[..], &[("button", "draft")]].concat())
+        .await;
+    site.act(&mut swimmers[0], &hikers[1].path, "proposal", &[])
+        .await;
+    site.both_agree(&mut hikers, &mut swimmers).await;
+    is_told(&site, &mut swimmers[2], &["Result of ", ": passed"]).await;
+
+    // Only $100 is left for the second payment.
+    site.act(&mut hikers[0], &request, "review", &payment).await;
+    site.both_agree(&mut hikers, &mut swimmers).await;
+    is_told(&site, &mut swimmers[2], &["passed, but couldn"]).await;
+
+    // The failed payment must expire, or the money stays set aside for it.
+    site.wait(100 * DAY).await;
+    site.swimmers_leave(&mut swimmers).await;
+    let news = [
+        "Swimmers is no longer a partner in Summer Committee",
+        "Summer Committee owes Swimmers $33.33",
+    ];
+    is_told(&site, &mut swimmers[2], &news).await;
+    hikers[2]
+        .open("/")
+        .await
+        .shows(200, news[0])
+        .shows(200, news[1])
+        .lacks("Result of");
+}
+
+#[tokio::test]
+async fn members_hear_of_a_private_groups_invitation_to_their_venture() {
+    let (site, _, [_, _, mut sol]) = Venture::running().await;
+    let (club, mut rowers) = site.add_club("Rowers", ["Ria", "Rob", "Roy"]).await;
+    let (other, mut divers) = site.add_club("Divers", ["Di", "Dan", "Dot"]).await;
+    let plan = site
+        .plan(
+            &mut rowers[0],
+            &club,
+            &[("name", "Lake League"), ("partner-1", "Divers")],
+        )
+        .await;
+    site.agree(&mut divers[0], &plan.links[0]).await;
+    site.agree(&mut rowers[0], &plan.page).await;
+    site.decide(&other, &mut divers, "yes").await;
+    site.decide(&club, &mut rowers, "yes").await;
+    let league = Venture::started(&mut rowers[0], &plan).await;
+    site.club.subscribe("Sol", "sol@example.org").await;
+
+    let fields = [
+        ("title", "More partners"),
+        ("group", "Summer Committee"),
+        ("lead-time", "3"),
+        ("standing", "core"),
+    ];
+    site.submit(&mut rowers[0], &league, "admit-group", &fields)
+        .await;
+    site.decide(&other, &mut divers, "yes").await;
+    site.decide(&club, &mut rowers, "yes").await;
+    is_told(&site, &mut sol, &["Invitation to ", "Lake League"]).await;
+    let query = between(&sol.html, "propose/join", "\"").replace("&#38;", "&");
+    sol.open(&at(&site.venture, &format!("propose/join{query}")))
+        .await
+        .shows(200, "Lake League");
+    sol.open(&at(&league, "charter")).await.shows(200, "Rules");
+    sol.open(&at(&league, "proposals/1"))
+        .await
+        .shows(403, "For members only");
+}

@@ -11,7 +11,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
-use crate::msg::{SeatView, Standing};
+use crate::msg::Standing;
 use crate::wallet::Wallet;
 
 /// The name of the role whose holders can approve a batch without a decision, if it is filled by decision.
@@ -61,16 +61,6 @@ pub struct Batch {
 }
 
 impl Batch {
-    /// Internal: whether this is the inviter's seat, and is keeping the key that set the root.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn is_issued_by(&self, seat: &SeatView) -> bool {
-        let mut removals = seat.dropping.iter();
-        seat.seat == self.spec.inviter
-            && seat.holder.keys().contains(&self.issuer.as_str())
-            && removals.all(|removal| removal.wallet.key() != self.issuer)
-    }
-
     /// Returns the time until which the group waits for its founding members, if it is still waiting.
     #[must_use]
     pub fn waits_until(&self, now: u64) -> Option<u64> {

@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{ProposalId, SeatId, Standing, is_false};
 use crate::charter::CharterSpec;
+use crate::invitation::Batch;
 use crate::wallet::{Holder, Wallet};
 
 /// A summary of the group's current state.
@@ -323,4 +324,16 @@ pub struct Receipt {
     /// For an agreement between some member groups, their seats. Omitted if the procedure's electorate decided.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub parties: Vec<SeatId>,
+}
+
+impl Batch {
+    /// Internal: whether this is the inviter's seat, and is keeping the key that set the root.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_issued_by(&self, seat: &SeatView) -> bool {
+        let mut removals = seat.dropping.iter();
+        seat.seat == self.spec.inviter
+            && seat.holder.keys().contains(&self.issuer.as_str())
+            && removals.all(|removal| removal.wallet.key() != self.issuer)
+    }
 }

@@ -95,6 +95,26 @@ pub(crate) fn perform(
     runoff::open(deps.storage, env, response, (id, proposal), election)
 }
 
+/// Returns the winners who are still members, and who have the support that the office needs.
+fn eligible_winners(
+    storage: &dyn Storage,
+    proposal: &Proposal,
+    office: &Office,
+    count: &Count,
+) -> Result<Vec<SeatId>, ContractError> {
+    let mut winners = Vec::new();
+    for &seat in &count.elected {
+        let is_gone = registry::load(storage, seat)?.has_left()
+            || changed_holder_since(storage, seat, proposal.opened_height())?;
+        let yes = count.support_of(seat);
+        let no = count.turnout.saturating_sub(yes);
+        if !is_gone && (!office.has_powers || office.would_pass(proposal, yes, no)) {
+            winners.push(seat);
+        }
+    }
+    Ok(winners)
+}
+
 /// Seats as many winners as fit, in the order of the count. A holder leaves only to make room for a winner. Also returns
 /// whether a run-off would have a place to fill.
 fn plan(
@@ -109,14 +129,7 @@ fn plan(
     let opened = proposal.opened_height();
     let roster = &office.roster;
     let would_pass = |yes| office.would_pass(proposal, yes, count.turnout.saturating_sub(yes));
-    let mut winners = Vec::new();
-    for &seat in &count.elected {
-        let is_gone = registry::load(storage, seat)?.has_left()
-            || changed_holder_since(storage, seat, opened)?;
-        if !is_gone && (!office.has_powers || would_pass(count.support_of(seat))) {
-            winners.push(seat);
-        }
-    }
+    let winners = eligible_winners(storage, proposal, office, count)?;
     let mut seating = Seating::default();
     // Counts the election's places that are occupied, while `holders` counts those of the whole role.
     let mut occupied = 0_usize;

@@ -70,8 +70,7 @@ pub(super) fn apply(
         }
         _ => found.secret = covers(&bylaws.secret_for, actions),
     }
-    let is_equal = proposal.groups.seats == 0
-        && proposal.electorate.weight == u64::from(proposal.electorate.seats);
+    let is_equal = has_equal_votes(proposal);
     let can_demand = needs_notice
         && bylaws.secret_on_demand.is_some()
         && proposal.electorate.seats >= MIN_VOTERS_TO_DEMAND;
@@ -94,6 +93,11 @@ pub(super) fn apply(
     }
     let notice = if needs_notice { bylaws.notice.0 } else { 0 };
     schedule(proposal, found, notice, sunset.unwrap_or(u64::MAX))
+}
+
+/// Whether every voter is a person with one vote, which the ballot box requires.
+fn has_equal_votes(proposal: &Proposal) -> bool {
+    proposal.groups.seats == 0 && proposal.electorate.weight == u64::from(proposal.electorate.seats)
 }
 
 /// Puts the notice before the voting period, and the count after it. The group's sunset shortens only the voting period.

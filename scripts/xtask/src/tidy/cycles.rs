@@ -21,6 +21,8 @@ const RECURSIVE: [(&str, &[&str], &str); 2] = [
             "action::bill",
             "changes::rules",
             "charter",
+            "charter::check",
+            "charter::roles",
             "msg::specs",
         ],
         "an action may hold a charter or a whole proposal, and those hold or name actions",

@@ -13,7 +13,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use cosmwasm_std::testing::MockApi;
-use cosmwasm_std::{Addr, coin};
+use cosmwasm_std::{Addr, Api, coin};
 use cw_multi_test::{App, AppBuilder, Executor, no_init};
 use folkmoot_embedded::GROUP_WASM;
 use folkmoot_group::charter::{CharterSpec, Covers, Procedure, Round};
@@ -59,7 +59,8 @@ fn large_charter() -> Value {
 }
 
 fn account(number: usize) -> Addr {
-    MockApi::default().addr_make(&number.to_string())
+    let bytes = format!("{number:020}").into_bytes();
+    MockApi::default().addr_humanize(&bytes.into()).unwrap()
 }
 
 fn person(number: usize) -> Value {

@@ -2,16 +2,17 @@
 
 use std::sync::Arc;
 
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_protocol::site_api::Done;
 use folkmoot_protocol::site_api::ventures::{
     self as routes, NewPartner, NewVenture, PartnerInvitation, PartnerLinkChange, PartnerSecret,
     VenturePlan, VenturePlans, VentureProposal, VentureProposalRequest,
 };
-use folkmoot_services::membership::proposer;
-use folkmoot_services::seal::seal;
+use folkmoot_services::preflight::Mode;
 use folkmoot_services::ventures::{self, Issued, Plan};
 
 use super::operation::{Operation, operation};
+use super::prepare::prepare_in;
 use crate::error::Refusal;
 use crate::request::RequestContext;
 
@@ -110,12 +111,10 @@ async fn propose(
         request.representative,
     )
     .await?;
-    let membership =
-        proposer(cx.model, cx.wallet()?, group.address()).ok_or_else(Refusal::members_only)?;
-    let mut message = membership.proposal_message(spec);
-    seal(cx, membership.home, &mut message).await?;
+    let act = ExecuteMsg::Propose { proposal: spec };
+    let prepared = prepare_in(req, group.address(), act, Mode::Store).await?;
     Ok(VentureProposal {
-        group: membership.home.address().to_owned(),
-        message,
+        group: prepared.group,
+        message: prepared.act,
     })
 }

@@ -3,8 +3,7 @@
 use folkmoot_journal::Group;
 use serde::de::DeserializeOwned;
 
-use super::{Privacy, PrivateText, Profile, Reference, Resolver};
-use crate::error::Refusal;
+use super::{Privacy, Profile, Reference, Resolver};
 use crate::request::RequestContext;
 
 impl RequestContext {
@@ -45,13 +44,5 @@ impl RequestContext {
     /// Resolves references that aren't part of the model yet, such as those in a message to sign.
     pub(crate) fn resolver(&self) -> Resolver {
         self.services().resolver()
-    }
-
-    pub(crate) async fn keep_private(
-        &self,
-        group: &str,
-        texts: &[PrivateText],
-    ) -> Result<(), Refusal> {
-        Ok(self.services().keep_private(group, texts).await?)
     }
 }

@@ -116,6 +116,7 @@ pub async fn reverse_income(
     item: &str,
     key: &str,
 ) -> Result<DraftEntry, Error> {
+    require_running(cx, group)?;
     let mut items = items_in_force(cx, group).into_iter();
     let found = items.find(|(id, _)| public_id(*id) == item);
     let (id, item) = found.ok_or_else(|| Error::missing("not-waiting"))?;

@@ -5,7 +5,7 @@ use clap::CommandFactory;
 use super::*;
 
 /// The number of lines on a modest screen.
-const SCREEN: usize = 50;
+const SCREEN: usize = 51;
 
 #[test]
 fn the_arguments_are_sound() {

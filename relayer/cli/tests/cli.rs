@@ -33,6 +33,7 @@ mod cli {
     mod orders;
     mod oversight;
     mod preflight;
+    mod private_groups;
     mod proposals;
     mod public_chain;
     mod queries;

@@ -7,6 +7,7 @@ mod account;
 mod api_sign_in;
 mod assembly;
 mod books;
+mod books_api;
 mod calendars;
 mod charters;
 mod coop;

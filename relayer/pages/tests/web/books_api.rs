@@ -1,0 +1,122 @@
+//! The books over REST.
+
+use cosmwasm_std::Binary;
+use folkmoot_rules::wallet_formats::eip191_digest;
+use serde_json::{Value, json};
+
+use super::coop::Coop;
+use super::{Browser, ethereum};
+
+fn path(coop: &Coop, route: &str) -> String {
+    format!("/api/v1{}", coop.at(route))
+}
+
+async fn post(coop: &Coop, member: &Browser, route: &str, body: Value) -> Value {
+    let (status, response) = member.api_post(&path(coop, route), &body).await;
+    assert!(status < 300, "{route}: {response}");
+    response
+}
+
+/// Signs a prepared action, and submits it.
+async fn sign(coop: &Coop, name: &str, prepared: &Value) {
+    let key = ethereum(name);
+    let request = json!({ "wallet": key.address(), "act": prepared["act"] });
+    let mut form = post(coop, &coop.eve, "order-form", request).await;
+    let signature = key
+        .sign_digest(&eip191_digest(form["text"].as_str().unwrap()))
+        .unwrap();
+    form["order"]["signatures"] =
+        json!([{ "wallet": key.address(), "signature": hex::encode(signature) }]);
+    post(coop, &coop.eve, "orders", form["order"].take()).await;
+    coop.club.settles().await;
+}
+
+#[tokio::test]
+async fn a_program_records_income_and_pays_a_supplier_with_a_receipt() {
+    let (coop, mut members) = Coop::with_members("members").await;
+    let read = async |route: &str| coop.eve.api_get(&path(&coop, route)).await.1;
+    let income = json!({ "amount": 30_000, "description": "Market stall" });
+    sign(
+        &coop,
+        "Ada",
+        &post(&coop, &members[0], "books/income", income).await,
+    )
+    .await;
+    let entry = json!({ "id": read("books").await["to_confirm"][0]["id"] });
+    let (_, own) = members[0]
+        .api_post(&path(&coop, "books/confirm"), &entry)
+        .await;
+    assert_eq!(own["type"], "/problems/not-the-confirmer");
+    sign(
+        &coop,
+        "Bo",
+        &post(&coop, &members[1], "books/confirm", entry).await,
+    )
+    .await;
+    assert_eq!(read("books").await["balance"], "30000");
+
+    let scan = Binary::from(vec![7; 2_000_000]);
+    let mut request = json!({ "payee": { "supplier": { "name": "Millstone" } }, "amount": 40_000, "description": "Flour" });
+    let too_much = post(&coop, &members[0], "books/payments", request.clone()).await;
+    assert!(
+        too_much["warnings"][0].as_str().unwrap().contains("€400"),
+        "{too_much}"
+    );
+    request["amount"] = json!(4_280);
+    request["receipt"] = json!({ "name": "flour.pdf", "content": scan });
+    let prepared = post(&coop, &members[0], "books/payments", request).await;
+    assert_eq!(prepared["warnings"], json!([]));
+    assert!(!prepared.to_string().contains("Flour"), "{prepared}");
+    sign(&coop, "Ada", &prepared).await;
+    coop.passes(&mut members, "").await;
+
+    let payment = read("books").await["to_pay"][0].take();
+    assert_eq!(
+        [&payment["amount"], &payment["currency"], &payment["payee"]],
+        ["4280", "EUR", "Millstone"]
+    );
+    let receipt = format!(
+        "books/receipts/{}",
+        payment["receipt"]["id"].as_str().unwrap()
+    );
+    assert!(read(&receipt).await["content"] == json!(scan));
+    let paid = json!({ "id": payment["id"], "reference": "TX-17" });
+    post(&coop, &coop.eve, "books/mark-paid", paid).await;
+    assert_eq!(read("books/ledger").await[1]["bank_reference"], "TX-17");
+}
+
+#[tokio::test]
+async fn every_route_refuses_an_outsider_even_in_a_public_group() {
+    let (coop, _) = Coop::with_members("public").await;
+    let outsider = coop.club.member("Fay").await;
+    for route in [
+        "books",
+        "books/ledger",
+        "books/reversible",
+        "books/receipts/1",
+    ] {
+        let (status, problem) = outsider.api_get(&path(&coop, route)).await;
+        assert_eq!(status, 403, "{route}: {problem}");
+    }
+    let item = json!({ "id": "1" });
+    for (route, body) in [
+        ("income", &json!({ "amount": 1, "description": "Tea" })),
+        (
+            "payments",
+            &json!({ "payee": "me", "amount": 1, "description": "Tea" }),
+        ),
+        ("mark-paid", &json!({ "id": "1", "reference": "TX" })),
+        ("statement", &json!({ "content": "" })),
+        ("decisions", &json!({ "decision": { "close": {} } })),
+        ("reverse", &item),
+        ("confirm", &item),
+        ("discard", &item),
+        ("record-debt", &item),
+        ("accept-handover", &item),
+    ] {
+        let (status, problem) = outsider
+            .api_post(&path(&coop, &format!("books/{route}")), body)
+            .await;
+        assert_eq!(status, 403, "{route}: {problem}");
+    }
+}

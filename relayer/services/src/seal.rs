@@ -85,79 +85,89 @@ impl<'a> Sealer<'a> {
             } => self.reason(own, reason),
             ExecuteMsg::BallotBox { request, .. } => self.ballot_box(own, request),
             ExecuteMsg::RaiseConcern { group, text, .. } => self.text(group, text),
-            // These have no text, have one that is already a reference, or aren't sent by a member.
-            ExecuteMsg::Vote { reason: None, .. }
-            | ExecuteMsg::AddSeats { .. }
-            | ExecuteMsg::Found { .. }
-            | ExecuteMsg::Withdraw { .. }
-            | ExecuteMsg::ResolveObjection { .. }
+            // The texts in these are already references, or are covered by a signature.
+            ExecuteMsg::AddSeats { .. }
+            | ExecuteMsg::InviteFounders { .. }
+            | ExecuteMsg::Invite(_)
+            | ExecuteMsg::IssueInvitations { .. }
+            | ExecuteMsg::ClaimInvitation(_)
             | ExecuteMsg::CastBallots { .. }
             | ExecuteMsg::CarryOrders { .. }
             | ExecuteMsg::PerformOrder { .. }
-            | ExecuteMsg::FanOut { .. }
-            | ExecuteMsg::OpenMirror(_)
-            | ExecuteMsg::RollUp { .. }
+            | ExecuteMsg::RetryOrder { .. } => {}
+            // An entry's reference identifies it. The books store its details as a record.
+            ExecuteMsg::RecordEntry(_)
+            | ExecuteMsg::ConfirmEntry(_)
+            | ExecuteMsg::DiscardEntry(_)
+            | ExecuteMsg::JointEntry { .. }
+            | ExecuteMsg::PartnerEntry { .. }
+            | ExecuteMsg::PromiseShare(_)
+            | ExecuteMsg::ReturnShare { .. } => {}
+            // Only contracts send these.
+            ExecuteMsg::OpenMirror(_)
             | ExecuteMsg::CountSignal(_)
+            | ExecuteMsg::PerformActions { .. }
+            | ExecuteMsg::Link(_)
+            | ExecuteMsg::Unlink { .. }
+            | ExecuteMsg::TakeNotice(_)
+            | ExecuteMsg::DropNotice { .. }
+            | ExecuteMsg::HearHouse { .. }
+            | ExecuteMsg::TakeAnswer { .. } => {}
+            // The rest have no text. Deciding:
+            ExecuteMsg::Vote { reason: None, .. }
+            | ExecuteMsg::Withdraw { .. }
+            | ExecuteMsg::ResolveObjection { .. }
+            | ExecuteMsg::FanOut { .. }
+            | ExecuteMsg::RollUp { .. }
             | ExecuteMsg::CountAbsent { .. }
             | ExecuteMsg::MoveOn { .. }
             | ExecuteMsg::Execute { .. }
-            | ExecuteMsg::PerformActions { .. }
-            | ExecuteMsg::WithdrawUpstream { .. }
-            | ExecuteMsg::Contribute { .. }
+            | ExecuteMsg::WithdrawUpstream { .. } => {}
+            // Stakes and gifts:
+            ExecuteMsg::Contribute { .. }
             | ExecuteMsg::Stake { .. }
             | ExecuteMsg::StakeFor { .. }
             | ExecuteMsg::TakeStake { .. }
             | ExecuteMsg::Pledge { .. }
             | ExecuteMsg::Settle { .. }
-            | ExecuteMsg::PayClaim { .. }
+            | ExecuteMsg::TakeBack { .. } => {}
+            // Paying out:
+            ExecuteMsg::PayClaim { .. }
             | ExecuteMsg::NamePayOut { .. }
             | ExecuteMsg::KeepPayOut { .. }
             | ExecuteMsg::CheckFunds { .. }
             | ExecuteMsg::WindUp { .. }
-            | ExecuteMsg::TakeBack { .. }
-            | ExecuteMsg::Leave { .. }
+            | ExecuteMsg::ReturnDeposit { .. } => {}
+            // Members and roles:
+            ExecuteMsg::Leave { .. }
             | ExecuteMsg::RefreshWeight { .. }
-            | ExecuteMsg::AddWallet { .. }
-            | ExecuteMsg::ConfirmWallet { .. }
-            | ExecuteMsg::DropWallet { .. }
-            | ExecuteMsg::KeepWallet { .. }
-            | ExecuteMsg::Link(_)
-            | ExecuteMsg::ReturnDeposit { .. }
             | ExecuteMsg::Nominate { .. }
             | ExecuteMsg::Acclaim { .. }
             | ExecuteMsg::Rotate { .. }
             | ExecuteMsg::Resign { .. }
-            | ExecuteMsg::Delegate { .. }
-            | ExecuteMsg::Unlink { .. }
-            | ExecuteMsg::Refer { .. }
-            | ExecuteMsg::TakeNotice(_)
-            | ExecuteMsg::DropNotice { .. }
-            | ExecuteMsg::HearHouse { .. }
-            | ExecuteMsg::WithdrawConcern { .. }
-            | ExecuteMsg::TakeAnswer { .. }
-            | ExecuteMsg::ReportVeto { .. }
-            | ExecuteMsg::LetGo { .. }
-            | ExecuteMsg::SetRecoveryPlan { .. }
+            | ExecuteMsg::Delegate { .. } => {}
+            // Keys:
+            ExecuteMsg::AddWallet { .. }
+            | ExecuteMsg::ConfirmWallet { .. }
+            | ExecuteMsg::DropWallet { .. }
+            | ExecuteMsg::KeepWallet { .. }
+            | ExecuteMsg::CancelOrder { .. } => {}
+            // Recovery:
+            ExecuteMsg::SetRecoveryPlan { .. }
             | ExecuteMsg::KeepRecoveryPlan { .. }
             | ExecuteMsg::ApproveRecovery { .. }
             | ExecuteMsg::RecoverWithCode { .. }
             | ExecuteMsg::ContestRecovery { .. }
-            | ExecuteMsg::CompleteRecovery { .. }
-            | ExecuteMsg::CancelOrder { .. }
-            | ExecuteMsg::RetryOrder { .. }
-            | ExecuteMsg::InviteFounders { .. }
-            | ExecuteMsg::Invite(_)
-            | ExecuteMsg::IssueInvitations { .. }
-            | ExecuteMsg::ClaimInvitation(_)
-            | ExecuteMsg::RecordEntry(_)
-            | ExecuteMsg::ConfirmEntry(_)
-            | ExecuteMsg::DiscardEntry(_)
+            | ExecuteMsg::CompleteRecovery { .. } => {}
+            // Oversight:
+            ExecuteMsg::Refer { .. }
+            | ExecuteMsg::WithdrawConcern { .. }
+            | ExecuteMsg::ReportVeto { .. }
+            | ExecuteMsg::LetGo { .. } => {}
+            // Founding:
+            ExecuteMsg::Found { .. }
             | ExecuteMsg::SetVentureTerms { .. }
             | ExecuteMsg::CallOffVenture { .. }
-            | ExecuteMsg::JointEntry { .. }
-            | ExecuteMsg::PartnerEntry { .. }
-            | ExecuteMsg::PromiseShare(_)
-            | ExecuteMsg::ReturnShare { .. }
             | ExecuteMsg::SetBylaws(_) => {}
         }
     }

@@ -105,7 +105,10 @@ fn report(page: &mut Page<'_>, group: &Group, amount: &Coin, found: &Dues<'_>) -
     let others = page.table("dues-others", columns, &found.from_others, |one| {
         [
             req.instant(one.at),
-            req.address_link(group, &one.other),
+            match req.chain.group(&one.other) {
+                Some(_) => req.group_link(&one.other),
+                None => req.address_link(group, &one.other),
+            },
             req.amount(&one.coin),
         ]
     });

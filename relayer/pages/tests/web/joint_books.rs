@@ -63,8 +63,7 @@ async fn one_partner_records_a_share_and_only_the_other_can_confirm_it() {
         .await
         .lacks(PAY)
         .lacks("waiting for transfer");
-    site.club
-        .member("Fay")
+    site.signed_in("Fay")
         .await
         .open(&at(&site.venture, "books"))
         .await

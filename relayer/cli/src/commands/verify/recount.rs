@@ -70,7 +70,7 @@ pub async fn from_chain(
     }
     let mut recount = Recount::of(&record, args.tracking_code.as_deref())?;
     let view = reader.proposal(id).await?;
-    check_tally(&view, &recount.verified)?;
+    check_tally(&view, &record, &recount.verified)?;
     recount
         .lines
         .push(format!("Status in the group: {}.", progress.status(&view)));
@@ -100,11 +100,25 @@ pub fn from_file(path: &Path, tracking_code: Option<&str>) -> Option<Result<Reco
     })
 }
 
-/// Checks that the group acts on the figures that were recounted. It counts each ballot in an election as a Yes.
-fn check_tally(view: &ProposalView, verified: &Verified) -> Result<(), CliError> {
+/// Checks that the group acts on the figures that were recounted. In an election, a blank ballot is a No.
+fn check_tally(view: &ProposalView, record: &Record, verified: &Verified) -> Result<(), CliError> {
     let ballots = u64::from(verified.ballots);
     let counted = match (&verified.election, verified.totals.as_deref()) {
-        (Some(_), _) => [ballots, 0, 0],
+        // The first counting rules, and a ranked run-off, count every ballot as a Yes.
+        (Some(_), _) if view.tally.seats.no == 0 => [ballots, 0, 0],
+        (Some(count), _) => {
+            let marked = match record.vote.formalities.secret {
+                true => ballots.min(count.result.support.iter().sum()),
+                false => {
+                    let open = record
+                        .ballots
+                        .iter()
+                        .filter_map(|ballot| results::open_marks(&ballot.content));
+                    ballots - blank_ballots(&record.vote, open)
+                }
+            };
+            [marked, ballots - marked, 0]
+        }
         (None, Some(&[yes, no])) => [yes, no, ballots.saturating_sub(yes + no)],
         _ => return Ok(()),
     };

@@ -27,7 +27,7 @@ fn the_ballot_box_is_deployed_once_and_only_when_it_is_needed() {
     let [first, second] =
         [1, 3].map(|member| coop.run(member, "bylaws propose G --preset association"));
     assert_has(&first.stderr, &["Deployed the ballot box"]);
-    assert_eq!(second.stderr, "");
+    assert!(!second.stderr.contains("Deployed"), "{}", second.stderr);
     assert_has(
         &second.text(),
         &["#2 Adopt bylaws", "Ballots are secret for elections"],

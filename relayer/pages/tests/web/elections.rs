@@ -299,7 +299,7 @@ async fn a_small_group_is_told_why_its_joint_votes_cannot_be_secret() {
         .while_polling(coop.eve.send("review", &fields))
         .await
         .shows(
-            422,
+            409,
             "unable to vote, because a secret ballot needs at least 5 voters",
         )
         .lacks("form-sign");

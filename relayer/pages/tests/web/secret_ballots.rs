@@ -143,9 +143,9 @@ async fn a_secret_vote_on_a_joint_decision_that_is_not_counted_names_the_silent_
     eve.open(&above)
         .await
         .shows(200, "5 of 9 voted")
-        .shows(200, "The tellers count it by")
         .shows(200, "Your ballot is in the box");
     club.skip(2).await;
+    eve.open(&above).await.shows(200, "The tellers count it by");
     club.counts("Fay", mirror).await;
     club.skip(1).await;
     eve.open(&above)

@@ -406,6 +406,9 @@ impl<'a> Effect<'a> {
 fn rules_link(req: &RequestContext, invited: &str, joint: &str) -> Option<Text> {
     let joint = req.chain.group(joint)?;
     joint.state.seats.of(invited)?;
+    req.model
+        .group(invited)
+        .filter(|group| req.belongs_to(group))?;
     let label = say!(
         req.words,
         "invitation-rules",

@@ -225,7 +225,7 @@ async fn members_of_two_partners_sign_a_joint_meetings_minutes() {
     .lacks("Sol (");
     hana.send("minutes", &[("chair", &chair), ("secretary", &secretary)])
         .await
-        .shows(200, "Secretary: Sam (Swimmers)");
+        .shows(200, "Secretary of the meeting: Sam (Swimmers)");
     for signer in [&mut hana, &mut sam] {
         signer.open("/").await.shows(200, "Sign the minutes");
         signer

@@ -164,8 +164,8 @@ async fn a_public_partner_shows_the_ventures_texts_only_to_its_members_and_only_
 
     // A public group's titles aren't sealed, so a title can be one of the venture's references.
     for (number, title, is_shown) in [(1, "A barbecue", true), (2, "A picnic", false)] {
-        let query = QueryMsg::Proposal {
-            proposal_id: ProposalId(number),
+        let query = QueryMsg::ProposalView {
+            proposal: ProposalId(number),
         };
         let view: ProposalView = site
             .club

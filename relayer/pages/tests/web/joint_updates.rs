@@ -33,7 +33,7 @@ async fn a_member_sees_only_their_own_deadline() {
         .submit(&mut hana, &site.venture, "statement", &BARBECUE)
         .await;
     let own = site.newest(&site.hikers).await;
-    let deadline = between(&hana.open(&own).await.html, "Closes ", "<").to_owned();
+    let deadline = between(&hana.open(&own).await.html, "closes ", "<").to_owned();
     for page in [own, joint] {
         let html = &hana.open(&page).await.html;
         let shown = between(html, "<main", "Verify this decision");
@@ -56,11 +56,12 @@ async fn a_majority_below_a_stricter_rule_is_an_abstention() {
         .await;
     site.decide(&site.swimmers, &mut swimmers[..2], "yes").await;
     let vote = site.decide(&site.swimmers, &mut swimmers[2..], "no").await;
-    let reason = "75%, so the group abstains";
+    let reason = "three quarters, so the group abstains";
     swimmers[0]
         .open(&vote)
         .await
         .shows(200, "Swimmers abstains")
+        .shows(200, "How the groups are voting")
         .shows(200, reason)
         .lacks("Rejected in Swimmers");
     swimmers[0]

@@ -27,6 +27,8 @@ pub(super) struct Results<'a> {
     key: Vec<(&'static str, String)>,
     pub(super) record: Option<Link>,
     tree: Option<Node>,
+    /// Whether the whole joint decision is still open, even if this group has voted.
+    is_tree_open: bool,
     count: Option<Count>,
 }
 
@@ -47,6 +49,7 @@ impl<'a> Results<'a> {
             .filter(|_| view.status != Status::Executed);
         let failure = failure.map(|reason| words.reason_for_members(reason).0);
         let record = format!("{}/record", paths::proposal(group.address(), view.proposal));
+        let original = req.model.original(group, proposal);
         Self {
             req,
             record: outcome
@@ -64,6 +67,7 @@ impl<'a> Results<'a> {
             key: status::choice_counts(req, proposal),
             count: Count::of(req, group, proposal),
             tree: Node::around(req, group, proposal),
+            is_tree_open: original.map_or(proposal, |(_, joint)| joint).is_undecided(),
         }
     }
 }

@@ -5,6 +5,7 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use folkmoot_api::wallet::Wallet;
+use folkmoot_chain::Node;
 use folkmoot_database::Source;
 use folkmoot_journal::Model;
 use folkmoot_rules::Seconds;
@@ -28,6 +29,8 @@ pub const ANYBODY: &str = folkmoot_services::founding::links::ANYBODY;
 
 /// How long a page waits for the journal to catch up with a change.
 const JOURNAL_TIMEOUT: Duration = Duration::from_secs(3);
+/// Private data stays available while the node is down.
+const STATUS_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The configuration of the web app.
 #[derive(Debug, Clone)]
@@ -246,6 +249,15 @@ impl Site {
     /// Whether the host lets this wallet upload a group's archive. An archive can be large, so [`ANYBODY`] isn't enough.
     pub(crate) fn may_import(&self, wallet: &str) -> bool {
         self.founders().iter().any(|one| one == wallet)
+    }
+
+    /// Waits briefly for the journal to reach the latest block, so that a script sees the effect of its previous step.
+    pub(crate) async fn catch_up(&self) {
+        if let Some(node) = self.intake.chain()
+            && let Ok(Ok(status)) = tokio::time::timeout(STATUS_TIMEOUT, node.status()).await
+        {
+            self.model_at(status.height).await;
+        }
     }
 
     /// Waits for the model to reach a block. Returns the current model on timeout.

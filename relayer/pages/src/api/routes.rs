@@ -1,7 +1,6 @@
 //! Routes a REST request, identifies its caller and writes the response.
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use axum::body::Bytes;
 use axum::extract::{MatchedPath, Request, State};
@@ -11,7 +10,6 @@ use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{MethodFilter, on};
 use axum::{Json, Router};
-use folkmoot_chain::Node;
 use folkmoot_http::ApiError;
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_protocol::site_api::Method;
@@ -26,8 +24,6 @@ use crate::site::Pages;
 
 /// In bytes. The largest attachment fits in base64.
 const MAX_LARGE_BODY: usize = 3_000_000;
-/// Private data stays available while the node is down.
-const STATUS_TIMEOUT: Duration = Duration::from_secs(2);
 
 pub(super) fn operations() -> Vec<Operation> {
     let mut all = Vec::new();
@@ -66,7 +62,7 @@ async fn run(
     let no_site = || Problem::new(Code::NoSite, "this relayer doesn't serve the web app");
     let pages = pages.ok_or_else(no_site)?;
     if head.headers.contains_key(header::AUTHORIZATION) {
-        catch_up(&pages).await;
+        pages.0.catch_up().await;
     }
     let req = RequestContext::of_bearer(&pages, &mut head).await?;
     if req.signed_in().is_none() && !operation.route.is_public {
@@ -82,15 +78,6 @@ async fn run(
     };
     let result = poll_on_blocking_threads(work, permits).await;
     result.unwrap_or_else(|| Err(Problem::new(Code::default(), "the request failed")))
-}
-
-/// Waits briefly for the journal to reach the latest block, so that a script sees the effect of its previous step.
-async fn catch_up(Pages(site): &Pages) {
-    if let Some(node) = site.intake.chain()
-        && let Ok(Ok(status)) = tokio::time::timeout(STATUS_TIMEOUT, node.status()).await
-    {
-        site.model_at(status.height).await;
-    }
 }
 
 /// Gives a problem the sentence that a page would show, unless its code has a title of its own.

@@ -2,7 +2,7 @@
 
 use axum::body::Bytes;
 use axum::extract::{FromRequest, FromRequestParts, Path, Request};
-use axum::http::{HeaderMap, Method, header};
+use axum::http::{HeaderMap, Method, Uri, header};
 use axum::response::Response;
 
 use super::context::{CSRF, FILE, RequestContext};
@@ -15,6 +15,9 @@ impl FromRequest<Pages> for RequestContext {
 
     async fn from_request(request: Request, pages: &Pages) -> Result<Self, Response> {
         let (mut head, body) = request.into_parts();
+        if is_invitation_command(&head.uri) {
+            pages.0.catch_up().await;
+        }
         let mut req = Self::new(pages, &head);
         if let Ok(Path(segments)) = Path::from_request_parts(&mut head, pages).await {
             req.segments = segments;
@@ -39,6 +42,13 @@ impl FromRequest<Pages> for RequestContext {
         req.load_unsent().await;
         Ok(req)
     }
+}
+
+/// Whether `folkmoot invitation` is asking for a batch or a link, which its previous step may have just changed.
+fn is_invitation_command(uri: &Uri) -> bool {
+    let path = uri.path();
+    uri.query() == Some("format=json")
+        && (path.starts_with("/join/") || path.contains("/invitations"))
 }
 
 /// Parses a URL-encoded or multipart form into its values and its file. Returns `None` if the body is malformed.

@@ -27,7 +27,7 @@ pub fn read_members(path: &Path, prefix: Option<&str>) -> Result<Vec<SeatSpec>, 
     if list.row_count() == 0 {
         input::warn(path, &say!(display::locale(), "list-empty"));
     }
-    seats_of(list, path, prefix)
+    seats_of(list, path, prefix, "list-no-wallet")
 }
 
 /// The rows of a list, some of which may have no wallet.
@@ -47,7 +47,7 @@ pub fn read_people(path: &Path, prefix: &str) -> Result<People, CliError> {
     }
     let mut invitees = list.take_invitees();
     let on_paper = list.take_without_email();
-    let seats = seats_of(list, path, Some(prefix))?;
+    let seats = seats_of(list, path, Some(prefix), "list-no-email")?;
     if !on_paper.is_empty() {
         input::warn(path, &words.list_without_email(&on_paper));
     }
@@ -68,10 +68,12 @@ pub fn read_people(path: &Path, prefix: &str) -> Result<People, CliError> {
     Ok(People { seats, invitees })
 }
 
+/// `no_wallet` is the key of the message for a row that has no wallet.
 fn seats_of(
     list: MemberList,
     path: &Path,
     prefix: Option<&str>,
+    no_wallet: &str,
 ) -> Result<Vec<SeatSpec>, CliError> {
     let words = display::locale();
     let holder = |cell: &str| {
@@ -90,6 +92,7 @@ fn seats_of(
                 "line {}: the wallet also appears on line {first}. A wallet can belong to only one member, so keep one row.",
                 problem.line
             ),
+            Fault::NoWallet => format!("line {}: {}", problem.line, say!(words, no_wallet)),
             _ => format!("line {}: {fault}", problem.line),
         }),
     })?;

@@ -7,6 +7,7 @@ mod numbers;
 mod oversight;
 mod proposal;
 mod reason;
+pub(crate) mod references;
 mod sanitize;
 mod seat;
 mod shell;

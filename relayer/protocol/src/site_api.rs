@@ -6,6 +6,7 @@ pub mod comments;
 pub mod founding;
 mod route;
 pub mod sign_in;
+pub mod texts;
 pub mod ventures;
 
 pub use route::{Done, Method, Route, RouteInfo};

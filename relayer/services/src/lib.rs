@@ -20,6 +20,7 @@ pub mod query;
 pub mod register;
 pub mod seal;
 pub mod secret;
+pub mod texts;
 pub mod updates;
 pub mod ventures;
 

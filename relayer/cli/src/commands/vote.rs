@@ -227,6 +227,6 @@ impl Report for Voted {
         let missing = display::locale().missing_yes(&view.rule, &view.electorate, &view.tally);
         lines.extend(missing.map(|missing| format!("  {missing}")));
         lines.push(self.transaction.words());
-        lines.join("\n")
+        display::references::replace(&lines.join("\n"), |_| "(private)".to_owned())
     }
 }

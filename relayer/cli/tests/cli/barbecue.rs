@@ -71,19 +71,19 @@ fn play(terminal: &Terminal, new_link: impl Fn() -> String) {
     );
     let rowers = Club::found(terminal, &new_link(), "Rowers", &["ria", "rob"]);
     for club in [&hikers, &swimmers] {
-        club.json("books record CLUB 1000 USD 'Opening balance'");
+        club.json("books record CLUB 1000 USD 'Opening balance' --private");
         club.confirm("CLUB", "100000");
     }
     let venture = form(&hikers, &swimmers);
     pay_in(terminal, &hikers, &swimmers, &venture);
     hold_the_barbecue(&hikers, &swimmers, &venture);
     for (outsider, group) in [("ria", &venture), ("sam", &hikers.address)] {
-        assert_has(
-            &terminal
-                .run(outsider, &format!("books status {group}"))
-                .error(),
-            &["member"],
-        );
+        for command in ["books status", "group show --private"] {
+            let refusal = terminal
+                .run(outsider, &format!("{command} {group}"))
+                .error();
+            assert_has(&refusal, &["as a member of this group"]);
+        }
     }
     federate(&hikers, &swimmers, &rowers, &venture);
     leave(&hikers, &swimmers, &venture);
@@ -139,6 +139,12 @@ fn hold_the_barbecue(hikers: &Club<'_>, swimmers: &Club<'_>, venture: &str) {
     // This is each club's second vote, so the caterer is paid after four votes in all.
     assert_eq!(swimmers.vote(3, 1), 2);
     assert_eq!(hikers.vote(4, 2), 2);
+    let own_vote = swimmers.text(&format!(
+        "group show {} --proposal 2 --private",
+        swimmers.address
+    ));
+    assert_has(&own_vote, &["Barbecue", "sid Quillfeather"]);
+    assert!(!own_vote.contains("private:"), "{own_vote}");
     let decided = hikers.executed(venture, number);
     assert_eq!(decided["ballots"].as_array().unwrap().len(), 2);
     let on_chain = format!("{decided} {}", hikers.json("group show CLUB"));

@@ -8,6 +8,7 @@ mod operation;
 mod prepare;
 mod routes;
 mod sign_in;
+mod texts;
 mod ventures;
 
 pub use openapi::site_api_paths;

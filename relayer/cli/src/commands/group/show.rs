@@ -10,9 +10,10 @@ use folkmoot_journal::Notice;
 use serde::Serialize;
 
 use super::context::GroupContext;
+use super::private_texts::WithTexts;
 use super::proposal;
 use super::viewer::{ViewerArgs, VoterStatus};
-use crate::args::ChainArgs;
+use crate::args::{ActingArgs, ChainArgs, SignArgs};
 use crate::ballot_box::progress::Progress;
 use crate::chain::reader::Reader;
 use crate::names::NameCache;
@@ -46,6 +47,17 @@ pub struct ShowArgs {
     /// List every member, even in a large group
     #[arg(long)]
     seats: bool,
+    /// Sign in to the group's site, and show its private names and texts
+    #[arg(long, conflicts_with = "csv")]
+    private: bool,
+    /// The address of the group's site, for --private
+    #[arg(
+        long,
+        env = "FOLKMOOT_RELAYER",
+        value_name = "URL",
+        hide_env_values = true
+    )]
+    relayer: Option<String>,
     #[command(flatten)]
     viewer: ViewerArgs,
     #[command(flatten)]
@@ -106,11 +118,11 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
         return if args.csv {
             output.line(report.csv().trim_end())
         } else {
-            output.print(&report)
+            print(&args, output, &report).await
         };
     }
     if args.proposals {
-        return output.print(&proposals(&reader, &args).await?);
+        return print(&args, output, &proposals(&reader, &args).await?).await;
     }
     let most = if args.seats || output.is_json() {
         usize::MAX
@@ -124,7 +136,7 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
         .group(&group.address)
         .into_iter()
         .flat_map(|own| own.state.notices.iter());
-    output.print(&GroupReport {
+    let report = GroupReport {
         notices: notices.filter(|one| one.is_open()).cloned().collect(),
         around,
         group,
@@ -137,7 +149,21 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
         houses: reader.houses().await?,
         reviewed: reader.reviewed().await?,
         treasury: reader.treasury().await?,
-    })
+    };
+    print(&args, output, &report).await
+}
+
+async fn print(args: &ShowArgs, output: &mut Output, report: &impl Report) -> Result<(), CliError> {
+    if !args.private {
+        return output.print(report);
+    }
+    let sign = SignArgs {
+        chain: args.chain.clone(),
+        signer: args.viewer.signer()?,
+        dry_run: false,
+    };
+    let on_site = ActingArgs::through(args.relayer.clone().unwrap_or_default(), &sign);
+    output.print(&WithTexts::read(report, &args.group, &(&on_site).into()).await?)
 }
 
 async fn proposals(reader: &Reader<'_>, args: &ShowArgs) -> Result<Proposals, CliError> {

@@ -101,12 +101,10 @@ impl World {
 
     /// Like `with`, but as on a network that the last release set up: codes 1 and 2 run that release's wasm.
     pub async fn of_earlier_release(names: &[&str]) -> Self {
-        Self::with_codes(
-            names,
-            BlockMode::PerTransaction,
-            earlier_releases().pop().unwrap(),
-        )
-        .await
+        let mut codes = earlier_releases().pop().unwrap();
+        // The chain selects a contract by version, and the current ballot box may have the same one.
+        codes[1].version = "0.0.0".to_owned();
+        Self::with_codes(names, BlockMode::PerTransaction, codes).await
     }
 
     async fn with_codes(names: &[&str], block: BlockMode, codes: Vec<NativeCode>) -> Self {

@@ -94,37 +94,37 @@ fn checking_upstream(net: Net) {
         format!("Club=group:{club}@3d"),
     ];
     let joint = net.create_group("Joint", &seats, &[]);
+    let seats = [
+        format!("Una={}", net.address(0)),
+        format!("Joint=group:{joint}@7d"),
+    ];
+    let union = net.create_group("Union", &seats, &["--preset", "federation"]);
+    net.json(1, &["treasury", "contribute", &union, "5ustake"]);
+    net.json(2, &["join", &joint, &union, "--lead-time", "7d"]);
     net.json(1, &["join", &club, &joint, "--lead-time", "3d"]);
     net.json(1, &["propose", &club, "--title", "T", "--appoint", "Sam"]);
-    for number in ["1", "2"] {
-        net.json(1, &["vote", &club, number, "yes"]);
-        net.json(1, &["execute", &club, number]);
+    for (member, group, number) in [(2, &joint, "1"), (1, &club, "1"), (1, &club, "2")] {
+        net.json(member, &["vote", group, number, "yes"]);
+        net.json(member, &["execute", group, number]);
     }
-    net.json(1, &["treasury", "contribute", &joint, "5ustake"]);
-    let warnings = |more: &[&str]| {
-        let propose = [
-            "propose",
-            &club,
-            "--upstream",
-            &joint,
-            "--title",
-            "T",
-            "--dry-run",
-        ];
-        let tried = net.run(1, &[&propose[..], more].concat());
-        assert_eq!(tried.code, 0, "{tried:?}");
-        tried.stderr
-    };
-    let round = json!({ "open_cycle": { "denom": "ustake", "ends_at": next_week(&net, &joint) } })
-        .to_string();
-    assert_has(&warnings(&["--action", &round]), &["nobody has pledged"]);
-    assert_has(
-        &warnings(&["--action", &round, "--by-decision"]),
-        &["nobody has pledged"],
-    );
-    assert_has(
-        &warnings(&["--spend", "Jo:9ustake", "--by-decision"]),
-        &["9 ustake", "5 ustake"],
-    );
-    assert_eq!(warnings(&["--spend", "Jo:5ustake", "--by-decision"]), "");
+    // The contract doesn't predict that this fails. Only executing it shows that.
+    let take =
+        json!({ "take_stake": { "group": union, "amount": { "denom": "ustake", "amount": "4" } } });
+    for way in [&[][..], &["--by-decision"]] {
+        let warnings = |target: &str, action: &[&str]| {
+            let propose = ["propose", &club, "--upstream", target, "--title", "T"];
+            let tried = net.run(1, &[&propose[..], action, way, &["--dry-run"]].concat());
+            assert_eq!(tried.code, 0, "{tried:?}");
+            tried.stderr
+        };
+        assert_has(
+            &warnings(&joint, &["--action", &take.to_string()]),
+            &["the free stake"],
+        );
+        assert_has(
+            &warnings(&union, &["--spend", "Una:9ustake"]),
+            &["needs 9 ustake", "only 5 ustake"],
+        );
+        assert_eq!(warnings(&union, &["--spend", "Una:5ustake"]), "");
+    }
 }

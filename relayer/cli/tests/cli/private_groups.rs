@@ -33,7 +33,9 @@ fn a_text_stays_private_on_request_and_is_otherwise_published_with_a_warning() {
     ] {
         assert_eq!(stderr(line), "");
     }
-    let on_chain = club.json("group show CLUB --proposal 1").to_string();
+    let on_chain = site
+        .json(&["group", "show", &club.address, "--proposal", "1"])
+        .to_string();
     for private in ["Boots", "Waterproof", "Blisters"] {
         assert!(!on_chain.contains(private), "{on_chain}");
     }
@@ -49,7 +51,9 @@ fn a_text_stays_private_on_request_and_is_otherwise_published_with_a_warning() {
         );
     }
     assert_has(
-        &club.json("group show CLUB --proposal 2").to_string(),
+        &site
+            .json(&["group", "show", &club.address, "--proposal", "2"])
+            .to_string(),
         &["Maps", "Lost"],
     );
 }
@@ -63,6 +67,13 @@ fn partners_pay_in_more_correct_their_books_and_close_the_venture() {
     let plan = hikers.json("venture start CLUB --name Regatta --partner Rowers");
     let accepted = rowers.json(&format!("venture accept CLUB {}", plan["links"][0]["link"]));
     let venture = text(&accepted["venture"]);
+    for (name, address) in [
+        ("Regatta", &venture),
+        ("Hikers", &hikers.address),
+        ("Rowers", &rowers.address),
+    ] {
+        hikers.text(&format!("names add {name} {address}"));
+    }
     for club in [&hikers, &rowers] {
         club.json(&format!("venture propose CLUB {}", plan["id"]));
         club.decide();

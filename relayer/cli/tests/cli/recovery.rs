@@ -200,7 +200,7 @@ fn keys_without_coins_recover_a_seat_through_a_relayer() {
     let use_code = ["recovery", "use-code", group, "Sam", &new];
     assert_has(
         &by("new", &use_code).error(),
-        &["does not belong to the seat"],
+        &["is not the recovery code of member 1"],
     );
     assert_has(
         &by("code", &use_code).text(),

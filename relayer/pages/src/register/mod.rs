@@ -5,5 +5,5 @@ pub(crate) mod privacy;
 mod request;
 
 pub(crate) use folkmoot_services::register::{
-    Privacy, PrivateText, Profile, Readable, Reference, Registers, Resolver, TextKind, add_texts,
+    Privacy, Profile, Readable, Reference, Registers, Resolver, TextKind, add_texts,
 };

@@ -138,13 +138,13 @@ step('they discuss a $500 barbecue, and approve it by 3 to 1 and 4 to 2', async 
   await joe.signs();
 
   await joe.follows('View proposal');
-  await joe.types({ comment: 'The price includes the grill.' });
-  await joe.follows(/^Comment$/);
+  await joe.types({ 'Add a comment': 'The price includes the grill.' });
+  await joe.follows(/^Post$/);
   await maya.takesUp(BARBECUE);
   await maya.follows('With all partners');
-  await maya.sees(`Pay $500 to ${CATERER}`, 'The price includes the grill.');
-  await maya.types({ comment: 'Then we will bring the salads.' });
-  await maya.follows(/^Comment$/);
+  await maya.sees(`Pay $500 to “${CATERER}”`, 'The price includes the grill.');
+  await maya.types({ 'Add a comment': 'Then we will bring the salads.' });
+  await maya.follows(/^Post$/);
   await joe.waitsFor('Then we will bring the salads.');
 
   await vote(BARBECUE, 'no', [...outdoors.slice(4), ...swimmers.slice(3)]);
@@ -162,7 +162,7 @@ step(`the caterer is paid after 4 votes and at most ${MAX_CLICKS} clicks`, async
   await kim.follows(VENTURE);
   await kim.sees('$100');
   await kim.follows(BARBECUE);
-  await kim.sees(/Outdoor Enthusiasts.*4 yes.{1,3}2 no/is, /Swim Buddies.*3 yes.{1,3}1 no/is, /\bpaid\b/i);
+  await kim.sees('yes: 4, no: 2', 'yes: 3, no: 1', 'yes: 2, no: 0', 'Passed · done');
   assert.doesNotMatch(await kim.page.content(), /Nils Berg/);
 });
 
@@ -180,14 +180,14 @@ step('the venture joins a federation, and votes there', async () => {
 
   await wren.follows(/^Home/);
   await wren.waitsFor('Your joint venture has started');
-  await wren.follows(FEDERATION, 'New proposal', 'statement');
+  await wren.follows(FEDERATION, 'New proposal', 'Ask for a decision');
   await wren.types({ Title: 'Keep the lake open' });
   await wren.follows('Review and sign');
   await wren.signs();
   await vote('Keep the lake open', 'yes', [wren, ...majorities]);
   await kim.follows(FEDERATION, 'Keep the lake open');
-  await kim.waitsFor(/passed|done/i, 'main header');
-  await kim.sees(/Summer Event Committee.*2 yes/is);
+  await kim.waitsFor('Result: Passed');
+  await kim.sees(/Summer Event Committee\s*2 groups\s*Vote: yes/i);
 });
 
 step('the smaller club leaves, and gets $33.33 back', async () => {
@@ -213,4 +213,8 @@ step('founders and members got the news, and nobody met an address, a denominati
   for (const { subject, text } of mail.received) noteJargon('a mail', `${subject}\n${text.replace(/http\S+/g, '')}`);
   t.diagnostic(`${log.screens} screens and ${mail.received.length} mails`);
   assert.deepEqual([...log.jargon], []);
+
+  // The same check does find the block number once somebody asks for it.
+  await maya.presses('Verify this page', 'Money');
+  assert.match([...log.jargon].join(), /block \d+/);
 });

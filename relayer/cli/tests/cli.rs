@@ -32,6 +32,7 @@ mod cli {
     pub mod operator;
     mod orders;
     mod oversight;
+    mod partner_links;
     mod preflight;
     mod private_groups;
     mod proposals;

@@ -58,7 +58,8 @@ async fn each_club_votes_once_and_hears_of_every_step() {
         .await
         .shows(200, "Hikers puts in $400 and Swimmers puts in $200")
         .shows(200, "The bank account of Hikers holds the money")
-        .shows(200, "both must agree");
+        .shows(200, "both must agree")
+        .lacks("waiting for transfer");
     swimmers[0]
         .open("/")
         .await
@@ -208,16 +209,13 @@ async fn a_venture_forms_a_federation() {
 }
 
 #[tokio::test]
-async fn a_venture_admits_a_partner_that_needs_longer_to_vote() {
+async fn a_venture_admits_a_partner_with_a_share() {
     let (site, mut hikers, mut swimmers) = Venture::running().await;
     let kind = [("name", "Circle"), ("preset", "consensus-community")];
     let (circle, mut members) = site
         .found("/found/group", &kind, ["Cal", "Cam", "Cy"])
         .await;
     site.fund(&circle, &mut members).await;
-    assert!(
-        Some(site.view(&circle).await.lead_time) > site.view(&site.venture).await.max_lead_time
-    );
     hikers[0]
         .open(&format!("/ventures/invite?group={}", site.venture))
         .await;
@@ -246,6 +244,47 @@ async fn a_venture_admits_a_partner_that_needs_longer_to_vote() {
     site.wait(21 * DAY).await;
     assert_eq!(Venture::started(&mut members[2], &plan).await, site.venture);
     has_balance(&mut members[2], &circle, "$900").await;
+}
+
+#[tokio::test]
+async fn an_existing_federation_allows_longer_votes_to_admit_a_venture() {
+    let (site, mut hikers, mut swimmers) = Venture::running().await;
+    let (boats, mut rowers) = site
+        .found("/found/group", &[("name", "Rowers")], ["Ria", "Rob", "Roy"])
+        .await;
+    let (rods, mut anglers) = site
+        .found("/found/group", &[("name", "Anglers")], ["Al", "Amy", "Ava"])
+        .await;
+    let plan = site
+        .plan(
+            &mut rowers[0],
+            &boats,
+            &[("name", "Lake League"), ("partner-1", "Anglers")],
+        )
+        .await;
+    site.agree(&mut anglers[0], &plan.links[0]).await;
+    site.agree(&mut rowers[0], &plan.page).await;
+    site.decide(&boats, &mut rowers, "yes").await;
+    site.decide(&rods, &mut anglers, "yes").await;
+    let league = Venture::started(&mut rowers[0], &plan).await;
+
+    rowers[0]
+        .open(&format!("/ventures/invite?group={league}"))
+        .await;
+    let plan = Planned::shown_to(
+        rowers[0]
+            .send("terms", &[("partner-1", "Summer Committee")])
+            .await,
+    );
+    site.agree(&mut hikers[0], &plan.links[0]).await;
+    site.agree(&mut rowers[0], &plan.page).await;
+    site.decide(&boats, &mut rowers, "yes").await;
+    site.decide(&rods, &mut anglers, "yes").await;
+    assert_eq!(site.view(&league).await.charter_version, 2);
+    site.agree(&mut hikers[0], &plan.page).await;
+    site.decide(&site.hikers, &mut hikers, "yes").await;
+    site.decide(&site.swimmers, &mut swimmers, "yes").await;
+    assert_eq!(Venture::started(&mut swimmers[1], &plan).await, league);
 }
 
 #[tokio::test]

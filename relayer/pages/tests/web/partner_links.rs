@@ -186,7 +186,7 @@ async fn bad_terms_are_explained_and_nothing_typed_is_lost() {
         .lacks("form-agree");
     let terms = json!({ "name": "Picnic", "partners": [{ "name": "Swimmers" }] });
     assert_eq!(sam.api_post(&start, &terms).await.0, 403);
-    for path in [plan.page.as_str(), &plan.links[0], "/ventures/new"] {
+    for path in ["/ventures/new", &plan.links[0], &plan.page] {
         assert_eq!(hana.crawl(path).await, 1);
     }
 }

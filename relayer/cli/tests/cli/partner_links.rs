@@ -1,0 +1,45 @@
+//! The commands that manage a venture's plan and links. `barbecue` has the ordinary story.
+
+use serde_json::Value;
+
+use super::barbecue::clubs::{Club, Terminal, text};
+use super::harness::assert_has;
+use super::serve::site::Site;
+
+#[test]
+fn a_partners_link_is_read_replaced_and_cancelled() {
+    let site = Site::start();
+    let running = std::fs::read(site.home().join("running.json")).unwrap();
+    let running: Value = serde_json::from_slice(&running).unwrap();
+    let terminal = Terminal::new(text(&running["node"]), text(&running["url"]));
+    let founder_link = text(&site.run(&["site", "founder-link", "new", "--json"]).json()["link"]);
+    let hikers = Club::found(&terminal, &founder_link, "Hikers", &["hana", "hugo"]);
+    let refuses = |line: &str, reason: &str| {
+        let line = line.replace("CLUB", &hikers.address);
+        assert_has(&terminal.run("hana", &line).error(), &[reason]);
+    };
+
+    let start = "venture start CLUB --name Picnic --partner Swimmers=20.50";
+    refuses(&format!("{start} --share 4x"), "the share \"4x\"");
+    refuses(
+        &format!("{start} --account-holder Rowers"),
+        "exactly one --partner",
+    );
+    refuses("venture invite CLUB Rowers", "has no partners");
+    let first = hikers.json(&format!("{start} --account-holder Swimmers"));
+    let read = |plan: &Value| format!("venture read {}", plan["links"][0]["link"]);
+    assert_has(
+        &hikers.text(&read(&first)),
+        &["Swimmers puts in $20.50", "account of Swimmers"],
+    );
+    refuses("venture propose CLUB Picnic", "can't vote yet");
+
+    let second = hikers.json("venture link Picnic 1");
+    refuses(&read(&first), "revoked or replaced");
+    assert_has(
+        &hikers.text("venture list"),
+        &["Partner 1, Swimmers: Invited"],
+    );
+    assert_eq!(hikers.json("venture cancel picnic")["stage"], "called_off");
+    refuses(&read(&second), "was called off");
+}

@@ -308,6 +308,8 @@ fn admit_group(form: &mut Form<'_>, group: &Group) -> Option<Action> {
         let (address, _) = other.as_ref()?;
         Some(form.req.chain.group(address)?.name().to_owned())
     });
+    // The field appears only for a group on another site, whose name is unknown here.
+    form.hide(&["name"]);
     if other.is_some() && name.is_none() {
         form.add_error("name", form.req.t("fault-empty"));
     }

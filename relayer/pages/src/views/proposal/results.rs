@@ -139,6 +139,12 @@ fn chip(req: &RequestContext, proposal: &Proposal) -> Chip {
         }
         Outcome::Passed => ("outlook-passing", Tone::Good),
         _ if status::abstains_after(proposal, so_far) => ("outlook-abstaining", Tone::Neutral),
+        // Every group that has voted so far agrees.
+        Outcome::Rejected
+            if !proposal.asks.is_empty() && view.tally.seats.yes == view.tally.seats.present() =>
+        {
+            ("outlook-too-few", Tone::Neutral)
+        }
         Outcome::Rejected | Outcome::Blocked => ("outlook-failing", Tone::Bad),
         Outcome::NoQuorum | Outcome::Undecided => ("outlook-too-few", Tone::Neutral),
     };

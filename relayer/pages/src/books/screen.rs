@@ -57,6 +57,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     if req.wants_json() && req.posted.is_empty() {
         return Ok(Answer::json(books::released_status(&req.words, &status)));
     }
+    if !group.history.movements.is_empty() {
+        page.offer_export("books");
+    }
     let forms = Forms {
         income: income::form(&mut page, group, &req.usual_denom(group)).await,
         import: income::import_form(&mut page, group).await,

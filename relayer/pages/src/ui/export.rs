@@ -32,7 +32,7 @@ impl Page<'_> {
         }
     }
 
-    pub(super) fn offer_export(&mut self, id: &str) {
+    pub(crate) fn offer_export(&mut self, id: &str) {
         let url = |format| {
             let mut query = vec![("table", id), ("format", format)];
             query.extend_from_slice(&self.export_parameters);

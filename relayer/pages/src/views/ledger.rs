@@ -104,7 +104,10 @@ impl Entry {
     fn new(req: &RequestContext, group: &Group, line: &Line<'_>) -> Self {
         let (words, one) = (&req.words, line.movement.as_ref());
         let (avatar, name) = match &line.party {
-            Some(name) => (Avatar::person(name), name.clone()),
+            Some(name) => match req.chain.group(&one.other) {
+                Some(other) => (Avatar::group(other.name()), name.clone()),
+                None => (Avatar::person(name), name.clone()),
+            },
             None => party(req, group, &one.other),
         };
         let reason = match one.proposal.and_then(|id| group.proposal(id)) {

@@ -78,6 +78,7 @@ async fn the_account_holder_pays_the_caterer_and_refunds_a_partner_that_leaves()
         follow(&mut hikers[0], PAY).await.shows(200, "US12 3456"),
         "mark-paid",
     );
+    hikers[0].shows(200, "also holds $600");
     let sam = &mut swimmers[0];
     sam.open("/").await.lacks(PAY);
     assert_balance(sam, &site.venture, "$100").await;

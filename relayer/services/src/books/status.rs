@@ -1,6 +1,6 @@
 //! Reports on a group's books: the outstanding work, and the ledger.
 
-use cosmwasm_std::Coin;
+use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::currency;
 use folkmoot_journal::{Group, Movement};
 use folkmoot_protocol::site::{BankComparison, BooksItem, BooksStatus};
@@ -11,38 +11,47 @@ use super::custody::{bank_of, is_same, with_held};
 use super::lines::itemise;
 use super::names::named;
 use super::transfers::{ENTRY, key};
-use super::types::{HeldBalance, LedgerKind, LedgerRow, Status};
+use super::types::{HeldBalance, LedgerKind, LedgerRow, PaymentToMake, Status};
 use super::{debts, entries, handovers, payments, reconcile, shares, store};
 use crate::context::Context;
 use crate::error::Error;
 
 pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
     let denom = require_books(cx, group)?;
+    let to_pay = payments::list(cx, group).await?;
     Ok(Status {
         currency: currency(&denom).unwrap_or_default().to_owned(),
         balance: group.common_fund(&denom),
         may_record: recorder(cx, group).is_some(),
         to_confirm: entries::list(cx, group),
-        to_pay: payments::list(cx, group).await?,
+        held: held(cx, group, &denom, &to_pay),
+        to_pay,
         debts: debts::list(cx, group),
         share_requests: shares::requests(cx, group),
         handovers: handovers::list(cx, group),
-        held: held(cx, group, &denom),
         bank: reconcile::report(cx, group, &denom).await?,
         joint: shares::joint_summary(cx, group),
     })
 }
 
-fn held(cx: Context<'_>, group: &Group, denom: &str) -> Vec<HeldBalance> {
-    let joint = with_held(cx.chain, group).into_iter().skip(1);
-    let current = joint.filter(|joint| is_same(bank_of(cx.chain, joint), group));
-    let balances = current.map(|joint| HeldBalance {
-        venture: named(joint),
-        money: (&Coin::new(joint.common_fund(denom), denom)).into(),
-    });
-    balances
-        .filter(|held| !held.money.amount.is_zero())
-        .collect()
+/// An approved payment has left the joint books, but stays in the account until it is made.
+fn held(cx: Context<'_>, group: &Group, denom: &str, to_pay: &[PaymentToMake]) -> Vec<HeldBalance> {
+    let mut all = Vec::new();
+    for joint in with_held(cx.chain, group).into_iter().skip(1) {
+        let unpaid = to_pay
+            .iter()
+            .filter(|payment| payment.payer.address == joint.address());
+        let amount = unpaid
+            .map(|payment| payment.money.amount)
+            .fold(joint.common_fund(denom), Uint256::saturating_add);
+        if is_same(bank_of(cx.chain, joint), group) && !amount.is_zero() {
+            all.push(HeldBalance {
+                venture: named(joint),
+                money: (&Coin::new(amount, denom)).into(),
+            });
+        }
+    }
+    all
 }
 
 /// Converts a status to the sentences that the commands of earlier releases expect.

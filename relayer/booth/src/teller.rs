@@ -85,7 +85,6 @@ pub fn share(record: &Record, code: &TellerCode, memory: &Memory, now: u64) -> R
         return Err(BoothError::NotSecret);
     };
     check_countable(record, asked)?;
-    check_people(record)?;
     let (index, teller) = identify(ceremony, code)?;
     if vote.stage != VoteStage::Counting || vote.shares.iter().any(|one| one.teller == index) {
         return Err(BoothError::NoShareNeeded);
@@ -93,6 +92,7 @@ pub fn share(record: &Record, code: &TellerCode, memory: &Memory, now: u64) -> R
     let mut memory = memory.clone();
     warnings.extend(memory.pin_ceremony(ceremony)?);
     let (_, sum) = checked_sum(record, asked, ceremony)?;
+    check_people(record)?;
     let fingerprint = fingerprint(&[b"folkmoot sum fingerprint 1", &asked.id(), &sum.to_bytes()]);
     memory.pin_sum(ceremony, asked.proposal, &fingerprint)?;
     warnings.extend(memory.review_signers(record));

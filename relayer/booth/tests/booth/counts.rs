@@ -147,7 +147,7 @@ fn an_open_election_below_its_quorum_has_no_winners() {
 #[test]
 fn voters_cannot_block_a_count_by_leaving_or_by_dropping_a_wallet_or_a_delegate() {
     let mut coop = Coop::voting(0);
-    for (seat, cast_by) in [(1, 1), (4, 4), (5, 5), (6, 6), (8, 1)] {
+    for (seat, cast_by) in [(1, 1), (2, 2), (4, 4), (5, 5), (6, 6), (8, 1)] {
         coop.vote(seat, cast_by, &Yes);
     }
     coop.order(
@@ -160,7 +160,7 @@ fn voters_cannot_block_a_count_by_leaving_or_by_dropping_a_wallet_or_a_delegate(
     coop.send(7, json!({"leave": {}}));
     coop.send(8, json!({"delegate": {}}));
     let verified = verify(&coop.count()).unwrap();
-    assert_eq!(verified.totals, Some(vec![5, 0]));
+    assert_eq!(verified.totals, Some(vec![6, 0]));
     assert_eq!(
         verified.warnings,
         [

@@ -111,7 +111,7 @@ fn pay_in(terminal: &Terminal, hikers: &Club<'_>, swimmers: &Club<'_>, venture: 
         payer.json(&format!("books record-transfer {venture} {id}"));
         let id = text(&payer.item(venture, "to_confirm", cents)["id"]);
         let own = terminal.run(colleague, &format!("books confirm {venture} {id}"));
-        assert_has(&own.error(), &["partner"]);
+        assert_has(&own.error(), &["must confirm this entry"]);
         partner.confirm(venture, cents);
     }
     assert_eq!(hikers.balance(venture), "60000");

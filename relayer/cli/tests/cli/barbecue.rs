@@ -78,7 +78,7 @@ fn play(terminal: &Terminal, new_link: impl Fn() -> String) {
     pay_in(terminal, &hikers, &swimmers, &venture);
     hold_the_barbecue(&hikers, &swimmers, &venture);
     for (outsider, group) in [("ria", &venture), ("sam", &hikers.address)] {
-        for command in ["books status", "group show --private"] {
+        for command in ["books status", "group show --proposal 1 --private"] {
             let refusal = terminal
                 .run(outsider, &format!("{command} {group}"))
                 .error();

@@ -113,7 +113,7 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
     let client = Client::connect(&args.chain.node).await?;
     let reader = Reader::new(&client, &args.group);
     if let Some(number) = args.proposal {
-        let seat = args.viewer.seat(&reader, &args.chain.prefix).await?;
+        let seat = viewer_seat(&reader, &args).await?;
         let report = proposal::read(&reader, number, seat.as_ref()).await?;
         return if args.csv {
             output.line(report.csv().trim_end())
@@ -153,6 +153,14 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
     print(&args, output, &report).await
 }
 
+/// With `--private`, the site decides who may read. A partner's members have no seat in their joint group.
+async fn viewer_seat(reader: &Reader<'_>, args: &ShowArgs) -> Result<Option<SeatView>, CliError> {
+    match args.viewer.wallet(&args.chain.prefix)? {
+        Some(wallet) if args.private => reader.seat_of(&wallet).await,
+        _ => args.viewer.seat(reader, &args.chain.prefix).await,
+    }
+}
+
 async fn print(args: &ShowArgs, output: &mut Output, report: &impl Report) -> Result<(), CliError> {
     if !args.private {
         return output.print(report);
@@ -168,7 +176,7 @@ async fn print(args: &ShowArgs, output: &mut Output, report: &impl Report) -> Re
 
 async fn proposals(reader: &Reader<'_>, args: &ShowArgs) -> Result<Proposals, CliError> {
     let group = reader.group().await?.name;
-    let seat = args.viewer.seat(reader, &args.chain.prefix).await?;
+    let seat = viewer_seat(reader, args).await?;
     let mut proposals = Vec::new();
     for view in reader.proposals(args.all).await? {
         let progress = Progress::read(reader, view.proposal).await?;

@@ -1,5 +1,6 @@
 //! No party wins a disputed recovery by the order or the timing of its messages.
 
+use cosmwasm_std::Storage;
 use folkmoot_group::msg::{Initiator, PendingChange};
 
 use super::*;
@@ -173,4 +174,28 @@ fn an_old_decision_does_not_restart_a_completed_recovery() {
     club.completes(&club.new).ok();
     spare.executes();
     assert_eq!(recovery(&club.group), None);
+}
+
+#[test]
+fn a_dispute_that_began_under_contract_0_4_0_keeps_the_guardians_choice() {
+    let club = Club::new().with_plan(&[2, 3]);
+    let thief = club.world.cosmos("a thief");
+    club.uses_code(&thief).ok();
+    guardians_name(&club, &club.new);
+    // The earlier record ends with the recovery.
+    let last_field = folkmoot_wire::to_record(&recovery(&club.group), Vec::new());
+    let mut records = club.world.dump().into_iter();
+    let (key, record) = records
+        .find(|(key, _)| key.ends_with(b"\0\x01I\0\0\0\x01"))
+        .unwrap();
+    let start = record
+        .windows(last_field.len())
+        .position(|bytes| bytes == last_field)
+        .unwrap();
+    club.world.app(|app| {
+        app.storage_mut()
+            .set(&key, &record[..start + last_field.len()])
+    });
+    club.uses_code(&thief).ok();
+    group_upholds_the_new_phone(&club);
 }

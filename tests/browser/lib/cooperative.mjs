@@ -42,7 +42,7 @@ export async function invite(secretary, rows) {
   await follow('Continue');
   await secretary.sees(rows[0].name, 'Members only', 'EUR');
   await follow('Create group');
-  await follow(/Email [\d,]+ invitations/);
+  await follow(/Email [\d,]+ invitation/);
   await follow('Sign with my passkey');
   await mail.mailTo(rows[0].email, INVITATION);
   return { clicks: secretary.steps - steps, prompts: wallet.prompts - prompts };

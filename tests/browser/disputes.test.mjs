@@ -39,7 +39,8 @@ step('a member who finds their old phone cancels the recovery without a vote', a
   await nia.press('Cancel the recovery without a vote');
   await nia.sees('You can cancel this recovery');
   await usesCode(nia, code);
-  await nia.sees('Manage your membership');
+  await nia.sees(/Done|Manage your membership/);
+  await nia.finds(`${group}/seats/2`, '/do/leave');
   assert.doesNotMatch(await nia.text(), /frozen/);
 });
 

@@ -18,6 +18,16 @@ use crate::ui::{Alert, Facts, Link, Page, Text};
 /// Stands in for the token of a signing request, which an order signed with a recovery code doesn't have.
 pub(crate) const USED_RECOVERY_CODE: &str = "recovery-code";
 
+/// Returns the next page after the use of a recovery code. A member who has cancelled a recovery is already in.
+fn after_recovery_code(req: &RequestContext, group: Option<&Group>) -> String {
+    let own_page = group.and_then(|group| {
+        let seat = req.seat_in(group)?.seat;
+        let has_ended = group.state.seats.keys(seat)?.recovery.is_none();
+        has_ended.then(|| paths::seat(group.address(), seat))
+    });
+    own_page.unwrap_or_else(|| "/recover".to_owned())
+}
+
 pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     let (words, id) = (&req.words, req.segment("id"));
     hex::decode(id).map_err(|_| Refusal::missing("receipt-unknown"))?;
@@ -36,15 +46,7 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     // A poll needs the live region, which the page for recovery doesn't have.
     let is_poll = !req.query_param("shown").is_empty();
     if state == State::Counted && token == USED_RECOVERY_CODE && !is_poll {
-        // A member who has cancelled a recovery is already in.
-        let own_page = group.and_then(|group| {
-            let seat = req.seat_in(group)?.seat;
-            let has_ended = group.state.seats.keys(seat)?.recovery.is_none();
-            has_ended.then(|| paths::seat(group.address(), seat))
-        });
-        return Ok(Answer::redirect(
-            own_page.unwrap_or_else(|| "/recover".to_owned()),
-        ));
+        return Ok(Answer::redirect(after_recovery_code(req, group)));
     }
     let mut page = Page::named(req, "receipt");
     let screen = ReceiptScreen {
@@ -74,7 +76,9 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
                     paths::with(req.uri.path(), &[("paper", token)]),
                 )]
             }
-            _ if token == USED_RECOVERY_CODE => vec![req.nav_link("wizard-continue", "/recover")],
+            _ if token == USED_RECOVERY_CODE => {
+                vec![req.nav_link("wizard-continue", after_recovery_code(req, group))]
+            }
             State::Counted | State::Refused => {
                 let next = request
                     .as_ref()

@@ -123,6 +123,10 @@ impl Scene {
     fn decide_in(&mut self, group: &Addr, proposal: u64, actions: &Value) {
         let text = json!({"stored": "x".repeat(MAX_TEXT)});
         self.send_to(group, &json!({"propose": {"proposal": {"title": "Decide", "text": text, "actions": actions}}}));
+        self.pass(group, proposal);
+    }
+
+    fn pass(&mut self, group: &Addr, proposal: u64) {
         self.send_to(
             group,
             &json!({"vote": {"proposal": proposal, "choice": "yes"}}),
@@ -181,6 +185,29 @@ fn the_largest_decisions_about_members_fit_in_memory() {
         "admit 19 members and reweigh all",
         admissions.chain([amendment]),
     );
+}
+
+#[test]
+fn merging_the_most_rule_changes_fits_in_memory() {
+    let mut scene = Scene::new();
+    scene.found(&[]);
+    let role = |number| json!({"role": {"name": padded(number, MAX_NAME), "duties": padded(1, MAX_DUTIES)}});
+    let mut changes = Vec::from_iter((0..MAX_ROLES).map(role));
+    for set in [
+        json!({"period": 100}),
+        json!({"early_finish": false}),
+        json!({"revoting": true}),
+        json!({"proposers": "representatives"}),
+    ] {
+        let change = |number| json!({"procedure": {"name": padded(number, MAX_NAME), "set": set}});
+        changes.extend((1..MAX_PROCEDURES).map(change));
+    }
+    let action = json!({"change_rules": {"version": 1, "changes": changes}});
+    scene.send(&json!({"propose": {"proposal": {"title": "The same", "actions": [action]}}}));
+    scene.proposals += 1;
+    scene.decide("change 96 rules", [action]);
+    scene.pass(&scene.group.clone(), 1);
+    scene.check("merge 96 changes that another decision has made");
 }
 
 #[test]

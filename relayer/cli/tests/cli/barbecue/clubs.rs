@@ -30,6 +30,7 @@ impl Terminal {
     }
 
     /// Runs a command line with a member's key.
+    #[expect(clippy::print_stdout, reason = "a failed story shows its commands")]
     pub fn run(&self, member: &str, line: &str) -> CommandOutput {
         println!("{member}$ folkmoot {line}");
         let mut command = program(self.folder.path());

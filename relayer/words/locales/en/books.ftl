@@ -75,7 +75,7 @@ bank-details-saved = Your bank details are saved.
 bank-details-announced = Your bank details change to { $details } { $at }. If that wasn't you, cancel the change and tell the treasurer.
 bank-details-changing = This member's bank details change { $at }. Ask them before you pay.
 submit-keep-bank-details = Cancel the change
-no-bank-details = No bank details were given.
+no-bank-details = No bank details were given. Ask the payee for them.
 need-bank-details = Your bank details are changing
 problem-frozen = You can't change this while your account is being recovered.
 
@@ -119,7 +119,7 @@ pay-in-payout = Before your first stake, give the address to which it should be 
 
 problem-treasurer-only = Only the treasurer can do this. In a joint group, the account holder's treasurer makes the payments.
 problem-not-waiting = This isn't waiting in the books. Somebody may have dealt with it already.
-problem-not-the-confirmer = Somebody else must confirm this entry.
+problem-not-the-confirmer = Somebody else must confirm this entry. In joint books, that is another partner's treasurer.
 problem-statement-unreadable = The bank statement can't be read.
 problem-no-bank-account = A joint group has no statement of its own. Import it in the group that holds the account.
 problem-books-not-open = These books aren't open: the venture hasn't started yet, or has ended.
@@ -170,7 +170,7 @@ field-books-split = How is the amount split?
 books-split-equal = Equally
 books-split-votes = By the partners' votes
 page-books-ask = Ask partners to pay in more
-books-about-ask = Enter the total that { $group } needs. It is split by what each partner has put in, and replaces any earlier request. Each partner then decides whether to pay.
+books-about-ask = Enter how much more { $group } needs. It is split by what each partner has put in, and replaces any earlier request. The partners first vote on the request together. Each then votes on whether to pay its part.
 books-title-ask = Ask the partners for { $amount } more
 page-books-pay-in = Pay in a share
 books-about-pay-in = The members of { $group } vote on this. Nothing is paid unless they agree.

@@ -75,7 +75,7 @@ bank-details-saved = Tus datos bancarios se han guardado.
 bank-details-announced = Tus datos bancarios cambian a { $details }: { $at }. Si no has sido tú, cancela el cambio y avisa a la tesorería.
 bank-details-changing = Los datos bancarios de este miembro cambian: { $at }. Pregúntale antes de pagar.
 submit-keep-bank-details = Cancelar el cambio
-no-bank-details = No se han indicado datos bancarios.
+no-bank-details = No se han indicado datos bancarios. Pídeselos al beneficiario.
 need-bank-details = Tus datos bancarios van a cambiar
 problem-frozen = No puedes cambiar esto mientras se recupera tu cuenta.
 
@@ -119,7 +119,7 @@ pay-in-payout = Antes de tu primera aportación, indica la dirección a la que s
 
 problem-treasurer-only = Solo la tesorería puede hacer esto. En un grupo conjunto, los pagos los hace la tesorería del titular de la cuenta.
 problem-not-waiting = Esto no está pendiente en las cuentas. Puede que alguien ya se haya ocupado.
-problem-not-the-confirmer = Otra persona debe confirmar este apunte.
+problem-not-the-confirmer = Otra persona debe confirmar este apunte. En los libros conjuntos, es el tesorero de otro socio.
 problem-statement-unreadable = No se puede leer el extracto bancario.
 problem-no-bank-account = Un grupo conjunto no tiene extracto propio. Impórtalo en el grupo titular de la cuenta.
 problem-books-not-open = Estas cuentas no están abiertas: el proyecto aún no ha empezado o ya ha terminado.
@@ -170,7 +170,7 @@ field-books-split = ¿Cómo se reparte el importe?
 books-split-equal = A partes iguales
 books-split-votes = Según los votos de cada socio
 page-books-ask = Pedir a los socios que aporten más
-books-about-ask = Indica el total que necesita { $group }. Se reparte según lo aportado por cada socio y sustituye a cualquier petición anterior. Después, cada socio decide si paga.
+books-about-ask = Indica cuánto dinero más necesita { $group }. Se reparte según lo aportado por cada socio y sustituye a cualquier petición anterior. Los socios votan primero la petición. Después, cada uno vota si paga su parte.
 books-title-ask = Pedir { $amount } más a los socios
 page-books-pay-in = Hacer una aportación
 books-about-pay-in = Lo votan los miembros de { $group }. No se paga nada sin su acuerdo.

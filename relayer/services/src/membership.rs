@@ -139,6 +139,35 @@ pub fn has_joined(seat: &SeatView) -> bool {
     seat.link == Some(LinkState::Linked)
 }
 
+/// Whether a partner was among the last in a joint group that has closed. Its members go on reading that group.
+pub fn stayed_to_the_end(joint: &Group, seat: &SeatView) -> bool {
+    let mut seats = joint.state.seats.all().iter();
+    has_joined(seat) && seats.all(|other| other.left_at.is_some() && other.left_at <= seat.left_at)
+}
+
+/// Whether a joint group's last partners have left it.
+pub fn has_closed(joint: &Group) -> bool {
+    let seats = &joint.state.seats;
+    seats.held().next().is_none()
+        && seats
+            .all()
+            .iter()
+            .any(|seat| stayed_to_the_end(joint, seat))
+}
+
+/// Returns how a wallet belongs to one of the last partners of a joint group that has closed.
+pub fn last_membership<'m>(model: &'m Model, wallet: &str, joint: &str) -> Option<Membership<'m>> {
+    walk_up(model, wallet)
+        .into_iter()
+        .find_map(|mut membership| {
+            let (closed, _) = model
+                .seats_of(membership.group().address())
+                .find(|(group, seat)| group.address() == joint && stayed_to_the_end(group, seat))?;
+            membership.path.push(closed);
+            Some(membership)
+        })
+}
+
 /// Whether other groups' members take part in a group now.
 pub fn has_partners(group: &Group) -> bool {
     group.state.seats.held().any(has_joined)

@@ -1,8 +1,8 @@
 //! The tabs with which a member switches between the discussions of one joint decision.
 
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_services::discussion::{anchors, read_thread};
-use folkmoot_services::membership::has_partners;
+use folkmoot_services::discussion::{anchors, author_in, read_thread};
+use folkmoot_services::membership::{has_closed, has_partners};
 use folkmoot_words::say;
 
 use crate::error::Refusal;
@@ -26,7 +26,7 @@ pub(super) async fn tabs(
         let id = vote.view.proposal;
         let posts = read_thread(req.services(), level, &anchors::thread_of(id)).await?;
         let count = posts.iter().filter(|post| !post.text.is_empty()).count();
-        let label = match vote.mirrors().is_none() && has_partners(level) {
+        let label = match vote.mirrors().is_none() && (has_partners(level) || has_closed(level)) {
             true => say!(req.words, "audience-all", count = count),
             false => say!(
                 req.words,
@@ -47,7 +47,9 @@ fn levels<'a>(
     proposal: &'a Proposal,
 ) -> Vec<(&'a Group, &'a Proposal)> {
     let mut levels = Vec::from_iter(req.model.original(group, proposal));
-    levels.retain(|(joint, original)| !original.asks.is_empty() && req.belongs_to(joint));
+    levels.retain(|(joint, original)| {
+        !original.asks.is_empty() && author_in(req.services(), joint).is_ok()
+    });
     let own = req.memberships();
     let mut next = 0;
     while let Some(&(joint, vote)) = levels.get(next) {

@@ -6,6 +6,7 @@ use folkmoot_api::charter::Delegating;
 use folkmoot_api::document::DocumentKind;
 use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
+use folkmoot_services::membership::has_closed;
 use folkmoot_words::say;
 
 use super::components::{Avatar, Icon, Link};
@@ -150,10 +151,11 @@ impl Section {
         let mut documents = about.documents.iter();
         let purpose = documents.find(|one| one.kind == DocumentKind::Purpose);
         let action = link("propose");
+        let is_offered = !has_closed(group) && !req.uri.path().starts_with(&action.href);
         Self {
             avatar: Some(req.group_avatar(group).large()),
             purpose: purpose.map(|purpose| words.foreign(&purpose.title)),
-            action: (!req.uri.path().starts_with(&action.href)).then_some(action),
+            action: is_offered.then_some(action),
             ..Self::new(words.foreign(group.name()), tabs)
         }
     }

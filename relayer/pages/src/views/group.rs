@@ -4,6 +4,7 @@ use askama::Template;
 use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
 use folkmoot_services::group_names;
+use folkmoot_services::membership::has_closed;
 use folkmoot_words::say;
 
 use super::federation::{self, MapNode};
@@ -55,6 +56,13 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (about, mut page) = (&group.state.about, Page::named(req, "overview"));
     let collaboration = Collaboration::of(req, group).await?;
     proposals::unreadable(&mut page, group);
+    if has_closed(group) {
+        page.warning(say!(
+            words,
+            "joint-group-ended",
+            group = req.group_label(group)
+        ));
+    }
     crate::forms::offer_updates(&mut page, group).await;
     let open: Vec<_> = group
         .unfinished()

@@ -2,7 +2,7 @@
 
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
-use folkmoot_services::membership::{Membership, group_in_seat};
+use folkmoot_services::membership::{Membership, group_in_seat, stayed_to_the_end};
 use folkmoot_services::updates::{self, Event, RECENT};
 use folkmoot_words::say;
 
@@ -72,6 +72,10 @@ fn describe(req: &RequestContext, group: &Group, event: &Event<'_>) -> Link {
                 amount = words.money(amount)
             ),
             href: paths::below(group.address(), "books"),
+        },
+        Event::Departure { joint, seat } if stayed_to_the_end(joint, seat) => Link {
+            label: say!(words, "joint-group-ended", group = req.group_label(joint)),
+            href: paths::group(joint.address()),
         },
         Event::Departure { joint, seat } => {
             let partner = match group_in_seat(&req.chain, seat) {

@@ -307,3 +307,53 @@ async fn a_draft_reaches_a_federation_and_is_readable_at_each_level() {
         .await
         .shows(403, "For members only");
 }
+
+#[tokio::test]
+async fn the_last_partners_keep_a_closed_ventures_titles_and_discussion() {
+    let (site, mut hikers, mut swimmers) = Venture::running().await;
+    let joint = site
+        .submit(&mut hikers[0], &site.venture, "statement", &BARBECUE)
+        .await;
+    hikers[1]
+        .open(&joint)
+        .await
+        .send("post", &[("words", "Any tofu?")])
+        .await;
+    site.both_agree(&mut hikers, &mut swimmers).await;
+    let own_vote = site.newest(&site.swimmers).await;
+    site.act(
+        &mut hikers[0],
+        &at(&site.venture, "books/close"),
+        "review",
+        &[],
+    )
+    .await;
+    site.pass_jointly(&mut hikers, &mut swimmers).await;
+
+    let sue = &mut swimmers[1];
+    sue.open("/")
+        .await
+        .shows(200, "Summer Committee has ended")
+        .lacks("private or erased");
+    sue.open(&own_vote)
+        .await
+        .shows(200, "A barbecue")
+        .shows(200, "With all partners (1)")
+        .lacks("private or erased");
+    sue.open(&joint)
+        .await
+        .shows(200, "Any tofu?")
+        .shows(200, "now Hikers and Swimmers, can read this")
+        .send("post", &[("words", "Thank you all")])
+        .await;
+    sue.open(&format!("/groups/{}", site.venture))
+        .await
+        .shows(200, "has ended")
+        .lacks("New proposal");
+    hikers[1].open(&joint).await.shows(200, "Thank you all");
+    site.signed_in("Zed")
+        .await
+        .open(&joint)
+        .await
+        .lacks("Any tofu?");
+}

@@ -9,11 +9,14 @@ use super::store::Posts;
 use crate::context::Context;
 use crate::error::Error;
 use crate::group_names::founded_at;
-use crate::membership::{Membership, has_partners};
+use crate::membership::{Membership, has_partners, last_membership};
 
+/// The last partners of a closed joint group keep its discussion, for example to arrange their refunds.
 fn member<'a>(cx: Context<'a>, group: &Group) -> Result<Membership<'a>, Error> {
     let code = cx.caller.wallet().map_or("signed-out", |_| "not-a-member");
-    cx.membership_in(group).map_err(|_| Error::forbidden(code))
+    let after_closing = || last_membership(cx.model, cx.caller.wallet()?, group.address());
+    let found = cx.membership_in(group).ok().or_else(after_closing);
+    found.ok_or_else(|| Error::forbidden(code))
 }
 
 /// Identifies the caller in a group's discussion. A member of several partners always takes part through the same one.
@@ -82,7 +85,7 @@ impl Post {
             seat_since: anchors::seat_since(member.home, seat),
             opening: anchors::opening(group, thread),
             home,
-            joint_since: match has_partners(group) {
+            joint_since: match has_partners(group) || !member.is_direct() {
                 true => founded_at(group).cast_signed(),
                 false => 0,
             },

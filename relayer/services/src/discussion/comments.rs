@@ -14,7 +14,7 @@ use super::store::Posts;
 use crate::context::Context;
 use crate::error::Error;
 use crate::group_names::label;
-use crate::membership::{group_in_seat, has_joined};
+use crate::membership::{group_in_seat, has_joined, stayed_to_the_end};
 
 /// The longest comment, in bytes.
 pub const MAX_COMMENT: usize = 4_000;
@@ -25,7 +25,15 @@ const MAX_NAMED: usize = 6;
 pub fn readers(cx: Context<'_>, group: &Group) -> String {
     let words = cx.words;
     let name = words.foreign(group.name());
-    let seats = Vec::from_iter(group.state.seats.held().filter(|seat| has_joined(seat)));
+    let mut seats = Vec::from_iter(
+        group
+            .state
+            .seats
+            .all()
+            .iter()
+            .filter(|seat| has_joined(seat)),
+    );
+    seats.retain(|seat| seat.left_at.is_none() || stayed_to_the_end(group, seat));
     let partners = match seats.len() {
         0 => return say!(words, "readers-own", group = name),
         1..=MAX_NAMED => words.list(

@@ -5,12 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use folkmoot_api::msg::{LinkState, SeatView};
 use folkmoot_journal::{Group, Model};
 
-use crate::membership::{all_memberships, has_joined, joint_groups_of};
+use crate::membership::{all_memberships, has_joined, joint_groups_of, stayed_to_the_end};
 
 #[derive(Default)]
 pub(super) struct Access<'m> {
     pub(super) current: BTreeSet<&'m str>,
-    /// The joint groups that the member's groups were part of, each with the Unix time at which that ended.
+    /// The joint groups that the member's groups were part of, each with the Unix time at which that ended. One that
+    /// has closed is also in `current`.
     pub(super) former: BTreeMap<&'m str, u64>,
 }
 
@@ -31,9 +32,6 @@ impl<'m> Access<'m> {
                 }
             }
         }
-        access
-            .former
-            .retain(|group, _| !access.current.contains(group));
         access
     }
 
@@ -71,12 +69,6 @@ fn is_invited_to_form(joint: &Group, seat: &SeatView) -> bool {
     seat.left_at.is_none()
         && joint.proposals().next().is_none()
         && seats.all(|other| other.link.is_some())
-}
-
-/// A joint group that has closed gets nothing new, so its last partners go on reading it.
-fn stayed_to_the_end(joint: &Group, seat: &SeatView) -> bool {
-    let mut seats = joint.state.seats.all().iter();
-    has_joined(seat) && seats.all(|other| other.left_at.is_some() && other.left_at <= seat.left_at)
 }
 
 /// Returns when a partner last left a joint group, even if it has been invited again.

@@ -46,7 +46,8 @@ impl Readable {
     #[must_use]
     pub fn including_former(&self) -> Self {
         let mut all = self.clone();
-        all.current.extend(self.former.clone());
+        all.current = self.former.clone();
+        all.current.extend(self.current.clone());
         all
     }
 }

@@ -301,6 +301,7 @@ home-updates = Updates
 update-result = Result of { $title }: { $outcome }
 update-failed = { $title } passed, but couldn't be carried out
 update-debt = { $payer } owes { $payee } { $amount }
+joint-group-ended = { $group } has ended
 update-departure = { $partner } is no longer a partner in { $group }
 update-concern = { $group } raised a concern about { $title }
 update-draft = New draft: { $title }

@@ -301,6 +301,7 @@ home-updates = Novedades
 update-result = Resultado de { $title }: { $outcome }
 update-failed = { $title } se aprobó, pero no se pudo llevar a cabo
 update-debt = { $payer } debe { $amount } a { $payee }
+joint-group-ended = { $group } ha terminado
 update-departure = { $partner } ya no forma parte de { $group }
 update-concern = { $group } planteó una inquietud sobre { $title }
 update-draft = Nuevo borrador: { $title }

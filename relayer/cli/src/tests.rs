@@ -202,6 +202,11 @@ fn every_action_has_a_command() {
             "propose GROUP --title T --become-house GROUP@3d",
         ),
         ("end_review", "propose GROUP --title T --end-review GROUP"),
+        ("pay_share", "books pay-share GROUP GROUP"),
+        ("start_books", "books start GROUP --account-holder GROUP"),
+        ("request_shares", "books ask GROUP 300 USD"),
+        ("confirm_entry", "books confirm GROUP Tickets"),
+        ("close_venture", "books close GROUP"),
         (
             "answer_concern",
             "concern answer GROUP 3 --house GROUP --seat 2 --text T",
@@ -260,6 +265,11 @@ fn every_message_has_a_command() {
         ("pay_claim", "treasury pay GROUP 3 ustake"),
         ("name_pay_out", "treasury pay-out GROUP GROUP"),
         ("keep_pay_out", "treasury pay-out GROUP --keep"),
+        (
+            "set_venture_terms",
+            "venture accept GROUP https://example.org/partner/3f9c",
+        ),
+        ("joint_entry", "books record GROUP 5 EUR Tickets"),
         ("call_off_venture", "group call-off GROUP"),
         ("wind_up", "group wind-up GROUP"),
         ("take_back", "treasury take-back GROUP GROUP 5ustake"),
@@ -323,6 +333,9 @@ fn every_message_has_a_command() {
         "drop_notice",
         "hear_house",
         "take_answer",
+        "partner_entry",
+        "promise_share",
+        "return_share",
     ];
     parse(commands.map(|(_, line)| line));
     let schema = include_str!("../../../schema/group/execute.json");

@@ -139,7 +139,7 @@ impl Message<'_> {
                 .data
                 .extend(proposal.map(|id| ("proposal".to_owned(), id.to_owned())));
         }
-        if let Some((name @ Movement::SHARE_SETTLED, settled)) = before().nth(1)
+        if let Some((name @ Movement::PARTNER_SETTLED, settled)) = before().nth(1)
             && settled.attribute("group") == Some(to)
             && settled.attribute("amount") == self.emitted[index].attribute("coins")
         {

@@ -39,7 +39,7 @@ pub enum VentureEvent<'a> {
         reference: &'a str,
     },
     /// A former partner is owed this amount. Unless it is 0, `coins_paid` follows.
-    ShareSettled { group: &'a str, amount: &'a Coin },
+    PartnerSettled { group: &'a str, amount: &'a Coin },
     /// The account holder has left, and must transfer the balance to its successor.
     AccountHolderChanged {
         from: &'a str,

@@ -137,7 +137,7 @@ pub(super) fn pay_back(
     group: &str,
     amount: Coin,
 ) -> Result<Response, ContractError> {
-    let response = response.add_event(VentureEvent::ShareSettled {
+    let response = response.add_event(VentureEvent::PartnerSettled {
         group,
         amount: &amount,
     });

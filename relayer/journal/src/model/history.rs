@@ -187,7 +187,7 @@ impl Movement {
     pub const UNEXPLAINED: &str = "unexplained";
     /// The cause of a joint group's payment to a former partner. Internal.
     #[doc(hidden)]
-    pub const SHARE_SETTLED: &str = "share_settled";
+    pub const PARTNER_SETTLED: &str = "partner_settled";
     /// The cause of a cancelled share's return. `other` is the joint group's address, `/` and the share's reference. Internal.
     #[doc(hidden)]
     pub const SHARE_RETURNED: &str = "share_returned";

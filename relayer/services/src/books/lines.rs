@@ -101,7 +101,7 @@ pub(super) fn payment<'a>(
         let proposal = line.movement.proposal.and_then(|id| group.proposal(id));
         line.party = Some(quoted(cx, payee));
         line.description = match line.movement.cause.as_str() {
-            Movement::SHARE_SETTLED => Some(say!(cx.words, "books-refund")),
+            Movement::PARTNER_SETTLED => Some(say!(cx.words, "books-refund")),
             _ => proposal.map(|proposal| cx.resolver().shown(&proposal.view.title)),
         };
     }

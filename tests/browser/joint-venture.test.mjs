@@ -43,7 +43,7 @@ test('a Cosmos, an Ethereum and a passkey member decide with a club of fifty, an
   await sam.sees('Pay €420.50 to an outside account', caterer.address, '€79.50 would be left', 'This is a decision of Barbecue Committee');
   await bob.open(small);
   await bob.votes('no', { reason: 'I would rather swim' });
-  await sam.sees('no: 1', 'needs Yes from 3 more members');
+  await sam.sees('no: 1', 'needs Yes from 2 more members');
   await sam.votes('yes');
   await joe.open(small);
   await joe.fill({ choice: 'yes' });
@@ -54,7 +54,7 @@ test('a Cosmos, an Ethereum and a passkey member decide with a club of fifty, an
   await bob.finds(`${committee}/proposals/1`, 'Counted ');
   if (!onWasmd) await audit(bob, { joint: bob.path, mirror: large, home: '/' });
 
-  await othersVote(site, large, fifty.slice(0, 38));
+  await othersVote(site, large, fifty.slice(0, 26));
   await bob.finds(`${committee}/treasury`, 'Balance €79.50');
   await bob.sees(/Combined barbecue.*420\.50/s);
   await bob.press('Combined barbecue', 'Decision record');

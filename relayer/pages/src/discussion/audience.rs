@@ -48,7 +48,7 @@ fn levels<'a>(
 ) -> Vec<(&'a Group, &'a Proposal)> {
     let mut levels = Vec::from_iter(req.model.original(group, proposal));
     levels.retain(|(joint, original)| {
-        !original.asks.is_empty() && author_in(req.services(), joint).is_ok()
+        original.view.group_electorate.seats > 0 && author_in(req.services(), joint).is_ok()
     });
     let own = req.memberships();
     let mut next = 0;

@@ -42,6 +42,7 @@ struct Screen<'a> {
     documents: Vec<Text>,
     feeds: [Link; 2],
     collaboration: Collaboration,
+    has_closed: bool,
 }
 
 /// A headline figure, which links to its page.
@@ -86,6 +87,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     page.screen(&Screen {
         req,
         collaboration,
+        has_closed: has_closed(group),
         path: paths::group(group.address()),
         address: group.address(),
         identity: group_names::full_label(words, group),

@@ -12,7 +12,7 @@ pub const MNEMONIC: &str = "abandon abandon abandon abandon abandon abandon aban
     abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon art";
 
 /// The number of funded accounts, not counting the validators'.
-pub(crate) const COUNT: usize = 150;
+pub(crate) const COUNT: usize = 200;
 
 /// The HD account index of the first validator. The gap lets the number of funded accounts change.
 pub(crate) const FIRST_VALIDATOR: usize = 1000;

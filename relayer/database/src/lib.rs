@@ -8,6 +8,8 @@
 mod database;
 mod dialect;
 mod error;
+#[doc(hidden)]
+pub mod internal;
 mod lock;
 mod pooler_check;
 mod schema;

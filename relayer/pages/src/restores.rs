@@ -3,19 +3,18 @@
 use std::ops::Range;
 use std::path::Path;
 
+use folkmoot_database::internal::from_row;
 use folkmoot_database::{Source, execute};
 
 use crate::database::{Database, DatabaseError, Flag};
 
-#[derive(sqlx::FromRow)]
 pub(crate) struct Restore {
-    #[sqlx(try_from = "i64")]
     pub(crate) backup_at: u64,
-    #[sqlx(try_from = "i64")]
     pub(crate) restored_at: u64,
-    #[sqlx(try_from = "Flag")]
     pub(crate) has_chain: bool,
 }
+
+from_row!(Restore { backup_at as i64, restored_at as i64, has_chain as Flag });
 
 /// Prepares a restored copy of the web app's database, before the web app opens it. `lost` runs from the backup to the
 /// restore, in Unix seconds. `has_chain` means that the chain was restored too.

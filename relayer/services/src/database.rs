@@ -2,12 +2,45 @@
 
 pub use folkmoot_database::Database;
 use folkmoot_database::Schema;
+use folkmoot_database::internal::migrations;
+use sqlx::any::{AnyTypeInfo, AnyValueRef};
+use sqlx::error::BoxDynError;
+use sqlx::{Any, Decode, Type};
 
 /// Returns the web app's tables and migrations.
 pub fn schema() -> Schema {
     Schema {
-        sqlite: sqlx::migrate!(),
-        postgres: sqlx::migrate!("./migrations/postgres"),
+        sqlite: migrations!(
+            "migrations",
+            [
+                "0001_pages.sql",
+                "0002_groups_asked_for.sql",
+                "0003_files_and_polls.sql",
+                "0004_mail_under_way.sql",
+                "0005_restores.sql",
+                "0006_anchors.sql",
+                "0007_sessions.sql",
+                "0008_tokens.sql",
+                "0009_inbox_and_logos.sql",
+                "0010_register_and_books.sql",
+                "0011_comment_search.sql",
+                "0012_founder_links.sql",
+                "0013_venture_plans.sql",
+                "0014_joint_discussion.sql"
+            ]
+        ),
+        postgres: migrations!(
+            "migrations/postgres",
+            [
+                "0001_pages.sql",
+                "0002_inbox_and_logos.sql",
+                "0003_register_and_books.sql",
+                "0004_comment_search.sql",
+                "0005_founder_links.sql",
+                "0006_venture_plans.sql",
+                "0007_joint_discussion.sql"
+            ]
+        ),
         // Deleted text is overwritten. A write-ahead log would retain it.
         pragmas: "PRAGMA journal_mode = DELETE; PRAGMA secure_delete = ON",
         lock_table: "restores",
@@ -39,9 +72,23 @@ pub fn insert_rows(
 }
 
 /// A boolean column. SQLite has no such type, so it is an integer in both databases.
-#[derive(sqlx::Type)]
-#[sqlx(transparent, no_pg_array)]
 pub struct Flag(i64);
+
+impl Type<Any> for Flag {
+    fn type_info() -> AnyTypeInfo {
+        <i64 as Type<Any>>::type_info()
+    }
+
+    fn compatible(stored: &AnyTypeInfo) -> bool {
+        <i64 as Type<Any>>::compatible(stored)
+    }
+}
+
+impl<'r> Decode<'r, Any> for Flag {
+    fn decode(value: AnyValueRef<'r>) -> Result<Self, BoxDynError> {
+        <i64 as Decode<Any>>::decode(value).map(Self)
+    }
+}
 
 impl From<Flag> for bool {
     fn from(Flag(number): Flag) -> Self {

@@ -1,5 +1,6 @@
 //! Connection pools, migrations and bookmarks.
 
+use folkmoot_database::internal::migrations;
 use folkmoot_database::{Dialect, Schema};
 use folkmoot_journal::Location;
 use prometheus_client::metrics::counter::Counter;
@@ -42,11 +43,45 @@ pub(crate) struct Database {
 
 /// Returns the commons' tables and migrations.
 pub fn schema() -> Schema {
-    let mut sqlite = sqlx::migrate!("./migrations/sqlite");
+    let mut sqlite = migrations!(
+        "migrations/sqlite",
+        [
+            "0001_log.down.sql",
+            "0001_log.up.sql",
+            "0002_read_models.down.sql",
+            "0002_read_models.up.sql",
+            "0004_ids_in_memory.down.sql",
+            "0004_ids_in_memory.up.sql",
+            "0005_sessions.down.sql",
+            "0005_sessions.up.sql",
+            "0006_archive.down.sql",
+            "0006_archive.up.sql",
+            "0007_disputes.down.sql",
+            "0007_disputes.up.sql"
+        ]
+    );
     sqlite.dangerous_set_table_name("commons_migrations");
     Schema {
         sqlite,
-        postgres: sqlx::migrate!("./migrations/postgres"),
+        postgres: migrations!(
+            "migrations/postgres",
+            [
+                "0001_log.down.sql",
+                "0001_log.up.sql",
+                "0002_read_models.down.sql",
+                "0002_read_models.up.sql",
+                "0003_roles.down.sql",
+                "0003_roles.up.sql",
+                "0004_ids_in_memory.down.sql",
+                "0004_ids_in_memory.up.sql",
+                "0005_sessions.down.sql",
+                "0005_sessions.up.sql",
+                "0006_archive.down.sql",
+                "0006_archive.up.sql",
+                "0007_disputes.down.sql",
+                "0007_disputes.up.sql"
+            ]
+        ),
         pragmas: PRAGMAS,
         lock_table: "log",
     }

@@ -414,11 +414,11 @@ async fn the_journal_migrates_down_and_up_and_is_rebuilt_from_the_chain() {
     let (mut db, migrator) = match &cluster.hub(0).settings.journal {
         Location::Postgres(_) => (
             cluster.database(0).await,
-            sqlx::migrate!("../journal/migrations/postgres"),
+            folkmoot_journal::schema().postgres,
         ),
         Location::Sqlite(path) => (
             connect(&format!("sqlite://{}", path.display())).await,
-            sqlx::migrate!("../journal/migrations/sqlite"),
+            folkmoot_journal::schema().sqlite,
         ),
     };
     let votes = "events WHERE body LIKE '%vote_cast%'";

@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use async_trait::async_trait;
+use folkmoot_database::internal::migrations;
 use folkmoot_database::{Database, Schema, Source};
 use serde_json::json;
 use sqlx::{AnyConnection, AssertSqlSafe};
@@ -17,8 +18,14 @@ const BATCH_SIZE: usize = 250;
 /// Returns the journal's tables and migrations.
 pub fn schema() -> Schema {
     Schema {
-        sqlite: sqlx::migrate!("./migrations/sqlite"),
-        postgres: sqlx::migrate!("./migrations/postgres"),
+        sqlite: migrations!(
+            "migrations/sqlite",
+            ["0001_journal.down.sql", "0001_journal.up.sql"]
+        ),
+        postgres: migrations!(
+            "migrations/postgres",
+            ["0001_journal.down.sql", "0001_journal.up.sql"]
+        ),
         pragmas: "PRAGMA busy_timeout = 10000; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL",
         lock_table: "cursor",
     }

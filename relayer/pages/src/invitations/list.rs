@@ -6,23 +6,22 @@ use folkmoot_api::action::Action;
 use folkmoot_api::invitation::Batch;
 use folkmoot_api::limits::BATCH_SECONDS;
 use folkmoot_api::msg::Standing;
+use folkmoot_database::internal::from_row;
 use folkmoot_journal::{Group, Model};
 use folkmoot_rules::SeatId;
 use folkmoot_services::founding::{FOUNDER_LIST, founder_email};
 pub(crate) use folkmoot_services::founding::{NewList, Person};
-use sqlx::{AnyConnection, FromRow};
+use sqlx::AnyConnection;
 
 use crate::database::Database;
 use crate::register::{Reference, add_texts};
 
 /// A person on a stored list.
-#[derive(Clone, FromRow)]
+#[derive(Clone)]
 pub(crate) struct Invitee {
-    #[sqlx(rename = "grp")]
     pub(super) group: String,
     pub(super) list: String,
     /// The index of their invitation in its batch.
-    #[sqlx(try_from = "i64")]
     pub(super) place: u32,
     pub(crate) token: String,
     /// As the chain has it, or will.
@@ -33,6 +32,18 @@ pub(crate) struct Invitee {
     pub(super) delivery: String,
     pub(super) delivered_key: String,
 }
+
+from_row!(Invitee {
+    group = "grp",
+    list,
+    place as i64,
+    token,
+    name,
+    standing,
+    email,
+    delivery,
+    delivered_key,
+});
 
 impl Invitee {
     pub(super) fn standing(&self) -> Standing {

@@ -3,11 +3,11 @@
 use askama::Template;
 use axum::http::StatusCode;
 use folkmoot_api::msg::Standing;
+use folkmoot_database::internal::from_row;
 use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
 use folkmoot_words::say;
 use serde::{Deserialize, Serialize};
-use sqlx::FromRow;
 
 use super::Person;
 use crate::error::Refusal;
@@ -31,12 +31,13 @@ impl Expiring for Asked {
     const LIFETIME: Seconds = Seconds::days(1);
 }
 
-#[derive(FromRow)]
 pub(crate) struct JoinRequest {
     pub(crate) id: String,
     pub(super) name: String,
     pub(super) email: String,
 }
+
+from_row!(JoinRequest { id, name, email });
 
 impl From<JoinRequest> for Person {
     fn from(JoinRequest { name, email, .. }: JoinRequest) -> Self {

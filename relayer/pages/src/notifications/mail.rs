@@ -1,13 +1,14 @@
 //! Mail subscriptions: subscribing with a confirmation link, unsubscribing, and composing a message to a subscriber.
 
 use axum::http::StatusCode;
+use folkmoot_database::internal::from_row;
 use folkmoot_rules::Seconds;
 use folkmoot_services::founding::extend_subscription;
 use folkmoot_words::{Language, TimeZone, Words, say};
 use lettre::Message;
 use lettre::message::header::{HeaderName, HeaderValue};
 use lettre::message::{MessageBuilder, SinglePart};
-use sqlx::{AssertSqlSafe, FromRow};
+use sqlx::AssertSqlSafe;
 
 use super::smtp::{Failure, public_address};
 use crate::database::Flag;
@@ -19,19 +20,28 @@ pub(super) const DAY: u64 = Seconds::days(1).0;
 /// The most confirmation mails that one wallet can request per day.
 const MAX_CONFIRMATIONS: u32 = 3;
 
-#[derive(FromRow)]
 pub(super) struct Subscription {
     pub(super) token: String,
     pub(super) wallet: String,
     pub(super) address: String,
     pub(super) language: String,
     pub(super) zone: String,
-    #[sqlx(try_from = "Flag")]
     pub(super) is_digest: bool,
     pub(super) since: Option<i64>,
     /// See [`groups_of`](super::groups_of).
     pub(super) groups: String,
 }
+
+from_row!(Subscription {
+    token,
+    wallet,
+    address,
+    language,
+    zone,
+    is_digest as Flag,
+    since,
+    groups,
+});
 
 impl Subscription {
     pub(super) fn words(&self) -> Words {

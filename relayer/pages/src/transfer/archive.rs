@@ -1,5 +1,6 @@
 //! The file that holds one group's off-chain data, and how it is read from and written to the database.
 
+use folkmoot_database::internal::from_row;
 use folkmoot_journal::Group;
 use serde::{Deserialize, Serialize};
 use sqlx::any::AnyRow;
@@ -30,7 +31,7 @@ pub(super) struct Archive {
     pub(super) discussion: ArchivedDiscussion,
 }
 
-#[derive(FromRow, Serialize, Deserialize)]
+#[derive(Serialize, Deserialize)]
 pub(super) struct TextRow {
     pub(super) hash: String,
     pub(super) kind: String,
@@ -40,10 +41,18 @@ pub(super) struct TextRow {
     at: i64,
 }
 
-#[derive(FromRow, Serialize, Deserialize)]
+from_row!(TextRow {
+    hash,
+    kind,
+    salt,
+    body,
+    seat,
+    at
+});
+
+#[derive(Serialize, Deserialize)]
 pub(super) struct InviteeRow {
     pub(super) list: String,
-    #[sqlx(try_from = "i64")]
     pub(super) place: u32,
     pub(super) name: String,
     standing: String,
@@ -51,13 +60,22 @@ pub(super) struct InviteeRow {
     keep_until: i64,
 }
 
-#[derive(FromRow, Serialize, Deserialize)]
+from_row!(InviteeRow { list, place as i64, name, standing, email, keep_until });
+
+#[derive(Serialize, Deserialize)]
 struct PaymentRow {
     payment: String,
     reference: String,
     seat: i64,
     at: i64,
 }
+
+from_row!(PaymentRow {
+    payment,
+    reference,
+    seat,
+    at
+});
 
 /// Whether this site has a register or a discussion for the group. An empty register counts only beside erased posts,
 /// which a second import would bring back.

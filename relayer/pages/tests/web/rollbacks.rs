@@ -334,7 +334,8 @@ async fn posts_from_before_the_migration_stay_and_then_do_not_move_either() {
         .filename(file)
         .create_if_missing(true);
     let db = SqlitePool::connect_with(options).await.unwrap();
-    sqlx::migrate!("../services/migrations")
+    folkmoot_services::database::schema()
+        .sqlite
         .run_to(4, &db)
         .await
         .unwrap();

@@ -2,23 +2,24 @@
 
 use std::collections::{HashMap, HashSet};
 
+use folkmoot_database::internal::from_row;
 use folkmoot_rules::SeatId;
 use serde_json::Value;
-use sqlx::{AnyConnection, AssertSqlSafe, FromRow};
+use sqlx::{AnyConnection, AssertSqlSafe};
 
 use crate::database::Database;
 use crate::register::Reference;
 
 /// A treasurer's mark that a payment has been made.
-#[derive(FromRow)]
 pub(super) struct Made {
     /// The payment's key.
     pub(super) payment: String,
     /// The bank's reference for the transfer.
     pub(super) reference: String,
-    #[sqlx(try_from = "i64")]
     pub(super) at: u64,
 }
+
+from_row!(Made { payment, reference, at as i64 });
 
 /// Returns a group's marks, by the payment's key.
 pub(super) async fn made(db: &Database, group: &str) -> sqlx::Result<HashMap<String, Made>> {

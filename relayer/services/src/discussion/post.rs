@@ -1,9 +1,9 @@
 //! A stored post, and its author.
 
+use folkmoot_database::internal::from_row;
 use folkmoot_journal::{Group, Model};
 use folkmoot_rules::SeatId;
 use serde::{Deserialize, Serialize};
-use sqlx::FromRow;
 
 use super::anchors;
 use crate::group_names::founded_at;
@@ -76,20 +76,16 @@ impl TryFrom<String> for Kind {
 }
 
 /// Its JSON form is part of the format of a group's archive.
-#[derive(Clone, FromRow, Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 pub struct Post {
     pub id: i64,
-    #[sqlx(rename = "grp")]
     pub group: String,
     pub thread: String,
-    #[sqlx(try_from = "i64")]
     pub seat: u32,
     pub wallet: String,
-    #[sqlx(try_from = "i64")]
     pub at: u64,
     pub text: String,
     pub details: String,
-    #[sqlx(try_from = "String")]
     pub kind: Kind,
     /// See [`anchors::seat_since`].
     pub seat_since: i64,
@@ -102,6 +98,22 @@ pub struct Post {
     #[serde(default, skip_serializing_if = "is_zero")]
     pub joint_since: i64,
 }
+
+from_row!(Post {
+    id,
+    group = "grp",
+    thread,
+    seat as i64,
+    wallet,
+    at as i64,
+    text,
+    details,
+    kind as String,
+    seat_since,
+    opening,
+    home,
+    joint_since,
+});
 
 const fn is_zero(number: &i64) -> bool {
     *number == 0

@@ -1,9 +1,10 @@
 //! The SQL for posts, files and poll answers.
 
+use folkmoot_database::internal::from_row;
 use folkmoot_journal::{Group, Model};
 use folkmoot_rules::SeatId;
 use serde_json::json;
-use sqlx::{AnyConnection, AnyExecutor, AssertSqlSafe, FromRow};
+use sqlx::{AnyConnection, AnyExecutor, AssertSqlSafe};
 
 use super::anchors;
 use super::post::{Author, Post};
@@ -17,18 +18,16 @@ const MAX_POSTS_PER_DAY: i64 = 100;
 pub const REPEAT_SECONDS: i64 = 600;
 
 /// The storage that a group's files use.
-#[derive(FromRow)]
 pub struct FileUsage {
     /// The number of files from this seat in this thread.
-    #[sqlx(try_from = "i64")]
     pub in_thread: u64,
     /// The size of this seat's files, in bytes.
-    #[sqlx(try_from = "i64")]
     pub of_seat: u64,
     /// The size of all the group's files, in bytes.
-    #[sqlx(try_from = "i64")]
     pub of_group: u64,
 }
+
+from_row!(FileUsage { in_thread as i64, of_seat as i64, of_group as i64 });
 
 #[derive(Default)]
 pub struct PollAnswer {

@@ -2,7 +2,8 @@
 //!
 //! Only a hash of a link's secret is stored. Times are the server's wall clock, in Unix seconds.
 
-use sqlx::{AnyConnection, FromRow};
+use folkmoot_database::internal::from_row;
+use sqlx::AnyConnection;
 
 use crate::database::Database;
 use crate::error::Error;
@@ -17,18 +18,18 @@ pub const PARTNERS: &str = "partners";
 
 const ID_DIGITS: usize = 10;
 
-#[derive(Debug, FromRow)]
+#[derive(Debug)]
 pub struct Link {
     pub hash: String,
     pub label: String,
-    #[sqlx(try_from = "i64")]
     pub expires_at: u64,
     /// The key that last presented the link to the REST API, or that used it.
     pub wallet: String,
     /// The group that was created with the link. Empty while the link is unused.
-    #[sqlx(rename = "grp")]
     pub group: String,
 }
+
+from_row!(Link { hash, label, expires_at as i64, wallet, group = "grp" });
 
 impl Link {
     pub fn is_usable(&self, now: u64) -> bool {

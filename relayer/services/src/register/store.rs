@@ -2,17 +2,16 @@
 
 use std::sync::Arc;
 
-use sqlx::{AnyConnection, FromRow};
+use folkmoot_database::internal::from_row;
+use sqlx::AnyConnection;
 
 use super::{Privacy, PrivateText, Reference, Register, StoredText, TextKind};
 use crate::database::{Database, ROWS_PER_INSERT, insert_rows};
 
 /// A group's settings on this site.
-#[derive(Debug, Clone, Default, FromRow)]
+#[derive(Debug, Clone, Default)]
 pub struct Profile {
-    #[sqlx(rename = "grp")]
     pub group: String,
-    #[sqlx(try_from = "String")]
     pub privacy: Privacy,
     /// The currency of its books. Empty if it chose none.
     pub currency: String,
@@ -22,6 +21,8 @@ pub struct Profile {
     pub request_token: String,
     pub version: i64,
 }
+
+from_row!(Profile { group = "grp", privacy as String, currency, purpose, request_token, version });
 
 /// Stores texts, and raises the group's version even if there are none. A text that is already stored is skipped.
 pub async fn add_texts(

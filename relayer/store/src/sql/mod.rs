@@ -14,6 +14,7 @@ mod skip;
 use std::path::Path;
 
 use async_trait::async_trait;
+use folkmoot_database::internal::migrations;
 use folkmoot_database::{AdvisoryLock, Database, Schema, Source, Transaction};
 
 use crate::{
@@ -31,8 +32,21 @@ const LOCK_TABLE: &str = "chain";
 /// Returns the store's tables and migrations.
 pub fn schema() -> Schema {
     Schema {
-        sqlite: sqlx::migrate!("./migrations/sqlite"),
-        postgres: sqlx::migrate!("./migrations/postgres"),
+        sqlite: migrations!(
+            "migrations/sqlite",
+            [
+                "0001_start.sql",
+                "0002_paid_failures.sql",
+                "0003_upkeep.sql",
+                "0004_payments.sql",
+                "0005_last_hash.sql",
+                "0006_orders.sql",
+                "0007_skipped_duties.sql",
+                "0008_groups.sql",
+                "0009_shared_transactions.sql"
+            ]
+        ),
+        postgres: migrations!("migrations/postgres", ["0001_relayer.sql"]),
         pragmas: PRAGMAS,
         lock_table: LOCK_TABLE,
     }

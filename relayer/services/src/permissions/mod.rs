@@ -1,0 +1,37 @@
+//! Decides who may do what with a group's private data.
+//!
+//! Every service starts with [`Context::require`], and a page asks [`Context::may`] whether to offer a form. Both read
+//! the one table in `table.rs`. The contract still checks every signed message by the group's own rules.
+
+mod role;
+mod table;
+
+use folkmoot_journal::Group;
+pub use role::{Office, Role};
+pub use table::{Operation, Permission};
+
+use crate::context::Context;
+use crate::error::Error;
+
+impl Context<'_> {
+    /// Refuses the caller, with the reason, unless the table lets them perform an operation in a group.
+    pub fn require(self, group: &Group, operation: Operation) -> Result<(), Error> {
+        let permission = operation.permission();
+        let role = Role::of(self, group, permission.office);
+        if permission.roles.contains(&role) {
+            return Ok(());
+        }
+        Err(match (role, permission.office) {
+            (Role::Visitor | Role::Invited | Role::Former, _) => Error::members_only(),
+            (Role::Frozen, _) => Error::forbidden("account-frozen"),
+            (_, Some(Office::Treasurer)) => Error::forbidden("treasurer-only"),
+            (_, Some(Office::Secretary)) => Error::forbidden("secretary-only"),
+            (Role::Observer, None) => Error::forbidden("voting-members-only"),
+            (_, None) => Error::forbidden("own-members-only"),
+        })
+    }
+
+    pub fn may(self, group: &Group, operation: Operation) -> bool {
+        self.require(group, operation).is_ok()
+    }
+}

@@ -1,0 +1,128 @@
+//! Works out how the caller relates to a group.
+
+use folkmoot_api::books::TREASURER_ROLE;
+use folkmoot_api::invitation::MEMBERSHIP_ROLE;
+use folkmoot_api::msg::SeatView;
+use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+
+use crate::context::Context;
+use crate::membership::{last_membership, memberships, offers_to};
+
+/// The preset role that keeps the register.
+const SECRETARY_ROLE: &str = "secretary";
+
+/// A column of the permission table. A caller has exactly one role for each operation.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Role {
+    /// Signed out, or signed in with a key that the group doesn't know.
+    Visitor,
+    /// A member of a group that has been offered a seat. A person's invitation link gives no more than this.
+    Invited,
+    /// A member without a vote: an observer or a contributor.
+    Observer,
+    Member,
+    /// A member who holds the [`Office`] that the operation needs.
+    Officer,
+    /// A member of one of a joint group's partners, at any depth.
+    PartnersMember,
+    /// A member whose account is being recovered, so that the key may be a thief's.
+    Frozen,
+    Former,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Office {
+    /// The treasurer, or any core member while there is none.
+    Treasurer,
+    /// The secretary or a membership officer. While there is neither, the latest inviter who is still a member, or else
+    /// any core member.
+    Secretary,
+}
+
+impl Role {
+    pub const ALL: [Self; 8] = [
+        Self::Visitor,
+        Self::Invited,
+        Self::Observer,
+        Self::Member,
+        Self::Officer,
+        Self::PartnersMember,
+        Self::Frozen,
+        Self::Former,
+    ];
+
+    pub fn of(cx: Context<'_>, group: &Group, office: Option<Office>) -> Self {
+        let Some(wallet) = cx.caller.wallet() else {
+            return Self::Visitor;
+        };
+        if let Some(seat) = group.state.seats.of(wallet) {
+            return Self::of_seat(group, seat, office, cx.now());
+        }
+        let address = group.address();
+        let through_partner = memberships(cx.chain, wallet, address).into_iter().next();
+        if through_partner.is_some() || last_membership(cx.chain, wallet, address).is_some() {
+            return Self::PartnersMember;
+        }
+        if group.state.seats.last_of(wallet).is_some() {
+            return Self::Former;
+        }
+        match is_invited(cx, wallet, address) {
+            true => Self::Invited,
+            false => Self::Visitor,
+        }
+    }
+
+    /// Returns the role of a current member.
+    pub fn of_seat(group: &Group, seat: &SeatView, office: Option<Office>, now: u64) -> Self {
+        if group.is_frozen(seat.seat, now) {
+            Self::Frozen
+        } else if office.is_some_and(|office| office.is_held_by(group, seat, now)) {
+            Self::Officer
+        } else if seat.standing.is_core() {
+            Self::Member
+        } else {
+            Self::Observer
+        }
+    }
+}
+
+fn is_invited(cx: Context<'_>, wallet: &str, joint: &str) -> bool {
+    let mut own_groups = cx.chain.seats_of(wallet);
+    own_groups.any(|(own, seat)| {
+        let offers = offers_to(cx.chain, own.address());
+        seat.left_at.is_none() && offers.iter().any(|(group, _)| group.address() == joint)
+    })
+}
+
+impl Office {
+    pub fn is_held_by(self, group: &Group, seat: &SeatView, now: u64) -> bool {
+        let holders = self.holders(group, now);
+        match holders.is_empty() {
+            true => seat.standing.is_core(),
+            false => holders.contains(&seat.seat),
+        }
+    }
+
+    /// Returns the members who hold the office by name. If there are none, every core member holds it.
+    pub fn holders(self, group: &Group, now: u64) -> Vec<SeatId> {
+        match self {
+            Self::Treasurer => group.holders_of(TREASURER_ROLE, now),
+            Self::Secretary => {
+                let mut holders = group.holders_of(SECRETARY_ROLE, now);
+                holders.extend(group.holders_of(MEMBERSHIP_ROLE, now));
+                if holders.is_empty() {
+                    holders.extend(latest_inviter(group));
+                }
+                holders
+            }
+        }
+    }
+}
+
+/// Returns who issued the latest list of invitations, unless they have left.
+fn latest_inviter(group: &Group) -> Option<SeatId> {
+    let inviter = group.batches().last()?.spec.inviter;
+    let seat = group.state.seats.get(inviter)?;
+    seat.left_at.is_none().then_some(inviter)
+}

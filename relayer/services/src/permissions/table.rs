@@ -1,0 +1,73 @@
+//! The table of who may perform each operation in a members-only group.
+
+use super::role::Role::{Frozen, Member, Observer, Officer, PartnersMember};
+use super::role::{Office, Role};
+
+/// A row of the table.
+#[derive(Debug, Clone, Copy)]
+pub struct Permission {
+    pub roles: &'static [Role],
+    /// The office that makes a member an [`Role::Officer`] for this operation.
+    pub office: Option<Office>,
+}
+
+/// The group's own members, and those of its partners.
+const ALL_MEMBERS: Permission = anyone_of(&[Observer, Member, Officer, PartnersMember, Frozen]);
+const OWN_MEMBERS: Permission = anyone_of(&[Observer, Member, Officer, Frozen]);
+const TREASURER: Permission = only(Office::Treasurer);
+const SECRETARY: Permission = only(Office::Secretary);
+
+const fn anyone_of(roles: &'static [Role]) -> Permission {
+    Permission {
+        roles,
+        office: None,
+    }
+}
+
+const fn only(office: Office) -> Permission {
+    Permission {
+        roles: &[Officer],
+        office: Some(office),
+    }
+}
+
+/// Declares [`Operation`] and its permissions from one list, so that an operation can't lack a row.
+macro_rules! table {
+    ($($(#[$doc:meta])* $operation:ident => $permission:expr,)+) => {
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+        pub enum Operation {
+            $($(#[$doc])* $operation,)+
+        }
+
+        impl Operation {
+            pub const ALL: &[Self] = &[$(Self::$operation),+];
+
+            pub const fn permission(self) -> Permission {
+                match self {
+                    $(Self::$operation => $permission,)+
+                }
+            }
+        }
+    };
+}
+
+table! {
+    // The group and its decisions
+    ReadPrivateTexts => ALL_MEMBERS,
+
+    // Tokens for scripts
+
+    // The books
+    ReadBooks => ALL_MEMBERS,
+    MarkPaid => TREASURER,
+
+    // Invitations
+    ReadInvitations => OWN_MEMBERS,
+
+    // Discussion and meetings
+    ReadDiscussion => ALL_MEMBERS,
+    Comment => ALL_MEMBERS,
+
+    // The register and personal data
+    DownloadRegister => SECRETARY,
+}

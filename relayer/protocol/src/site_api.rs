@@ -4,6 +4,7 @@
 
 pub mod comments;
 pub mod founding;
+pub mod paging;
 mod route;
 pub mod sign_in;
 pub mod texts;

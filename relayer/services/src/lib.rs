@@ -15,6 +15,7 @@ pub mod founding;
 pub mod group_names;
 pub mod ledger_cache;
 pub mod membership;
+pub mod paging;
 pub mod permissions;
 pub mod preflight;
 pub mod query;

@@ -173,7 +173,7 @@ impl WebApp {
             path.clear().extend(route.info.segments(parameters));
         }
         let request = match route.info.method {
-            Method::Get => self.http.get(url),
+            Method::Get => self.http.get(url).query(input),
             Method::Post => self.http.post(url).json(input),
         };
         let response = request.bearer_auth(self.session_token()).send().await;

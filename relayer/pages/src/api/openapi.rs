@@ -27,11 +27,15 @@ pub fn site_api_paths(generator: &mut SchemaGenerator) -> Map<String, Value> {
             described["security"] = json!([{ "bearer": [] }]);
         }
         let item = paths.entry(route.path).or_insert(Value::Null);
+        let input = (operation.input_schema)(generator);
         match route.method {
-            Method::Get => item["get"] = described,
+            Method::Get => {
+                let in_path = route.parameters().map(parameter);
+                described["parameters"] = in_path.chain(query_parameters(input)).collect();
+                item["get"] = described;
+            }
             Method::Post => {
-                let input = content(&(operation.input_schema)(generator));
-                described["requestBody"] = json!({ "required": true, "content": input });
+                described["requestBody"] = json!({ "required": true, "content": content(&input) });
                 item["post"] = described;
             }
         }
@@ -41,6 +45,20 @@ pub fn site_api_paths(generator: &mut SchemaGenerator) -> Map<String, Value> {
 
 fn parameter(name: &str) -> Value {
     json!({ "name": name, "in": "path", "required": true, "schema": { "type": "string" } })
+}
+
+fn query_parameters(query: Schema) -> Vec<Value> {
+    let fields = query.into_object().object.unwrap_or_default();
+    let describe = |(name, schema): (&String, &Schema)| {
+        let mut schema = json!(schema);
+        // A parameter can be missing, but can't be null.
+        if let Some(types) = schema["type"].as_array() {
+            schema["type"] = types[0].clone();
+        }
+        let is_required = fields.required.contains(name);
+        json!({ "name": name, "in": "query", "required": is_required, "schema": schema })
+    };
+    fields.properties.iter().map(describe).collect()
 }
 
 fn content(schema: &Schema) -> Value {

@@ -30,7 +30,7 @@ macro_rules! operation {
     ($route:expr, $handler:path) => {
         Operation::new(&$route, |req, body| {
             Box::pin(async move {
-                let input = Operation::parse(&$route, &body)?;
+                let input = Operation::parse(&$route, req, &body)?;
                 let output = $handler(req, input).await?;
                 Ok(Operation::serialize(&$route, &output))
             })
@@ -44,29 +44,41 @@ impl Operation {
         Self {
             route: route.info,
             handler,
-            input_schema: SchemaGenerator::subschema_for::<I>,
+            input_schema: match route.info.method {
+                // OpenAPI lists a query's fields one by one, so they are needed in place.
+                Method::Get => I::json_schema,
+                Method::Post => SchemaGenerator::subschema_for::<I>,
+            },
             output_schema: SchemaGenerator::subschema_for::<O>,
         }
     }
 
     pub(super) fn parse<I: DeserializeOwned, O>(
         route: &Route<I, O>,
+        req: &RequestContext,
         body: &[u8],
     ) -> Result<I, Refusal> {
         let json: &[u8] = match route.info.method {
-            Method::Get => b"null",
+            Method::Get => return parse_query(req.uri.query().unwrap_or_default()),
             Method::Post if body.is_empty() => b"{}",
             // Files that are saved on Windows often start with a byte order mark.
             Method::Post => body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body),
         };
-        serde_json::from_slice(json).map_err(|error| {
-            Refusal::new(StatusCode::BAD_REQUEST, "malformed")
-                .because(format!("the body can't be read: {error}"))
-        })
+        serde_json::from_slice(json)
+            .map_err(|error| malformed(format!("the body can't be read: {error}")))
     }
 
     /// Takes the route so that the compiler checks the handler's result against it.
     pub(super) fn serialize<I, O: Serialize>(_: &Route<I, O>, output: &O) -> Value {
         json!(output)
     }
+}
+
+fn parse_query<I: DeserializeOwned>(query: &str) -> Result<I, Refusal> {
+    serde_urlencoded::from_str(query)
+        .map_err(|error| malformed(format!("the query {query:?} can't be read: {error}")))
+}
+
+fn malformed(detail: String) -> Refusal {
+    Refusal::new(StatusCode::BAD_REQUEST, "malformed").because(detail)
 }

@@ -5,7 +5,7 @@ use std::marker::PhantomData;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// A route that takes the JSON body `I`, and responds with `O`.
+/// A route that takes `I` as its JSON body or its query, and responds with `O`.
 pub struct Route<I, O> {
     pub info: RouteInfo,
     bodies: PhantomData<fn(I) -> O>,
@@ -21,6 +21,8 @@ pub struct RouteInfo {
     pub summary: &'static str,
     pub is_public: bool,
     pub is_large: bool,
+    /// Whether a script's token is refused, whatever it may do elsewhere.
+    pub needs_session: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -33,15 +35,14 @@ pub enum Method {
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
 pub struct Done {}
 
-impl<O> Route<(), O> {
+impl<I, O> Route<I, O> {
+    /// Describes a route that changes nothing. The fields of `I` are its query parameters.
     pub const fn get(path: &'static str, id: &'static str, summary: &'static str) -> Self {
         let mut route = Self::post(path, id, summary);
         route.info.method = Method::Get;
         route
     }
-}
 
-impl<I, O> Route<I, O> {
     pub const fn post(path: &'static str, id: &'static str, summary: &'static str) -> Self {
         let info = RouteInfo {
             method: Method::Post,
@@ -50,6 +51,7 @@ impl<I, O> Route<I, O> {
             summary,
             is_public: false,
             is_large: false,
+            needs_session: false,
         };
         Self {
             info,
@@ -60,6 +62,12 @@ impl<I, O> Route<I, O> {
     /// Lets callers use the route without signing in.
     pub const fn public(mut self) -> Self {
         self.info.is_public = true;
+        self
+    }
+
+    /// Refuses a script's token, for a route that erases data or grants access.
+    pub const fn session_only(mut self) -> Self {
+        self.info.needs_session = true;
         self
     }
 

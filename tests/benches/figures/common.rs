@@ -18,6 +18,8 @@ pub type Failure = Box<dyn std::error::Error + Send + Sync>;
 
 const SEATS_A_MESSAGE: usize = 200;
 const TEXT_BYTES: usize = 10_000;
+const GAS: u64 = 100_000_000;
+const HOSTED_GAS: u64 = 20_000_000;
 
 #[expect(clippy::print_stdout, reason = "the figures are this program's output")]
 pub fn say(line: &str) {
@@ -193,7 +195,23 @@ pub async fn send(
     signer: &LocalSigner,
     message: cosmrs::Any,
 ) -> Result<(), Failure> {
-    let signed = sign(client, signer, message).await?;
+    broadcast(client, sign(client, signer, message).await?).await
+}
+
+/// Like [`send`], with several messages in one transaction, and only as much gas as a hosted site allows.
+pub async fn send_all(
+    client: &Client,
+    signer: &LocalSigner,
+    messages: Vec<cosmrs::Any>,
+) -> Result<(), Failure> {
+    broadcast(
+        client,
+        sign_all(client, signer, messages, HOSTED_GAS).await?,
+    )
+    .await
+}
+
+async fn broadcast(client: &Client, signed: Signed) -> Result<(), Failure> {
     client.broadcast(signed.bytes).await?;
     loop {
         if let Some(result) = client.transaction(signed.hash).await? {
@@ -211,15 +229,24 @@ pub async fn sign(
     signer: &LocalSigner,
     message: cosmrs::Any,
 ) -> Result<Signed, Failure> {
+    sign_all(client, signer, vec![message], GAS).await
+}
+
+async fn sign_all(
+    client: &Client,
+    signer: &LocalSigner,
+    messages: Vec<cosmrs::Any>,
+    gas_limit: u64,
+) -> Result<Signed, Failure> {
     let account = client
         .account(&signer.address("wasm")?)
         .await?
         .ok_or("a voter without an account")?;
     let draft = Draft {
-        messages: vec![message],
+        messages,
         memo: String::new(),
         timeout_height: 0,
-        gas_limit: 100_000_000,
+        gas_limit,
         fee: vec![],
         granter: None,
         chain_id: client.chain_id().to_owned(),

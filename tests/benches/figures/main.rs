@@ -7,6 +7,8 @@
 //! - `crowd [SECONDS]`: voting during a flood of junk requests, for ten minutes by default.
 //! - `journal`, `pages`: building the journal, and serving the web app.
 //! - `history PROPOSALS`: the web app for a group with a long history.
+//! - `group-size [SMALL LARGE [ROUNDS]]`: the same work in a small and a large private group, on the binary that
+//!   `FOLKMOOT` names.
 //! - `commons [EVENTS]`, `memory EVENTS`, `search [RESOURCES]`: the commons' event store, memory and search.
 //!
 //! Votes are measured end to end. A transaction is sent over JSON-RPC, decoded, verified, executed and included in a
@@ -17,6 +19,7 @@ mod ballots;
 mod common;
 mod commons;
 mod crowd;
+mod group_size;
 mod pages;
 mod process;
 mod relayer;
@@ -47,6 +50,13 @@ async fn main() -> Result<(), Failure> {
         ["journal"] => pages::measure_journal().await,
         ["pages"] => pages::measure_pages().await,
         ["history", proposals] => pages::measure_history(proposals.parse()?).await,
+        ["group-size"] => group_size::measure([200, 20_000], group_size::ROUNDS).await,
+        ["group-size", small, large] => {
+            group_size::measure([small.parse()?, large.parse()?], group_size::ROUNDS).await
+        }
+        ["group-size", small, large, rounds] => {
+            group_size::measure([small.parse()?, large.parse()?], rounds.parse()?).await
+        }
         ["commons"] => commons::measure(1_000_000).await,
         ["commons", events] => commons::measure(events.parse()?).await,
         ["memory", events] => commons::measure_memory(events.parse()?).await,
@@ -56,6 +66,6 @@ async fn main() -> Result<(), Failure> {
         ["ballots"] => ballots::measure_many().await,
         ["crowd"] => crowd::measure(STORM).await,
         ["crowd", seconds] => crowd::measure(Duration::from_secs(seconds.parse()?)).await,
-        _ => Err("say nothing, or: town, small, journal, pages, history PROPOSALS, commons [EVENTS], memory EVENTS, search [RESOURCES], ballots, crowd [SECONDS]".into()),
+        _ => Err("say nothing, or: town, small, journal, pages, history PROPOSALS, group-size [SMALL LARGE [ROUNDS]], commons [EVENTS], memory EVENTS, search [RESOURCES], ballots, crowd [SECONDS]".into()),
     }
 }

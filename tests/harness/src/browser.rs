@@ -31,6 +31,11 @@ pub struct Browser {
 impl Browser {
     /// Opens the web app and selects the Ethereum wallet of `name`.
     pub async fn of(relay: &Relay, name: &'static str) -> Self {
+        Self::at(relay.api_url(), name).await
+    }
+
+    /// Like [`Self::of`], for a site in another process.
+    pub async fn at(origin: String, name: &'static str) -> Self {
         let http = reqwest::Client::builder()
             .redirect(Policy::none())
             // The tests use a self-signed certificate.
@@ -39,7 +44,7 @@ impl Browser {
             .unwrap();
         let mut browser = Self {
             http,
-            origin: relay.api_url(),
+            origin,
             name,
             user_agent: "",
             cookies: BTreeMap::new(),

@@ -1,0 +1,322 @@
+//! Puts a group's bulk data on the chain in batched transactions, and its private texts straight into the register.
+
+use std::time::SystemTime;
+
+use cosmwasm_std::{coin, coins};
+use folkmoot_chain::keystore::{Keystore, passphrase_of_file};
+use folkmoot_chain::{Client, LocalSigner, Signer, execute, instantiate};
+use folkmoot_group::action::{Action, ActionKind};
+use folkmoot_group::books::Entry;
+use folkmoot_group::charter::{Covers, Procedure, Round};
+use folkmoot_group::limits::{MAX_BATCH, MAX_PENDING_ENTRIES, MAX_SEATS_A_MESSAGE};
+use folkmoot_group::msg::{
+    CharterView, ExecuteMsg, GroupView, InstantiateMsg, ProposalId, ProposalSpec, ProposalView,
+    QueryMsg, SeatId, SeatSpec, Text,
+};
+use folkmoot_group::wallet::{Holder, Wallet};
+use folkmoot_protocol::reference::Reference;
+use folkmoot_rules::{Choice, Ratio, Rule, Seconds};
+use harness::builders::{account, ethereum};
+use serde_json::{Value, json};
+use sqlx::{Connection, SqliteConnection};
+
+use super::data;
+use super::site::Site;
+use crate::common::{Failure, ballot, pick, send_all, varied_vote};
+
+const DENOM: &str = "books~EUR";
+/// Members 2 and up who also have an account, and confirm entries in turn. One account may store only 1 MB a day.
+const CLERKS: usize = 8;
+/// Payments and invitations are decided in this time and with a token quorum, so that the group soon has a history.
+const SHORT_VOTE: Seconds = Seconds(30);
+/// The most large messages in one transaction.
+const MESSAGES: usize = 4;
+
+/// A row of the register: its hash, kind, salt, text, and the member who may erase it.
+type Row = (String, &'static str, String, String, usize);
+
+pub struct Bulk {
+    pub client: Client,
+    pub group: String,
+    members: usize,
+    /// The site's operator, whose account also acts for member 1.
+    operator: LocalSigner,
+    database: SqliteConnection,
+    unsaved: Vec<Row>,
+    sealed: usize,
+}
+
+fn clerk(member: usize) -> LocalSigner {
+    account(&data::key_name(member))
+}
+
+fn now() -> Result<u64, Failure> {
+    Ok(SystemTime::UNIX_EPOCH.elapsed()?.as_secs())
+}
+
+impl Bulk {
+    /// Creates a members-only group with the rules and bylaws of the group `template`.
+    pub async fn found(site: &Site, template: &str, members: usize) -> Result<Self, Failure> {
+        let passphrase = passphrase_of_file(&site.home.join("passphrase"))?;
+        let keystore = Keystore::open(&site.home.join("keys"), passphrase)?;
+        let database = site.home.join("folkmoot.pages.sqlite");
+        let mut bulk = Self {
+            client: site.client().await?,
+            group: String::new(),
+            members,
+            operator: keystore.load(&"operator".parse()?)?,
+            database: SqliteConnection::connect(&format!("sqlite:{}", database.display())).await?,
+            unsaved: Vec::new(),
+            sealed: 0,
+        };
+        bulk.instantiate(template).await?;
+        let mut seats = Vec::new();
+        for member in 1..=members {
+            seats.push(bulk.seat(member)?);
+        }
+        let messages = seats
+            .chunks(MAX_SEATS_A_MESSAGE)
+            .map(|seats| ExecuteMsg::AddSeats {
+                seats: seats.to_vec(),
+            });
+        for some in Vec::from_iter(messages).chunks(MESSAGES) {
+            bulk.send(some).await?;
+        }
+        let mut view: Value = bulk.client.smart(template, &QueryMsg::Bylaws {}).await?;
+        let bylaws = serde_json::from_value(view["bylaws"].take())?;
+        bulk.send(&[ExecuteMsg::SetBylaws(bylaws), ExecuteMsg::Found {}])
+            .await?;
+        Ok(bulk)
+    }
+
+    async fn instantiate(&mut self, template: &str) -> Result<(), Failure> {
+        let query = QueryMsg::Charter { version: None };
+        let CharterView { mut charter, .. } = self.client.smart(template, &query).await?;
+        let mut rule = Rule::majority();
+        if let Rule::Threshold(threshold) = &mut rule {
+            threshold.quorum = Ratio::LEAST;
+        }
+        let covers = Covers::Kinds(vec![ActionKind::Spend, ActionKind::Seats]);
+        let quick = Procedure::new("quick", covers, Round::new(rule, SHORT_VOTE));
+        charter.procedures.insert(0, quick);
+        let begin = InstantiateMsg {
+            name: "Corner Shop".to_owned(),
+            charter,
+            seats: Vec::new(),
+            founded: false,
+        };
+        let from = self.operator.address("wasm")?;
+        let mut messages = vec![instantiate(&from, None, 1, "Corner Shop", &begin, vec![])?];
+        for member in 2..2 + CLERKS {
+            let gift = vec![folkmoot_chain::coin(1, "ustake")];
+            messages.push(folkmoot_chain::send(
+                &from,
+                &clerk(member).address("wasm")?,
+                gift,
+            ));
+        }
+        send_all(&self.client, &self.operator, messages).await?;
+        let mut groups = self.client.contracts_by_code(1).await?.into_iter();
+        self.group = groups
+            .find(|group| group != template)
+            .ok_or("no new group")?;
+        sqlx::query("INSERT INTO registers (grp, privacy, currency) VALUES ($1, 'members', 'EUR')")
+            .bind(&self.group)
+            .execute(&mut self.database)
+            .await?;
+        Ok(())
+    }
+
+    fn seat(&mut self, member: usize) -> Result<SeatSpec, Failure> {
+        let mut wallets = vec![Wallet::Ethereum(
+            ethereum(&data::key_name(member)).address(),
+        )];
+        if member == 1 {
+            wallets.push(Wallet::Cosmos(self.operator.address("wasm")?));
+        } else if member < 2 + CLERKS {
+            wallets.push(Wallet::Cosmos(clerk(member).address("wasm")?));
+        }
+        Ok(SeatSpec {
+            name: self.seal("name", data::name(member), member).to_string(),
+            holder: Holder::person(wallets),
+            standing: Default::default(),
+            weight: None,
+        })
+    }
+
+    /// Returns the reference to a private text, which is stored before the next transaction.
+    fn seal(&mut self, kind: &'static str, text: String, seat: usize) -> Reference {
+        self.sealed += 1;
+        let salt = format!("{:032x}", pick(self.sealed, 9, usize::MAX));
+        let reference = Reference::of(&salt, &text);
+        self.unsaved.push((reference.hex(), kind, salt, text, seat));
+        reference
+    }
+
+    async fn save_texts(&mut self) -> Result<(), Failure> {
+        if self.unsaved.is_empty() {
+            return Ok(());
+        }
+        let mut transaction = self.database.begin_with("BEGIN IMMEDIATE").await?;
+        sqlx::query(
+            "INSERT INTO private_texts (grp, hash, kind, salt, body, seat, at) \
+             SELECT $1, value->>0, value->>1, value->>2, value->>3, value->>4, $2 FROM json_each($3)",
+        )
+        .bind(&self.group)
+        .bind(now()?.cast_signed())
+        .bind(json!(std::mem::take(&mut self.unsaved)).to_string())
+        .execute(&mut *transaction)
+        .await?;
+        sqlx::query("UPDATE registers SET version = version + 1 WHERE grp = $1")
+            .bind(&self.group)
+            .execute(&mut *transaction)
+            .await?;
+        Ok(transaction.commit().await?)
+    }
+
+    /// Sends one transaction as member 1.
+    pub async fn send(&mut self, messages: &[ExecuteMsg]) -> Result<(), Failure> {
+        self.save_texts().await?;
+        self.send_as(&self.operator, messages).await
+    }
+
+    async fn send_as(&self, signer: &LocalSigner, messages: &[ExecuteMsg]) -> Result<(), Failure> {
+        let from = signer.address("wasm")?;
+        let calls = messages
+            .iter()
+            .map(|message| execute(&from, &self.group, message, vec![]));
+        send_all(&self.client, signer, calls.collect::<Result<_, _>>()?).await
+    }
+
+    /// Records and confirms this many payments of dues.
+    pub async fn add_entries(&mut self, count: usize) -> Result<(), Failure> {
+        let entries = Vec::from_iter((0..count).map(|nth| self.entry(nth)));
+        for (turn, some) in entries.chunks(MAX_PENDING_ENTRIES).enumerate() {
+            let records = some.iter().cloned().map(ExecuteMsg::RecordEntry);
+            self.send(&Vec::from_iter(records)).await?;
+            let confirmations = some.iter().cloned().map(ExecuteMsg::ConfirmEntry);
+            self.send_as(&clerk(2 + turn % CLERKS), &Vec::from_iter(confirmations))
+                .await?;
+        }
+        Ok(())
+    }
+
+    fn entry(&mut self, nth: usize) -> Entry {
+        let amount = 2_000 + 500 * pick(nth, 10, 20);
+        let item = json!({
+            "date": format!("2025-{:02}-{:02}", 1 + pick(nth, 11, 12), 1 + pick(nth, 12, 28)),
+            "amount": amount,
+            "payer": 1 + pick(nth, 13, self.members),
+            "description": data::title(nth),
+        });
+        let record = json!({"items": [item], "reverses": null});
+        Entry {
+            amount: coin(amount as u128, DENOM),
+            reference: self.seal("record", record.to_string(), 0).to_string(),
+            reversal: false,
+        }
+    }
+
+    /// Returns an action that repays a member.
+    pub fn payment(&mut self, nth: usize) -> Result<Action, Failure> {
+        let record = json!({
+            "payee": {"member": 1 + pick(nth, 14, self.members)},
+            "description": data::title(nth),
+            "bank_details": "",
+            "receipt": null,
+        });
+        let reference = self.seal("record", record.to_string(), 0);
+        Ok(Action::Spend {
+            to: reference.address("wasm").ok_or("no address")?,
+            amount: coins(100 + pick(nth, 15, 2_000) as u128, DENOM),
+            cycle: None,
+        })
+    }
+
+    /// Opens a proposal for each list of actions, and has `voters` members vote on it. Returns the last one's number.
+    pub async fn propose(
+        &mut self,
+        all: Vec<Vec<Action>>,
+        voters: usize,
+    ) -> Result<ProposalId, Failure> {
+        let view: GroupView = self.client.smart(&self.group, &QueryMsg::Group {}).await?;
+        let numbers = view.proposals + 1..=view.proposals + all.len() as u64;
+        let mut messages = Vec::new();
+        for (number, actions) in numbers.clone().zip(all) {
+            let nth = number as usize;
+            let proposal = ProposalSpec {
+                title: self.seal("text", data::title(nth), 0).to_string(),
+                text: Text::Stored(self.seal("text", data::text(nth), 0).to_string()),
+                actions,
+                parties: Vec::new(),
+            };
+            messages.push(ExecuteMsg::Propose { proposal });
+        }
+        self.send(&messages).await?;
+        messages.clear();
+        for number in numbers.clone() {
+            messages.extend(self.ballots(ProposalId(number), voters).await?);
+        }
+        for some in messages.chunks(MESSAGES) {
+            self.send(some).await?;
+        }
+        Ok(ProposalId(*numbers.end()))
+    }
+
+    /// The voters are from the first half of the members, after the clerks. Half of them always vote yes.
+    async fn ballots(
+        &mut self,
+        proposal: ProposalId,
+        voters: usize,
+    ) -> Result<Vec<ExecuteMsg>, Failure> {
+        let query = QueryMsg::ProposalView { proposal };
+        let view: ProposalView = self.client.smart(&self.group, &query).await?;
+        let first = 2
+            + CLERKS
+            + pick(
+                proposal.0 as usize,
+                16,
+                self.members / 2 - voters - CLERKS - 1,
+            );
+        let mut ballots = Vec::new();
+        for member in first..first + voters {
+            let (varied, reason) = varied_vote(member, proposal.0);
+            let choice = if member % 2 == 0 { Choice::Yes } else { varied };
+            let reason = match reason.is_empty() {
+                true => reason,
+                false => self
+                    .seal("reason", data::sentence(member), member)
+                    .to_string(),
+            };
+            let voter = ethereum(&data::key_name(member));
+            ballots.push(ballot(
+                &self.client,
+                &self.group,
+                &view,
+                &voter,
+                choice,
+                &reason,
+            )?);
+        }
+        let messages = ballots
+            .chunks(MAX_BATCH)
+            .map(|ballots| ExecuteMsg::CastBallots {
+                proposal,
+                ballots: ballots.to_vec(),
+            });
+        Ok(messages.collect())
+    }
+
+    /// Has each clerk delegate their vote to another member.
+    pub async fn add_delegations(&self) -> Result<(), Failure> {
+        for member in 2..2 + CLERKS {
+            let message = ExecuteMsg::Delegate {
+                to: Some(SeatId((member + CLERKS) as u32)),
+                procedures: Vec::new(),
+                until: Seconds::days(300).after(now()?),
+            };
+            self.send_as(&clerk(member), &[message]).await?;
+        }
+        Ok(())
+    }
+}

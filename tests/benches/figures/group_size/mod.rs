@@ -1,0 +1,73 @@
+//! Compares the cost of the same work in a small and a large members-only group, on two sites side by side.
+//!
+//! Each site is a `folkmoot serve` process, so this program needn't be built like the one that it measures.
+
+mod bulk;
+mod data;
+mod member;
+mod pages;
+mod report;
+mod run;
+mod setup;
+mod site;
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use self::run::{Run, Work};
+use crate::common::Failure;
+
+/// The environment variable with the path of the binary to measure.
+const BINARY: &str = "FOLKMOOT";
+/// The environment variable with a folder in which the sites are kept, so that later runs needn't set them up.
+const SITES: &str = "FOLKMOOT_FIGURES_SITES";
+
+/// The default number of rounds. A round does each kind of work once, and then opens every page.
+pub const ROUNDS: usize = 9;
+/// How often a round opens each page after its first view.
+const LATER_VIEWS: usize = 4;
+/// Each round needs members who haven't voted, and the history needs voters.
+const MIN_MEMBERS: usize = 200;
+const MAX_ROUNDS: usize = MIN_MEMBERS / 2 / Work::ALL.len();
+
+pub async fn measure(sizes: [usize; 2], rounds: usize) -> Result<(), Failure> {
+    if sizes.iter().any(|size| *size < MIN_MEMBERS) || !(1..=MAX_ROUNDS).contains(&rounds) {
+        let limits = format!("at least {MIN_MEMBERS} members and 1 to {MAX_ROUNDS} rounds");
+        return Err(format!("expected {limits}, got {sizes:?} and {rounds}").into());
+    }
+    let binary = std::env::var_os(BINARY).map(PathBuf::from);
+    let binary =
+        binary.ok_or_else(|| format!("set {BINARY} to the absolute path of a folkmoot binary"))?;
+    let scratch = tempfile::tempdir()?;
+    let kept = std::env::var_os(SITES).map_or_else(|| scratch.path().to_owned(), PathBuf::from);
+    let mut small = start(&binary, &kept, &scratch.path().join("small"), sizes[0]).await?;
+    let mut large = start(&binary, &kept, &scratch.path().join("large"), sizes[1]).await?;
+    for round in 0..rounds {
+        for work in Work::ALL {
+            tokio::try_join!(small.work(work, round), large.work(work, round))?;
+        }
+        for view in 0..=LATER_VIEWS {
+            for page in 0..small.pages.len() {
+                small.view(page, view == 0).await?;
+                large.view(page, view == 0).await?;
+            }
+        }
+    }
+    report::print([&small, &large])
+}
+
+/// Starts a new process on a copy of the prepared site, so that the setup doesn't count as peak memory.
+async fn start(binary: &Path, kept: &Path, copy: &Path, members: usize) -> Result<Run, Failure> {
+    let home = kept.join(members.to_string());
+    let group = setup::prepare(binary, &home, members).await?;
+    if !Command::new("cp")
+        .arg("-a")
+        .arg(&home)
+        .arg(copy)
+        .status()?
+        .success()
+    {
+        return Err(format!("{} couldn't be copied", home.display()).into());
+    }
+    Run::start(binary, copy, group).await
+}

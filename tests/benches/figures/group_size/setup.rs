@@ -1,0 +1,232 @@
+//! Sets up a site with one members-only group, whose history grows with its size.
+
+use std::fs;
+use std::path::Path;
+use std::time::{Duration, Instant};
+
+use folkmoot_group::action::Action;
+use folkmoot_group::limits::MAX_INVITATIONS;
+use folkmoot_group::msg::{ExecuteMsg, ProposalId, ProposalView, QueryMsg};
+use folkmoot_protocol::site::{DraftInvitations, StoredList};
+use harness::browser::{Browser, between};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+
+use super::bulk::Bulk;
+use super::site::Site;
+use super::{data, member};
+use crate::common::{Failure, say};
+
+/// The member who invites, and who records entries.
+pub const INVITER: usize = 1;
+/// Invited people are numbered from here, so that their keys are no member's.
+pub const FIRST_INVITEE: usize = 1_000_000;
+/// The number of invited people who join during the setup.
+pub const JOINED: usize = 3;
+/// The number of ballots on each past proposal.
+const PAST_BALLOTS: usize = 20;
+/// The number of approved payments that are left for the treasurer.
+const UNPAID: usize = 3;
+const PROPOSALS_AT_ONCE: usize = 10;
+const COMMENTS: usize = 20;
+/// Describes the group, and marks the folder as complete.
+const DESCRIPTION: &str = "group.json";
+
+#[derive(Serialize, Deserialize)]
+pub struct Group {
+    pub address: String,
+    pub members: usize,
+    /// An open proposal, on which a fifth of the members have voted. The second half of them haven't.
+    pub open: u64,
+    /// An executed payment.
+    pub past: u64,
+    pub meeting: String,
+    /// Unused invitations, as paths with their secrets.
+    pub links: Vec<String>,
+}
+
+impl Group {
+    pub fn at(&self, page: &str) -> String {
+        format!("/groups/{}/{page}", self.address)
+    }
+}
+
+/// Sets up a site in `home`, unless an earlier run has. The site is left stopped.
+pub async fn prepare(binary: &Path, home: &Path, members: usize) -> Result<Group, Failure> {
+    if let Ok(description) = fs::read(home.join(DESCRIPTION)) {
+        return Ok(serde_json::from_slice(&description)?);
+    }
+    if home.exists() {
+        return Err(format!(
+            "{} is left from a setup that failed: delete it",
+            home.display()
+        )
+        .into());
+    }
+    let site = Site::start(binary, home).await?;
+    let started = Instant::now();
+    let group = populate(&site, members).await?;
+    site.catch_up().await?;
+    site.stop()?;
+    fs::write(home.join(DESCRIPTION), serde_json::to_vec(&group)?)?;
+    say(&format!(
+        "set up {members} members in {:.0?}",
+        started.elapsed()
+    ));
+    Ok(group)
+}
+
+async fn populate(site: &Site, members: usize) -> Result<Group, Failure> {
+    let mut bulk = Bulk::found(site, &template(site).await, members).await?;
+    bulk.add_entries(100 + members / 10).await?;
+    bulk.add_delegations().await?;
+    let mut past = ProposalId(0);
+    for some in Vec::from_iter(0..30 + members / 100).chunks(PROPOSALS_AT_ONCE) {
+        let payments = some.iter().map(|nth| Ok(vec![bulk.payment(*nth)?]));
+        let payments = payments.collect::<Result<_, Failure>>()?;
+        past = bulk.propose(payments, PAST_BALLOTS).await?;
+    }
+    let open = bulk.propose(vec![Vec::new()], members / 5).await?;
+    let mut group = Group {
+        address: bulk.group.clone(),
+        members,
+        open: open.0,
+        past: past.0,
+        meeting: String::new(),
+        links: Vec::new(),
+    };
+    site.catch_up().await?;
+    let mut inviter = member::signed_in(site, INVITER).await;
+    group.links = invite(site, &mut bulk, &mut inviter, &group).await?;
+    for (nth, link) in group.links.drain(..JOINED).enumerate() {
+        member::join(&mut member::visitor(site, FIRST_INVITEE + nth).await, &link).await?;
+    }
+    mark_paid(&inviter, &group).await?;
+    group.meeting = discuss(site, &mut inviter, &group).await?;
+    Ok(group)
+}
+
+/// Creates a group of one in the wizard, so that the measured group can copy the rules that a founder gets.
+async fn template(site: &Site) -> String {
+    let fields = [
+        ("name", "Template"),
+        ("preset", "consumer-cooperative"),
+        ("budget", "100"),
+        ("currency", "EUR"),
+        ("privacy", "members"),
+        ("own-name", "Evelyn Oakes"),
+        ("button", "found"),
+    ];
+    let mut founder = member::signed_in(site, 0).await;
+    founder
+        .open("/found/group")
+        .await
+        .send("plan", &fields)
+        .await;
+    between(&founder.shows(200, "Template").path, "/groups/", "/").to_owned()
+}
+
+/// Invites half as many people as there are members, and returns their links.
+async fn invite(
+    site: &Site,
+    bulk: &mut Bulk,
+    inviter: &mut Browser,
+    group: &Group,
+) -> Result<Vec<String>, Failure> {
+    let count = (group.members / 2).min(MAX_INVITATIONS as usize);
+    let rows = (0..count).map(|nth| {
+        format!(
+            "{},person{nth}@example.org\n",
+            data::name(FIRST_INVITEE + nth)
+        )
+    });
+    let csrf = inviter.cookies["folkmoot-csrf"].clone();
+    let fields = [("csrf", csrf.as_str()), ("form", "invite"), ("members", "")];
+    inviter.path = group.at("invitations?format=json");
+    inviter
+        .upload(&fields, "people.csv", &String::from_iter(rows))
+        .await;
+    let list: StoredList = serde_json::from_str(&inviter.shows(200, "").html)?;
+    let proposal = bulk
+        .propose(vec![vec![Action::Invite(list.spec)]], PAST_BALLOTS)
+        .await?;
+    let query = QueryMsg::ProposalView { proposal };
+    loop {
+        let view: ProposalView = bulk.client.smart(&group.address, &query).await?;
+        if view.status.is_final() {
+            break;
+        }
+        tokio::time::sleep(Duration::from_secs(1)).await;
+    }
+    site.catch_up().await?;
+    inviter.path = group.at("invitations/1?format=json");
+    inviter.send("issue", &[("button", "print")]).await;
+    let draft: DraftInvitations = serde_json::from_str(&inviter.shows(200, "").html)?;
+    let issue = ExecuteMsg::IssueInvitations {
+        batch: 1,
+        revision: draft.revision,
+        root: draft.root,
+    };
+    bulk.send(&[issue]).await?;
+    site.catch_up().await?;
+    let paths = draft.links.iter().filter_map(|invitation| {
+        let start = invitation.link.find("/join/")?;
+        Some(invitation.link[start..].to_owned())
+    });
+    Ok(paths.collect())
+}
+
+async fn mark_paid(treasurer: &Browser, group: &Group) -> Result<(), Failure> {
+    let books = format!("/api/v1{}", group.at("books"));
+    let (_, status) = treasurer.api_get(&books).await;
+    let payments = status["to_pay"]
+        .as_array()
+        .ok_or_else(|| status.to_string())?;
+    for (nth, payment) in payments.iter().rev().enumerate().skip(UNPAID) {
+        let made = json!({"id": payment["id"], "reference": format!("TX-{nth}")});
+        let (status, answer) = treasurer
+            .api_post(&format!("{books}/mark-paid"), &made)
+            .await;
+        if status != 200 {
+            return Err(answer.to_string().into());
+        }
+    }
+    Ok(())
+}
+
+/// Adds comments on the open proposal, and a meeting. Returns the meeting's path.
+async fn discuss(site: &Site, organiser: &mut Browser, group: &Group) -> Result<String, Failure> {
+    let comments = format!(
+        "/api/v1{}",
+        group.at(&format!("proposals/{}/comments", group.open))
+    );
+    let mut authors = Vec::new();
+    for nth in 1..=4 {
+        authors.push(member::signed_in(site, group.members / nth).await);
+    }
+    for (nth, author) in authors.iter().cycle().take(COMMENTS).enumerate() {
+        let (status, answer) = author
+            .api_post(&comments, &json!({"text": data::sentence(nth)}))
+            .await;
+        if status != 200 {
+            return Err(answer.to_string().into());
+        }
+    }
+    // A meeting must be in the coming year.
+    let tomorrow = std::process::Command::new("date")
+        .args(["-u", "-d", "tomorrow", "+%FT19:30"])
+        .output()?;
+    let when = String::from_utf8(tomorrow.stdout)?;
+    let fields = [("title", "General assembly"), ("when", when.trim())];
+    organiser
+        .open(&group.at("talk"))
+        .await
+        .send("meeting", &fields)
+        .await;
+    let id = between(
+        &organiser.shows(200, "General assembly").html,
+        "/meetings/",
+        "\"",
+    );
+    Ok(group.at(&format!("meetings/{id}")))
+}

@@ -77,6 +77,7 @@ const ASSETS: &[Asset] = &[
         files: &[("voter.wasm", folkmoot_audit::VOTER_WASM)],
     },
     asset!("picker.js", SCRIPT),
+    asset!("file-size.js", SCRIPT),
     asset!("copy.js", SCRIPT),
     asset!("print.js", SCRIPT),
     asset!("typed-text.js", SCRIPT),

@@ -49,6 +49,10 @@ impl Refusal {
         self.slug == MEMBERS_ONLY
     }
 
+    pub(crate) fn has_code(&self, code: &str) -> bool {
+        self.slug == code
+    }
+
     pub(crate) fn conflict(slug: &str) -> Self {
         Self::new(StatusCode::CONFLICT, slug)
     }

@@ -2,9 +2,13 @@
 
 use folkmoot_protocol::site_api::Done;
 use folkmoot_services::books::routes::{
-    self, BooksItemId, BooksProposal, BooksStep, FileContent, PaymentMade, ReversibleIncome,
+    self, BankDetailsForm, BankDetailsSignature, BooksItemId, BooksProposal, BooksStep,
+    FileContent, MissingSignatures, NewBankDetails, OwnBankDetails, PaymentMade,
 };
-use folkmoot_services::books::{self, LedgerRow, NewIncome, Order, PaymentRequest, Status};
+use folkmoot_services::books::{
+    self, LedgerRow, NewIncome, Order, PaymentRequest, ReversibleIncome, Status, bank_details,
+};
+use folkmoot_services::paging::{PageQuery, Paged};
 use folkmoot_services::preflight::Mode;
 use folkmoot_services::preflight::routes::PreparedAct;
 use folkmoot_services::secret::random_token;
@@ -13,6 +17,7 @@ use super::operation::{Operation, operation};
 use super::prepare::{mode, prepare_in};
 use crate::error::Refusal;
 use crate::request::RequestContext;
+use crate::signing;
 
 type Prepared = Result<PreparedAct, Refusal>;
 
@@ -32,6 +37,10 @@ pub(super) fn operations() -> Vec<Operation> {
         operation!(routes::MARK_PAID, mark_paid),
         operation!(routes::IMPORT_STATEMENT, import_statement),
         operation!(routes::PROPOSE, propose),
+        operation!(routes::BANK_DETAILS, own_bank_details),
+        operation!(routes::BANK_DETAILS_FORM, bank_details_form),
+        operation!(routes::SIGN_BANK_DETAILS, sign_bank_details),
+        operation!(routes::KEEP_BANK_DETAILS, keep_bank_details),
     ]
 }
 
@@ -43,8 +52,8 @@ async fn status(req: &RequestContext, (): ()) -> Result<Status, Refusal> {
     Ok(books::status(req.services(), req.group()?).await?)
 }
 
-async fn ledger(req: &RequestContext, (): ()) -> Result<Vec<LedgerRow>, Refusal> {
-    Ok(books::ledger(req.services(), req.group()?).await?)
+async fn ledger(req: &RequestContext, query: PageQuery) -> Result<Paged<LedgerRow>, Refusal> {
+    Ok(books::ledger_page(req.services(), req.group()?, &query).await?)
 }
 
 async fn record_income(req: &RequestContext, income: NewIncome) -> Prepared {
@@ -52,13 +61,15 @@ async fn record_income(req: &RequestContext, income: NewIncome) -> Prepared {
     prepare(req, draft.order, Mode::Store).await
 }
 
-async fn reversible(req: &RequestContext, (): ()) -> Result<Vec<ReversibleIncome>, Refusal> {
-    let group = req.group()?;
-    req.membership_in(group)?;
-    let income = books::reversible(req.services(), group).into_iter();
-    Ok(income
-        .map(|(id, heading)| ReversibleIncome { id, heading })
-        .collect())
+async fn reversible(
+    req: &RequestContext,
+    query: PageQuery,
+) -> Result<Paged<ReversibleIncome>, Refusal> {
+    Ok(books::reversible_page(
+        req.services(),
+        req.group()?,
+        &query,
+    )?)
 }
 
 async fn reverse(req: &RequestContext, item: BooksItemId) -> Prepared {
@@ -120,4 +131,30 @@ async fn propose(req: &RequestContext, input: BooksProposal) -> Prepared {
     let spec = books::decision(req.services(), group, input.decision)?;
     let order = books::propose(req.services(), group, spec)?;
     prepare(req, order, mode(input.dry_run)).await
+}
+
+async fn own_bank_details(req: &RequestContext, (): ()) -> Result<OwnBankDetails, Refusal> {
+    Ok(bank_details::own(req.services(), req.group()?)
+        .await?
+        .into())
+}
+
+async fn bank_details_form(
+    req: &RequestContext,
+    new: NewBankDetails,
+) -> Result<BankDetailsForm, Refusal> {
+    signing::bank_details::prepare(req, req.group()?, new.details).await
+}
+
+async fn sign_bank_details(
+    req: &RequestContext,
+    signed: BankDetailsSignature,
+) -> Result<MissingSignatures, Refusal> {
+    let missing = signing::bank_details::add_signature(req, req.group()?, signed).await?;
+    Ok(MissingSignatures { missing })
+}
+
+async fn keep_bank_details(req: &RequestContext, _: Done) -> Result<Done, Refusal> {
+    bank_details::cancel_change(req.services(), req.group()?).await?;
+    Ok(Done {})
 }

@@ -25,7 +25,8 @@ pub(crate) async fn save(
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
-    let (group, words) = (req.group()?, &req.words);
+    let group = req.group()?;
+    let words = &req.words;
     let mut page = Page::named(req, "bank-details");
     let keep = Form::new(req, "keep-bank-details");
     if keep.is_sent() {
@@ -39,14 +40,13 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     form.preset("bank-details", saved.current.as_deref().unwrap_or_default());
     let details = form.lines("bank-details", MAX_DETAILS);
-    if let Some((details, wallet)) = form.submitted(details).zip(req.wallet.as_ref()) {
-        page.attempt(signing::bank_details(req, group, wallet, details).await);
+    if let Some(details) = form.submitted(details) {
+        let prepared = signing::bank_details::prepare(req, group, details).await;
+        page.attempt(prepared.map(|form| Answer::redirect(format!("/sign/{}", form.request))));
     }
     if let Some(at) = saved.changes_at {
-        let (details, at) = (
-            words.quoted(&saved.announced.replace('\n', ", ")),
-            words.moment(at, req.now()),
-        );
+        let details = words.quoted(&saved.announced.replace('\n', ", "));
+        let at = words.moment(at, req.now());
         let text = say!(words, "bank-details-announced", details = details, at = at);
         page.notice(Notice::Prompt(text, Buttons::default(), Some(keep)));
     } else if !req.query_param("saved").is_empty() {

@@ -1,8 +1,9 @@
 //! The pages of a group's books. [`folkmoot_services::books`] does the work, and checks permissions.
 
+pub(crate) mod actions;
 pub(crate) mod bank_details;
 pub(crate) mod decisions;
-mod income;
+mod forms;
 mod links;
 mod orders;
 pub(crate) mod request;

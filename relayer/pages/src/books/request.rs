@@ -7,6 +7,7 @@ use folkmoot_services::books::{
     self, MAX_DETAILS, MAX_RECEIPT, MAX_TEXT, NewReceipt, Payee, PaymentRequest, bank_details,
 };
 use folkmoot_services::membership::Membership;
+use folkmoot_services::permissions::Operation;
 use folkmoot_services::seal::seal;
 use folkmoot_words::say;
 
@@ -58,6 +59,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         page.attempt(submit(req, group, &denom, request).await);
     }
     if kind == PayeeKind::Me
+        && req
+            .services()
+            .may(own.home, Operation::ManageOwnBankDetails)
         && bank_details::own(req.services(), own.home)
             .await?
             .current
@@ -146,6 +150,7 @@ fn read_receipt(form: &mut Form<'_>) -> Option<NewReceipt> {
     let req = form.req;
     let name = form.optional(|form| form.file(MAX_TITLE));
     form.describe_as("receipt");
+    form.limit_file_size(MAX_RECEIPT as u64);
     let name = name?;
     let bytes = req.file.len();
     if !(1..=MAX_RECEIPT).contains(&bytes) {

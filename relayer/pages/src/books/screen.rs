@@ -2,26 +2,15 @@
 
 use askama::Template;
 use folkmoot_journal::Group;
-use folkmoot_services::books::{self, LedgerKind, LedgerRow, Reconciliation, Status};
+use folkmoot_services::books::{
+    self, LEDGER_COLUMNS, LedgerRow, Reconciliation, Status, UNREADABLE_STATEMENT,
+};
 use folkmoot_words::say;
 
-use super::income;
 use super::work::Work;
+use super::{actions, forms};
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Form, Page, Text};
-
-const COLUMNS: [&str; 10] = [
-    "date",
-    "type",
-    "who",
-    "description",
-    "in",
-    "out",
-    "currency",
-    "paid",
-    "reference",
-    "proposal",
-];
 
 #[derive(Template)]
 #[template(path = "screens/books.html")]
@@ -45,30 +34,53 @@ struct Forms<'a> {
     reverse: Option<Form<'a>>,
 }
 
+impl<'a> Forms<'a> {
+    /// `file_error` says what is wrong with the statement that was just posted.
+    fn new(page: &mut Page<'a>, group: &Group, file_error: Option<String>) -> Self {
+        let req = page.req;
+        let (income, _) = forms::income(req, group);
+        let (mut import, _) = forms::statement(req);
+        if let Some(error) = file_error {
+            import.add_error("file", error);
+        }
+        let reverse = forms::reversal(req, group).map(|(form, _)| form);
+        for form in [&income, &import].into_iter().chain(&reverse) {
+            page.check(form);
+        }
+        Self {
+            income,
+            import,
+            record_missing: Form::new(req, forms::RECORD_MISSING),
+            reverse,
+        }
+    }
+}
+
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let group = req.group()?;
     let mut page = Page::named(req, "books");
     if req.query_param("table") == "books" {
         let rows = books::ledger(req.services(), group).await?;
-        page.export("books", COLUMNS, rows, |row| cells(req, group, row));
+        page.export("books", LEDGER_COLUMNS, rows, |row| cells(req, group, row));
         return page.finish();
     }
     let status = books::status(req.services(), group).await?;
     if req.wants_json() && req.posted.is_empty() {
         return Ok(Answer::json(books::released_status(&req.words, &status)));
     }
+    let mut file_error = None;
+    match actions::handle(req, group, &status).await {
+        Ok(Some(answer)) => return Ok(answer),
+        Ok(None) => {}
+        Err(refusal) if refusal.has_code(UNREADABLE_STATEMENT) => file_error = Some(refusal.detail),
+        Err(refusal) => page.refusal(&refusal),
+    }
     if !group.history.movements.is_empty() {
         page.offer_export("books");
     }
-    let forms = Forms {
-        income: income::form(&mut page, group, &req.usual_denom(group)).await,
-        import: income::import_form(&mut page, group).await,
-        record_missing: income::missing_form(&mut page, group).await,
-        reverse: income::reversal_form(&mut page, group).await,
-    };
     let screen = Screen {
         req,
-        work: Work::new(&mut page, group, &status).await,
+        work: Work::new(&mut page, group, &status),
         lead: match &status.joint {
             Some(joint) => say!(
                 req.words,
@@ -79,7 +91,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         },
         has_account: status.joint.is_none(),
         held: held(req, &status),
-        forms: status.may_record.then_some(forms),
+        forms: status
+            .may_record
+            .then(|| Forms::new(&mut page, group, file_error)),
         bank: status.bank,
     };
     page.screen(&screen);
@@ -101,18 +115,13 @@ fn held(req: &RequestContext, status: &Status) -> Vec<String> {
 
 fn cells(req: &RequestContext, group: &Group, row: LedgerRow) -> [Text; 10] {
     let coin = row.money.coin();
-    let day = |at| Text::of(books::date_of(req.services(), at));
     let amount_if = |applies: bool| match applies {
         true => req.amount(&coin),
         false => Text::default(),
     };
     [
-        day(row.at),
-        Text::of(match row.kind {
-            LedgerKind::Income => "income",
-            LedgerKind::Reversal => "reversal",
-            LedgerKind::Payment => "payment",
-        }),
+        row.date.into(),
+        Text::of(row.kind.as_str()),
         match req.read_address(&row.party) {
             Ok(address) => req.address_link(group, &address).text.into(),
             Err(_) => row.party.into(),
@@ -121,7 +130,7 @@ fn cells(req: &RequestContext, group: &Group, row: LedgerRow) -> [Text; 10] {
         amount_if(row.is_incoming),
         amount_if(!row.is_incoming),
         req.words.denomination(&coin.denom).into(),
-        row.paid_at.map(day).unwrap_or_default(),
+        row.paid_on.unwrap_or_default().into(),
         row.bank_reference.into(),
         row.proposal.map(Text::of).unwrap_or_default(),
     ]

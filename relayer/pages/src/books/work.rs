@@ -1,18 +1,16 @@
 //! The outstanding work in a group's books, as cards with their forms.
 
 use askama::Template;
-use folkmoot_api::limits::MAX_NAME;
 use folkmoot_journal::Group;
 use folkmoot_services::books::{
-    self, AccountHandover, Debt, DebtStep, EntryToConfirm, PaymentToMake, RequestToPayIn, Status,
+    AccountHandover, Debt, DebtStep, EntryToConfirm, PaymentToMake, RequestToPayIn, Status,
 };
 use folkmoot_words::say;
 
+use super::forms;
 use super::links::receipt_link;
-use super::orders::{entry_summary, sign};
 use crate::paths;
-use crate::request::{Answer, RequestContext};
-use crate::token::id_of;
+use crate::request::RequestContext;
 use crate::ui::{Buttons, Form, Page, Text};
 
 #[derive(Template)]
@@ -46,8 +44,7 @@ impl askama::filters::HtmlSafe for Work<'_> {}
 impl askama::filters::HtmlSafe for Card<'_> {}
 
 impl<'a> Work<'a> {
-    /// Handles any of the cards' forms that was sent.
-    pub(crate) async fn new(page: &mut Page<'a>, group: &Group, status: &Status) -> Self {
+    pub(crate) fn new(page: &mut Page<'a>, group: &Group, status: &Status) -> Self {
         let req = page.req;
         let mut work = Self {
             req,
@@ -61,16 +58,16 @@ impl<'a> Work<'a> {
             debts: Vec::new(),
         };
         for entry in &status.to_confirm {
-            work.to_confirm.push(entry_card(page, group, entry).await);
+            work.to_confirm.push(entry_card(req, entry));
         }
         for payment in &status.to_pay {
-            work.to_pay.push(payment_card(page, group, payment).await);
+            work.to_pay.push(payment_card(page, payment));
         }
         for request in &status.share_requests {
             work.requests.push(request_card(req, request));
         }
         for debt in &status.debts {
-            let card = debt_card(page, group, debt).await;
+            let card = debt_card(req, debt);
             match debt.step {
                 Some(DebtStep::Pay) => work.to_pay.push(card),
                 // It is already among the entries to confirm.
@@ -79,7 +76,7 @@ impl<'a> Work<'a> {
             }
         }
         for handover in &status.handovers {
-            let card = handover_card(page, group, handover).await;
+            let card = handover_card(req, handover);
             match handover.from.address == group.address() {
                 true => work.to_pay.push(card),
                 false => work.debts.push(card),
@@ -92,48 +89,27 @@ impl<'a> Work<'a> {
     }
 }
 
-async fn entry_card<'a>(page: &mut Page<'a>, group: &Group, entry: &EntryToConfirm) -> Card<'a> {
-    let req = page.req;
-    let id = format!("{}-{}", entry.height, id_of(&entry.id));
-    let mut confirm = Form::about(req, "confirm-entry", &id);
-    let discard = Form::about(req, "discard-entry", &id);
-    confirm.button("discard-entry");
-    if entry.needs_decision {
-        confirm.relabel(req.t("books-put-to-vote"));
-    }
-    let summary = entry_summary(req, &entry.money.coin(), &entry.details);
-    if confirm.is_sent() && req.form_value("button") != "discard-entry" {
-        let order = books::confirm_entry(req.services(), group, &entry.id);
-        page.attempt(sign(req, order, "submit-confirm-entry", summary).await);
-    } else if confirm.is_sent() || discard.is_sent() {
-        let order = books::discard_entry(req.services(), group, &entry.id);
-        page.attempt(sign(req, order, "submit-discard-entry", summary).await);
-    }
+fn entry_card<'a>(req: &'a RequestContext, entry: &EntryToConfirm) -> Card<'a> {
     Card {
         heading: entry.heading.clone(),
         items: entry.details.clone(),
         note: entry.needs_decision.then(|| req.t("books-sole-partner")),
         is_own: entry.may_confirm,
         form: match entry.may_confirm {
-            true => Some(confirm),
-            false => entry.may_discard.then_some(discard),
+            true => Some(forms::confirm(req, entry)),
+            false => entry.may_discard.then(|| forms::discard(req, entry)),
         },
         ..Card::default()
     }
 }
 
-async fn payment_card<'a>(page: &mut Page<'a>, group: &Group, payment: &PaymentToMake) -> Card<'a> {
+fn payment_card<'a>(page: &mut Page<'a>, payment: &PaymentToMake) -> Card<'a> {
     let req = page.req;
     let words = &req.words;
-    let mut form = Form::about(req, "mark-paid", &payment.id);
-    let reference = form.line("bank-reference", MAX_NAME);
-    if let Some(reference) = form.submitted(reference) {
-        match books::mark_paid(req.services(), group, &payment.id, &reference).await {
-            Ok(()) => page.attempt(Ok(Answer::redirect(format!("{}?paid=yes", req.uri.path())))),
-            Err(error) => page.refusal(&error.into()),
-        }
+    let (form, _) = forms::mark_paid(req, &payment.id);
+    if payment.may_pay {
+        page.check(&form);
     }
-    page.check(&form);
     let payer = &payment.payer.address;
     let proposal = payment
         .proposal
@@ -168,8 +144,7 @@ async fn payment_card<'a>(page: &mut Page<'a>, group: &Group, payment: &PaymentT
     }
 }
 
-async fn debt_card<'a>(page: &mut Page<'a>, group: &Group, debt: &Debt) -> Card<'a> {
-    let req = page.req;
+fn debt_card<'a>(req: &'a RequestContext, debt: &Debt) -> Card<'a> {
     let pays = debt.step == Some(DebtStep::Pay);
     let (label, note) = match (pays, debt.needs_transfer) {
         (true, true) => ("submit-mark-paid", Some("books-transfer-to")),
@@ -177,19 +152,8 @@ async fn debt_card<'a>(page: &mut Page<'a>, group: &Group, debt: &Debt) -> Card<
         (false, true) => ("submit-record-received", None),
         (false, false) => ("books-record-own", Some("books-same-account")),
     };
-    let kind = if pays { "pay-share" } else { "record-received" };
-    let mut form = Form::about(req, kind, &debt.id);
+    let mut form = forms::debt(req, debt);
     form.relabel(req.t(label));
-    if form.is_sent() {
-        let order = books::record_debt(req.services(), group, &debt.id);
-        let summary = entry_summary(req, &debt.money.coin(), std::slice::from_ref(&debt.heading));
-        let name = if pays {
-            "submit-pay-share"
-        } else {
-            "submit-record-income"
-        };
-        page.attempt(sign(req, order, name, summary).await);
-    }
     let note = debt.is_recorded.then_some("books-debt-recorded").or(note);
     let holder = req.words.quoted(&debt.account_holder.name);
     Card {
@@ -201,22 +165,8 @@ async fn debt_card<'a>(page: &mut Page<'a>, group: &Group, debt: &Debt) -> Card<
     }
 }
 
-async fn handover_card<'a>(
-    page: &mut Page<'a>,
-    group: &Group,
-    handover: &AccountHandover,
-) -> Card<'a> {
-    let req = page.req;
-    let form = Form::about(req, "accept-handover", &handover.id);
-    if form.is_sent() {
-        let order = books::accept_handover(req.services(), group, &handover.id);
-        let summary = entry_summary(
-            req,
-            &handover.money.coin(),
-            std::slice::from_ref(&handover.heading),
-        );
-        page.attempt(sign(req, order, "need-accept-handover", summary).await);
-    }
+fn handover_card<'a>(req: &'a RequestContext, handover: &AccountHandover) -> Card<'a> {
+    let form = forms::handover(req, &handover.id);
     Card {
         heading: handover.heading.clone(),
         note: Some(req.t("books-handover-about")),

@@ -65,6 +65,19 @@ impl Upload {
         let limit = if is_archive { MAX_ARCHIVE } else { MAX_FILE };
         usize::try_from(limit + FORM_OVERHEAD).ok().map(Self)
     }
+
+    /// Explains that a request was too large. The file is nearly all of it, and its size is rounded up.
+    pub(crate) fn too_large(self, head: &Parts) -> Option<Refusal> {
+        let length = head.headers.get(axum::http::header::CONTENT_LENGTH)?;
+        let bytes: u64 = length.to_str().ok()?.parse().ok()?;
+        let tenths = bytes.saturating_sub(FORM_OVERHEAD).div_ceil(MEGABYTE / 10);
+        let size = format!("{}.{}", tenths / 10, tenths % 10);
+        let limit = self.0 as u64 / MEGABYTE;
+        let refusal = Refusal::new(axum::http::StatusCode::PAYLOAD_TOO_LARGE, "file-too-large");
+        Some(refusal.because(format!(
+            "the file is about {size} MB, and the limit is {limit} MB"
+        )))
+    }
 }
 
 #[derive(Serialize, Deserialize)]
@@ -88,6 +101,7 @@ pub(super) async fn upload_form<'v>(page: &mut Page<'v>, group: &Group, thread: 
     let (req, words) = (page.req, &page.req.words);
     let mut form = Form::new(req, "attach");
     let (name, bytes) = (form.file(MAX_TITLE), req.file.len() as u64);
+    form.limit_file_size(MAX_FILE);
     if !(1..=MAX_FILE).contains(&bytes) {
         form.add_error(
             "file",

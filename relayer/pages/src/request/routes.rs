@@ -230,6 +230,9 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
     if is_too_large && upload.is_none() && Upload::group(&head).is_some() {
         refusal = Refusal::new(refusal.status, "upload-signed-out").because(refusal.detail);
     }
+    if is_too_large && let Some(upload) = upload {
+        refusal = upload.too_large(&head).unwrap_or(refusal);
+    }
     req.respond(Err(refusal))
 }
 

@@ -1,6 +1,7 @@
 //! Signing with a wallet: a request is prepared, explained to the member, signed and submitted to the relayer.
 
 mod advice;
+pub(crate) mod bank_details;
 mod browser_key;
 mod buttons;
 pub(crate) mod challenge;
@@ -19,7 +20,7 @@ mod wallet;
 pub(crate) use advice::{BackupButton, warn_if_unsynced};
 pub(crate) use browser_key::public_point;
 pub(crate) use buttons::wallet_buttons;
-pub(crate) use prepare::{ballot, bank_details, minutes, order};
+pub(crate) use prepare::{ballot, minutes, order};
 pub(crate) use proposing::{amend, propose};
 pub(crate) use receipt::{USED_RECOVERY_CODE, receipt};
 pub(crate) use require::{ask_for_wallet, ask_member_to_sign_in, require_sign_in};

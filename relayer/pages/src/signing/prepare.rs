@@ -1,4 +1,4 @@
-//! Creates signing requests for ballots, orders, bank details, minutes and sign-ins.
+//! Creates signing requests for ballots, orders, minutes and sign-ins.
 
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_api::wallet::{Holder, Wallet};
@@ -109,29 +109,6 @@ pub(super) async fn sign_in(req: &RequestContext, wallet: &Wallet) -> Reply {
     store_and_redirect(req, kind, None, wallet, text_message(text), 1).await
 }
 
-/// Prepares a change of a member's bank details, and redirects to the page for signing it.
-pub(crate) async fn bank_details(
-    req: &RequestContext,
-    group: &Group,
-    wallet: &Wallet,
-    details: String,
-) -> Reply {
-    let seat = req.member_of(group)?;
-    let needed = signatures_needed(&seat.holder);
-    let text = format!(
-        "Folkmoot bank details\nSite: {}\nGroup: {}\nSeat: {}\nNonce: {}\n\n{details}",
-        req.site.settings.origin,
-        group.address(),
-        seat.seat,
-        random_token()
-    );
-    let kind = SigningKind::BankDetails {
-        seat: seat.seat,
-        details,
-    };
-    store_and_redirect(req, kind, Some(group), wallet, text_message(text), needed).await
-}
-
 /// Prepares the signing of a meeting's minutes. The member is shown `text`, and signs `message`, which has its hash.
 pub(crate) async fn minutes(
     req: &RequestContext,
@@ -161,14 +138,14 @@ pub(crate) async fn minutes(
     .await
 }
 
-fn signatures_needed(holder: &Holder) -> usize {
+pub(super) fn signatures_needed(holder: &Holder) -> usize {
     match holder {
         Holder::Keys { signatures, .. } => (*signatures).into(),
         _ => 1,
     }
 }
 
-fn text_message(text: String) -> Message {
+pub(super) fn text_message(text: String) -> Message {
     Message {
         text,
         ..Message::default()

@@ -61,6 +61,8 @@ pub(crate) enum Layout {
     People,
     /// The control appears inside a sentence, between these two parts.
     Sentence(String, String),
+    /// A file input that refuses a file of more bytes than this before it is sent.
+    SizeLimit(u64),
 }
 
 /// The HTML control of a field.
@@ -406,6 +408,21 @@ impl Form<'_> {
         if let Some(field) = self.fields.last_mut() {
             field.layout = layout;
         }
+    }
+
+    /// Has the browser check the size of the last field's file. A proxy would refuse a large file without explaining.
+    pub(crate) fn limit_file_size(&mut self, bytes: u64) {
+        self.lay_out(Layout::SizeLimit(bytes));
+    }
+
+    /// Returns the message for a file that is too large, in which the script fills in the sizes.
+    fn size_message(&self) -> String {
+        say!(
+            self.req.words,
+            "fault-file-too-large",
+            size = "{size}",
+            limit = "{limit}"
+        )
     }
 
     /// Hides fields that have been added already.

@@ -64,10 +64,16 @@ pub(super) async fn show(
         Err(error) if error == folkmoot_services::Error::members_only() => None,
         status => Some(status?),
     };
-    let work = match &status {
-        Some(status) => Some(Work::new(&mut page, group, status).await),
-        None => None,
-    };
+    if let Some(status) = &status {
+        match crate::books::actions::handle(req, group, status).await {
+            Ok(Some(answer)) => return Ok(answer),
+            Ok(None) => {}
+            Err(refusal) => page.refusal(&refusal),
+        }
+    }
+    let work = status
+        .as_ref()
+        .map(|status| Work::new(&mut page, group, status));
     let leave = own.as_ref().filter(|own| !own.is_direct()).map(|own| {
         let form = paths::below(own.partner().address(), "books/leave");
         req.link(

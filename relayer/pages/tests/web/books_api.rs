@@ -5,7 +5,7 @@ use folkmoot_rules::wallet_formats::eip191_digest;
 use serde_json::{Value, json};
 
 use super::coop::Coop;
-use super::{Browser, ethereum};
+use super::{Browser, Club, ethereum};
 
 fn path(coop: &Coop, route: &str) -> String {
     format!("/api/v1{}", coop.at(route))
@@ -17,18 +17,28 @@ async fn post(coop: &Coop, member: &Browser, route: &str, body: Value) -> Value 
     response
 }
 
-/// Signs a prepared action, and submits it.
 async fn sign(coop: &Coop, name: &str, prepared: &Value) {
+    submit(&coop.club, &coop.eve, name, prepared).await;
+}
+
+/// Signs a prepared action with the key of `name`, and submits it.
+pub(super) async fn submit(club: &Club, sender: &Browser, name: &str, prepared: &Value) {
     let key = ethereum(name);
+    let group = format!("/api/v1/groups/{}", prepared["group"].as_str().unwrap());
     let request = json!({ "wallet": key.address(), "act": prepared["act"] });
-    let mut form = post(coop, &coop.eve, "order-form", request).await;
+    let (_, mut form) = sender
+        .api_post(&format!("{group}/order-form"), &request)
+        .await;
     let signature = key
         .sign_digest(&eip191_digest(form["text"].as_str().unwrap()))
         .unwrap();
     form["order"]["signatures"] =
         json!([{ "wallet": key.address(), "signature": hex::encode(signature) }]);
-    post(coop, &coop.eve, "orders", form["order"].take()).await;
-    coop.club.settles().await;
+    let (status, response) = sender
+        .api_post(&format!("{group}/orders"), &form["order"])
+        .await;
+    assert!(status < 300, "{response}");
+    club.settles().await;
 }
 
 #[tokio::test]
@@ -82,7 +92,38 @@ async fn a_program_records_income_and_pays_a_supplier_with_a_receipt() {
     assert!(read(&receipt).await["content"] == json!(scan));
     let paid = json!({ "id": payment["id"], "reference": "TX-17" });
     post(&coop, &coop.eve, "books/mark-paid", paid).await;
-    assert_eq!(read("books/ledger").await[1]["bank_reference"], "TX-17");
+    let first = read("books/ledger?limit=1").await;
+    assert_eq!(first["items"][0]["description"], "Market stall");
+    let cursor = first["next"].as_str().unwrap();
+    let last = read(&format!("books/ledger?limit=1&cursor={cursor}")).await;
+    assert_eq!(last["items"][0]["bank_reference"], "TX-17");
+    assert_eq!(last["next"], Value::Null);
+    assert_eq!(
+        read("books/reversible").await["items"][0]["amount"],
+        "30000"
+    );
+    let beyond = read("books/ledger?cursor=99-0").await;
+    assert_eq!(beyond["items"], json!([]));
+}
+
+#[tokio::test]
+async fn bank_details_change_only_with_the_members_own_signature() {
+    let (coop, [ada, bo, _]) = Coop::with_members("members").await;
+    let new = json!({ "details": "Ada Quill, DE89 3704" });
+    let form = post(&coop, &ada, "books/bank-details/form", new).await;
+    let send = async |member: &Browser, signer: &str| {
+        let digest = eip191_digest(form["text"].as_str().unwrap());
+        let signature = hex::encode(ethereum(signer).sign_digest(&digest).unwrap());
+        let body = json!({ "request": form["request"], "signature": signature });
+        let route = path(&coop, "books/bank-details/sign");
+        member.api_post(&route, &body).await.0
+    };
+    assert_eq!(send(&ada, "Bo").await, 403);
+    assert_eq!(send(&bo, "Ada").await, 404);
+    assert_eq!(send(&ada, "Ada").await, 200);
+    assert_eq!(send(&ada, "Ada").await, 404, "a signature works once");
+    let (_, saved) = ada.api_get(&path(&coop, "books/bank-details")).await;
+    assert_eq!(saved["current"], "Ada Quill, DE89 3704");
 }
 
 #[tokio::test]
@@ -93,6 +134,7 @@ async fn every_route_refuses_an_outsider_even_in_a_public_group() {
         "books",
         "books/ledger",
         "books/reversible",
+        "books/bank-details",
         "books/receipts/1",
     ] {
         let (status, problem) = outsider.api_get(&path(&coop, route)).await;

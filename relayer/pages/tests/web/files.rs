@@ -101,7 +101,7 @@ async fn uploads_are_limited_in_size_and_refused_for_non_members() {
         .shows(422, "is 2000001 bytes. It must be between 1 and 2000000");
     eve.attach("a", &"x".repeat(2_064_000))
         .await
-        .shows(413, "2064000");
+        .shows(413, "the limit is 2 MB");
     // The last is the same form again, which stores nothing.
     for bytes in [2_000_000, 1, 2, 3, 4, 4] {
         eve.attach("a", &"x".repeat(bytes)).await.shows(200, "");

@@ -8,6 +8,7 @@ mod api_sign_in;
 mod assembly;
 mod books;
 mod books_api;
+mod books_permissions;
 mod calendars;
 mod charters;
 mod coop;

@@ -1,6 +1,6 @@
-//! Who may read and keep a group's books.
+//! Applies the permission table to the books. In joint books, a partner's treasurer acts for that partner.
 
-use folkmoot_api::books::{self, Entry, TREASURER_ROLE};
+use folkmoot_api::books::{self, Entry};
 use folkmoot_api::joint_books::{EntryStep, VentureStage};
 use folkmoot_api::msg::{ExecuteMsg, SeatView};
 use folkmoot_journal::Group;
@@ -10,6 +10,7 @@ use super::types::Order;
 use crate::context::Context;
 use crate::error::Error;
 use crate::membership::{group_in_seat, has_joined, memberships};
+use crate::permissions::Operation;
 
 /// Returns the denomination of a group's books, if it keeps any.
 pub fn denom(cx: Context<'_>, group: &Group) -> Option<String> {
@@ -34,8 +35,8 @@ pub(super) fn belongs_to(cx: Context<'_>, group: &Group) -> bool {
 pub(super) fn require_books(cx: Context<'_>, group: &Group) -> Result<String, Error> {
     // The last partners of a closed venture go on reading it.
     let reads_joint = group.joint_books().is_some() && cx.readable.contains_key(group.address());
-    if !reads_joint && !belongs_to(cx, group) {
-        return Err(Error::members_only());
+    if !reads_joint {
+        cx.require(group, Operation::ReadBooks)?;
     }
     denom(cx, group).ok_or_else(|| Error::missing("no-books"))
 }
@@ -56,23 +57,35 @@ pub(super) fn is_running(group: &Group) -> bool {
     books.is_none_or(|books| matches!(books.stage, VentureStage::Running {}))
 }
 
-/// Returns the caller's seat if they keep an ordinary group's books: as a treasurer, or as a core member while there is none.
-pub(super) fn keeper<'g>(cx: Context<'_>, group: &'g Group) -> Option<&'g SeatView> {
+/// Returns the caller's seat if they may perform a treasurer's operation in a group that has its own bank account.
+pub(super) fn keeper<'g>(
+    cx: Context<'_>,
+    group: &'g Group,
+    operation: Operation,
+) -> Option<&'g SeatView> {
     let seat = cx.member_of(group).ok()?;
-    let is_keeper = match group.holders_of(TREASURER_ROLE, cx.now()) {
-        treasurers if treasurers.is_empty() => seat.standing.is_core(),
-        treasurers => treasurers.contains(&seat.seat),
-    };
-    (is_keeper && group.joint_books().is_none()).then_some(seat)
+    (group.joint_books().is_none() && cx.may(group, operation)).then_some(seat)
 }
 
-pub(super) const fn treasurer_only() -> Error {
-    Error::forbidden("treasurer-only")
+/// Whether the caller's account is frozen in the group, or in a partner through which they belong to it.
+pub(super) fn is_frozen(cx: Context<'_>, group: &Group) -> bool {
+    let wallet = cx.caller.wallet().unwrap_or_default();
+    let all = memberships(cx.chain, wallet, group.address());
+    all.iter()
+        .any(|own| own.home.is_frozen(own.seat.seat, cx.now()))
+}
+
+/// Explains a refusal to somebody who may read the books. The table would call another partner's member a visitor.
+pub(super) fn not_the_treasurer(cx: Context<'_>, group: &Group) -> Error {
+    match is_frozen(cx, group) {
+        true => Error::forbidden("account-frozen"),
+        false => Error::forbidden("treasurer-only"),
+    }
 }
 
 /// Whether the caller keeps the bank account that holds a group's money.
 pub(super) fn acts_for(cx: Context<'_>, group: &Group) -> bool {
-    keeper(cx, custody::bank_of(cx.chain, group)).is_some()
+    keeper(cx, custody::bank_of(cx.chain, group), Operation::KeepBooks).is_some()
 }
 
 /// Returns the partners for which the caller acts in a joint group's books, the account holder first.
@@ -93,8 +106,25 @@ pub(super) fn is_account_holder(joint: &Group, address: &str) -> bool {
 pub(super) fn recorder<'a>(cx: Context<'a>, group: &'a Group) -> Option<&'a Group> {
     match group.joint_books() {
         Some(_) if is_running(group) => own_partners(cx, group).first().copied(),
-        _ => keeper(cx, group).map(|_| group),
+        _ => keeper(cx, group, Operation::KeepBooks).map(|_| group),
     }
+}
+
+/// Returns the group in whose name the caller records entries, or the reason why they can't.
+pub fn require_recorder<'a>(cx: Context<'a>, group: &'a Group) -> Result<&'a Group, Error> {
+    require_running(cx, group)?;
+    recorder(cx, group).ok_or_else(|| not_the_treasurer(cx, group))
+}
+
+/// Returns the denomination of books whose bank statement the caller may import and read.
+pub fn require_statement(cx: Context<'_>, group: &Group) -> Result<String, Error> {
+    let denom = require_books(cx, group)?;
+    if group.joint_books().is_some() {
+        require_recorder(cx, group)?;
+        return Err(Error::conflict("no-bank-account"));
+    }
+    cx.require(group, Operation::KeepBooks)?;
+    Ok(denom)
 }
 
 /// Builds the order that records an entry in the name of a [`recorder`].

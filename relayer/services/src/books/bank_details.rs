@@ -7,8 +7,10 @@ use folkmoot_protocol::site::BankDetails;
 use folkmoot_rules::SeatId;
 use serde_json::json;
 
+use super::input::{MAX_DETAILS, check_text, invalid};
 use crate::context::Context;
 use crate::error::Error;
+use crate::permissions::Operation;
 
 /// Returns the details that a current key of the seat has signed. A recovery therefore clears what a thief has set.
 pub(super) async fn load(
@@ -86,12 +88,32 @@ async fn cancel(cx: Context<'_>, group: &Group, seat: SeatId) -> Result<(), Erro
     Ok(())
 }
 
+/// Checks the caller's new details, and returns the seat whose keys must sign them.
+pub fn check_change<'g>(
+    cx: Context<'_>,
+    group: &'g Group,
+    details: &str,
+) -> Result<&'g SeatView, Error> {
+    let seat = own_seat(cx, group)?;
+    if details.trim().is_empty() {
+        return Err(invalid("the bank details are empty".to_owned()));
+    }
+    check_text("text of the bank details", details, MAX_DETAILS)?;
+    Ok(seat)
+}
+
+fn own_seat<'g>(cx: Context<'_>, group: &'g Group) -> Result<&'g SeatView, Error> {
+    cx.require(group, Operation::ManageOwnBankDetails)?;
+    let seat = group.state.seats.of(cx.wallet()?);
+    seat.ok_or_else(Error::members_only)
+}
+
 /// Returns the caller's details.
 pub async fn own(cx: Context<'_>, group: &Group) -> Result<BankDetails, Error> {
-    load(cx, group, cx.member_of(group)?).await
+    load(cx, group, own_seat(cx, group)?).await
 }
 
 /// Cancels an announced change of the caller's details.
 pub async fn cancel_change(cx: Context<'_>, group: &Group) -> Result<(), Error> {
-    cancel(cx, group, cx.member_of(group)?.seat).await
+    cancel(cx, group, own_seat(cx, group)?.seat).await
 }

@@ -3,7 +3,9 @@
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
-use super::access::{acts_for, is_running, record_order, recorder, require_books, treasurer_only};
+use super::access::{
+    acts_for, is_running, not_the_treasurer, record_order, recorder, require_books,
+};
 use super::custody::is_same;
 use super::names::{named, quoted};
 use super::transfers::{self, Transfer};
@@ -105,6 +107,6 @@ pub fn record_debt(cx: Context<'_>, group: &Group, debt: &str) -> Result<Order, 
     let mut debts = open(cx, group).into_iter();
     let found = debts.find(|transfer| id(transfer) == debt && transfer.recorded().is_none());
     let transfer = found.ok_or_else(|| Error::missing("not-waiting"))?;
-    let (_, recorder) = step(cx, group, &transfer).ok_or_else(treasurer_only)?;
+    let (_, recorder) = step(cx, group, &transfer).ok_or_else(|| not_the_treasurer(cx, group))?;
     Ok(record_order(cx, transfer.payee, recorder, transfer.entry))
 }

@@ -7,7 +7,8 @@ use folkmoot_journal::{Group, RecordedEntry};
 use folkmoot_words::say;
 
 use super::access::{
-    is_account_holder, joint_order, own_order, own_partners, require_books, treasurer_only,
+    is_account_holder, is_frozen, joint_order, not_the_treasurer, own_order, own_partners,
+    require_books,
 };
 use super::decisions::{proposal_of, propose};
 use super::names::member_name;
@@ -16,16 +17,13 @@ use super::types::{EntryToConfirm, Order};
 use crate::context::Context;
 use crate::error::Error;
 use crate::membership::has_joined;
+use crate::permissions::Operation;
 
 /// The way in which the caller can confirm an entry.
 enum Confirmer<'a> {
     Member,
     Partner(&'a Group),
     Decision,
-}
-
-fn is_core_member(cx: Context<'_>, group: &Group) -> bool {
-    cx.member_of(group).is_ok_and(|own| own.standing.is_core())
 }
 
 fn needs_decision(group: &Group, recorded: &RecordedEntry) -> bool {
@@ -49,7 +47,7 @@ fn confirmer<'a>(
 ) -> Option<Confirmer<'a>> {
     if group.joint_books().is_none() {
         let is_other = cx.member_of(group).ok()?.seat != recorded.seat;
-        return (is_other && is_core_member(cx, group)).then_some(Confirmer::Member);
+        return (is_other && cx.may(group, Operation::ConfirmEntry)).then_some(Confirmer::Member);
     }
     let mut own = own_partners(cx, group).into_iter();
     if needs_decision(group, recorded) {
@@ -74,7 +72,8 @@ fn confirmer<'a>(
 fn discard_order(cx: Context<'_>, group: &Group, recorded: &RecordedEntry) -> Option<Order> {
     let entry = recorded.entry.clone();
     if group.joint_books().is_none() {
-        return is_core_member(cx, group)
+        return cx
+            .may(group, Operation::ConfirmEntry)
             .then(|| own_order(group, ExecuteMsg::DiscardEntry(entry)));
     }
     let partner = *own_partners(cx, group).first()?;
@@ -140,6 +139,9 @@ pub(super) fn is_asked(cx: Context<'_>, group: &Group, recorded: &RecordedEntry)
 
 fn find<'g>(cx: Context<'_>, group: &'g Group, id: &str) -> Result<&'g RecordedEntry, Error> {
     require_books(cx, group)?;
+    if group.joint_books().is_none() {
+        cx.require(group, Operation::ConfirmEntry)?;
+    }
     let mut waiting = group.history.pending_entries();
     let found = waiting.find(|recorded| recorded.entry.reference == id);
     found.ok_or_else(|| Error::missing("not-waiting"))
@@ -163,10 +165,11 @@ pub fn confirm_entry(cx: Context<'_>, group: &Group, id: &str) -> Result<Order, 
                 proposal_of(&title, Action::ConfirmEntry(entry.into())),
             )
         }
+        None if is_frozen(cx, group) => Err(Error::forbidden("account-frozen")),
         None => Err(Error::forbidden("not-the-confirmer")),
     }
 }
 
 pub fn discard_entry(cx: Context<'_>, group: &Group, id: &str) -> Result<Order, Error> {
-    discard_order(cx, group, find(cx, group, id)?).ok_or_else(treasurer_only)
+    discard_order(cx, group, find(cx, group, id)?).ok_or_else(|| not_the_treasurer(cx, group))
 }

@@ -6,7 +6,7 @@ use folkmoot_api::joint_books::EntryStep;
 use folkmoot_journal::{Group, HolderChange, Model};
 use folkmoot_words::say;
 
-use super::access::{acts_for, joint_order, require_books, treasurer_only};
+use super::access::{acts_for, joint_order, not_the_treasurer, require_books};
 use super::custody::{bank_at, holders, is_same, with_held};
 use super::names::{named, quoted};
 use super::types::{AccountHandover, Order};
@@ -125,7 +125,7 @@ pub fn accept_handover(cx: Context<'_>, group: &Group, id: &str) -> Result<Order
         return Err(Error::missing("not-waiting"));
     };
     if !acts_for(cx, successor) {
-        return Err(treasurer_only());
+        return Err(not_the_treasurer(cx, group));
     }
     Ok(joint_order(
         cx,

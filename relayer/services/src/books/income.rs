@@ -8,13 +8,15 @@ use folkmoot_api::books::Entry;
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
 
-use super::access::{denom, record_order, recorder, require_running, treasurer_only};
+use super::access::{denom, record_order, require_books, require_recorder, require_running};
 use super::input::{check_amount, check_line, date_of, invalid, past_date};
 use super::lines::{Source, in_force, itemise};
+use super::position::LinePosition;
 use super::records::{Income, IncomeItem, ItemId};
-use super::types::{DraftEntry, NewIncome};
+use super::types::{DraftEntry, NewIncome, ReversibleIncome};
 use crate::context::Context;
 use crate::error::Error;
+use crate::paging::{PageQuery, PageRequest, Paged};
 use crate::register::PrivateText;
 
 /// The most items of income that are offered for reversal.
@@ -28,7 +30,7 @@ pub(super) async fn draft(
     key: &str,
 ) -> Result<DraftEntry, Error> {
     let denom = require_running(cx, group)?;
-    let recorder = recorder(cx, group).ok_or_else(treasurer_only)?;
+    let recorder = require_recorder(cx, group)?;
     let secret = format!("{key} {}", group.history.entries().len());
     let text = PrivateText::record(income).salted_by(&secret);
     let entry = Entry {
@@ -50,6 +52,7 @@ pub async fn record_income(
     new: NewIncome,
     key: &str,
 ) -> Result<DraftEntry, Error> {
+    require_recorder(cx, group)?;
     check_amount(new.amount)?;
     check_line("description", &new.description, MAX_TITLE)?;
     if let Some(seat) = new
@@ -82,17 +85,22 @@ pub async fn record_income(
 }
 
 /// Returns the confirmed items that have no reversal, not even a waiting one, newest first.
-fn items_in_force(cx: Context<'_>, group: &Group) -> Vec<(ItemId, IncomeItem)> {
+fn items_in_force(cx: Context<'_>, group: &Group) -> Vec<(LinePosition, ItemId, IncomeItem)> {
     let waiting = group.history.pending_entries().filter_map(|recorded| {
         Income::find(cx, group, &recorded.entry.reference, &recorded.entry.amount)?.reverses
     });
     let waiting = Vec::from_iter(waiting);
     let lines = in_force(itemise(cx, group)).into_iter().rev();
-    let items = lines.filter_map(|line| match line.source {
-        Source::Item { id, item, .. } if line.movement.is_incoming && !waiting.contains(&id) => {
-            Some((id, item))
+    let items = lines.filter_map(|line| {
+        let position = LinePosition::of(&line);
+        match line.source {
+            Source::Item { id, item, .. }
+                if line.movement.is_incoming && !waiting.contains(&id) =>
+            {
+                Some((position, id, item))
+            }
+            _ => None,
         }
-        _ => None,
     });
     items.collect()
 }
@@ -106,8 +114,28 @@ pub fn reversible(cx: Context<'_>, group: &Group) -> Vec<(String, String)> {
     let denom = denom(cx, group).unwrap_or_default();
     let latest = items_in_force(cx, group).into_iter().take(MAX_REVERSIBLE);
     latest
-        .map(|(id, item)| (public_id(id), item.in_words(cx, group, &denom)))
+        .map(|(_, id, item)| (public_id(id), item.in_words(cx, group, &denom)))
         .collect()
+}
+
+/// Returns a page of the income that can be reversed, newest first.
+pub fn reversible_page(
+    cx: Context<'_>,
+    group: &Group,
+    query: &PageQuery,
+) -> Result<Paged<ReversibleIncome>, Error> {
+    let denom = require_books(cx, group)?;
+    let page = PageRequest::<LinePosition>::new(query)?;
+    let items = items_in_force(cx, group).into_iter();
+    let rest = items.filter(|(position, ..)| page.after.is_none_or(|after| *position < after));
+    let found = page.take(rest, |(position, ..)| *position);
+    Ok(found.map(|(_, id, item)| ReversibleIncome {
+        id: public_id(id),
+        heading: item.in_words(cx, group, &denom),
+        money: (&Coin::new(item.amount, &denom)).into(),
+        date: item.date,
+        description: item.description,
+    }))
 }
 
 pub async fn reverse_income(
@@ -116,10 +144,10 @@ pub async fn reverse_income(
     item: &str,
     key: &str,
 ) -> Result<DraftEntry, Error> {
-    require_running(cx, group)?;
+    require_recorder(cx, group)?;
     let mut items = items_in_force(cx, group).into_iter();
-    let found = items.find(|(id, _)| public_id(*id) == item);
-    let (id, item) = found.ok_or_else(|| Error::missing("not-waiting"))?;
+    let found = items.find(|(_, id, _)| public_id(*id) == item);
+    let (_, id, item) = found.ok_or_else(|| Error::missing("not-waiting"))?;
     let reversal = IncomeItem {
         is_imported: false,
         date: date_of(cx, cx.now()).to_string(),

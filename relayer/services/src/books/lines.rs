@@ -71,6 +71,22 @@ pub fn latest_lines<'a>(cx: Context<'a>, group: &'a Group) -> impl Iterator<Item
     })
 }
 
+/// Returns the ledger from the block of a movement onwards. It reads the private records of one block at a time.
+pub(super) fn lines_from<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+    index: usize,
+) -> impl Iterator<Item = Line<'a>> {
+    let movements = &group.history.movements;
+    let height = movements.get(index).map_or(u64::MAX, |first| first.height);
+    let mut end = movements.partition_point(|movement| movement.height < height);
+    let blocks = movements[end..].chunk_by(|movement, next| movement.height == next.height);
+    blocks.flat_map(move |block| {
+        end += block.len();
+        lines_of(cx, group, end - block.len()..end)
+    })
+}
+
 fn lines_of<'a>(cx: Context<'_>, group: &'a Group, blocks: Range<usize>) -> Vec<Line<'a>> {
     let mut lines = Vec::with_capacity(blocks.len());
     for (movement, position) in positioned(&group.history.movements, blocks) {

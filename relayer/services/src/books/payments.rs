@@ -6,11 +6,11 @@ use folkmoot_api::action::Action;
 use folkmoot_api::books::is_booked;
 use folkmoot_api::limits::MAX_NAME;
 use folkmoot_journal::{Group, Movement, Proposal};
-use folkmoot_rules::Status;
+use folkmoot_rules::{SeatId, Status};
 use folkmoot_words::say;
 use tokio::sync::Mutex;
 
-use super::access::{belongs_to, is_running, keeper, require_books, treasurer_only};
+use super::access::{belongs_to, is_running, keeper, not_the_treasurer, recorder, require_books};
 use super::bank_details;
 use super::custody::{bank_for, is_same, with_held};
 use super::input::check_line;
@@ -23,6 +23,7 @@ use super::types::PaymentToMake;
 use crate::context::Context;
 use crate::error::Error;
 use crate::ledger_cache::PaymentPosition;
+use crate::permissions::Operation;
 
 /// An approved payment that is waiting for its mark.
 pub(super) struct Due<'a> {
@@ -123,7 +124,7 @@ async fn describe(cx: Context<'_>, due: &Due<'_>) -> Result<PaymentToMake, Error
         receipt: None,
         bank_details: None,
         warning: None,
-        may_pay: keeper(cx, due.bank).is_some(),
+        may_pay: keeper(cx, due.bank, Operation::MarkPaid).is_some(),
     };
     let Source::Payment(payment) = line.source else {
         return Ok(item);
@@ -151,6 +152,30 @@ async fn describe(cx: Context<'_>, due: &Due<'_>) -> Result<PaymentToMake, Error
     Ok(item)
 }
 
+/// Returns a waiting payment that the caller may make, and the caller's seat in the group that holds the money.
+async fn find_own<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+    id: &str,
+) -> Result<(Due<'a>, SeatId), Error> {
+    require_books(cx, group)?;
+    let mut payments = due(cx, group).await?.into_iter();
+    let Some(payment) = payments.find(|payment| payment.id() == id) else {
+        return Err(match recorder(cx, group) {
+            Some(_) => Error::missing("not-waiting"),
+            None => not_the_treasurer(cx, group),
+        });
+    };
+    let treasurer = keeper(cx, payment.bank, Operation::MarkPaid);
+    let treasurer = treasurer.ok_or_else(|| not_the_treasurer(cx, group))?;
+    Ok((payment, treasurer.seat))
+}
+
+/// Refuses a caller who can't mark this payment as paid.
+pub async fn require_payer(cx: Context<'_>, group: &Group, id: &str) -> Result<(), Error> {
+    find_own(cx, group, id).await.map(drop)
+}
+
 /// Marks a payment as made. `group` is the payer or its account holder, and `reference` is the bank's.
 pub async fn mark_paid(
     cx: Context<'_>,
@@ -158,18 +183,14 @@ pub async fn mark_paid(
     id: &str,
     reference: &str,
 ) -> Result<(), Error> {
-    require_books(cx, group)?;
-    let mut payments = due(cx, group).await?.into_iter();
-    let found = payments.find(|payment| payment.id() == id);
-    let payment = found.ok_or_else(|| Error::missing("not-waiting"))?;
-    let treasurer = keeper(cx, payment.bank).ok_or_else(treasurer_only)?;
+    let (payment, treasurer) = find_own(cx, group, id).await?;
     check_line("reference", reference, MAX_NAME)?;
     let made = Made {
         payment: payment.key,
         reference: reference.to_owned(),
         at: cx.now(),
     };
-    Ok(store::mark(cx.db, payment.payer.address(), treasurer.seat, made).await?)
+    Ok(store::mark(cx.db, payment.payer.address(), treasurer, made).await?)
 }
 
 /// Returns the keys of an executed proposal's payments that need a transfer. It reads only the movements between the

@@ -7,7 +7,7 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 use jiff::civil::Date;
 
-use super::access::{is_running, keeper, require_books, treasurer_only};
+use super::access::{is_running, keeper, require_statement};
 use super::custody::{bank_for, bank_of, is_same, with_held};
 use super::input::date_of;
 use super::lines::{Line, Source, in_force, itemise};
@@ -20,6 +20,7 @@ use super::types::{DraftEntry, Reconciliation};
 use super::{handovers, income};
 use crate::context::Context;
 use crate::error::Error;
+use crate::permissions::Operation;
 
 struct Comparison {
     report: Reconciliation,
@@ -36,7 +37,7 @@ pub(super) async fn report(
     let Some(Comparison { mut report, .. }) = compare(cx, group, denom).await? else {
         return Ok(None);
     };
-    if keeper(cx, group).is_none() {
+    if keeper(cx, group, Operation::KeepBooks).is_none() {
         report.missing.clear();
         report.unexplained.clear();
     }
@@ -49,8 +50,7 @@ pub async fn record_missing(
     group: &Group,
     key: &str,
 ) -> Result<DraftEntry, Error> {
-    let denom = require_books(cx, group)?;
-    keeper(cx, group).ok_or_else(treasurer_only)?;
+    let denom = require_statement(cx, group)?;
     match compare(cx, group, &denom).await? {
         Some(found) if !found.missing.items.is_empty() => {
             income::draft(cx, group, &found.missing, key).await

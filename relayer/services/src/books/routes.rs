@@ -1,11 +1,14 @@
 //! The REST routes for books, with the bodies that only they use.
 
 use cosmwasm_std::Binary;
+use folkmoot_protocol::site::BankDetails;
 use folkmoot_protocol::site_api::{Done, Route};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 
-use super::types::{Decision, LedgerRow, NewIncome, PaymentRequest, Status};
+use super::types::{Decision, LedgerRow, NewIncome, PaymentRequest, ReversibleIncome, Status};
+use crate::paging::{PageQuery, Paged};
 use crate::preflight::routes::PreparedAct;
 
 pub const STATUS: Route<(), Status> = Route::get(
@@ -14,10 +17,10 @@ pub const STATUS: Route<(), Status> = Route::get(
     "Get the balance, the shares and the outstanding work",
 );
 
-pub const LEDGER: Route<(), Vec<LedgerRow>> = Route::get(
+pub const LEDGER: Route<PageQuery, Paged<LedgerRow>> = Route::get(
     "/api/v1/groups/{group}/books/ledger",
     "booksLedger",
-    "List all income and payments",
+    "List income and payments, oldest first",
 );
 
 pub const RECORD_INCOME: Route<NewIncome, PreparedAct> = Route::post(
@@ -26,10 +29,10 @@ pub const RECORD_INCOME: Route<NewIncome, PreparedAct> = Route::post(
     "Prepare an entry for income",
 );
 
-pub const REVERSIBLE: Route<(), Vec<ReversibleIncome>> = Route::get(
+pub const REVERSIBLE: Route<PageQuery, Paged<ReversibleIncome>> = Route::get(
     "/api/v1/groups/{group}/books/reversible",
     "reversibleIncome",
-    "List the income that can be reversed",
+    "List the income that can be reversed, newest first",
 );
 
 pub const REVERSE: Route<BooksItemId, PreparedAct> = Route::post(
@@ -94,10 +97,81 @@ pub const PROPOSE: Route<BooksProposal, PreparedAct> = Route::post(
     "Prepare a proposal about joint books",
 );
 
-#[derive(Debug, Serialize, Deserialize, JsonSchema)]
-pub struct ReversibleIncome {
-    pub id: String,
-    pub heading: String,
+pub const BANK_DETAILS: Route<(), OwnBankDetails> = Route::get(
+    "/api/v1/groups/{group}/books/bank-details",
+    "ownBankDetails",
+    "Get the bank account to which you are repaid",
+)
+.session_only();
+
+pub const BANK_DETAILS_FORM: Route<NewBankDetails, BankDetailsForm> = Route::post(
+    "/api/v1/groups/{group}/books/bank-details/form",
+    "bankDetailsForm",
+    "Get the message to sign in order to change your bank details",
+)
+.session_only();
+
+pub const SIGN_BANK_DETAILS: Route<BankDetailsSignature, MissingSignatures> = Route::post(
+    "/api/v1/groups/{group}/books/bank-details/sign",
+    "signBankDetails",
+    "Add a signature to a change of your bank details",
+)
+.session_only();
+
+pub const KEEP_BANK_DETAILS: Route<Done, Done> = Route::post(
+    "/api/v1/groups/{group}/books/bank-details/keep",
+    "keepBankDetails",
+    "Cancel a change of your bank details that hasn't taken effect",
+)
+.session_only();
+
+#[derive(Serialize, Deserialize, JsonSchema)]
+pub struct OwnBankDetails {
+    /// Empty if the member has erased them.
+    pub current: Option<String>,
+    /// When `announced` replaces them, in Unix seconds.
+    pub changes_at: Option<u64>,
+    /// Empty unless a change is waiting.
+    pub announced: String,
+}
+
+impl From<BankDetails> for OwnBankDetails {
+    fn from(saved: BankDetails) -> Self {
+        Self {
+            current: saved.current,
+            changes_at: saved.changes_at,
+            announced: saved.announced,
+        }
+    }
+}
+
+#[derive(Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewBankDetails {
+    /// The account's holder and number, in at most 500 bytes.
+    pub details: String,
+}
+
+#[derive(Serialize, Deserialize, JsonSchema)]
+pub struct BankDetailsForm {
+    /// Identifies the change for a day. Other signers can also use the page `/sign/{request}`.
+    pub request: String,
+    /// The message to sign.
+    pub text: String,
+}
+
+#[derive(Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct BankDetailsSignature {
+    pub request: String,
+    /// The wallet's response, unchanged.
+    pub signature: Value,
+}
+
+#[derive(Serialize, Deserialize, JsonSchema)]
+pub struct MissingSignatures {
+    /// How many more of the member's keys must sign. The change is saved when this is 0.
+    pub missing: usize,
 }
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]

@@ -11,7 +11,7 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 use serde::{Deserialize, Serialize};
 
-use super::access::{keeper, require_books, treasurer_only};
+use super::access::require_statement;
 use super::records::IncomeItem;
 use super::store;
 use crate::context::Context;
@@ -59,11 +59,7 @@ impl Row {
 
 /// Replaces the stored statement with a CSV file. It changes nothing in the books.
 pub async fn import_statement(cx: Context<'_>, group: &Group, file: &[u8]) -> Result<(), Error> {
-    let denom = require_books(cx, group)?;
-    if group.joint_books().is_some() {
-        return Err(Error::conflict("no-bank-account"));
-    }
-    keeper(cx, group).ok_or_else(treasurer_only)?;
+    let denom = require_statement(cx, group)?;
     let rows = read(cx, group, &denom, file);
     let rows = rows.map_err(|fault| Error::new(422, UNREADABLE_STATEMENT).because(fault))?;
     let json = serde_json::json!(rows).to_string();

@@ -1,18 +1,16 @@
-//! Reports on a group's books: the outstanding work, and the ledger.
+//! Reports the outstanding work in a group's books.
 
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::currency;
-use folkmoot_journal::{Group, Movement};
+use folkmoot_journal::Group;
 use folkmoot_protocol::site::{BankComparison, BooksItem, BooksStatus};
 use folkmoot_words::{Words, say};
 
 use super::access::{recorder, require_books};
 use super::custody::{bank_of, is_same, with_held};
-use super::lines::itemise;
 use super::names::named;
-use super::transfers::{ENTRY, key};
-use super::types::{HeldBalance, LedgerKind, LedgerRow, PaymentToMake, Status};
-use super::{debts, entries, handovers, payments, reconcile, shares, store};
+use super::types::{HeldBalance, PaymentToMake, Status};
+use super::{debts, entries, handovers, payments, reconcile, shares};
 use crate::context::Context;
 use crate::error::Error;
 
@@ -89,35 +87,4 @@ pub fn released_status(words: &Words, status: &Status) -> BooksStatus {
             absent: bank.absent,
         }),
     }
-}
-
-/// Returns all income, reversals and payments, oldest first.
-pub async fn ledger(cx: Context<'_>, group: &Group) -> Result<Vec<LedgerRow>, Error> {
-    let denom = require_books(cx, group)?;
-    let made = store::made(cx.db, group.address()).await?;
-    let lines = itemise(cx, group).into_iter();
-    let rows = lines
-        .filter(|line| line.movement.coin.denom == denom)
-        .map(|line| {
-            let movement = line.movement.as_ref();
-            let mark = made.get(&key(movement, line.position));
-            LedgerRow {
-                at: movement.at,
-                kind: match (movement.is_incoming, movement.cause.as_str()) {
-                    (true, Movement::SHARE_RETURNED) | (false, ENTRY) => LedgerKind::Reversal,
-                    (true, _) => LedgerKind::Income,
-                    (false, _) => LedgerKind::Payment,
-                },
-                is_incoming: movement.is_incoming,
-                paid_at: mark
-                    .map(|mark| mark.at)
-                    .or_else(|| line.transfer(cx, group)?.paid_at()),
-                party: line.party.unwrap_or_else(|| movement.other.clone()),
-                description: line.description.unwrap_or_default(),
-                money: (&movement.coin).into(),
-                bank_reference: mark.map(|mark| mark.reference.clone()).unwrap_or_default(),
-                proposal: movement.proposal,
-            }
-        });
-    Ok(rows.collect())
 }

@@ -9,6 +9,7 @@ use super::types::DebtStep;
 use super::{bank_details, debts, entries, handovers, payments, shares};
 use crate::context::Context;
 use crate::error::Error;
+use crate::permissions::Operation;
 
 pub struct Task<'a> {
     pub kind: TaskKind,
@@ -65,7 +66,7 @@ pub async fn tasks<'a>(cx: Context<'a>, home: &'a Group) -> Result<Vec<Task<'a>>
         return Ok(Vec::new());
     }
     let mut all = Vec::new();
-    if keeper(cx, home).is_some() {
+    if keeper(cx, home, Operation::KeepBooks).is_some() {
         all = keepers_tasks(cx, home);
         for payment in payments::due(cx, home).await? {
             all.push(TaskKind::Pay.task(home, payment.id(), words.money(&payment.movement.coin)));

@@ -211,6 +211,8 @@ pub struct PartnerSummary {
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 pub struct LedgerRow {
     pub at: u64,
+    /// The day of `at` in the site's time zone, such as `2027-01-04`.
+    pub date: String,
     pub kind: LedgerKind,
     pub is_incoming: bool,
     /// The payer's or payee's name, or else their address.
@@ -219,6 +221,8 @@ pub struct LedgerRow {
     #[serde(flatten)]
     pub money: Money,
     pub paid_at: Option<u64>,
+    /// The day of `paid_at` in the site's time zone.
+    pub paid_on: Option<String>,
     pub bank_reference: String,
     pub proposal: Option<ProposalId>,
 }
@@ -229,6 +233,41 @@ pub enum LedgerKind {
     Income,
     Reversal,
     Payment,
+}
+
+impl LedgerKind {
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Income => "income",
+            Self::Reversal => "reversal",
+            Self::Payment => "payment",
+        }
+    }
+}
+
+/// The released columns of the bookkeeper's export, on the web and on the command line.
+pub const LEDGER_COLUMNS: [&str; 10] = [
+    "date",
+    "type",
+    "who",
+    "description",
+    "in",
+    "out",
+    "currency",
+    "paid",
+    "reference",
+    "proposal",
+];
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct ReversibleIncome {
+    pub id: String,
+    pub heading: String,
+    #[serde(flatten)]
+    pub money: Money,
+    /// Such as `2027-01-04`.
+    pub date: String,
+    pub description: String,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]

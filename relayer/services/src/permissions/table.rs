@@ -59,7 +59,15 @@ table! {
 
     // The books
     ReadBooks => ALL_MEMBERS,
+    /// Record or reverse income, record transfers between groups, and import and read the bank's statement. In joint
+    /// books, it applies in the partner for which the caller acts.
+    KeepBooks => TREASURER,
+    /// Read a payee's bank details, and mark the payment as paid. In joint books, it applies in the account holder.
     MarkPaid => TREASURER,
+    /// Confirm or discard an entry. Joint books need [`Operation::KeepBooks`] instead.
+    ConfirmEntry => anyone_of(&[Member, Officer]),
+    /// Read or change the account to which the caller is repaid.
+    ManageOwnBankDetails => anyone_of(&[Observer, Member, Officer]),
 
     // Invitations
     ReadInvitations => OWN_MEMBERS,

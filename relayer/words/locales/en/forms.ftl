@@ -82,6 +82,7 @@ problem-cannot-pay = The site can't pay the fee right now. Let the site's admini
 problem-no-carrier = You can only view this group here. To take part, use the group's own site.
 problem-too-many-requests = Too many requests from your network. Wait a minute and try again.
 problem-too-many-acts = You've reached your limit for today. Try again later.
+problem-file-too-large = That file is too large. Go back, and choose a smaller one.
 problem-body-too-large = That is too long. Go back, and shorten it.
 problem-signed-out = You've been signed out. Copy what you wrote, sign in, and send it again.
 problem-not-yours = Only the author can do that.
@@ -125,6 +126,7 @@ fault-candidate = { $count ->
         [0] No member of this group has that name or number.
        *[other] { $count } members have this name. Enter the member's number instead.
     }
+fault-file-too-large = This file is { $size }, and the limit is { $limit }. Choose a smaller file.
 fault-file-size = This file is { $bytes } bytes. It must be between 1 and { $limit } bytes.
 
 ## Buttons

@@ -82,6 +82,7 @@ problem-cannot-pay = Ahora mismo no se puede pagar la comisión. Avisa a quien a
 problem-no-carrier = Aquí solo puedes consultar este grupo. Para participar, usa el sitio del propio grupo.
 problem-too-many-requests = Demasiadas peticiones desde tu red. Espera un minuto e inténtalo de nuevo.
 problem-too-many-acts = Has alcanzado tu límite de hoy. Inténtalo más tarde.
+problem-file-too-large = Ese archivo es demasiado grande. Vuelve atrás y elige uno más pequeño.
 problem-body-too-large = Es demasiado largo. Vuelve atrás y acórtalo.
 problem-signed-out = Tu sesión ha terminado. Copia lo que escribiste, inicia sesión y envíalo de nuevo.
 problem-not-yours = Solo puede hacerlo quien lo escribió.
@@ -125,6 +126,7 @@ fault-candidate = { $count ->
         [0] Ningún miembro de este grupo tiene ese nombre o número.
        *[other] { $count } miembros tienen este nombre. Escribe en su lugar el número de miembro.
     }
+fault-file-too-large = Este archivo ocupa { $size } y el límite es de { $limit }. Elige un archivo más pequeño.
 fault-file-size = Este archivo ocupa { $bytes } bytes. Debe ocupar entre 1 y { $limit } bytes.
 
 ## Buttons

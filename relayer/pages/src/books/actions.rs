@@ -1,0 +1,130 @@
+//! Carries out the form that was posted to the books, before a screen is built.
+//!
+//! Permission is checked before the fields, so that a member without the role learns that first.
+
+use folkmoot_journal::Group;
+use folkmoot_services::books::{self, DebtStep, DraftEntry, Status};
+
+use super::forms;
+use super::orders::{entry_summary, sign};
+use crate::error::Refusal;
+use crate::request::{Answer, Reply, RequestContext};
+
+/// `Ok(None)` if no form was posted, or if its fields have errors. The screen is then shown.
+type Outcome = Result<Option<Answer>, Refusal>;
+
+pub(crate) async fn handle(req: &RequestContext, group: &Group, status: &Status) -> Outcome {
+    let form = req.form_value("form");
+    match form {
+        "" => Ok(None),
+        forms::RECORD_INCOME => record_income(req, group).await,
+        forms::REVERSE => reverse(req, group).await,
+        forms::IMPORT_STATEMENT => import_statement(req, group).await,
+        forms::RECORD_MISSING => {
+            let draft = books::record_missing(req.services(), group, &req.csrf).await?;
+            sign_entry(req, draft).await.map(Some)
+        }
+        _ => match form.strip_prefix(forms::MARK_PAID) {
+            Some(payment) => mark_paid(req, group, payment).await,
+            None => take_step(req, group, status).await,
+        },
+    }
+}
+
+async fn sign_entry(req: &RequestContext, draft: DraftEntry) -> Reply {
+    if req.wants_json() {
+        return Ok(Answer::json(draft.entry));
+    }
+    let name = match draft.entry.reversal {
+        true => "submit-reverse",
+        false => "submit-record-income",
+    };
+    let summary = entry_summary(req, &draft.entry.amount, &draft.details);
+    sign(req, Ok(draft.order), name, summary).await
+}
+
+async fn record_income(req: &RequestContext, group: &Group) -> Outcome {
+    books::require_recorder(req.services(), group)?;
+    let Some(income) = forms::income(req, group).1 else {
+        return Ok(None);
+    };
+    let draft = books::record_income(req.services(), group, income, &req.csrf).await?;
+    sign_entry(req, draft).await.map(Some)
+}
+
+async fn reverse(req: &RequestContext, group: &Group) -> Outcome {
+    books::require_recorder(req.services(), group)?;
+    let Some(id) = forms::reversal(req, group).and_then(|(_, chosen)| chosen) else {
+        return Ok(None);
+    };
+    let draft = books::reverse_income(req.services(), group, &id, &req.csrf).await?;
+    sign_entry(req, draft).await.map(Some)
+}
+
+async fn import_statement(req: &RequestContext, group: &Group) -> Outcome {
+    books::require_statement(req.services(), group)?;
+    let Some(content) = forms::statement(req).1 else {
+        return Ok(None);
+    };
+    books::import_statement(req.services(), group, content).await?;
+    Ok(Some(Answer::redirect(format!("{}#bank", req.uri.path()))))
+}
+
+async fn mark_paid(req: &RequestContext, group: &Group, payment: &str) -> Outcome {
+    books::require_payer(req.services(), group, payment).await?;
+    let Some(reference) = forms::mark_paid(req, payment).1 else {
+        return Ok(None);
+    };
+    books::mark_paid(req.services(), group, payment, &reference).await?;
+    Ok(Some(Answer::redirect(format!(
+        "{}?paid=yes",
+        req.uri.path()
+    ))))
+}
+
+/// Handles the form of a waiting entry, a debt or a handover.
+async fn take_step(req: &RequestContext, group: &Group, status: &Status) -> Outcome {
+    let cx = req.services();
+    for entry in &status.to_confirm {
+        let confirms = forms::confirm(req, entry).is_sent();
+        let (order, name) = if confirms && req.form_value("button") != forms::DISCARD_ENTRY {
+            (
+                books::confirm_entry(cx, group, &entry.id),
+                "submit-confirm-entry",
+            )
+        } else if confirms || forms::discard(req, entry).is_sent() {
+            (
+                books::discard_entry(cx, group, &entry.id),
+                "submit-discard-entry",
+            )
+        } else {
+            continue;
+        };
+        let summary = entry_summary(req, &entry.money.coin(), &entry.details);
+        return sign(req, order, name, summary).await.map(Some);
+    }
+    for debt in &status.debts {
+        // A member without the role is offered no step, and may have posted either form.
+        if req.form_value("form").ends_with(&debt.id) {
+            let order = books::record_debt(cx, group, &debt.id);
+            let heading = std::slice::from_ref(&debt.heading);
+            let summary = entry_summary(req, &debt.money.coin(), heading);
+            let name = match debt.step {
+                Some(DebtStep::Pay) => "submit-pay-share",
+                Some(DebtStep::Receive) | None => "submit-record-income",
+            };
+            return sign(req, order, name, summary).await.map(Some);
+        }
+    }
+    for handover in &status.handovers {
+        if forms::handover(req, &handover.id).is_sent() {
+            let order = books::accept_handover(cx, group, &handover.id);
+            let heading = std::slice::from_ref(&handover.heading);
+            let summary = entry_summary(req, &handover.money.coin(), heading);
+            return sign(req, order, "need-accept-handover", summary)
+                .await
+                .map(Some);
+        }
+    }
+    Ok(None)
+}

@@ -1,0 +1,124 @@
+//! The forms of the books. Each function returns a form with the input that it has parsed, and changes nothing.
+
+use cosmwasm_std::Uint128;
+use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
+use folkmoot_journal::Group;
+use folkmoot_services::books::{self, Debt, DebtStep, EntryToConfirm, NewIncome};
+use folkmoot_words::say;
+
+use crate::discussion::files::MAX_FILE;
+use crate::request::RequestContext;
+use crate::token::id_of;
+use crate::ui::{Control, Form};
+
+pub(super) const RECORD_INCOME: &str = "record-income";
+pub(super) const REVERSE: &str = "reverse";
+pub(super) const RECORD_MISSING: &str = "record-missing";
+pub(super) const IMPORT_STATEMENT: &str = "import-statement";
+/// The payment's ID follows this in the form's ID.
+pub(super) const MARK_PAID: &str = "mark-paid";
+pub(super) const DISCARD_ENTRY: &str = "discard-entry";
+
+pub(super) fn income<'a>(req: &'a RequestContext, group: &Group) -> (Form<'a>, Option<NewIncome>) {
+    let cx = req.services();
+    let mut form = Form::new(req, RECORD_INCOME);
+    let amount = form.booked_amount(&req.usual_denom(group));
+    let description = form.line("income-for", MAX_TITLE);
+    let payer = match group.joint_books() {
+        Some(_) => None,
+        None => form.optional(|form| form.seat_in("payer", group, |_| true)),
+    };
+    form.preset("date", books::date_of(cx, req.now()));
+    let date = form.field("date", Control::Date, |text| {
+        let date = books::past_date(cx, text).map(|date| date.to_string());
+        date.ok_or_else(|| req.t("fault-past-day"))
+    });
+    let submitted = form.submitted(amount.zip(description));
+    let income = submitted.map(|(amount, description)| NewIncome {
+        amount,
+        description,
+        payer,
+        date,
+    });
+    (form, income)
+}
+
+/// The input is the ID of the income to reverse. Returns `None` if there is no such income.
+pub(super) fn reversal<'a>(
+    req: &'a RequestContext,
+    group: &Group,
+) -> Option<(Form<'a>, Option<String>)> {
+    let items = books::reversible(req.services(), group);
+    items.first()?;
+    let mut form = Form::new(req, REVERSE);
+    let chosen = form.choice(
+        "reversed",
+        items.into_iter().map(|(id, label)| (id.clone(), id, label)),
+    );
+    let chosen = form.submitted(chosen);
+    Some((form, chosen))
+}
+
+/// The input is the content of the bank's file.
+pub(super) fn statement(req: &RequestContext) -> (Form<'_>, Option<&[u8]>) {
+    let mut form = Form::new(req, IMPORT_STATEMENT);
+    let name = form.file(MAX_TITLE);
+    form.describe_as("statement");
+    form.limit_file_size(MAX_FILE);
+    let content = form.submitted(name).map(|_| &req.file[..]);
+    (form, content)
+}
+
+/// The input is the bank's reference for the transfer.
+pub(super) fn mark_paid<'a>(req: &'a RequestContext, payment: &str) -> (Form<'a>, Option<String>) {
+    let mut form = Form::about(req, MARK_PAID, payment);
+    let reference = form.line("bank-reference", MAX_NAME);
+    let reference = form.submitted(reference);
+    (form, reference)
+}
+
+fn entry_id(entry: &EntryToConfirm) -> String {
+    format!("{}-{}", entry.height, id_of(&entry.id))
+}
+
+/// Has a second button that discards the entry.
+pub(super) fn confirm<'a>(req: &'a RequestContext, entry: &EntryToConfirm) -> Form<'a> {
+    let mut form = Form::about(req, "confirm-entry", entry_id(entry));
+    form.button(DISCARD_ENTRY);
+    if entry.needs_decision {
+        form.relabel(req.t("books-put-to-vote"));
+    }
+    form
+}
+
+pub(super) fn discard<'a>(req: &'a RequestContext, entry: &EntryToConfirm) -> Form<'a> {
+    Form::about(req, DISCARD_ENTRY, entry_id(entry))
+}
+
+pub(super) fn debt<'a>(req: &'a RequestContext, debt: &Debt) -> Form<'a> {
+    match debt.step {
+        Some(DebtStep::Pay) => Form::about(req, "pay-share", &debt.id),
+        Some(DebtStep::Receive) | None => Form::about(req, "record-received", &debt.id),
+    }
+}
+
+pub(super) fn handover<'a>(req: &'a RequestContext, id: &str) -> Form<'a> {
+    Form::about(req, "accept-handover", id)
+}
+
+impl Form<'_> {
+    /// An amount above zero in the currency of the books. Returns it in the smallest unit.
+    pub(super) fn booked_amount(&mut self, denom: &str) -> Option<u64> {
+        let words = &self.req.words;
+        let amount = self.field("amount", Control::Number, |text| {
+            let units = Uint128::try_from(words.parse_coin(text, denom)?.amount).ok();
+            match units.and_then(|units| i64::try_from(units.u128()).ok()) {
+                Some(0) => Err(say!(words, "fault-zero")),
+                Some(units) => Ok(units.cast_unsigned()),
+                None => Err(say!(words, "fault-amount-large")),
+            }
+        });
+        self.in_unit(words.denomination(denom));
+        amount
+    }
+}

@@ -1,0 +1,91 @@
+//! Collects the signatures for a change of a member's bank details.
+
+use folkmoot_api::wallet::Holder;
+use folkmoot_journal::Group;
+use folkmoot_services::books::bank_details;
+use folkmoot_services::books::routes::{BankDetailsForm, BankDetailsSignature};
+use folkmoot_services::permissions::Operation;
+
+use super::challenge::check_origin;
+use super::prepare::{signatures_needed, text_message};
+use super::request::{SigningKind, SigningRequest};
+use crate::error::Refusal;
+use crate::paths;
+use crate::request::{RequestContext, Submission};
+use crate::token::random_token;
+
+/// Stores a signing request, which can be signed on its page or over REST.
+pub(crate) async fn prepare(
+    req: &RequestContext,
+    group: &Group,
+    details: String,
+) -> Result<BankDetailsForm, Refusal> {
+    let seat = bank_details::check_change(req.services(), group, &details)?;
+    let text = format!(
+        "Folkmoot bank details\nSite: {}\nGroup: {}\nSeat: {}\nNonce: {}\n\n{details}",
+        req.site.settings.origin,
+        group.address(),
+        seat.seat,
+        random_token()
+    );
+    let request = SigningRequest {
+        kind: SigningKind::BankDetails {
+            seat: seat.seat,
+            details,
+        },
+        group: group.address().to_owned(),
+        message: text_message(text.clone()),
+        needed: signatures_needed(&seat.holder),
+        wallets: match &seat.holder {
+            Holder::Keys { wallets, .. } => wallets.clone(),
+            _ => Vec::from_iter(req.wallet.clone()),
+        },
+        signatures: Vec::new(),
+        submission: Submission {
+            action: paths::below(group.address(), "bank-details"),
+            values: req.posted.clone(),
+        },
+        author: req.browser_id(),
+        receipt: None,
+    };
+    let request = req.site.tokens.put(&request, req.from, req.clock()).await?;
+    Ok(BankDetailsForm { request, text })
+}
+
+/// Adds a program's signature, and saves the details if it was the last. Returns how many signatures are missing.
+pub(crate) async fn add_signature(
+    req: &RequestContext,
+    group: &Group,
+    signed: BankDetailsSignature,
+) -> Result<usize, Refusal> {
+    let cx = req.services();
+    cx.require(group, Operation::ManageOwnBankDetails)?;
+    let own = cx.member_of(group)?.seat;
+    let tokens = &req.site.tokens;
+    let token = signed.request.as_str();
+    let expired = || Refusal::missing("paper-gone");
+    let found = tokens.get::<SigningRequest>(token, req.clock()).await?;
+    let request = found.ok_or_else(expired)?;
+    let details = match &request.kind {
+        SigningKind::BankDetails { seat, details }
+            if *seat == own && request.group == group.address() =>
+        {
+            details
+        }
+        _ => return Err(expired()),
+    };
+    let signature = match signed.signature.as_str() {
+        Some(encoded) => request.read(encoded)?,
+        None => request.read(&signed.signature.to_string())?,
+    };
+    check_origin(req, &signature)?;
+    let add = |request: &mut SigningRequest| request.add(signature);
+    let updated = tokens.update(token, req.clock(), add).await?;
+    let updated = updated.ok_or_else(expired)?;
+    if updated.missing() == 0 {
+        let proof = (updated.message.text.as_str(), updated.signatures.as_slice());
+        bank_details::save(cx, group.address(), own, details, proof).await?;
+        tokens.take::<SigningRequest>(token, req.clock()).await?;
+    }
+    Ok(updated.missing())
+}

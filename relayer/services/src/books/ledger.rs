@@ -1,0 +1,71 @@
+//! The ledger for a bookkeeper: all income, reversals and payments, oldest first.
+
+use std::collections::HashMap;
+
+use folkmoot_journal::{Group, Movement};
+
+use super::access::require_books;
+use super::input::date_of;
+use super::lines::{Line, itemise, lines_from};
+use super::position::LinePosition;
+use super::records::Party;
+use super::store::{self, Made};
+use super::transfers::{ENTRY, key};
+use super::types::{LedgerKind, LedgerRow};
+use crate::context::Context;
+use crate::error::Error;
+use crate::paging::{PageQuery, PageRequest, Paged};
+
+pub async fn ledger(cx: Context<'_>, group: &Group) -> Result<Vec<LedgerRow>, Error> {
+    let denom = require_books(cx, group)?;
+    let marks = store::made(cx.db, group.address()).await?;
+    let lines = itemise(cx, group).into_iter();
+    let booked = lines.filter(|line| line.movement.coin.denom == denom);
+    Ok(booked.map(|line| row(cx, group, &marks, line)).collect())
+}
+
+pub async fn ledger_page(
+    cx: Context<'_>,
+    group: &Group,
+    query: &PageQuery,
+) -> Result<Paged<LedgerRow>, Error> {
+    let denom = require_books(cx, group)?;
+    let page = PageRequest::<LinePosition>::new(query)?;
+    let marks = store::made(cx.db, group.address()).await?;
+    let start = page.after.map_or(0, |after| after.movement);
+    let rest = lines_from(cx, group, start)
+        .filter(|line| line.movement.coin.denom == denom)
+        .filter(|line| Some(LinePosition::of(line)) > page.after);
+    let lines = page.take(rest, LinePosition::of);
+    Ok(lines.map(|line| row(cx, group, &marks, line)))
+}
+
+fn row(cx: Context<'_>, group: &Group, marks: &HashMap<String, Made>, line: Line<'_>) -> LedgerRow {
+    let movement = line.movement.as_ref();
+    let mark = marks.get(&key(movement, line.position));
+    let paid_at = mark
+        .map(|mark| mark.at)
+        .or_else(|| line.transfer(cx, group)?.paid_at());
+    let member = || {
+        let seat = group.state.seats.last_of(&movement.other)?;
+        Some(Party::Member(seat.seat).name(cx, group))
+    };
+    let party = line.party.or_else(member);
+    LedgerRow {
+        at: movement.at,
+        date: date_of(cx, movement.at).to_string(),
+        kind: match (movement.is_incoming, movement.cause.as_str()) {
+            (true, Movement::SHARE_RETURNED) | (false, ENTRY) => LedgerKind::Reversal,
+            (true, _) => LedgerKind::Income,
+            (false, _) => LedgerKind::Payment,
+        },
+        is_incoming: movement.is_incoming,
+        party: party.unwrap_or_else(|| movement.other.clone()),
+        description: line.description.unwrap_or_default(),
+        money: (&movement.coin).into(),
+        paid_at,
+        paid_on: paid_at.map(|at| date_of(cx, at).to_string()),
+        bank_reference: mark.map(|mark| mark.reference.clone()).unwrap_or_default(),
+        proposal: movement.proposal,
+    }
+}

@@ -1,6 +1,7 @@
 //! Arguments that many commands share: the node, the keystore and the signing key.
 
 use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
 use std::time::Duration;
 
 use clap::Args;
@@ -20,6 +21,9 @@ use crate::{CliError, parse};
 const MNEMONIC_VARIABLE: &str = "FOLKMOOT_MNEMONIC";
 /// The environment variable that overrides that mnemonic's derivation path.
 const MNEMONIC_PATH_VARIABLE: &str = "FOLKMOOT_MNEMONIC_PATH";
+
+/// The keystore folder that was unlocked at a prompt, and the passphrase that was typed for it, so that a command asks only once.
+static UNLOCKED: OnceLock<(PathBuf, SecretString)> = OnceLock::new();
 
 /// Options for connecting to the chain.
 #[derive(Args, Debug, Clone)]
@@ -62,6 +66,10 @@ pub struct HomeArgs {
 }
 
 impl HomeArgs {
+    pub const fn at(home: Option<PathBuf>) -> Self {
+        Self { home }
+    }
+
     /// Returns the home folder, which may not exist yet.
     pub fn find(&self) -> Result<Home, CliError> {
         Ok(Home::find(self.home.as_deref())?)
@@ -128,6 +136,9 @@ pub struct ActingArgs {
     /// How long to wait for the relayer to submit the message
     #[arg(long, value_name = "DURATION", default_value = "60s", value_parser = parse::duration)]
     pub wait: Duration,
+    /// Keep the names and texts that the group hides on its site, and put only their hashes on the chain
+    #[arg(long)]
+    pub private: bool,
 }
 
 impl ActingArgs {
@@ -137,6 +148,7 @@ impl ActingArgs {
             sign: sign.clone(),
             relayer: Some(site),
             wait: Duration::from_secs(60),
+            private: false,
         }
     }
 }
@@ -186,16 +198,29 @@ impl KeystoreArgs {
 
     /// Opens the keystore with the passphrase from a file, the environment or a prompt.
     pub fn open(&self) -> Result<Keystore, CliError> {
-        let passphrase = self.passphrase("Keystore passphrase: ")?;
-        Ok(Keystore::open(&self.folder()?, passphrase)?)
+        let folder = self.folder()?;
+        let passphrase = match self
+            .configured_passphrase()?
+            .or_else(|| self.typed_passphrase())
+        {
+            Some(known) => known,
+            None => {
+                let typed = prompt_secret("Keystore passphrase: ")?;
+                UNLOCKED.get_or_init(|| (folder.clone(), typed.clone()));
+                typed
+            }
+        };
+        Ok(Keystore::open(&folder, passphrase)?)
     }
 
-    /// Returns the configured passphrase, or else prompts for it.
-    pub fn passphrase(&self, prompt: &str) -> Result<SecretString, CliError> {
-        match self.configured_passphrase()? {
-            Some(passphrase) => Ok(passphrase),
-            None => prompt_secret(prompt),
-        }
+    fn typed_passphrase(&self) -> Option<SecretString> {
+        let (folder, passphrase) = UNLOCKED.get()?;
+        (*folder == self.folder().ok()?).then(|| passphrase.clone())
+    }
+
+    /// Whether [`Self::open`] needs no prompt.
+    pub fn is_unlocked(&self) -> bool {
+        self.typed_passphrase().is_some() || matches!(self.configured_passphrase(), Ok(Some(_)))
     }
 
     /// Returns the passphrase if it is available without a prompt.

@@ -1,4 +1,9 @@
-//! Released names of items that have been renamed.
+//! Released names of items that have been renamed, and the client for sites whose release has no REST routes for
+//! private data.
+
+pub mod books;
+pub mod browser;
+mod pages;
 
 use crate::error::CliError;
 use crate::output::{Output, Report};

@@ -19,6 +19,7 @@ mod keystore;
 mod names;
 mod output;
 mod parse;
+mod private_texts;
 mod relayer_api;
 mod runtime;
 mod signing;
@@ -47,7 +48,7 @@ pub use output::{Output, Report};
     name = "folkmoot",
     version = env!("FOLKMOOT_VERSION"),
     disable_help_subcommand = true,
-    after_help = "Every command accepts --home FOLDER, and then connects to the site running in that folder.\n\nExample:\n  folkmoot demo --once\n  folkmoot serve"
+    after_help = "Every command accepts --home FOLDER, and then connects to the site running in that folder.\nEvery command accepts --show-private, and then signs in to show your private group's names and texts.\n\nExample:\n  folkmoot demo --once\n  folkmoot serve"
 )]
 pub struct Cli {
     /// Print JSON, one object per line
@@ -56,13 +57,18 @@ pub struct Cli {
     // Commands that store no files accept this too, to find the site that runs in the folder.
     #[arg(long, global = true, hide = true, value_name = "FOLDER")]
     home: Option<std::path::PathBuf>,
+    // It is read before the arguments are parsed, because an error about a name can list members.
+    #[arg(long, global = true, hide = true)]
+    show_private: bool,
     #[command(subcommand)]
     command: Command,
 }
 
 /// Runs the program with the process's own arguments.
 pub fn main() -> ExitCode {
-    run(std::env::args_os())
+    let code = run(std::env::args_os());
+    private_texts::finish();
+    code
 }
 
 fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
@@ -78,6 +84,7 @@ fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
         Err(error) => return report_usage_error(&error, json),
     };
     let command_line = argv::CommandLine::new(&program, &matches);
+    signing::site_texts::start(&command_line);
     let arguments = match command_line.may_contain_names() {
         true => runtime::build().and_then(|runtime| runtime.block_on(command_line.resolve_names())),
         false => Ok(arguments),
@@ -143,12 +150,10 @@ fn parsing_advice(cause: &(dyn Error + 'static)) -> Option<&'static str> {
 }
 
 fn print_error(text: &str, json: bool) {
-    let head = if json {
-        String::new()
-    } else {
-        output::bad("error: ")
-    };
-    output::print_stderr(&format!("{head}{text}"));
+    match json {
+        true => output::print_stderr_verbatim(text),
+        false => output::print_stderr(&format!("{}{text}", output::bad("error: "))),
+    }
 }
 
 #[cfg(test)]

@@ -9,7 +9,7 @@ use anstyle::{AnsiColor, Style};
 use folkmoot_rules::visible;
 use serde::Serialize;
 
-use crate::CliError;
+use crate::{CliError, private_texts};
 
 /// A command's result, which can be printed as text or serialized as JSON.
 pub trait Report: Serialize {
@@ -50,6 +50,24 @@ impl Output {
 
     /// Prints a report in the selected format. In text, control characters are replaced.
     pub fn print<R: Report>(&mut self, report: &R) -> Result<(), CliError> {
+        if !self.json {
+            return self.line(&sanitize(&private_texts::reveal(&report.words())));
+        }
+        let everything = || serde_json::to_string(report).unwrap_or_default() + &report.words();
+        match private_texts::for_json(everything).filter(|texts| !texts.is_empty()) {
+            Some(texts) => {
+                let mut value = serde_json::to_value(report).map_err(CliError::Json)?;
+                if let Some(fields) = value.as_object_mut() {
+                    fields.insert("private_texts".to_owned(), serde_json::json!(texts));
+                }
+                self.object(&value)
+            }
+            None => self.object(report),
+        }
+    }
+
+    /// Like [`Self::print`], but keeps the references to private texts.
+    pub(crate) fn print_verbatim<R: Report>(&mut self, report: &R) -> Result<(), CliError> {
         if self.json {
             self.object(report)
         } else {
@@ -65,6 +83,7 @@ impl Output {
 
     /// Prints a line of text, whichever format is selected.
     pub fn line(&mut self, text: &str) -> Result<(), CliError> {
+        private_texts::check()?;
         writeln!(self.stream, "{text}")
             .and_then(|()| self.stream.flush())
             .map_err(write_error)
@@ -88,6 +107,11 @@ pub fn save_new(path: &Path, text: &str) -> Result<(), CliError> {
 
 /// Prints a line on stderr, apart from the command's results.
 pub fn print_stderr(text: &str) {
+    print_stderr_verbatim(&private_texts::reveal(text));
+}
+
+/// Like [`print_stderr`], but keeps the references to private texts.
+pub fn print_stderr_verbatim(text: &str) {
     // If stderr is closed, there is nowhere to report that.
     drop(writeln!(anstream::stderr(), "{text}"));
 }

@@ -6,6 +6,8 @@ pub mod recovery_code;
 pub mod relayed;
 pub mod relayer_draft;
 pub mod sealing;
+pub mod site_client;
+pub mod site_texts;
 pub mod submit;
 pub mod text_signer;
 pub mod web_app;

@@ -15,7 +15,7 @@ use folkmoot_daemon::config::Home;
 use crate::chain::code::CodeArgs;
 use crate::names::address_book::{AddressBook, SEPARATORS, is_name, set_local_names};
 use crate::names::lookup::Lookup;
-use crate::{CliError, output, parse};
+use crate::{CliError, output, parse, private_texts};
 
 /// What the name at the start of an argument's value refers to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -110,6 +110,9 @@ impl<'a> CommandLine<'a> {
             Some(name) if is_name(name) => Some(lookup.group(name, lookup.signs).await?),
             address => address.and_then(|address| parse::address(address).ok()),
         };
+        if let Some(group) = &lookup.group {
+            private_texts::look_in(group);
+        }
         let mut line = Vec::new();
         for (command, matches) in &self.levels {
             line.push(command.get_name().into());
@@ -207,12 +210,22 @@ impl<'a> CommandLine<'a> {
         Ok(text.to_owned())
     }
 
+    /// Returns an option's value. Not every command has every option, so it falls back on the environment.
+    pub fn setting(&self, id: &str) -> Option<OsString> {
+        let variable = || std::env::var_os(format!("FOLKMOOT_{}", id.to_uppercase()));
+        self.raw(id).map(OsStr::to_owned).or_else(variable)
+    }
+
+    pub fn has_option(&self, id: &str) -> bool {
+        self.arg(id).is_some()
+    }
+
+    pub fn is_set(&self, flag: &str) -> bool {
+        self.text(flag) == Some("true")
+    }
+
     fn lookup(&self) -> Result<Lookup, CliError> {
-        // Not every command has these options, so fall back on the environment.
-        let setting = |id: &str| {
-            let variable = || std::env::var_os(format!("FOLKMOOT_{}", id.to_uppercase()));
-            self.raw(id).map(OsStr::to_owned).or_else(variable)
-        };
+        let setting = |id: &str| self.setting(id);
         let home = Home::find(setting("home").as_deref().map(Path::new));
         Ok(Lookup {
             book: home.map_or_else(

@@ -78,12 +78,8 @@ impl Session {
     pub async fn acting(args: &ActingArgs) -> Result<Self, CliError> {
         let mut session = Self::choose_route(args).await?;
         session.site.clone_from(&args.relayer);
+        session.sealing = args.private.then(|| Box::new(args.into()));
         Ok(session)
-    }
-
-    /// Makes [`Self::act`] keep a message's private texts on the site.
-    pub fn keep_private(&mut self, args: &ActingArgs) {
-        self.sealing = Some(Box::new(args.into()));
     }
 
     async fn choose_route(args: &ActingArgs) -> Result<Self, CliError> {
@@ -148,8 +144,10 @@ impl Session {
             message = Box::pin(sealing::seal(site, group, message, self.dry_run)).await?;
         } else {
             let reader = Reader::new(&self.client, group);
-            sealing::warn_if_published(&reader, self.site.as_deref(), &self.address, &message)
-                .await;
+            let site = self.site.as_deref();
+            if sealing::would_publish(Some(&reader), site, group, &message).await {
+                sealing::warn(sealing::remedy_for(&message));
+            }
         }
         Box::pin(self.act_sealed(group, message)).await
     }

@@ -28,9 +28,6 @@ pub struct AmendArgs {
     /// Amend a proposal that a representative opened in this joint group. You must be a representative
     #[arg(long, value_name = "GROUP", value_parser = parse::address)]
     upstream: Option<String>,
-    /// Keep what the group hides on its site, and put only hashes on the chain
-    #[arg(long, conflicts_with = "carry")]
-    private: bool,
     #[command(flatten)]
     content: ContentArgs,
     #[command(flatten, next_help_heading = None)]
@@ -53,10 +50,7 @@ struct Amended {
 }
 
 pub async fn run(args: AmendArgs, output: &mut Output) -> Result<(), CliError> {
-    let mut session = Session::acting(&args.sign).await?;
-    if args.private {
-        session.keep_private(&args.sign);
-    }
+    let session = Session::acting(&args.sign).await?;
     let target = args.upstream.as_deref().unwrap_or(&args.group);
     let reader = Reader::new(&session.client, target);
     let (proposal, before) = (args.proposal, reader.proposal(args.proposal).await?);

@@ -3,6 +3,7 @@
 mod amounts;
 mod bank_details;
 mod entries;
+mod export;
 mod income;
 mod joint;
 mod prepared;
@@ -28,7 +29,7 @@ use crate::chain::transaction::Transaction;
 use crate::names::NameCache;
 use crate::output::Report;
 use crate::signing::web_app::{OnSite, SignInArgs, WebApp};
-use crate::{CliError, Output, display, parse};
+use crate::{CliError, Output, display, parse, private_texts};
 
 /// Keep the books of money that a group holds in a bank
 #[derive(Args, Debug)]
@@ -118,11 +119,8 @@ struct Record {
     /// What it is for. Without --private, this is public permanently, except in a joint venture
     reference: String,
     /// Lower the balance, to correct an earlier entry
-    #[arg(long)]
+    #[arg(long, conflicts_with = "private")]
     reversal: bool,
-    /// Keep the description on the group's site, and put only its hash on the chain
-    #[arg(long, conflicts_with = "reversal")]
-    private: bool,
     /// The member who paid. The income counts towards their dues
     #[arg(long, value_name = "SEAT", requires = "private")]
     payer: Option<SeatId>,
@@ -189,8 +187,7 @@ pub async fn run(args: BooksArgs, output: &mut Output) -> Result<(), CliError> {
             return site.report(output, work).await;
         }
         Command::Export(site) => {
-            let page = status::page(&site.group);
-            let work = async |app: &WebApp| app.print_table(&page, "books", output).await;
+            let work = async |app: &WebApp| export::run(app, &site.group, output).await;
             return WebApp::with(&site.sign_in, work).await;
         }
         Command::BankDetails {
@@ -208,7 +205,11 @@ pub async fn run(args: BooksArgs, output: &mut Output) -> Result<(), CliError> {
 
 async fn pending(reader: &Reader<'_>) -> Result<Vec<PendingEntry>, CliError> {
     let answer = reader.with_error::<ChainError>().pending_entries().await;
-    reader.needs_upgrade_for("books", answer).await
+    let all = reader.needs_upgrade_for("books", answer).await?;
+    for waiting in &all {
+        private_texts::keep_as_id(&waiting.entry.reference);
+    }
+    Ok(all)
 }
 
 async fn send(session: &Session, group: &str, message: ExecuteMsg) -> Result<Books, CliError> {
@@ -237,9 +238,9 @@ impl Record {
             ));
         } else if is_joint && session.dry_run {
             return Books::read(&reader, Some(Transaction::Unsigned { dry_run: true })).await;
-        } else if self.private && session.dry_run {
+        } else if self.sign.private && session.dry_run {
             entry.reference = Reference([0; 32]).to_string();
-        } else if self.private || is_joint {
+        } else if self.sign.private || is_joint {
             let income = income::Income {
                 group: &self.group,
                 amount: &self.amount,

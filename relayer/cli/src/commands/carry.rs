@@ -124,6 +124,9 @@ fn read(paths: Vec<PathBuf>) -> (Vec<FileOutcome>, Vec<ValidFile>) {
     let (mut outcomes, mut valid) = (Vec::new(), Vec::new());
     for (index, path) in paths.into_iter().enumerate() {
         let read = SignedFile::read(&path).map_err(|error| error.chain());
+        if let Ok(file) = &read {
+            crate::private_texts::look_in(&file.group);
+        }
         let what = read.as_ref().ok().map(SignedFile::words);
         let checked = read.and_then(|file| {
             let signed = file

@@ -28,14 +28,14 @@ pub struct ConcernArgs {
 
 #[derive(Subcommand, Debug)]
 enum ConcernCommand {
-    /// Raise a public concern. It doesn't stop the decision, but enough concerns extend the review once
+    /// Raise a concern. It doesn't stop the decision, but enough concerns extend the review once
     #[command(
         after_help = "Example:\n  folkmoot concern raise wasm1stakeholders… --about wasm1cell…:12 --text 'Who is the builder?'"
     )]
     Raise {
         #[command(flatten)]
         about: About,
-        /// The text of your concern
+        /// The text of your concern, which is public without --private
         #[arg(long)]
         text: String,
         #[command(flatten)]

@@ -9,7 +9,6 @@ mod let_go;
 mod list;
 mod member_list;
 mod preset;
-mod private_texts;
 mod proposal;
 mod show;
 mod upgrade;

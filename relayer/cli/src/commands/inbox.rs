@@ -10,7 +10,7 @@ use crate::chain::code::{CodeArgs, code_to_search};
 use crate::chain::reader::Reader;
 use crate::commands::group::ViewerArgs;
 use crate::output::{Report, bold};
-use crate::{CliError, Output, display};
+use crate::{CliError, Output, display, private_texts};
 
 /// List what needs your attention in all your groups, earliest deadline first
 #[derive(Args, Debug)]
@@ -62,6 +62,7 @@ pub async fn run(args: InboxArgs, output: &mut Output) -> Result<(), CliError> {
     {
         let reader = Reader::new(&client, &group);
         if reader.seat_of(&wallet).await?.is_some() {
+            private_texts::look_in(&group);
             let open = reader
                 .proposals(false)
                 .await?

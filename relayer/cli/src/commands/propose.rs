@@ -50,9 +50,6 @@ pub struct ProposeArgs {
     /// With --upstream, ask your group to vote on opening the proposal there
     #[arg(long, requires = "upstream")]
     by_decision: bool,
-    /// Keep what the group hides on its site, and put only hashes on the chain
-    #[arg(long, conflicts_with = "carry")]
-    private: bool,
     #[command(flatten)]
     content: ContentArgs,
     #[command(flatten, next_help_heading = None)]
@@ -72,7 +69,7 @@ pub struct ContentArgs {
     #[arg(long, value_name = "FILE")]
     text_file: Option<PathBuf>,
     /// Put the text in the transaction only, which costs less. The contract stores just its hash
-    #[arg(long)]
+    #[arg(long, conflicts_with = "private")]
     carry: bool,
     /// Make this member group a party; repeat for each. Only the parties vote, and all must vote yes
     #[arg(long, value_name = "SEAT")]
@@ -146,10 +143,7 @@ struct ActionArgs {
 }
 
 pub async fn run(args: ProposeArgs, output: &mut Output) -> Result<(), CliError> {
-    let mut session = Session::acting(&args.sign).await?;
-    if args.private {
-        session.keep_private(&args.sign);
-    }
+    let session = Session::acting(&args.sign).await?;
     let target = args.upstream.as_deref().unwrap_or(&args.group);
     let reader = Reader::new(&session.client, target);
     let proposal = args.content.spec(&reader).await?;

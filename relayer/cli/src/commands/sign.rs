@@ -1,31 +1,32 @@
 //! `folkmoot sign`.
 
 mod action;
+mod report;
 
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand, ValueEnum};
-use folkmoot_api::msg::{ProposalId, SeatId, WalletSignature};
+use folkmoot_api::msg::{ExecuteMsg, ProposalId, SeatId, WalletSignature};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::Client;
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::keystore::{KeyKind, KeyName};
 use folkmoot_rules::{Choice, Seconds};
 use folkmoot_wallets::{normalize_signature, sign_adr036, sign_eip191, sign_eip712};
-use serde::Serialize;
 use serde_json::Value;
 
 use self::action::ActArgs;
+use self::report::{Format, report};
 use crate::args::{ChainArgs, KeystoreArgs};
 use crate::chain::reader::Reader;
 use crate::commands::group::warn_voter;
 use crate::keystore::address_of;
-use crate::output::{Report, indent};
 use crate::relayer_api::RelayerApi;
 use crate::signing::draft::{draft_ballot, draft_order};
 use crate::signing::file::{Signable, Signature, SignedFile, invalid_file};
 use crate::signing::relayer_draft::FormRequest;
-use crate::{CliError, Output, display, parse};
+use crate::signing::sealing;
+use crate::{CliError, Output, parse};
 
 /// Sign a vote or another action for someone else to submit, or print the message for a wallet to sign
 #[derive(Args, Debug)]
@@ -160,36 +161,6 @@ struct FormatArgs {
     keys: KeystoreArgs,
 }
 
-/// How a wallet signs. The values have no help of their own, which would spread each option over three lines.
-#[derive(ValueEnum, Debug, Clone, Copy, PartialEq, Eq)]
-enum Format {
-    // An Ethereum wallet's typed data.
-    Eip712,
-    // An Ethereum wallet's `personal_sign`.
-    Eip191,
-    // A Cosmos wallet's `signArbitrary`.
-    Adr036,
-    Passkey,
-}
-
-/// The report for a file: the messages to sign, and who has signed so far.
-#[derive(Debug, Serialize)]
-struct ToSign {
-    chain: String,
-    group: String,
-    what: String,
-    expires: u64,
-    text: String,
-    challenge: String,
-    digest: String,
-    typed_data: Value,
-    signed_by: Vec<Wallet>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    file: Option<PathBuf>,
-    #[serde(skip)]
-    exactly: Option<Format>,
-}
-
 pub async fn run(args: SignArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
         Command::Order(args) => order(*args, output).await,
@@ -200,6 +171,7 @@ pub async fn run(args: SignArgs, output: &mut Output) -> Result<(), CliError> {
 
 async fn order(args: OrderArgs, output: &mut Output) -> Result<(), CliError> {
     let act = args.act.act()?;
+    args.from.warn_if_published(&args.group, &act).await;
     if let Some(relayer) = &args.from.relayer {
         let wallet = args.who.wallet(&args.how.form, &args.from.chain.prefix)?;
         let request = FormRequest {
@@ -226,6 +198,12 @@ async fn order(args: OrderArgs, output: &mut Output) -> Result<(), CliError> {
 }
 
 async fn ballot(args: BallotArgs, output: &mut Output) -> Result<(), CliError> {
+    let vote = ExecuteMsg::Vote {
+        proposal: args.proposal,
+        choice: args.choice,
+        reason: Some(args.reason.clone()),
+    };
+    args.from.warn_if_published(&args.group, &vote).await;
     if let Some(relayer) = &args.from.relayer {
         let wallet = args.who.wallet(&args.how.form, &args.from.chain.prefix)?;
         let good_for = args.good_for;
@@ -274,7 +252,7 @@ async fn finish(
     }
     let exactly = how.form.format.filter(|_| signed.is_none());
     let signed_by = signed.into_iter().map(|one| one.wallet).collect();
-    output.print(&report(&file, signable, signed_by, how.out, exactly))
+    report(&file, signable, signed_by, how.out, exactly).print(output)
 }
 
 async fn add(args: AddArgs, output: &mut Output) -> Result<(), CliError> {
@@ -311,12 +289,27 @@ async fn add(args: AddArgs, output: &mut Output) -> Result<(), CliError> {
     let exactly = args.form.format.filter(|_| given.is_none());
     let signed_by = signed.into_iter().map(|one| one.wallet).collect();
     let report = report(&file, signable, signed_by, Some(args.file), exactly);
-    output.print(&report)
+    report.print(output)
 }
 
 fn signable(file: &SignedFile, path: &std::path::Path) -> Result<Signable, CliError> {
     file.signable()
         .map_err(|error| invalid_file(path, error.to_string()))
+}
+
+impl SourceArgs {
+    async fn warn_if_published(&self, group: &str, message: &ExecuteMsg) {
+        let client = match self.relayer {
+            Some(_) => None,
+            None => Client::connect(&self.chain.node).await.ok(),
+        };
+        let reader = client.as_ref().map(|client| Reader::new(client, group));
+        if sealing::would_publish(reader.as_ref(), self.relayer.as_deref(), group, message).await {
+            sealing::warn(
+                "use `folkmoot vote`, `propose` or the action's own command, with --private",
+            );
+        }
+    }
 }
 
 impl ActorArgs {
@@ -386,79 +379,5 @@ impl FormatArgs {
                 )));
             }
         }))
-    }
-}
-
-fn report(
-    file: &SignedFile,
-    signable: Signable,
-    signed_by: Vec<Wallet>,
-    path: Option<PathBuf>,
-    exactly: Option<Format>,
-) -> ToSign {
-    ToSign {
-        chain: file.chain.clone(),
-        group: file.group.clone(),
-        what: file.words(),
-        expires: file.expires(),
-        challenge: signable.challenge(),
-        digest: hex::encode(signable.digest),
-        text: signable.text,
-        typed_data: signable.typed_data,
-        signed_by,
-        file: path,
-        exactly,
-    }
-}
-
-/// Formats JSON with only ASCII characters, so that terminals and copying can't change it.
-fn ascii_json(value: &Value) -> String {
-    let mut ascii = String::new();
-    for character in serde_json::to_string_pretty(value)
-        .unwrap_or_default()
-        .chars()
-    {
-        if character.is_ascii() {
-            ascii.push(character);
-            continue;
-        }
-        for unit in character.encode_utf16(&mut [0; 2]) {
-            ascii.push_str(&format!("\\u{unit:04x}"));
-        }
-    }
-    ascii
-}
-
-impl Report for ToSign {
-    fn words(&self) -> String {
-        match self.exactly {
-            Some(Format::Eip712) => return ascii_json(&self.typed_data),
-            Some(Format::Eip191 | Format::Adr036) => return self.text.clone(),
-            Some(Format::Passkey) => {
-                return format!("{}\n\nChallenge: {}", self.text, self.challenge);
-            }
-            None => {}
-        }
-        let mut lines = vec![
-            display::line(&self.what),
-            indent(&self.text),
-            format!(
-                "It can be submitted until {}.",
-                display::instant(self.expires)
-            ),
-        ];
-        match self.signed_by.as_slice() {
-            [] => lines.push("Nobody has signed it yet.".to_owned()),
-            wallets => lines.extend(wallets.iter().map(|wallet| format!("Signed by {wallet}."))),
-        }
-        if let Some(path) = &self.file {
-            let path = path.display();
-            lines.push(format!(
-                "Saved to {path}. Add signatures with `folkmoot sign add {file}`, and submit it with `folkmoot carry \
-                 {file}`.",
-                file = display::shell_word(&path)
-            ));
-        }
-        lines.join("\n")
     }
 }

@@ -36,9 +36,6 @@ pub struct VoteArgs {
     /// The reason for your vote, which is public without --private
     #[arg(long, value_name = "TEXT")]
     reason: Option<String>,
-    /// Keep the reason on the site of a members-only group, and put only its hash on the chain
-    #[arg(long, requires = "reason")]
-    private: bool,
     #[command(flatten)]
     voter: VoterArgs,
 }
@@ -63,12 +60,7 @@ struct Voted {
 }
 
 pub async fn run(args: VoteArgs, output: &mut Output) -> Result<(), CliError> {
-    let mut sender = Sender::open(&args.voter.sender).await?;
-    if args.private
-        && let Sender::Signing(session) = &mut sender
-    {
-        session.keep_private(&args.voter.sender.sign);
-    }
+    let sender = Sender::open(&args.voter.sender).await?;
     let (reader, proposal) = (sender.reader(&args.on.group), args.on.proposal);
     let before = reader.proposal(proposal).await?;
     let formalities = match before.status {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use folkmoot_api::msg::{GroupView, SeatId, SeatView};
 use folkmoot_chain::{Client, folded};
+use folkmoot_protocol::reference::Reference;
 
 use super::address_book::AddressBook;
 use crate::chain::code::{CodeArgs, group_code};
@@ -194,6 +195,14 @@ fn no_seat(seats: &[SeatView], name: &str, advice: &str) -> CliError {
         candidates.extend(seats.iter().filter(|seat| seat.left_at.is_none()));
     }
     let candidates = listed(&candidates, display::seat);
+    if seats
+        .iter()
+        .any(|seat| Reference::parse(&seat.name).is_some())
+    {
+        return CliError::refused(format!(
+            "{name:?} can't be looked up, because this group's names aren't on the chain: write the member's number{candidates}"
+        ));
+    }
     CliError::refused(format!(
         "no member is called {name:?}: {advice}{candidates}"
     ))

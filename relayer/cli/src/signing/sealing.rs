@@ -15,6 +15,9 @@ use crate::chain::reader::Reader;
 use crate::output::print_stderr;
 use crate::relayer_api::RelayerApi;
 
+/// How many members' names are read to tell whether a group is private.
+const SEATS_SAMPLED: usize = 5;
+
 /// Returns the message with references in place of its private texts. In a dry run, the site doesn't store the texts.
 pub async fn seal(
     site: &SignInArgs,
@@ -22,6 +25,9 @@ pub async fn seal(
     act: ExecuteMsg,
     dry_run: bool,
 ) -> Result<ExecuteMsg, CliError> {
+    if text_in(group, &act).is_none() {
+        return Ok(act);
+    }
     let input = ActToPrepare { act, dry_run };
     let work = async |app: &WebApp| app.call(&PREPARE, &[group], &input).await;
     let prepared = WebApp::with(site, work).await?;
@@ -112,37 +118,50 @@ fn is_sealed_copy(plain: &Value, sealed: &Value) -> bool {
     }
 }
 
-/// Warns on stderr if the message would put a private group's text or names on the chain.
-pub async fn warn_if_published(
-    reader: &Reader<'_>,
+/// Whether a message to the group `own` would put a private group's text or names on the chain.
+pub async fn would_publish(
+    chain: Option<&Reader<'_>>,
     site: Option<&str>,
-    wallet: &str,
+    own: &str,
     message: &ExecuteMsg,
-) {
-    let Some((group, text)) = text_in(reader.address(), message) else {
-        return;
+) -> bool {
+    let Some((group, _)) = text_in(own, message) else {
+        return false;
     };
-    if text.is_empty() || Reference::parse(text).is_some() {
-        return;
+    if let Some(privacy) = privacy_on_site(site, group).await {
+        return privacy.hides_texts || privacy.hides_names && names_a_member(message);
     }
-    let is_private = match privacy_on_site(site, group).await {
-        Some(privacy) => privacy.hides_texts || privacy.hides_names && names_a_member(message),
-        // The chain shows only whether names are private.
-        None => {
-            let seat = reader.require_seat(wallet).await;
-            seat.is_ok_and(|seat| Reference::parse(&seat.name).is_some())
-        }
+    // The chain shows only whether names are private.
+    let Some(reader) = chain else {
+        return false;
     };
-    if is_private {
-        print_stderr(
-            "Warning: this group is private, but this command publishes its text permanently. To keep a text private, use \
-             the web app, or add --private to propose, amend, vote or books record.",
-        );
+    let seats = reader.first_seats(SEATS_SAMPLED).await.unwrap_or_default();
+    seats
+        .iter()
+        .any(|seat| Reference::parse(&seat.name).is_some())
+}
+
+/// Warns on stderr that a text is being published. `remedy` completes "To keep it private, …".
+pub fn warn(remedy: &str) {
+    print_stderr(&format!(
+        "Warning: this group is private, but this command publishes its text permanently. To keep it private, {remedy}."
+    ));
+}
+
+/// Returns what to do instead of sending a message that a member's own command has built.
+pub const fn remedy_for(message: &ExecuteMsg) -> &'static str {
+    match message {
+        ExecuteMsg::RecordEntry(entry) if entry.reversal => "use `folkmoot books reverse`",
+        _ => "add --private",
     }
 }
 
-/// Returns a message's main text, with the group that it belongs to.
+/// Returns a message's main text, with the group that it belongs to, unless it is empty or already a reference.
 fn text_in<'a>(own: &'a str, message: &'a ExecuteMsg) -> Option<(&'a str, &'a str)> {
+    main_text(own, message).filter(|(_, text)| !text.is_empty() && Reference::parse(text).is_none())
+}
+
+fn main_text<'a>(own: &'a str, message: &'a ExecuteMsg) -> Option<(&'a str, &'a str)> {
     match message {
         ExecuteMsg::Vote {
             reason: Some(text), ..

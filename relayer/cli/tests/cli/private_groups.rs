@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::barbecue::clubs::{Club, Terminal, text};
-use super::harness::assert_has;
+use super::harness::{CommandOutput, assert_has};
 use super::serve::site::Site;
 
 fn terminal(site: &Site) -> Terminal {
@@ -44,7 +44,13 @@ fn a_text_stays_private_on_request_and_is_otherwise_published_with_a_warning() {
         json!(["Blisters"])
     );
 
-    for line in ["propose CLUB --title Maps", "vote CLUB 2 yes --reason Lost"] {
+    for line in [
+        "propose CLUB --title Maps",
+        "vote CLUB 2 yes --reason Lost",
+        "seat change CLUB 3 --name Heidi --dry-run",
+        "books record CLUB 5 USD Raffle --dry-run",
+        "sign ballot CLUB 2 no --reason Dear --seat 3 --format eip191",
+    ] {
         assert_has(
             &stderr(line),
             &["publishes its text permanently", "--private"],
@@ -56,6 +62,76 @@ fn a_text_stays_private_on_request_and_is_otherwise_published_with_a_warning() {
             .to_string(),
         &["Maps", "Lost"],
     );
+}
+
+#[test]
+fn every_command_shows_a_member_the_private_names_and_texts_without_a_prompt() {
+    let site = Site::start();
+    let terminal = terminal(&site);
+    let club = Club::found(&terminal, &link(&site), "Hikers", &["hana", "hugo", "hedy"]);
+    let command = |line: &str| terminal.command("hana", &line.replace("CLUB", &club.address));
+    let run = |command: &mut std::process::Command| CommandOutput::of(&command.output().unwrap());
+    let shown = |line: &str| run(&mut command(line)).text();
+    club.json_as(1, "propose CLUB --title Boots --private");
+    club.json_as(1, r#"vote CLUB 1 yes --reason '=1 "big" step' --private"#);
+    club.json("seat change CLUB 3 --name Heidi --private");
+    for (line, expected) in [
+        ("inbox", "Boots"),
+        ("seat list CLUB", "hedy Quillfeather"),
+        ("seat list CLUB --csv", "hedy Quillfeather"),
+        ("group show CLUB", "hugo Quillfeather"),
+        ("group show CLUB --proposal 1", r#"=1 "big" step"#),
+        (
+            "group show CLUB --proposal 1 --csv",
+            r#""'=1 ""big"" step""#,
+        ),
+        ("vote CLUB 1 no --dry-run", "Boots"),
+        (
+            "treasury dues CLUB 1ustake --from 2020-01-01",
+            "hugo Quillfeather",
+        ),
+    ] {
+        let output = shown(line);
+        assert_has(&output, &[expected]);
+        assert!(!output.contains("private:"), "{line}: {output}");
+    }
+    assert_has(&shown("group show CLUB --proposal 2"), &["Heidi"]);
+    let by_name = run(&mut command("election nominate CLUB 1 Hugo")).error();
+    assert_has(
+        &by_name,
+        &["write the member's number", "hugo Quillfeather"],
+    );
+
+    // JSON keeps the chain's values, and gains the texts only on request.
+    let plain = club.json("seat list CLUB");
+    assert!(!plain.to_string().contains("Quillfeather"), "{plain}");
+    let completed = club.json("seat list CLUB --show-private");
+    assert_eq!(completed["seats"], plain["seats"]);
+    let reference = text(&plain["seats"][0]["name"]);
+    assert_eq!(completed["private_texts"][&reference], "hana Quillfeather");
+
+    // An entry's reference is its ID, and a wallet must get the message that is signed.
+    let recorded = club.json("books record CLUB 5 USD Raffle --private");
+    let entry = text(&recorded["pending"][0]["entry"]["reference"]);
+    assert_has(&shown("books show CLUB"), &[&entry, "hana Quillfeather"]);
+    let to_sign = shown("sign ballot CLUB 1 yes --seat 3 --format eip191");
+    assert!(!to_sign.contains("Boots"), "{to_sign}");
+
+    for (variable, value) in [
+        ("FOLKMOOT_PASSPHRASE", None),
+        ("FOLKMOOT_PASSPHRASE", Some("wrong")),
+        ("FOLKMOOT_RELAYER", None),
+        ("FOLKMOOT_KEY", Some("nobody")),
+    ] {
+        let run_without = |line: &str| match value {
+            Some(value) => run(command(line).env(variable, value)),
+            None => run(command(line).env_remove(variable)),
+        };
+        let output = run_without("seat list CLUB");
+        assert_eq!(output.stderr, "", "{variable}");
+        assert_has(&output.text(), &[&reference]);
+        run_without("seat list CLUB --show-private").error();
+    }
 }
 
 #[test]

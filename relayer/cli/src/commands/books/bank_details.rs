@@ -1,58 +1,78 @@
 //! `folkmoot books bank-details`.
 
-use folkmoot_protocol::site::BankDetails;
+use folkmoot_protocol::site_api::Done;
+use folkmoot_services::books::routes::{
+    BANK_DETAILS, BANK_DETAILS_FORM, BankDetailsSignature, KEEP_BANK_DETAILS, NewBankDetails,
+    OwnBankDetails, SIGN_BANK_DETAILS,
+};
 
 use crate::output::Report;
-use crate::signing::web_app::{WebApp, read_json};
-use crate::{CliError, display};
+use crate::signing::web_app::WebApp;
+use crate::{CliError, compat, display};
 
 pub async fn run(
     app: &WebApp,
     group: &str,
     details: Option<&str>,
     keep: bool,
-) -> Result<BankDetails, CliError> {
-    let page = format!("/groups/{group}/bank-details");
+) -> Result<OwnBankDetails, CliError> {
     if keep {
-        app.submit(&page, &[("form", "keep-bank-details")], None)
+        let kept = app
+            .call_if_supported(&KEEP_BANK_DETAILS, &[group], &Done {})
             .await?;
-    }
-    if let Some(details) = details.map(str::trim) {
-        let next = app
-            .submit(
-                &page,
-                &[("form", "review"), ("bank-details", details)],
-                None,
-            )
-            .await?;
-        let text: String = read_json(app.get(&format!("{next}?format=json")).await?).await?;
-        let is_expected = text.split_once("\n\n").is_some_and(|(head, body)| {
-            head.starts_with("Folkmoot bank details\n") && head.contains(group) && body == details
-        });
-        if !is_expected {
-            return Err(CliError::refused(format!(
-                "the site asked you to sign something other than these bank details: {text:?}"
-            )));
-        }
-        let signature = app.sign(&text).await?;
-        if app
-            .submit(
-                &next,
-                &[("form", "sign"), ("signature", signature.as_str())],
-                None,
-            )
-            .await?
-            == next
-        {
-            return Err(CliError::refused(format!(
-                "your membership needs more signatures: add them on the site's page {next:?}"
-            )));
+        if kept.is_none() {
+            compat::books::keep_bank_details(app, group).await?;
         }
     }
-    read_json(app.get(&format!("{page}?format=json")).await?).await
+    if let Some(details) = details
+        && let Some(page) = change(app, group, details.trim()).await?
+    {
+        return Err(CliError::refused(format!(
+            "your membership needs more signatures: add them on the site's page {page:?}"
+        )));
+    }
+    match app.call_if_supported(&BANK_DETAILS, &[group], &()).await? {
+        Some(saved) => Ok(saved),
+        None => Ok(compat::books::bank_details(app, group).await?.into()),
+    }
 }
 
-impl Report for BankDetails {
+/// Signs new details. Returns the page on which the member's other keys must sign, if any must.
+async fn change(app: &WebApp, group: &str, details: &str) -> Result<Option<String>, CliError> {
+    let sign = async |text: &str| {
+        check_message(text, group, details)?;
+        app.sign(text).await
+    };
+    let new = NewBankDetails {
+        details: details.to_owned(),
+    };
+    let Some(form) = app
+        .call_if_supported(&BANK_DETAILS_FORM, &[group], &new)
+        .await?
+    else {
+        return compat::books::change_bank_details(app, group, details, sign).await;
+    };
+    let signed = BankDetailsSignature {
+        signature: sign(&form.text).await?.into(),
+        request: form.request,
+    };
+    let progress = app.call(&SIGN_BANK_DETAILS, &[group], &signed).await?;
+    Ok((progress.missing > 0).then(|| format!("/sign/{}", signed.request)))
+}
+
+fn check_message(text: &str, group: &str, details: &str) -> Result<(), CliError> {
+    let is_expected = text.split_once("\n\n").is_some_and(|(head, body)| {
+        head.starts_with("Folkmoot bank details\n") && head.contains(group) && body == details
+    });
+    match is_expected {
+        true => Ok(()),
+        false => Err(CliError::refused(format!(
+            "the site asked you to sign something other than these bank details: {text:?}"
+        ))),
+    }
+}
+
+impl Report for OwnBankDetails {
     fn words(&self) -> String {
         let current = self.current.as_deref().filter(|text| !text.is_empty());
         let current = format!("Your bank details: {}", current.unwrap_or("none"));

@@ -4,7 +4,8 @@ use clap::Args;
 use folkmoot_api::books::Entry;
 use folkmoot_api::joint_books::EntryStep;
 use folkmoot_chain::ChainError;
-use folkmoot_services::books::routes::{self, BooksItemId, BooksStep, ReversibleIncome};
+use folkmoot_services::books::ReversibleIncome;
+use folkmoot_services::books::routes::{self, BooksItemId, BooksStep};
 
 use super::prepared::{self, Outcome, entry_for, unexpected};
 use crate::args::ActingArgs;
@@ -126,7 +127,7 @@ pub async fn record_transfer(args: &TransferArgs) -> Result<Outcome, CliError> {
 
 pub async fn reverse(args: &ReverseArgs, output: &mut Output) -> Result<(), CliError> {
     let site = (&args.sign).into();
-    let list = async |app: &WebApp| app.call(&routes::REVERSIBLE, &[&args.group], &()).await;
+    let list = async |app: &WebApp| app.list(&routes::REVERSIBLE, &[&args.group]).await;
     let all = WebApp::with(&site, list).await?;
     let Some(id) = &args.id else {
         if all.is_empty() && !output.is_json() {

@@ -5,13 +5,12 @@ use folkmoot_api::joint_books::EntryStep;
 use folkmoot_api::msg::{ExecuteMsg, SeatId};
 use folkmoot_services::books::NewIncome;
 use folkmoot_services::books::routes::{RECORD_INCOME, STATUS};
-use folkmoot_words::spreadsheet_time;
 
 use super::amounts::{check_amount, units};
 use super::prepared::{entry_for, unexpected};
-use super::status::page;
 use crate::CliError;
-use crate::signing::web_app::{WebApp, read_json};
+use crate::compat::books::{IncomeForm, record_income};
+use crate::signing::web_app::WebApp;
 
 pub struct Income<'a> {
     pub group: &'a str,
@@ -30,9 +29,16 @@ impl Income<'_> {
         entry: &Entry,
     ) -> Result<(String, ExecuteMsg), CliError> {
         let Some(status) = app.call_if_supported(&STATUS, &[self.group], &()).await? else {
-            let reference = self.post_form(app, entry).await?;
+            let form = IncomeForm {
+                amount: self.amount,
+                description: &entry.reference,
+                payer: self.payer,
+                at: self.at,
+            };
+            let stored = record_income(app, self.group, form).await?;
+            check_amount(&entry.amount, &[stored.amount])?;
             let sealed = Entry {
-                reference,
+                reference: stored.reference,
                 ..entry.clone()
             };
             return Ok((self.group.to_owned(), ExecuteMsg::RecordEntry(sealed)));
@@ -50,22 +56,5 @@ impl Income<'_> {
             }
             _ => Err(unexpected()),
         }
-    }
-
-    /// Stores them on a site without the REST routes, and returns their reference.
-    async fn post_form(&self, app: &WebApp, entry: &Entry) -> Result<String, CliError> {
-        let payer = self.payer.map(|seat| seat.to_string()).unwrap_or_default();
-        let time = spreadsheet_time(self.at);
-        let fields = [
-            ("form", "record-income"),
-            ("amount", self.amount),
-            ("income-for", entry.reference.as_str()),
-            ("payer", payer.as_str()),
-            ("date", time.split(' ').next().unwrap_or_default()),
-        ];
-        let path = format!("{}?format=json", page(self.group));
-        let stored: Entry = read_json(app.post(&path, &fields, None).await?).await?;
-        check_amount(&entry.amount, &[stored.amount])?;
-        Ok(stored.reference)
     }
 }

@@ -20,8 +20,9 @@ use crate::args::ActingArgs;
 use crate::chain::events::ProposalWarning;
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
+use crate::compat::books::{PaymentForm, request_payment};
 use crate::output::Report;
-use crate::signing::web_app::{SignInArgs, WebApp, read_json};
+use crate::signing::web_app::{SignInArgs, WebApp};
 use crate::{CliError, display, parse};
 
 /// Ask to be repaid, or request a payment to another member or a supplier
@@ -110,10 +111,6 @@ async fn store(
     args: &RequestArgs,
     coin: &Coin,
 ) -> Result<(String, ExecuteMsg), CliError> {
-    let Some(status) = app.call_if_supported(&STATUS, &[&args.group], &()).await? else {
-        let (to, title) = post_form(app, args, coin).await?;
-        return Ok((args.group.clone(), message(args, coin, to, title)));
-    };
     let payee = match (args.member, &args.supplier) {
         (Some(seat), _) => Payee::Member(seat),
         (None, Some(name)) => Payee::Supplier {
@@ -121,6 +118,10 @@ async fn store(
             bank_details: args.bank_details.clone().unwrap_or_default(),
         },
         (None, None) => Payee::Me,
+    };
+    let Some(status) = app.call_if_supported(&STATUS, &[&args.group], &()).await? else {
+        let act = store_by_form(app, args, &payee, coin).await?;
+        return Ok((args.group.clone(), act));
     };
     let request = PaymentRequest {
         payee,
@@ -182,38 +183,25 @@ fn message(args: &RequestArgs, amount: &Coin, to: String, title: String) -> Exec
     }
 }
 
-/// Stores the request on a site without the REST routes. Returns the payee's address and the title for the chain.
-async fn post_form(
+/// Stores the request on a site without the REST routes, and returns the message.
+async fn store_by_form(
     app: &WebApp,
     args: &RequestArgs,
+    payee: &Payee,
     coin: &Coin,
-) -> Result<(String, String), CliError> {
-    let (payee, field, value) = match (args.member, &args.supplier) {
-        (Some(seat), _) => ("member", "seat", seat.to_string()),
-        (None, Some(name)) => ("supplier", "supplier", name.clone()),
-        (None, None) => ("me", "seat", String::new()),
+) -> Result<ExecuteMsg, CliError> {
+    let form = PaymentForm {
+        payee,
+        amount: &args.amount,
+        description: &args.purpose,
+        receipt: args.receipt.as_deref(),
     };
-    let fields = [
-        ("form", "review"),
-        ("title", args.purpose.as_str()),
-        ("amount", args.amount.as_str()),
-        (field, value.as_str()),
-        (
-            "supplier-bank",
-            args.bank_details.as_deref().unwrap_or_default(),
-        ),
-    ];
-    let page = format!(
-        "/groups/{}/payments/new?payee={payee}&format=json",
-        args.group
-    );
-    let draft: ExecuteMsg =
-        read_json(app.post(&page, &fields, args.receipt.as_deref()).await?).await?;
+    let draft = request_payment(app, &args.group, form).await?;
     if let ExecuteMsg::Propose { proposal } = &draft
         && let [Action::Spend { to, amount, .. }] = proposal.actions.as_slice()
     {
         check_amount(coin, amount)?;
-        return Ok((to.clone(), proposal.title.clone()));
+        return Ok(message(args, coin, to.clone(), proposal.title.clone()));
     }
     Err(CliError::refused(
         "the site prepared something other than a payment",

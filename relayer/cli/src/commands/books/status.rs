@@ -13,8 +13,8 @@ use serde::{Serialize, Serializer};
 use serde_json::json;
 
 use crate::output::{Report, indent};
-use crate::signing::web_app::{WebApp, read_json};
-use crate::{CliError, display};
+use crate::signing::web_app::WebApp;
+use crate::{CliError, compat, display, private_texts};
 
 /// The largest file that a site accepts, in bytes.
 const MAX_UPLOAD: u64 = 2_000_000;
@@ -25,16 +25,15 @@ pub struct StatusReport {
     data: Option<Status>,
 }
 
-pub fn page(group: &str) -> String {
-    format!("/groups/{group}/books")
-}
-
 pub async fn read(app: &WebApp, group: &str) -> Result<StatusReport, CliError> {
     let data = app.call_if_supported(&STATUS, &[group], &()).await?;
     let sentences = match &data {
         Some(status) => released_status(display::locale(), status),
-        None => read_json(app.get(&format!("{}?format=json", page(group))).await?).await?,
+        None => compat::books::status(app, group).await?,
     };
+    for entry in &sentences.to_confirm {
+        private_texts::keep_as_id(&entry.id);
+    }
     Ok(StatusReport { sentences, data })
 }
 
@@ -59,26 +58,20 @@ pub async fn mark_paid(
         .await?
         .is_none()
     {
-        let form = format!("mark-paid{id}");
-        let fields = [("form", form.as_str()), ("bank-reference", reference)];
-        app.submit(&page(group), &fields, None).await?;
+        compat::books::mark_paid(app, group, id, reference).await?;
     }
     read(app, group).await
 }
 
 pub async fn import(app: &WebApp, group: &str, file: &Path) -> Result<StatusReport, CliError> {
-    // An earlier release would refuse a large body before it found that it lacks the route.
-    if app
-        .call_if_supported(&STATUS, &[group], &())
-        .await?
-        .is_some()
-    {
-        let content = read_upload(file)?;
-        app.call(&IMPORT_STATEMENT, &[group], &FileContent { content })
-            .await?;
-    } else {
-        app.submit(&page(group), &[("form", "import-statement")], Some(file))
-            .await?;
+    let statement = FileContent {
+        content: read_upload(file)?,
+    };
+    let imported = app
+        .call_if_supported(&IMPORT_STATEMENT, &[group], &statement)
+        .await?;
+    if imported.is_none() {
+        compat::books::import(app, group, file).await?;
     }
     read(app, group).await
 }

@@ -5,8 +5,9 @@ use std::path::Path;
 use folkmoot_api::msg::{SeatSpec, SeatView, Standing};
 use folkmoot_api::wallet::Holder;
 use folkmoot_input::members::{Fault, Member, MemberList};
-use folkmoot_words::{csv, say, spreadsheet_time};
+use folkmoot_words::{say, spreadsheet_time};
 
+use crate::private_texts::csv;
 use crate::{CliError, display, input, parse};
 
 /// The exported columns. An import needs only `name` and `wallet`. It ignores `pay_out`, which only the member can set.

@@ -7,7 +7,7 @@ use folkmoot_api::msg::{
 };
 use folkmoot_journal::{BoxBallotSummary, Notice};
 use folkmoot_rules::{SeatId, Status, visible};
-use folkmoot_words::{Names, Words, csv};
+use folkmoot_words::{Names, Words};
 use serde::Serialize;
 
 use super::context::GroupContext;
@@ -16,6 +16,7 @@ use crate::ballot_box::progress::Progress;
 use crate::chain::reader::Reader;
 use crate::names::Named;
 use crate::output::{Report, bold, indent};
+use crate::private_texts::csv;
 use crate::{CliError, display};
 
 /// A proposal with its content, ballots and reviews.

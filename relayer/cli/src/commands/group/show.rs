@@ -10,10 +10,9 @@ use folkmoot_journal::Notice;
 use serde::Serialize;
 
 use super::context::GroupContext;
-use super::private_texts::WithTexts;
 use super::proposal;
 use super::viewer::{ViewerArgs, VoterStatus};
-use crate::args::{ActingArgs, ChainArgs, SignArgs};
+use crate::args::ChainArgs;
 use crate::ballot_box::progress::Progress;
 use crate::chain::reader::Reader;
 use crate::names::NameCache;
@@ -47,10 +46,10 @@ pub struct ShowArgs {
     /// List every member, even in a large group
     #[arg(long)]
     seats: bool,
-    /// Sign in to the group's site, and show its private names and texts
-    #[arg(long, conflicts_with = "csv")]
-    private: bool,
-    /// The address of the group's site, for --private
+    /// Sign in to show private names and texts, even if that needs a passphrase. JSON gets them as `private_texts`
+    #[arg(long, alias = "private")]
+    show_private: bool,
+    /// The address of the group's site, which has its private names and texts
     #[arg(
         long,
         env = "FOLKMOOT_RELAYER",
@@ -118,11 +117,11 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
         return if args.csv {
             output.line(report.csv().trim_end())
         } else {
-            print(&args, output, &report).await
+            output.print(&report)
         };
     }
     if args.proposals {
-        return print(&args, output, &proposals(&reader, &args).await?).await;
+        return output.print(&proposals(&reader, &args).await?);
     }
     let most = if args.seats || output.is_json() {
         usize::MAX
@@ -150,28 +149,15 @@ pub async fn run(args: ShowArgs, output: &mut Output) -> Result<(), CliError> {
         reviewed: reader.reviewed().await?,
         treasury: reader.treasury().await?,
     };
-    print(&args, output, &report).await
+    output.print(&report)
 }
 
-/// With `--private`, the site decides who may read. A partner's members have no seat in their joint group.
+/// With `--show-private`, the site decides who may read. A partner's members have no seat in their joint group.
 async fn viewer_seat(reader: &Reader<'_>, args: &ShowArgs) -> Result<Option<SeatView>, CliError> {
     match args.viewer.wallet(&args.chain.prefix)? {
-        Some(wallet) if args.private => reader.seat_of(&wallet).await,
+        Some(wallet) if args.show_private => reader.seat_of(&wallet).await,
         _ => args.viewer.seat(reader, &args.chain.prefix).await,
     }
-}
-
-async fn print(args: &ShowArgs, output: &mut Output, report: &impl Report) -> Result<(), CliError> {
-    if !args.private {
-        return output.print(report);
-    }
-    let sign = SignArgs {
-        chain: args.chain.clone(),
-        signer: args.viewer.signer()?,
-        dry_run: false,
-    };
-    let on_site = ActingArgs::through(args.relayer.clone().unwrap_or_default(), &sign);
-    output.print(&WithTexts::read(report, &args.group, &(&on_site).into()).await?)
 }
 
 async fn proposals(reader: &Reader<'_>, args: &ShowArgs) -> Result<Proposals, CliError> {

@@ -8,7 +8,7 @@ use folkmoot_rules::{BallotOptions, SeatId, Status};
 use folkmoot_words::Words;
 use serde::Serialize;
 
-use crate::args::{KeystoreArgs, SignerArgs};
+use crate::args::KeystoreArgs;
 use crate::ballot_box::progress::Progress;
 use crate::chain::reader::Reader;
 use crate::keystore::address_of;
@@ -34,19 +34,6 @@ pub struct ViewerArgs {
 }
 
 impl ViewerArgs {
-    /// Selects the viewer's key for signing in, which costs no fee.
-    pub fn signer(&self) -> Result<SignerArgs, CliError> {
-        let key = self.viewer.as_deref().map(str::parse).transpose();
-        Ok(SignerArgs {
-            key: key
-                .map_err(|_| CliError::refused("to sign in, --as must name one of your keys"))?,
-            keys: self.keys.clone(),
-            gas_price: None,
-            denom: String::new(),
-            gas_percent: None,
-        })
-    }
-
     /// Returns the viewer's seat in a group, if there is a viewer and they have one.
     pub async fn seat(
         &self,

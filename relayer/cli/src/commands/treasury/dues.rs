@@ -3,12 +3,13 @@
 use clap::Args;
 use cosmwasm_std::Coin;
 use folkmoot_journal::{Dues, dues};
-use folkmoot_words::{Words, csv, say};
+use folkmoot_words::{Words, say};
 use serde::Serialize;
 
 use super::movements::{missing, read_history};
 use crate::args::ChainArgs;
 use crate::output::{Report, bold, print_stderr, warn};
+use crate::private_texts::csv;
 use crate::{CliError, Output, display, parse};
 
 const COLUMNS: [&str; 9] = [

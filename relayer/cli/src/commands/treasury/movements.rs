@@ -6,13 +6,14 @@ use std::sync::Arc;
 use clap::Args;
 use folkmoot_chain::Client;
 use folkmoot_journal::{Follower, Group, Movement, SqlStore};
-use folkmoot_words::{Words, csv, spreadsheet_time};
+use folkmoot_words::{Words, spreadsheet_time};
 use serde::Serialize;
 
 use crate::args::ChainArgs;
 use crate::chain::reader::Reader;
 use crate::names::NameCache;
 use crate::output::{Report, warn};
+use crate::private_texts::csv;
 use crate::{CliError, Output, display, parse};
 
 /// The number of concurrent requests to the node.

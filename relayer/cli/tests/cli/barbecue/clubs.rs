@@ -1,5 +1,7 @@
 //! Private clubs whose members use only the command line. Their keys have no coins, and they can't read the host's files.
 
+use std::process::Command;
+
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -30,8 +32,12 @@ impl Terminal {
     }
 
     /// Runs a command line with a member's key.
-    #[expect(clippy::print_stdout, reason = "a failed story shows its commands")]
     pub fn run(&self, member: &str, line: &str) -> CommandOutput {
+        CommandOutput::of(&self.command(member, line).output().unwrap())
+    }
+
+    #[expect(clippy::print_stdout, reason = "a failed story shows its commands")]
+    pub fn command(&self, member: &str, line: &str) -> Command {
         println!("{member}$ folkmoot {line}");
         let mut command = program(self.folder.path());
         command
@@ -40,7 +46,7 @@ impl Terminal {
             .env("FOLKMOOT_PASSPHRASE", "correct horse")
             .env("FOLKMOOT_KEY", member)
             .args(shlex::split(line).unwrap());
-        CommandOutput::of(&command.output().unwrap())
+        command
     }
 
     pub fn json(&self, member: &str, line: &str) -> Value {

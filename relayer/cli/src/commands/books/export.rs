@@ -1,0 +1,59 @@
+//! `folkmoot books export`.
+
+use folkmoot_services::books::routes::LEDGER;
+use folkmoot_services::books::{LEDGER_COLUMNS, LedgerRow};
+use folkmoot_words::csv_with_columns;
+use serde_json::Value;
+
+use crate::output::sanitize;
+use crate::signing::web_app::WebApp;
+use crate::{CliError, Output, compat, display};
+
+/// Only CSV has these, for spreadsheets whose locale would misread a decimal point.
+const MINOR_UNIT_COLUMNS: [&str; 2] = ["in_minor_units", "out_minor_units"];
+
+pub async fn run(app: &WebApp, group: &str, output: &mut Output) -> Result<(), CliError> {
+    let Some(rows) = app.list_if_supported(&LEDGER, &[group]).await? else {
+        return compat::books::export(app, group, output).await;
+    };
+    if output.is_json() {
+        return rows.iter().try_for_each(|row| {
+            let object: Value = LEDGER_COLUMNS.into_iter().zip(cells(row)).collect();
+            output.object(&object)
+        });
+    }
+    let columns = LEDGER_COLUMNS.into_iter().chain(MINOR_UNIT_COLUMNS);
+    let rows = rows.iter().map(|row| {
+        let minor_units = in_and_out(row, row.money.amount.to_string());
+        cells(row).into_iter().chain(minor_units).collect()
+    });
+    let text = csv_with_columns(columns.map(str::to_owned).collect(), rows);
+    let text = sanitize(text.trim_start_matches('\u{feff}').trim_end());
+    // The byte order mark tells a spreadsheet that this is UTF-8.
+    output.line(&format!("\u{feff}{text}"))
+}
+
+fn in_and_out(row: &LedgerRow, amount: String) -> [String; 2] {
+    match row.is_incoming {
+        true => [amount, String::new()],
+        false => [String::new(), amount],
+    }
+}
+
+fn cells(row: &LedgerRow) -> [String; LEDGER_COLUMNS.len()] {
+    let words = display::locale();
+    let coin = row.money.coin();
+    let [received, paid] = in_and_out(row, words.amount(coin.amount, &coin.denom));
+    [
+        row.date.clone(),
+        row.kind.as_str().to_owned(),
+        row.party.clone(),
+        row.description.clone(),
+        received,
+        paid,
+        words.denomination(&coin.denom),
+        row.paid_on.clone().unwrap_or_default(),
+        row.bank_reference.clone(),
+        row.proposal.map(|id| id.to_string()).unwrap_or_default(),
+    ]
+}

@@ -1,0 +1,110 @@
+//! Sends requests to a site's REST API, and explains its refusals.
+
+use std::time::Duration;
+
+use folkmoot_protocol::intake::{Code, Problem};
+use folkmoot_protocol::site_api::{Method, Route};
+use reqwest::redirect::Policy;
+use reqwest::{StatusCode, Url};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use crate::{CliError, display};
+
+/// Allows for making the keys of 10,000 invitations.
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(120);
+
+#[derive(Clone)]
+pub struct SiteClient {
+    /// Such as `https://vote.example.org`.
+    pub origin: String,
+    pub http: reqwest::Client,
+    /// The address of the key that signs in. `None` for a script's token.
+    pub wallet: Option<String>,
+}
+
+impl SiteClient {
+    pub fn new(address: &str) -> Result<Self, CliError> {
+        let url = Url::parse(address)
+            .ok()
+            .filter(|url| matches!(url.scheme(), "http" | "https"));
+        let url = url.ok_or_else(|| {
+            CliError::refused(format!(
+                "--relayer must be the address of the group's site, such as https://vote.example.org, but is {address:?}"
+            ))
+        })?;
+        let http = reqwest::Client::builder()
+            .redirect(Policy::none())
+            .timeout(REQUEST_TIMEOUT);
+        Ok(Self {
+            origin: url.origin().ascii_serialization(),
+            http: http.build().map_err(request_failed)?,
+            wallet: None,
+        })
+    }
+
+    /// Returns `None` if the site lacks the route. `parameters` fill its path, in order.
+    pub async fn call<I: Serialize, O: DeserializeOwned>(
+        &self,
+        token: Option<&str>,
+        route: &Route<I, O>,
+        parameters: &[&str],
+        input: &I,
+    ) -> Result<Option<O>, CliError> {
+        let mut url = Url::parse(&self.origin)
+            .map_err(|error| CliError::other("the site's address can't be read", error))?;
+        if let Ok(mut path) = url.path_segments_mut() {
+            path.clear().extend(route.info.segments(parameters));
+        }
+        let mut request = match route.info.method {
+            Method::Get => self.http.get(url).query(input),
+            Method::Post => self.http.post(url).json(input),
+        };
+        if let Some(token) = token {
+            request = request.bearer_auth(token);
+        }
+        let response = request.send().await.map_err(request_failed)?;
+        let status = response.status();
+        let body = response.text().await.map_err(request_failed)?;
+        if status.is_success() {
+            return parse_json(&body).map(Some);
+        }
+        // A proxy in front of the site may have answered with a page of its own.
+        let problem: Problem = parse_json(&body).unwrap_or_default();
+        let explanation = match &problem.code {
+            Code::NoSuchPath => return Ok(None),
+            code if code.as_str() == "/problems/members-only" => String::new(),
+            Code::Other(_) if problem.title != problem.detail => {
+                format!("{} {}", problem.title, problem.detail)
+            }
+            _ => problem.detail,
+        };
+        Err(self.refusal(status, &explanation))
+    }
+
+    pub fn refusal(&self, status: StatusCode, explanation: &str) -> CliError {
+        CliError::refused(match (explanation, status, &self.wallet) {
+            (_, StatusCode::UNAUTHORIZED, None) => format!(
+                "{} doesn't accept the token in FOLKMOOT_TOKEN: it may have expired, or been revoked",
+                self.origin
+            ),
+            ("", StatusCode::FORBIDDEN, None) => {
+                "the token in FOLKMOOT_TOKEN isn't for this group".to_owned()
+            }
+            ("", StatusCode::FORBIDDEN, Some(wallet)) => format!(
+                "the site doesn't know {wallet} as a member of this group: choose a member's key with --key"
+            ),
+            ("", ..) => format!("{} responded with {status}", self.origin),
+            (errors, ..) => format!("the site refused: {}", display::line(errors)),
+        })
+    }
+}
+
+pub fn parse_json<T: DeserializeOwned>(body: &str) -> Result<T, CliError> {
+    serde_json::from_str(body)
+        .map_err(|error| CliError::other("the site's response can't be read", error))
+}
+
+pub fn request_failed(error: reqwest::Error) -> CliError {
+    CliError::other("the site can't be reached", error)
+}

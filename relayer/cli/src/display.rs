@@ -27,6 +27,7 @@ pub use proposal::{
     record_tally, status, tally,
 };
 pub use reason::plain_reason;
+pub use references::title_with;
 pub use sanitize::{inline_text, line, sanitized, text};
 pub use seat::{claimant, seat, uplink};
 pub use shell::shell_word;

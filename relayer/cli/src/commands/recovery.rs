@@ -321,7 +321,11 @@ async fn open(
     let reader = Reader::new(&session.client, &target.group);
     reader.keys(target.seat).await?;
     let name = reader.seat(target.seat).await?.name;
-    let title = format!("{verb} seat {}, {}", target.seat, display::line(&name));
+    let title = display::title_with(
+        format!("{verb} seat {}", target.seat),
+        ", ",
+        &display::line(&name),
+    );
     output.print(&propose::open_with_action(&session, &target.group, title, action).await?)
 }
 

@@ -236,7 +236,11 @@ async fn change(changes: Changes, sign: &ActingArgs, output: &mut Output) -> Res
     if let Some(name) = &name {
         parse::seat_name(name, holder.as_ref().unwrap_or(&before.holder))?;
     }
-    let title = format!("Change seat {seat}, {}", display::line(&before.name));
+    let title = display::title_with(
+        format!("Change seat {seat}"),
+        ", ",
+        &display::line(&before.name),
+    );
     let action = Action::ChangeSeat {
         seat,
         revision: before.revision,

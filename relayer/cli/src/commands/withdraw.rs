@@ -68,7 +68,7 @@ pub async fn run(args: WithdrawArgs, output: &mut Output) -> Result<(), CliError
                 group: above,
                 proposal,
             };
-            let title = format!("Take back #{proposal} {title}");
+            let title = display::title_with(format!("Take back #{proposal}"), " ", &title);
             let opened = propose::open_with_action(&session, &group, title, action).await?;
             return output.print(&opened);
         }

@@ -24,3 +24,11 @@ pub fn replace(report: &str, text_of: impl Fn(&str) -> String) -> String {
     }
     replaced + report.get(copied..).unwrap_or_default()
 }
+
+/// Adds a name or another title to a new proposal's title, unless it is private. A reference in a title can't be read.
+pub fn title_with(title: String, separator: &str, quoted: &str) -> String {
+    match Reference::parse(quoted) {
+        Some(_) => title,
+        None => format!("{title}{separator}{quoted}"),
+    }
+}

@@ -84,6 +84,13 @@ pub(crate) const COMPONENTS: [Component; 4] = [
     },
 ];
 
+/// Internal. Returns the name, the schema and the copied tables of each database that can be in PostgreSQL.
+#[doc(hidden)]
+pub fn databases() -> impl Iterator<Item = (&'static str, Schema, &'static [&'static str])> {
+    let components = COMPONENTS.into_iter();
+    components.map(|component| (component.file, (component.schema)(), component.tables))
+}
+
 impl Component {
     /// Returns the name of the table that lists the migrations applied to PostgreSQL.
     pub fn migrations_table(&self) -> String {

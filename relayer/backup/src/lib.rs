@@ -20,6 +20,8 @@ mod postgres;
 mod restore;
 mod sqlite;
 
+#[doc(hidden)]
+pub use component::databases;
 pub use create::{Backup, LeftOut, Reason, backup};
 pub use daily::{backup_if_due, keep_daily};
 pub use encryption::{Decryption, Encryption};

@@ -5,6 +5,8 @@ pub mod books;
 pub mod browser;
 mod pages;
 
+pub(crate) mod register;
+
 use crate::error::CliError;
 use crate::output::{Output, Report};
 

@@ -4,7 +4,7 @@ use std::ops::Deref;
 use std::path::PathBuf;
 
 use folkmoot_database::{Schema, Source};
-pub(crate) use folkmoot_services::database::{Flag, insert_rows};
+pub(crate) use folkmoot_services::database::Flag;
 use folkmoot_services::discussion::Posts;
 
 use crate::error::Refusal;

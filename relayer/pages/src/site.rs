@@ -10,6 +10,7 @@ use folkmoot_database::Source;
 use folkmoot_journal::Model;
 use folkmoot_rules::Seconds;
 use folkmoot_services::ledger_cache::LedgerCache;
+use folkmoot_services::restores::{self, Restore};
 use folkmoot_words::Denomination;
 use tokio::sync::{Mutex, mpsc, oneshot, watch};
 
@@ -21,7 +22,6 @@ use crate::invitations::forget_unclaimed;
 use crate::notifications::{Mail, Retries, StreamLimits};
 use crate::register::Registers;
 use crate::request::Renderer;
-use crate::restores::{self, Restore};
 use crate::token::Tokens;
 
 /// An entry in the list of founders that lets every wallet create groups.
@@ -154,7 +154,7 @@ impl Pages {
         intake: impl Intake + 'static,
     ) -> Result<Self, DatabaseError> {
         let db = Database::open(database).await?;
-        let restores = restores::read(&db).await;
+        let restores = restores::all(&db).await;
         let logos = Arc::<LogoCache>::default();
         // If this fails, the first request tries again.
         drop(logos.refresh(&db).await);
@@ -244,11 +244,6 @@ impl Site {
 
     pub(crate) fn may_found(&self, wallet: &str) -> bool {
         (self.founders().iter()).any(|one| one == ANYBODY || one == wallet)
-    }
-
-    /// Whether the host lets this wallet upload a group's archive. An archive can be large, so [`ANYBODY`] isn't enough.
-    pub(crate) fn may_import(&self, wallet: &str) -> bool {
-        self.founders().iter().any(|one| one == wallet)
     }
 
     /// Waits briefly for the journal to reach the latest block, so that a script sees the effect of its previous step.

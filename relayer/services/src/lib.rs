@@ -6,6 +6,7 @@
 //! returns data or an [`Error`] with a code. An operation that changes the chain returns the message for the caller to sign.
 #![doc(hidden)]
 
+pub mod archive;
 pub mod books;
 mod context;
 pub mod database;
@@ -17,9 +18,11 @@ pub mod ledger_cache;
 pub mod membership;
 pub mod paging;
 pub mod permissions;
+pub mod personal_data;
 pub mod preflight;
 pub mod query;
 pub mod register;
+pub mod restores;
 pub mod seal;
 pub mod secret;
 pub mod texts;

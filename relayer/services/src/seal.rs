@@ -77,8 +77,8 @@ impl<'a> Sealer<'a> {
                 proposal: spec,
             }
             | ExecuteMsg::AmendUpstream { group, spec, .. } => self.proposal(group, spec),
-            ExecuteMsg::ObjectNomination { reason, .. }
-            | ExecuteMsg::SpendAllowance { reason, .. } => self.text(own.address(), reason),
+            ExecuteMsg::ObjectNomination { reason, .. } => self.reason(own, reason),
+            ExecuteMsg::SpendAllowance { reason, .. } => self.text(own.address(), reason),
             ExecuteMsg::Vote {
                 reason: Some(reason),
                 ..

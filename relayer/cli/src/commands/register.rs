@@ -4,14 +4,21 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
-use folkmoot_protocol::site::PersonalData;
+use folkmoot_protocol::site_api::paging::MAX_PAGE_SIZE;
+use folkmoot_rules::visible;
+use folkmoot_services::archive::routes::{self as archive_routes, ArchiveImport};
+use folkmoot_services::paging::PageQuery;
+use folkmoot_services::personal_data::register::{COLUMNS, RegisterEntry};
+use folkmoot_services::personal_data::rfc3339;
+use folkmoot_services::personal_data::routes::{ERASE, EXPORT, Erasure, REGISTER};
+use folkmoot_words::{csv_with_columns, spreadsheet_time};
 use serde::Serialize;
+use serde_json::{Value, json};
 
+use crate::compat::register as compat;
 use crate::output::{Report, sanitize};
-use crate::signing::web_app::{OnSite, SignInArgs, WebApp, read_data, read_json};
+use crate::signing::web_app::{OnSite, SignInArgs, WebApp};
 use crate::{CliError, Output, input};
-
-const MY_DATA: &str = "/my-data?format=json";
 
 /// Export or move a group's private member register, or export or erase your own data
 #[derive(Args, Debug)]
@@ -75,8 +82,7 @@ enum Done {
 pub async fn run(args: RegisterArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
         Command::Export(site) => {
-            let page = format!("/groups/{}/privacy", site.group);
-            let work = async |app: &WebApp| app.print_table(&page, "register", output).await;
+            let work = async |app: &WebApp| export(app, &site.group, output).await;
             WebApp::with(&site.sign_in, work).await
         }
         Command::Archive { site, file } => {
@@ -92,10 +98,7 @@ pub async fn run(args: RegisterArgs, output: &mut Output) -> Result<(), CliError
             site.report(output, work).await
         }
         Command::MyData(sign_in) => {
-            let data: serde_json::Value = WebApp::with(&sign_in, async |app| {
-                read_json(app.get(MY_DATA).await?).await
-            })
-            .await?;
+            let data = WebApp::with(&sign_in, my_data).await?;
             match output.is_json() {
                 true => output.object(&data),
                 false => output.line(&sanitize(&format!("{data:#}"))),
@@ -111,12 +114,76 @@ pub async fn run(args: RegisterArgs, output: &mut Output) -> Result<(), CliError
     }
 }
 
+async fn export(app: &WebApp, group: &str, output: &mut Output) -> Result<(), CliError> {
+    let mut query = PageQuery {
+        cursor: None,
+        limit: Some(MAX_PAGE_SIZE),
+    };
+    let mut entries = Vec::new();
+    loop {
+        let Some(page) = app.call_if_supported(&REGISTER, &[group], &query).await? else {
+            return compat::export(app, group, output).await;
+        };
+        entries.extend(page.items);
+        query.cursor = page.next;
+        if query.cursor.is_none() {
+            break;
+        }
+    }
+    if !output.is_json() {
+        let rows = sanitize(csv(&entries).trim_start_matches('\u{feff}').trim_end());
+        // The byte order mark tells a spreadsheet that this is UTF-8.
+        return output.line(&format!("\u{feff}{rows}"));
+    }
+    for entry in &entries {
+        let row: Value = COLUMNS.into_iter().zip(cells(entry)).collect();
+        output.object(&row)?;
+    }
+    Ok(())
+}
+
+fn cells(entry: &RegisterEntry) -> [String; 6] {
+    [
+        entry.number.to_string(),
+        visible(&entry.name, false),
+        entry.email.clone(),
+        entry.standing.as_str().to_owned(),
+        rfc3339(entry.joined_at),
+        entry.left_at.map(rfc3339).unwrap_or_default(),
+    ]
+}
+
+/// Writes the same table as the web app, which repeats each time in a format for spreadsheets.
+fn csv(entries: &[RegisterEntry]) -> String {
+    let has_departures = entries.iter().any(|entry| entry.left_at.is_some());
+    let mut columns = Vec::from(COLUMNS.map(str::to_owned));
+    columns.push("joined_utc".to_owned());
+    columns.extend(has_departures.then(|| "left_utc".to_owned()));
+    let rows = entries.iter().map(|entry| {
+        let mut row = Vec::from(cells(entry));
+        row.push(spreadsheet_time(entry.joined_at));
+        let left = entry.left_at.map(spreadsheet_time).unwrap_or_default();
+        row.extend(has_departures.then_some(left));
+        row
+    });
+    csv_with_columns(columns, rows)
+}
+
+async fn my_data(app: &WebApp) -> Result<Value, CliError> {
+    match app.call_if_supported(&EXPORT, &[], &()).await? {
+        Some(data) => Ok(json!(data)),
+        None => compat::my_data(app).await,
+    }
+}
+
 async fn archive(app: &WebApp, group: &str, path: &Path) -> Result<Done, CliError> {
-    let text = read_data(
-        app.get(&format!("/groups/{group}/move?download=archive"))
-            .await?,
-    )
-    .await?;
+    let text = match app
+        .call_if_supported(&archive_routes::EXPORT, &[group], &())
+        .await?
+    {
+        Some(archive) => archive.to_string(),
+        None => compat::archive(app, group).await?,
+    };
     // Only its owner can read a temporary file.
     let write = || {
         let mut file = tempfile::NamedTempFile::new_in(path.parent().unwrap_or(Path::new(".")))?;
@@ -135,35 +202,48 @@ async fn import(
     path: &Path,
     allow_missing: bool,
 ) -> Result<Done, CliError> {
-    let page = format!("/groups/{group}/move");
-    let is_allowed: bool = read_json(app.get(&format!("{page}?format=json")).await?).await?;
+    // This is checked before a large file is uploaded.
+    let status = app
+        .call_if_supported(&archive_routes::STATUS, &[group], &())
+        .await?;
+    let is_allowed = match &status {
+        Some(status) => status.host_allows_import,
+        None => compat::host_allows_import(app, group).await?,
+    };
     if !is_allowed {
         return Err(CliError::refused(format!(
             "the site's host must allow the import: ask them to add {} to the site's `founders`",
             app.wallet()?
         )));
     }
-    let mut fields = vec![("form", "import-group")];
-    fields.extend(allow_missing.then_some(("button", "import-anyway")));
-    app.submit(&page, &fields, Some(path)).await?;
+    if status.is_some() {
+        let input = ArchiveImport {
+            archive: read_archive(path)?,
+            allow_missing,
+        };
+        app.call(&archive_routes::IMPORT, &[group], &input).await?;
+    } else {
+        compat::import(app, group, path, allow_missing).await?;
+    }
     Ok(Done::Imported(path.to_owned()))
 }
 
+fn read_archive(path: &Path) -> Result<Value, CliError> {
+    let file = std::fs::read(path).map_err(CliError::file(path))?;
+    serde_json::from_slice(&file).map_err(|error| {
+        CliError::refused(format!(
+            "{} isn't a complete archive ({error}): download it again from the old site",
+            path.display()
+        ))
+    })
+}
+
 async fn erase(app: &WebApp, group: &str) -> Result<Done, CliError> {
-    let PersonalData { groups, .. } = read_json(app.get(MY_DATA).await?).await?;
-    let own = groups.iter().filter(|one| one.address == group);
-    let seats = Vec::from_iter(own.map(|one| one.member_number));
-    if seats.is_empty() {
-        return Err(CliError::refused(format!(
-            "the site has no membership of your key in group {group}"
-        )));
-    }
-    for seat in &seats {
-        let form = format!("erase-data{group}-{seat}");
-        app.submit("/my-data", &[("form", form.as_str())], None)
-            .await?;
-    }
-    Ok(Done::Erased(seats))
+    let numbers = match app.call_if_supported(&ERASE, &[group], &Erasure {}).await? {
+        Some(erased) => erased.member_numbers,
+        None => compat::erase(app, group).await?,
+    };
+    Ok(Done::Erased(numbers))
 }
 
 impl Report for Done {
@@ -178,7 +258,7 @@ impl Report for Done {
                 file.display()
             ),
             Self::Erased(_) => {
-                "Your data has been erased from the site. Anything on the chain stays there."
+                "Your data has been erased from the site. Anything on the chain stays there, and so do the group's proposals, books and minutes."
                     .to_owned()
             }
         }

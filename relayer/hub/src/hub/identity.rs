@@ -134,6 +134,31 @@ impl Hub {
         self.projector.project().await
     }
 
+    /// Internal. Returns the profile and the bound accounts of a seat's holder, who may have left, if there are any. The
+    /// caller must check who is asking.
+    #[doc(hidden)]
+    pub async fn profile_of_seat(
+        &self,
+        group: &str,
+        seat: u32,
+    ) -> Result<Option<(Personal, Vec<String>)>, Refusal> {
+        let Some(home) = self.store.cooperative_of(group) else {
+            return Ok(None);
+        };
+        let found = self.members.profile_of_seat(home, seat).await?;
+        Ok(Some(found).filter(|found| *found != Default::default()))
+    }
+
+    /// Internal. Like [`Hub::erase`] for a seat's holder, who may have left. The caller must check who is asking.
+    #[doc(hidden)]
+    pub async fn erase_seat(&self, group: &str, seat: u32) -> Result<(), Refusal> {
+        let Some(home) = self.store.cooperative_of(group) else {
+            return Ok(());
+        };
+        self.members.erase_seat(home, seat).await?;
+        self.projector.project().await
+    }
+
     /// Records a refusal in the audit log.
     ///
     /// Every interface calls this. Anonymous refusals are only logged and counted, so that strangers can't fill the

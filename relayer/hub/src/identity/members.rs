@@ -157,6 +157,48 @@ impl Members {
         self.shred(&member.head).await
     }
 
+    /// Returns the profile of a seat's holder and the IDs of their bound accounts, whoever is asking.
+    pub async fn profile_of_seat(
+        &self,
+        home: Uuid,
+        seat: u32,
+    ) -> Result<(Personal, Vec<String>), Refusal> {
+        let _guard = self.key_lock.lock().await;
+        self.reset_if_transferred(home, seat).await?;
+        let id = Member::id(home, seat);
+        let accounts = sqlx::query_scalar("SELECT id FROM identities WHERE member_id = $1")
+            .bind(id.to_string())
+            .fetch_all(self.store.database().pool(Service::Identity))
+            .await
+            .map_err(DatabaseError::from)?;
+        let personal = match self.latest(id).await? {
+            Some(member) => self.decrypt_profile(&member).await?,
+            None => Personal::default(),
+        };
+        Ok((personal, accounts))
+    }
+
+    /// Like [`Self::erase`] for a seat's holder, whoever is asking.
+    pub async fn erase_seat(&self, home: Uuid, seat: u32) -> Result<(), Refusal> {
+        let _guard = self.key_lock.lock().await;
+        let id = Member::id(home, seat);
+        let has_profile = |found: &Aggregate| {
+            found
+                .member()
+                .is_some_and(|member| member.profile.is_some())
+        };
+        match self.latest(id).await?.filter(has_profile) {
+            Some(member) => self.shred(&member.head).await,
+            None => self.delete_credentials(id).await,
+        }
+    }
+
+    /// Returns a member's aggregate, including any change that another process has made.
+    async fn latest(&self, id: Uuid) -> Result<Option<Aggregate>, Refusal> {
+        self.store.catch_up().await?;
+        self.store.try_read(|state| Ok(state.get(id).cloned()))
+    }
+
     /// Returns a member's aggregate if the caller may manage their profile.
     fn authorized_member(&self, caller: &Caller, id: Uuid) -> Result<Aggregate, Refusal> {
         let member = self.store.aggregate(caller, id)?;
@@ -237,16 +279,7 @@ impl Members {
             id, home, version, ..
         }: &Head,
     ) -> Result<(), Refusal> {
-        for statement in [
-            "DELETE FROM member_keys WHERE id = $1",
-            "DELETE FROM identities WHERE member_id = $1",
-        ] {
-            sqlx::query(statement)
-                .bind(id.to_string())
-                .execute(self.store.database().pool(Service::Identity))
-                .await
-                .map_err(DatabaseError::from)?;
-        }
+        self.delete_credentials(*id).await?;
         self.store
             .append(vec![Command::new(
                 Actor::server(*home),
@@ -256,6 +289,20 @@ impl Members {
             )])
             .await
             .map(drop)
+    }
+
+    async fn delete_credentials(&self, member: Uuid) -> Result<(), Refusal> {
+        for statement in [
+            "DELETE FROM member_keys WHERE id = $1",
+            "DELETE FROM identities WHERE member_id = $1",
+        ] {
+            sqlx::query(statement)
+                .bind(member.to_string())
+                .execute(self.store.database().pool(Service::Identity))
+                .await
+                .map_err(DatabaseError::from)?;
+        }
+        Ok(())
     }
 
     /// Resets every seat that a decision has transferred to another holder.

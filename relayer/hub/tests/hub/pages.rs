@@ -1,5 +1,6 @@
 //! The commons' web pages, without a real browser.
 
+use folkmoot_commons::wire::Personal;
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::ExecuteMsg;
 use folkmoot_rules::SeatId;
@@ -473,4 +474,33 @@ async fn a_feed_translates_the_title_of_a_joint_decision_about_an_exchange() {
     .await
     .shows(200, "Aprobar un intercambio")
     .lacks("(ref.");
+}
+
+#[tokio::test]
+async fn a_former_members_export_and_erasure_cover_their_profile() {
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let profile = Personal {
+        email: Some("ana@bakery.example".to_owned()),
+        skills: vec!["sourdough".to_owned()],
+    };
+    let caller = cluster.caller(0, "bakery's hand");
+    cluster.hub(0).enrol(&caller, "1", &profile).await.unwrap();
+    let removal = Action::RemoveSeat { seat: SeatId(2) };
+    cluster.decide(0, vec![removal]).await;
+    cluster.settle().await;
+
+    let mut hand = Browser::of(cluster.relay(0), "bakery's hand").await;
+    hand.sign_in("/my-data")
+        .await
+        .shows(200, "profile for shared resources");
+    let own = hand.api_get("/api/v1/my-data").await.1["groups"][0].take();
+    assert_eq!(own["commons"]["email"], "ana@bakery.example");
+    assert_eq!(own["commons"]["skills"], json!(["sourdough"]));
+    let form = format!("erase-data{}-2", own["address"].as_str().unwrap());
+    hand.send(&form, &[]).await.shows(200, "has been erased");
+    let own = hand.api_get("/api/v1/my-data").await.1["groups"][0].take();
+    assert!(own["commons"].is_null(), "{own}");
+    for word in ["ana@bakery", "sourdough"] {
+        assert!(!cluster.world.has_on_disk(word), "{word}");
+    }
 }

@@ -6,6 +6,7 @@ mod founding;
 mod openapi;
 mod operation;
 mod prepare;
+mod register;
 mod routes;
 mod sign_in;
 mod texts;

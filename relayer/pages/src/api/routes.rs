@@ -32,6 +32,7 @@ pub(super) fn operations() -> Vec<Operation> {
     all.extend(super::sign_in::operations());
     all.extend(super::comments::operations());
     all.extend(super::prepare::operations());
+    all.extend(super::register::operations());
     all.extend(super::books::operations());
     all.extend(super::ventures::operations());
     all
@@ -127,7 +128,9 @@ async fn raise_limit(
         && let Some(wallet) = req.signed_in()
         && (!req.seats().is_empty() || super::founding::is_founder(&req, wallet).await)
     {
-        head.extensions.insert(Upload(MAX_LARGE_BODY));
+        let limit = super::register::archive_limit(&req, path.as_str());
+        head.extensions
+            .insert(Upload(limit.unwrap_or(MAX_LARGE_BODY)));
     }
     next.run(Request::from_parts(head, body)).await
 }

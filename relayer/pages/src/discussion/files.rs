@@ -6,6 +6,7 @@ use axum::http::request::Parts;
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
 use folkmoot_services::Error;
+use folkmoot_services::archive::MAX_ARCHIVE;
 use folkmoot_services::discussion::{FileUsage, Kind, Post, new_post, read_post};
 use folkmoot_words::{Words, say};
 use serde::{Deserialize, Serialize};
@@ -21,8 +22,6 @@ use crate::ui::{Form, Link, Page};
 const MEGABYTE: u64 = 1_000_000;
 /// The largest file in bytes. The whole request is held in memory.
 pub(crate) const MAX_FILE: u64 = 2 * MEGABYTE;
-/// The largest archive of a group in bytes. It is held in memory.
-pub(crate) const MAX_ARCHIVE: u64 = 300 * MEGABYTE;
 /// An allowance for the rest of the multipart form, in bytes.
 const FORM_OVERHEAD: u64 = 64_000;
 /// The most files that one seat can attach to one proposal.
@@ -61,7 +60,8 @@ impl Upload {
             true => drop(crate::founding::permission(&req, secret).await.ok()?),
             false => req.membership_in(req.model.group(group)?).ok().map(drop)?,
         }
-        let is_archive = head.uri.path().ends_with("/move") && req.site.may_import(wallet);
+        let is_archive =
+            head.uri.path().ends_with("/move") && req.site.archive_host().lets_import(wallet);
         let limit = if is_archive { MAX_ARCHIVE } else { MAX_FILE };
         usize::try_from(limit + FORM_OVERHEAD).ok().map(Self)
     }
@@ -84,12 +84,6 @@ impl Upload {
 struct Details {
     bytes: u64,
     sha256: String,
-}
-
-/// Whether a file has the hash that its post shows.
-pub(super) fn is_content_of(file: &Post, content: &[u8]) -> bool {
-    let details = serde_json::from_str::<Details>(&file.details);
-    details.is_ok_and(|details| details.sha256 == hex::encode(Sha256::digest(content)))
 }
 
 pub(super) fn path_of(file: &Post) -> String {

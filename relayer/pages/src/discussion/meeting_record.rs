@@ -209,14 +209,3 @@ pub(super) async fn erase(req: &RequestContext, post: &Post) -> Result<(), Refus
     }
     Ok(db.posts().erase(post.id).await?)
 }
-
-/// Returns the details to store for a post from an archive. A signature is marked as imported.
-pub(super) fn imported_details(post: &Post) -> String {
-    match serde_json::from_str(&post.details) {
-        Ok(Entry::Signature(mut signature)) => {
-            signature.imported = true;
-            json!(Entry::Signature(signature)).to_string()
-        }
-        _ => post.details.clone(),
-    }
-}

@@ -1,7 +1,6 @@
 //! Discussion: comments, sharing rounds, drafts, meetings, files and polls. Only signed-in members can read them, and
 //! they are never written to the chain or to a log. Groups' logos are stored with them, but are public.
 
-mod archive;
 mod audience;
 mod comments;
 mod demo_comments;
@@ -23,7 +22,6 @@ mod signers;
 mod thread;
 mod topics;
 
-pub(crate) use archive::ArchivedDiscussion;
 pub(crate) use folkmoot_services::discussion::anchors::anchor_older_posts;
 pub(crate) use logo_cache::LogoCache;
 pub(crate) use meeting_record::Signature;

@@ -1,10 +1,11 @@
 //! The page on which a member exports or deletes their own posts.
 
 use askama::Template;
-use folkmoot_services::discussion::{Kind, Post};
+use folkmoot_services::discussion::Post;
+use folkmoot_services::personal_data::{OwnPost, answers_of_caller, posts_of_caller};
+use serde_json::json;
 
 use super::comments::{Comment, handle_delete};
-use super::files;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
 use crate::ui::{EmptyState, Icon, Page, Pager};
@@ -22,18 +23,20 @@ struct Screen<'a> {
 /// Lists all of a wallet's posts for export or deletion, even after the member has left.
 pub(crate) async fn own(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "my-words");
-    let Some(wallet) = require_sign_in(&mut page).await else {
+    if require_sign_in(&mut page).await.is_none() {
         return page.finish();
-    };
+    }
     handle_delete(&mut page).await?;
-    let posts = req.site.db.posts().of_wallet(wallet).await?;
+    let posts = posts_of_caller(req.services()).await?;
     if req.query_param("format") == "json" {
-        let answers = req.site.db.posts().answers_of(wallet).await?;
-        let exported = posts.iter().chain(&answers).map(|post| exported(req, post));
-        return Ok(Answer::File(
-            "my-words.json".to_owned(),
-            format!("{:#}", exported.collect::<serde_json::Value>()).into(),
-        ));
+        let answers = answers_of_caller(req.services()).await?;
+        let origin = &req.site.settings.origin;
+        let exported = posts
+            .iter()
+            .chain(&answers)
+            .map(|post| OwnPost::new(post, origin));
+        let file = format!("{:#}", json!(Vec::from_iter(exported)));
+        return Ok(Answer::File("my-words.json".to_owned(), file.into()));
     }
     let (shown, pager) = page.paginate("posts", posts);
     let comment =
@@ -49,19 +52,4 @@ pub(crate) async fn own(req: &RequestContext) -> Reply {
         },
     });
     page.finish()
-}
-
-fn exported(req: &RequestContext, post: &Post) -> serde_json::Value {
-    let mut exported = serde_json::json!({
-        "group": post.group,
-        "thread": post.thread,
-        "at": crate::ui::rfc3339(post.at),
-        "text": post.text,
-        "details": serde_json::from_str::<serde_json::Value>(&post.details).ok(),
-    });
-    if post.kind == Kind::File {
-        exported["download"] =
-            format!("{}{}", req.site.settings.origin, files::path_of(post)).into();
-    }
-    exported
 }

@@ -1,6 +1,6 @@
 //! The lists of people who are to be invited.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::{HashMap, HashSet};
 
 use folkmoot_api::action::Action;
 use folkmoot_api::invitation::Batch;
@@ -9,7 +9,7 @@ use folkmoot_api::msg::Standing;
 use folkmoot_database::internal::from_row;
 use folkmoot_journal::{Group, Model};
 use folkmoot_rules::SeatId;
-use folkmoot_services::founding::{FOUNDER_LIST, founder_email};
+use folkmoot_services::founding::FOUNDER_LIST;
 pub(crate) use folkmoot_services::founding::{NewList, Person};
 use sqlx::AnyConnection;
 
@@ -96,22 +96,6 @@ impl Invitee {
         let mut batches = group.batches().iter();
         batches.find(|batch| batch.spec.list.to_hex() == self.list)
     }
-}
-
-/// Returns the email addresses of the founder, and of the members who joined with an invitation.
-pub(crate) async fn emails(
-    db: &Database,
-    group: &Group,
-) -> Result<BTreeMap<SeatId, String>, sqlx::Error> {
-    let (mut emails, successions) = (BTreeMap::new(), group.successions());
-    for batch in group.batches() {
-        let claims = group.claims(batch.batch);
-        let invitees = Invitee::of_batch(db, group, batch).await?.into_iter();
-        emails.extend(invitees.filter_map(|one| Some((*claims.get(&one.place)?, one.email))));
-    }
-    emails.extend(founder_email(db, group.address()).await?);
-    emails.retain(|seat, _| !successions.contains_key(seat));
-    Ok(emails)
 }
 
 /// Returns the invitees who are members, can still join, or are the subject of a vote.

@@ -18,7 +18,7 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 pub(crate) use batch::SEED_COOKIE;
-pub(crate) use list::{Invitee, NewList, Person, emails, forget_unclaimed};
+pub(crate) use list::{Invitee, NewList, Person, forget_unclaimed};
 
 use crate::request::RequestContext;
 

@@ -1,9 +1,10 @@
 //! The pages about a group's private register, which [`folkmoot_services::register`] keeps.
 
+mod commons_profiles;
 pub(crate) mod personal_data;
 pub(crate) mod privacy;
 mod request;
 
 pub(crate) use folkmoot_services::register::{
-    Privacy, Profile, Readable, Reference, Registers, Resolver, TextKind, add_texts,
+    Privacy, Profile, Readable, Reference, Registers, Resolver, add_texts,
 };

@@ -16,13 +16,6 @@ impl RequestContext {
         self.site.registers.profile(group.address())
     }
 
-    /// Whether the chain shows that a group has a private register, which this site doesn't have.
-    pub(crate) fn awaits_import(&self, group: &Group) -> bool {
-        let mut seats = group.on_chain().state.seats.all().iter();
-        self.profile(group).privacy == Privacy::Public
-            && seats.any(|seat| Reference::parse(&seat.name).is_some())
-    }
-
     /// Returns the key of a message's variant for a group that only members can see, if it has one and the group is such.
     pub(crate) fn key_for(&self, group: &str, key: &str) -> String {
         let private = format!("{key}-private");

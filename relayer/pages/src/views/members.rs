@@ -3,12 +3,12 @@
 use askama::Template;
 use folkmoot_api::msg::{LinkState, SeatView};
 use folkmoot_journal::Group;
+use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
 
 use super::seats::standing;
 use crate::paths;
 use crate::query::Query;
-use crate::register::privacy::keeps_register;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Avatar, Chip, EmptyState, Icon, Link, Page, Pager, ProposalCard, Text, Tone};
 
@@ -47,7 +47,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     page.screen(&Screen {
         req,
         path: paths::group(group.address()),
-        keeps_register: keeps_register(req, group),
+        keeps_register: req.services().may(group, Operation::DownloadRegister),
         heading,
         members: cards(current),
         pager,

@@ -346,7 +346,7 @@ async fn a_candidate_exports_and_erases_their_statement() {
     ada.open("/my-data?format=json").await.shows(200, "I bake");
     ada.open("/my-data")
         .await
-        .shows(200, "Minutes of meetings stay")
+        .shows(200, "Meetings and their minutes")
         .send(&format!("erase-data{}-2", coop.group), &[])
         .await;
     ada.open(&coop.at(ELECTION))

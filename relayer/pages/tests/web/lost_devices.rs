@@ -4,7 +4,7 @@ use super::coop::Coop;
 use super::{Browser, DAY, between, ethereum};
 
 /// Signs in with a new key, and returns its browser and its short code.
-async fn new_phone(coop: &Coop) -> (Browser, String) {
+pub(super) async fn new_phone(coop: &Coop) -> (Browser, String) {
     let mut phone = Browser::of(&coop.club.relay, "Ada's new phone").await;
     phone
         .sign_in("/my-data")

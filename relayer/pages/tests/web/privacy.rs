@@ -94,6 +94,7 @@ async fn strangers_see_member_numbers_where_only_names_are_private() {
     stranger
         .open(&coop.at("privacy?table=register&format=csv"))
         .await
+        .shows(403, "")
         .lacks("example.org");
     stranger
         .open(&coop.at("privacy?download=texts"))

@@ -1,10 +1,12 @@
 //! A group takes its register and discussion to another host.
 
-use serde_json::Value;
+use folkmoot_services::personal_data::inventory::WEB_APP;
+use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
 use super::books::{DUES, confirm, form, upload};
 use super::coop::Coop;
+use super::inventory::{classified, contents};
 use super::{Browser, Config, Relay, Secret, between, ethereum};
 
 const IMPORT: [(&str, &str); 1] = [("form", "import-group")];
@@ -141,6 +143,54 @@ async fn a_group_arrives_with_its_register_books_and_discussion_and_stays_privat
 }
 
 #[tokio::test]
+async fn a_program_moves_a_large_archive_that_fills_the_tables_it_is_said_to() {
+    let (coop, _) = exported().await;
+    let route = |end: &str| format!("/api/v1{}", coop.at(end));
+    let mut eve = coop.club.member("Eve").await;
+    let scan = "scan ".repeat(300_000);
+    eve.open(&coop.at("proposals/1/talk"))
+        .await
+        .attach("scan.txt", &scan)
+        .await;
+    let (_, archive) = eve.api_get(&route("archive")).await;
+    assert!(archive.to_string().len() > 3_000_000);
+
+    let (_relay, eve) = new_host(&coop, &ethereum("Eve").address()).await;
+    let status = json!({ "has_data": false, "can_import": true, "host_allows_import": true });
+    assert_eq!(eve.api_get(&route("archive/status")).await, (200, status));
+    let file = coop.club.world.config("other.db").database;
+    let file = coop.database().map(|_| file.with_extension("pages.sqlite"));
+    let before = match &file {
+        Some(file) => contents(file).await,
+        None => Default::default(),
+    };
+    let mut incomplete = archive.clone();
+    let texts = incomplete["texts"].as_array_mut().unwrap();
+    texts.retain(|text| text["body"] != "Flour");
+    for (archive, status, detail) in [
+        (json!({}), 422, "a complete archive"),
+        (incomplete, 422, "lacks 1 of the"),
+        (archive, 200, ""),
+    ] {
+        let body = json!({ "archive": archive });
+        let response = eve.api_post(&route("archive/import"), &body).await;
+        assert_eq!(response.0, status, "{}", response.1);
+        assert!(response.1.to_string().contains(detail), "{}", response.1);
+    }
+    let (_, register) = eve.api_get(&route("register")).await;
+    assert!(register.to_string().contains("bo@example.org"));
+
+    if let Some(file) = file {
+        let mut filled = contents(&file).await;
+        filled.retain(|table, rows| *rows != before[table]);
+        let archived = classified(WEB_APP, ToString::to_string, |class| {
+            class.archive.is_touched()
+        });
+        assert_eq!(Vec::from_iter(filled.keys()), Vec::from_iter(&archived));
+    }
+}
+
+#[tokio::test]
 async fn a_changed_archive_is_refused_and_a_rehashed_text_never_appears() {
     let (coop, archive) = exported().await;
     let (_relay, mut eve) = new_host(&coop, &ethereum("Eve").address()).await;
@@ -198,7 +248,7 @@ async fn an_import_needs_the_new_hosts_permission() {
     let download = coop.at("move?download=archive");
     upload(&mut eve, &IMPORT, &coop.eve.open(&download).await.html)
         .await
-        .shows(200, "must allow the import");
+        .shows(403, "must allow the import");
     eve.open(&coop.at("seats")).await.lacks("Ada Quill");
 }
 

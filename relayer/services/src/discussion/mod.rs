@@ -12,4 +12,4 @@ mod store;
 pub use access::{author_in, is_readable, new_post, read_post, read_thread};
 pub use authors::{PartnerAuthor, PartnerAuthors};
 pub use post::{Author, Kind, Post};
-pub use store::{FileUsage, PollAnswer, Posts, REPEAT_SECONDS, erase_posts_of, import_post};
+pub use store::{FileUsage, PollAnswer, Posts, REPEAT_SECONDS, import_post};

@@ -309,27 +309,6 @@ impl Posts<'_> {
     }
 }
 
-/// Erases what a seat's holder has written since a Unix time, in their own group and in joint groups. Polls, meetings
-/// and logos stay, because they are the group's.
-pub async fn erase_posts_of(
-    db: &mut AnyConnection,
-    group: &str,
-    seat: SeatId,
-    since: i64,
-) -> Result<(), sqlx::Error> {
-    let erase = sqlx::query(
-        "UPDATE posts SET text = '', details = '' WHERE (grp = $1 AND home = '' OR home = $1 AND home != '') \
-         AND seat = $2 AND at >= $3 AND kind IN ('remark', 'share', 'draft', 'file') AND thread != 'logo'",
-    );
-    erase
-        .bind(group)
-        .bind(i64::from(seat.0))
-        .bind(since)
-        .execute(db)
-        .await
-        .map(drop)
-}
-
 /// Stores a post from an archive, without the daily limit. Returns its new ID.
 pub async fn import_post(db: &mut AnyConnection, post: &Post) -> Result<i64, sqlx::Error> {
     let insert = sqlx::query_scalar(

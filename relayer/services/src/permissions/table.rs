@@ -1,6 +1,6 @@
 //! The table of who may perform each operation in a members-only group.
 
-use super::role::Role::{Frozen, Member, Observer, Officer, PartnersMember};
+use super::role::Role::{Former, Frozen, Member, Observer, Officer, PartnersMember};
 use super::role::{Office, Role};
 
 /// A row of the table.
@@ -78,4 +78,7 @@ table! {
 
     // The register and personal data
     DownloadRegister => SECRETARY,
+    /// Export or import the archive. A joint group without people is moved by those who may move a partner.
+    MoveGroup => SECRETARY,
+    EraseOwnData => anyone_of(&[Observer, Member, Officer, Former]),
 }

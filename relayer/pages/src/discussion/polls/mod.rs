@@ -109,16 +109,3 @@ pub(crate) async fn fill_in(
     }
     Ok(true)
 }
-
-/// Returns a poll's details for another host: closed, and with its answers but not who gave them.
-pub(super) async fn archived(
-    req: &RequestContext,
-    group: &Group,
-    id: i64,
-) -> Result<String, Refusal> {
-    let poll = Poll::read(req, group, &id.to_string()).await?;
-    let mut details = poll.closed_details(req.now())?;
-    details.imported_answers = poll.answers.iter().map(|answer| answer.choice).collect();
-    details.imported_answers.sort_unstable();
-    Ok(serde_json::json!(details).to_string())
-}

@@ -25,7 +25,7 @@ pub(super) struct Details {
     pub(super) closes_at: u64,
     /// In an election, the question is the name of a role.
     pub(super) is_election: bool,
-    /// The index of each answer's choice, for a poll that was held on another host. Who answered isn't known.
+    /// The index of each answer's choice, if it was given on another host or its author has erased it. Who answered isn't known.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) imported_answers: Vec<u32>,
 }

@@ -5,17 +5,18 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use cosmwasm_std::Binary;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
-use folkmoot_services::discussion::{Kind, Post, import_post, is_readable};
 use serde::{Deserialize, Serialize};
-use serde_json::json;
+use serde_json::{Value, json};
+use sha2::{Digest, Sha256};
 use sqlx::AnyConnection;
 
-use super::{files, meeting_record, polls};
-use crate::error::Refusal;
-use crate::request::RequestContext;
+use super::polls::{Totals, counted_answers};
+use crate::context::Context;
+use crate::discussion::{Kind, Post, Posts, import_post, is_readable};
+use crate::error::Error;
 
 #[derive(Default, Serialize, Deserialize)]
-pub(crate) struct ArchivedDiscussion {
+pub(super) struct ArchivedDiscussion {
     /// Oldest first, with the IDs that they had on the old host.
     posts: Vec<Post>,
     /// The content of attachments, by post.
@@ -35,24 +36,52 @@ fn fits(post: &Post, group: &Group, earlier: &HashSet<i64>) -> bool {
         && i64::try_from(post.at).is_ok()
 }
 
+/// Returns a poll's details for another host: closed, and with its answers but not who gave them.
+async fn closed_poll(cx: Context<'_>, group: &Group, poll: &Post) -> Result<String, Error> {
+    let Some(mut totals) = Totals::parse(&poll.details) else {
+        return Ok(poll.details.clone());
+    };
+    let answers = counted_answers(cx, group, poll.id, totals.closes_at).await?;
+    totals.closes_at = totals.closes_at.min(cx.now());
+    Ok(totals.with_anonymous(answers.iter().map(|answer| answer.choice)))
+}
+
+/// Whether a file has the hash that its post shows.
+fn is_content_of(file: &Post, content: &[u8]) -> bool {
+    let details: Value = serde_json::from_str(&file.details).unwrap_or_default();
+    details["bytes"].is_u64() && details["sha256"] == hex::encode(Sha256::digest(content))
+}
+
+/// Returns the details to store for an imported post. A signature of minutes is marked, because this site never verified it.
+fn imported_details(post: &Post) -> String {
+    let mut details: Value = serde_json::from_str(&post.details).unwrap_or_default();
+    let Some(signature) = details.get_mut("signature").and_then(Value::as_object_mut) else {
+        return post.details.clone();
+    };
+    signature.insert("imported".to_owned(), true.into());
+    details.to_string()
+}
+
 impl ArchivedDiscussion {
-    pub(crate) async fn read(req: &RequestContext, group: &Group) -> Result<Self, Refusal> {
-        let (db, mut archive, mut ids) = (&req.site.db, Self::default(), HashSet::new());
-        let posts = sqlx::query_as("SELECT * FROM posts WHERE grp = $1 ORDER BY id");
-        let posts: Vec<Post> = posts.bind(group.address()).fetch_all(db.readers()).await?;
+    pub(super) async fn read(cx: Context<'_>, group: &Group) -> Result<Self, Error> {
+        let mut archive = Self::default();
+        let mut ids = HashSet::new();
+        let posts: Vec<Post> = sqlx::query_as("SELECT * FROM posts WHERE grp = $1 ORDER BY id")
+            .bind(group.address())
+            .fetch_all(cx.db.readers())
+            .await?;
         for mut post in posts {
-            if !fits(&post, group, &ids) || !is_readable(req.services(), group, &post) {
+            if !fits(&post, group, &ids) || !is_readable(cx, group, &post) {
                 continue;
             }
             match post.kind {
                 _ if post.text.is_empty() => {}
-                Kind::Poll => post.details = polls::archived(req, group, post.id).await?,
+                Kind::Poll => post.details = closed_poll(cx, group, &post).await?,
                 Kind::File => {
-                    archive
-                        .files
-                        .insert(post.id, db.posts().content(post.id).await?.into());
+                    let content = Posts(cx.db).content(post.id).await?;
+                    archive.files.insert(post.id, content.into());
                 }
-                _ => {}
+                Kind::Round | Kind::Draft | Kind::Meeting | Kind::Share | Kind::Remark => {}
             }
             ids.insert(post.id);
             archive.posts.push(post);
@@ -61,12 +90,12 @@ impl ArchivedDiscussion {
     }
 
     /// Returns the ID of the first post that doesn't fit the chain, is repeated, or has a damaged file.
-    pub(crate) fn first_invalid(&self, group: &Group) -> Option<i64> {
+    pub(super) fn first_invalid(&self, group: &Group) -> Option<i64> {
         let mut ids = HashSet::new();
         let invalid = self.posts.iter().find(|post| {
             let is_file = post.kind == Kind::File && !post.text.is_empty();
             let is_whole = match self.files.get(&post.id) {
-                Some(content) => is_file && files::is_content_of(post, content),
+                Some(content) => is_file && is_content_of(post, content),
                 None => !is_file,
             };
             !(is_whole && fits(post, group, &ids) && ids.insert(post.id))
@@ -75,14 +104,14 @@ impl ArchivedDiscussion {
     }
 
     /// Stores the posts under new IDs, because other groups may have the old ones.
-    pub(crate) async fn store(&self, db: &mut AnyConnection) -> Result<(), sqlx::Error> {
+    pub(super) async fn store(&self, db: &mut AnyConnection) -> Result<(), sqlx::Error> {
         let mut ids = HashMap::<i64, i64>::new();
         for post in &self.posts {
             let topic = topic_of(post).and_then(|old| ids.get(&old));
             let details = match post.reply_to().map(|old| ids.get(&old)) {
                 Some(Some(parent)) => json!({ "reply_to": parent }).to_string(),
                 Some(None) => String::new(),
-                None => meeting_record::imported_details(post),
+                None => imported_details(post),
             };
             let thread = topic.map_or_else(|| post.thread.clone(), i64::to_string);
             let id = import_post(

@@ -6,19 +6,18 @@ use serde::{Deserialize, Serialize};
 use sqlx::any::AnyRow;
 use sqlx::{AnyConnection, AnyExecutor, FromRow};
 
-use crate::database::insert_rows;
-use crate::discussion::ArchivedDiscussion;
-use crate::discussion::files::MAX_ARCHIVE;
-use crate::error::Refusal;
+use super::discussion::ArchivedDiscussion;
+use crate::context::Context;
+use crate::database::{Database, insert_rows};
+use crate::error::Error;
 use crate::register::Profile;
-use crate::request::RequestContext;
-use crate::token::random_token;
+use crate::secret::random_token;
 
 pub(super) const FORMAT: &str = "folkmoot-group/1";
 
 /// Members' own bank details are left out, so that the member who carries the file can't read or change them.
 #[derive(Serialize, Deserialize)]
-pub(super) struct Archive {
+pub struct Archive {
     pub(super) format: String,
     pub(super) chain_id: String,
     pub(super) group: String,
@@ -89,62 +88,48 @@ pub(super) async fn has_data(db: impl AnyExecutor<'_>, group: &str) -> Result<bo
     Ok(row.bind(group).fetch_optional(db).await?.is_some())
 }
 
-async fn rows<T>(
-    req: &RequestContext,
-    group: &Group,
-    select: &'static str,
-) -> Result<Vec<T>, sqlx::Error>
+/// Returns the size of a group's private texts and receipts, in bytes.
+pub(super) async fn size_of_texts(db: &Database, group: &str) -> sqlx::Result<u64> {
+    let size = sqlx::query_scalar(
+        "SELECT CAST(coalesce(sum(length(body)), 0) AS BIGINT) FROM private_texts WHERE grp = $1",
+    );
+    let size: i64 = size.bind(group).fetch_one(db.readers()).await?;
+    Ok(size.unsigned_abs())
+}
+
+async fn rows<T>(db: &Database, group: &Group, select: &'static str) -> sqlx::Result<Vec<T>>
 where
     T: for<'r> FromRow<'r, AnyRow> + Send + Unpin,
 {
     let rows = sqlx::query_as(select).bind(group.address());
-    rows.fetch_all(req.site.db.readers()).await
-}
-
-/// Returns a group's archive as JSON, unless it is too large for another host to import.
-pub(super) async fn export(req: &RequestContext, group: &Group) -> Result<Vec<u8>, Refusal> {
-    let check_size = |bytes: u64| match bytes <= MAX_ARCHIVE {
-        true => Ok(()),
-        false => Err(Refusal::conflict("archive-too-large").because(format!(
-            "the archive has at least {bytes} bytes, and the limit is {MAX_ARCHIVE}"
-        ))),
-    };
-    // Receipts alone can exceed the limit, so they are measured before they are loaded.
-    let size = sqlx::query_scalar(
-        "SELECT CAST(coalesce(sum(length(body)), 0) AS BIGINT) FROM private_texts WHERE grp = $1",
-    );
-    let size: i64 = size
-        .bind(group.address())
-        .fetch_one(req.site.db.readers())
-        .await?;
-    check_size(size.unsigned_abs())?;
-    let file = serde_json::to_vec(&Archive::read(req, group).await?);
-    let file = file.map_err(|error| Refusal::conflict("refused").because(error))?;
-    check_size(file.len() as u64).map(|()| file)
+    rows.fetch_all(db.readers()).await
 }
 
 impl Archive {
-    async fn read(req: &RequestContext, group: &Group) -> Result<Self, Refusal> {
-        let profile = req.profile(group);
+    pub(super) async fn read(
+        cx: Context<'_>,
+        group: &Group,
+        chain_id: &str,
+    ) -> Result<Self, Error> {
+        let profile = cx.profile(group);
         Ok(Self {
             format: FORMAT.to_owned(),
-            chain_id: req.site.settings.chain_id.clone(),
+            chain_id: chain_id.to_owned(),
             group: group.address().to_owned(),
             privacy: profile.privacy.as_str().to_owned(),
             currency: profile.currency,
             purpose: profile.purpose,
             // Invitees are read before the texts, which then include the list of each.
-            invitees: rows(req, group, "SELECT * FROM invitees WHERE grp = $1").await?,
-            texts: rows(req, group, "SELECT * FROM private_texts WHERE grp = $1").await?,
-            payments_made: rows(req, group, "SELECT * FROM payments_made WHERE grp = $1").await?,
-            discussion: ArchivedDiscussion::read(req, group).await?,
+            invitees: rows(cx.db, group, "SELECT * FROM invitees WHERE grp = $1").await?,
+            texts: rows(cx.db, group, "SELECT * FROM private_texts WHERE grp = $1").await?,
+            payments_made: rows(cx.db, group, "SELECT * FROM payments_made WHERE grp = $1").await?,
+            discussion: ArchivedDiscussion::read(cx, group).await?,
         })
     }
 
     /// Stores all of a verified archive, or nothing.
-    pub(super) async fn store(&self, req: &RequestContext, group: &Group) -> Result<(), Refusal> {
-        let site = &req.site;
-        let mut transaction = site.db.begin_write().await?;
+    pub(super) async fn store(&self, cx: Context<'_>, awaits_import: bool) -> Result<(), Error> {
+        let mut transaction = cx.db.begin_write().await?;
         let db = transaction.connection();
         let profile = Profile {
             group: self.group.clone(),
@@ -154,16 +139,15 @@ impl Archive {
             ..Profile::default()
         };
         // Nothing that a member does here before the import may keep a private group public.
-        let restores_privacy = profile.privacy.hides_names() && req.awaits_import(group);
+        let restores_privacy = profile.privacy.hides_names() && awaits_import;
         let is_blocked = !restores_privacy && has_data(&mut *db, &self.group).await?;
         if is_blocked || !profile.import(db).await? {
-            return Err(Refusal::conflict("group-has-data"));
+            return Err(Error::conflict("group-has-data"));
         }
         self.store_register(db).await?;
         self.discussion.store(db).await?;
         transaction.commit().await?;
-        site.registers.refresh(&site.db).await?;
-        site.logos.refresh(&site.db).await
+        Ok(cx.registers.refresh(cx.db).await?)
     }
 
     async fn store_register(&self, db: &mut AnyConnection) -> Result<(), sqlx::Error> {

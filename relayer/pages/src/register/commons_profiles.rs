@@ -1,0 +1,44 @@
+//! Lets export and erasure reach the commons' member register.
+
+use async_trait::async_trait;
+use folkmoot_commons::Refusal;
+use folkmoot_rules::SeatId;
+use folkmoot_services::Error;
+use folkmoot_services::personal_data::{Commons, CommonsProfile};
+
+use crate::site::Site;
+
+impl Site {
+    pub(crate) fn commons_profiles(&self) -> Option<&dyn Commons> {
+        self.hub.as_ref()?;
+        Some(self)
+    }
+}
+
+#[async_trait]
+impl Commons for Site {
+    async fn profile(&self, group: &str, seat: SeatId) -> Result<Option<CommonsProfile>, Error> {
+        let Some(hub) = &self.hub else {
+            return Ok(None);
+        };
+        let found = hub.profile_of_seat(group, seat.0).await;
+        Ok(found
+            .map_err(unavailable)?
+            .map(|(personal, accounts)| CommonsProfile {
+                email: personal.email,
+                skills: personal.skills,
+                accounts,
+            }))
+    }
+
+    async fn erase(&self, group: &str, seat: SeatId) -> Result<(), Error> {
+        match &self.hub {
+            Some(hub) => hub.erase_seat(group, seat.0).await.map_err(unavailable),
+            None => Ok(()),
+        }
+    }
+}
+
+fn unavailable(refusal: Refusal) -> Error {
+    Error::try_later().because(refusal.detail)
+}

@@ -1,0 +1,131 @@
+//! Takes a group's register and discussion to another host of the same chain.
+
+mod discussion;
+mod file;
+pub(crate) mod polls;
+pub(crate) mod references;
+pub mod routes;
+mod verify;
+
+pub use file::Archive;
+use folkmoot_journal::Group;
+use routes::ArchiveStatus;
+pub use verify::{INVALID_ARCHIVE, parse, parse_value};
+
+use crate::context::Context;
+use crate::error::Error;
+use crate::membership::memberships;
+use crate::permissions::Operation;
+use crate::register::{Privacy, Reference};
+
+/// The largest archive, in bytes. It is held in memory.
+pub const MAX_ARCHIVE: u64 = 300_000_000;
+
+/// The settings of the site that exports or imports.
+pub struct Host<'a> {
+    pub chain_id: &'a str,
+    /// The keys that may create groups.
+    pub founders: Vec<String>,
+}
+
+impl Host<'_> {
+    /// An archive can be large, so it isn't enough that anybody may create groups.
+    pub fn lets_import(&self, wallet: &str) -> bool {
+        self.founders.iter().any(|founder| founder == wallet)
+    }
+}
+
+#[must_use]
+pub enum Import {
+    Stored,
+    /// Nothing was stored, because the archive lacks `missing` of `all` the texts that the chain refers to.
+    Incomplete {
+        missing: usize,
+        all: usize,
+    },
+}
+
+/// Refuses a caller who may not move a group. A joint group without people of its own is moved by the members who may
+/// move one of its partners.
+pub fn require_mover(cx: Context<'_>, group: &Group) -> Result<(), Error> {
+    cx.require(group, Operation::MoveGroup).or_else(|refusal| {
+        let has_people = group.state.seats.held().any(|seat| !seat.holder.is_group());
+        let found = memberships(cx.model, cx.wallet()?, group.address());
+        let moves_partner = found
+            .iter()
+            .any(|member| cx.may(member.home, Operation::MoveGroup));
+        match moves_partner && !has_people {
+            true => Ok(()),
+            false => Err(refusal),
+        }
+    })
+}
+
+/// Refuses a caller who may not import a group. Call it before a large upload is parsed.
+pub fn require_importer(cx: Context<'_>, group: &Group, host: &Host<'_>) -> Result<(), Error> {
+    require_mover(cx, group)?;
+    match host.lets_import(cx.wallet()?) {
+        true => Ok(()),
+        false => Err(Error::forbidden("import-not-allowed")),
+    }
+}
+
+/// Whether the chain shows that a group has a private register, which this site doesn't have.
+pub fn awaits_import(cx: Context<'_>, group: &Group) -> bool {
+    let mut seats = group.on_chain().state.seats.all().iter();
+    cx.profile(group).privacy == Privacy::Public
+        && seats.any(|seat| Reference::parse(&seat.name).is_some())
+}
+
+pub async fn status(
+    cx: Context<'_>,
+    group: &Group,
+    host: &Host<'_>,
+) -> Result<ArchiveStatus, Error> {
+    require_mover(cx, group)?;
+    let has_data = file::has_data(cx.db.readers(), group.address()).await?;
+    Ok(ArchiveStatus {
+        has_data,
+        can_import: !has_data || awaits_import(cx, group),
+        host_allows_import: host.lets_import(cx.wallet()?),
+    })
+}
+
+/// Returns a group's archive as JSON, unless it is too large for another host to import.
+pub async fn export(cx: Context<'_>, group: &Group, host: &Host<'_>) -> Result<Vec<u8>, Error> {
+    require_mover(cx, group)?;
+    // Receipts alone can exceed the limit, so they are measured before they are loaded.
+    check_size(file::size_of_texts(cx.db, group.address()).await?)?;
+    let archive = Archive::read(cx, group, host.chain_id).await?;
+    let json = serde_json::to_vec(&archive);
+    let json = json.map_err(|error| Error::conflict("refused").because(error))?;
+    check_size(json.len() as u64)?;
+    Ok(json)
+}
+
+fn check_size(bytes: u64) -> Result<(), Error> {
+    if bytes <= MAX_ARCHIVE {
+        return Ok(());
+    }
+    let detail = format!("the archive has at least {bytes} bytes, and the limit is {MAX_ARCHIVE}");
+    Err(Error::conflict("archive-too-large").because(detail))
+}
+
+/// Checks an archive against the chain, and stores all of it or nothing. `allow_missing` accepts an archive that lacks
+/// texts, as it does after a member's erasure.
+pub async fn import(
+    cx: Context<'_>,
+    group: &Group,
+    host: &Host<'_>,
+    archive: &Archive,
+    allow_missing: bool,
+) -> Result<Import, Error> {
+    require_importer(cx, group, host)?;
+    verify::check(cx, group, host.chain_id, archive)?;
+    let (missing, all) = verify::count_missing(cx, group, archive);
+    if missing > 0 && !allow_missing {
+        return Ok(Import::Incomplete { missing, all });
+    }
+    archive.store(cx, awaits_import(cx, group)).await?;
+    Ok(Import::Stored)
+}

@@ -1,0 +1,98 @@
+//! A member's bank details, and the parts of the books that name them.
+
+use serde_json::{Value, json};
+use sqlx::AnyConnection;
+
+use super::subject::Subject;
+use super::types::{BooksMention, BooksMentionKind, rfc3339};
+use crate::books::erase_payee_names;
+use crate::database::Database;
+use crate::error::Error;
+
+pub(super) async fn bank_details(db: &Database, subject: Subject<'_>) -> sqlx::Result<Vec<String>> {
+    sqlx::query_scalar(
+        "SELECT details FROM bank_details WHERE grp = $1 AND seat = $2 AND holds_from >= $3 AND details != '' ORDER BY holds_from",
+    )
+    .bind(subject.address())
+    .bind(subject.number())
+    .bind(subject.since())
+    .fetch_all(db.readers())
+    .await
+}
+
+/// Returns the payments to the member, also by joint groups, and the income and bank transactions from them.
+pub(super) async fn mentions(
+    db: &Database,
+    subject: Subject<'_>,
+) -> sqlx::Result<Vec<BooksMention>> {
+    let records: Vec<(String, i64)> = sqlx::query_as(
+        "SELECT body, at FROM private_texts WHERE kind = 'record' AND at >= $2 \
+         AND (grp = $1 AND (body LIKE '%\"member\":%' OR body LIKE '%\"payer\":%') OR body LIKE $3) ORDER BY at",
+    )
+    .bind(subject.address())
+    .bind(subject.since())
+    .bind(format!("%\"home\":\"{}\"%", subject.address()))
+    .fetch_all(db.readers())
+    .await?;
+    let mut mentions = Vec::new();
+    for (body, at) in records {
+        let record: Value = serde_json::from_str(&body).unwrap_or_default();
+        mentions.extend(payment(subject, &record, at));
+        mentions.extend(paid_in(subject, &record["items"], BooksMentionKind::Income));
+    }
+    let statement: Option<String> =
+        sqlx::query_scalar("SELECT lines FROM bank_statements WHERE grp = $1")
+            .bind(subject.address())
+            .fetch_optional(db.readers())
+            .await?;
+    let lines: Value = serde_json::from_str(&statement.unwrap_or_default()).unwrap_or_default();
+    mentions.extend(paid_in(subject, &lines, BooksMentionKind::BankStatement));
+    Ok(mentions)
+}
+
+fn text(value: &Value) -> String {
+    value.as_str().unwrap_or_default().to_owned()
+}
+
+fn date(at: i64) -> String {
+    let time = rfc3339(at.cast_unsigned());
+    time.split('T').next().unwrap_or_default().to_owned()
+}
+
+fn payment(subject: Subject<'_>, record: &Value, at: i64) -> Option<BooksMention> {
+    let seat = json!(subject.seat.seat);
+    let payee = &record["payee"];
+    let of_partner = &payee["partner_member"];
+    let is_own = payee["member"] == seat
+        || of_partner["home"] == subject.address() && of_partner["seat"] == seat;
+    is_own.then(|| BooksMention {
+        kind: BooksMentionKind::Payment,
+        date: date(at),
+        description: text(&record["description"]),
+        amount: None,
+    })
+}
+
+fn paid_in(subject: Subject<'_>, items: &Value, kind: BooksMentionKind) -> Vec<BooksMention> {
+    let seat = json!(subject.seat.seat);
+    let first_day = date(subject.since());
+    let items = items.as_array().into_iter().flatten();
+    let own = items.filter(|item| item["payer"] == seat && text(&item["date"]) >= first_day);
+    let mention = |item: &Value| BooksMention {
+        kind,
+        date: text(&item["date"]),
+        description: text(&item["description"]),
+        amount: item["amount"].as_i64(),
+    };
+    own.map(mention).collect()
+}
+
+pub(super) async fn erase(db: &mut AnyConnection, subject: Subject<'_>) -> Result<(), Error> {
+    // The empty rows make the next details wait for the notice, like any other change.
+    sqlx::query("UPDATE bank_details SET details = '', proof = '' WHERE grp = $1 AND seat = $2")
+        .bind(subject.address())
+        .bind(subject.number())
+        .execute(&mut *db)
+        .await?;
+    erase_payee_names(db, subject.address(), subject.seat.seat, subject.since()).await
+}

@@ -1,0 +1,16 @@
+//! The personal data in the database for shared resources.
+
+use async_trait::async_trait;
+use folkmoot_rules::SeatId;
+
+use super::types::CommonsProfile;
+use crate::error::Error;
+
+/// The commons' own member register. Its methods don't check who is asking.
+#[async_trait]
+pub trait Commons: Send + Sync {
+    /// Returns `None` if there is nothing about the seat's holder.
+    async fn profile(&self, group: &str, seat: SeatId) -> Result<Option<CommonsProfile>, Error>;
+
+    async fn erase(&self, group: &str, seat: SeatId) -> Result<(), Error>;
+}

@@ -1,0 +1,184 @@
+//! A member's name and email address on lists of invitations, in requests to join and on founder links.
+
+use std::collections::HashSet;
+
+use folkmoot_api::action::Action;
+use folkmoot_database::internal::from_row;
+use folkmoot_journal::Group;
+use sqlx::AnyConnection;
+
+use super::subject::Subject;
+use super::texts;
+use crate::context::Context;
+use crate::database::Database;
+use crate::founding::FOUNDER_LIST;
+use crate::register::Reference;
+
+/// A row of a list of invitations.
+pub(super) struct Invitation {
+    list: String,
+    place: u32,
+    /// As the chain has it, or would.
+    pub(super) name: String,
+    pub(super) email: String,
+}
+
+from_row!(Invitation { list, place as i64, name, email });
+
+/// Returns the invitation with which the member joined, or the founder's row.
+pub(super) async fn invitation(
+    db: &Database,
+    subject: Subject<'_>,
+) -> sqlx::Result<Option<Invitation>> {
+    if subject.succession.is_some() {
+        return Ok(None);
+    }
+    let (list, place) = match subject.group.invitation_of(subject.seat.seat) {
+        Some((batch, place)) => (batch.spec.list.to_hex(), place),
+        None => (FOUNDER_LIST.to_owned(), subject.seat.seat.0),
+    };
+    sqlx::query_as(
+        "SELECT list, place, name, email FROM invitees WHERE grp = $1 AND list = $2 AND place = $3",
+    )
+    .bind(subject.address())
+    .bind(list)
+    .bind(i64::from(place))
+    .fetch_optional(db.readers())
+    .await
+}
+
+/// Returns the member's unused rows on other lists, such as a list that was corrected and sent again.
+///
+/// The correction may have been in the name or in the address, so either identifies the member. But a household can
+/// share an address, and two people a name. A row that can still admit somebody must therefore have both.
+pub(super) async fn unused_invitations(
+    cx: Context<'_>,
+    subject: Subject<'_>,
+    names: &[String],
+    email: &str,
+) -> sqlx::Result<Vec<Invitation>> {
+    let mut rows: Vec<Invitation> = sqlx::query_as(
+        "SELECT list, place, name, email FROM invitees WHERE grp = $1 AND email != '' AND lower(email) = lower($2)",
+    )
+    .bind(subject.address())
+    .bind(email)
+    .fetch_all(cx.db.readers())
+    .await?;
+    let mut namesakes = HashSet::new();
+    for name in names {
+        for row in named(cx.db, subject, name).await? {
+            namesakes.insert(row.name.clone());
+            rows.push(row);
+        }
+    }
+    rows.retain(|row| match state(subject.group, row, cx.now()) {
+        State::Used => false,
+        State::Open => namesakes.contains(&row.name) && row.email.eq_ignore_ascii_case(email),
+        State::Void => true,
+    });
+    Ok(rows)
+}
+
+async fn named(db: &Database, subject: Subject<'_>, name: &str) -> sqlx::Result<Vec<Invitation>> {
+    sqlx::query_as(
+        "SELECT list, place, name, email FROM invitees WHERE grp = $1 AND (lower(name) = lower($2) OR name IN \
+         (SELECT 'private:' || hash FROM private_texts WHERE grp = $1 AND kind = 'name' AND lower(body) = lower($2)))",
+    )
+    .bind(subject.address())
+    .bind(name)
+    .fetch_all(db.readers())
+    .await
+}
+
+enum State {
+    /// Somebody has joined with the invitation, or may have.
+    Used,
+    /// The list is the subject of a vote, or its invitations are valid.
+    Open,
+    /// The list was never approved, or has expired.
+    Void,
+}
+
+fn state(group: &Group, row: &Invitation, now: u64) -> State {
+    let mut batches = Vec::from_iter(group.batches());
+    batches.retain(|batch| batch.spec.list.to_hex() == row.list);
+    // Without the group's whole history, a claim may be unknown.
+    let is_uncertain = group.history.missing_to.is_some() && !batches.is_empty();
+    let is_claimed =
+        (batches.iter()).any(|batch| group.claims(batch.batch).contains_key(&row.place));
+    if row.list == FOUNDER_LIST || is_claimed || is_uncertain {
+        return State::Used;
+    }
+    let mut proposed = group
+        .unfinished()
+        .flat_map(|proposal| &proposal.content.actions);
+    let is_proposed = proposed
+        .any(|action| matches!(action, Action::Invite(spec) if spec.list.to_hex() == row.list));
+    match is_proposed || batches.iter().any(|batch| group.is_open(batch, now)) {
+        true => State::Open,
+        false => State::Void,
+    }
+}
+
+/// Returns the names in the requests to join that came from an address.
+pub(super) async fn join_requests(
+    db: &Database,
+    subject: Subject<'_>,
+    email: &str,
+) -> sqlx::Result<Vec<String>> {
+    sqlx::query_scalar("SELECT name FROM join_requests WHERE grp = $1 AND lower(email) = lower($2)")
+        .bind(subject.address())
+        .bind(email)
+        .fetch_all(db.readers())
+        .await
+}
+
+/// Returns the host's labels of the links with which the member created the group.
+pub(super) async fn founder_links(
+    db: &Database,
+    subject: Subject<'_>,
+) -> sqlx::Result<Vec<String>> {
+    if !is_founder(subject) {
+        return Ok(Vec::new());
+    }
+    sqlx::query_scalar("SELECT label FROM founder_links WHERE grp = $1 AND label != ''")
+        .bind(subject.address())
+        .fetch_all(db.readers())
+        .await
+}
+
+/// The founder has the first seat, whichever keys they use now.
+fn is_founder(subject: Subject<'_>) -> bool {
+    subject.number() == 1 && subject.succession.is_none()
+}
+
+/// Each row stays, without its name and address, because its place is part of a list that the chain refers to.
+pub(super) async fn erase(
+    db: &mut AnyConnection,
+    subject: Subject<'_>,
+    invitations: &[Invitation],
+    email: &str,
+) -> sqlx::Result<()> {
+    let group = subject.address();
+    for invitation in invitations {
+        sqlx::query("UPDATE invitees SET email = '' WHERE grp = $1 AND list = $2 AND place = $3")
+            .bind(group)
+            .bind(&invitation.list)
+            .bind(i64::from(invitation.place))
+            .execute(&mut *db)
+            .await?;
+        if let Some(name) = Reference::parse(&invitation.name) {
+            texts::delete(db, group, &name.hex()).await?;
+        }
+    }
+    sqlx::query("DELETE FROM join_requests WHERE grp = $1 AND lower(email) = lower($2)")
+        .bind(group)
+        .bind(email)
+        .execute(&mut *db)
+        .await?;
+    if is_founder(subject) {
+        let erase = sqlx::query("UPDATE founder_links SET label = '' WHERE grp = $1");
+        erase.bind(group).execute(db).await?;
+    }
+    Ok(())
+}

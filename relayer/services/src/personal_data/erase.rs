@@ -1,0 +1,94 @@
+//! Erases the caller's data in one group.
+
+use super::commons::Commons;
+use super::routes::Erased;
+use super::subject::Subject;
+use super::{books, contact, notifications, posts, texts, tokens};
+use crate::context::Context;
+use crate::error::Error;
+use crate::permissions::Operation;
+use crate::register::{Reference, add_texts};
+
+/// Erases the data of all the caller's memberships of a group, including those that have ended. After an error it is
+/// safe to call again.
+///
+/// `browser` identifies the caller's browser, for the forms that it posted while signed out.
+pub async fn erase(
+    cx: Context<'_>,
+    group: &str,
+    browser: Option<&str>,
+    commons: Option<&dyn Commons>,
+) -> Result<Erased, Error> {
+    // A former member may not read the group.
+    let group = cx.chain.group(group).map_or_else(|| cx.group(group), Ok)?;
+    let subjects = Subject::all_in(group, cx.wallet()?);
+    // The email address is how a member hears of a recovery, so whoever has their phone mustn't remove it.
+    if subjects.iter().copied().any(is_being_recovered) && cx.may(group, Operation::EraseOwnData) {
+        return Err(Error::conflict("erase-during-recovery"));
+    }
+    // A former member who now belongs through a partner has that role in the table.
+    if subjects
+        .last()
+        .is_none_or(|last| last.seat.left_at.is_none())
+    {
+        cx.require(group, Operation::EraseOwnData)?;
+    }
+    let mut member_numbers = Vec::new();
+    for subject in subjects {
+        if let Some(commons) = commons {
+            commons.erase(subject.address(), subject.seat.seat).await?;
+        }
+        erase_membership(cx, subject, browser).await?;
+        member_numbers.push(subject.seat.seat.0);
+    }
+    Ok(Erased { member_numbers })
+}
+
+fn is_being_recovered(subject: Subject<'_>) -> bool {
+    let keys = subject.group.state.seats.keys(subject.seat.seat);
+    keys.is_some_and(|keys| keys.recovery.is_some() || !keys.approvals.is_empty())
+}
+
+async fn erase_membership(
+    cx: Context<'_>,
+    subject: Subject<'_>,
+    browser: Option<&str>,
+) -> Result<(), Error> {
+    let invitation = contact::invitation(cx.db, subject).await?;
+    let invited_as = invitation.as_ref().map_or("", |row| &row.name);
+    let email = invitation.as_ref().map_or("", |row| &row.email).to_owned();
+    let own_texts = texts::find(cx, subject, invited_as).await?;
+    let names = names(subject, &own_texts);
+    let mut invitations = contact::unused_invitations(cx, subject, &names, &email).await?;
+    invitations.extend(invitation);
+    let own_tokens = tokens::to_erase(cx.db, subject, &names, &email, browser).await?;
+    let own_posts = posts::posts(cx.db, subject).await?;
+    let answers = posts::answers_to_erase(cx, subject).await?;
+
+    let mut transaction = cx.db.begin_write().await?;
+    let db = transaction.connection();
+    texts::erase(db, &own_texts).await?;
+    contact::erase(db, subject, &invitations, &email).await?;
+    tokens::erase(db, &own_tokens).await?;
+    for answer in &answers {
+        posts::erase_answer(db, answer).await?;
+    }
+    for post in &own_posts {
+        posts::erase_post(db, post).await?;
+    }
+    notifications::erase(db, subject).await?;
+    books::erase(db, subject).await?;
+    // Raises the register's version, so that cached copies are dropped.
+    add_texts(db, subject.address(), &[], cx.now()).await?;
+    Ok(transaction.commit().await?)
+}
+
+/// Returns all the member's names as people write them.
+fn names(subject: Subject<'_>, own_texts: &[texts::OwnText]) -> Vec<String> {
+    let private = own_texts.iter().filter(|text| text.is_name());
+    let mut names = Vec::from_iter(private.map(|text| text.body.clone()));
+    if Reference::parse(&subject.seat.name).is_none() {
+        names.push(subject.seat.name.clone());
+    }
+    names
+}

@@ -1,0 +1,119 @@
+//! Lists the caller's memberships, and gathers their data.
+
+use folkmoot_api::msg::SeatView;
+use folkmoot_journal::Group;
+
+use super::commons::Commons;
+use super::subject::Subject;
+use super::types::{MembershipData, OwnData, OwnPost, rfc3339};
+use super::{books, contact, notifications, posts, texts, tokens};
+use crate::archive::awaits_import;
+use crate::context::Context;
+use crate::discussion::Post;
+use crate::error::Error;
+use crate::register::{Reference, is_erased};
+
+/// The caller's latest seat in a group, which may have ended.
+pub struct OwnMembership<'a> {
+    /// As the chain has it, because a former member may not read the group.
+    pub group: &'a Group,
+    pub seat: &'a SeatView,
+    pub has_public_name: bool,
+    pub is_name_erased: bool,
+    /// Whether an import would bring erased data back.
+    pub awaits_import: bool,
+}
+
+pub async fn memberships(cx: Context<'_>) -> Result<Vec<OwnMembership<'_>>, Error> {
+    let seats = Vec::from_iter(cx.chain.seats_of(cx.wallet()?));
+    let mut memberships = Vec::new();
+    for (group, seat) in seats {
+        memberships.push(OwnMembership {
+            group,
+            seat,
+            has_public_name: Reference::parse(&seat.name).is_none(),
+            is_name_erased: is_erased(cx.db, group.address(), &seat.name).await?,
+            awaits_import: awaits_import(cx, group),
+        });
+    }
+    Ok(memberships)
+}
+
+/// Returns the caller's data in all groups, including those that they have left. `origin` is the site's public address.
+pub async fn export(
+    cx: Context<'_>,
+    origin: &str,
+    commons: Option<&dyn Commons>,
+) -> Result<OwnData, Error> {
+    let wallet = cx.wallet()?;
+    let mut subjects = Vec::new();
+    for (group, _) in cx.chain.seats_of(wallet) {
+        subjects.extend(Subject::all_in(group, wallet));
+    }
+    let mut groups = Vec::new();
+    for subject in subjects {
+        let mut data = membership(cx, subject, origin).await?;
+        if let Some(commons) = commons {
+            data.commons = commons
+                .profile(subject.address(), subject.seat.seat)
+                .await?;
+        }
+        groups.push(data);
+    }
+    Ok(OwnData {
+        key: wallet.to_owned(),
+        groups,
+        sessions: tokens::sessions(cx, wallet).await?,
+    })
+}
+
+async fn membership(
+    cx: Context<'_>,
+    subject: Subject<'_>,
+    origin: &str,
+) -> Result<MembershipData, Error> {
+    let db = cx.db;
+    let (invited_as, email) = match contact::invitation(db, subject).await? {
+        Some(invitation) => (invitation.name, Some(invitation.email)),
+        None => (String::new(), None),
+    };
+    let mut names = Vec::new();
+    let mut reasons = Vec::new();
+    for text in texts::find(cx, subject, &invited_as).await? {
+        match text.is_name() {
+            true => names.push(text.body),
+            false => reasons.push(text.body),
+        }
+    }
+    let join_requests = contact::join_requests(db, subject, email.as_deref().unwrap_or_default());
+    let join_requests = join_requests.await?;
+    Ok(MembershipData {
+        group: subject.group.name().to_owned(),
+        address: subject.address().to_owned(),
+        member_number: subject.seat.seat.0,
+        name_on_chain: subject.seat.name.clone(),
+        joined: rfc3339(subject.seat.since),
+        left: subject.seat.left_at.map(rfc3339),
+        names,
+        email,
+        reasons,
+        bank_details: books::bank_details(db, subject).await?,
+        proposals: texts::proposals(db, subject).await?,
+        posts: exported(&posts::posts(db, subject).await?, origin),
+        poll_answers: exported(&posts::answers(db, subject).await?, origin),
+        books: books::mentions(db, subject).await?,
+        join_requests,
+        founder_links: contact::founder_links(db, subject).await?,
+        subscriptions: notifications::subscriptions(db, subject, cx.wallet()?).await?,
+        has_private_links: notifications::has_private_links(db, subject).await?,
+        signing_requests: tokens::signed_forms(db, subject).await?,
+        commons: None,
+    })
+}
+
+fn exported(posts: &[Post], origin: &str) -> Vec<OwnPost> {
+    posts
+        .iter()
+        .map(|post| OwnPost::new(post, origin))
+        .collect()
+}

@@ -1,0 +1,40 @@
+//! The REST routes for the member register and for a member's own data.
+
+use folkmoot_protocol::site_api::Route;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::register::RegisterEntry;
+use super::types::OwnData;
+use crate::paging::{PageQuery, Paged};
+
+pub const REGISTER: Route<PageQuery, Paged<RegisterEntry>> = Route::get(
+    "/api/v1/groups/{group}/register",
+    "memberRegister",
+    "List current and former members with their email addresses",
+);
+
+pub const EXPORT: Route<(), OwnData> = Route::get(
+    "/api/v1/my-data",
+    "exportOwnData",
+    "Download your data in all of the site's groups",
+)
+.session_only();
+
+pub const ERASE: Route<Erasure, Erased> = Route::post(
+    "/api/v1/groups/{group}/my-data/erase",
+    "eraseOwnData",
+    "Permanently erase your data in a group",
+)
+.session_only();
+
+/// An empty object.
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Erasure {}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct Erased {
+    /// Somebody who left and came back has several.
+    pub member_numbers: Vec<u32>,
+}

@@ -1,0 +1,125 @@
+//! The file in which a member downloads their data. Its times are in RFC 3339 format.
+
+use std::collections::BTreeMap;
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+/// Formats a Unix timestamp in seconds as RFC 3339.
+pub fn rfc3339(at: u64) -> String {
+    let time = jiff::Timestamp::from_second(at.cast_signed());
+    time.map(|time| time.to_string()).unwrap_or_default()
+}
+
+/// The personal data that a site holds about the owner of a key.
+#[derive(Serialize, Deserialize, JsonSchema)]
+pub struct OwnData {
+    pub key: String,
+    /// One item for each membership. Somebody who left a group and came back has several.
+    pub groups: Vec<MembershipData>,
+    /// The browsers that are signed in with the key.
+    pub sessions: Vec<OwnSession>,
+}
+
+#[derive(Serialize, Deserialize, JsonSchema)]
+pub struct MembershipData {
+    /// The group's name.
+    pub group: String,
+    /// The group's address.
+    pub address: String,
+    pub member_number: u32,
+    /// A reference, unless the group is public.
+    pub name_on_chain: String,
+    pub joined: String,
+    pub left: Option<String>,
+    /// Current, former and proposed names.
+    pub names: Vec<String>,
+    /// The address in the register. It is empty once it has been erased.
+    pub email: Option<String>,
+    /// Private reasons for votes, objections, concerns and statements as a candidate.
+    pub reasons: Vec<String>,
+    pub bank_details: Vec<String>,
+    pub proposals: Vec<OwnProposal>,
+    /// Comments, questions, drafts and files, in the group and in its joint groups.
+    pub posts: Vec<OwnPost>,
+    /// Each has the poll's question as its `text`.
+    pub poll_answers: Vec<OwnPost>,
+    /// The payments, the income and the lines of the bank statement that name the member.
+    pub books: Vec<BooksMention>,
+    /// The names under which the member's address has asked to join.
+    pub join_requests: Vec<String>,
+    /// The host's labels of the links with which the member created the group.
+    pub founder_links: Vec<String>,
+    pub subscriptions: Vec<OwnSubscription>,
+    /// Whether the member has private calendar and feed links for the group.
+    pub has_private_links: bool,
+    /// The fields of the forms that the member sent for signing in the last day.
+    pub signing_requests: Vec<BTreeMap<String, String>>,
+    /// The member's profile for shared resources.
+    pub commons: Option<CommonsProfile>,
+}
+
+#[derive(Serialize, Deserialize, JsonSchema)]
+pub struct OwnProposal {
+    pub number: u64,
+    pub title: String,
+    /// Empty if the description is only in the proposal's transaction.
+    pub text: String,
+}
+
+#[derive(Serialize, Deserialize, JsonSchema)]
+pub struct OwnPost {
+    pub group: String,
+    pub thread: String,
+    pub at: String,
+    /// For a file, its name.
+    pub text: String,
+    pub details: Option<Value>,
+    /// For a file, the address at which its author can download it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub download: Option<String>,
+}
+
+#[derive(Serialize, Deserialize, JsonSchema)]
+pub struct BooksMention {
+    pub kind: BooksMentionKind,
+    /// The day of the income or the transaction, or of the request for payment, such as `2027-01-04`.
+    pub date: String,
+    pub description: String,
+    /// In the currency's smallest unit. A payment's amount is in its proposal.
+    pub amount: Option<i64>,
+}
+
+#[derive(Clone, Copy, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum BooksMentionKind {
+    Payment,
+    Income,
+    BankStatement,
+}
+
+#[derive(Serialize, Deserialize, JsonSchema)]
+pub struct OwnSubscription {
+    pub email: String,
+    pub language: String,
+    pub time_zone: String,
+    pub is_digest: bool,
+    /// When each item of recent news was mailed.
+    pub mailed: Vec<String>,
+}
+
+#[derive(Serialize, Deserialize, JsonSchema)]
+pub struct OwnSession {
+    pub signed_in: String,
+    /// The browser and operating system, if they are known.
+    pub device: Value,
+}
+
+#[derive(Serialize, Deserialize, JsonSchema)]
+pub struct CommonsProfile {
+    pub email: Option<String>,
+    pub skills: Vec<String>,
+    /// The member's linked accounts at the identity provider.
+    pub accounts: Vec<String>,
+}

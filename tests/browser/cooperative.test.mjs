@@ -308,8 +308,10 @@ test('5,000 rows take no more clicks than 30', async (t) => {
   t.diagnostic(`${cost.clicks} clicks and ${cost.prompts} passkey prompt`);
   assert.deepEqual(cost, costOfThirty);
 
-  const member = await Person.new(passkey(rows[0].name), large.site, PHONE);
-  await member.open(await linkFor(rows[0]));
+  // The mails go out in a random order.
+  const first = rows.find(({ email }) => mail.received.some(({ to }) => to === email));
+  const member = await Person.new(passkey(first.name), large.site, PHONE);
+  await member.open(await linkFor(first));
   await member.press('Join with a passkey');
   await member.sees(`You have joined ${GROUP}`);
   await member.open(`${member.group}/invitations/1`);

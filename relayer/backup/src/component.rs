@@ -74,6 +74,7 @@ pub(crate) const COMPONENTS: [Component; 4] = [
             "founder_links",
             "invitees",
             "invitation_keys",
+            "invitation_lists",
             "join_requests",
             "venture_plans",
             "venture_partners",

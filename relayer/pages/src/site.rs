@@ -9,6 +9,7 @@ use folkmoot_chain::Node;
 use folkmoot_database::Source;
 use folkmoot_journal::Model;
 use folkmoot_rules::Seconds;
+use folkmoot_services::invitations::InvitationCache;
 use folkmoot_services::ledger_cache::LedgerCache;
 use folkmoot_services::restores::{self, Restore};
 use folkmoot_words::Denomination;
@@ -111,6 +112,7 @@ pub(crate) struct Site {
     pub(crate) db: Database,
     pub(crate) logos: Arc<LogoCache>,
     pub(crate) ledgers: LedgerCache,
+    pub(crate) invitations: InvitationCache,
     pub(crate) registers: Arc<Registers>,
     /// Read once: a restore needs the site to be stopped.
     pub(crate) restores: Vec<Restore>,
@@ -168,6 +170,7 @@ impl Pages {
             db,
             logos,
             ledgers: LedgerCache::default(),
+            invitations: InvitationCache::default(),
             registers,
             streams: StreamLimits::new(settings.max_streams),
             is_stopping: watch::Sender::new(false),

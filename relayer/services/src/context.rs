@@ -9,6 +9,7 @@ use serde::de::DeserializeOwned;
 
 use crate::database::Database;
 use crate::error::Error;
+use crate::invitations::InvitationCache;
 use crate::ledger_cache::LedgerCache;
 use crate::membership::{Membership, memberships};
 use crate::register::{PrivateText, Profile, Readable, Reference, Registers, Resolver, add_texts};
@@ -35,6 +36,7 @@ pub struct Context<'a> {
     pub db: &'a Database,
     pub registers: &'a Registers,
     pub ledgers: &'a LedgerCache,
+    pub invitations: &'a InvitationCache,
     /// Every group, as the chain has it.
     pub chain: &'a Arc<Model>,
     /// The groups that the caller may read, with their private texts resolved.

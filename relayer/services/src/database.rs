@@ -26,7 +26,8 @@ pub fn schema() -> Schema {
                 "0011_comment_search.sql",
                 "0012_founder_links.sql",
                 "0013_venture_plans.sql",
-                "0014_joint_discussion.sql"
+                "0014_joint_discussion.sql",
+                "0015_invitation_lists.sql"
             ]
         ),
         postgres: migrations!(
@@ -38,7 +39,8 @@ pub fn schema() -> Schema {
                 "0004_comment_search.sql",
                 "0005_founder_links.sql",
                 "0006_venture_plans.sql",
-                "0007_joint_discussion.sql"
+                "0007_joint_discussion.sql",
+                "0008_invitation_lists.sql"
             ]
         ),
         // Deleted text is overwritten. A write-ahead log would retain it.

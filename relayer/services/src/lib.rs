@@ -14,6 +14,7 @@ pub mod discussion;
 mod error;
 pub mod founding;
 pub mod group_names;
+pub mod invitations;
 pub mod ledger_cache;
 pub mod membership;
 pub mod paging;

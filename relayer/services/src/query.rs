@@ -73,7 +73,8 @@ pub fn terms_of(text: &str) -> Vec<String> {
     ))
 }
 
-fn simplified(text: &str) -> String {
+/// Returns a text without case or accents, for matching and sorting.
+pub fn simplified(text: &str) -> String {
     if text.is_ascii() {
         return text.to_ascii_lowercase();
     }

@@ -44,7 +44,7 @@ export async function invite(secretary, rows) {
   await follow('Create group');
   await follow(/Email [\d,]+ invitation/);
   await follow('Sign with my passkey');
-  await mail.mailTo(rows[0].email, INVITATION);
+  await mail.mailTo(rows.map(({ email }) => email), INVITATION);
   return { clicks: secretary.steps - steps, prompts: wallet.prompts - prompts };
 }
 

@@ -22,11 +22,11 @@ export async function mailServer() {
   server.on('error', (error) => assert.match(error.code, /ECONNRESET|EPIPE/));
   await once(server.listen(0, '127.0.0.1'), 'listening');
 
-  /** Waits for the first mail to an address whose subject matches, and whose body has `text`. */
+  /** Waits for the first mail to an address, or to one of several, whose subject matches, and whose body has `text`. */
   async function mailTo(address, subject, text = '') {
     const signal = AbortSignal.timeout(PATIENCE);
     for (;;) {
-      const mail = received.find((one) => one.to === address && subject.test(one.subject) && one.text.includes(text));
+      const mail = received.find((one) => [address].flat().includes(one.to) && subject.test(one.subject) && one.text.includes(text));
       if (mail) return mail;
       await once(arrivals, 'mail', { signal }).catch(() => assert.fail(`no mail to ${address} about ${subject}`));
     }

@@ -38,6 +38,7 @@ const ROWS: &str = r#"
     INSERT INTO founder_links VALUES ('hash', 'Choir', 1, '', '');
     INSERT INTO invitees VALUES ('g', 'list', 0, 'token', 'Ann', 'core', 'a@example.org', '', '', 0);
     INSERT INTO invitation_keys VALUES ('g', 'root', 'list', '{}', 1);
+    INSERT INTO invitation_lists VALUES ('g', 'list', 1, 0, 1);
     INSERT INTO join_requests VALUES ('g', 'id', 'Ben', 'b@example.org', 1);
     INSERT INTO venture_plans VALUES ('plan', '{}', 1);
     INSERT INTO venture_partners VALUES ('plan', 0, 'g', '');

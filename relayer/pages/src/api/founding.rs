@@ -42,7 +42,7 @@ async fn check_founder(req: &RequestContext, input: FounderCheck) -> Result<Done
     Ok(Done {})
 }
 
-fn read_email(typed: &str) -> Result<String, Error> {
+pub(super) fn read_email(typed: &str) -> Result<String, Error> {
     let address = public_address(typed).map(|address| address.to_string());
     address.ok_or_else(|| {
         Error::invalid("refused").because(format!(

@@ -3,6 +3,7 @@
 mod books;
 mod comments;
 mod founding;
+mod invitations;
 mod openapi;
 mod operation;
 mod prepare;

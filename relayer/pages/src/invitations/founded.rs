@@ -33,6 +33,17 @@ pub(crate) fn redirect(req: &RequestContext, created: &Created, invites: bool) -
     Answer::Redirect(next, Vec::from_iter(cookie))
 }
 
+/// Confirms that the group has been created, if the visitor has just come from the wizard. Returns whether they have.
+pub(super) fn congratulate(page: &mut Page<'_>, group: &Group) -> bool {
+    let req = page.req;
+    let is_new = !req.query_param("founded").is_empty();
+    if is_new {
+        let name = req.words.quoted(group.name());
+        page.success(say!(req.words, "is-founded", group = name));
+    }
+    is_new
+}
+
 /// Tells a founder what remains to be done. Other visitors see nothing.
 pub(super) fn add_next_steps(page: &mut Page<'_>, group: &Group) {
     let req = page.req;

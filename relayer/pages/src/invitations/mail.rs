@@ -4,22 +4,17 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use cosmwasm_std::HexBinary;
-use folkmoot_api::invitation::Batch;
-use folkmoot_journal::{Group, Model};
+use folkmoot_journal::Model;
+use folkmoot_services::invitations::{
+    BatchView, Draft, Invitee, Outcome, SIGNING_TIMEOUT, Seed, record_delivery,
+};
 use folkmoot_words::{Words, say};
 
-use super::Invitee;
-use super::keys::Seed;
 use crate::error::Refusal;
 use crate::notifications::Failure;
 use crate::request::RequestContext;
 use crate::site::Site;
 
-/// The values of the column `delivery`.
-pub(super) const SENT: &str = "sent";
-pub(super) const FAILED: &str = "failed";
-/// How long the secrets are held in memory for the inviter to sign.
-pub(super) const SIGNING_TIMEOUT: Duration = Duration::from_secs(60 * 60);
 /// The waits before further attempts, if the mail server is down or busy.
 const RETRIES: [Duration; 3] = [
     Duration::from_secs(5),
@@ -33,6 +28,8 @@ pub(super) struct Mailing {
     inviter: String,
     /// Each invitee with their readable name.
     recipients: Vec<(Invitee, String)>,
+    /// A new address for the only recipient.
+    corrected_email: Option<String>,
     seed: Seed,
     /// When the links expire, in Unix seconds.
     expires: u64,
@@ -41,40 +38,37 @@ pub(super) struct Mailing {
 impl Mailing {
     pub(super) fn new(
         req: &RequestContext,
-        group: &Group,
-        batch: &Batch,
-        invitees: &[&Invitee],
-        seed: Seed,
-        expires: u64,
+        view: &BatchView<'_>,
+        draft: &Draft,
+        corrected_email: Option<String>,
     ) -> Self {
         let resolver = req.resolver();
-        let inviter = group.state.seats.get(batch.spec.inviter);
+        let inviter = view.group.state.seats.get(view.batch.spec.inviter);
+        let named = |invitee: &Invitee| (invitee.clone(), resolver.shown(&invitee.name));
+        let mut recipients = Vec::from_iter(draft.people.iter().map(named));
+        // People tend to join in the order of their mails, and that order is public. Places are random.
+        recipients.sort_by_key(|(invitee, _)| invitee.place);
         Self {
             words: Words {
                 names: None,
                 isolates: false,
                 ..req.words.clone()
             },
-            group_name: group.name().to_owned(),
+            group_name: view.group.name().to_owned(),
             inviter: inviter.map(|seat| seat.name.clone()).unwrap_or_default(),
-            recipients: Vec::from_iter(
-                invitees
-                    .iter()
-                    .map(|&one| (one.clone(), resolver.shown(&one.name))),
-            ),
-            seed,
-            expires,
+            recipients,
+            corrected_email,
+            seed: draft.seed.clone(),
+            expires: draft.expires,
         }
     }
 
     /// Sends the mails in the background, as soon as a batch of the group has this root. If the process stops before that,
     /// the secrets are lost, and the inviter's page offers to send new ones.
-    pub(super) fn send_once_issued(self, site: &Arc<Site>, group: &Group, root: HexBinary) {
-        let (mut model, site, group) = (
-            site.model.clone(),
-            Arc::downgrade(site),
-            group.address().to_owned(),
-        );
+    pub(super) fn send_once_issued(self, site: &Arc<Site>, view: &BatchView<'_>, root: HexBinary) {
+        let mut model = site.model.clone();
+        let site = Arc::downgrade(site);
+        let group = view.group.address().to_owned();
         let is_issued = move |model: &Arc<Model>| {
             (model.group(&group))
                 .is_some_and(|group| group.batches().iter().any(|batch| batch.root == root))
@@ -91,16 +85,19 @@ impl Mailing {
     }
 
     async fn send(&self, site: &Site) -> Result<(), Refusal> {
-        let (mut waits, mut is_down) = (RETRIES.into_iter(), false);
+        let mut waits = RETRIES.into_iter();
+        let mut is_down = false;
+        let corrected_email = self.corrected_email.as_deref();
         for (invitee, name) in &self.recipients {
-            let mut delivery = FAILED;
+            let address = corrected_email.unwrap_or(&invitee.email);
+            let mut outcome = Outcome::Failed;
             while !is_down {
                 let (subject, body) = self.letter(&site.settings.origin, invitee, name);
                 match (
-                    site.send_letter(&invitee.email, subject, body).await,
+                    site.send_letter(address, subject, body).await,
                     waits.as_slice(),
                 ) {
-                    (Ok(()), _) => delivery = SENT,
+                    (Ok(()), _) => outcome = Outcome::Sent,
                     (Err(Failure::Server), []) => is_down = true,
                     (Err(Failure::Server | Failure::Deferred), [wait, ..]) => {
                         tokio::time::sleep(*wait).await;
@@ -111,26 +108,16 @@ impl Mailing {
                 }
                 break;
             }
-            let mark = sqlx::query(
-                "UPDATE invitees SET delivery = $1, delivered_key = $2, email = $3 WHERE token = $4",
-            );
-            let mark = mark
-                .bind(delivery)
-                .bind(self.seed.public_key(invitee.place).to_hex());
-            mark.bind(&invitee.email)
-                .bind(&invitee.token)
-                .execute(site.db.writer())
-                .await?;
+            let key = self.seed.public_key(invitee.place);
+            record_delivery(&site.db, invitee, &key, outcome, corrected_email).await?;
         }
         Ok(())
     }
 
     fn letter(&self, origin: &str, invitee: &Invitee, name: &str) -> (String, String) {
         let words = &self.words;
-        let (inviter, group) = (
-            words.foreign(&self.inviter),
-            words.foreign(&self.group_name),
-        );
+        let inviter = words.foreign(&self.inviter);
+        let group = words.foreign(&self.group_name);
         let subject = say!(
             words,
             "invitation-heading",
@@ -157,7 +144,9 @@ pub(super) fn confirm_claim(req: &RequestContext, invitee: &Invitee, group: &str
     if invitee.email.is_empty() {
         return;
     }
-    let (site, words, to) = (Arc::clone(&req.site), &req.words, invitee.email.clone());
+    let site = Arc::clone(&req.site);
+    let words = &req.words;
+    let to = invitee.email.clone();
     let subject = say!(words, "joined-group", group = words.foreign(group));
     let warning = say!(
         words,

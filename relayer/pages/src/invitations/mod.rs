@@ -1,14 +1,13 @@
-//! Invitations, from a pasted list to a member with a passkey. `docs/concepts/invitations.md` says whom they trust.
-//!
-//! A [`list`] of people is stored, and the group approves a batch that names its hash. The inviter then signs the root of
-//! some new [`keys`]. Once the chain has that root, the secrets are mailed or printed, and forgotten.
+//! The pages for inviting people and for joining. [`folkmoot_services::invitations`] does the work.
 
 pub(crate) mod batch;
+mod edit;
+mod former_json;
 pub(crate) mod founded;
+pub(crate) mod issue;
 pub(crate) mod join;
-mod keys;
-mod list;
 mod mail;
+pub(crate) mod order;
 pub(crate) mod overview;
 pub(crate) mod print;
 mod propose;
@@ -17,8 +16,10 @@ pub(crate) mod requests;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
-pub(crate) use batch::SEED_COOKIE;
-pub(crate) use list::{Invitee, NewList, Person, forget_unclaimed};
+pub(crate) use edit::restore_list;
+pub(crate) use folkmoot_services::founding::Person;
+pub(crate) use folkmoot_services::invitations::{Invitee, forget_unclaimed};
+pub(crate) use issue::SEED_COOKIE;
 
 use crate::request::RequestContext;
 
@@ -26,12 +27,11 @@ use crate::request::RequestContext;
 pub(crate) fn waiting_notice(req: &RequestContext, group: &Group) -> Option<String> {
     let batch = group.batches().first()?;
     let day = req.words.day(batch.waits_until(req.now())?, req.now());
-    let (joined, count) = (batch.claimed, batch.spec.count);
     Some(say!(
         req.words,
         "waiting-for-founders",
-        joined = joined,
-        count = count,
+        joined = batch.claimed,
+        count = batch.spec.count,
         day = day
     ))
 }

@@ -7,6 +7,7 @@ use folkmoot_api::msg::{LinkState, SeatView};
 use folkmoot_api::wallet::Holder;
 use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
+use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
 
 use super::batch;
@@ -38,18 +39,18 @@ struct Screen<'a> {
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
-    let (group, words, origin) = (req.group()?, &req.words, &req.site.settings.origin);
-    let (mut page, own) = (Page::named(req, "invitations"), req.seat_in(group));
-    if !req.query_param("founded").is_empty() {
-        page.success(say!(
-            words,
-            "is-founded",
-            group = words.quoted(group.name())
-        ));
-    } else if let Some(seat) = own.filter(|seat| req.now() < Seconds::days(1).after(seat.since)) {
+    let group = req.group()?;
+    let words = &req.words;
+    let origin = &req.site.settings.origin;
+    let mut page = Page::named(req, "invitations");
+    let own = req.seat_in(group);
+    if !super::founded::congratulate(&mut page, group)
+        && let Some(seat) = own.filter(|seat| req.now() < Seconds::days(1).after(seat.since))
+    {
         page.success(say!(words, "is-seated", name = words.foreign(&seat.name)));
     }
     super::founded::add_next_steps(&mut page, group);
+    super::order::warn(&mut page, group).await?;
     crate::signing::warn_if_unsynced(&mut page, crate::signing::BackupButton::Shown);
     let has_people = group.state.seats.held().any(|seat| seat.link.is_none());
     let newcomer = req.wallet.as_ref().filter(|_| own.is_none() && has_people);
@@ -70,12 +71,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         .map(|(seat, state)| (Avatar::group(&seat.name), words.foreign(&seat.name), state));
     let link = format!("{origin}{}", paths::wallet(req.uri.path()));
     let code = || Figure::qr_code(req.t("invitation-code"), &link);
-    let member = req.member_of(group).ok();
-    let invite = match member.filter(|seat| seat.standing.is_core()) {
-        Some(seat) => Some(Invite::new(&mut page, group, seat.seat).await?),
-        None => None,
-    };
-    let batches = group.batches().iter().rev().filter(|_| member.is_some());
+    let invite = Invite::new(&mut page, group).await?;
+    let may_read = req.services().may(group, Operation::ReadInvitations);
+    let batches = group.batches().iter().rev().filter(|_| may_read);
     let is_readable = req.profile(group).privacy != Privacy::Members;
     page.screen(&Screen {
         batches: batches.map(|batch| batch_card(req, group, batch)).collect(),

@@ -3,12 +3,10 @@
 use askama::Template;
 use folkmoot_words::say;
 
-use super::Invitee;
-use super::batch::{Invitations, printable, seed};
-use super::keys::Leaf;
+use super::{batch, issue};
 use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Figure, Page};
+use crate::ui::{Figure, Page, Pager};
 
 #[derive(Template)]
 #[template(path = "screens/invitation_slips.html")]
@@ -16,6 +14,8 @@ struct Screen<'a> {
     req: &'a RequestContext,
     heading: String,
     slips: Vec<Slip>,
+    /// Leads to the other parts of a long sheet.
+    pager: Pager,
 }
 
 struct Slip {
@@ -26,30 +26,31 @@ struct Slip {
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
-    let (all, words, resolver) = (Invitations::of_path(req).await?, &req.words, req.resolver());
-    let invitees = printable(req, &all);
-    let seed = seed(req).filter(|_| !invitees.is_empty());
-    let seed = seed.ok_or_else(|| Refusal::missing("nothing-to-print"))?;
-    mark_printed(req, &all, &invitees).await?;
-    let slips = invitees.into_iter().map(|(one, expires)| {
-        let link = seed.link(&req.site.settings.origin, one);
-        Slip {
-            name: words.foreign(&resolver.shown(&one.name)),
-            code: Figure::qr_code(req.t("scan-to-join"), &link),
-            link,
-            note: say!(
-                words,
-                "invitation-is-personal",
-                day = words.full_date(expires)
-            ),
-        }
-    });
-    let (inviter, group) = (
-        req.member_name(all.group, all.batch.spec.inviter),
-        words.foreign(all.group.name()),
-    );
+    let view = batch::of_path(req).await?;
+    view.require_inviter()?;
+    let nothing = || Refusal::missing("nothing-to-print");
+    let seed = issue::seed(req).ok_or_else(nothing)?;
     let mut page = Page::named(req, "invitations");
     page.shows_section = false;
+    let (places, pager) = page.paginate("slips", view.sheet(&seed)?);
+    if places.is_empty() {
+        return Err(nothing());
+    }
+    let people = view.print(&seed, &places).await?;
+    let words = &req.words;
+    let resolver = req.resolver();
+    let slips = people.into_iter().map(|(invitee, expires)| {
+        let link = seed.link(&req.site.settings.origin, &invitee);
+        let day = words.full_date(expires);
+        Slip {
+            name: words.foreign(&resolver.shown(&invitee.name)),
+            code: Figure::qr_code(req.t("scan-to-join"), &link),
+            link,
+            note: say!(words, "invitation-is-personal", day = day),
+        }
+    });
+    let inviter = req.member_name(view.group, view.batch.spec.inviter);
+    let group = words.foreign(view.group.name());
     page.screen(&Screen {
         req,
         heading: say!(
@@ -59,30 +60,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             group = group
         ),
         slips: slips.collect(),
+        pager,
     });
     page.finish()
-}
-
-/// Records that the inviter has seen these links. The site can't know whether they reached a printer.
-async fn mark_printed(
-    req: &RequestContext,
-    all: &Invitations<'_>,
-    shown: &[(&Invitee, u64)],
-) -> Result<(), Refusal> {
-    let (mut leaves, mut has_changed) = (all.leaves.clone(), false);
-    for (one, _) in shown {
-        if let Some(Leaf::Issued {
-            awaits_printing, ..
-        }) = leaves.0.get_mut(&one.place)
-        {
-            has_changed |= std::mem::take(awaits_printing);
-        }
-    }
-    if has_changed {
-        let (db, root) = (&req.site.db, &all.batch.root);
-        leaves
-            .store(db, all.group, all.batch, root, req.clock())
-            .await?;
-    }
-    Ok(())
 }

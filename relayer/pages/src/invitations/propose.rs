@@ -1,23 +1,23 @@
 //! The forms with which a member asks for a batch of invitations: a pasted list, and the queue of requests to join.
 
-use std::collections::HashSet;
-
 use askama::Template;
-use folkmoot_api::action::Action;
 use folkmoot_api::limits::MAX_TITLE;
-use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text as Written};
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::Group;
-use folkmoot_protocol::site::{Applicant, JoinQueue, StoredList};
-use folkmoot_rules::SeatId;
+use folkmoot_protocol::site::StoredList;
+use folkmoot_services::founding::Person;
+use folkmoot_services::invitations::routes::JoinRequest;
+use folkmoot_services::invitations::{self, ProposedList, requests};
+use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
 
-use super::requests::{self, JoinRequest};
-use super::{NewList, Person, list};
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing;
-use crate::token::random_token;
 use crate::ui::{Figure, Form, Page};
+
+/// The most requests to join that the page lists. The others follow once these have been handled.
+const MAX_SHOWN: usize = 100;
 
 #[derive(Template)]
 #[template(path = "screens/invite_people.html")]
@@ -27,6 +27,8 @@ pub(super) struct Invite<'a> {
     about: String,
     form: Form<'a>,
     requests: Vec<JoinRequest>,
+    /// Says how many more requests are waiting.
+    more_requests: Option<String>,
     /// The link for asking to join and its QR code, while it is turned on.
     request_link: Option<(String, Option<Figure>)>,
 }
@@ -34,68 +36,68 @@ pub(super) struct Invite<'a> {
 impl askama::filters::HtmlSafe for Invite<'_> {}
 
 impl<'a> Invite<'a> {
-    /// Handles whichever form was posted.
-    pub(super) async fn new(
-        page: &mut Page<'a>,
-        group: &Group,
-        own: SeatId,
-    ) -> Result<Self, Refusal> {
+    /// Handles whichever form was posted. Returns `None` if the visitor may not invite.
+    pub(super) async fn new(page: &mut Page<'a>, group: &Group) -> Result<Option<Self>, Refusal> {
         let req = page.req;
-        let is_officer = group.membership_officers(req.now()).contains(&own);
-        let (mut form, mut waiting) = (
-            Form::new(req, "invite"),
-            requests::waiting(req, group).await?,
-        );
-        let chosen = Vec::from_iter(waiting.extract_if(.., |one| req.posted.contains_key(&one.id)));
-        match (req.form_value("form"), req.form_value("button")) {
-            ("requests", "decline") => page.attempt(requests::decline(req, group, &chosen).await),
-            ("requests", _) => {
-                let people = chosen.into_iter().map(Person::from).collect();
-                page.attempt(ask_for(req, group, own, people, is_officer).await);
-            }
-            ("request-link", button) => {
-                page.attempt(requests::set_link(req, group, button == "on").await)
-            }
+        let cx = req.services();
+        match req.form_value("form") {
+            "requests" => page.attempt(answer_requests(req, group).await),
+            "request-link" => page.attempt(switch_link(req, group).await),
+            "invite" => cx.require(group, Operation::ProposeInvitations)?,
             _ => {}
         }
+        if !cx.may(group, Operation::ProposeInvitations) {
+            return Ok(None);
+        }
+        let mut form = Form::new(req, "invite");
         let people = read(&mut form, group).await?;
         if let Some(people) = form.submitted(people) {
-            page.attempt(ask_for(req, group, own, people, is_officer).await);
+            let list = invitations::propose_list(cx, group, people).await?;
+            page.attempt(ask_to_sign(req, group, list).await);
         }
         page.check(&form);
-        let token = Some(req.profile(group).request_token).filter(|token| !token.is_empty());
-        let link = token.map(|token| format!("{}/ask-to-join/{token}", req.site.settings.origin));
         if req.wants_json() && req.posted.is_empty() {
-            page.attempt(Ok(queue_as_json(&waiting, link.clone())));
+            page.attempt(super::former_json::queue(req, group).await);
         }
-        Ok(Self {
+        let mut waiting = requests::waiting(cx, group).await?;
+        let more = waiting.len().saturating_sub(MAX_SHOWN);
+        waiting.truncate(MAX_SHOWN);
+        let link = requests::link(cx, group, &req.site.settings.origin)?;
+        Ok(Some(Self {
             req,
-            about: req.t(if is_officer {
-                "invite-as-officer"
-            } else {
-                "invite-by-vote"
+            about: req.t(match invitations::is_membership_officer(cx, group) {
+                true => "invite-as-officer",
+                false => "invite-by-vote",
             }),
             form,
             requests: waiting,
+            more_requests: (more > 0).then(|| say!(req.words, "more-join-requests", count = more)),
             request_link: link
                 .map(|link| (link.clone(), Figure::qr_code(req.t("scan-to-ask"), &link))),
-        })
+        }))
     }
 }
 
-/// Responds to `folkmoot invitation requests`.
-fn queue_as_json(waiting: &[JoinRequest], link: Option<String>) -> Answer {
-    let requests = Vec::from_iter(waiting.iter().map(|one| Applicant {
-        id: one.id.clone(),
-        name: one.name.clone(),
-        email: one.email.clone(),
-    }));
-    Answer::json(JoinQueue { link, requests })
+/// Each request's checkbox is named by its ID.
+async fn answer_requests(req: &RequestContext, group: &Group) -> Reply {
+    let ids = Vec::from_iter(req.posted.keys().cloned());
+    if req.form_value("button") == "decline" {
+        requests::decline(req.services(), group, &ids).await?;
+        return Ok(Answer::redirect(req.uri.path()));
+    }
+    let list = requests::approve(req.services(), group, &ids).await?;
+    ask_to_sign(req, group, list).await
+}
+
+async fn switch_link(req: &RequestContext, group: &Group) -> Reply {
+    requests::set_link(req.services(), group, req.form_value("button") == "on").await?;
+    Ok(Answer::redirect(req.uri.path()))
 }
 
 /// Reads the list, without the people who are members or invited already. The member has to confirm leaving those out.
 async fn read(form: &mut Form<'_>, group: &Group) -> Result<Option<Vec<Person>>, Refusal> {
-    let (req, people) = (form.req, form.people());
+    let req = form.req;
+    let people = form.people();
     form.describe_as("invitees");
     form.optional(|form| form.file(MAX_TITLE));
     form.describe_as("invitee-file");
@@ -105,18 +107,7 @@ async fn read(form: &mut Form<'_>, group: &Group) -> Result<Option<Vec<Person>>,
     if !people.seats.is_empty() {
         form.add_error("members", req.t("fault-invitee-wallet"));
     }
-    let (resolver, key) = (req.resolver(), |name: &str, email: &str| {
-        (name.to_lowercase(), email.to_lowercase())
-    });
-    let invited = list::invited(&req.site.db, group, req.now()).await?;
-    let invited: HashSet<_> = invited
-        .iter()
-        .map(|one| key(&resolver.shown(&one.name), &one.email))
-        .collect();
-    let count = (people
-        .invitees
-        .extract_if(.., |one| invited.contains(&key(&one.name, &one.email))))
-    .count();
+    let count = invitations::leave_out_invited(req.services(), group, &mut people.invitees).await?;
     if people.invitees.is_empty() {
         form.add_error("members", req.t("fault-all-invited"));
     }
@@ -130,50 +121,19 @@ async fn read(form: &mut Form<'_>, group: &Group) -> Result<Option<Vec<Person>>,
     Ok(Some(people.invitees))
 }
 
-/// Stores the list, and prepares the order that approves it or proposes to.
-async fn ask_for(
-    req: &RequestContext,
-    group: &Group,
-    own: SeatId,
-    people: Vec<Person>,
-    is_officer: bool,
-) -> Reply {
-    let Some(wallet) = req.wallet.as_ref().filter(|_| !people.is_empty()) else {
-        return Ok(Answer::redirect(req.uri.path()));
-    };
-    let (words, count) = (&req.words, people.len());
-    let list = NewList::new(people, req.profile(group).privacy, &random_token());
-    let mut transaction = req.site.db.begin_write().await?;
-    list.store(transaction.connection(), group.address(), req.now())
-        .await?;
-    transaction.commit().await?;
-    let invitations = list.spec(own);
+async fn ask_to_sign(req: &RequestContext, group: &Group, list: ProposedList) -> Reply {
+    let ProposedList { spec, message } = list;
     if req.wants_json() {
         let hides_names = req.profile(group).privacy.hides_names();
-        return Ok(Answer::json(StoredList {
-            spec: invitations,
-            hides_names,
-        }));
+        return Ok(Answer::json(StoredList { spec, hides_names }));
     }
-    if is_officer {
-        let summary = vec![("invitees", say!(words, "count-people", count = count))];
-        let act = ExecuteMsg::Invite(invitations);
-        return signing::order(req, group, wallet, act, "act-invite".to_owned(), summary).await;
-    }
-    let proposal = ProposalSpec {
-        title: say!(words, "invite-title", count = count),
-        text: Written::None,
-        actions: vec![Action::Invite(invitations)],
-        parties: Vec::new(),
+    let wallet = req.wallet.as_ref().ok_or_else(Refusal::members_only)?;
+    let (name, summary) = match message {
+        ExecuteMsg::Invite(_) => {
+            let count = say!(req.words, "count-people", count = spec.count);
+            ("act-invite", vec![("invitees", count)])
+        }
+        _ => ("page-propose", Vec::new()),
     };
-    let act = ExecuteMsg::Propose { proposal };
-    signing::order(
-        req,
-        group,
-        wallet,
-        act,
-        "page-propose".to_owned(),
-        Vec::new(),
-    )
-    .await
+    signing::order(req, group, wallet, message, name.to_owned(), summary).await
 }

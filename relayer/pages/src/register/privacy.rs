@@ -47,6 +47,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     } else if keeps_register {
         page.offer_export(TABLE);
     }
+    crate::invitations::order::warn(&mut page, group).await?;
     page.screen(&Screen {
         req,
         privacy: req.profile(group).privacy,

@@ -193,6 +193,7 @@ impl RequestContext {
             db: &self.site.db,
             registers: &self.site.registers,
             ledgers: &self.site.ledgers,
+            invitations: &self.site.invitations,
             chain: &self.chain,
             model: &self.model,
             readable: &self.readable,

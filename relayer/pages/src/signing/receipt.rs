@@ -37,7 +37,10 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     let group = chain.group(&receipt.group);
     let token = req.query_param("paper");
     let request = req.site.tokens.get(token, req.clock()).await;
-    let request: Option<SigningRequest> = request.unwrap_or_default();
+    let mut request: Option<SigningRequest> = request.unwrap_or_default();
+    if let Some(request) = &mut request {
+        request.restore_form(req).await;
+    }
     let state = match receipt.state {
         ReceiptState::Received => State::Received,
         ReceiptState::Carried => State::Counted,

@@ -12,7 +12,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::error::Refusal;
-use crate::request::Submission;
+use crate::invitations::restore_list;
+use crate::request::{RequestContext, Submission};
 use crate::token::Expiring;
 
 #[derive(Serialize, Deserialize)]
@@ -63,6 +64,15 @@ pub(super) enum SigningKind {
         seat: SeatId,
         text: String,
     },
+}
+
+impl SigningRequest {
+    /// Gives the form back the values that aren't stored with the request, if the visitor may have them.
+    pub(super) async fn restore_form(&mut self, req: &RequestContext) {
+        if let SigningKind::Order { order, .. } = &self.kind {
+            restore_list(req, &self.group, &order.act, &mut self.submission).await;
+        }
+    }
 }
 
 impl Expiring for SigningRequest {

@@ -4,6 +4,7 @@ use axum::http::header;
 use folkmoot_api::wallet::Wallet;
 
 use crate::error::Refusal;
+use crate::invitations::SEED_COOKIE;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::sessions::{Device, Session};
 use crate::user_agent::UserAgent;
@@ -61,10 +62,14 @@ async fn switch(
     let old = tokens.take::<Session>(req.cookie("session"), req.clock());
     old.await?;
     let key = wallet.map(ToString::to_string).unwrap_or_default();
+    let ends_session = session.is_empty();
     let mut cookies = vec![("wallet", key), ("session", session)];
     let is_other = wallet != req.wallet.as_ref();
     if is_other {
         cookies.push(("seen", String::new()));
+    }
+    if (is_other || ends_session) && !req.cookie(SEED_COOKIE).is_empty() {
+        cookies.push((SEED_COOKIE, String::new()));
     }
     match req.posted.get(UNSYNCED) {
         Some(flag) if !flag.is_empty() => cookies.push((UNSYNCED, "yes".to_owned())),

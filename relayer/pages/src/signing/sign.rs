@@ -80,6 +80,7 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
     if is_elsewhere {
         page.warning(say!(req.words, "prepared-elsewhere"));
     }
+    request.restore_form(req).await;
     show(page, &request, form)
 }
 

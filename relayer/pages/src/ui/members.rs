@@ -253,7 +253,10 @@ impl Submission {
     /// Like [`Submission::of`], for a form that is stored where others can read it. A list of members loses its private columns.
     pub(crate) fn shared(req: &RequestContext) -> Self {
         let mut submission = Self::of(req);
-        if let Some(list) = submission.values.get_mut(FIELD) {
+        if req.form_value("form") == "invite" {
+            // The list is stored once, with its invitations. See [`crate::invitations::restore_list`].
+            submission.values.remove(FIELD);
+        } else if let Some(list) = submission.values.get_mut(FIELD) {
             *list = public_columns(list);
         }
         submission

@@ -11,6 +11,8 @@ use folkmoot_commons::Motion;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 use folkmoot_services::group_names;
+use folkmoot_services::invitations::hands_over_register;
+use folkmoot_services::query::simplified;
 use folkmoot_words::say;
 
 use super::description::Description;
@@ -267,11 +269,15 @@ impl<'a> Effect<'a> {
             "invitees-do-not-vote"
         };
         self.details.push(req.t(standing).into());
+        if (req.any_group(group)).is_some_and(|group| hands_over_register(group, spec, req.now())) {
+            let note = say!(words, "invite-hands-over-register", inviter = inviter);
+            self.details.push(note.into());
+        }
         let list = Reference::from_bytes(&spec.list);
         if let Some(names) = list.and_then(|list| req.record::<Vec<String>>(group, list)) {
-            let names = names
-                .iter()
-                .map(|name| words.foreign(&resolver.shown(name)));
+            let mut names = Vec::from_iter(names.iter().map(|name| resolver.shown(name)));
+            names.sort_by_cached_key(|name| simplified(name));
+            let names = names.iter().map(|name| words.foreign(name));
             self.details.push(words.list(names).into());
         }
     }

@@ -6,7 +6,9 @@ use folkmoot_api::msg::SeatView;
 use folkmoot_journal::{Group, InboxItem, Matter, RecoveryNeed, Topic};
 use folkmoot_rules::Status;
 use folkmoot_services::discussion::Author;
+use folkmoot_services::invitations::requests;
 use folkmoot_services::membership::Membership;
+use folkmoot_services::permissions::Operation;
 use folkmoot_services::updates::RECENT;
 use folkmoot_services::ventures::{Plan, current_plans};
 use folkmoot_words::{Words, say};
@@ -318,8 +320,9 @@ async fn admissions(
         true => inviter.is_none_or(|inviter| inviter == seat.seat) && seat.standing.is_core(),
         false => officers.contains(&seat.seat),
     };
-    if is_asked && !req.profile(group).request_token.is_empty() {
-        let waiting = invitations::requests::waiting(req, group).await?;
+    let may_answer = req.services().may(group, Operation::ManageJoinRequests);
+    if is_asked && may_answer && !req.profile(group).request_token.is_empty() {
+        let waiting = requests::waiting(req.services(), group).await?;
         let link = people(waiting.len(), paths::below(group.address(), "invitations"));
         all.extend(
             (waiting.first())

@@ -74,7 +74,7 @@ impl Coop {
         self.club.while_polling(browser.sign()).await;
     }
 
-    /// Has Eve mail invitations, and returns their links.
+    /// Has Eve mail invitations, and returns their links in the order of the addresses.
     pub(super) async fn mail_invitations(
         &mut self,
         batch: u32,
@@ -87,7 +87,8 @@ impl Coop {
         );
         self.eve.open(&page).await.send("issue", &fields).await;
         self.club.while_polling(self.eve.sign()).await;
-        let mails = self.club.mails(count).await;
+        let mut mails = self.club.mails(count).await;
+        mails.sort_by_key(|mail| between(mail, "To: ", "\n").to_owned());
         Vec::from_iter(
             mails
                 .iter()

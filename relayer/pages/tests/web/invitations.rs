@@ -3,6 +3,12 @@
 use super::coop::{Coop, LIST};
 use super::{Browser, DAY, between};
 
+/// Returns the place of a person in the first batch.
+async fn place_of(coop: &Coop, name: &str) -> String {
+    let path = format!("/api/v1{}?search={name}", coop.at("invitations/1/people"));
+    coop.eve.api_get(&path).await.1["items"][0]["place"].to_string()
+}
+
 #[tokio::test]
 async fn a_link_admits_one_person_once_and_its_secret_is_never_stored() {
     let mut coop = Coop::create("members", LIST).await;
@@ -52,6 +58,7 @@ async fn a_link_admits_one_person_once_and_its_secret_is_never_stored() {
         .lacks("cy@example.org");
     ada.send("issue", &[("button", "print"), ("place", "2")])
         .await
+        .shows(403, "Only the inviter can send")
         .lacks("id=\"form-sign\"");
 }
 
@@ -62,8 +69,10 @@ async fn a_link_ends_when_it_is_resent_revoked_or_too_old() {
         coop.mail_invitations(1, &[], 3).await,
         coop.at("invitations/1"),
     );
+    let ada = place_of(&coop, "Ada").await;
+    let bo = place_of(&coop, "Bo").await;
     let new = coop
-        .mail_invitations(1, &[("place", "0"), ("email", "ada@example.net")], 1)
+        .mail_invitations(1, &[("place", &ada), ("email", "ada@example.net")], 1)
         .await;
     coop.try_to_join(&old[0], "Ada")
         .await
@@ -71,7 +80,7 @@ async fn a_link_ends_when_it_is_resent_revoked_or_too_old() {
     coop.eve
         .open(&page)
         .await
-        .send("issue", &[("button", "revoke"), ("place", "1")])
+        .send("issue", &[("button", "revoke"), ("place", &bo)])
         .await;
     coop.club.while_polling(coop.eve.sign()).await;
     coop.try_to_join(&old[1], "Bo")
@@ -101,7 +110,7 @@ async fn a_link_ends_when_it_is_resent_revoked_or_too_old() {
         .await
         .open(&format!("{page}/print"))
         .await
-        .shows(404, "no invitations to print");
+        .shows(403, "Only the inviter");
 
     coop.wait(181 * DAY).await;
     // A request to sign names the invitee too, and lasts a day by the server's clock.

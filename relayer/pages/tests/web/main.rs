@@ -22,6 +22,7 @@ mod founding;
 mod inbox;
 mod input;
 mod inventory;
+mod invitation_privacy;
 mod invitations;
 mod joint;
 mod joint_books;

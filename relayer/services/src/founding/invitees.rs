@@ -1,12 +1,17 @@
 //! Stores the people who are to be invited, and the founder's email address.
 
+use std::collections::HashSet;
+
 use folkmoot_api::invitation::BatchSpec;
-use folkmoot_api::limits::BATCH_SECONDS;
+use folkmoot_api::limits::{BATCH_SECONDS, MAX_INVITATIONS, MAX_NAME};
 use folkmoot_api::msg::Standing;
-use folkmoot_rules::SeatId;
+use folkmoot_input::members::has_email;
+use folkmoot_rules::{SeatId, Seconds, check_line};
+use sha2::{Digest, Sha256};
 use sqlx::AnyConnection;
 
 use crate::database::{Database, ROWS_PER_INSERT, insert_rows};
+use crate::error::Error;
 use crate::register::{Privacy, PrivateText, Reference, TextKind, add_texts};
 use crate::secret::random_token;
 
@@ -17,15 +22,70 @@ pub const FOUNDER_LIST: &str = "founder";
 /// How long the details of somebody who doesn't join are kept, in seconds. It allows for the vote and for the batch.
 const RETENTION: u64 = 2 * BATCH_SECONDS;
 
+/// How long a list is kept for its author to sign. A signing request lasts a day, and its order may then have to wait.
+const SIGNING_PERIOD: Seconds = Seconds::days(2);
+
+/// Starts the salt of a shuffled list's record. Lists of earlier releases have their rows' order, and a wholly random salt.
+pub(crate) const SHUFFLED_SALT_PREFIX: &str = "5affa1ed";
+
 pub struct Person {
     pub name: String,
     pub email: String,
     pub standing: Standing,
 }
 
+fn invalid(detail: String) -> Error {
+    Error::invalid("refused").because(detail)
+}
+
+/// The contract can't check a private name, because it sees only the reference.
+pub(super) fn check_name(name: &str) -> Result<(), Error> {
+    if name.trim().is_empty() || name.len() > MAX_NAME {
+        return Err(invalid(format!(
+            "a member's name must have 1 to {MAX_NAME} bytes, but one has {}",
+            name.len()
+        )));
+    }
+    if has_email(name) {
+        return Err(invalid(format!(
+            "the name {name:?} contains an email address"
+        )));
+    }
+    check_line("member's name", name).map_err(|error| invalid(error.to_string()))
+}
+
+/// Checks a list that no form has validated.
+pub fn check_people(people: &[Person]) -> Result<(), Error> {
+    if people.len() > MAX_INVITATIONS as usize {
+        return Err(invalid(format!(
+            "a list can have {MAX_INVITATIONS} people, but this has {}",
+            people.len()
+        )));
+    }
+    let mut seen = HashSet::new();
+    for Person { name, email, .. } in people {
+        check_name(name)?;
+        if !seen.insert((name.to_lowercase(), email.to_lowercase())) {
+            return Err(invalid(format!("{name:?} is in the list twice")));
+        }
+    }
+    Ok(())
+}
+
+/// Puts people in an order that can't be guessed without the secret. A place becomes public when its invitation is
+/// claimed, so the order of the rows would tell a stranger who each member is.
+fn shuffle(people: Vec<Person>, secret: &str) -> Vec<Person> {
+    let mut rows = Vec::from_iter(people.into_iter().enumerate());
+    rows.sort_by_cached_key(|(row, person)| {
+        let Person { name, email, .. } = person;
+        Sha256::digest(format!("{secret} order {row} {name} {email}"))
+    });
+    rows.into_iter().map(|(_, person)| person).collect()
+}
+
 /// A list that hasn't been stored yet.
 pub struct NewList {
-    /// Each has the name that its seat will have on the chain.
+    /// In the order of their places. Each has the name that its seat will have on the chain.
     people: Vec<Person>,
     /// The private names, and last the record of the list.
     texts: Vec<PrivateText>,
@@ -34,7 +94,8 @@ pub struct NewList {
 
 impl NewList {
     /// The same people and `secret` give the same list.
-    pub fn new(mut people: Vec<Person>, privacy: Privacy, secret: &str) -> Self {
+    pub fn new(people: Vec<Person>, privacy: Privacy, secret: &str) -> Self {
+        let mut people = shuffle(people, secret);
         let mut texts = Vec::new();
         for (place, person) in people
             .iter_mut()
@@ -48,6 +109,7 @@ impl NewList {
         }
         let names: Vec<_> = people.iter().map(|person| &person.name).collect();
         let record = PrivateText::record(&names).salted_by(secret);
+        let record = record.marked(SHUFFLED_SALT_PREFIX);
         let reference = record.reference();
         texts.push(record);
         Self {
@@ -100,6 +162,26 @@ impl NewList {
             insert.execute(&mut *db).await?;
         }
         Ok(())
+    }
+
+    /// Makes the stored list expire soon, unless a proposal or a batch refers to it by then.
+    pub(crate) async fn await_signature(
+        &self,
+        db: &mut AnyConnection,
+        group: &str,
+        author: SeatId,
+        now: u64,
+    ) -> Result<(), sqlx::Error> {
+        sqlx::query(
+            "INSERT INTO invitation_lists (grp, list, author, sign_by) VALUES ($1, $2, $3, $4)",
+        )
+        .bind(group)
+        .bind(self.reference.hex())
+        .bind(i64::from(author.0))
+        .bind(SIGNING_PERIOD.after(now).cast_signed())
+        .execute(db)
+        .await
+        .map(drop)
     }
 }
 

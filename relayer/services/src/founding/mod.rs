@@ -10,7 +10,8 @@ mod permission;
 mod planned;
 mod subscription;
 
-pub use invitees::{FOUNDER_LIST, NewList, Person, founder_email};
+pub(crate) use invitees::SHUFFLED_SALT_PREFIX;
+pub use invitees::{FOUNDER_LIST, NewList, Person, check_people, founder_email};
 pub use new_group::{NewGroup, Sealed};
 pub use permission::{Permission, authorize};
 pub use planned::{Planned, Sponsor};

@@ -1,16 +1,13 @@
 //! Checks a new group, and stores its private data.
 
-use std::collections::HashSet;
-
 use folkmoot_api::books;
 use folkmoot_api::invitation::BatchSpec;
-use folkmoot_api::limits::{MAX_INVITATIONS, MAX_NAME, MAX_SEATS_A_MESSAGE};
+use folkmoot_api::limits::{MAX_INVITATIONS, MAX_SEATS_A_MESSAGE};
 use folkmoot_api::msg::InstantiateMsg;
-use folkmoot_input::members::has_email;
-use folkmoot_rules::{SeatId, check_line};
+use folkmoot_rules::SeatId;
 use folkmoot_words::Denomination;
 
-use super::invitees::{NewList, Person, store_founder_email};
+use super::invitees::{NewList, Person, check_name, check_people, store_founder_email};
 use super::links;
 use super::permission::Permission;
 use super::planned::{Planned, Sponsor};
@@ -44,22 +41,6 @@ fn invalid(detail: String) -> Error {
     Error::invalid("refused").because(detail)
 }
 
-/// The contract can't check a private name, because it sees only the reference.
-fn check_name(name: &str) -> Result<(), Error> {
-    if name.trim().is_empty() || name.len() > MAX_NAME {
-        return Err(invalid(format!(
-            "a member's name must have 1 to {MAX_NAME} bytes, but one has {}",
-            name.len()
-        )));
-    }
-    if has_email(name) {
-        return Err(invalid(format!(
-            "the name {name:?} contains an email address"
-        )));
-    }
-    check_line("member's name", name).map_err(|error| invalid(error.to_string()))
-}
-
 impl NewGroup {
     fn check(&self) -> Result<(), Error> {
         for (what, count, limit) in [
@@ -81,14 +62,7 @@ impl NewGroup {
         for seat in &self.group.seats {
             check_name(&seat.name)?;
         }
-        let mut seen = HashSet::new();
-        for Person { name, email, .. } in &self.invitees {
-            check_name(name)?;
-            if !seen.insert((name.to_lowercase(), email.to_lowercase())) {
-                return Err(invalid(format!("{name:?} is in the list twice")));
-            }
-        }
-        Ok(())
+        check_people(&self.invitees)
     }
 
     /// Stores nothing. See [`Planned::new`] for `seed`.

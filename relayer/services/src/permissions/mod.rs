@@ -7,7 +7,7 @@ mod role;
 mod table;
 
 use folkmoot_journal::Group;
-pub use role::{Office, Role};
+pub use role::{Office, Role, register_passes_to_inviter};
 pub use table::{Operation, Permission};
 
 use crate::context::Context;
@@ -26,6 +26,7 @@ impl Context<'_> {
             (Role::Frozen, _) => Error::forbidden("account-frozen"),
             (_, Some(Office::Treasurer)) => Error::forbidden("treasurer-only"),
             (_, Some(Office::Secretary)) => Error::forbidden("secretary-only"),
+            (_, Some(Office::Inviter)) => Error::forbidden("cannot-send-invitations"),
             (Role::Observer, None) => Error::forbidden("voting-members-only"),
             (_, None) => Error::forbidden("own-members-only"),
         })

@@ -38,6 +38,8 @@ pub enum Office {
     /// The secretary or a membership officer. While there is neither, the latest inviter who is still a member, or else
     /// any core member.
     Secretary,
+    /// The inviter of a batch that is still open.
+    Inviter,
 }
 
 impl Role {
@@ -99,25 +101,39 @@ impl Office {
     pub fn is_held_by(self, group: &Group, seat: &SeatView, now: u64) -> bool {
         let holders = self.holders(group, now);
         match holders.is_empty() {
-            true => seat.standing.is_core(),
+            true => self != Self::Inviter && seat.standing.is_core(),
             false => holders.contains(&seat.seat),
         }
     }
 
-    /// Returns the members who hold the office by name. If there are none, every core member holds it.
+    /// Returns the members who hold the office by name. If there are none, every core member is treasurer or secretary.
     pub fn holders(self, group: &Group, now: u64) -> Vec<SeatId> {
         match self {
             Self::Treasurer => group.holders_of(TREASURER_ROLE, now),
             Self::Secretary => {
-                let mut holders = group.holders_of(SECRETARY_ROLE, now);
-                holders.extend(group.holders_of(MEMBERSHIP_ROLE, now));
+                let mut holders = appointed_keepers(group, now);
                 if holders.is_empty() {
                     holders.extend(latest_inviter(group));
                 }
                 holders
             }
+            Self::Inviter => {
+                let batches = group.batches().iter();
+                let open = batches.filter(|batch| group.is_open(batch, now));
+                open.map(|batch| batch.spec.inviter).collect()
+            }
         }
     }
+}
+
+fn appointed_keepers(group: &Group, now: u64) -> Vec<SeatId> {
+    let roles = [SECRETARY_ROLE, MEMBERSHIP_ROLE];
+    roles.map(|role| group.holders_of(role, now)).concat()
+}
+
+/// Whether the inviter of the next batch will keep the register, because no role does.
+pub fn register_passes_to_inviter(group: &Group, now: u64) -> bool {
+    appointed_keepers(group, now).is_empty()
 }
 
 /// Returns who issued the latest list of invitations, unless they have left.

@@ -71,6 +71,12 @@ table! {
 
     // Invitations
     ReadInvitations => OWN_MEMBERS,
+    /// Store a list of people, or propose to cancel a batch.
+    ProposeInvitations => anyone_of(&[Member, Officer]),
+    /// Issue, print and revoke the links of the caller's own batch, and see its addresses.
+    SendInvitations => only(Office::Inviter),
+    /// Read, approve and decline requests to join, and turn their link on or off.
+    ManageJoinRequests => anyone_of(&[Member, Officer]),
 
     // Discussion and meetings
     ReadDiscussion => ALL_MEMBERS,

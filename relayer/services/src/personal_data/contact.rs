@@ -12,6 +12,7 @@ use super::texts;
 use crate::context::Context;
 use crate::database::Database;
 use crate::founding::FOUNDER_LIST;
+use crate::invitations::raise_version;
 use crate::register::Reference;
 
 /// A row of a list of invitations.
@@ -167,6 +168,7 @@ pub(super) async fn erase(
             .bind(i64::from(invitation.place))
             .execute(&mut *db)
             .await?;
+        raise_version(db, group, &invitation.list).await?;
         if let Some(name) = Reference::parse(&invitation.name) {
             texts::delete(db, group, &name.hex()).await?;
         }

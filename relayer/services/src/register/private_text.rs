@@ -78,6 +78,12 @@ impl PrivateText {
         Self { salt, ..self }
     }
 
+    /// Replaces the first digits of the salt. The reference covers them, so the mark can't be lost or forged.
+    pub(crate) fn marked(mut self, prefix: &str) -> Self {
+        self.salt.replace_range(..prefix.len(), prefix);
+        self
+    }
+
     pub fn of_seat(self, seat: u32) -> Self {
         Self { seat, ..self }
     }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use folkmoot_database::Source;
 use folkmoot_journal::{Follower, Model, SqlStore};
 use folkmoot_services::database::{Database, schema};
+use folkmoot_services::invitations::InvitationCache;
 use folkmoot_services::ledger_cache::LedgerCache;
 use folkmoot_services::register::{Privacy, Profile, Readable, Registers};
 use folkmoot_services::{Caller, Context};
@@ -17,6 +18,7 @@ pub struct Site {
     db: Database,
     registers: Registers,
     ledgers: LedgerCache,
+    invitations: InvitationCache,
     follower: Mutex<Follower>,
     groups: BTreeSet<String>,
 }
@@ -38,6 +40,7 @@ impl Site {
             db: Database::open(Source::Memory, &schema()).await.unwrap(),
             registers: Registers::default(),
             ledgers: LedgerCache::default(),
+            invitations: InvitationCache::default(),
             follower: Mutex::new(follower.unwrap()),
             groups: groups.iter().map(ToString::to_string).collect(),
         }
@@ -84,6 +87,7 @@ impl Visit<'_> {
             db: &self.site.db,
             registers: &self.site.registers,
             ledgers: &self.site.ledgers,
+            invitations: &self.site.invitations,
             chain: &self.chain,
             model: &self.model,
             readable: &self.readable,

@@ -26,7 +26,7 @@ privacy-chain-votes = Each member number with its keys, dates and roles, and how
 privacy-chain-money = The amount and time of every payment and of all income
 privacy-chain-others = Whatever the group proposes in a public joint group, the names and rules of its subgroups, its decisions about shared resources, and anything that a program sends without signing in to this site
 privacy-on-site = Kept on this site
-privacy-on-site-about = Discussion, receipts and payees' names are for members. Email addresses are for the secretary and the person who invited you. Without a secretary, whoever sent the latest invitations sees them all, or every voting member once that person has left. Every voting member sees the address in a request to join. Bank details are for the treasurer. Members of this group's member groups, and of groups that it oversees or is overseen by, can read the pages, receipts and payees' names too. Anybody with its link can see the logo.
+privacy-on-site-about = Discussion, receipts and payees' names are for members. Your email address is for the person who invited you, and for whoever keeps the member register. That is the secretary or a membership officer. Without either, it is the member who last invited people, or every voting member if there is no such member. Every voting member sees the address in a request to join. Bank details are for the treasurer. Members of this group's member groups, and of groups that it oversees or is overseen by, can read the pages, receipts and payees' names too. Anybody with its link can see the logo.
 privacy-host = Whoever runs this site can read all of it, and it stays in their backups for a while after it is erased.
 download-register = Download the member register
 download-private-texts = Download the private texts, to verify them
@@ -129,6 +129,18 @@ print-how = Print this page and cut it up, or copy each link into a private mess
 scan-to-join = Scan with your phone's camera to join
 problem-nothing-to-print = This browser has no invitations to print. Go back, and print new ones.
 problem-cannot-send-invitations = Only the inviter can send these invitations, before they end, and only if this site has the list.
+problem-batch-unknown = This group has no invitations with that number.
+problem-invitee-unknown = This person isn't on the list.
+problem-nobody-to-invite = There is nobody to invite. Choose at least one person who isn't a member or invited already.
+problem-revoke-needs-person = Choose the person whose link you want to revoke.
+problem-site-sends-no-mail = This site sends no mail. Print the links instead.
+print-in-parts = This sheet comes in parts. Print each part, and then open the next.
+more-join-requests = { $count ->
+        [one] { $count } more request appears once you have answered these.
+       *[other] { $count } more requests appear once you have answered these.
+    }
+invite-hands-over-register = The group has no secretary, so { $inviter } also takes over the member register, and can download every member's email address.
+list-order-reveals = Some of this group's invitations were numbered in the order of their list, and those numbers are public. Somebody who knows who was invited and can guess that order, such as by name, can tell how those members vote. Secret ballots aren't affected. New lists are shuffled.
 problem-already-joined = This person has already joined.
 invitation-joined = Joined
 invitation-not-sent = Not sent

@@ -26,7 +26,7 @@ privacy-chain-votes = Cada número de miembro con sus claves, fechas y cargos, y
 privacy-chain-money = El importe y el momento de cada pago y de cada ingreso
 privacy-chain-others = Lo que el grupo proponga en un grupo conjunto público, los nombres y las reglas de sus subgrupos, sus decisiones sobre recursos compartidos y todo lo que un programa envíe sin iniciar sesión en este sitio
 privacy-on-site = Guardado en este sitio
-privacy-on-site-about = Los debates, los recibos y los nombres de los beneficiarios son para los miembros. Las direcciones de correo son para la secretaría y para quien te invitó. Sin secretaría, las ve todas quien envió las últimas invitaciones, o todo miembro con voto cuando esa persona se ha ido. Todo miembro con voto ve la dirección de una solicitud de ingreso. Los datos bancarios son para la tesorería. Los miembros de sus grupos miembros, y de los grupos que supervisa o que lo supervisan, también pueden leer las páginas, los recibos y los nombres de los beneficiarios. Cualquiera que tenga su enlace puede ver el logotipo.
+privacy-on-site-about = Los debates, los recibos y los nombres de los beneficiarios son para los miembros. Tu dirección de correo es para quien te invitó y para quien lleva el registro de miembros, es decir, la secretaría o quien se encarga de las admisiones. Si no hay ninguna, lo lleva el último miembro que invitó a gente o, a falta de este, todo miembro con voto. Todo miembro con voto ve la dirección de una solicitud de ingreso. Los datos bancarios son para la tesorería. Los miembros de sus grupos miembros, y de los grupos que supervisa o que lo supervisan, también pueden leer las páginas, los recibos y los nombres de los beneficiarios. Cualquiera que tenga su enlace puede ver el logotipo.
 privacy-host = Quien gestiona este sitio puede leerlo todo, y permanece un tiempo en sus copias de seguridad después de borrarse.
 download-register = Descargar el registro de miembros
 download-private-texts = Descargar los textos privados, para verificarlos
@@ -129,6 +129,18 @@ print-how = Imprime esta página y recórtala, o copia cada enlace en un mensaje
 scan-to-join = Escanea con la cámara del móvil para unirte
 problem-nothing-to-print = Este navegador no tiene invitaciones que imprimir. Vuelve atrás e imprime otras nuevas.
 problem-cannot-send-invitations = Solo quien invita puede enviar estas invitaciones, antes de que caduquen y si este sitio tiene la lista.
+problem-batch-unknown = Este grupo no tiene invitaciones con ese número.
+problem-invitee-unknown = Esta persona no está en la lista.
+problem-nobody-to-invite = No hay nadie a quien invitar. Elige al menos a una persona que no sea miembro ni esté ya invitada.
+problem-revoke-needs-person = Elige a la persona cuyo enlace quieres revocar.
+problem-site-sends-no-mail = Este sitio no envía correo. Imprime los enlaces.
+print-in-parts = Esta hoja se divide en partes. Imprime cada parte y abre después la siguiente.
+more-join-requests = { $count ->
+        [one] Aparecerá { $count } solicitud más cuando hayas respondido a estas.
+       *[other] Aparecerán { $count } solicitudes más cuando hayas respondido a estas.
+    }
+invite-hands-over-register = El grupo no tiene secretaría, así que { $inviter } también se hace cargo del registro de miembros y puede descargar la dirección de correo de cada miembro.
+list-order-reveals = Algunas invitaciones de este grupo se numeraron en el orden de su lista, y esos números son públicos. Quien sepa a quién se invitó y adivine ese orden, por ejemplo el alfabético, puede saber cómo votan esos miembros. No afecta a las votaciones secretas. Las listas nuevas se barajan.
 problem-already-joined = Esta persona ya se ha unido.
 invitation-joined = Se ha unido
 invitation-not-sent = Sin enviar

@@ -88,6 +88,7 @@ pub const WEB_APP: &[Class<&str>] = &[
     (
         &[
             "invitation_keys",
+            "invitation_lists",
             "venture_plans",
             "venture_partners",
             "restores",

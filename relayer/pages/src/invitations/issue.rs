@@ -1,0 +1,116 @@
+//! Prepares the order that mails, prints or revokes links, for the batch's page and for programs.
+
+use folkmoot_services::Error;
+use folkmoot_services::invitations::routes::{LinkAction, LinkRequest};
+use folkmoot_services::invitations::{self, BatchView, Draft, Invitee, Medium, Seed};
+use folkmoot_words::say;
+
+use super::mail::Mailing;
+use crate::error::Refusal;
+use crate::notifications::public_address;
+use crate::request::{Answer, Reply, RequestContext};
+use crate::signing;
+
+/// The cookie with the seed of the links that this browser last asked to print. The server keeps no copy.
+pub(crate) const SEED_COOKIE: &str = "invitation-seed";
+
+pub(super) fn seed(req: &RequestContext) -> Option<Seed> {
+    Seed::from_hex(req.cookie(SEED_COOKIE))
+}
+
+/// The people whose links are to change.
+pub(crate) struct Selection {
+    pub(crate) action: LinkAction,
+    pub(crate) people: Vec<Invitee>,
+    /// A new address for the only person.
+    corrected_email: Option<String>,
+}
+
+impl Selection {
+    pub(crate) async fn new(
+        req: &RequestContext,
+        view: &BatchView<'_>,
+        request: &LinkRequest,
+    ) -> Result<Self, Refusal> {
+        let people = invitations::choose(view, request.action, request.place).await?;
+        let mut corrected_email = None;
+        if request.action == LinkAction::Mail {
+            if req.site.settings.mail.is_none() {
+                return Err(Refusal::conflict("site-sends-no-mail"));
+            }
+            if let (Some(_), [invitee]) = (request.place, people.as_slice()) {
+                let typed = request.email.as_ref().unwrap_or(&invitee.email);
+                let email = public_address(typed.trim());
+                let email = email.ok_or_else(|| Refusal::conflict("mail-rejected"))?;
+                corrected_email = Some(email.to_string()).filter(|email| *email != invitee.email);
+            }
+        }
+        Ok(Self {
+            action: request.action,
+            people,
+            corrected_email,
+        })
+    }
+
+    pub(super) async fn posted(
+        req: &RequestContext,
+        view: &BatchView<'_>,
+    ) -> Result<Self, Refusal> {
+        view.require_inviter()?;
+        let mut actions = LinkAction::ALL.into_iter();
+        let action = actions.find(|action| action.as_str() == req.form_value("button"));
+        let request = LinkRequest {
+            action: action.ok_or_else(|| Error::invalid("refused"))?,
+            place: req.form_value("place").parse().ok(),
+            email: Some(req.form_value("email").to_owned()),
+            dry_run: false,
+        };
+        Self::new(req, view, &request).await
+    }
+
+    /// Stores the new keys. Links that are to be mailed are sent once the chain has their root.
+    pub(crate) async fn draft(
+        self,
+        req: &RequestContext,
+        view: &BatchView<'_>,
+        printing: Medium,
+    ) -> Result<Draft, Refusal> {
+        let medium = match self.action {
+            LinkAction::Mail => Some(Medium::Mail),
+            LinkAction::Print => Some(printing),
+            LinkAction::Revoke => None,
+        };
+        let draft = invitations::issue(view, self.people, medium).await?;
+        if medium == Some(Medium::Mail) {
+            let mailing = Mailing::new(req, view, &draft, self.corrected_email);
+            mailing.send_once_issued(&req.site, view, draft.root.clone());
+        }
+        Ok(draft)
+    }
+}
+
+/// Handles the form on a batch's page, and redirects to the page for signing.
+pub(super) async fn from_form(req: &RequestContext, view: &BatchView<'_>) -> Reply {
+    let selection = Selection::posted(req, view).await?;
+    let wallet = req.wallet.as_ref().ok_or_else(Refusal::members_only)?;
+    let action = selection.action;
+    let whom = match selection.people.as_slice() {
+        [] => return Ok(Answer::redirect(req.uri.path())),
+        [invitee] if !req.form_value("place").is_empty() => {
+            let name = req.resolver().shown(&invitee.name);
+            ("name", req.words.foreign(&name))
+        }
+        people => {
+            let count = say!(req.words, "count-people", count = people.len());
+            ("invitees", count)
+        }
+    };
+    let Draft { message, seed, .. } = selection.draft(req, view, Medium::Sheet).await?;
+    let how = action.as_str();
+    let name = format!("act-{how}-invitations");
+    let mut answer = signing::order(req, view.group, wallet, message, name, vec![whom]).await?;
+    if let (LinkAction::Print, Answer::Redirect(_, cookies)) = (action, &mut answer) {
+        cookies.push((SEED_COOKIE, seed.to_hex()));
+    }
+    Ok(answer)
+}

@@ -1,0 +1,259 @@
+//! Shows a member who on a batch's list has joined, and whose link works.
+
+use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
+
+use folkmoot_api::action::Action;
+use folkmoot_api::invitation::Batch;
+use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+
+use super::invitee::{Invitee, Outcome, raise_version};
+use super::keys::Seed;
+use super::roster::{Delivery, Entry, Progress};
+use super::routes::{BatchCounts, BatchSummary, InvitationStatus, InvitedPerson, PeopleQuery};
+use crate::context::Context;
+use crate::error::Error;
+use crate::paging::{PageQuery, PageRequest, Paged};
+use crate::permissions::Operation;
+use crate::query::{Query, simplified};
+
+/// A batch that the caller may read, with the state of its links.
+pub struct BatchView<'a> {
+    pub(super) cx: Context<'a>,
+    pub group: &'a Group,
+    pub batch: &'a Batch,
+    pub is_open: bool,
+    /// Whether the caller may send the links, and see the addresses.
+    pub may_send: bool,
+    pub(super) progress: Arc<Progress>,
+}
+
+/// Returns a page of a group's batches, oldest first.
+pub fn batches(
+    cx: Context<'_>,
+    group: &Group,
+    query: &PageQuery,
+) -> Result<Paged<BatchSummary>, Error> {
+    cx.require(group, Operation::ReadInvitations)?;
+    let page = PageRequest::<u32>::new(query)?;
+    let all = group.batches().iter();
+    let rest = all.filter(|batch| Some(batch.batch) > page.after);
+    let found = page.take(rest, |batch| batch.batch);
+    Ok(found.map(|batch| summary(batch, group.is_open(batch, cx.now()))))
+}
+
+const fn summary(batch: &Batch, is_open: bool) -> BatchSummary {
+    BatchSummary {
+        batch: batch.batch,
+        inviter: batch.spec.inviter,
+        count: batch.spec.count,
+        joined: batch.claimed,
+        voting: batch.spec.voting,
+        until: batch.until,
+        is_open,
+    }
+}
+
+fn find(group: &Group, number: u32) -> Result<&Batch, Error> {
+    let found = group.batches().iter().find(|batch| batch.batch == number);
+    found.ok_or_else(|| Error::missing("batch-unknown"))
+}
+
+/// Returns the proposal to end a batch's unused invitations.
+pub fn cancel(cx: Context<'_>, group: &Group, number: u32) -> Result<ExecuteMsg, Error> {
+    cx.require(group, Operation::ProposeInvitations)?;
+    let batch = find(group, number)?.batch;
+    let proposal = ProposalSpec {
+        title: say!(cx.words, "propose-cancel-invitations"),
+        text: Text::None,
+        actions: vec![Action::CancelInvitations { batch }],
+        parties: Vec::new(),
+    };
+    Ok(ExecuteMsg::Propose { proposal })
+}
+
+impl<'a> BatchView<'a> {
+    pub async fn load(cx: Context<'a>, group: &'a Group, number: u32) -> Result<Self, Error> {
+        cx.require(group, Operation::ReadInvitations)?;
+        let batch = find(group, number)?;
+        let on_chain = cx.chain.groups.get(group.address());
+        let on_chain = on_chain.ok_or_else(Error::try_later)?;
+        let resolver = cx.resolver();
+        let sort_key = |invitee: &Invitee| simplified(&resolver.shown(&invitee.name));
+        let progress = cx.invitations.progress(cx.db, on_chain, batch, sort_key);
+        let mut view = Self {
+            cx,
+            group,
+            batch,
+            is_open: group.is_open(batch, cx.now()),
+            may_send: false,
+            progress: progress.await?,
+        };
+        view.may_send = view.require_inviter().is_ok();
+        Ok(view)
+    }
+
+    /// Refuses anybody but the inviter of an open batch whose list this site has.
+    pub fn require_inviter(&self) -> Result<(), Error> {
+        self.cx.require(self.group, Operation::SendInvitations)?;
+        let is_inviter = self.cx.member_of(self.group)?.seat == self.batch.spec.inviter;
+        match is_inviter && self.is_open && !self.progress.roster.entries.is_empty() {
+            true => Ok(()),
+            false => Err(Error::forbidden("cannot-send-invitations")),
+        }
+    }
+
+    pub const fn summary(&self) -> BatchSummary {
+        summary(self.batch, self.is_open)
+    }
+
+    pub fn counts(&self) -> BatchCounts {
+        let mut counts = BatchCounts::default();
+        for (entry, count) in &self.progress.unclaimed {
+            let status = entry.link.status(self.is_open, self.cx.now());
+            if status.needs_link() {
+                counts.need_link += count;
+                counts.need_link_with_email += if entry.has_email { *count } else { 0 };
+            }
+            match status {
+                InvitationStatus::NotSent | InvitationStatus::Failed => counts.undelivered += count,
+                InvitationStatus::Sending => counts.sending += count,
+                _ => {}
+            }
+        }
+        counts
+    }
+
+    /// Returns the entry of somebody who hasn't joined.
+    pub(super) fn unclaimed(&self, place: u32) -> Option<Entry> {
+        let entry = self.progress.roster.entries.get(&place).copied();
+        entry.filter(|_| !self.progress.claims.contains_key(&place))
+    }
+
+    pub(super) fn status(&self, place: u32) -> InvitationStatus {
+        self.unclaimed(place)
+            .map_or(InvitationStatus::Joined, |entry| {
+                entry.link.status(self.is_open, self.cx.now())
+            })
+    }
+
+    /// Returns the places of the people whose names match a search, by name. The inviter can also give a whole address.
+    pub async fn search(&self, typed: &str) -> Result<Vec<u32>, Error> {
+        let mut places = self.progress.roster.by_name.clone();
+        let query = Query::new(typed);
+        if query.is_empty() {
+            return Ok(places);
+        }
+        let list = self.batch.spec.list.to_hex();
+        let resolver = self.cx.resolver();
+        let address = typed.trim().to_lowercase();
+        let mut invitees = Invitee::of_list(self.cx.db, self.group.address(), &list).await?;
+        invitees.retain(|invitee| {
+            query.matches(&[&resolver.shown(&invitee.name)])
+                || self.may_send && invitee.email.to_lowercase() == address
+        });
+        let found: HashSet<u32> = invitees.iter().map(|invitee| invitee.place).collect();
+        places.retain(|place| found.contains(place));
+        Ok(places)
+    }
+
+    /// Returns the rows at some places, in the same order.
+    pub(super) async fn invitees(&self, places: &[u32]) -> Result<Vec<Invitee>, Error> {
+        let list = self.batch.spec.list.to_hex();
+        let rows = Invitee::at_places(self.cx.db, self.group.address(), &list, places).await?;
+        let mut rows: HashMap<_, _> = rows.into_iter().map(|row| (row.place, row)).collect();
+        Ok(Vec::from_iter(
+            places.iter().filter_map(|place| rows.remove(place)),
+        ))
+    }
+
+    /// Returns the people at some places, in the same order.
+    pub async fn people(&self, places: &[u32]) -> Result<Vec<InvitedPerson>, Error> {
+        let invitees = self.invitees(places).await?;
+        let resolver = self.cx.resolver();
+        let person = |invitee: Invitee| InvitedPerson {
+            place: invitee.place,
+            name: resolver.shown(&invitee.name),
+            status: self.status(invitee.place),
+            seat: self.progress.claims.get(&invitee.place).copied(),
+            email: self.may_send.then_some(invitee.email),
+        };
+        Ok(invitees.into_iter().map(person).collect())
+    }
+
+    pub async fn page_of_people(&self, query: PeopleQuery) -> Result<Paged<InvitedPerson>, Error> {
+        let page = PageRequest::<u32>::new(&PageQuery {
+            cursor: query.cursor,
+            limit: query.limit,
+        })?;
+        let places = self.search(&query.search.unwrap_or_default()).await?;
+        let mut rest = places.into_iter();
+        if let Some(after) = page.after
+            && !rest.any(|place| place == after)
+        {
+            let detail =
+                format!("cursor must be the `next` of an earlier page, but is \"{after}\"");
+            return Err(Error::invalid("malformed").because(detail));
+        }
+        let Paged { items, next } = page.take(rest, |place| *place);
+        let items = self.people(&items).await?;
+        Ok(Paged { items, next })
+    }
+
+    /// Returns how many unused links the inviter can print from a seed, and how many of those they haven't opened.
+    pub fn count_printable(&self, seed: &Seed) -> (usize, usize) {
+        let sheet = seed.sheet();
+        let mut printable = 0;
+        let mut unopened = 0;
+        for (entry, count) in &self.progress.unclaimed {
+            if let Some((_, delivery)) = entry.link.on_sheet(sheet).filter(|_| self.may_send) {
+                printable += count;
+                unopened += count * usize::from(delivery == Delivery::AwaitsPrinting);
+            }
+        }
+        (printable, unopened)
+    }
+
+    /// Returns the places of the unused links that come from a seed, by name.
+    pub fn sheet(&self, seed: &Seed) -> Result<Vec<u32>, Error> {
+        self.require_inviter()?;
+        let sheet = seed.sheet();
+        let mut places = self.progress.roster.by_name.clone();
+        places.retain(|place| self.on_sheet(*place, sheet).is_some());
+        Ok(places)
+    }
+
+    fn on_sheet(&self, place: u32, sheet: u64) -> Option<(u64, Delivery)> {
+        self.unclaimed(place)?.link.on_sheet(sheet)
+    }
+
+    /// Returns one part of a [sheet](Self::sheet): each person, and when their link expires. It records that the inviter
+    /// has seen those links, because the site can't know whether they reached a printer.
+    pub async fn print(&self, seed: &Seed, places: &[u32]) -> Result<Vec<(Invitee, u64)>, Error> {
+        self.require_inviter()?;
+        let sheet = seed.sheet();
+        let mut slips = Vec::new();
+        let mut unopened = Vec::new();
+        for invitee in self.invitees(places).await? {
+            let Some((expires, delivery)) = self.on_sheet(invitee.place, sheet) else {
+                continue;
+            };
+            if delivery == Delivery::AwaitsPrinting {
+                unopened.push((invitee.clone(), seed.public_key(invitee.place)));
+            }
+            slips.push((invitee, expires.min(self.batch.until)));
+        }
+        if !unopened.is_empty() {
+            let mut transaction = self.cx.db.begin_write().await?;
+            let db = transaction.connection();
+            for (invitee, key) in &unopened {
+                invitee.store_outcome(db, key, Outcome::Printed).await?;
+            }
+            raise_version(db, self.group.address(), &self.batch.spec.list.to_hex()).await?;
+            transaction.commit().await?;
+        }
+        Ok(slips)
+    }
+}

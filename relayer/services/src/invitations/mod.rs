@@ -1,0 +1,32 @@
+//! Invitations, from a list of people to a member with a passkey. `docs/concepts/invitations.md` says whom they trust.
+//!
+//! A member [proposes a list](propose_list), and the group approves a batch that names its hash. The inviter then
+//! [issues](issue) new keys and signs their root. Once the chain has that root, the secrets are mailed or printed, and
+//! forgotten.
+
+mod batch;
+mod cache;
+mod claim;
+mod invitee;
+mod issuing;
+mod keys;
+mod lists;
+mod members;
+pub mod requests;
+mod retention;
+mod roster;
+pub mod routes;
+
+pub use batch::{BatchView, batches, cancel};
+pub use cache::InvitationCache;
+pub use claim::{Opened, Usability, open};
+pub(crate) use invitee::raise_version;
+pub use invitee::{Invitee, Outcome, record_delivery};
+pub use issuing::{Draft, Medium, choose, issue};
+pub use keys::Seed;
+pub use lists::{
+    ProposedList, hands_over_register, is_membership_officer, leave_out_invited,
+    order_may_reveal_names, own_list, propose_list,
+};
+pub use retention::forget_unclaimed;
+pub use roster::SIGNING_TIMEOUT;

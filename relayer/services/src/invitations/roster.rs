@@ -1,0 +1,174 @@
+//! The state of every link in a batch, without names or addresses.
+
+use std::collections::{BTreeMap, HashMap};
+use std::sync::Arc;
+use std::time::Duration;
+
+use cosmwasm_std::HexBinary;
+use folkmoot_rules::SeatId;
+
+use super::invitee::{Invitee, Outcome};
+use super::keys::{LINK_LIFETIME, Leaf, Leaves};
+use super::routes::InvitationStatus;
+
+/// How long the secrets of links that are to be mailed are held in memory for the inviter to sign.
+pub const SIGNING_TIMEOUT: Duration = Duration::from_secs(60 * 60);
+
+/// The seat that each claimed place has created.
+pub(super) type Claims = BTreeMap<u32, SeatId>;
+
+/// The links of one sending are equal until their delivery differs, so a batch has few distinct values.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) enum Link {
+    Missing,
+    Revoked,
+    Issued {
+        expires: u64,
+        delivery: Delivery,
+        sheet: Option<u64>,
+    },
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) enum Delivery {
+    AwaitsPrinting,
+    Printed,
+    AwaitsMailing,
+    Sent,
+    Failed,
+}
+
+impl Link {
+    fn of(invitee: &Invitee, leaves: &Leaves) -> Self {
+        match leaves.0.get(&invitee.place) {
+            None => Self::Missing,
+            Some(Leaf::Revoked) => Self::Revoked,
+            Some(Leaf::Issued {
+                key,
+                expires,
+                is_printed,
+                awaits_printing,
+                sheet,
+            }) => Self::Issued {
+                expires: *expires,
+                sheet: *sheet,
+                delivery: match invitee.outcome_of(key) {
+                    Some(Outcome::Sent) => Delivery::Sent,
+                    Some(Outcome::Failed) => Delivery::Failed,
+                    Some(Outcome::Printed) => Delivery::Printed,
+                    None if *awaits_printing => Delivery::AwaitsPrinting,
+                    None if *is_printed => Delivery::Printed,
+                    None => Delivery::AwaitsMailing,
+                },
+            },
+        }
+    }
+
+    /// Returns the status of somebody who has this link, and hasn't joined.
+    pub(super) fn status(self, is_batch_open: bool, now: u64) -> InvitationStatus {
+        match self {
+            Self::Revoked => InvitationStatus::Revoked,
+            _ if !is_batch_open => InvitationStatus::Expired,
+            Self::Missing => InvitationStatus::NotSent,
+            Self::Issued {
+                expires, delivery, ..
+            } => match delivery {
+                Delivery::AwaitsPrinting => InvitationStatus::NotSent,
+                _ if expires <= now => InvitationStatus::Expired,
+                Delivery::Printed => InvitationStatus::Printed,
+                Delivery::Sent => InvitationStatus::Sent,
+                Delivery::Failed => InvitationStatus::Failed,
+                Delivery::AwaitsMailing if was_just_issued(expires, now) => {
+                    InvitationStatus::Sending
+                }
+                Delivery::AwaitsMailing => InvitationStatus::NotSent,
+            },
+        }
+    }
+
+    /// Returns the link's expiry and delivery, if it is on this sheet.
+    pub(super) fn on_sheet(self, wanted: u64) -> Option<(u64, Delivery)> {
+        match self {
+            Self::Issued {
+                expires,
+                delivery,
+                sheet,
+            } if sheet == Some(wanted) => Some((expires, delivery)),
+            _ => None,
+        }
+    }
+}
+
+fn was_just_issued(expires: u64, now: u64) -> bool {
+    now + LINK_LIFETIME.0 < expires + SIGNING_TIMEOUT.as_secs()
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) struct Entry {
+    pub(super) link: Link,
+    pub(super) has_email: bool,
+}
+
+/// Everything that a roster depends on.
+#[derive(PartialEq, Eq)]
+pub(super) struct Stamp {
+    pub(super) list: HexBinary,
+    pub(super) version: i64,
+    pub(super) root: HexBinary,
+    pub(super) is_root_valid: bool,
+}
+
+pub(super) struct Roster {
+    pub(super) stamp: Stamp,
+    /// The places, in the order of their people's names.
+    pub(super) by_name: Vec<u32>,
+    pub(super) entries: BTreeMap<u32, Entry>,
+}
+
+impl Roster {
+    pub(super) fn new(
+        stamp: Stamp,
+        mut invitees: Vec<Invitee>,
+        leaves: &Leaves,
+        sort_key: impl FnMut(&Invitee) -> String,
+    ) -> Self {
+        let entry = |invitee: &Invitee| {
+            let entry = Entry {
+                link: Link::of(invitee, leaves),
+                has_email: !invitee.email.is_empty(),
+            };
+            (invitee.place, entry)
+        };
+        let entries = invitees.iter().map(entry).collect();
+        invitees.sort_by_cached_key(sort_key);
+        Self {
+            stamp,
+            by_name: invitees.iter().map(|invitee| invitee.place).collect(),
+            entries,
+        }
+    }
+}
+
+/// A roster, and who on it has joined.
+pub(super) struct Progress {
+    pub(super) roster: Arc<Roster>,
+    pub(super) claims: Arc<Claims>,
+    /// How many of the people who haven't joined have each entry.
+    pub(super) unclaimed: HashMap<Entry, usize>,
+}
+
+impl Progress {
+    pub(super) fn new(roster: Arc<Roster>, claims: Arc<Claims>) -> Self {
+        let mut unclaimed = HashMap::new();
+        for (place, entry) in &roster.entries {
+            if !claims.contains_key(place) {
+                *unclaimed.entry(*entry).or_default() += 1;
+            }
+        }
+        Self {
+            roster,
+            claims,
+            unclaimed,
+        }
+    }
+}

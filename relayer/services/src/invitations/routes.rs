@@ -1,0 +1,323 @@
+//! The REST routes for invitations and requests to join, with their bodies.
+
+use cosmwasm_std::HexBinary;
+use folkmoot_api::invitation::BatchSpec;
+use folkmoot_api::msg::Standing;
+use folkmoot_protocol::site_api::paging::{PageQuery, Paged};
+use folkmoot_protocol::site_api::{Done, Route};
+use folkmoot_rules::SeatId;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::preflight::routes::PreparedAct;
+
+pub const PROPOSE_LIST: Route<PeopleToInvite, PreparedList> = Route::post(
+    "/api/v1/groups/{group}/invitation-lists",
+    "proposeInvitations",
+    "Store a list of people, and prepare its approval",
+)
+.large();
+
+pub const BATCHES: Route<PageQuery, Paged<BatchSummary>> = Route::get(
+    "/api/v1/groups/{group}/invitations",
+    "listInvitationBatches",
+    "List the batches of invitations, oldest first",
+);
+
+pub const BATCH: Route<(), BatchDetails> = Route::get(
+    "/api/v1/groups/{group}/invitations/{id}",
+    "invitationBatch",
+    "Count the people in a batch who need a link",
+);
+
+pub const PEOPLE: Route<PeopleQuery, Paged<InvitedPerson>> = Route::get(
+    "/api/v1/groups/{group}/invitations/{id}/people",
+    "listInvitedPeople",
+    "List the people in a batch, by name",
+);
+
+pub const ISSUE: Route<LinkRequest, PreparedLinks> = Route::post(
+    "/api/v1/groups/{group}/invitations/{id}/links",
+    "issueInvitationLinks",
+    "As the inviter, prepare to mail, print or revoke links",
+)
+.session_only();
+
+pub const CANCEL: Route<Done, PreparedAct> = Route::post(
+    "/api/v1/groups/{group}/invitations/{id}/cancel",
+    "cancelInvitations",
+    "Prepare a proposal to cancel a batch's unused invitations",
+);
+
+pub const CLAIM: Route<LinkSignature, Done> = Route::post(
+    "/api/v1/join/{token}",
+    "claimInvitation",
+    "Join a group with an invitation, as the signed-in key",
+)
+.session_only();
+
+pub const REQUESTS: Route<PageQuery, Paged<JoinRequest>> = Route::get(
+    "/api/v1/groups/{group}/join-requests",
+    "listJoinRequests",
+    "List the requests to join that are waiting, oldest first",
+);
+
+pub const APPROVE: Route<JoinRequestIds, PreparedList> = Route::post(
+    "/api/v1/groups/{group}/join-requests/approve",
+    "approveJoinRequests",
+    "Store a list of people who asked to join, and prepare its approval",
+);
+
+pub const DECLINE: Route<JoinRequestIds, Done> = Route::post(
+    "/api/v1/groups/{group}/join-requests/decline",
+    "declineJoinRequests",
+    "Delete requests to join",
+)
+.session_only();
+
+pub const REQUEST_LINK: Route<(), JoinRequestLink> = Route::get(
+    "/api/v1/groups/{group}/join-requests/link",
+    "joinRequestLink",
+    "Get the link with which anybody can ask to join",
+);
+
+pub const SWITCH_REQUEST_LINK: Route<JoinRequestSwitch, JoinRequestLink> = Route::post(
+    "/api/v1/groups/{group}/join-requests/switch-link",
+    "switchJoinRequestLink",
+    "Turn the link for asking to join on or off",
+);
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PeopleToInvite {
+    /// From 1 to 10,000. The site gives them their places in a secret random order.
+    pub people: Vec<PersonToInvite>,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PersonToInvite {
+    pub name: String,
+    /// Without an address, the person's link must be printed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    #[serde(default)]
+    pub standing: Standing,
+}
+
+/// A stored list. The site deletes it after two days, unless its action has been signed.
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct PreparedList {
+    /// Leaves out the people who are members or invited already.
+    pub spec: BatchSpec,
+    /// If false, each name goes on the chain when that person joins.
+    pub hides_names: bool,
+    /// Whether the approval makes you the keeper of the register, who can download every member's email address.
+    pub hands_over_register: bool,
+    /// A membership officer's approval, or anybody else's proposal.
+    pub prepared: PreparedAct,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct BatchSummary {
+    /// The batch's number in its group, counted from 1.
+    pub batch: u32,
+    pub inviter: SeatId,
+    /// How many people can join.
+    pub count: u32,
+    pub joined: u32,
+    /// Whether they can join with a vote.
+    pub voting: bool,
+    /// When the batch ends, in Unix seconds.
+    pub until: u64,
+    /// Whether its links can still be issued and used.
+    pub is_open: bool,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct BatchDetails {
+    pub summary: BatchSummary,
+    pub counts: BatchCounts,
+    /// Whether you can issue the links.
+    pub may_send: bool,
+    /// Whether the site has a mail server.
+    pub can_mail: bool,
+    /// Whether any of this private group's lists was made before places were shuffled. A stranger who can guess that
+    /// list's order can then tell who is who on the chain.
+    pub order_may_reveal_names: bool,
+}
+
+/// Numbers of people who haven't joined. They are 0 if the site doesn't have the list.
+#[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]
+pub struct BatchCounts {
+    /// People whose status is `not-sent`, `failed` or `expired`.
+    pub need_link: usize,
+    /// How many of them have an email address.
+    pub need_link_with_email: usize,
+    /// People whose status is `not-sent` or `failed`.
+    pub undelivered: usize,
+    /// People whose mail is on its way.
+    pub sending: usize,
+}
+
+#[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PeopleQuery {
+    /// Words that a name must contain. The inviter can also give a whole email address.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub search: Option<String>,
+    /// The previous page's `next`. Omit it for the first page.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cursor: Option<String>,
+    /// The most results to return. The default is 50.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(range(min = 1, max = 200))]
+    pub limit: Option<u32>,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct InvitedPerson {
+    /// The index of the person's invitation in the batch. It becomes public when they join.
+    pub place: u32,
+    pub name: String,
+    /// Only the inviter of an open batch gets it. It is empty if the person has none.
+    pub email: Option<String>,
+    pub status: InvitationStatus,
+    /// The member number of a person who has joined.
+    pub seat: Option<SeatId>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+pub enum InvitationStatus {
+    Joined,
+    NotSent,
+    Sending,
+    Sent,
+    Printed,
+    Failed,
+    Expired,
+    Revoked,
+}
+
+impl InvitationStatus {
+    /// Whether the person has no link that works, and their invitation wasn't revoked.
+    pub const fn needs_link(self) -> bool {
+        matches!(self, Self::NotSent | Self::Failed | Self::Expired)
+    }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+pub enum LinkAction {
+    /// The site mails new links once you have signed, if that is within an hour.
+    Mail,
+    /// The response has new links, which work once you have signed.
+    Print,
+    /// One person's link stops working once you have signed.
+    Revoke,
+}
+
+impl LinkAction {
+    pub const ALL: [Self; 3] = [Self::Mail, Self::Print, Self::Revoke];
+
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Mail => "mail",
+            Self::Print => "print",
+            Self::Revoke => "revoke",
+        }
+    }
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct LinkRequest {
+    pub action: LinkAction,
+    /// One person, whose old link stops working. The default is everybody who needs a link.
+    #[serde(default)]
+    pub place: Option<u32>,
+    /// A corrected address to mail that one person at.
+    #[serde(default)]
+    pub email: Option<String>,
+    /// Only count the people.
+    #[serde(default)]
+    pub dry_run: bool,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct PreparedLinks {
+    /// How many people the change affects.
+    pub count: usize,
+    /// Null in a dry run, and if nobody needs a link.
+    pub prepared: Option<PreparedAct>,
+    /// Empty unless you asked to print. The site keeps no copy.
+    pub links: Vec<PersonalLink>,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct PersonalLink {
+    pub name: String,
+    pub email: String,
+    /// Contains the invitation's secret.
+    pub link: String,
+    /// In Unix seconds.
+    pub expires: u64,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct LinkSignature {
+    /// The signature of the claim's text, by the key in the link's fragment.
+    pub signature: HexBinary,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct JoinRequest {
+    pub id: String,
+    pub name: String,
+    pub email: String,
+    /// In Unix seconds.
+    pub asked_at: u64,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct JoinRequestIds {
+    /// A request that is no longer waiting is skipped.
+    pub ids: Vec<String>,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct JoinRequestLink {
+    /// Null while the link is turned off.
+    pub link: Option<String>,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct JoinRequestSwitch {
+    /// A link that is turned on again is a new one.
+    pub is_on: bool,
+}
+
+impl From<PersonalLink> for folkmoot_protocol::site::InvitationLink {
+    fn from(link: PersonalLink) -> Self {
+        Self {
+            name: link.name,
+            email: link.email,
+            link: link.link,
+            expires: link.expires,
+        }
+    }
+}
+
+impl From<JoinRequest> for folkmoot_protocol::site::Applicant {
+    fn from(request: JoinRequest) -> Self {
+        Self {
+            id: request.id,
+            name: request.name,
+            email: request.email,
+        }
+    }
+}

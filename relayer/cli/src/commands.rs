@@ -25,7 +25,7 @@ mod execute;
 mod first_bylaws;
 mod group;
 mod inbox;
-mod invitation;
+pub(crate) mod invitation;
 mod join;
 mod journal;
 mod keys;

@@ -7,6 +7,8 @@ mod pages;
 
 pub(crate) mod register;
 
+pub(crate) mod invitations;
+
 use crate::error::CliError;
 use crate::output::{Output, Report};
 

@@ -7,6 +7,7 @@ mod list;
 mod people;
 mod published;
 mod requests;
+pub(crate) mod sending;
 mod status;
 
 use std::path::{Path, PathBuf};
@@ -31,10 +32,12 @@ use crate::commands::propose;
 use crate::names::NameCache;
 use crate::output::Report;
 use crate::signing::web_app::{OnSite, WebApp};
-use crate::{CliError, Output, display, parse};
+use crate::{CliError, Output, display, input, parse};
 
 pub use self::hosted::mail_first_batch;
 pub use self::list::InvitationList;
+
+const ORDER_IS_PUBLIC: &str = "This list wasn't shuffled. Anybody who can guess the order of its rows can tell from the chain which member is who.";
 
 /// Invite people from a spreadsheet, manage their links, or join with one
 #[derive(Args, Debug)]
@@ -222,6 +225,9 @@ pub async fn run(args: InvitationArgs, output: &mut Output) -> Result<(), CliErr
         Command::Revoke { list, people } => issue::run(list, Change::Revoke(people), output).await,
         Command::Status { folder, chain } => {
             let list = InvitationList::open(&folder)?;
+            if list.reveals_order() {
+                input::warn(&folder, ORDER_IS_PUBLIC);
+            }
             let client = Client::connect(&chain.node).await?;
             output.print(&BatchState::read(&client, &list, false).await?.report(&list))
         }

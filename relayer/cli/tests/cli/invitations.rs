@@ -256,3 +256,31 @@ fn bad_lists_and_links_are_refused() {
         &["--from"],
     );
 }
+
+#[test]
+fn places_are_shuffled_but_people_keep_their_rows() {
+    let club = Club::new();
+    let rows = (1..=40).map(|row| format!("Person {row},p{row}@example.org\n"));
+    club.write("people.csv", &rows.collect::<String>());
+    let group = club.create(&[]);
+    club.run(&format!("invitation create {group} people.csv"))
+        .text();
+    club.pass_first_proposal(&group);
+    let links: [String; 40] = club.links("issue", "");
+    let unmoved = links.iter().enumerate().filter(|(row, link)| {
+        let published: Value = serde_json::from_str(&club.read(&public_file(link))).unwrap();
+        published["invitation"]["index"] == json!(row)
+    });
+    assert!(unmoved.count() < 15);
+    club.on_list("revoke", "7").text();
+    let status = club.on_list("status", "");
+    assert!(!status.stderr.contains("shuffled"));
+    assert_has(&status.text(), &["7. Person 7 <p7@example.org>: revoked"]);
+
+    let mut earlier: Value = serde_json::from_str(&club.read(LIST)).unwrap();
+    for invitee in earlier["invitees"].as_array_mut().unwrap() {
+        invitee.as_object_mut().unwrap().remove("row");
+    }
+    club.write(LIST, &earlier.to_string());
+    assert_has(&club.on_list("status", "").stderr, &["wasn't shuffled"]);
+}

@@ -6,23 +6,32 @@ use clap::Args;
 use cosmwasm_std::HexBinary;
 use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::msg::ExecuteMsg;
-use folkmoot_protocol::site::{DraftInvitations, InvitationLink, StoredList, Unclaimed};
-use folkmoot_words::csv;
+use folkmoot_protocol::site::{DraftInvitations, InvitationLink, StoredList, UnclaimedInvitee};
+use folkmoot_protocol::site_api::paging::MAX_PAGE_SIZE;
+use folkmoot_services::invitations::routes::{
+    self, InvitedPerson, LinkAction, LinkRequest, LinkSignature, PeopleQuery, PeopleToInvite,
+    PersonToInvite, PreparedList,
+};
 use serde::Serialize;
 
 use super::create::{Created, ask_for_approval};
 use super::issue::print_links;
 use super::people::read_people;
+use super::sending::{check_mail, only_match};
 use crate::args::ActingArgs;
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
 use crate::chain::transaction::Transaction;
-use crate::output::Report;
-use crate::signing::web_app::{SignInArgs, WebApp, read_json};
+use crate::compat::invitations as former;
+use crate::output::{Report, print_stderr, warn};
+use crate::signing::web_app::{SignInArgs, WebApp};
 use crate::{CliError, Output, display, input, parse};
 
 pub const NAMES_ARE_PUBLIC: &str =
     "This group is public, so each name goes on the chain permanently when that person joins.";
+
+const HANDS_OVER_REGISTER: &str =
+    "The group has no secretary, so this also makes you the keeper of its member register.";
 
 /// As the inviter, have the site email a link to each person in a batch who needs one
 #[derive(Args, Debug)]
@@ -59,12 +68,27 @@ struct Issued {
     verb: &'static str,
 }
 
-pub fn page(group: &str) -> String {
-    format!("/groups/{group}/invitations?format=json")
+/// Warns if the approval hands over the register. The command builds its own message, so the site's is dropped.
+pub fn stored(list: PreparedList) -> StoredList {
+    if list.hands_over_register {
+        print_stderr(&format!("{}{HANDS_OVER_REGISTER}", warn("warning: ")));
+    }
+    StoredList {
+        spec: list.spec,
+        hides_names: list.hides_names,
+    }
+}
+
+async fn store(app: &WebApp, group: &str, list: &PeopleToInvite) -> Result<StoredList, CliError> {
+    match (app.call_if_supported(&routes::PROPOSE_LIST, &[group], list)).await? {
+        Some(prepared) => Ok(stored(prepared)),
+        None => former::upload(app, group, list).await,
+    }
 }
 
 pub async fn upload(group: &str, file: &Path, sign: &ActingArgs) -> Result<Created, CliError> {
-    let (people, session) = (read_people(file)?, Session::acting(sign).await?);
+    let people = read_people(file)?;
+    let session = Session::acting(sign).await?;
     let reader = Reader::new(&session.client, group);
     let own = reader.require_seat(&session.address).await?;
     let mut spec = BatchSpec {
@@ -74,19 +98,16 @@ pub async fn upload(group: &str, file: &Path, sign: &ActingArgs) -> Result<Creat
         list: HexBinary::from([0_u8; 32]),
     };
     if !session.dry_run {
-        let rows = people
-            .into_iter()
-            .map(|one| [one.name, one.email, one.standing.as_str().to_owned()]);
-        let list = csv(["name", "email", "standing"], rows);
-        let fields = [
-            ("form", "invite"),
-            ("members", list.trim_start_matches('\u{feff}')),
-        ];
-        let page = page(group);
-        let stored: StoredList = WebApp::with(&SignInArgs::from(sign), async |app| {
-            read_json(app.post(&page, &fields, None).await?).await
-        })
-        .await?;
+        let people = people.into_iter().map(|person| PersonToInvite {
+            name: person.name,
+            email: Some(person.email),
+            standing: person.standing,
+        });
+        let list = PeopleToInvite {
+            people: people.collect(),
+        };
+        let work = async |app: &WebApp| store(app, group, &list).await;
+        let stored = WebApp::with(&SignInArgs::from(sign), work).await?;
         if !stored.hides_names {
             input::warn(file, NAMES_ARE_PUBLIC);
         }
@@ -126,13 +147,13 @@ pub async fn mail_first_batch(group: &str, sign: ActingArgs) -> Result<usize, Cl
 
 async fn issue(args: &SendArgs) -> Result<Issued, CliError> {
     let session = Session::acting(&args.sign).await?;
-    let (button, verb) = match (args.revoke, args.print) {
-        (true, _) => ("revoke", "revoked"),
-        (_, true) => ("print", "issued"),
-        _ => ("mail", "queued for emailing"),
+    let (action, verb) = match (args.revoke, args.print) {
+        (true, _) => (LinkAction::Revoke, "revoked"),
+        (_, true) => (LinkAction::Print, "issued"),
+        _ => (LinkAction::Mail, "queued for emailing"),
     };
     let (count, draft) = WebApp::with(&SignInArgs::from(&args.sign), async |app| {
-        prepare(app, args, button).await
+        prepare(app, args, action).await
     })
     .await?;
     let mut report = Issued {
@@ -162,47 +183,69 @@ async fn issue(args: &SendArgs) -> Result<Issued, CliError> {
 async fn prepare(
     app: &WebApp,
     args: &SendArgs,
-    button: &str,
+    action: LinkAction,
 ) -> Result<(usize, Option<DraftInvitations>), CliError> {
-    let page = format!(
-        "/groups/{}/invitations/{}?format=json",
-        args.group, args.batch
-    );
-    let Unclaimed {
-        can_mail,
-        mut invitees,
-    } = read_json(app.get(&page).await?).await?;
-    if button == "mail" && !can_mail {
-        return Err(CliError::refused(
-            "this site sends no mail: add --print, and send the links yourself",
-        ));
+    let batch = args.batch.to_string();
+    let path = [args.group.as_str(), &batch];
+    let dry_run = args.sign.sign.dry_run;
+    let person = args.person.as_deref();
+    let Some(details) = app.call_if_supported(&routes::BATCH, &path, &()).await? else {
+        return former::issue(app, path, action, person, dry_run).await;
+    };
+    if details.may_send {
+        check_mail(action, details.can_mail)?;
     }
-    let (mut place, mut email) = (String::new(), String::new());
-    if let Some(person) = &args.person {
-        let sought = person.to_lowercase();
-        invitees
-            .retain(|one| one.name.to_lowercase() == sought || one.email.to_lowercase() == sought);
-        let [one] = invitees.as_slice() else {
-            return Err(CliError::refused(format!(
-                "{person:?} matches {} people who haven't joined, but must match one",
-                invitees.len()
-            )));
-        };
-        (place, email) = (one.place.to_string(), one.email.clone());
-    } else {
-        invitees.retain(|one| one.needs_link && (args.print || !one.email.is_empty()));
+    let place = match person.filter(|_| details.may_send) {
+        Some(person) => Some(find(app, &path, person).await?),
+        None => None,
+    };
+    let request = LinkRequest {
+        action,
+        place,
+        email: None,
+        dry_run,
+    };
+    let answer = app.call(&routes::ISSUE, &path, &request).await?;
+    let draft = match answer.prepared.map(|prepared| prepared.act) {
+        None => None,
+        Some(ExecuteMsg::IssueInvitations { revision, root, .. }) => Some(DraftInvitations {
+            revision,
+            root,
+            links: answer.links.into_iter().map(Into::into).collect(),
+        }),
+        Some(_) => {
+            return Err(CliError::refused(
+                "the site asked you to sign something other than new links",
+            ));
+        }
+    };
+    Ok((answer.count, draft))
+}
+
+/// Returns the place of the one person with a name or an email address, among those who haven't joined.
+async fn find(app: &WebApp, path: &[&str], person: &str) -> Result<u32, CliError> {
+    let mut query = PeopleQuery {
+        search: Some(person.to_owned()),
+        cursor: None,
+        limit: Some(MAX_PAGE_SIZE),
+    };
+    let mut found: Vec<InvitedPerson> = Vec::new();
+    loop {
+        let page = app.call(&routes::PEOPLE, path, &query).await?;
+        found.extend(page.items);
+        query.cursor = page.next;
+        if query.cursor.is_none() {
+            break;
+        }
     }
-    if invitees.is_empty() || args.sign.sign.dry_run {
-        return Ok((invitees.len(), None));
-    }
-    let fields = [
-        ("form", "issue"),
-        ("button", button),
-        ("place", place.as_str()),
-        ("email", email.as_str()),
-    ];
-    let draft = read_json(app.post(&page, &fields, None).await?).await?;
-    Ok((invitees.len(), Some(draft)))
+    let unclaimed = found.into_iter().filter(|invited| invited.seat.is_none());
+    let candidates = unclaimed.map(|invited| UnclaimedInvitee {
+        place: invited.place,
+        name: invited.name,
+        email: invited.email.unwrap_or_default(),
+        needs_link: invited.status.needs_link(),
+    });
+    Ok(only_match(candidates.collect(), person)?.place)
 }
 
 impl Report for Issued {
@@ -219,11 +262,17 @@ impl Report for Issued {
 /// Has the link's site submit a claim, for a key that can't pay for a transaction.
 pub async fn claim(page: &str, signature: &HexBinary, sign: &ActingArgs) -> Result<(), CliError> {
     let token = page.rsplit('/').next().unwrap_or_default();
-    let path = format!("/join/{token}");
-    let signature = signature.to_hex();
-    let fields = [("form", "claim"), ("signature", signature.as_str())];
+    let input = LinkSignature {
+        signature: signature.clone(),
+    };
     WebApp::with(&SignInArgs::from(sign), async |app| {
-        app.submit(&path, &fields, None).await.map(drop)
+        match app
+            .call_if_supported(&routes::CLAIM, &[token], &input)
+            .await?
+        {
+            Some(_) => Ok(()),
+            None => former::claim(app, token, signature).await,
+        }
     })
     .await
 }

@@ -152,7 +152,7 @@ fn make_links(
         .after(state.now)
         .min(state.batch.until);
     let mut links = Vec::new();
-    for (index, invitee) in list.places().filter(|(place, _)| places.contains(place)) {
+    for (index, invitee) in list.rows().filter(|(place, _)| places.contains(place)) {
         let (key, person) = (InvitationKey::derive(&seed, index), invitee.person.clone());
         let invitation = Invitation {
             index,

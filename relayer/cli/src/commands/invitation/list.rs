@@ -9,6 +9,7 @@ use cosmwasm_std::HexBinary;
 use folkmoot_api::invitation::{Batch, BatchSpec, Invitation, Tree};
 use folkmoot_protocol::reference::Reference;
 use folkmoot_rules::SeatId;
+use rand::seq::SliceRandom;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
@@ -24,7 +25,7 @@ pub struct InvitationList {
     pub(super) group: String,
     /// The URL that links start with, or an empty string.
     pub(super) site: String,
-    /// In the order of their places in the batch.
+    /// In the order of their places in the batch, which is random because a place becomes public.
     pub(super) invitees: Vec<Invitee>,
     /// Each is saved before its root is sent, so the file has the current one even if a command is interrupted.
     pub(super) revisions: Vec<Revision>,
@@ -38,6 +39,9 @@ pub struct Invitee {
     pub token: String,
     /// Stops anybody from finding the name from its hash by guessing.
     salt: String,
+    /// The person's position in the spreadsheet, counted from 0. In a list of an earlier release, it is their place.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    row: Option<u32>,
 }
 
 /// The invitations behind one root, by place.
@@ -49,12 +53,13 @@ pub struct Revision {
 }
 
 impl Invitee {
-    fn new(person: Person) -> Self {
+    fn new(row: u32, person: Person) -> Self {
         let random = || hex::encode(rand::random::<[u8; 16]>());
         Self {
             person,
             token: random(),
             salt: random(),
+            row: Some(row),
         }
     }
 
@@ -73,18 +78,23 @@ impl Revision {
 impl InvitationList {
     /// Reads a spreadsheet, and saves nothing. Returns the list of an earlier attempt, if its folder has one.
     pub fn from_spreadsheet(file: &Path, group: &str) -> Result<Self, CliError> {
-        let (people, folder) = (read_people(file)?, file.with_extension("invitations"));
+        let people = read_people(file)?;
+        let folder = file.with_extension("invitations");
         if !folder.join(FILE).exists() {
+            let rows = (0..).zip(people);
+            let mut invitees = Vec::from_iter(rows.map(|(row, person)| Invitee::new(row, person)));
+            invitees.shuffle(&mut rand::thread_rng());
             return Ok(Self {
                 folder,
                 group: group.to_owned(),
                 site: String::new(),
-                invitees: people.into_iter().map(Invitee::new).collect(),
+                invitees,
                 revisions: Vec::new(),
             });
         }
         let list = Self::open(&folder)?;
-        if list.group != group || list.invitees.iter().map(|one| &one.person).ne(&people) {
+        let listed = list.rows().map(|(_, invitee)| &invitee.person);
+        if list.group != group || listed.ne(&people) {
             return Err(CliError::refused(format!(
                 "{} has a list for other people or another group: give the new spreadsheet another file name",
                 folder.display()
@@ -156,17 +166,31 @@ impl InvitationList {
         (0..).zip(&self.invitees)
     }
 
-    /// Finds a person by name, email address or position in the list, counted from 1.
+    /// Returns each person with their place, in the spreadsheet's order.
+    pub(super) fn rows(&self) -> impl Iterator<Item = (u32, &Invitee)> {
+        let mut rows = Vec::from_iter(self.places());
+        rows.sort_by_key(|(place, invitee)| invitee.row.unwrap_or(*place));
+        rows.into_iter()
+    }
+
+    /// Whether the places follow the spreadsheet's rows, as in the lists of earlier releases.
+    pub(super) fn reveals_order(&self) -> bool {
+        self.invitees.len() > 1 && self.invitees.iter().all(|invitee| invitee.row.is_none())
+    }
+
+    /// Finds a person by name, email address or position in the spreadsheet, counted from 1.
     pub(super) fn place_of(&self, text: &str) -> Result<u32, CliError> {
         let sought = text.to_lowercase();
-        let found = self.places().filter(|(place, Invitee { person, .. })| {
-            [
-                person.name.to_lowercase(),
-                person.email.to_lowercase(),
-                (place + 1).to_string(),
-            ]
-            .contains(&sought)
-        });
+        let found = self
+            .places()
+            .filter(|(place, Invitee { person, row, .. })| {
+                [
+                    person.name.to_lowercase(),
+                    person.email.to_lowercase(),
+                    row.unwrap_or(*place).saturating_add(1).to_string(),
+                ]
+                .contains(&sought)
+            });
         match Vec::from_iter(found).as_slice() {
             [(place, _)] => Ok(*place),
             found => Err(CliError::refused(format!(

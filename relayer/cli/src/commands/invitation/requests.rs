@@ -4,14 +4,17 @@ use clap::Args;
 use cosmwasm_std::HexBinary;
 use folkmoot_api::invitation::BatchSpec;
 use folkmoot_protocol::site::{Applicant, JoinQueue, StoredList};
+use folkmoot_protocol::site_api::paging::{MAX_PAGE_SIZE, PageQuery};
+use folkmoot_services::invitations::routes::{self, JoinRequestIds, JoinRequestSwitch};
 
 use super::create::{Created, ask_for_approval};
-use super::hosted::{NAMES_ARE_PUBLIC, page};
+use super::hosted::{NAMES_ARE_PUBLIC, stored};
 use crate::args::ActingArgs;
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
+use crate::compat::invitations as former;
 use crate::output::{Report, print_stderr, warn};
-use crate::signing::web_app::{SignInArgs, WebApp, read_json};
+use crate::signing::web_app::{SignInArgs, WebApp};
 use crate::{CliError, display};
 
 #[derive(Args, Debug)]
@@ -25,7 +28,7 @@ pub struct Applicants {
 }
 
 impl Applicants {
-    async fn find(&self, app: &WebApp, group: &str) -> Result<Vec<Applicant>, CliError> {
+    async fn find(&self, app: &WebApp, group: &str) -> Result<JoinRequestIds, CliError> {
         let mut waiting = read(app, group).await?.requests;
         let has_email = |one: &Applicant, email: &str| one.email.eq_ignore_ascii_case(email);
         for email in &self.emails {
@@ -39,25 +42,51 @@ impl Applicants {
             return Err(CliError::refused("no request to join is waiting"));
         }
         waiting.retain(|one| self.all || self.emails.iter().any(|email| has_email(one, email)));
-        Ok(waiting)
+        let ids = waiting.into_iter().map(|applicant| applicant.id);
+        Ok(JoinRequestIds { ids: ids.collect() })
     }
 }
 
 async fn read(app: &WebApp, group: &str) -> Result<JoinQueue, CliError> {
-    read_json(app.get(&page(group)).await?).await
+    let Some(link) = (app.call_if_supported(&routes::REQUEST_LINK, &[group], &())).await? else {
+        return former::queue(app, group).await;
+    };
+    let mut queue = JoinQueue {
+        link: link.link,
+        requests: Vec::new(),
+    };
+    let mut query = PageQuery {
+        cursor: None,
+        limit: Some(MAX_PAGE_SIZE),
+    };
+    loop {
+        let page = app.call(&routes::REQUESTS, &[group], &query).await?;
+        let applicants = page.items.into_iter().map(Applicant::from);
+        queue.requests.extend(applicants);
+        query.cursor = page.next;
+        if query.cursor.is_none() {
+            return Ok(queue);
+        }
+    }
 }
 
-fn form<'a>(button: &'a str, chosen: &'a [Applicant]) -> Vec<(&'a str, &'a str)> {
-    let mut fields = vec![("form", "requests"), ("button", button)];
-    fields.extend(chosen.iter().map(|one| (one.id.as_str(), "on")));
-    fields
+async fn store(app: &WebApp, group: &str, chosen: &JoinRequestIds) -> Result<StoredList, CliError> {
+    match (app.call_if_supported(&routes::APPROVE, &[group], chosen)).await? {
+        Some(prepared) => Ok(stored(prepared)),
+        None => former::approve(app, group, &chosen.ids).await,
+    }
 }
 
 /// Returns the queue, after turning the group's link `on` or `off` if asked to.
 pub async fn list(app: &WebApp, group: &str, link: Option<&str>) -> Result<JoinQueue, CliError> {
     if let Some(state) = link {
-        let fields = [("form", "request-link"), ("button", state)];
-        app.submit(&page(group), &fields, None).await?;
+        let switch = JoinRequestSwitch {
+            is_on: state == "on",
+        };
+        let route = &routes::SWITCH_REQUEST_LINK;
+        if (app.call_if_supported(route, &[group], &switch).await?).is_none() {
+            former::switch_link(app, group, state).await?;
+        }
     }
     read(app, group).await
 }
@@ -68,8 +97,13 @@ pub async fn decline(
     people: &Applicants,
 ) -> Result<JoinQueue, CliError> {
     let chosen = people.find(app, group).await?;
-    app.submit(&page(group), &form("decline", &chosen), None)
-        .await?;
+    if (app
+        .call_if_supported(&routes::DECLINE, &[group], &chosen)
+        .await?)
+        .is_none()
+    {
+        former::decline(app, group, &chosen.ids).await?;
+    }
     read(app, group).await
 }
 
@@ -81,18 +115,16 @@ pub async fn approve(
     let session = Session::acting(sign).await?;
     let reader = Reader::new(&session.client, group);
     let own = reader.require_seat(&session.address).await?;
-    let store = async |app: &WebApp| {
+    let work = async |app: &WebApp| {
         let chosen = people.find(app, group).await?;
         let mut spec = BatchSpec {
-            count: chosen.len().try_into().unwrap_or(u32::MAX),
+            count: chosen.ids.len().try_into().unwrap_or(u32::MAX),
             inviter: own.seat,
             voting: true,
             list: HexBinary::from([0_u8; 32]),
         };
         if !session.dry_run {
-            let fields = form("approve", &chosen);
-            let stored: StoredList =
-                read_json(app.post(&page(group), &fields, None).await?).await?;
+            let stored = store(app, group, &chosen).await?;
             if !stored.hides_names {
                 print_stderr(&format!("{}{NAMES_ARE_PUBLIC}", warn("warning: ")));
             }
@@ -102,7 +134,7 @@ pub async fn approve(
         }
         Ok(spec)
     };
-    let spec = WebApp::with(&SignInArgs::from(sign), store).await?;
+    let spec = WebApp::with(&SignInArgs::from(sign), work).await?;
     let next = format!("folkmoot invitation send {group} BATCH");
     ask_for_approval(&session, group, spec, None, next).await
 }

@@ -113,7 +113,7 @@ impl BatchState {
     }
 
     pub fn report<'a>(&self, list: &'a InvitationList) -> StatusReport<'a> {
-        let people = list.places().map(|(place, one)| Row {
+        let people = list.rows().map(|(place, one)| Row {
             person: &one.person,
             status: self.status(place),
         });

@@ -80,8 +80,10 @@ impl<'t> Club<'t> {
         );
         let address = text(&terminal.json(founder, &create)["address"]);
         let issued = terminal.json(founder, &format!("invitation send {address} 1 --print"));
-        for (place, member) in members[1..].iter().enumerate() {
-            let link = text(&issued["links"][place]["link"]);
+        for member in &members[1..] {
+            let mut links = issued["links"].as_array().unwrap().iter();
+            let own = links.find(|link| link["email"] == format!("{member}@example.org"));
+            let link = text(&own.unwrap()["link"]);
             terminal.json(member, &format!("invitation claim '{link}'"));
         }
         Self {

@@ -123,4 +123,13 @@ fn names_and_email_addresses_make_a_private_group() {
     assert_eq!(on_chain.matches("private:").count(), 2, "{on_chain}");
     let register = run(&site, &format!("register export {group} --key ann")).text();
     assert_has(&register, &["Ann Quill", "ann@example.org", "Bo Marsh"]);
+
+    let send = format!("invitation send {group} 1 --print --key ann --json --person");
+    let resent = run(&site, &format!("{send} home@example.org")).json();
+    assert_eq!(resent["links"][0]["name"], "Cy Núñez");
+    assert_has(&run(&site, &format!("{send} Zed")).error(), &["matches 0"]);
+    let as_bo = format!("invitation send {group} 1 --print --key bo");
+    assert_has(&run(&site, &as_bo).error(), &["Only the inviter"]);
+    let requests = format!("invitation requests {group} --link on --key bo");
+    assert_has(&run(&site, &requests).text(), &["/ask-to-join/"]);
 }

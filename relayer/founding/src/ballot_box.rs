@@ -53,7 +53,8 @@ impl<'a> StandardBox<'a> {
         Ok(code.is_some_and(|code| self.is_code(&code)))
     }
 
-    /// Whether the contract at `address` is the standard box of an earlier release.
+    /// Internal. Whether the contract at `address` is the standard box of an earlier release.
+    #[doc(hidden)]
     pub async fn is_earlier_at(&self, client: &Client, address: &str) -> Result<bool, ChainError> {
         let code = permanent_code_info(client, address).await?;
         Ok(code.is_some_and(|code| self.is_earlier_code(&code)))
@@ -67,7 +68,8 @@ impl<'a> StandardBox<'a> {
         first_instance(client, codes).await
     }
 
-    /// Like [`Self::find`], but ignores the boxes of earlier releases.
+    /// Internal. Like [`Self::find`], but ignores the boxes of earlier releases.
+    #[doc(hidden)]
     pub async fn find_current(&self, client: &Client) -> Result<Option<String>, ChainError> {
         first_instance(client, self.codes(client).await?).await
     }
@@ -92,9 +94,10 @@ impl<'a> StandardBox<'a> {
         deployed.or_else(|error| earlier.ok_or(error))
     }
 
-    /// Finds this release's box or deploys it, and returns its address. If it is interrupted, running it again resumes it.
+    /// Internal. Finds this release's box or deploys it, and returns its address. If it is interrupted, running it again resumes it.
     ///
     /// `send` must put one message from `sender` in a block. It is called at most twice.
+    #[doc(hidden)]
     pub async fn ensure_current<E, F>(
         &self,
         client: &Client,

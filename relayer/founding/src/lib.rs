@@ -149,8 +149,9 @@ impl Founding {
         self.in_one_transaction(invite, bylaws)
     }
 
-    /// Returns the messages of one transaction that creates a joint venture with books. It starts once every member
+    /// Internal. Returns the messages of one transaction that creates a joint venture with books. It starts once every member
     /// group has agreed to the terms, which they must do before `agree_by`, in Unix seconds.
+    #[doc(hidden)]
     pub fn with_venture_terms(
         &self,
         terms: BooksTerms,

@@ -68,7 +68,8 @@ pub trait Intake: Send + Sync {
         Err(Refusal::missing("no-such-path"))
     }
 
-    /// Like [`Self::found`], with the arguments of [`Founding::with_venture_terms`]. The default implementation refuses.
+    /// Internal. Like [`Self::found`], with the arguments of [`Founding::with_venture_terms`]. The default implementation refuses.
+    #[doc(hidden)]
     async fn found_venture(
         &self,
         _founding: &Founding,

@@ -39,16 +39,19 @@ mod ventures;
 mod views;
 mod wizards;
 
+/// Internal.
 #[doc(hidden)]
 pub use api::{site_api_paths, site_api_routes};
 #[doc(hidden)]
 pub use compat::*;
 pub use database::{DatabaseError, schema};
+/// Internal.
 #[doc(hidden)]
 pub use demo_member::DemoMember;
 pub use discussion::files::Upload;
 pub use error::Refusal;
 pub use folkmoot_protocol::intake::Call;
+/// Internal.
 #[doc(hidden)]
 pub use folkmoot_services::founding::links::PARTNERS;
 use folkmoot_services::query;

@@ -91,7 +91,8 @@ pub enum Duty {
         /// The ballots' receipts, each with the reason.
         refused: Vec<(String, Refused)>,
     },
-    /// Returns the partners' money in a joint venture that was refused, has expired or has ended.
+    /// Internal. Returns the partners' money in a joint venture that was refused, has expired or has ended.
+    #[doc(hidden)]
     EndVenture {
         /// The joint group's address.
         group: String,
@@ -136,11 +137,11 @@ impl fmt::Display for Refused {
 
 /// Defines [`Kind`] and the name of each kind of duty.
 macro_rules! kinds {
-    ($($kind:ident => $name:literal),* $(,)?) => {
+    ($($(#[$attribute:meta])* $kind:ident => $name:literal),* $(,)?) => {
         /// A [`Duty`] variant without its data.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
         pub enum Kind {
-            $(#[doc = concat!("See [`Duty::", stringify!($kind), "`].")] $kind,)*
+            $(#[doc = concat!("See [`Duty::", stringify!($kind), "`].")] $(#[$attribute])* $kind,)*
         }
 
         impl Kind {
@@ -179,6 +180,8 @@ kinds! {
     CarryBallots => "carry_ballots",
     RefuseBallots => "refuse_ballots",
     ReportVeto => "report_veto",
+    /// Internal.
+    #[doc(hidden)]
     EndVenture => "end_venture",
 }
 

@@ -25,6 +25,7 @@ pub use duty::{Duty, Key, KeyError, Kind, Refused};
 pub use planner::{URGENT_BEFORE, URGENT_WAIT, due, plan};
 pub use time::Now;
 pub use tracker::{DutyTracker, Progress};
+/// Internal.
 #[doc(hidden)]
 pub use ventures::{EndingVenture, plan_with_ventures};
 pub use view::{

@@ -16,7 +16,8 @@ use crate::config::NativeCode;
 /// The version of each contract that is stored at genesis, by name. Together they identify a release.
 pub type Versions = BTreeMap<String, String>;
 
-/// An upgrade of a hosted chain's contracts.
+/// Internal. An upgrade of a hosted chain's contracts.
+#[doc(hidden)]
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Checkpoint {

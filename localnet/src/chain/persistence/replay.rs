@@ -37,7 +37,8 @@ pub enum ReplayError {
     /// The temporary database failed.
     #[error("temporary storage failed: {0}")]
     Storage(#[from] FileError),
-    /// The export names a release whose contracts were not supplied, so its results and state can't be checked.
+    /// Internal. The export names a release whose contracts were not supplied, so its results and state can't be checked.
+    #[doc(hidden)]
     #[error(
         "the chain ran {0}, which this release can't replay: use the site's release of Folkmoot or a later one"
     )]
@@ -63,9 +64,11 @@ pub struct Replay {
     /// Whether the state was compared too. [`replay`] doesn't compare it if the chain ran another version of a contract.
     /// [`replay_releases`] always does.
     pub is_state_checked: bool,
-    /// The contracts' versions at genesis, by name.
+    /// Internal. The contracts' versions at genesis, by name.
+    #[doc(hidden)]
     pub first_versions: Versions,
-    /// The upgrades since then, oldest first.
+    /// Internal. The upgrades since then, oldest first.
+    #[doc(hidden)]
     pub checkpoints: Vec<Checkpoint>,
 }
 
@@ -89,8 +92,9 @@ pub fn replay(
     run_on_large_stack(export, Contracts::Only(codes), heights)
 }
 
-/// Like [`replay`], but executes each block with the contracts of the release that made it. The state is compared at every
+/// Internal. Like [`replay`], but executes each block with the contracts of the release that made it. The state is compared at every
 /// upgrade and at the end.
+#[doc(hidden)]
 pub fn replay_releases(
     export: impl Read + Send,
     releases: &[Vec<NativeCode>],

@@ -3,7 +3,7 @@
 use sqlx::SqlStr;
 use sqlx::migrate::{Migration, MigrationType, Migrator};
 
-/// Embeds the listed files of a folder in the calling crate, and returns their [`Migrator`].
+/// Internal. Embeds the listed files of a folder in the calling crate, and returns their [`Migrator`].
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __migrations {

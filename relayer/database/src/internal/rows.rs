@@ -3,7 +3,7 @@
 use sqlx::any::AnyRow;
 use sqlx::{Any, Decode, Row, Type};
 
-/// Implements `FromRow` for a struct, by column name.
+/// Internal. Implements `FromRow` for a struct, by column name.
 ///
 /// In `from_row!(Post { id, group = "grp", seat as i64 })`, `group` is read from the column `grp`, and `seat` is read as
 /// an `i64` and converted with `TryFrom`.

@@ -272,7 +272,8 @@ impl Proposal {
         self.in_box()?.result.as_ref()
     }
 
-    /// Returns who took office in an executed election, if the contract kept a record of it.
+    /// Internal. Returns who took office in an executed election, if the contract kept a record of it.
+    #[doc(hidden)]
     pub fn seating(&self) -> Option<&Seating> {
         self.in_box()?.seating.as_ref()
     }

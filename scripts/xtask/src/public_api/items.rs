@@ -1,0 +1,151 @@
+//! Lists the items that another crate can name, from rustdoc's JSON description of a crate.
+
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+
+/// A crate's reachable items, by their paths without the crate's name.
+pub type Items = BTreeMap<String, Item>;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Item {
+    pub support: Support,
+    pub shape: Shape,
+}
+
+/// An item has the least support of any module or type on its path.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Support {
+    /// Hidden from the API docs, and documented as internal.
+    Internal,
+    /// Hidden without an explanation, as the released names in `compat` modules are.
+    Hidden,
+    Documented,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Shape {
+    /// A struct or an enum that a new field or variant would break.
+    Exhaustive,
+    /// Another crate's item. That crate's list has its fields and methods.
+    Reexport,
+    Other,
+}
+
+pub fn reachable(description: &Value) -> Items {
+    let mut walk = Walk {
+        index: &description["index"],
+        found: Items::new(),
+    };
+    if let Some(root) = walk.item(&description["root"]) {
+        walk.children("", root, support_of(root));
+    }
+    walk.found
+}
+
+struct Walk<'a> {
+    index: &'a Value,
+    found: Items,
+}
+
+impl<'a> Walk<'a> {
+    /// Returns `None` for a private item, and for an item of another crate.
+    fn item(&self, id: &Value) -> Option<&'a Value> {
+        let item = self.index.get(id.to_string())?;
+        (item["crate_id"] == 0).then_some(item)
+    }
+
+    fn items(&self, ids: &Value) -> Vec<&'a Value> {
+        let ids = ids.as_array().into_iter().flatten();
+        ids.filter_map(|id| self.item(id)).collect()
+    }
+
+    /// Adds a module's items, or a type's fields, variants and own methods.
+    fn children(&mut self, path: &str, parent: &'a Value, support: Support) {
+        let Some(inner) = content(parent) else {
+            return;
+        };
+        let kind = &inner["kind"];
+        let lists = [
+            &inner["items"],
+            &inner["variants"],
+            &inner["impls"],
+            &kind["plain"]["fields"],
+            &kind["struct"]["fields"],
+            &kind["tuple"],
+        ];
+        let children: Vec<&Value> = lists.into_iter().flat_map(|ids| self.items(ids)).collect();
+        for child in children {
+            let support = support.min(support_of(child));
+            if let Some(import) = child["inner"].get("use") {
+                self.import(path, import, support);
+            } else if let Some(block) = child["inner"].get("impl") {
+                if block["trait"].is_null() {
+                    self.children(path, child, support);
+                }
+            } else {
+                self.add(path, &child["name"], child, support);
+            }
+        }
+    }
+
+    fn import(&mut self, path: &str, import: &'a Value, support: Support) {
+        let is_glob = import["is_glob"] == true;
+        match self.item(&import["id"]) {
+            Some(module) if is_glob => self.children(path, module, support),
+            Some(item) => self.add(path, &import["name"], item, support.min(support_of(item))),
+            None => {
+                let name = match is_glob {
+                    true => format!("{}::*", import["source"].as_str().unwrap_or_default()),
+                    false => import["name"].as_str().unwrap_or_default().to_owned(),
+                };
+                self.insert(join(path, &name), support, Shape::Reexport);
+            }
+        }
+    }
+
+    fn add(&mut self, parent: &str, name: &Value, item: &'a Value, support: Support) {
+        let path = join(parent, name.as_str().unwrap_or_default());
+        self.insert(path.clone(), support, shape_of(item));
+        self.children(&path, item, support);
+    }
+
+    /// A field and a method can share a path. The better supported one counts.
+    fn insert(&mut self, path: String, support: Support, shape: Shape) {
+        let item = self.found.entry(path).or_insert(Item { support, shape });
+        item.support = item.support.max(support);
+    }
+}
+
+fn join(parent: &str, name: &str) -> String {
+    match parent.is_empty() {
+        true => name.to_owned(),
+        false => format!("{parent}::{name}"),
+    }
+}
+
+/// `inner` has one key, which names the item's kind.
+fn content(item: &Value) -> Option<&Value> {
+    item["inner"].as_object()?.values().next()
+}
+
+fn support_of(item: &Value) -> Support {
+    let docs = item["docs"].as_str().unwrap_or_default().to_lowercase();
+    if !item["attrs"].to_string().contains("doc(hidden)") {
+        Support::Documented
+    } else if docs.contains("internal") {
+        Support::Internal
+    } else {
+        Support::Hidden
+    }
+}
+
+fn shape_of(item: &Value) -> Shape {
+    let inner = &item["inner"];
+    let has_only_public_fields = inner["struct"]["kind"]["plain"]["has_stripped_fields"] == false;
+    let can_be_matched = has_only_public_fields || inner.get("enum").is_some();
+    match can_be_matched && !item["attrs"].to_string().contains("non_exhaustive") {
+        true => Shape::Exhaustive,
+        false => Shape::Other,
+    }
+}

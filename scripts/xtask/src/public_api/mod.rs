@@ -1,0 +1,172 @@
+//! Compares each crate's public items with its list in `schema/rust`, so that the supported API never changes by accident.
+
+mod items;
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+
+use anyhow::{Context, Result, bail, ensure};
+use serde_json::Value;
+
+use self::items::{Items, Shape, Support};
+use crate::workspace;
+
+/// The crates for integrators, which are the only ones whose supported API may grow.
+const OPEN_CRATES: [&str; 6] = [
+    "folkmoot_api",
+    "folkmoot_booth",
+    "folkmoot_client",
+    "folkmoot_counting",
+    "folkmoot_protocol",
+    "folkmoot_rules",
+];
+
+/// Reads the descriptions that `scripts/public-api` makes. Without `check`, it adds permitted new items to the lists.
+#[expect(clippy::print_stdout, reason = "the task says which lists it changed")]
+pub fn run(root: &Path, check: bool) -> Result<()> {
+    let mut problems = Vec::new();
+    for name in libraries(root)? {
+        let items = describe(&workspace::target(root), &name)?;
+        let file = root.join(format!("schema/rust/{name}.txt"));
+        let listed = fs::read_to_string(&file).unwrap_or_default();
+        let mut listed: BTreeSet<&str> = listed.lines().collect();
+        let found = compare(&listed, &items, OPEN_CRATES.contains(&name.as_str()));
+        problems.extend(found.problems.iter().map(|text| format!("{name}::{text}")));
+        if check {
+            let advice = "is new: if it is meant for integrators, run `scripts/public-api`";
+            problems.extend(
+                found
+                    .added
+                    .iter()
+                    .map(|path| format!("{name}::{path} {advice}")),
+            );
+        } else if !found.added.is_empty() {
+            listed.extend(found.added);
+            let lines: Vec<&str> = listed.into_iter().collect();
+            fs::write(&file, lines.join("\n") + "\n")?;
+            println!("updated {}", file.display());
+        }
+    }
+    if !problems.is_empty() {
+        bail!("the public Rust API has changed:\n{}", problems.join("\n"));
+    }
+    Ok(())
+}
+
+/// Returns the names of the workspace's libraries that can be published.
+fn libraries(root: &Path) -> Result<Vec<String>> {
+    let mut cargo = workspace::cargo(root);
+    let output = cargo
+        .args(["metadata", "--no-deps", "--format-version=1"])
+        .output()?;
+    ensure!(output.status.success(), "`cargo metadata` failed");
+    let metadata: Value = serde_json::from_slice(&output.stdout)?;
+    let packages = metadata["packages"].as_array().into_iter().flatten();
+    let published = packages.filter(|package| package["publish"].is_null());
+    let targets = published.filter_map(|package| package["targets"].as_array());
+    let libraries = targets.flatten().filter(|target| {
+        let mut kinds = target["kind"].as_array().into_iter().flatten();
+        kinds.any(|kind| kind == "lib" || kind == "rlib" || kind == "proc-macro")
+    });
+    let names = libraries.filter_map(|target| target["name"].as_str());
+    Ok(names.map(str::to_owned).collect())
+}
+
+fn describe(target: &Path, name: &str) -> Result<Items> {
+    let file = target.join(format!("doc/{name}.json"));
+    let advice = || {
+        format!(
+            "reading {}, which `scripts/public-api` makes",
+            file.display()
+        )
+    };
+    let json = fs::read(&file).with_context(advice)?;
+    Ok(items::reachable(&serde_json::from_slice(&json)?))
+}
+
+#[derive(Debug, Default, PartialEq, Eq)]
+struct Comparison<'a> {
+    /// New items that may join the list.
+    added: Vec<&'a str>,
+    /// Each starts with an item's path.
+    problems: Vec<String>,
+}
+
+fn compare<'a>(listed: &BTreeSet<&str>, items: &'a Items, may_grow: bool) -> Comparison<'a> {
+    let mut comparison = Comparison::default();
+    for path in listed.iter().filter(|path| !is_kept(path, items)) {
+        let advice = "is gone: keep it, or re-export it from the crate's `compat` module";
+        comparison.problems.push(format!("{path} {advice}"));
+    }
+    for (path, item) in items {
+        if listed.contains(path.as_str()) || item.support == Support::Internal {
+            continue;
+        }
+        let advice = if item.support == Support::Hidden {
+            "is new and hidden: say in its documentation that it is internal"
+        } else if !may_grow {
+            "is new: make it private, or mark it `#[doc(hidden)]` and document it as internal"
+        } else if item.shape == Shape::Exhaustive {
+            "is a new type: mark it `#[non_exhaustive]`, or list it by hand if it can never grow"
+        } else {
+            comparison.added.push(path);
+            continue;
+        };
+        comparison.problems.push(format!("{path} {advice}"));
+    }
+    comparison
+}
+
+/// The members of an item that has moved to another crate are in that crate's list.
+fn is_kept(path: &str, items: &Items) -> bool {
+    let mut parents = path.match_indices("::").map(|(end, _)| &path[..end]);
+    let has_moved = |parent| {
+        items
+            .get(parent)
+            .is_some_and(|item| item.shape == Shape::Reexport)
+    };
+    items.contains_key(path) || parents.any(has_moved)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::items::Item;
+    use super::*;
+
+    fn crate_of(items: &[(&str, Support, Shape)]) -> Items {
+        let entry =
+            |&(path, support, shape): &(&str, _, _)| (path.to_owned(), Item { support, shape });
+        items.iter().map(entry).collect()
+    }
+
+    fn refused<'a>(comparison: &'a Comparison<'_>) -> Vec<&'a str> {
+        let problems = comparison.problems.iter();
+        problems.filter_map(|text| text.split(' ').next()).collect()
+    }
+
+    #[test]
+    fn only_a_crate_for_integrators_may_gain_supported_items() {
+        let items = crate_of(&[
+            ("Closed", Support::Documented, Shape::Exhaustive),
+            ("helper", Support::Internal, Shape::Other),
+            ("tally", Support::Documented, Shape::Other),
+            ("unexplained", Support::Hidden, Shape::Other),
+        ]);
+        let open = compare(&BTreeSet::new(), &items, true);
+        assert_eq!(open.added, ["tally"]);
+        assert_eq!(refused(&open), ["Closed", "unexplained"]);
+        let closed = compare(&BTreeSet::new(), &items, false);
+        assert_eq!(refused(&closed), ["Closed", "tally", "unexplained"]);
+    }
+
+    #[test]
+    fn a_listed_item_may_move_or_hide_but_not_go() {
+        let items = crate_of(&[
+            ("Fate", Support::Hidden, Shape::Other),
+            ("Moved", Support::Documented, Shape::Reexport),
+        ]);
+        let listed = BTreeSet::from(["Fate", "Fate::lost", "Moved", "Moved::field"]);
+        assert_eq!(refused(&compare(&listed, &items, false)), ["Fate::lost"]);
+    }
+}

@@ -10,6 +10,8 @@ pub mod minutes;
 pub mod procedure;
 pub mod reader;
 pub mod reference;
+#[doc(hidden)]
+pub mod seats;
 pub mod site;
 #[doc(hidden)]
 pub mod site_api;

@@ -169,14 +169,51 @@ impl<E: QueryError> GroupReader<'_, E> {
 
     /// Returns the first `count` seats, and fetches no more pages than that needs.
     pub async fn first_seats(&self, count: usize) -> Result<Vec<SeatView>, E> {
+        self.seats_after(None, count).await
+    }
+
+    /// Returns up to `count` seats with higher numbers than `after`. Internal.
+    #[doc(hidden)]
+    pub async fn seats_after(
+        &self,
+        after: Option<SeatId>,
+        count: usize,
+    ) -> Result<Vec<SeatView>, E> {
         let page = |last: Option<&SeatView>, limit| QueryMsg::Seats {
-            start_after: last.map(|seat| seat.seat),
+            start_after: last.map(|seat| seat.seat).or(after),
             limit: Some(limit),
         };
         let answer = self.client.list(self.address, count, page).await;
         let mut seats = self.map_error(answer).await?;
         seats.truncate(count);
         Ok(seats)
+    }
+
+    /// Returns the recovery plans and pending changes of the seats with higher numbers than `after`. Internal.
+    #[doc(hidden)]
+    pub async fn keys_after(&self, after: Option<SeatId>) -> Result<Vec<KeysView>, E> {
+        let page = |last: Option<&KeysView>, limit| QueryMsg::Keys {
+            start_after: last.map(|keys| keys.seat).or(after),
+            limit: Some(limit),
+        };
+        self.list(page).await
+    }
+
+    /// Returns the first `count` ballots of the seats with higher numbers than `after`, and possibly more. Internal.
+    #[doc(hidden)]
+    pub async fn ballots_after(
+        &self,
+        proposal: ProposalId,
+        after: Option<SeatId>,
+        count: usize,
+    ) -> Result<Vec<BallotView>, E> {
+        let page = |last: Option<&BallotView>, limit| QueryMsg::Ballots {
+            proposal,
+            start_after: last.map(|ballot| ballot.seat).or(after),
+            limit: Some(limit),
+        };
+        let answer = self.client.list(self.address, count, page).await;
+        self.map_error(answer).await
     }
 
     /// Returns a seat's recovery plan and pending changes, or `None` if it never had any.

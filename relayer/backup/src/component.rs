@@ -48,6 +48,7 @@ pub(crate) const COMPONENTS: [Component; 4] = [
             "chain",
             "cursors",
             "groups",
+            "group_seats",
             "duties",
             "skipped_duties",
             "ballots",

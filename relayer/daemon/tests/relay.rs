@@ -24,6 +24,7 @@ mod relay {
     mod faulty_nodes;
     mod fees;
     mod journal;
+    mod large_groups;
     mod members;
     mod openapi;
     mod operator_requests;

@@ -19,12 +19,41 @@ pub trait GroupRepository: Send {
     /// Inserts or replaces a group's entry.
     async fn keep(&mut self, group: &Group) -> Result<(), StoreError>;
 
-    /// Deletes a group's entry, if it has one.
+    /// Deletes a group's entry, if it has one. Its seats stay, so that the next entry needs only those that changed.
     async fn forget(&mut self, address: &str) -> Result<(), StoreError>;
 
-    /// Deletes every entry.
+    /// Deletes every entry, and all seats.
     async fn forget_all(&mut self) -> Result<(), StoreError>;
 
     /// Returns one page of entries.
     async fn list(&mut self, page: PageRequest) -> Result<Page<Group>, StoreError>;
+
+    /// Inserts or replaces one chunk of a group's serialized seats. By default, no seats are stored. Internal.
+    #[doc(hidden)]
+    async fn keep_seats(
+        &mut self,
+        _address: &str,
+        _chunk: u32,
+        _seats: &str,
+    ) -> Result<(), StoreError> {
+        Ok(())
+    }
+
+    /// Returns the chunks of a group's seats, in order. Internal.
+    #[doc(hidden)]
+    async fn seats(&mut self, _address: &str) -> Result<Vec<String>, StoreError> {
+        Ok(Vec::new())
+    }
+
+    /// Deletes the seats of the groups that have no entry. Internal.
+    #[doc(hidden)]
+    async fn forget_unused_seats(&mut self) -> Result<(), StoreError> {
+        Ok(())
+    }
+
+    /// Deletes a group's seats. Internal.
+    #[doc(hidden)]
+    async fn forget_seats(&mut self, _address: &str) -> Result<(), StoreError> {
+        Ok(())
+    }
 }

@@ -19,6 +19,7 @@ const ROWS: &str = r#"
     INSERT INTO chain VALUES (1, 'a-1');
     INSERT INTO cursors VALUES ('a-1', 9, NULL);
     INSERT INTO groups VALUES (7, 'group', '{}');
+    INSERT INTO group_seats VALUES ('group', 0, '[]');
     INSERT INTO duties (unique_key, kind, group_address, state, not_before, created_at, updated_at) VALUES ('k', 'execute', 'g', 'done', 1, 1, 1);
     INSERT INTO skipped_duties VALUES ('k', 1);
     INSERT INTO ballots (receipt, group_address, proposal, wallet, payload, state, received_at, updated_at) VALUES ('r', 'g', 1, 'w', '{}', 'received', 1, 1);

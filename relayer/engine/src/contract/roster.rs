@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, PoisonError, RwLock};
 
 use folkmoot_api::msg::{GroupView, SeatView};
-use folkmoot_api::wallet::Holder;
+use folkmoot_protocol::seats::SeatTable;
 use folkmoot_rules::{ProposalId, SeatId};
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// A group's name, seats and newest proposal.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -15,57 +15,57 @@ pub struct Roster {
     pub name: String,
     /// The highest proposal number seen.
     pub newest: ProposalId,
-    seats: Vec<SeatView>,
-    /// Indexes into `seats`, by wallet or contract address.
-    #[serde(skip)]
-    index: BTreeMap<String, usize>,
+    /// Shared with the group cache, which also needs the seats that have left. The roster's methods skip those.
+    #[serde(serialize_with = "write_seats", deserialize_with = "read_seats")]
+    seats: SeatTable,
+}
+
+fn is_held(seat: &&SeatView) -> bool {
+    seat.left_at.is_none()
+}
+
+fn write_seats<S: Serializer>(seats: &SeatTable, serializer: S) -> Result<S::Ok, S::Error> {
+    Vec::from_iter(seats.map().iter().filter(is_held)).serialize(serializer)
+}
+
+fn read_seats<'de, D: Deserializer<'de>>(deserializer: D) -> Result<SeatTable, D::Error> {
+    Vec::<SeatView>::deserialize(deserializer).map(SeatTable::from_iter)
 }
 
 impl Roster {
     /// Builds a group's roster, omitting seats that have left.
-    pub fn of(view: &GroupView, mut seats: Vec<SeatView>) -> Self {
-        seats.retain(|seat| seat.left_at.is_none());
-        let roster = Self {
-            name: view.name.clone(),
-            newest: ProposalId(view.proposals),
-            seats,
-            index: BTreeMap::new(),
-        };
-        roster.indexed()
+    pub fn of(view: &GroupView, seats: Vec<SeatView>) -> Self {
+        let seats = SeatTable::from_iter(seats);
+        Self::new(view.name.clone(), ProposalId(view.proposals), seats)
     }
 
-    /// Rebuilds the index by wallet, which isn't serialized.
-    pub(crate) fn indexed(mut self) -> Self {
-        self.index.clear();
-        for (position, seat) in self.seats.iter().enumerate() {
-            match &seat.holder {
-                Holder::Keys { wallets, .. } => {
-                    let keys = wallets.iter().map(|wallet| wallet.key());
-                    let keys = keys.map(|key| (key.to_ascii_lowercase(), position));
-                    self.index.extend(keys);
-                }
-                Holder::Group { address, .. } | Holder::Contract { address } => {
-                    self.index.insert(address.clone(), position);
-                }
-            }
+    pub(crate) fn new(name: String, newest: ProposalId, seats: SeatTable) -> Self {
+        Self {
+            name,
+            newest,
+            seats,
         }
-        self
     }
 
     /// Finds a seat by its number.
     pub fn seat(&self, seat: SeatId) -> Option<&SeatView> {
-        self.seats.iter().find(|found| found.seat == seat)
+        self.seats.map().get(seat).filter(is_held)
     }
 
     /// Returns the numbers of all seats.
     pub fn seat_ids(&self) -> impl Iterator<Item = SeatId> {
-        self.seats.iter().map(|seat| seat.seat)
+        self.seat_ids_from(SeatId(0))
+    }
+
+    /// Returns the numbers of the seats from this one on.
+    pub(crate) fn seat_ids_from(&self, first: SeatId) -> impl Iterator<Item = SeatId> {
+        let seats = self.seats.map().starting_at(first);
+        seats.filter(is_held).map(|seat| seat.seat)
     }
 
     /// Finds the seat that a wallet or contract holds, ignoring case.
     pub fn seat_of(&self, holder: &str) -> Option<&SeatView> {
-        let position = self.index.get(&holder.to_ascii_lowercase())?;
-        self.seats.get(*position)
+        self.seats.with_key(holder).into_iter().rfind(is_held)
     }
 }
 

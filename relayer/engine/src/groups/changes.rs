@@ -1,7 +1,8 @@
 //! Tracks how the group cache differs from its copy in the database.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use folkmoot_protocol::seats::SeatTable;
 use folkmoot_store::{Group, Repository, StoreError};
 
 /// Which cached groups the database has.
@@ -11,6 +12,10 @@ pub(super) struct SaveState {
     pub(super) groups: BTreeSet<String>,
     /// Groups that were read but aren't saved yet.
     pub(super) fresh: BTreeSet<String>,
+    /// The saved seats. They outlast a group's entry in `groups`.
+    pub(super) seats: BTreeMap<String, SeatTable>,
+    /// Whether an earlier process may have left the seats of groups that have no entry.
+    pub(super) has_unused_seats: bool,
     /// Whether `groups` reflects the database. Until it does, the database's rows are invalid.
     pub(super) is_synced: bool,
 }
@@ -25,13 +30,29 @@ impl SaveState {
 #[derive(Debug, Default)]
 pub(crate) struct CacheChanges {
     pub(super) clears_all: bool,
+    pub(super) clears_unused_seats: bool,
     pub(super) deleted: Vec<String>,
-    pub(super) groups: Vec<Group>,
+    pub(super) groups: Vec<GroupChange>,
+}
+
+/// A group's entry, and the seats that differ from the saved ones.
+#[derive(Debug)]
+pub(super) struct GroupChange {
+    pub(super) entry: Group,
+    /// All seats, as the database has them afterwards.
+    pub(super) seats: SeatTable,
+    /// Whether `chunks` has all seats, and replaces any that are saved.
+    pub(super) replaces_seats: bool,
+    /// The changed chunks as JSON, by number.
+    pub(super) chunks: Vec<(u32, String)>,
 }
 
 impl CacheChanges {
     pub(crate) fn is_empty(&self) -> bool {
-        !self.clears_all && self.deleted.is_empty() && self.groups.is_empty()
+        !self.clears_all
+            && !self.clears_unused_seats
+            && self.deleted.is_empty()
+            && self.groups.is_empty()
     }
 
     pub(crate) async fn write(&self, store: &mut dyn Repository) -> Result<(), StoreError> {
@@ -39,11 +60,21 @@ impl CacheChanges {
         if self.clears_all {
             table.forget_all().await?;
         }
+        if self.clears_unused_seats {
+            table.forget_unused_seats().await?;
+        }
         for group in &self.deleted {
             table.forget(group).await?;
         }
         for group in &self.groups {
-            table.keep(group).await?;
+            let address = &group.entry.address;
+            table.keep(&group.entry).await?;
+            if group.replaces_seats {
+                table.forget_seats(address).await?;
+            }
+            for (number, seats) in &group.chunks {
+                table.keep_seats(address, *number, seats).await?;
+            }
         }
         Ok(())
     }

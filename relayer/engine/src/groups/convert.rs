@@ -13,11 +13,13 @@ use folkmoot_api::msg::{
 use folkmoot_api::wallet::Holder;
 use folkmoot_chain::{ChainError, Node, Status as NodeStatus};
 use folkmoot_plan::{Announced, Group, GroupSeat, Mirror, Proposal, WaitingBallot};
+use folkmoot_protocol::seats::{SeatChanges, SeatTable};
 use folkmoot_rules::{
     Heard, Height, Moment, Phase, Place, ProposalId, SeatId, Seconds, Status, next_revision,
 };
 use folkmoot_store::Ballot;
 
+use super::former_seats::FormerSeats;
 use crate::contract::{Contract, Roster, VentureEnd};
 
 /// Amendments, resolving and the fallback round all end within a year of the moment that fixed the electorate.
@@ -28,8 +30,7 @@ const LONGEST_COURSE: Seconds = Seconds::days(366);
 pub(super) struct Structure {
     /// The planner's view of the group, without proposals and ballots.
     pub group: Group,
-    /// Seats that have left.
-    pub left: Vec<SeatView>,
+    pub seats: SeatTable,
     pub roster: Roster,
     /// All linked groups: joint groups, member groups, oversight groups and overseen groups.
     pub neighbours: BTreeSet<String>,
@@ -40,13 +41,15 @@ pub(super) struct Structure {
     pub venture_end: Option<VentureEnd>,
 }
 
-/// Reads a group's totals, seats and links as of `height` or later.
+/// Reads a group's totals and links as of `height` or later, and applies `changes` to its known `seats`.
 pub(super) async fn structure(
     contract: Contract<'_>,
     height: u64,
+    seats: SeatTable,
+    changes: &SeatChanges,
 ) -> Result<Structure, ChainError> {
     let view = contract.group().await?;
-    match structure_with(contract, height, &view).await {
+    match structure_with(contract, height, &view, seats, changes).await {
         Err(error) => Err(contract.explain(error).await),
         read => read,
     }
@@ -56,8 +59,10 @@ async fn structure_with(
     contract: Contract<'_>,
     height: u64,
     view: &GroupView,
+    mut seats: SeatTable,
+    changes: &SeatChanges,
 ) -> Result<Structure, ChainError> {
-    let seats = contract.seats().await?;
+    seats.update(contract, changes).await?;
     let uplinks = contract.uplinks().await?;
     let houses = linked(contract.houses().await)?;
     let reviewed = linked(contract.reviewed().await)?;
@@ -91,12 +96,12 @@ fn linked(found: Result<Vec<HouseView>, ChainError>) -> Result<Vec<String>, Chai
 fn structure_of(
     height: u64,
     view: &GroupView,
-    seats: Vec<SeatView>,
+    all_seats: SeatTable,
     uplinks: Vec<UplinkView>,
 ) -> Structure {
-    let is_joint = seats.iter().any(|seat| seat.holder.is_group());
-    let (left, live): (Vec<_>, Vec<_>) = seats.into_iter().partition(|seat| seat.left_at.is_some());
-    let seats: Vec<GroupSeat> = live.iter().filter_map(group_seat).collect();
+    let is_joint = all_seats.of_groups().next().is_some();
+    let held = all_seats.of_groups().filter(|seat| seat.left_at.is_none());
+    let seats: Vec<GroupSeat> = held.filter_map(group_seat).collect();
     let above = uplinks
         .into_iter()
         .filter(|link| link.state == LinkState::Linked)
@@ -107,8 +112,12 @@ fn structure_of(
         reviewed: Vec::new(),
         is_joint,
         venture_end: None,
-        left,
-        roster: Roster::of(view, live),
+        roster: Roster::new(
+            view.name.clone(),
+            ProposalId(view.proposals),
+            all_seats.clone(),
+        ),
+        seats: all_seats,
         group: Group {
             address: view.address.clone(),
             height,
@@ -138,8 +147,8 @@ fn group_seat(seat: &SeatView) -> Option<GroupSeat> {
 /// The facts about a group that are needed to read its proposals.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct GroupFacts<'a> {
-    /// Seats that have left.
-    pub left: &'a [SeatView],
+    pub seats: &'a SeatTable,
+    pub former: &'a FormerSeats,
     /// Whether the group oversees other groups.
     pub is_house: bool,
     /// Query results are from this moment or later.
@@ -176,7 +185,7 @@ pub(super) async fn proposal(
                 found.to_ask = to_ask(contract, proposal).await?;
             }
             if view.early_finish {
-                found.absent = absent(contract, &view, group_facts.left, since.at).await?;
+                found.absent = absent(contract, &view, group_facts, since.at).await?;
             }
         }
         if group_facts.is_house && may_be_veto(&view) {
@@ -267,16 +276,24 @@ async fn to_ask(contract: Contract<'_>, proposal: ProposalId) -> Result<Vec<Seat
 async fn absent(
     contract: Contract<'_>,
     view: &ProposalView,
-    left: &[SeatView],
+    group_facts: GroupFacts<'_>,
     as_of: u64,
 ) -> Result<Vec<SeatId>, ChainError> {
     let mut absent = Vec::new();
     let id = view.proposal;
-    // An amended proposal or a mirror uses an electorate from before it was opened.
-    let oldest = view.opened_at.saturating_sub(LONGEST_COURSE.0);
+    // An amended proposal or a mirror uses an electorate from before it was opened. So does a run-off, but a vote in the
+    // ballot box waits for nobody.
+    let oldest = match view.version > 1 || view.origin.is_mirror() {
+        true => view.opened_at.saturating_sub(LONGEST_COURSE.0),
+        false => view.opened_at,
+    };
+    let mut left = Vec::from_iter(group_facts.seats.ended_since(oldest));
+    group_facts.former.retain_possible_voters(id, &mut left);
+    left.sort_by_key(|seat| seat.seat);
     for seat in left {
-        let may_count = seat.left_at.is_some_and(|at| at >= oldest);
-        if !may_count {
+        let weight = contract.weight(id, seat.seat).await?;
+        if weight == 0 {
+            group_facts.former.add_non_voter(id, seat.seat);
             continue;
         }
         let is_unasked = match &seat.holder {
@@ -288,7 +305,7 @@ async fn absent(
             _ => false,
         };
         let place = Place {
-            weight: contract.weight(id, seat.seat).await?,
+            weight,
             has_left: true,
             heard: heard(contract.ballot(id, seat.seat).await?.as_ref()),
             is_unasked,

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use folkmoot_api::events::Attention;
 use folkmoot_chain::{BlockView, Event};
+use folkmoot_protocol::seats::SeatChanges;
 
 /// The prefix that the chain adds to a contract's event types.
 const PREFIX: &str = "wasm-";
@@ -26,8 +27,9 @@ const IDLE: [&str; 7] = [
 /// The parts of a group to refresh.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Touched {
-    /// Whether to refresh its totals, seats and links.
+    /// Whether to refresh its totals, links, new seats and `seats`.
     pub structure: bool,
+    pub seats: SeatChanges,
     pub proposals: BTreeSet<ProposalId>,
 }
 
@@ -51,7 +53,10 @@ pub(crate) fn touched(block: &BlockView) -> BTreeMap<String, Touched> {
             Some(proposal) => {
                 touched.proposals.insert(proposal);
             }
-            None => touched.structure = true,
+            None => {
+                touched.structure = true;
+                touched.seats.add_event(kind, |key| event.attribute(key));
+            }
         }
     }
     found
@@ -157,15 +162,19 @@ mod tests {
                 tx(5, "broken", withdrawn),
             ],
         };
-        let of = |structure, proposals: &[ProposalId]| Touched {
-            structure,
+        let of = |seat: Option<SeatId>, proposals: &[ProposalId]| Touched {
+            structure: seat.is_some(),
+            seats: SeatChanges {
+                all: false,
+                named: seat.into_iter().collect(),
+            },
             proposals: proposals.iter().copied().collect(),
         };
         let expected = [
-            ("called".to_owned(), of(false, &[ProposalId(8)])),
-            ("child".to_owned(), of(false, &[ProposalId(4)])),
-            ("joint".to_owned(), of(true, &[ProposalId(7)])),
-            ("other".to_owned(), of(true, &[])),
+            ("called".to_owned(), of(None, &[ProposalId(8)])),
+            ("child".to_owned(), of(None, &[ProposalId(4)])),
+            ("joint".to_owned(), of(Some(SeatId(3)), &[ProposalId(7)])),
+            ("other".to_owned(), of(Some(SeatId(2)), &[])),
         ];
         assert_eq!(touched(&block), BTreeMap::from(expected));
     }

@@ -3,10 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use folkmoot_api::msg::{ProposalView, SeatView};
+use folkmoot_api::limits::MAX_PAGE;
+use folkmoot_api::msg::ProposalView;
 use folkmoot_chain::ChainError;
 use folkmoot_plan::Proposal;
-use folkmoot_rules::{Moment, ProposalId};
+use folkmoot_protocol::seats::SeatTable;
+use folkmoot_rules::{Moment, ProposalId, SeatId};
 use tokio::task::{Id, JoinError, JoinSet};
 use tracing::warn;
 
@@ -14,6 +16,7 @@ use super::convert;
 use super::convert::{GroupFacts, Structure, is_over, proposal_of};
 use super::events::Touched;
 use super::failed_reads::is_group_error;
+use super::former_seats::FormerSeats;
 use crate::context::Context;
 use crate::contract::{Contract, Listed, VentureEnd};
 
@@ -25,13 +28,22 @@ const READ_TIMEOUT: Duration = Duration::from_secs(60);
 /// The parts of a group that are stale.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Stale {
+    /// Whether to read the totals, the links and all unfinished proposals.
     pub everything: bool,
+    /// The number of a routine check, which selects the page of seats to read again.
+    pub check: Option<u64>,
     /// The parts that events have touched.
     pub touched: Touched,
 }
 
 impl Stale {
     pub(super) fn whole() -> Self {
+        let mut stale = Self::except_seats();
+        stale.touched.seats.all = true;
+        stale
+    }
+
+    pub(super) fn except_seats() -> Self {
         Self {
             everything: true,
             ..Self::default()
@@ -40,7 +52,9 @@ impl Stale {
 
     pub(super) fn add(&mut self, other: Self) {
         self.everything |= other.everything;
+        self.check = self.check.or(other.check);
         self.touched.structure |= other.touched.structure;
+        self.touched.seats.merge(other.touched.seats);
         self.touched.proposals.extend(other.touched.proposals);
     }
 }
@@ -58,8 +72,8 @@ pub(super) struct ReadRequest {
 /// The cached facts that reading a group depends on.
 #[derive(Debug, Default)]
 pub(super) struct Baseline {
-    /// Seats that have left.
-    pub left: Vec<SeatView>,
+    pub seats: SeatTable,
+    pub former: FormerSeats,
     /// The groups that it oversees.
     pub reviewed: Vec<String>,
     /// Its unfinished proposals.
@@ -199,11 +213,16 @@ async fn read(context: &Context, request: ReadRequest) -> Result<Found, ChainErr
     let mut structure = None;
     let everything = stale.everything || is_new;
     if everything || stale.touched.structure {
-        let mut fresh = convert::structure(contract, since.height.0).await?;
+        if let Some(check) = stale.check {
+            check_seats(contract, &mut known.seats, check).await?;
+        }
+        let seats = known.seats.clone();
+        let changes = &stale.touched.seats;
+        let mut fresh = convert::structure(contract, since.height.0, seats, changes).await?;
         if fresh.is_joint {
             fresh.venture_end = VentureEnd::read(&context.client, &group).await?;
         }
-        known.left.clone_from(&fresh.left);
+        known.seats.clone_from(&fresh.seats);
         known.reviewed.clone_from(&fresh.reviewed);
         wanted.extend(&known.proposals);
         structure = Some(fresh);
@@ -213,7 +232,7 @@ async fn read(context: &Context, request: ReadRequest) -> Result<Found, ChainErr
     if everything {
         let newest = structure.as_ref().map(|fresh| fresh.roster.newest);
         let listed = list.read(contract, newest, &known.reviewed, since).await;
-        unread = listed.err().map(|error| (Stale::whole(), error));
+        unread = listed.err().map(|error| (Stale::except_seats(), error));
     }
     wanted.extend(list.open.keys().chain(&list.vetoes));
     let mut found = Found {
@@ -223,7 +242,8 @@ async fn read(context: &Context, request: ReadRequest) -> Result<Found, ChainErr
         unread,
     };
     let group_facts = GroupFacts {
-        left: &known.left,
+        seats: &known.seats,
+        former: &known.former,
         is_house: !known.reviewed.is_empty(),
         since,
     };
@@ -231,6 +251,24 @@ async fn read(context: &Context, request: ReadRequest) -> Result<Found, ChainErr
         .read_all(contract, wanted, list.open, group_facts)
         .await;
     Ok(found)
+}
+
+/// Reads one page of a large group's seats again. Successive checks go through all pages.
+async fn check_seats(
+    contract: Contract<'_>,
+    seats: &mut SeatTable,
+    check: u64,
+) -> Result<(), ChainError> {
+    let last = seats.last().unwrap_or_default().0;
+    // A smaller group's seats are all read with each change.
+    if last >= MAX_PAGE {
+        let page = u32::try_from(check % u64::from(last.div_ceil(MAX_PAGE))).unwrap_or_default();
+        let after = Some(SeatId(page * MAX_PAGE));
+        for seat in contract.seats_after(after, MAX_PAGE as usize).await? {
+            seats.put(seat);
+        }
+    }
+    Ok(())
 }
 
 /// A group's proposals, starting at the first that may be unfinished.

@@ -5,6 +5,7 @@ mod changes;
 pub(crate) mod convert;
 mod events;
 mod failed_reads;
+mod former_seats;
 mod loader;
 mod persistence;
 mod ventures;
@@ -12,9 +13,9 @@ mod ventures;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use folkmoot_api::msg::SeatView;
 use folkmoot_chain::ChainError;
 use folkmoot_plan::{DutyTracker, Group, Proposal, View, assess};
+use folkmoot_protocol::seats::SeatTable;
 use folkmoot_rules::{Moment, Outcome, ProposalId, SeatId};
 use serde::{Deserialize, Serialize};
 use tracing::info;
@@ -31,6 +32,7 @@ use events::Touched;
 pub(crate) use events::touched;
 pub(crate) use failed_reads::is_group_error;
 use failed_reads::{FailedReads, ReadKey};
+use former_seats::FormerSeats;
 use loader::{Baseline, Found, Loader, Read, ReadRequest, Stale};
 
 /// The most groups to follow. Each is read in full at startup.
@@ -71,7 +73,11 @@ pub(crate) struct Refreshed {
 #[derive(Debug, Serialize, Deserialize)]
 struct CachedGroup {
     group: Group,
-    left: Vec<SeatView>,
+    /// Saved in rows of their own.
+    #[serde(skip)]
+    seats: SeatTable,
+    #[serde(skip)]
+    former: FormerSeats,
     /// All linked groups.
     neighbours: BTreeSet<String>,
     /// The neighbours that this group oversees.
@@ -116,7 +122,10 @@ impl GroupCache {
             .then_some(position / RELOAD_SPACING);
         let group = turn.and_then(|turn| self.groups.keys().nth(turn).cloned());
         if let Some(group) = group {
-            self.invalidate(&group);
+            self.stale.entry(group).or_default().add(Stale {
+                check: Some(height / period as u64),
+                ..Stale::except_seats()
+            });
         }
     }
 
@@ -142,10 +151,9 @@ impl GroupCache {
         });
         for (group, touched) in touched {
             if self.followed.contains(&group) {
-                let everything = false;
                 let stale = Stale {
-                    everything,
                     touched,
+                    ..Stale::default()
                 };
                 self.stale.entry(group).or_default().add(stale);
             }
@@ -328,7 +336,8 @@ impl GroupCache {
             }
             let mut known = CachedGroup {
                 group: fresh.group,
-                left: fresh.left,
+                seats: fresh.seats,
+                former: FormerSeats::default(),
                 neighbours: fresh.neighbours,
                 reviewed: fresh.reviewed,
                 venture_end: fresh.venture_end,
@@ -339,6 +348,7 @@ impl GroupCache {
                 Some(before) => {
                     known.group.proposals = before.group.proposals;
                     known.group.ballots = before.group.ballots;
+                    known.former = before.former;
                     known.newer = before.newer;
                     known.finished_through = before.finished_through;
                 }
@@ -373,6 +383,7 @@ impl GroupCache {
             context.rolls.note_proposal(address, number);
         }
         if known.put(&context.metrics, number, proposal) {
+            known.former.forget(number);
             let is_its =
                 |(group, id, _): &(String, ProposalId, SeatId)| group == address && *id == number;
             self.weights.retain(|key, _| !is_its(key));
@@ -390,7 +401,8 @@ impl GroupCache {
             return Ok(());
         };
         let group_facts = GroupFacts {
-            left: &known.left,
+            seats: &known.seats,
+            former: &known.former,
             is_house: !known.reviewed.is_empty(),
             since,
         };
@@ -406,7 +418,8 @@ impl CachedGroup {
     fn baseline(&self) -> Baseline {
         let proposals = self.group.proposals.iter();
         Baseline {
-            left: self.left.clone(),
+            seats: self.seats.clone(),
+            former: self.former.clone(),
             reviewed: self.reviewed.clone(),
             proposals: proposals.map(|one| one.proposal).collect(),
             finished_through: self.finished_through,

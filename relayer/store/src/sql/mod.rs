@@ -43,10 +43,14 @@ pub fn schema() -> Schema {
                 "0006_orders.sql",
                 "0007_skipped_duties.sql",
                 "0008_groups.sql",
-                "0009_shared_transactions.sql"
+                "0009_shared_transactions.sql",
+                "0010_group_seats.sql"
             ]
         ),
-        postgres: migrations!("migrations/postgres", ["0001_relayer.sql"]),
+        postgres: migrations!(
+            "migrations/postgres",
+            ["0001_relayer.sql", "0002_group_seats.sql"]
+        ),
         pragmas: PRAGMAS,
         lock_table: LOCK_TABLE,
     }

@@ -81,7 +81,8 @@ impl ReadAhead {
     }
 }
 
-fn page_around(seat: SeatId) -> RangeInclusive<SeatId> {
+/// Returns the seat numbers that are read together with this one.
+pub(super) fn page_around(seat: SeatId) -> RangeInclusive<SeatId> {
     let first = seat.0 - seat.0 % MAX_PAGE;
     SeatId(first)..=SeatId(first.saturating_add(MAX_PAGE - 1))
 }

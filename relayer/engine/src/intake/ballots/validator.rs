@@ -5,6 +5,7 @@ use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use folkmoot_api::bylaws::Formalities;
+use folkmoot_api::limits::MAX_PAGE;
 use folkmoot_api::limits::MAX_REASON;
 use folkmoot_api::msg::{
     Cast, ProposalView, SeatView, SeatVoteView, SignedBallot, WalletSignature,
@@ -16,6 +17,7 @@ use folkmoot_rules::{BallotFields, ProofError, ProposalId, SeatId, Status, check
 use folkmoot_store::ReceiptId;
 use folkmoot_wallets::{SignatureError, check_and_mark_signature};
 
+use super::read_ahead::page_around;
 use super::voter::Voter;
 use crate::contract::{Contract, Roster};
 use crate::intake::formalities::check_open_ballot;
@@ -203,7 +205,7 @@ impl<'a> BallotValidator<'a> {
         })
     }
 
-    /// Returns the revision of a seat's next ballot. Anyone can ask about any member, so all ballots are read together,
+    /// Returns the revision of a seat's next ballot. Anyone can ask about any member, so ballots are read a page at a time,
     /// once per block, and only if a seat can vote more than once.
     pub(super) async fn next_revision(&self, seat: SeatId) -> Result<u32, Problem> {
         let view = &self.proposal;
@@ -211,9 +213,14 @@ impl<'a> BallotValidator<'a> {
             return Ok(next_ballot(view, None));
         }
         let contract = self.contract;
-        let ballots = async { Ok(Arc::new(contract.ballots(view.proposal).await?)) };
+        let first = *page_around(seat).start();
+        let after = first.0.checked_sub(1).map(SeatId);
+        let ballots = async {
+            let page = contract.ballots_after(view.proposal, after, MAX_PAGE as usize);
+            Ok(Arc::new(page.await?))
+        };
         let cache_key =
-            self.with_submission_count(format!("ballots {}/{}", self.group, view.proposal));
+            self.with_submission_count(format!("ballots {}/{}/{first}", self.group, view.proposal));
         let ballots = self.fetch(cache_key, ballots).await?;
         let before = ballots.iter().find(|ballot| ballot.seat == seat);
         Ok(next_ballot(view, before))
@@ -255,8 +262,8 @@ impl<'a> BallotValidator<'a> {
             self.group, view.proposal, view.version
         );
         let query = async |page: RangeInclusive<SeatId>| {
-            let seats = self.roster.seat_ids().filter(|seat| page.contains(seat));
-            let seats: Vec<SeatId> = seats.collect();
+            let seats = self.roster.seat_ids_from(*page.start());
+            let seats: Vec<SeatId> = seats.take_while(|seat| page.contains(seat)).collect();
             let votes = self.contract.seat_votes(view.proposal, seats.clone());
             let votes = self.intake.queries.limited(votes).await?;
             Ok(seats.into_iter().zip(votes).collect())

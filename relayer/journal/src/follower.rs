@@ -329,7 +329,7 @@ impl Follower {
             // A contract emits no event when its admin is removed.
             stale.about |= stale.notices && !state.about.group.sealed;
             stale.notices &= stale.about || !state.about.reviewed.is_empty();
-            if stale.is_empty() {
+            if stale.is_empty() && !group.has_earlier_layout {
                 return Ok(());
             }
         }
@@ -344,7 +344,9 @@ impl Follower {
             self.store.append(&derived, None).await?;
         }
         // The row of a proposal that has become unreadable must be deleted, which only a full rewrite does.
-        let before = before.filter(|before| state.unreadable.is_subset(&before.unreadable));
+        let before = before
+            .filter(|before| state.unreadable.is_subset(&before.unreadable))
+            .filter(|_| !group.has_earlier_layout);
         let mut archived = group.history.ballots.clone();
         archived.retain(|id| !stale.all && !stale.proposals.contains(id));
         if before.is_none() {
@@ -355,16 +357,13 @@ impl Follower {
             position: self.position,
             at: now.at,
         };
+        let changed = rows::rows(&state, before, stamp)?;
         self.store
-            .save(
-                address,
-                stamp.position,
-                &rows::rows(&state, before, stamp)?,
-                before.is_none(),
-            )
+            .save(address, stamp.position, &changed, before.is_none())
             .await?;
         let group = self.followed(address).await?;
         group.is_balanced &= !stale.all;
+        group.has_earlier_layout = false;
         (group.history.ballots, group.is_archived) = (archived, false);
         group.unsettled = state.unsettled_at(stamp.at);
         (group.state, group.stamp, group.stale, group.cached) =

@@ -15,6 +15,7 @@ pub(crate) mod joint_books;
 mod movements;
 pub(crate) mod private;
 pub(crate) mod private_texts;
+pub(crate) mod seat_keys;
 pub(crate) mod seats;
 pub(crate) mod state;
 pub(crate) mod succession;

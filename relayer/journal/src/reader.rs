@@ -1,6 +1,8 @@
 //! Reads a group's state from its contract.
 
+mod ballots;
 mod bylaws;
+mod electorate;
 mod seats;
 pub(crate) mod stale;
 
@@ -8,10 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use folkmoot_api::bylaws::Formalities;
-use folkmoot_api::charter::ElectorateKind;
-use folkmoot_api::msg::{
-    BallotView, NoticeView, ProposalView, Receipt, SeatView, StakeView, VersionView,
-};
+use folkmoot_api::msg::{NoticeView, ProposalView, Receipt, StakeView, VersionView};
 use folkmoot_chain::{ChainError, Client, Node};
 use folkmoot_protocol::reader::GroupReader;
 use folkmoot_rules::{Height, Moment, Phase, ProposalId, SeatId, Status, Tally};
@@ -19,9 +18,10 @@ use futures::{StreamExt, TryStreamExt, stream};
 use tracing::warn;
 
 use self::bylaws::VoteReader;
+use self::electorate::ElectorateReader;
 use self::stale::Stale;
 use crate::model::history::History;
-use crate::model::seats::{SeatSet, Seats};
+use crate::model::seats::Seats;
 use crate::model::state::{About, Notice, Proposal, State, Treasury};
 use crate::model::{Group, Model};
 
@@ -93,11 +93,11 @@ impl Reader<'_> {
                 group: self.contract.group_view().await?,
                 ..About::clone(&state.about)
             }),
-            None => Arc::new(self.about(before).await?),
+            None => Arc::new(self.about(before, stale).await?),
         };
         let mut seats = match fresh(stale.seats) {
             Some(state) => Arc::clone(&state.seats),
-            None => Arc::new(self.seats().await?),
+            None => Arc::new(seats::read(self.contract, before, stale).await?),
         };
         bylaws::refresh(self.contract, &mut seats, before, stale).await?;
         let treasury = match fresh(stale.treasury) {
@@ -147,16 +147,6 @@ impl Reader<'_> {
         Ok(state)
     }
 
-    async fn seats(&self) -> Read<Seats> {
-        let mut seats = Seats::from(self.contract.seats().await?);
-        seats.keys = seats::or_empty(self.contract.all_keys().await)?;
-        seats.batches = seats::or_empty(self.contract.invitations().await)?;
-        if seats.all().iter().any(|seat| seat.holder.is_group()) {
-            seats.joint_books = seats::or_empty(self.contract.joint_books().await)?.map(Box::new);
-        }
-        Ok(seats)
-    }
-
     async fn read_departures(&self, state: &mut State, is_stale: bool) -> Read<()> {
         let (seats, known) = (state.departing_seats(), &state.seats.departures);
         if is_stale || !known.iter().map(|one| &one.seat).eq(&seats) {
@@ -181,7 +171,7 @@ impl Reader<'_> {
             .await
     }
 
-    async fn about(&self, before: Option<&State>) -> Read<About> {
+    async fn about(&self, before: Option<&State>, stale: &Stale) -> Read<About> {
         let charter = self.contract.charter().await?;
         let mut earlier_charters = before
             .map(|state| state.about.earlier_charters.clone())
@@ -190,6 +180,10 @@ impl Reader<'_> {
             earlier_charters.push(self.contract.charter_version(Some(version)).await?);
         }
         let representatives = self.contract.representatives().await?;
+        let delegations = match before.filter(|_| !stale.delegations) {
+            Some(state) => state.about.delegations.clone(),
+            None => self.contract.delegations().await?,
+        };
         Ok(About {
             group: self.contract.group_view().await?,
             charter,
@@ -200,7 +194,7 @@ impl Reader<'_> {
             subgroups: self.contract.subgroups().await?,
             representatives: representatives.iter().map(|seat| seat.seat).collect(),
             roles: self.contract.roles().await?,
-            delegations: self.contract.delegations().await?,
+            delegations,
             documents: self.contract.documents().await?,
         })
     }
@@ -283,7 +277,8 @@ impl Reader<'_> {
                 self.contract.versions(id).await?,
             ),
         };
-        let ballots = self.contract.ballots(id).await?;
+        let known = before.map(Arc::as_ref);
+        let ballots = ballots::read(self.contract, self.concurrency, &view, known, stale).await?;
         let vote = VoteReader {
             contract: self.contract,
             proposal: &view,
@@ -297,8 +292,12 @@ impl Reader<'_> {
                 let formalities = vote.as_ref().map(|vote| &vote.formalities);
                 let first = self.first_opening(&view, &versions, formalities).await?;
                 let recused = formalities.and_then(|found| found.recused);
-                self.electorate(&first, &ballots, &state.seats, recused)
-                    .await?
+                let reader = ElectorateReader {
+                    contract: self.contract,
+                    concurrency: self.concurrency,
+                    state,
+                };
+                reader.read(&first, &ballots, recused).await?
             }
         };
         electorate.vote = vote;
@@ -352,43 +351,6 @@ impl Reader<'_> {
             read => read.map(Some),
         }
     }
-
-    /// Works out which seats can vote on a proposal.
-    ///
-    /// The contract reports the size of the electorate, but membership only one seat at a time. This queries the
-    /// doubtful seats first, until the size settles the rest. Usually no query is needed.
-    async fn electorate(
-        &self,
-        view: &ProposalView,
-        ballots: &[BallotView],
-        seats: &Seats,
-        recused: Option<SeatId>,
-    ) -> Read<SeatSet> {
-        if !view.parties.is_empty() {
-            return Ok(view.parties.clone().into());
-        }
-        let mut confirmed: Vec<SeatId> = ballots.iter().map(|ballot| ballot.seat).collect();
-        let mut unconfirmed = candidates(view, seats, &confirmed);
-        unconfirmed.retain(|seat| Some(*seat) != recused);
-        let size = view.electorate.seats as usize;
-        while confirmed.len() < size && confirmed.len() + unconfirmed.len() > size {
-            let asked = unconfirmed.split_off(unconfirmed.len().saturating_sub(self.concurrency));
-            let decides = |seat| async move {
-                let weight = self.contract.weight(view.proposal, seat).await?;
-                Ok((weight > 0).then_some(seat))
-            };
-            confirmed.extend(
-                self.map_concurrently(asked, decides)
-                    .await?
-                    .into_iter()
-                    .flatten(),
-            );
-        }
-        if confirmed.len() < size {
-            confirmed.append(&mut unconfirmed);
-        }
-        Ok(confirmed.into())
-    }
 }
 
 /// Returns the seats whose stakes must be queried.
@@ -401,33 +363,7 @@ fn possible_stakers(before: Option<&State>, stale: &Stale, seats: &Seats) -> BTr
             .chain(&stale.stakers)
             .copied()
             .collect(),
-        None if stale.all => seats.all().iter().map(|seat| seat.seat).collect(),
+        None if stale.all => seats.iter().map(|seat| seat.seat).collect(),
         None => BTreeSet::new(),
     }
-}
-
-/// Returns the seats that have not voted and may be in a proposal's electorate, with the doubtful ones last.
-fn candidates(view: &ProposalView, seats: &Seats, voted: &[SeatId]) -> Vec<SeatId> {
-    let may_decide = |seat: &&SeatView| {
-        let is_changed = seat.revision > 1;
-        let is_of_the_kind = match view.electorate_kind {
-            ElectorateKind::CoreSeats => seat.standing.is_core(),
-            ElectorateKind::GroupSeats => seat.holder.is_group(),
-            ElectorateKind::Representatives | ElectorateKind::Role(_) => true,
-        };
-        // A mirror's electorate was fixed before the mirror opened.
-        let was_gone =
-            !view.origin.is_mirror() && seat.left_at.is_some_and(|at| at < view.opened_at);
-        (is_changed || (is_of_the_kind && seat.since <= view.opened_at))
-            && !was_gone
-            && voted.binary_search(&seat.seat).is_err()
-    };
-    let mut eligible: Vec<&SeatView> = seats.all().iter().filter(may_decide).collect();
-    eligible.sort_by_key(|seat| {
-        (
-            seat.weight == 0,
-            seat.revision > 1 || seat.holder.is_group(),
-        )
-    });
-    eligible.into_iter().map(|seat| seat.seat).collect()
 }

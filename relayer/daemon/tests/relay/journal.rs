@@ -1,5 +1,6 @@
 //! The journal following a chain: what it records, and how it handles failures of the chain or node.
 
+mod large_groups;
 mod snapshots;
 
 use std::collections::BTreeSet;

@@ -6,7 +6,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use crate::store::Row;
-use crate::store::rows::STAMP;
+use crate::store::rows::{EMPTY_CHUNK, STAMP};
 
 /// The most characters of a value that a difference quotes.
 const MAX_VALUE_CHARS: usize = 200;
@@ -46,7 +46,7 @@ pub struct Difference {
 pub(crate) fn differences(group: &str, kept: &[Row], found: &[Row]) -> Vec<Difference> {
     fn by_part(rows: &[Row]) -> BTreeMap<&str, &str> {
         rows.iter()
-            .filter(|row| row.part != STAMP)
+            .filter(|row| row.part != STAMP && row.body != EMPTY_CHUNK)
             .map(|row| (row.part.as_str(), row.body.as_str()))
             .collect()
     }

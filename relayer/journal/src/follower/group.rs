@@ -12,7 +12,7 @@ use crate::model::index_cache::Indexes;
 use crate::model::state::State;
 use crate::reader::stale::Stale;
 use crate::store::Row;
-use crate::store::rows::{self, Stamp};
+use crate::store::rows::{self, Stamp, Stored};
 
 #[derive(Default)]
 pub(super) struct FollowedGroup {
@@ -22,6 +22,8 @@ pub(super) struct FollowedGroup {
     pub is_balanced: bool,
     /// Whether nothing has changed since [`FollowedGroup::archive`] last ran.
     pub is_archived: bool,
+    /// Whether the stored rows are those of an earlier release, and must all be replaced.
+    pub has_earlier_layout: bool,
     pub history: History,
     pub state: Option<State>,
     pub stamp: Stamp,
@@ -42,7 +44,12 @@ impl FollowedGroup {
                 history.ballots.take_from(proposal, &mut patterns);
             }
         });
-        let Some((state, stamp)) = stored else {
+        let Some(Stored {
+            state,
+            stamp,
+            has_earlier_layout,
+        }) = stored
+        else {
             return Self::default();
         };
         let stale = Stale {
@@ -53,6 +60,7 @@ impl FollowedGroup {
             ..Stale::default()
         };
         Self {
+            has_earlier_layout,
             history,
             unsettled: state.unsettled_at(stamp.at),
             state: Some(state),

@@ -21,7 +21,7 @@ use crate::reader::stale::Stale;
 use crate::store::Store;
 
 /// Raise it whenever [`History::apply`] or [`Stale::mark_for_event`] gives another result for the same events.
-const VERSION: u32 = 4;
+const VERSION: u32 = 5;
 
 /// What a [`Follower`] has computed from the events up to one position.
 #[derive(Debug)]

@@ -15,7 +15,7 @@ use crate::model::Group;
 pub(crate) fn tasks<'a>(group: &'a Group, wallet: &str, now: u64) -> Vec<InboxItem<'a>> {
     let mut all = Vec::new();
     let reader = group.state.seats.of(wallet);
-    for keys in &group.state.seats.keys {
+    for keys in group.state.seats.recovering() {
         let mut add = |task: RecoveryNeed<'a>, until: u64| {
             all.push(InboxItem {
                 group,
@@ -92,7 +92,7 @@ pub struct Approvers {
 impl Group {
     /// Returns the recoveries that would give a seat to this wallet.
     pub fn recoveries_for(&self, wallet: &str) -> Vec<(SeatId, &Recovery)> {
-        let keys = self.state.seats.keys.iter();
+        let keys = self.state.seats.recovering();
         let all = keys.filter_map(|keys| Some((keys.seat, keys.recovery.as_ref()?)));
         all.filter(|(_, one)| one.wallet.key() == wallet).collect()
     }
@@ -136,7 +136,7 @@ impl Group {
         let others = seats
             .held()
             .filter(|one| one.seat != seat && one.standing.is_core());
-        let others: Vec<_> = others.map(|one| one.seat).collect();
+        let others: Vec<_> = others.take(MAX_GUARDIANS + 1).map(|one| one.seat).collect();
         (1..=MAX_GUARDIANS)
             .contains(&others.len())
             .then(|| Approvers {

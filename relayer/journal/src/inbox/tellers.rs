@@ -20,9 +20,12 @@ impl Group {
         let appointed = steps
             .rfind(|step| step.kind == "proposal_executed")
             .map_or(u64::MAX, |step| step.height);
-        let present = self.state.seats.held().filter(|member| {
-            tellers.seats.contains(&member.seat)
-                && !changed_holder_since(self, member.seat, appointed)
+        let members = tellers
+            .seats
+            .iter()
+            .filter_map(|seat| self.state.seats.get(*seat));
+        let present = members.filter(|member| {
+            member.left_at.is_none() && !changed_holder_since(self, member.seat, appointed)
         });
         present.count() >= usize::from(tellers.threshold)
     }

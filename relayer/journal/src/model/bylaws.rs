@@ -5,6 +5,7 @@ use folkmoot_api::ballot_box::{
 };
 use folkmoot_api::bylaws::{BylawsView, Formalities, Seating, Tellers};
 use folkmoot_api::msg::ProposalView;
+use folkmoot_protocol::seats::OfSeat;
 use folkmoot_rules::{Height, SeatId};
 use serde::{Deserialize, Serialize};
 
@@ -87,6 +88,12 @@ pub struct BoxBallotSummary {
     pub height: Height,
     /// The marked or ranked candidates. `None` for a secret ballot.
     pub candidates: Option<Vec<SeatId>>,
+}
+
+impl OfSeat for BoxBallotSummary {
+    fn seat(&self) -> SeatId {
+        self.seat
+    }
 }
 
 impl From<BoxBallot> for BoxBallotSummary {

@@ -65,7 +65,7 @@ pub fn dues<'a>(
     let was_held = |seat: &&SeatView| {
         seat.since < period.end && seat.left_at.is_none_or(|left| left >= period.start)
     };
-    let held = seats.all().iter().filter(was_held);
+    let held = seats.iter().filter(was_held);
     // If several seats have had the same wallet, the latest one wins.
     let payers: BTreeMap<&str, SeatId> = held
         .clone()

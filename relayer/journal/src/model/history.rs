@@ -20,7 +20,7 @@ use crate::model::books::{self, RecordedEntry};
 use crate::model::claim::Claim;
 use crate::model::index_cache::Indexes;
 use crate::model::joint_books::HolderChange;
-use crate::model::private_texts::PrivateTexts;
+use crate::model::private_texts::{MissingTexts, PrivateTexts};
 use crate::model::state::State;
 
 /// A group's current state and its history.
@@ -42,7 +42,7 @@ pub struct History {
     /// When announced pay-out addresses take effect, in Unix seconds.
     pub(crate) pay_out_changes: Vec<u64>,
     /// Announcements and cancellations of recovery plans, oldest first.
-    pub(crate) plan_changes: Vec<PlanChange>,
+    pub(crate) plan_changes: Arc<Vec<PlanChange>>,
     /// The paths of the movement differences that checks have already reported.
     #[serde(rename = "told")]
     pub(crate) reported: BTreeSet<String>,
@@ -73,6 +73,7 @@ pub struct History {
 pub(crate) struct Revealed {
     pub(super) on_chain: Arc<Group>,
     pub(super) texts: Arc<dyn PrivateTexts>,
+    pub(super) missing: Arc<MissingTexts>,
 }
 
 impl fmt::Debug for Revealed {
@@ -274,7 +275,7 @@ impl History {
 
     fn plan_changed(&mut self, event: &Event, from: Option<u64>) {
         if let Some(seat) = event.number("seat") {
-            self.plan_changes.push(PlanChange {
+            Arc::make_mut(&mut self.plan_changes).push(PlanChange {
                 seat,
                 height: event.height,
                 at: event.at,
@@ -329,7 +330,7 @@ impl History {
 
     fn roll_back(&mut self, to: u64) {
         Arc::make_mut(&mut self.movements).retain(|movement| movement.height <= to);
-        self.plan_changes.retain(|change| change.height <= to);
+        Arc::make_mut(&mut self.plan_changes).retain(|change| change.height <= to);
         Arc::make_mut(&mut self.claims).retain(|claim| claim.height <= to);
         self.holder_changes.retain(|change| change.height <= to);
         self.share_requests.retain(|height| *height <= to);

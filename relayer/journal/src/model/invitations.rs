@@ -46,6 +46,14 @@ impl Group {
         own.map(|claim| (claim.index, claim.seat)).collect()
     }
 
+    /// Returns the seat that one invitation has created, without listing the batch's other claims. Internal.
+    #[doc(hidden)]
+    pub fn claimed_by(&self, batch: u32, index: u32) -> Option<SeatId> {
+        let mut claims = self.history.claims.iter();
+        let claim = claims.rfind(|claim| claim.batch == batch && claim.index == index)?;
+        Some(claim.seat)
+    }
+
     /// Returns the batch and the index of the invitation with which a member joined.
     pub fn invitation_of(&self, seat: SeatId) -> Option<(&Batch, u32)> {
         let claim = self.history.claims.iter().find(|one| one.seat == seat)?;

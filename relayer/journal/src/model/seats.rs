@@ -1,25 +1,23 @@
 //! A group's seats, with their keys and pending departures.
 
-use std::collections::BTreeMap;
-
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
 use folkmoot_api::invitation::Batch;
 use folkmoot_api::joint_books::JointBooks;
 use folkmoot_api::msg::{KeysView, SeatView};
+use folkmoot_protocol::seats::SeatTable;
 use folkmoot_rules::SeatId;
 use serde::{Deserialize, Serialize};
 
 use super::bylaws::{FormalVote, GroupBylaws};
+use super::seat_keys::SeatKeys;
 
-/// All seats, including ended ones, indexed by number and by wallet.
+/// All seats, including ended ones, indexed by number and by wallet. Cloning it is cheap.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(from = "SeatsRow", into = "SeatsRow")]
 pub struct Seats {
-    all: Vec<SeatView>,
-    by_key: BTreeMap<String, SeatId>,
-    /// Sorted by seat.
-    pub(crate) keys: Vec<KeysView>,
+    pub(crate) table: SeatTable,
+    pub(crate) keys: SeatKeys,
     pub(crate) departures: Vec<Departure>,
     pub(crate) batches: Vec<Batch>,
     /// Kept here because `State` and `About` are released with public fields only, and so can't gain one.
@@ -28,7 +26,7 @@ pub struct Seats {
     pub(crate) joint_books: Option<Box<JointBooks>>,
 }
 
-/// The stored row of a group's seats. It stays a plain list, as earlier releases wrote it, while there is nothing to add.
+/// The serialized form of a group's seats. It stays a plain list, as earlier releases wrote it, while there is nothing to add.
 #[derive(Serialize, Deserialize)]
 #[serde(untagged)]
 pub(crate) enum SeatsRow {
@@ -58,7 +56,7 @@ impl From<SeatsRow> for Seats {
                 bylaws,
                 joint_books,
             } => Self {
-                keys,
+                keys: keys.into_iter().collect(),
                 departures,
                 batches,
                 bylaws,
@@ -71,13 +69,15 @@ impl From<SeatsRow> for Seats {
 
 impl From<Seats> for SeatsRow {
     fn from(seats: Seats) -> Self {
+        let all = seats.iter().cloned().collect();
+        let keys = Vec::from_iter(seats.keys.map().iter().cloned());
         let has_no_lists =
-            seats.keys.is_empty() && seats.departures.is_empty() && seats.batches.is_empty();
+            keys.is_empty() && seats.departures.is_empty() && seats.batches.is_empty();
         match has_no_lists && seats.bylaws.is_none() && seats.joint_books.is_none() {
-            true => Self::Plain(seats.all),
+            true => Self::Plain(all),
             false => Self::Full {
-                all: seats.all,
-                keys: seats.keys,
+                all,
+                keys,
                 departures: seats.departures,
                 batches: seats.batches,
                 bylaws: seats.bylaws,
@@ -89,20 +89,9 @@ impl From<Seats> for SeatsRow {
 
 impl From<Vec<SeatView>> for Seats {
     fn from(all: Vec<SeatView>) -> Self {
-        let (held, ended): (Vec<_>, Vec<_>) = all.iter().partition(|seat| seat.left_at.is_none());
-        let keys = |seat: &SeatView| {
-            seat.holder
-                .keys()
-                .into_iter()
-                .map(|key| (key.to_owned(), seat.seat))
-                .collect::<Vec<_>>()
-        };
-        let mut by_key = BTreeMap::new();
-        by_key.extend(ended.into_iter().chain(held).flat_map(keys));
         Self {
-            all,
-            by_key,
-            keys: Vec::new(),
+            table: all.into_iter().collect(),
+            keys: SeatKeys::default(),
             departures: Vec::new(),
             batches: Vec::new(),
             bylaws: None,
@@ -113,45 +102,104 @@ impl From<Vec<SeatView>> for Seats {
 
 impl From<Seats> for Vec<SeatView> {
     fn from(seats: Seats) -> Self {
-        seats.all
+        seats.iter().cloned().collect()
     }
 }
 
 impl Seats {
-    /// Returns all seats, including ended ones, in order of their numbers.
+    /// Returns all seats, including ended ones, in order of their numbers. In a large group, the first call after a
+    /// change copies them all.
     pub fn all(&self) -> &[SeatView] {
-        &self.all
+        self.table.map().as_slice()
     }
 
-    /// Replaces the name of each seat for which `name` returns one.
-    pub(crate) fn rename(&mut self, name: impl Fn(&SeatView) -> Option<String>) {
-        for seat in &mut self.all {
-            if let Some(name) = name(seat) {
-                seat.name = name;
-            }
-        }
+    /// Iterates over the same seats as [`Seats::all`], without copying them. Internal.
+    #[doc(hidden)]
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = &SeatView> + Clone {
+        self.table.map().iter()
+    }
+
+    /// Iterates over this seat and all later ones, including ended ones. Internal.
+    #[doc(hidden)]
+    pub fn starting_at(&self, first: SeatId) -> impl Iterator<Item = &SeatView> + Clone {
+        self.table.map().starting_at(first)
     }
 
     /// Returns the seats that have not ended.
     pub fn held(&self) -> impl Iterator<Item = &SeatView> + Clone {
-        self.all.iter().filter(|seat| seat.left_at.is_none())
+        self.iter().filter(|seat| seat.left_at.is_none())
+    }
+
+    /// Counts the seats that have not ended, without going through them. Internal.
+    #[doc(hidden)]
+    pub fn held_count(&self) -> usize {
+        self.table.held_count()
+    }
+
+    /// Returns the seats that ended at this Unix time or later, earliest first, from an index. Internal.
+    #[doc(hidden)]
+    pub fn ended_since(&self, at: u64) -> impl DoubleEndedIterator<Item = &SeatView> + Clone {
+        self.table.ended_since(at)
+    }
+
+    /// Returns the seats that a group holds, has held or has been offered, from an index. Internal.
+    #[doc(hidden)]
+    pub fn of_groups(&self) -> impl DoubleEndedIterator<Item = &SeatView> + Clone {
+        self.table.of_groups()
+    }
+
+    /// Returns the seats of [`Seats::of_groups`] that have not ended. Internal.
+    #[doc(hidden)]
+    pub fn held_by_groups(&self) -> impl DoubleEndedIterator<Item = &SeatView> + Clone {
+        self.of_groups().filter(|seat| seat.left_at.is_none())
+    }
+
+    /// Returns every seat that has a wallet or contract, or had it when it ended, in order of their numbers. Internal.
+    #[doc(hidden)]
+    pub fn with_key(&self, key: &str) -> Vec<&SeatView> {
+        let mut seats = self.table.with_key(key);
+        seats.retain(|seat| seat.holder.keys().contains(&key));
+        seats
     }
 
     /// Looks up a seat by its number.
     pub fn get(&self, seat: SeatId) -> Option<&SeatView> {
-        self.all
-            .get(self.all.binary_search_by_key(&seat, |one| one.seat).ok()?)
+        self.table.map().get(seat)
     }
 
     /// Returns a seat's recovery plan and pending changes, or `None` if it never had any.
     pub fn keys(&self, seat: SeatId) -> Option<&KeysView> {
-        let place = self.keys.binary_search_by_key(&seat, |one| one.seat);
-        self.keys.get(place.ok()?)
+        self.keys.map().get(seat)
     }
 
-    /// Returns the plans and pending changes of all seats that have had any.
+    /// Returns the plans and pending changes of all seats that have had any. In a large group, the first call after a
+    /// change copies them all.
     pub fn all_keys(&self) -> &[KeysView] {
-        &self.keys
+        self.keys.map().as_slice()
+    }
+
+    /// Iterates over the same keys as [`Seats::all_keys`], without copying them. Internal.
+    #[doc(hidden)]
+    pub fn iter_keys(&self) -> impl Iterator<Item = &KeysView> {
+        self.keys.map().iter()
+    }
+
+    /// Returns the keys of the seats that have a recovery, or approvals for one, from an index. Internal.
+    #[doc(hidden)]
+    pub fn recovering(&self) -> impl Iterator<Item = &KeysView> {
+        self.keys.recovering()
+    }
+
+    /// Returns a copy without the seats and their keys.
+    pub(crate) fn without_members(&self) -> Self {
+        Self {
+            table: SeatTable::default(),
+            keys: SeatKeys::default(),
+            departures: self.departures.clone(),
+            batches: self.batches.clone(),
+            bylaws: self.bylaws.clone(),
+            joint_books: self.joint_books.clone(),
+        }
     }
 
     /// Returns the money that would leave with a member if this action of an unfinished proposal were done.
@@ -163,7 +211,8 @@ impl Seats {
 
     /// Returns the seat that a wallet or a contract holds, or otherwise the one that it held last.
     pub fn last_of(&self, key: &str) -> Option<&SeatView> {
-        self.get(*self.by_key.get(key)?)
+        let seats = self.with_key(key).into_iter();
+        seats.max_by_key(|seat| (seat.left_at.is_none(), seat.seat))
     }
 
     /// Returns the seat that a wallet or a contract currently holds.
@@ -201,7 +250,8 @@ pub(crate) const fn departing_seat(action: &Action) -> Option<SeatId> {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(from = "SeatSetRow", into = "SeatSetRow")]
 pub struct SeatSet {
-    ranges: Vec<(u32, u32)>,
+    /// The first and last seat of each range, in ascending order.
+    pub(crate) ranges: Vec<(u32, u32)>,
     /// How an electorate votes under bylaws. Kept here because `Proposal` is released with public fields only.
     pub(crate) vote: Option<Box<FormalVote>>,
 }
@@ -241,9 +291,9 @@ impl From<SeatSet> for SeatSetRow {
 impl SeatSet {
     /// Whether the seat is in the set.
     pub fn contains(&self, seat: SeatId) -> bool {
-        self.ranges
-            .iter()
-            .any(|(first, last)| (first..=last).contains(&&seat.0))
+        let place = self.ranges.partition_point(|(_, last)| *last < seat.0);
+        let range = self.ranges.get(place);
+        range.is_some_and(|(first, _)| *first <= seat.0)
     }
 
     /// Iterates over the seats in ascending order.
@@ -257,7 +307,8 @@ impl SeatSet {
 
 impl From<Vec<SeatId>> for SeatSet {
     fn from(mut seats: Vec<SeatId>) -> Self {
-        seats.sort_unstable();
+        // The list usually consists of a few sorted runs, which a stable sort merges quickly.
+        seats.sort();
         let runs = seats.chunk_by(|one, next| one.next() == *next);
         Self {
             ranges: runs

@@ -1,6 +1,6 @@
 //! Reads a group's bylaws, and its votes in the ballot box.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use folkmoot_api::ballot_box::{VoteStage, VoteView};
@@ -153,7 +153,9 @@ impl VoteReader<'_> {
             _ if view.turnout == 0 => return Ok(Vec::new()),
             Some(before) if is_closed(&before.view) => return Ok(before.ballots.clone()),
             // `about` has the delegations. If one has just ended, it no longer shows whom a delegate voted for.
-            Some(before) if !is_closed(view) && !before.ballots.is_empty() && !self.stale.about => {
+            Some(before)
+                if !is_closed(view) && !before.ballots.is_empty() && !self.stale.delegations =>
+            {
                 return self.update(ballot_box, &before.ballots).await;
             }
             _ => {}
@@ -168,12 +170,16 @@ impl VoteReader<'_> {
         ballot_box: BoxReader<'_>,
         known: &[BoxBallotSummary],
     ) -> Read<Vec<BoxBallotSummary>> {
-        let mut all: BTreeMap<_, _> = known.iter().map(|one| (one.seat, one.clone())).collect();
+        let mut all = known.to_vec();
         for seat in self.possible_voters() {
-            let ballot = ballot_box.ballot(self.proposal.proposal, seat).await?;
-            all.extend(ballot.map(|ballot| (seat, ballot.into())));
+            if let Some(ballot) = ballot_box.ballot(self.proposal.proposal, seat).await? {
+                match all.binary_search_by_key(&seat, |known| known.seat) {
+                    Ok(place) => all[place] = ballot.into(),
+                    Err(place) => all.insert(place, ballot.into()),
+                }
+            }
         }
-        Ok(all.into_values().collect())
+        Ok(all)
     }
 
     /// An event names the sender of a ballot, who may have cast it as a delegate.

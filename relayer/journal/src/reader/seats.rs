@@ -1,4 +1,4 @@
-//! Queries the details of seats: pending changes to their keys, and where a removed member's money would go.
+//! Queries the seats, pending changes to their keys, and where a removed member's money would go.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,10 +8,48 @@ use folkmoot_chain::ChainError;
 use folkmoot_protocol::reader::GroupReader;
 use folkmoot_rules::SeatId;
 
-use crate::model::seats::Departure;
+use super::stale::Stale;
+use crate::model::seats::{Departure, Seats};
+use crate::model::state::State;
+
+/// Returns the current seats without bylaws and departures. It reads only what may have changed since `before`.
+pub(super) async fn read(
+    contract: GroupReader<'_>,
+    before: Option<&State>,
+    stale: &Stale,
+) -> Result<Seats, ChainError> {
+    let mut seats = Seats::from(Vec::new());
+    let mut changes = stale.seat_changes.clone();
+    if let Some(before) = before {
+        seats.table = before.seats.table.clone();
+        seats.keys = before.seats.keys.clone();
+        // If seats are weighted by contribution, one member's departure can reweigh all others.
+        changes.all |= before.about.charter.charter.weighs_by().is_some();
+    }
+    let last_known = seats.table.last();
+    match seats.table.update(contract, &changes).await? {
+        Some(changed) => {
+            for seat in changed {
+                match or_empty(contract.keys_of(seat).await)? {
+                    Some(keys) => seats.keys.put(keys),
+                    None => seats.keys.remove(seat),
+                }
+            }
+            for keys in or_empty(contract.keys_after(last_known).await)? {
+                seats.keys.put(keys);
+            }
+        }
+        None => seats.keys = or_empty(contract.all_keys().await)?.into_iter().collect(),
+    }
+    seats.batches = or_empty(contract.invitations().await)?;
+    if seats.of_groups().next().is_some() {
+        seats.joint_books = or_empty(contract.joint_books().await)?.map(Box::new);
+    }
+    Ok(seats)
+}
 
 /// Treats an answer as empty if the contract is of a release that doesn't have it.
-pub(crate) fn or_empty<T: Default>(read: Result<T, ChainError>) -> Result<T, ChainError> {
+fn or_empty<T: Default>(read: Result<T, ChainError>) -> Result<T, ChainError> {
     match read {
         Err(error) if error.is_unknown_query() => Ok(T::default()),
         read => read,

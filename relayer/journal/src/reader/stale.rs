@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use folkmoot_protocol::seats::SeatChanges;
 use folkmoot_rules::{Moment, ProposalId, SeatId};
 use serde::{Deserialize, Serialize};
 
@@ -10,9 +11,8 @@ use crate::model::history::History;
 use crate::model::state::{Proposal, State};
 
 /// Events that change their proposal and nothing else.
-const BALLOT_EVENTS: [&str; 7] = [
+const BALLOT_EVENTS: [&str; 6] = [
     "ballot_cast",
-    "ballots_carried",
     "signal_counted",
     "seat_asked",
     "absent_counted",
@@ -30,6 +30,21 @@ const NO_OP_EVENTS: [&str; 8] = [
     names::PROPOSAL_REJECTED,
     names::CONTENT_SEEN,
 ];
+/// Frequent events that change at most the treasury's totals, and no stake, cycle or claim.
+const TOTALS_EVENTS: [&str; 5] = [
+    "seat_admitted",
+    "invitation_claimed",
+    "entry_recorded",
+    "entry_confirmed",
+    "entry_discarded",
+];
+/// Events that can start or end a delegation. Removing a wallet ends the delegation that the wallet gave.
+const DELEGATION_EVENTS: [&str; 4] = [
+    "delegation_changed",
+    "seat_left",
+    "seat_changed",
+    "wallet_dropped",
+];
 /// Events that invalidate everything that was read before them.
 const RESET_EVENTS: [&str; 5] = [
     names::GROUP_FOLLOWED,
@@ -44,12 +59,20 @@ const RESET_EVENTS: [&str; 5] = [
 pub(crate) struct Stale {
     pub(crate) all: bool,
     pub(crate) about: bool,
+    /// The part of `about` that can be as long as the list of members.
+    pub(crate) delegations: bool,
+    /// The invitations, the joint books, new seats and `seat_changes`.
     pub(crate) seats: bool,
+    pub(crate) seat_changes: SeatChanges,
     pub(crate) treasury: bool,
     /// Only the treasury's totals. A tiny transfer from a stranger must not cause every stake to be read.
     pub(crate) sums: bool,
     pub(crate) notices: bool,
     pub(crate) proposals: BTreeSet<ProposalId>,
+    /// The seats whose ballots have changed, by proposal.
+    pub(crate) voters: BTreeMap<ProposalId, BTreeSet<SeatId>>,
+    /// The delegates who have voted on each proposal, each with the number of seats that it voted for.
+    pub(crate) delegates: BTreeMap<ProposalId, Vec<(SeatId, usize)>>,
     /// Seats that may have gained a stake.
     pub(crate) stakers: BTreeSet<SeatId>,
     #[serde(default)]
@@ -68,22 +91,34 @@ impl Stale {
         let Self {
             all,
             about,
+            delegations,
             seats,
+            seat_changes,
             treasury,
             sums,
             notices,
             proposals,
+            voters,
+            delegates,
             stakers,
             bylaws,
             box_senders,
         } = other;
         self.all |= all;
         self.about |= about;
+        self.delegations |= delegations;
         self.seats |= seats;
+        self.seat_changes.merge(seat_changes);
         self.treasury |= treasury;
         self.sums |= sums;
         self.notices |= notices;
         self.proposals.extend(proposals);
+        for (proposal, seats) in voters {
+            self.voters.entry(proposal).or_default().extend(seats);
+        }
+        for (proposal, seats) in delegates {
+            self.delegates.entry(proposal).or_default().extend(seats);
+        }
         self.stakers.extend(stakers);
         self.bylaws |= bylaws;
         for (proposal, seats) in box_senders {
@@ -100,7 +135,17 @@ impl Stale {
         self.all |= RESET_EVENTS.contains(&kind);
         self.proposals.extend(event.proposal());
         match kind {
-            _ if BALLOT_EVENTS.contains(&kind) => {}
+            "ballots_carried" => {
+                if let Some(proposal) = event.proposal() {
+                    let delegate = event.number("delegate").zip(event.number("count"));
+                    self.delegates.entry(proposal).or_default().extend(delegate);
+                }
+            }
+            _ if BALLOT_EVENTS.contains(&kind) => {
+                if let Some((proposal, seat)) = event.proposal().zip(event.number("seat")) {
+                    self.voters.entry(proposal).or_default().insert(seat);
+                }
+            }
             "bylaws_changed" => self.bylaws = true,
             "ballot_box_used" => {
                 if let Some((proposal, seat)) = event.proposal().zip(event.number("seat")) {
@@ -111,16 +156,29 @@ impl Stale {
             "proposal_opened" | "mirror_opened" | "proposal_decided" | "rolled_up" => {
                 self.notices = true
             }
-            _ => {
-                (self.about, self.seats, self.treasury, self.notices) = (true, true, true, true);
-                let staker = if kind == "stake_received" {
-                    "seat"
-                } else {
-                    "former"
-                };
-                self.stakers.extend(event.number::<SeatId>(staker));
-            }
+            _ => self.mark_for_other_event(event),
         }
+    }
+
+    fn mark_for_other_event(&mut self, event: &Event) {
+        let kind = event.kind();
+        self.about = true;
+        self.seats = true;
+        self.notices = true;
+        let attribute = |key: &str| event.data.get(key).map(String::as_str);
+        self.seat_changes.add_event(kind, attribute);
+        self.delegations |= self.seat_changes.all
+            || DELEGATION_EVENTS.contains(&kind)
+            || event.text("what") == "wallet_dropping";
+        match TOTALS_EVENTS.contains(&kind) {
+            true => self.sums = true,
+            false => self.treasury = true,
+        }
+        let staker = match kind {
+            "stake_received" => "seat",
+            _ => "former",
+        };
+        self.stakers.extend(event.number::<SeatId>(staker));
     }
 
     /// Marks the parts that may have changed between `read`, in Unix seconds, and `now`.
@@ -143,13 +201,17 @@ impl Stale {
             let period = role.allowance.as_ref().and_then(|left| left.until);
             self.about |= terms.chain(nominations).chain(period).any(has_passed);
         }
-        let mut dropping = state.seats.all().iter().flat_map(|seat| &seat.dropping);
-        self.seats |= dropping.any(|wallet| wallet.from <= now.at);
-        self.seats |= state.seats.keys.iter().any(|keys| {
-            let approvals = keys.approvals.iter().map(|approval| approval.until);
-            let pending = keys.pending.iter().map(|change| change.until());
-            pending.chain(approvals).any(|until| until <= now.at)
+        let dropped = state.seats.table.dropping().filter(|seat| {
+            let mut wallets = seat.dropping.iter();
+            wallets.any(|wallet| wallet.from <= now.at)
         });
+        for seat in dropped
+            .map(|seat| seat.seat)
+            .chain(state.seats.keys.due(now.at))
+        {
+            self.seats = true;
+            self.seat_changes.named.insert(seat);
+        }
         self.treasury |= state
             .treasury
             .cycles

@@ -16,6 +16,7 @@ pub mod founding;
 pub mod group_names;
 pub mod invitations;
 pub mod ledger_cache;
+pub mod member_names;
 pub mod membership;
 pub mod paging;
 pub mod permissions;

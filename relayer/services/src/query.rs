@@ -29,6 +29,11 @@ impl Query {
         self.0.is_empty()
     }
 
+    /// Returns the words, each already [`simplified`].
+    pub(crate) fn words(&self) -> &[String] {
+        &self.0
+    }
+
     /// Returns the prefixes to look up in a full-text index. Check the results with [`Self::matches`].
     pub fn terms(&self) -> Vec<String> {
         let mut terms = terms_of(&self.0.join(" "));

@@ -1,6 +1,5 @@
 //! Names the members and groups that appear in the books.
 
-use folkmoot_api::msg::SeatView;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::{Words, say};
@@ -8,18 +7,17 @@ use folkmoot_words::{Words, say};
 use super::types::NamedGroup;
 use crate::context::Context;
 use crate::group_names::label;
+use crate::member_names::has_namesake;
 use crate::register::Reference;
 
 /// Returns a member's name, with their number only if another member's name could be mistaken for it.
 pub fn member_name(words: &Words, group: &Group, seat: SeatId) -> String {
-    let seats = &group.state.seats;
-    let name = seats.get(seat).map_or("", |seat| &seat.name);
+    let member = group.state.seats.get(seat);
+    let name = member.map_or("", |member| &member.name);
     if Reference::parse(name).is_some() {
         return say!(words, "member-number", seat = seat.to_string());
     }
-    let is_namesake =
-        |other: &SeatView| other.seat != seat && other.name.eq_ignore_ascii_case(name);
-    match name.is_empty() || seats.held().any(is_namesake) {
+    match name.is_empty() || member.is_some_and(|member| has_namesake(group, member)) {
         true => format!("{} ({seat})", words.foreign(name)),
         false => words.foreign(name),
     }

@@ -1,0 +1,218 @@
+//! Finds members by name, and namesakes, without going through a group's seats for each request.
+
+use std::collections::HashMap;
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::sync::{Arc, LazyLock, Mutex, PoisonError, Weak};
+
+use folkmoot_api::msg::SeatView;
+use folkmoot_journal::{Group, Seats};
+use folkmoot_rules::SeatId;
+
+use crate::query::{Query, simplified};
+
+/// The number of seats in one part of an index. A change to the seats rebuilds only the parts that it affects.
+const PART_SIZE: usize = 1_024;
+
+/// The indexes of each group, by its address. Readers see different names, so a group has one for each copy of its
+/// seats. An index is used only with the very copy that it was built from.
+static INDEXES: LazyLock<Mutex<HashMap<String, Vec<Arc<Index>>>>> = LazyLock::new(Mutex::default);
+
+struct Index {
+    source: Weak<Seats>,
+    parts: Vec<Arc<Part>>,
+}
+
+#[derive(Default)]
+struct Part {
+    entries: Vec<Entry>,
+    /// The names, one after the other.
+    names: String,
+    /// The names without case or accents, each followed by a line break.
+    simplified: String,
+    /// The sorted hashes of the current members' names.
+    hashes: Vec<u64>,
+}
+
+struct Entry {
+    seat: SeatId,
+    is_held: bool,
+    /// Where the name ends in [`Part::names`].
+    name_end: usize,
+    /// Where its line ends in [`Part::simplified`].
+    line_end: usize,
+}
+
+fn hash_of(name: &str) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    name.to_lowercase().hash(&mut hasher);
+    hasher.finish()
+}
+
+impl Part {
+    fn new(seats: &[&SeatView]) -> Self {
+        let mut part = Self::default();
+        for seat in seats {
+            let is_held = seat.left_at.is_none();
+            part.names.push_str(&seat.name);
+            part.simplified.push_str(&simplified(&seat.name));
+            part.simplified.push('\n');
+            part.hashes.extend(is_held.then(|| hash_of(&seat.name)));
+            part.entries.push(Entry {
+                seat: seat.seat,
+                is_held,
+                name_end: part.names.len(),
+                line_end: part.simplified.len(),
+            });
+        }
+        part.hashes.sort_unstable();
+        part
+    }
+
+    fn describes(&self, seats: &[&SeatView]) -> bool {
+        let mut start = 0;
+        let is_same = |(entry, seat): (&Entry, &&SeatView)| {
+            let name = &self.names[start..entry.name_end];
+            start = entry.name_end;
+            entry.seat == seat.seat && entry.is_held == seat.left_at.is_none() && name == seat.name
+        };
+        self.entries.len() == seats.len() && self.entries.iter().zip(seats).all(is_same)
+    }
+
+    fn count(&self, hash: u64) -> usize {
+        let later = &self.hashes[self.hashes.partition_point(|other| *other < hash)..];
+        later.iter().take_while(|other| **other == hash).count()
+    }
+
+    /// Scans for the longest word, and then checks the others only in the names that have it.
+    fn matching(&self, words: &[String]) -> Vec<SeatId> {
+        let Some(longest) = words.iter().max_by_key(|word| word.len()) else {
+            return self.entries.iter().map(|entry| entry.seat).collect();
+        };
+        let mut found = Vec::new();
+        for (offset, _) in self.simplified.match_indices(longest.as_str()) {
+            let place = self
+                .entries
+                .partition_point(|entry| entry.line_end <= offset);
+            let entry = &self.entries[place];
+            let start = self.entries[..place]
+                .last()
+                .map_or(0, |before| before.line_end);
+            let line = &self.simplified[start..entry.line_end];
+            if found.last() != Some(&entry.seat) && words.iter().all(|word| line.contains(word)) {
+                found.push(entry.seat);
+            }
+        }
+        found
+    }
+}
+
+impl Index {
+    fn of(group: &Group) -> Arc<Self> {
+        let lock = || INDEXES.lock().unwrap_or_else(PoisonError::into_inner);
+        let seats = &group.state.seats;
+        let known = lock().get(group.address()).cloned().unwrap_or_default();
+        if let Some(index) = known.iter().find(|index| index.is_of(seats)) {
+            return Arc::clone(index);
+        }
+        let index = Arc::new(Self::new(seats, &known));
+        let mut all = lock();
+        let known = all.entry(group.address().to_owned()).or_default();
+        known.retain(|other| other.source.strong_count() > 0 && !other.is_of(seats));
+        known.push(Arc::clone(&index));
+        index
+    }
+
+    fn is_of(&self, seats: &Arc<Seats>) -> bool {
+        std::ptr::eq(self.source.as_ptr(), Arc::as_ptr(seats))
+    }
+
+    /// Shares the parts of earlier indexes that are still right.
+    fn new(seats: &Arc<Seats>, earlier: &[Arc<Self>]) -> Self {
+        let all = Vec::from_iter(seats.iter());
+        let parts = all.chunks(PART_SIZE).enumerate().map(|(place, seats)| {
+            let mut known = earlier.iter().filter_map(|index| index.parts.get(place));
+            let same = known.find(|part| part.describes(seats));
+            same.map_or_else(|| Arc::new(Part::new(seats)), Arc::clone)
+        });
+        Self {
+            source: Arc::downgrade(seats),
+            parts: parts.collect(),
+        }
+    }
+}
+
+/// Whether another current member has this seat's name, apart from case.
+pub fn has_namesake(group: &Group, seat: &SeatView) -> bool {
+    let hash = hash_of(&seat.name);
+    let index = Index::of(group);
+    let count: usize = index.parts.iter().map(|part| part.count(hash)).sum();
+    count > usize::from(seat.left_at.is_none())
+}
+
+/// Returns the current and former members whose names match, in order of their numbers.
+pub fn search<'g>(group: &'g Group, query: &Query) -> impl Iterator<Item = &'g SeatView> {
+    let parts = Index::of(group).parts.clone().into_iter();
+    let found = parts.flat_map(move |part| part.matching(query.words()));
+    found.filter_map(|seat| group.state.seats.get(seat))
+}
+
+#[cfg(test)]
+mod tests {
+    use folkmoot_api::msg::Standing;
+    use folkmoot_api::wallet::Holder;
+
+    use super::*;
+
+    fn seats(count: u32, edit: impl Fn(&mut SeatView)) -> Arc<Seats> {
+        let seat = |number| {
+            let mut seat = SeatView {
+                seat: SeatId(number),
+                name: format!("Anna Núñez {number}"),
+                holder: Holder::person(Vec::new()),
+                standing: Standing::Core,
+                weight: 1,
+                since: 0,
+                revision: 0,
+                link: None,
+                announced_weight: None,
+                dropping: Vec::new(),
+                offered: Vec::new(),
+                left_at: None,
+            };
+            edit(&mut seat);
+            seat
+        };
+        Arc::new(Seats::from(Vec::from_iter((1..=count).map(seat))))
+    }
+
+    #[test]
+    fn an_index_agrees_with_a_scan_and_rebuilds_only_the_parts_that_changed() {
+        let before = Arc::new(Index::new(&seats(4_000, |_| ()), &[]));
+        let changed = seats(4_001, |seat| match seat.seat.0 {
+            5 => seat.name = "ANNA NÚÑEZ 4001".to_owned(),
+            3_000 => seat.left_at = Some(1),
+            _ => {}
+        });
+        let after = Index::new(&changed, &[Arc::clone(&before)]);
+        let pairs = before.parts.iter().zip(&after.parts);
+        let shared = Vec::from_iter(pairs.map(|(old, new)| Arc::ptr_eq(old, new)));
+        assert_eq!(shared, [false, true, false, false]);
+        for (name, members) in [
+            ("anna núñez 4001", 2),
+            ("Anna Núñez 3000", 0),
+            ("Anna Núñez 5", 0),
+        ] {
+            let counts = after.parts.iter().map(|part| part.count(hash_of(name)));
+            assert_eq!(counts.sum::<usize>(), members, "{name}");
+        }
+        for typed in ["", "n", "102 NUNEZ", "4001", "1anna", "zoe"] {
+            let query = Query::new(typed);
+            let found = after
+                .parts
+                .iter()
+                .flat_map(|part| part.matching(query.words()));
+            let scanned = changed.iter().filter(|seat| query.matches(&[&seat.name]));
+            assert!(found.eq(scanned.map(|seat| seat.seat)), "{typed}");
+        }
+    }
+}

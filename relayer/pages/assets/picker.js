@@ -1,6 +1,9 @@
-// Adds a search box to each person picker that is too long to see at once.
+// Improves the fields for choosing members. A long list gets a search box, and a large group's search shows its matches
+// while the visitor types.
 
 const MAX_WITHOUT_SEARCH = 6;
+/** The pause in typing after which the matches are fetched, in milliseconds. */
+const PAUSE = 200;
 
 /**
  * Removes case and accents.
@@ -8,9 +11,13 @@ const MAX_WITHOUT_SEARCH = 6;
  */
 const folded = (text) => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
 
-for (const picker of document.querySelectorAll('.picker')) {
+/**
+ * Adds a search box to a list that is too long to see at once.
+ * @param {Element} picker
+ */
+function addFilter(picker) {
   const people = [...picker.querySelectorAll('label')];
-  if (people.length <= MAX_WITHOUT_SEARCH) continue;
+  if (people.length <= MAX_WITHOUT_SEARCH) return;
   const label = picker.getAttribute('data-search') ?? '';
   const search = Object.assign(document.createElement('input'), { type: 'search', placeholder: label, ariaLabel: label });
   search.addEventListener('input', () => {
@@ -24,4 +31,62 @@ for (const picker of document.querySelectorAll('.picker')) {
     if (event.key === 'Enter') event.preventDefault();
   });
   picker.prepend(search);
+}
+
+/**
+ * Fetches this page with the matches of a search, and returns its copy of the picker. The page knows who can be chosen.
+ * @param {HTMLInputElement} search
+ * @param {AbortSignal} signal
+ */
+async function fetchPicker(search, signal) {
+  const url = new URL(location.href);
+  url.searchParams.set('find-in', search.name);
+  url.searchParams.set('find', search.value);
+  const html = await (await fetch(url, { signal })).text();
+  return new DOMParser().parseFromString(html, 'text/html').getElementById(search.id)?.parentElement;
+}
+
+/**
+ * Shows the matches in another copy of a picker, after the checkboxes that are checked.
+ * @param {Element} picker
+ * @param {Element} copy
+ */
+function showMatches(picker, copy) {
+  const kept = [...picker.querySelectorAll('label:has([type=checkbox]:checked)')];
+  const numberOf = (/** @type {Element} */ row) => row.querySelector('input')?.value;
+  const matches = [...copy.querySelectorAll('label')].filter((row) => !kept.map(numberOf).includes(numberOf(row)));
+  picker.querySelector('div')?.replaceChildren(...kept, ...matches);
+  picker.querySelector('[role=status]')?.replaceChildren(copy.querySelector('[role=status]')?.textContent ?? '');
+}
+
+/**
+ * @param {Element} picker
+ * @param {HTMLInputElement} search
+ */
+function addSuggestions(picker, search) {
+  let timer = 0;
+  let request = new AbortController();
+  picker.querySelector('button')?.remove();
+  search.addEventListener('input', () => {
+    clearTimeout(timer);
+    request.abort();
+    request = new AbortController();
+    timer = setTimeout(async () => {
+      // If this fails, sending the form still searches.
+      const copy = await fetchPicker(search, request.signal).catch(() => null);
+      if (copy) showMatches(picker, copy);
+    }, PAUSE);
+  });
+  search.addEventListener('keydown', (event) => {
+    if (event.key !== 'Enter' && event.key !== 'ArrowDown') return;
+    event.preventDefault();
+    const first = picker.querySelector('[type=radio]:checked') ?? picker.querySelector('[type=radio], [type=checkbox]:not(:checked)');
+    if (first instanceof HTMLElement) first.focus();
+  });
+}
+
+for (const picker of document.querySelectorAll('.picker')) {
+  const search = picker.querySelector('[type=search]');
+  if (search instanceof HTMLInputElement) addSuggestions(picker, search);
+  else addFilter(picker);
 }

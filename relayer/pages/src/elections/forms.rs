@@ -126,17 +126,7 @@ fn election(form: &mut Form<'_>, group: &Group) -> Option<Action> {
 }
 
 fn tellers(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let people = group
-        .state
-        .seats
-        .held()
-        .filter(|one| !one.holder.is_group());
-    let seats = form.seats(
-        "tellers",
-        group,
-        &Vec::from_iter(people.map(|one| one.seat)),
-        &[],
-    );
+    let seats = form.any_seats("tellers", group, |seat| !seat.holder.is_group());
     if !(MIN_TELLERS..=MAX_TELLERS).contains(&seats.len()) {
         let error = say!(
             form.req.words,

@@ -1,9 +1,6 @@
 //! Form fields in which several options can be chosen.
 
-use folkmoot_journal::Group;
-use folkmoot_rules::SeatId;
-
-use super::form::{Control, Form, Layout};
+use super::form::{Control, Form};
 
 impl Form<'_> {
     /// Adds checkboxes, and returns the chosen results. Each option has its result, form value, label and initial state.
@@ -24,26 +21,6 @@ impl Form<'_> {
             self.optional(|form| form.field(name, Control::Checkboxes(shown), |_| Ok(())));
             self.describe_as(name);
         }
-        chosen
-    }
-
-    /// A choice of any number of these members.
-    pub(crate) fn seats(
-        &mut self,
-        name: &'static str,
-        group: &Group,
-        all: &[SeatId],
-        preset: &[SeatId],
-    ) -> Vec<SeatId> {
-        let options = self.seat_options(group, |one| all.contains(&one.seat));
-        if options.is_empty() {
-            return Vec::new();
-        }
-        let options = options
-            .into_iter()
-            .map(|(seat, value, label)| (seat, value, label, preset.contains(&seat)));
-        let chosen = self.checkboxes(name, options);
-        self.lay_out(Layout::People);
         chosen
     }
 }

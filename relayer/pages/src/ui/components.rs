@@ -254,6 +254,37 @@ pub(crate) struct PersonPicker<'a> {
     pub(crate) search_label: String,
 }
 
+/// The matches of a search among a large group's members, which follow the search box.
+#[derive(Template)]
+#[template(path = "components/member_search.html")]
+pub(crate) struct MemberSearch {
+    /// The content of the search box.
+    pub(super) text: String,
+    pub(super) status: String,
+    pub(super) options: Vec<MemberOption>,
+    /// The label of the button that searches without a script. Only a choice of several members has one, because
+    /// sending any other form searches too.
+    pub(super) button: Option<String>,
+}
+
+pub(super) struct MemberOption {
+    /// The name under which the option is posted.
+    pub(super) field: String,
+    pub(super) value: String,
+    pub(super) label: String,
+    pub(super) is_checked: bool,
+}
+
+impl MemberSearch {
+    /// Lists the names of the chosen members, if there are any.
+    pub(super) fn chosen(&self) -> Option<String> {
+        let chosen = self.options.iter().filter(|option| option.is_checked);
+        let names = Vec::from_iter(chosen.map(|option| option.label.as_str()));
+        (!names.is_empty()).then(|| names.join(", "))
+    }
+}
+
+impl HtmlSafe for MemberSearch {}
 impl HtmlSafe for WalletButtons {}
 impl HtmlSafe for PersonPicker<'_> {}
 impl HtmlSafe for Icon {}

@@ -1,15 +1,14 @@
 //! Typed form fields. Each method adds a field to the form and returns its parsed value.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use cosmwasm_std::{Coin, HexBinary};
 use folkmoot_api::limits::MAX_NAME;
-use folkmoot_api::msg::SeatView;
 use folkmoot_api::wallet::Wallet;
 use folkmoot_input::members::{has_email, has_full_email};
 use folkmoot_journal::Group;
-use folkmoot_rules::{SeatId, Seconds, visible};
+use folkmoot_rules::{Seconds, visible};
 use folkmoot_words::say;
 
 use super::{Control, Form, Layout};
@@ -284,8 +283,9 @@ impl Form<'_> {
         self.field(name, Control::Line(known), |text| req.read_address(text))
     }
 
+    /// An address. It suggests those of the group's earliest members.
     pub(crate) fn payee(&mut self, name: &'static str, group: &Group) -> Option<String> {
-        let seats = group.state.seats.held();
+        let seats = group.state.seats.held().take(MAX_SUGGESTED);
         self.address(
             name,
             seats.flat_map(|seat| {
@@ -313,47 +313,6 @@ impl Form<'_> {
                 )
             }),
         )
-    }
-
-    pub(crate) fn seat(
-        &mut self,
-        group: &Group,
-        may_be: impl Fn(&SeatView) -> bool,
-    ) -> Option<SeatId> {
-        self.seat_in("seat", group, may_be)
-    }
-
-    /// Like [`Form::seat`], with another name for the field.
-    pub(crate) fn seat_in(
-        &mut self,
-        field: &'static str,
-        group: &Group,
-        may_be: impl Fn(&SeatView) -> bool,
-    ) -> Option<SeatId> {
-        let seat = self.choice(field, self.seat_options(group, may_be));
-        self.lay_out(Layout::People);
-        seat
-    }
-
-    /// Returns each member's seat, form value and label.
-    pub(super) fn seat_options(
-        &self,
-        group: &Group,
-        may_be: impl Fn(&SeatView) -> bool,
-    ) -> Vec<(SeatId, String, String)> {
-        let (req, seats) = (self.req, group.state.seats.held());
-        let mut namesakes = HashMap::<_, usize>::new();
-        for seat in group.state.seats.held() {
-            *namesakes.entry(seat.name.to_lowercase()).or_default() += 1;
-        }
-        let options = seats.filter(|seat| may_be(seat)).map(|one| {
-            let name = match namesakes.get(&one.name.to_lowercase()) {
-                Some(1) => req.words.foreign(&one.name),
-                _ => req.seat_link(group, one.seat).text,
-            };
-            (one.seat, one.seat.to_string(), name)
-        });
-        options.collect()
     }
 
     pub(crate) fn role(&mut self, group: &Group) -> Option<String> {

@@ -4,7 +4,7 @@ use askama::Template;
 use folkmoot_input::clean;
 use folkmoot_words::say;
 
-use super::components::PersonPicker;
+use super::components::{MemberSearch, PersonPicker};
 use crate::request::{RequestContext, Submission, Values, value};
 use crate::token::random_token;
 
@@ -16,8 +16,6 @@ pub(crate) const IDEMPOTENCY_KEY: &str = "key";
 const AGAIN: &str = "again";
 /// A choice with more options than this is a drop-down list.
 const MAX_RADIOS: usize = 5;
-/// A choice among more members than this is a drop-down list too, which keeps the page small.
-const MAX_PICKED: usize = 300;
 
 #[derive(Template)]
 #[template(path = "form.html")]
@@ -78,6 +76,7 @@ pub(crate) enum Control {
     Choice(Vec<(String, String)>),
     /// The field name, label and state of each checkbox.
     Checkboxes(Vec<(String, String, bool)>),
+    Members(MemberSearch),
 }
 
 impl Submission {
@@ -259,7 +258,7 @@ impl<'v> Form<'v> {
 
     /// Returns a field's trimmed text, before it is cleaned and parsed.
     pub(crate) fn raw(&self, name: &str) -> &str {
-        self.untrimmed(name).trim()
+        value(self.values(), name).trim()
     }
 
     /// A field's text without invisible characters, exactly as [`Form::field`] reads it.
@@ -267,10 +266,11 @@ impl<'v> Form<'v> {
         clean(self.raw(name)).trim().replace("\r\n", "\n")
     }
 
-    fn untrimmed(&self, name: &str) -> &str {
+    /// Returns what was posted, or else the initial values.
+    pub(super) fn values(&self) -> &Values {
         match self.is_sent() {
-            true => value(&self.req.posted, name),
-            false => value(&self.presets, name),
+            true => &self.req.posted,
+            false => &self.presets,
         }
     }
 
@@ -280,7 +280,7 @@ impl<'v> Form<'v> {
         name: &'static str,
         read: impl FnOnce(&str) -> Result<T, String>,
     ) -> Option<T> {
-        let text = clean(self.untrimmed(name)).replace("\r\n", "\n");
+        let text = clean(value(self.values(), name)).replace("\r\n", "\n");
         let text = text.trim_matches('\n');
         let read = self.field(name, Control::Area, |_| read(text));
         if let Some(field) = self.fields.last_mut() {
@@ -375,6 +375,7 @@ impl<'v> Form<'v> {
                 .iter()
                 .find(|(value, _)| *value == field.value)
                 .map(|(_, label)| label.clone()),
+            Control::Members(search) => search.chosen(),
             _ => Some(self.req.words.aside(&field.value)).filter(|value| !value.is_empty()),
         };
         self.fields
@@ -444,7 +445,7 @@ impl Form<'_> {
     fn picker<'f>(&self, field: &'f Field) -> Option<PersonPicker<'f>> {
         match (&field.layout, &field.control) {
             (Layout::People, Control::Choice(people))
-                if field.is_required && (1..=MAX_PICKED).contains(&people.len()) =>
+                if field.is_required && !people.is_empty() =>
             {
                 Some(PersonPicker {
                     name: field.name,

@@ -14,6 +14,7 @@ mod meter;
 mod notice;
 mod page;
 mod pagination;
+mod picker;
 mod prose;
 mod sentence;
 mod table;

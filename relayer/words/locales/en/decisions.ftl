@@ -196,6 +196,14 @@ group-identity = founded { $day }, code { $code }
 ## Members
 
 search-members = Search members
+picker-prompt = Type a name or a member number.
+picker-no-match = No member who can be chosen has this name or number.
+picker-matches =
+    { $count ->
+        [one] 1 member matches.
+       *[other] { $count } members match.
+    }
+picker-many-matches = Many members match. Type more of the name to see others.
 member-joined = Joined { $day }
 member-former = Former member
 member-voting = { $count ->

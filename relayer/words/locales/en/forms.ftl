@@ -95,6 +95,7 @@ problem-poll-open = The poll is still open, so it has no result yet.
 fault-empty = This field is required.
 fault-long = This is too long: { $bytes } bytes, and the limit is { $limit }.
 fault-unseen = Character { $place } is invisible or changes the direction of the text. Remove it.
+fault-several-members = Several members match. Choose one of them.
 fault-choice = Choose one of the options.
 fault-number = Enter a whole number from { $least } to { $most }.
 fault-date = Choose a day between { $first } and { $last }.

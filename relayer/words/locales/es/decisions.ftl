@@ -196,6 +196,14 @@ group-identity = fundado el { $day }, código { $code }
 ## Members
 
 search-members = Buscar miembros
+picker-prompt = Escribe un nombre o un número de miembro.
+picker-no-match = Ningún miembro que se pueda elegir tiene este nombre o número.
+picker-matches =
+    { $count ->
+        [one] Coincide 1 miembro.
+       *[other] Coinciden { $count } miembros.
+    }
+picker-many-matches = Coinciden muchos miembros. Escribe más del nombre para ver otros.
 member-joined = Alta: { $day }
 member-former = Antiguo miembro
 member-voting = { $count ->

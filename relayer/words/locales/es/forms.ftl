@@ -95,6 +95,7 @@ problem-poll-open = La encuesta sigue abierta, así que aún no tiene resultado.
 fault-empty = Este campo es obligatorio.
 fault-long = Ocupa { $bytes } bytes y el máximo es { $limit }. Acórtalo.
 fault-unseen = El carácter { $place } es invisible o cambia la dirección del texto. Quítalo.
+fault-several-members = Coinciden varios miembros. Elige uno.
 fault-choice = Elige una de estas opciones.
 fault-number = Escribe un número entero entre { $least } y { $most }.
 fault-date = Elige un día entre el { $first } y el { $last }.

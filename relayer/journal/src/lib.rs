@@ -38,6 +38,8 @@ pub use inbox::recovery::Approvers;
 pub use model::books::RecordedEntry;
 pub use model::bylaws::BoxBallotSummary;
 pub use model::content_hash::hash_of;
+#[doc(hidden)]
+pub use model::dues::DuesPayments;
 pub use model::dues::{Due, Dues, dues};
 pub use model::freeze::freezes_seat;
 pub use model::history::{History, Movement, Step, Timeline};

@@ -128,6 +128,16 @@ impl Group {
         })
     }
 
+    /// Returns the seats that have a ballot in the round that counts, in order, without unpacking any. Internal.
+    #[doc(hidden)]
+    pub fn voters(&self, proposal: &Proposal) -> Vec<SeatId> {
+        let archived = self.history.ballots.patterns(proposal.view.proposal);
+        let archived = archived.take_while(|_| proposal.ballots.is_empty());
+        let all = proposal.ballots.iter().chain(archived);
+        let counted = all.filter(|ballot| !ballot.lapsed);
+        counted.map(|ballot| ballot.seat).collect()
+    }
+
     /// A seat's ballot in the round that counts, whether or not it is archived.
     pub fn ballot(&self, proposal: &Proposal, seat: SeatId) -> Option<BallotView> {
         let archived = || self.history.ballots.of_seat(proposal.view.proposal, seat);

@@ -89,6 +89,12 @@ impl Ballots {
         Some(ballots.map(|ballot| packed.unpack(ballot)).collect())
     }
 
+    /// Iterates over a proposal's archived ballots, which lack their times and reasons.
+    pub(crate) fn patterns(&self, id: ProposalId) -> impl Iterator<Item = &BallotView> {
+        let ballots = self.0.get(&id).map_or(&[][..], |packed| &packed.ballots);
+        ballots.iter().map(|(pattern, _)| pattern.as_ref())
+    }
+
     pub(crate) fn of_seat(&self, id: ProposalId, seat: SeatId) -> Option<BallotView> {
         let packed = self.0.get(&id)?;
         let place = (packed.ballots).binary_search_by_key(&seat, |(pattern, _)| pattern.seat);

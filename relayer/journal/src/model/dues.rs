@@ -62,47 +62,102 @@ pub fn dues<'a>(
     amount: &Coin,
     period: &Range<u64>,
 ) -> Dues<'a> {
-    let was_held = |seat: &&SeatView| {
-        seat.since < period.end && seat.left_at.is_none_or(|left| left >= period.start)
-    };
-    let held = seats.iter().filter(was_held);
-    // If several seats have had the same wallet, the latest one wins.
-    let payers: BTreeMap<&str, SeatId> = held
-        .clone()
-        .flat_map(|seat| seat.holder.keys().into_iter().map(|key| (key, seat.seat)))
-        .collect();
-    let came_back = |seat: &SeatView| {
-        let mut keys = seat.holder.keys().into_iter();
-        seat.left_at.is_some() && keys.any(|key| payers.get(key) != Some(&seat.seat))
-    };
-    let owing = held.filter(|seat| !came_back(seat)).map(|seat| Due {
-        seat: seat.seat,
-        name: &seat.name,
-        paid: Uint256::zero(),
-        short: amount.amount,
-        last_paid_at: None,
-    });
-    let mut owing: BTreeMap<SeatId, Due<'a>> = owing.map(|due| (due.seat, due)).collect();
-    let mut from_others = Vec::new();
-    for payment in movements.iter().filter(|one| {
-        one.is_incoming
-            && one.coin.denom == amount.denom
-            && period.contains(&one.at)
-            && CONTRIBUTION_CAUSES.contains(&one.cause.as_str())
-    }) {
-        let seat = payers.get(payment.other.as_str());
-        match seat.and_then(|seat| owing.get_mut(seat)) {
-            Some(due) => {
-                due.paid = due.paid.saturating_add(payment.coin.amount);
-                due.short = amount.amount.saturating_sub(due.paid);
-                due.last_paid_at = Some(payment.at);
-            }
-            None => from_others.push(payment),
-        }
-    }
+    let payments = DuesPayments::new(seats, movements, amount, period);
     Dues {
-        seats: owing.into_values().collect(),
-        from_others,
+        seats: payments.owing().collect(),
+        from_others: payments.from_others,
+    }
+}
+
+/// The payments of [`dues`], without a row for each seat that has paid nothing. Internal.
+#[doc(hidden)]
+#[derive(Debug)]
+pub struct DuesPayments<'a> {
+    seats: &'a Seats,
+    amount: Uint256,
+    period: Range<u64>,
+    /// Each payer's total, and the Unix time of their latest payment.
+    paid: BTreeMap<SeatId, (Uint256, u64)>,
+    /// See [`Dues::from_others`].
+    pub from_others: Vec<&'a Movement>,
+}
+
+impl<'a> DuesPayments<'a> {
+    /// See [`dues`].
+    pub fn new(
+        seats: &'a Seats,
+        movements: &'a [Movement],
+        amount: &Coin,
+        period: &Range<u64>,
+    ) -> Self {
+        let mut all = Self {
+            seats,
+            amount: amount.amount,
+            period: period.clone(),
+            paid: BTreeMap::new(),
+            from_others: Vec::new(),
+        };
+        for payment in movements.iter().filter(|movement| {
+            movement.is_incoming
+                && movement.coin.denom == amount.denom
+                && period.contains(&movement.at)
+                && CONTRIBUTION_CAUSES.contains(&movement.cause.as_str())
+        }) {
+            match all.payer(&payment.other).filter(|seat| all.owes(seat)) {
+                Some(seat) => {
+                    let (total, at) = all.paid.entry(seat.seat).or_default();
+                    *total = total.saturating_add(payment.coin.amount);
+                    *at = payment.at;
+                }
+                None => all.from_others.push(payment),
+            }
+        }
+        all
+    }
+
+    fn was_held(&self, seat: &SeatView) -> bool {
+        seat.since < self.period.end && seat.left_at.is_none_or(|left| left >= self.period.start)
+    }
+
+    /// If several seats have had the same wallet, the latest one wins.
+    fn payer(&self, key: &str) -> Option<&'a SeatView> {
+        let mut seats = self.seats.with_key(key).into_iter();
+        seats.rfind(|seat| self.was_held(seat))
+    }
+
+    fn owes(&self, seat: &SeatView) -> bool {
+        let is_latest = |key: &str| self.payer(key).is_some_and(|payer| payer.seat == seat.seat);
+        self.was_held(seat)
+            && (seat.left_at.is_none() || seat.holder.keys().into_iter().all(is_latest))
+    }
+
+    /// Iterates over [`Dues::seats`].
+    pub fn owing(&self) -> impl Iterator<Item = Due<'a>> {
+        let seats = self.seats.iter().filter(|seat| self.owes(seat));
+        seats.map(|seat| {
+            let payment = self.paid.get(&seat.seat);
+            let paid = payment.map(|(total, _)| *total).unwrap_or_default();
+            Due {
+                seat: seat.seat,
+                name: &seat.name,
+                paid,
+                short: self.amount.saturating_sub(paid),
+                last_paid_at: payment.map(|(_, at)| *at),
+            }
+        })
+    }
+
+    /// Returns how many seats owe dues, how many of the payers have paid in full, and the total still owed.
+    pub fn totals(&self) -> (usize, usize, Uint256) {
+        let owing = self.seats.iter().filter(|seat| self.owes(seat)).count();
+        let unpaid = Uint256::from((owing - self.paid.len()) as u64);
+        let mut short = self.amount.saturating_mul(unpaid);
+        let mut settled = 0;
+        for (total, _) in self.paid.values() {
+            short = short.saturating_add(self.amount.saturating_sub(*total));
+            settled += usize::from(*total >= self.amount);
+        }
+        (owing, settled, short)
     }
 }
 
@@ -177,5 +232,7 @@ mod tests {
         assert_eq!(rows, ["1 12 0", "2 4 6", "5 10 0"]);
         assert_eq!((found.settled(), found.short()), (2, Uint256::from(6_u8)));
         assert_eq!(found.from_others, [&movements[7]]);
+        let payments = DuesPayments::new(&seats, &movements, &Coin::new(10_u128, "eur"), &(0..300));
+        assert_eq!(payments.totals(), (5, 3, Uint256::from(20_u8)));
     }
 }

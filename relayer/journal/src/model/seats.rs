@@ -296,6 +296,17 @@ impl SeatSet {
         range.is_some_and(|(first, _)| *first <= seat.0)
     }
 
+    /// Counts the seats that aren't in a sorted list, a range at a time. Internal.
+    #[doc(hidden)]
+    pub fn count_except(&self, sorted: &[SeatId]) -> usize {
+        let counts = self.ranges.iter().map(|(first, last)| {
+            let start = sorted.partition_point(|seat| seat.0 < *first);
+            let end = sorted.partition_point(|seat| seat.0 <= *last);
+            (last - first) as usize + 1 - (end - start)
+        });
+        counts.sum()
+    }
+
     /// Iterates over the seats in ascending order.
     pub fn iter(&self) -> impl Iterator<Item = SeatId> {
         self.ranges

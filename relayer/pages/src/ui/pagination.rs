@@ -19,12 +19,28 @@ impl Page<'_> {
         items: impl IntoIterator<Item = T>,
         row: impl Fn(T) -> [Text; N],
     ) -> Table {
-        let (req, words, empty) = (self.req, &self.req.words, format!("none-{id}"));
+        let items = Vec::from_iter(items);
+        self.counted_table(id, columns, items.len(), items, row)
+    }
+
+    /// Like [`Self::table`], for a list of known length. It stops reading after the requested page.
+    #[must_use]
+    pub(crate) fn counted_table<T, const N: usize>(
+        &mut self,
+        id: &'static str,
+        columns: [&str; N],
+        count: usize,
+        items: impl IntoIterator<Item = T>,
+        row: impl Fn(T) -> [Text; N],
+    ) -> Table {
+        let req = self.req;
+        let words = &req.words;
+        let empty = format!("none-{id}");
         if req.query_param("table") == id {
             self.export(id, columns, items, row);
             return Table::default();
         }
-        let (shown, pager) = self.paginate(id, items.into_iter().collect());
+        let (shown, pager) = self.paginate_counted(id, count, items);
         if !shown.is_empty() {
             self.offer_export(id);
         }
@@ -40,7 +56,17 @@ impl Page<'_> {
 
     /// Returns the items on the requested page, and links to the neighbouring pages.
     pub(crate) fn paginate<T>(&self, id: &str, items: Vec<T>) -> (Vec<T>, Pager) {
-        self.split(id, items, true)
+        self.paginate_counted(id, items.len(), items)
+    }
+
+    /// Like [`Self::paginate`], for a list of known length. It stops reading after the requested page.
+    pub(crate) fn paginate_counted<T>(
+        &self,
+        id: &str,
+        count: usize,
+        items: impl IntoIterator<Item = T>,
+    ) -> (Vec<T>, Pager) {
+        self.split(id, count, items, true)
     }
 
     /// Like [`Self::paginate`], but stops reading after the requested page. Only the last page shows the total.
@@ -52,7 +78,7 @@ impl Page<'_> {
         let needed = self.rows_needed(id);
         let items = Vec::from_iter(items.into_iter().take(needed));
         let is_complete = items.len() < needed;
-        self.split(id, items, is_complete)
+        self.split(id, items.len(), items, is_complete)
     }
 
     /// Returns how many items it takes to fill the requested page and to know whether another follows. An export
@@ -68,10 +94,16 @@ impl Page<'_> {
         self.req.query_param(id).parse().unwrap_or(0)
     }
 
-    fn split<T>(&self, id: &str, items: Vec<T>, is_complete: bool) -> (Vec<T>, Pager) {
-        let (req, all) = (self.req, items.len());
+    fn split<T>(
+        &self,
+        id: &str,
+        all: usize,
+        items: impl IntoIterator<Item = T>,
+        is_complete: bool,
+    ) -> (Vec<T>, Pager) {
+        let req = self.req;
         if self.shows_all_rows || all <= PAGE_SIZE {
-            return (items, Pager::default());
+            return (Vec::from_iter(items), Pager::default());
         }
         let from = self.first_row(id).min(all - 1);
         let to = all.min(from + PAGE_SIZE);

@@ -3,7 +3,7 @@
 use askama::Template;
 use cosmwasm_std::Coin;
 use folkmoot_api::books::is_booked;
-use folkmoot_journal::{Dues, Group, dues};
+use folkmoot_journal::{DuesPayments, Group};
 use folkmoot_words::say;
 
 use crate::books;
@@ -62,7 +62,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
             }
             let lines = books::in_force(books::itemise(req.services(), group)).into_iter();
             let movements: Vec<_> = lines.map(|line| line.movement.into_owned()).collect();
-            let found = dues(&group.state.seats, &movements, &amount, &period);
+            let found = DuesPayments::new(&group.state.seats, &movements, &amount, &period);
             report = Some(self::report(&mut page, group, &amount, &found));
         }
         None if req.query.contains_key("amount") => page.warning(say!(words, "dues-ask")),
@@ -76,22 +76,23 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-fn report(page: &mut Page<'_>, group: &Group, amount: &Coin, found: &Dues<'_>) -> Report {
+fn report(page: &mut Page<'_>, group: &Group, amount: &Coin, found: &DuesPayments<'_>) -> Report {
     let (req, words) = (page.req, &page.req.words);
     let coin = |units| Coin::new(units, &amount.denom);
     if let Some(height) = group.history.missing_to {
         page.warning(say!(words, "history-missing", height = height));
     }
+    let (owing, settled, short) = found.totals();
     let summary = say!(
         words,
         "dues-sum",
-        paid = found.settled(),
-        all = found.seats.len(),
+        paid = settled,
+        all = owing,
         amount = words.money(amount),
-        short = words.money(&coin(found.short()))
+        short = words.money(&coin(short))
     );
     let columns = ["member", "dues-paid", "dues-short", "dues-last"];
-    let members = page.table("dues", columns, &found.seats, |due| {
+    let members = page.counted_table("dues", columns, owing, found.owing(), |due| {
         [
             req.member_cell(group, due.seat),
             req.amount(&coin(due.paid)),
@@ -114,10 +115,7 @@ fn report(page: &mut Page<'_>, group: &Group, amount: &Coin, found: &Dues<'_>) -
     });
     Report {
         summary,
-        bar: Bar::new(
-            &[("yes", found.settled() as u128)],
-            found.seats.len() as u128,
-        ),
+        bar: Bar::new(&[("yes", settled as u128)], owing as u128),
         members,
         others,
     }

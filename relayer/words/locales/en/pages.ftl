@@ -313,6 +313,7 @@ objection-lapsed = about an earlier version
 after-the-vote = After the vote
 the-count = Vote count
 how-to-verify = Anyone can check this result. Download the receipt, which has the proposal, its rule and every vote, and run “folkmoot verify FILE”. The check works offline.
+record-all-members = List all members
 verify-record = Verify this record: receipt, history and hashes
 proposer-outside = Someone outside the group
 download-record = Download the receipt

@@ -313,6 +313,7 @@ objection-lapsed = sobre una versión anterior
 after-the-vote = Después de la votación
 the-count = Recuento
 how-to-verify = Cualquiera puede comprobar este resultado. Descarga el recibo, que contiene la propuesta, su regla y todos los votos, y ejecuta «folkmoot verify ARCHIVO». La comprobación funciona sin conexión.
+record-all-members = Mostrar todos los miembros
 verify-record = Verificar esta decisión: recibo, historial y hashes
 proposer-outside = Alguien de fuera del grupo
 download-record = Descargar el recibo

@@ -25,10 +25,7 @@ const OF_THE_GROUP: [(&str, &str); 31] = [
     ("Money", "treasury"),
     ("Bookkeeping", "books"),
     ("Dues", "dues"),
-    (
-        "Dues, a year's report",
-        "dues?amount=20&first-day=2025-01-01&last-day=2025-12-31",
-    ),
+    ("Dues, a report", "dues?amount=20&first-day=2025-01-01"),
     ("Delegations", "delegations"),
     ("Discussion", "talk"),
     ("Polls", "polls"),

@@ -16,10 +16,15 @@ use crate::ui::{Facts, Page, Table, Text};
 use crate::views::description::Description;
 use crate::views::effects::Effects;
 
+/// The largest electorate that a record lists whole without being asked to.
+const MAX_LISTED: u32 = 100;
+
 #[derive(Template)]
 #[template(path = "screens/record.html")]
 struct Screen<'a> {
     req: &'a RequestContext,
+    /// Whether the lists of members are split into pages.
+    is_paged: bool,
     facts: Facts,
     description: Description,
     effects: Effects<'a>,
@@ -40,7 +45,8 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         .as_ref()
         .ok_or_else(|| Refusal::missing("undecided"))?;
     let mut page = Page::named(req, "record");
-    page.shows_all_rows = true;
+    page.shows_all_rows =
+        decided.view.electorate.seats <= MAX_LISTED || req.query_param("rows") == "all";
     let outcome = status::outcome(&req.words, group, decided)
         .unwrap_or_else(|| req.words.term("status", receipt.outcome.as_str()));
     let head = [
@@ -65,6 +71,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     let [cast, silent, transactions] = tables::ballots(&mut page, group, decided);
     let screen = Screen {
         req,
+        is_paged: !page.shows_all_rows,
         facts: req.facts(head.into_iter().chain(origin(req, group, decided))),
         description: Description::of(req, group, decided),
         effects,

@@ -26,29 +26,70 @@ pub(super) struct Voter {
     pub(super) reason: Text,
 }
 
+/// Who has voted on a proposal, and who hasn't.
+struct Turnout<'a> {
+    group: &'a Group,
+    proposal: &'a Proposal,
+    /// In order of their numbers.
+    voters: Vec<SeatId>,
+}
+
+impl<'a> Turnout<'a> {
+    fn of(group: &'a Group, proposal: &'a Proposal) -> Self {
+        let voters = match proposal.uses_box() {
+            true => Vec::from_iter(proposal.box_ballots().iter().map(|ballot| ballot.seat)),
+            false => group.voters(proposal),
+        };
+        Self {
+            group,
+            proposal,
+            voters,
+        }
+    }
+
+    fn ballots(&self) -> impl Iterator<Item = BallotView> {
+        let voters = self.voters.iter();
+        voters.filter_map(|seat| self.group.ballot(self.proposal, *seat))
+    }
+
+    fn silent(&self) -> impl Iterator<Item = SeatId> {
+        let electorate = self.proposal.electorate.iter();
+        electorate.filter(|seat| self.voters.binary_search(seat).is_err())
+    }
+
+    fn count_silent(&self) -> usize {
+        self.proposal.electorate.count_except(&self.voters)
+    }
+
+    /// Returns one page of the voters followed by the others, and offers the others for export.
+    fn list(&self, page: &mut Page<'_>) -> (Vec<SeatId>, Pager) {
+        let req = page.req;
+        page.export("silent", ["member"], self.silent(), |seat| {
+            [req.seat_link(self.group, seat)]
+        });
+        if self.proposal.is_in_notice() {
+            return (Vec::new(), Pager::default());
+        }
+        let all = self.voters.iter().copied().chain(self.silent());
+        page.paginate_counted("ballots", self.voters.len() + self.count_silent(), all)
+    }
+}
+
 /// Lists the voters for the proposal screen, and offers the exports.
 pub(super) fn voters(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> Voters {
     if proposal.uses_box() {
         return box_voters(page, group, proposal);
     }
     let req = page.req;
-    let (ballots, former) = (group.ballots(proposal), former_voters(req, group, proposal));
-    let counting: Vec<_> = ballots.iter().filter(|ballot| !ballot.lapsed).collect();
-    let silent = silent(proposal, &counting);
-    page.export("ballots", BALLOT_COLUMNS, &counting, |ballot| {
-        ballot_row(req, group, proposal, &former, ballot)
+    let former = former_voters(req, group, proposal);
+    let turnout = Turnout::of(group, proposal);
+    page.export("ballots", BALLOT_COLUMNS, turnout.ballots(), |ballot| {
+        ballot_row(req, group, proposal, &former, &ballot)
     });
-    page.export("silent", ["member"], &silent, |seat| {
-        [req.seat_link(group, *seat)]
-    });
-    let voted = counting.iter().map(|ballot| (ballot.seat, Some(*ballot)));
-    let all = voted.chain(silent.iter().map(|seat| (*seat, None)));
-    let (shown, pager) = page.paginate(
-        "ballots",
-        all.filter(|_| !proposal.is_in_notice()).collect(),
-    );
-
-    let voter = |(seat, ballot): (SeatId, Option<&BallotView>)| {
+    let (shown, pager) = turnout.list(page);
+    let voter = |seat: SeatId| {
+        let ballot = group.ballot(proposal, seat);
+        let ballot = ballot.as_ref();
         let name = former(seat).filter(|_| ballot.is_some());
         let name = name.unwrap_or_else(|| {
             Text::link(
@@ -82,14 +123,7 @@ fn box_voters(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> Voters
     page.export("ballots", BOX_COLUMNS, ballots, |one| {
         box_row(req, group, &former, one)
     });
-    page.export("silent", ["member"], proposal.silent(), |seat| {
-        [req.seat_link(group, seat)]
-    });
-    let all = ballots.iter().map(|one| one.seat).chain(proposal.silent());
-    let (shown, pager) = page.paginate(
-        "ballots",
-        all.filter(|_| !proposal.is_in_notice()).collect(),
-    );
+    let (shown, pager) = Turnout::of(group, proposal).list(page);
     let rows = shown.into_iter().map(|seat| {
         let ballot = proposal.box_ballot(seat);
         let name = ballot
@@ -126,36 +160,34 @@ fn box_row(
 /// Returns tables of the ballots, the members who didn't vote, and the ballots' transactions.
 pub(super) fn ballots(page: &mut Page<'_>, group: &Group, proposal: &Proposal) -> [Table; 3] {
     let req = page.req;
-    let (ballots, former) = (group.ballots(proposal), former_voters(req, group, proposal));
-    let counting: Vec<_> = ballots.iter().filter(|ballot| !ballot.lapsed).collect();
+    let former = former_voters(req, group, proposal);
+    let turnout = Turnout::of(group, proposal);
+    let voted = turnout.voters.len();
     let mut cast = match proposal.uses_box() {
         true => page.table("ballots", BOX_COLUMNS, proposal.box_ballots(), |one| {
             box_row(req, group, &former, one)
         }),
-        false => page.table("ballots", BALLOT_COLUMNS, &counting, |ballot| {
-            ballot_row(req, group, proposal, &former, ballot)
-        }),
+        false => page.counted_table(
+            "ballots",
+            BALLOT_COLUMNS,
+            voted,
+            turnout.ballots(),
+            |ballot| ballot_row(req, group, proposal, &former, &ballot),
+        ),
     };
-    let silent = page.table("silent", ["member"], silent(proposal, &counting), |seat| {
-        [req.seat_link(group, seat)]
-    });
+    let silent = page.counted_table(
+        "silent",
+        ["member"],
+        turnout.count_silent(),
+        turnout.silent(),
+        |seat| [req.seat_link(group, seat)],
+    );
     let transactions = cast.split_off(
         BALLOT_COLUMNS.len() - 1,
         "ballot-transactions",
         req.t("table-ballot-transactions"),
     );
     [cast, silent, transactions]
-}
-
-/// `ballots` are in order of their seats.
-fn silent(proposal: &Proposal, ballots: &[&BallotView]) -> Vec<SeatId> {
-    let has_none = |seat: &SeatId| {
-        ballots
-            .binary_search_by_key(seat, |ballot| ballot.seat)
-            .is_err()
-            && proposal.box_ballot(*seat).is_none()
-    };
-    proposal.electorate.iter().filter(has_none).collect()
 }
 
 /// Returns a function that names the voter of a seat that has since gone to somebody else.

@@ -54,7 +54,7 @@ async fn record_income(req: &RequestContext, group: &Group) -> Outcome {
 
 async fn reverse(req: &RequestContext, group: &Group) -> Outcome {
     books::require_recorder(req.services(), group)?;
-    let Some(id) = forms::reversal(req, group).and_then(|(_, chosen)| chosen) else {
+    let Some(id) = forms::reversal(req, group, Vec::new()).and_then(|(_, chosen)| chosen) else {
         return Ok(None);
     };
     let draft = books::reverse_income(req.services(), group, &id, &req.csrf).await?;

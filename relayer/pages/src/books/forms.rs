@@ -43,12 +43,17 @@ pub(super) fn income<'a>(req: &'a RequestContext, group: &Group) -> (Form<'a>, O
     (form, income)
 }
 
-/// The input is the ID of the income to reverse. Returns `None` if there is no such income.
+/// The input is the ID of the income to reverse, which needn't be among the listed `items`. Returns `None` if there is
+/// nothing to choose.
 pub(super) fn reversal<'a>(
     req: &'a RequestContext,
     group: &Group,
+    mut items: Vec<(String, String)>,
 ) -> Option<(Form<'a>, Option<String>)> {
-    let items = books::reversible(req.services(), group);
+    let posted = req.form_value("reversed").trim();
+    if !posted.is_empty() && items.iter().all(|(id, _)| id != posted) {
+        items.extend(books::reversible(req.services(), group).find(|(id, _)| id == posted));
+    }
     items.first()?;
     let mut form = Form::new(req, REVERSE);
     let chosen = form.choice(

@@ -10,7 +10,7 @@ use folkmoot_words::say;
 use super::work::Work;
 use super::{actions, forms};
 use crate::request::{Answer, Reply, RequestContext};
-use crate::ui::{Form, Page, Text};
+use crate::ui::{Form, Page, Pager, Text};
 
 #[derive(Template)]
 #[template(path = "screens/books.html")]
@@ -22,9 +22,30 @@ struct Screen<'a> {
     has_account: bool,
     /// A sentence for each joint group whose money is in this account.
     held: Vec<String>,
-    bank: Option<Reconciliation>,
+    bank: Option<Bank>,
     /// `None` unless the visitor keeps the books.
     forms: Option<Forms<'a>>,
+}
+
+/// The comparison with the bank's statement, with one page of each of its lists.
+struct Bank {
+    agrees: bool,
+    summary: String,
+    missing: (Vec<String>, Pager),
+    absent: (Vec<String>, Pager),
+    unexplained: (Vec<String>, Pager),
+}
+
+impl Bank {
+    fn new(page: &Page<'_>, report: Reconciliation) -> Self {
+        Self {
+            agrees: report.agrees,
+            summary: report.summary,
+            missing: page.paginate("missing", report.missing),
+            absent: page.paginate("absent", report.absent),
+            unexplained: page.paginate("unexplained", report.unexplained),
+        }
+    }
 }
 
 struct Forms<'a> {
@@ -32,6 +53,7 @@ struct Forms<'a> {
     import: Form<'a>,
     record_missing: Form<'a>,
     reverse: Option<Form<'a>>,
+    reverse_pager: Pager,
 }
 
 impl<'a> Forms<'a> {
@@ -43,7 +65,9 @@ impl<'a> Forms<'a> {
         if let Some(error) = file_error {
             import.add_error("file", error);
         }
-        let reverse = forms::reversal(req, group).map(|(form, _)| form);
+        let items = books::reversible(req.services(), group);
+        let (items, reverse_pager) = page.paginate_lazily("reversible", items);
+        let reverse = forms::reversal(req, group, items).map(|(form, _)| form);
         for form in [&income, &import].into_iter().chain(&reverse) {
             page.check(form);
         }
@@ -52,6 +76,7 @@ impl<'a> Forms<'a> {
             import,
             record_missing: Form::new(req, forms::RECORD_MISSING),
             reverse,
+            reverse_pager,
         }
     }
 }
@@ -94,7 +119,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         forms: status
             .may_record
             .then(|| Forms::new(&mut page, group, file_error)),
-        bank: status.bank,
+        bank: status.bank.map(|report| Bank::new(&page, report)),
     };
     page.screen(&screen);
     page.finish()

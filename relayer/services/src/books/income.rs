@@ -3,6 +3,8 @@
 //! Each operation takes a secret `key`. The same key and input give the same entry, and the contract lets only one such
 //! entry wait, so a request that is sent twice records once.
 
+use std::collections::HashSet;
+
 use cosmwasm_std::Coin;
 use folkmoot_api::books::Entry;
 use folkmoot_api::limits::MAX_TITLE;
@@ -10,7 +12,7 @@ use folkmoot_journal::Group;
 
 use super::access::{denom, record_order, require_books, require_recorder, require_running};
 use super::input::{check_amount, check_line, date_of, invalid, past_date};
-use super::lines::{Source, in_force, itemise};
+use super::lines::{Source, latest_lines};
 use super::position::LinePosition;
 use super::records::{Income, IncomeItem, ItemId};
 use super::types::{DraftEntry, NewIncome, ReversibleIncome};
@@ -18,9 +20,6 @@ use crate::context::Context;
 use crate::error::Error;
 use crate::paging::{PageQuery, PageRequest, Paged};
 use crate::register::PrivateText;
-
-/// The most items of income that are offered for reversal.
-const MAX_REVERSIBLE: usize = 500;
 
 /// Stores the details of an entry, and returns the order that records it.
 pub(super) async fn draft(
@@ -85,37 +84,38 @@ pub async fn record_income(
 }
 
 /// Returns the confirmed items that have no reversal, not even a waiting one, newest first.
-fn items_in_force(cx: Context<'_>, group: &Group) -> Vec<(LinePosition, ItemId, IncomeItem)> {
+fn items_in_force<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+) -> impl Iterator<Item = (LinePosition, ItemId, IncomeItem)> {
     let waiting = group.history.pending_entries().filter_map(|recorded| {
         Income::find(cx, group, &recorded.entry.reference, &recorded.entry.amount)?.reverses
     });
-    let waiting = Vec::from_iter(waiting);
-    let lines = in_force(itemise(cx, group)).into_iter().rev();
-    let items = lines.filter_map(|line| {
+    // A reversal is newer than its item, so it is seen first.
+    let mut reversed: HashSet<ItemId> = waiting.collect();
+    latest_lines(cx, group).filter_map(move |line| {
         let position = LinePosition::of(&line);
-        match line.source {
-            Source::Item { id, item, .. }
-                if line.movement.is_incoming && !waiting.contains(&id) =>
-            {
-                Some((position, id, item))
-            }
-            _ => None,
+        let Source::Item { id, item, reverses } = line.source else {
+            return None;
+        };
+        if !line.movement.is_incoming {
+            reversed.extend(reverses);
+            return None;
         }
-    });
-    items.collect()
+        (!reversed.contains(&id)).then_some((position, id, item))
+    })
 }
 
 fn public_id((entry, place): ItemId) -> String {
     format!("{}-{place}", entry.hex())
 }
 
-/// Returns the ID and the description of the latest items of income that can be reversed.
-pub fn reversible(cx: Context<'_>, group: &Group) -> Vec<(String, String)> {
+/// Returns the ID and the description of each item of income that can be reversed, newest first. It reads the books only as
+/// far as it is advanced.
+pub fn reversible<'a>(cx: Context<'a>, group: &'a Group) -> impl Iterator<Item = (String, String)> {
     let denom = denom(cx, group).unwrap_or_default();
-    let latest = items_in_force(cx, group).into_iter().take(MAX_REVERSIBLE);
-    latest
-        .map(|(_, id, item)| (public_id(id), item.in_words(cx, group, &denom)))
-        .collect()
+    items_in_force(cx, group)
+        .map(move |(_, id, item)| (public_id(id), item.in_words(cx, group, &denom)))
 }
 
 /// Returns a page of the income that can be reversed, newest first.
@@ -126,7 +126,7 @@ pub fn reversible_page(
 ) -> Result<Paged<ReversibleIncome>, Error> {
     let denom = require_books(cx, group)?;
     let page = PageRequest::<LinePosition>::new(query)?;
-    let items = items_in_force(cx, group).into_iter();
+    let items = items_in_force(cx, group);
     let rest = items.filter(|(position, ..)| page.after.is_none_or(|after| *position < after));
     let found = page.take(rest, |(position, ..)| *position);
     Ok(found.map(|(_, id, item)| ReversibleIncome {
@@ -145,8 +145,7 @@ pub async fn reverse_income(
     key: &str,
 ) -> Result<DraftEntry, Error> {
     require_recorder(cx, group)?;
-    let mut items = items_in_force(cx, group).into_iter();
-    let found = items.find(|(_, id, _)| public_id(*id) == item);
+    let found = items_in_force(cx, group).find(|(_, id, _)| public_id(*id) == item);
     let (_, id, item) = found.ok_or_else(|| Error::missing("not-waiting"))?;
     let reversal = IncomeItem {
         is_imported: false,

@@ -54,7 +54,7 @@ fn private_names(parent: &Group, subgroup: &SubgroupView) -> Vec<(u32, Reference
         .zip(seats.into_iter().flatten())
         .filter_map(|(number, seat)| {
             let name = Reference::parse(&seat.name)?;
-            let mut own = parent.state.seats.all().iter();
+            let mut own = parent.state.seats.iter();
             own.all(|own| own.name != seat.name)
                 .then_some((number, name))
         });

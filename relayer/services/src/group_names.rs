@@ -58,7 +58,7 @@ pub fn identity(words: &Words, group: &Group) -> String {
 
 /// Returns when the first seat was admitted, in Unix seconds.
 pub fn founded_at(group: &Group) -> u64 {
-    group.state.seats.all().first().map_or(0, |seat| seat.since)
+    group.state.seats.iter().next().map_or(0, |seat| seat.since)
 }
 
 fn code(group: &Group) -> &str {
@@ -129,8 +129,7 @@ pub fn known(cx: Context<'_>) -> Vec<&Group> {
             group
                 .state
                 .seats
-                .all()
-                .iter()
+                .of_groups()
                 .filter_map(|seat| group_in_seat(chain, seat)),
         );
         groups.extend(chain.seats_of(group.address()).map(|(joint, _)| joint));

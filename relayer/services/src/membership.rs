@@ -141,18 +141,14 @@ pub fn has_joined(seat: &SeatView) -> bool {
 
 /// Whether a partner was among the last in a joint group that has closed. Its members go on reading that group.
 pub fn stayed_to_the_end(joint: &Group, seat: &SeatView) -> bool {
-    let mut seats = joint.state.seats.all().iter();
+    let mut seats = joint.state.seats.iter();
     has_joined(seat) && seats.all(|other| other.left_at.is_some() && other.left_at <= seat.left_at)
 }
 
 /// Whether a joint group's last partners have left it.
 pub fn has_closed(joint: &Group) -> bool {
     let seats = &joint.state.seats;
-    seats.held().next().is_none()
-        && seats
-            .all()
-            .iter()
-            .any(|seat| stayed_to_the_end(joint, seat))
+    seats.held_count() == 0 && seats.of_groups().any(|seat| stayed_to_the_end(joint, seat))
 }
 
 /// Returns how a wallet belongs to one of the last partners of a joint group that has closed.
@@ -170,7 +166,7 @@ pub fn last_membership<'m>(model: &'m Model, wallet: &str, joint: &str) -> Optio
 
 /// Whether other groups' members take part in a group now.
 pub fn has_partners(group: &Group) -> bool {
-    group.state.seats.held().any(has_joined)
+    group.state.seats.held_by_groups().any(has_joined)
 }
 
 /// Returns the group that holds a seat, if the model has it.
@@ -190,7 +186,7 @@ pub fn with_partners_at<'m>(chain: &'m Model, group: &'m Group, at: u64) -> Vec<
     let mut waiting = vec![group];
     let mut found = Vec::new();
     while let Some(joint) = waiting.pop() {
-        let seats = joint.state.seats.all().iter();
+        let seats = joint.state.seats.of_groups();
         let held = seats.filter(|seat| has_joined(seat) && was_held_at(seat, at));
         let partners = held.filter_map(|seat| group_in_seat(chain, seat));
         waiting.extend(partners.filter(|partner| seen.insert(partner.address())));

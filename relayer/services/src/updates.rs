@@ -114,7 +114,7 @@ fn concerns<'m>(model: &'m Model, group: &Group, proposal: &'m Proposal) -> Vec<
 
 /// Returns the departures of a group's partners, and its own from joint groups.
 fn departures<'m>(chain: &'m Model, group: &'m Group) -> Vec<Update<'m>> {
-    let partners = group.state.seats.all().iter().map(|seat| (group, seat));
+    let partners = group.state.seats.of_groups().map(|seat| (group, seat));
     let ended = partners
         .chain(chain.seats_of(group.address()))
         .filter_map(|(joint, seat)| {

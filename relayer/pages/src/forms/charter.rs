@@ -135,7 +135,7 @@ pub(crate) fn preset(form: &mut Form<'_>, may_be: impl Fn(&str) -> bool) -> Opti
 
 /// Takes the decision rules from a preset. The group keeps its trusted accounts and code, houses, roles and sunset.
 pub(super) fn replace_charter(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let has_groups = group.state.seats.held().any(|seat| seat.link.is_some());
+    let has_groups = group.state.seats.held_by_groups().next().is_some();
     let (about, preset) = (
         &group.state.about,
         preset(form, |name| has_groups || !JOINT_PRESETS.contains(&name))?,

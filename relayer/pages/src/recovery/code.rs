@@ -46,7 +46,7 @@ pub(super) async fn prepare(req: &RequestContext, wallet: &Wallet) -> Reply {
     };
     let (mut seats, mut problem) = (Vec::new(), req.t("recovery-code-wrong"));
     for group in req.chain.groups.values() {
-        for keys in group.state.seats.all_keys() {
+        for keys in group.state.seats.iter_keys() {
             if let Some(code) = code_of(&keys.plan) {
                 let id = format!("{}/{}", group.address(), keys.seat);
                 seats.push((id, group, keys.seat, code));

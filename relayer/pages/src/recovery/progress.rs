@@ -88,7 +88,7 @@ pub(super) fn before_start(req: &RequestContext, key: &str) -> Vec<String> {
     let (words, mut all) = (&req.words, Vec::new());
     for group in req.chain.groups.values() {
         let name = words.foreign(group.name());
-        let seats = group.state.seats.all_keys().iter();
+        let seats = group.state.seats.recovering();
         let counts = seats.filter_map(|keys| approvals(req, group, keys.seat, key));
         all.extend(counts.map(|count| format!("{name} · {count}")));
         let mut actions = group.unfinished().flat_map(|one| &one.content.actions);

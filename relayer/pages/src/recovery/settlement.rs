@@ -10,7 +10,7 @@ use folkmoot_words::{Words, say};
 use crate::ui::Form;
 
 pub(crate) fn contested(group: &Group) -> impl Iterator<Item = (SeatId, &Recovery)> {
-    let all = group.state.seats.all_keys().iter();
+    let all = group.state.seats.recovering();
     let recoveries = all.filter_map(|keys| Some((keys.seat, keys.recovery.as_ref()?)));
     recoveries.filter(|(_, recovery)| recovery.is_contested())
 }

@@ -238,9 +238,9 @@ impl RequestContext {
 
     /// Counts a group's members, or its partners if it has no others.
     pub(crate) fn size_of(&self, group: &Group) -> String {
-        let mut seats = group.state.seats.held();
-        let count = seats.clone().count();
-        let key = match seats.all(|seat| seat.holder.is_group()) {
+        let seats = &group.state.seats;
+        let count = seats.held_count();
+        let key = match seats.held_by_groups().count() == count {
             true => "count-groups",
             false => "count-members",
         };

@@ -34,8 +34,8 @@ impl MapNode {
     }
 
     fn below(req: &RequestContext, group: &Group, levels: u8, room: &mut usize) -> Self {
-        let (words, seats) = (&req.words, group.state.seats.held());
-        let members = seats.filter(|seat| levels > 0 && seat.holder.is_group());
+        let words = &req.words;
+        let members = group.state.seats.held_by_groups().filter(|_| levels > 0);
         let members: Vec<_> = members.take(*room).collect();
         *room -= members.len();
         let children = members.into_iter().map(|seat| {
@@ -83,7 +83,8 @@ impl MapNode {
 
 /// Returns the relation, address and state of each of a group's links.
 fn links<'g>(req: &'g RequestContext, group: &'g Group) -> Vec<(&'static str, &'g str, LinkState)> {
-    let (about, seats) = (&group.state.about, group.state.seats.held());
+    let about = &group.state.about;
+    let seats = group.state.seats.held_by_groups();
     let above = (about.uplinks.iter()).map(|link| ("above", link.group.as_str(), link.state));
     let below = seats.filter_map(|seat| Some(("below", *seat.holder.keys().first()?, seat.link?)));
     let houses = (about.houses.iter()).map(|link| ("house", link.group.as_str(), link.state));

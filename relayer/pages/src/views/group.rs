@@ -130,7 +130,7 @@ fn tiles(req: &RequestContext, group: &Group) -> Vec<Tile> {
     };
     let voting = group.state.about.group.electorate.seats;
     let (members, voting) = (
-        group.state.seats.held().count(),
+        group.state.seats.held_count(),
         say!(words, "count-voting", count = voting),
     );
     let funds = match super::treasury::sums(group).as_slice() {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use askama::Template;
 use cosmwasm_std::{Coin, Uint128};
-use folkmoot_api::charter::ElectorateKind;
+use folkmoot_api::charter::{Basis, ElectorateKind};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{
     Choice, Electorate, Outcome, Rule, SeatId, Seconds, Status, Tally, early_outcome, outcome,
@@ -110,12 +110,12 @@ fn majorities(page: &mut Page<'_>, group: &Group) -> Table {
         rounds,
         |(procedure, round)| {
             let weights = weights(group, &procedure.electorate);
-            let [quorum, pass] = fewest(&round.rule, weights.clone())
-                .map(|count| count.map(Text::of).unwrap_or_default());
+            let [quorum, pass] =
+                fewest(&round.rule, &weights).map(|count| count.map(Text::of).unwrap_or_default());
             [
                 Text::from(words.foreign(&procedure.name))
                     .shown_as(words.preset_label(&procedure.name)),
-                Text::of(weights.len()),
+                Text::of(weights.values().sum::<u32>()),
                 quorum,
                 pass,
             ]
@@ -172,59 +172,105 @@ fn is_near_deadlock(proposal: &Proposal, now: u64) -> bool {
     }
 }
 
-fn weights(group: &Group, electorate: &ElectorateKind) -> Vec<u64> {
-    let (about, voting) = (
-        &group.state.about,
-        group.state.seats.held().filter(|seat| seat.weight > 0),
-    );
-    match electorate {
-        ElectorateKind::CoreSeats => voting.map(|seat| seat.weight).collect(),
-        ElectorateKind::GroupSeats => voting
-            .filter(|seat| seat.holder.is_group())
-            .map(|seat| seat.weight)
-            .collect(),
-        ElectorateKind::Representatives => vec![1; about.representatives.len()],
-        ElectorateKind::Role(name) => about
-            .roles
-            .iter()
-            .filter(|one| one.role.name == *name)
-            .flat_map(|one| &one.holders)
-            .map(|_| 1)
-            .collect(),
+/// The number of seats that have each weight.
+type Weights = BTreeMap<u64, u32>;
+
+fn count_weights(all: impl IntoIterator<Item = u64>) -> Weights {
+    let mut weights = Weights::new();
+    for weight in all.into_iter().filter(|weight| *weight > 0) {
+        *weights.entry(weight).or_default() += 1;
     }
+    weights
+}
+
+/// Whether each voting member has one vote, so that the group's totals say all about the weights.
+fn has_equal_votes(group: &Group) -> bool {
+    let about = &group.state.about;
+    let Electorate { weight, seats } = about.group.electorate;
+    about.charter.charter.weighting.basis == Basis::Equal && weight == u64::from(seats)
+}
+
+fn weights(group: &Group, electorate: &ElectorateKind) -> Weights {
+    let about = &group.state.about;
+    let seats = &group.state.seats;
+    match electorate {
+        ElectorateKind::CoreSeats if has_equal_votes(group) => {
+            Weights::from([(1, about.group.electorate.seats)])
+        }
+        ElectorateKind::CoreSeats => count_weights(seats.held().map(|seat| seat.weight)),
+        ElectorateKind::GroupSeats => count_weights(seats.held_by_groups().map(|seat| seat.weight)),
+        ElectorateKind::Representatives => count_weights(about.representatives.iter().map(|_| 1)),
+        ElectorateKind::Role(name) => {
+            let roles = about.roles.iter().filter(|role| role.role.name == *name);
+            count_weights(roles.flat_map(|role| &role.holders).map(|_| 1))
+        }
+    }
+}
+
+/// Returns the total weight of this many of the largest seats.
+fn weight_of_largest(weights: &Weights, mut count: u32) -> u64 {
+    let mut sum = 0_u64;
+    for (weight, seats) in weights.iter().rev() {
+        let taken = count.min(*seats);
+        sum = sum.saturating_add(weight.saturating_mul(taken.into()));
+        count -= taken;
+    }
+    sum
+}
+
+/// Returns the least count from 1 to `most` that is enough. Every greater count must be enough too.
+fn least(most: u32, is_enough: impl Fn(u32) -> bool) -> Option<u32> {
+    let mut range = 1..most + 1;
+    while !range.is_empty() {
+        let middle = range.start.midpoint(range.end);
+        match is_enough(middle) {
+            true => range.end = middle,
+            false => range.start = middle + 1,
+        }
+    }
+    (range.start <= most).then_some(range.start)
 }
 
 /// Returns how many of the largest seats can reach the quorum, and how many can pass a proposal however the others
 /// vote.
-fn fewest(rule: &Rule, mut weights: Vec<u64>) -> [Option<u32>; 2] {
-    weights.sort_unstable_by_key(|weight| Reverse(*weight));
+fn fewest(rule: &Rule, weights: &Weights) -> [Option<u32>; 2] {
+    let seats = weights.values().sum();
     let electorate = Electorate {
-        weight: weights
-            .iter()
-            .fold(0, |sum, weight| weight.saturating_add(sum)),
-        seats: weights.len() as u32,
+        weight: weight_of_largest(weights, seats),
+        seats,
     };
-    let (mut tally, mut quorum) = (
-        Tally {
+    let yes_from = |count: u32| {
+        let mut tally = Tally {
             proposer_yes: true,
             ..Tally::default()
-        },
-        None,
-    );
-    let passes = (1..).zip(weights).find(|(count, weight)| {
-        let so_far = tally
-            .add_ballot(Choice::Yes, *weight)
-            .map_or(Outcome::NoQuorum, |()| outcome(rule, &electorate, &tally));
-        quorum = quorum.or((so_far != Outcome::NoQuorum).then_some(*count));
-        match rule {
-            Rule::Threshold(_) => early_outcome(rule, &electorate, &tally) == Outcome::Passed,
-            Rule::Consent(rule) => {
-                so_far == Outcome::Passed
-                    && electorate.seats - count <= rule.passes_over(electorate.seats)
-            }
+        };
+        tally.seats.yes = count.into();
+        tally.weight.yes = weight_of_largest(weights, count).into();
+        tally
+    };
+    let so_far = |count| outcome(rule, &electorate, &yes_from(count));
+    let passes = |count| match rule {
+        Rule::Threshold(_) => early_outcome(rule, &electorate, &yes_from(count)) == Outcome::Passed,
+        Rule::Consent(rule) => {
+            so_far(count) == Outcome::Passed && seats - count <= rule.passes_over(seats)
         }
-    });
-    [quorum, passes.map(|(count, _)| count)]
+    };
+    [
+        least(seats, |count| so_far(count) != Outcome::NoQuorum),
+        least(seats, passes),
+    ]
+}
+
+/// Returns the first of the seats with the most votes, its votes, and those of all seats.
+fn most_votes(group: &Group) -> Option<(SeatId, u128, u128)> {
+    let mut voting = group.state.seats.held().filter(|seat| seat.weight > 0);
+    if has_equal_votes(group) {
+        let all = group.state.about.group.electorate.weight;
+        return Some((voting.next()?.seat, 1, all.into()));
+    }
+    let all = voting.clone().map(|seat| u128::from(seat.weight)).sum();
+    let heaviest = voting.min_by_key(|seat| Reverse(seat.weight))?;
+    Some((heaviest.seat, heaviest.weight.into(), all))
 }
 
 /// Shows who has the largest share of the weight, roles, stakes and payments.
@@ -240,14 +286,10 @@ fn concentration(page: &mut Page<'_>, group: &Group, payees: &mut Facts) -> Tabl
         .flat_map(|role| &role.holders)
         .map(|holder| &holder.seat);
     let mut rows = vec![
-        of_seats(
-            say!(words, "col-weight"),
-            state
-                .seats
-                .held()
-                .map(|seat| (seat.seat, seat.weight.into()))
-                .collect(),
-        ),
+        most_votes(group).map(|(seat, part, all)| {
+            let what = say!(words, "col-weight");
+            (what, req.member_cell(group, seat), part, all)
+        }),
         of_seats(
             say!(words, "page-roles"),
             holders
@@ -327,8 +369,12 @@ mod tests {
             (Rule::consensus_minus_one(), vec![1; 8], [4, 7]),
         ];
         for (rule, weights, expected) in table {
-            assert_eq!(fewest(&rule, weights), expected.map(Some), "{rule:?}");
+            assert_eq!(
+                fewest(&rule, &count_weights(weights)),
+                expected.map(Some),
+                "{rule:?}"
+            );
         }
-        assert_eq!(fewest(&Rule::majority(), Vec::new()), [None, None]);
+        assert_eq!(fewest(&Rule::majority(), &Weights::new()), [None, None]);
     }
 }

@@ -3,6 +3,7 @@
 use askama::Template;
 use folkmoot_api::msg::{LinkState, SeatView};
 use folkmoot_journal::Group;
+use folkmoot_services::member_names;
 use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
 
@@ -30,13 +31,19 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     let (group, mut page) = (req.group()?, Page::named(req, "seats"));
     let (seats, sought) = (&group.state.seats, Query::new(req.query_param("search")));
     export(&mut page, group);
-    let found = seats
-        .all()
-        .iter()
-        .filter(|seat| sought.matches(&[&seat.name]));
-    let (current, former): (Vec<_>, Vec<_>) = found.partition(|seat| seat.left_at.is_none());
-    let heading = say!(req.words, "count-members", count = current.len());
-    let (current, pager) = page.paginate("seats", current);
+    let (count, (current, pager), former) = if sought.is_empty() {
+        let count = seats.held_count();
+        (
+            count,
+            page.paginate_counted("seats", count, seats.held()),
+            former(group),
+        )
+    } else {
+        let found = member_names::search(group, &sought);
+        let (current, former): (Vec<_>, Vec<_>) = found.partition(|seat| seat.left_at.is_none());
+        (current.len(), page.paginate("seats", current), former)
+    };
+    let heading = say!(req.words, "count-members", count = count);
     let (former, former_pager) = page.paginate("former", former);
     let cards = |seats: Vec<&SeatView>| {
         seats
@@ -60,6 +67,13 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         former_pager,
     });
     page.finish()
+}
+
+/// Returns the former members in order of their numbers.
+fn former(group: &Group) -> Vec<&SeatView> {
+    let mut former = Vec::from_iter(group.state.seats.ended_since(0));
+    former.sort_by_key(|seat| seat.seat);
+    former
 }
 
 fn card(req: &RequestContext, group: &Group, seat: &SeatView) -> ProposalCard {
@@ -127,9 +141,8 @@ fn export(page: &mut Page<'_>, group: &Group) {
             Text::code(seat.holder.keys().join(" ")),
         ]
     });
-    let former = seats
-        .all()
-        .iter()
+    let former = former(group)
+        .into_iter()
         .filter_map(|seat| Some((seat.seat, seat.left_at?)));
     page.export("former", ["member", "until"], former, |(seat, at)| {
         [req.seat_link(group, seat), req.instant(at)]

@@ -32,6 +32,7 @@ mod joint_privacy;
 mod joint_steps;
 mod joint_updates;
 mod landing;
+mod large_groups;
 mod logos;
 mod lost_devices;
 mod mail;

@@ -90,7 +90,11 @@ pub(super) fn acts_for(cx: Context<'_>, group: &Group) -> bool {
 
 /// Returns the partners for which the caller acts in a joint group's books, the account holder first.
 pub(super) fn own_partners<'a>(cx: Context<'a>, joint: &Group) -> Vec<&'a Group> {
-    let seats = joint.state.seats.held().filter(|seat| has_joined(seat));
+    let seats = joint
+        .state
+        .seats
+        .held_by_groups()
+        .filter(|seat| has_joined(seat));
     let partners = seats.filter_map(|seat| group_in_seat(cx.chain, seat));
     let mut own = Vec::from_iter(partners.filter(|partner| acts_for(cx, partner)));
     own.sort_by_key(|partner| !is_account_holder(joint, partner.address()));

@@ -27,7 +27,11 @@ enum Confirmer<'a> {
 }
 
 fn needs_decision(group: &Group, recorded: &RecordedEntry) -> bool {
-    let mut partners = group.state.seats.held().filter(|seat| has_joined(seat));
+    let mut partners = group
+        .state
+        .seats
+        .held_by_groups()
+        .filter(|seat| has_joined(seat));
     group.joint_books().is_some() && partners.all(|seat| seat.seat == recorded.seat)
 }
 

@@ -173,8 +173,8 @@ fn member(
         .home
         .state
         .seats
-        .held()
-        .find(|held| held.seat == seat);
+        .get(seat)
+        .filter(|payee| payee.left_at.is_none());
     let payee = payee.ok_or_else(|| invalid(format!("the group has no member {seat}")))?;
     if caller.is_direct() {
         return Ok(Party::Member(seat));

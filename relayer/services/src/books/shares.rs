@@ -17,7 +17,11 @@ use crate::membership::has_joined;
 
 /// Returns the groups that have joined a joint group, and haven't left.
 pub fn partners(cx: Context<'_>, joint: &Group) -> Vec<NamedGroup> {
-    let seats = joint.state.seats.held().filter(|seat| has_joined(seat));
+    let seats = joint
+        .state
+        .seats
+        .held_by_groups()
+        .filter(|seat| has_joined(seat));
     let addresses = seats.flat_map(|seat| seat.holder.keys());
     addresses
         .map(|address| partner_named(cx, joint, address))
@@ -32,7 +36,12 @@ pub(super) fn with_all_partners(joint: &Group) -> Option<JointBooks> {
             .partners
             .retain(|partner| joint.state.seats.get(partner.seat).is_some_and(has_joined));
     }
-    for seat in joint.state.seats.held().filter(|seat| has_joined(seat)) {
+    for seat in joint
+        .state
+        .seats
+        .held_by_groups()
+        .filter(|seat| has_joined(seat))
+    {
         if books
             .partners
             .iter()

@@ -65,7 +65,7 @@ impl<'m> Access<'m> {
 
 /// Until its first proposal, a joint group without people has nothing to read but its terms.
 fn is_invited_to_form(joint: &Group, seat: &SeatView) -> bool {
-    let mut seats = joint.state.seats.all().iter();
+    let mut seats = joint.state.seats.iter();
     seat.left_at.is_none()
         && joint.proposals().next().is_none()
         && seats.all(|other| other.link.is_some())
@@ -73,7 +73,7 @@ fn is_invited_to_form(joint: &Group, seat: &SeatView) -> bool {
 
 /// Returns when a partner last left a joint group, even if it has been invited again.
 fn last_departure(joint: &Group, partner: &Group) -> Option<u64> {
-    let seats = joint.state.seats.all().iter();
+    let seats = joint.state.seats.of_groups();
     let own = seats.filter(|seat| has_joined(seat) && seat.holder.keys() == [partner.address()]);
     own.filter_map(|seat| seat.left_at).max()
 }

@@ -205,7 +205,7 @@ impl Progress {
             PlanStage::CalledOff => {
                 let seats = created
                     .into_iter()
-                    .flat_map(|venture| venture.state.seats.all());
+                    .flat_map(|venture| venture.state.seats.iter());
                 let departures = seats.filter_map(|seat| seat.left_at);
                 departures
                     .chain(plan.cancelled_at)

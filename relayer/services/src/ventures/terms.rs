@@ -79,7 +79,7 @@ fn earlier_partners<'m>(chain: &'m Model, plan: &Plan) -> Vec<(&'m str, u64)> {
     let newcomer = plan.address_of(NEWCOMER).unwrap_or_default();
     let seats = admitting(chain, plan)
         .into_iter()
-        .flat_map(|joint| joint.state.seats.held());
+        .flat_map(|joint| joint.state.seats.held_by_groups());
     let others = seats.filter(|seat| !seat.holder.keys().contains(&newcomer));
     others
         .filter_map(|seat| Some((group_in_seat(chain, seat)?.name(), seat.weight)))

@@ -4,8 +4,6 @@ use std::ops::Deref;
 use std::path::PathBuf;
 
 use folkmoot_database::{Schema, Source};
-pub(crate) use folkmoot_services::database::Flag;
-use folkmoot_services::discussion::Posts;
 
 use crate::error::Refusal;
 
@@ -39,10 +37,6 @@ pub fn schema() -> Schema {
 pub(crate) struct Database(folkmoot_database::Database);
 
 impl Database {
-    pub(crate) const fn posts(&self) -> Posts<'_> {
-        Posts(&self.0)
-    }
-
     pub(crate) async fn open(source: Source) -> Result<Self, DatabaseError> {
         let failed = DatabaseError::at(&source);
         let opened = folkmoot_database::Database::open(source, &schema()).await;

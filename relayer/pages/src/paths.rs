@@ -27,6 +27,10 @@ pub(crate) fn meeting(group: &str, meeting: i64) -> String {
     format!("/groups/{group}/meetings/{meeting}")
 }
 
+pub(crate) fn poll(group: &str, id: i64) -> String {
+    below(group, &format!("polls/{id}"))
+}
+
 pub(crate) fn seat(group: &str, seat: SeatId) -> String {
     format!("/groups/{group}/seats/{seat}")
 }

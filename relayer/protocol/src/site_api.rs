@@ -2,7 +2,6 @@
 //!
 //! The JSON is a supported interface. These Rust items are internal, and may change in any release.
 
-pub mod comments;
 pub mod founding;
 pub mod paging;
 mod route;

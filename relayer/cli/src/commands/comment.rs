@@ -1,10 +1,11 @@
 //! `folkmoot comment`.
 
 use clap::{Args, Subcommand};
-use folkmoot_protocol::site_api::comments::{
+use folkmoot_rules::ProposalId;
+use folkmoot_services::discussion::routes::{
     ADD, Comment, Comments, LIST, NewComment, PostedComment,
 };
-use folkmoot_rules::ProposalId;
+use folkmoot_services::paging::PageQuery;
 use folkmoot_words::Words;
 
 use crate::output::Report;
@@ -52,7 +53,7 @@ pub async fn run(args: CommentArgs, output: &mut Output) -> Result<(), CliError>
     match args.command {
         Command::List { site, proposal } => {
             let number = proposal.to_string();
-            let work = async |app: &WebApp| app.call(&LIST, &[&site.group, &number], &()).await;
+            let work = async |app: &WebApp| all_comments(app, &site.group, &number).await;
             site.report(output, work).await
         }
         Command::Add {
@@ -67,6 +68,21 @@ pub async fn run(args: CommentArgs, output: &mut Output) -> Result<(), CliError>
             site.report(output, work).await
         }
     }
+}
+
+async fn all_comments(app: &WebApp, group: &str, proposal: &str) -> Result<Comments, CliError> {
+    let path = [group, proposal];
+    let mut all = app.call(&LIST, &path, &PageQuery::default()).await?;
+    while let Some(cursor) = all.next.take() {
+        let query = PageQuery {
+            cursor: Some(cursor),
+            limit: None,
+        };
+        let page = app.call(&LIST, &path, &query).await?;
+        all.comments.extend(page.comments);
+        all.next = page.next;
+    }
+    Ok(all)
 }
 
 impl Report for Comments {

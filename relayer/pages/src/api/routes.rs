@@ -32,6 +32,8 @@ pub(super) fn operations() -> Vec<Operation> {
     all.extend(super::texts::operations());
     all.extend(super::sign_in::operations());
     all.extend(super::comments::operations());
+    all.extend(super::meetings::operations());
+    all.extend(super::polls::operations());
     all.extend(super::prepare::operations());
     all.extend(super::register::operations());
     all.extend(super::books::operations());

@@ -1,13 +1,12 @@
 //! One comment or attachment as a page shows it, and its deletion.
 
 use askama::Template;
-use folkmoot_services::discussion::{Kind, Post};
+use folkmoot_services::deletion::delete_post;
+use folkmoot_services::discussion::{Post, is_own};
 
 use super::files::Attachment;
-use super::meeting_record;
-use super::posts::is_own;
 use crate::error::Refusal;
-use crate::request::{Answer, RequestContext};
+use crate::request::RequestContext;
 use crate::ui::{Avatar, Chip, Page, Prose};
 
 #[derive(Template)]
@@ -51,25 +50,18 @@ impl<'a> Comment<'a> {
                 Some(file) => Body::File(file),
                 None => Body::Text(Prose::formatted(&post.text, is_member)),
             },
-            is_own: !post.text.is_empty() && is_own(req, post),
+            is_own: !post.text.is_empty() && is_own(req.services(), post),
         }
     }
 }
 
 /// Deletes a post if its author has asked for that.
 pub(super) async fn handle_delete(page: &mut Page<'_>) -> Result<(), Refusal> {
-    let (req, db) = (page.req, &page.req.site.db);
+    let req = page.req;
     let id = req.form_value("form").strip_prefix("delete");
     if let Some(id) = id.and_then(|id| id.parse().ok()) {
-        let post = db.posts().get(id).await?;
-        if !is_own(req, &post) {
-            return Err(Refusal::forbidden("not-yours"));
-        }
-        let erased = match post.kind {
-            Kind::Meeting => meeting_record::erase(req, &post).await,
-            _ => db.posts().erase(id).await.map_err(Refusal::from),
-        };
-        page.attempt(erased.map(|()| Answer::redirect(req.local_url())));
+        let deleted = delete_post(req.services(), id).await;
+        page.redirect_after(deleted.map(|()| req.local_url()));
     }
     Ok(())
 }

@@ -4,8 +4,7 @@ use std::sync::Arc;
 
 use folkmoot_api::wallet::Wallet;
 use folkmoot_rules::ProposalId;
-use folkmoot_services::discussion::{Kind, Post, anchors};
-use folkmoot_services::membership::memberships;
+use folkmoot_services::discussion::comments;
 
 use crate::error::Refusal;
 use crate::site::Pages;
@@ -29,16 +28,7 @@ impl Pages {
         let model = Arc::clone(&self.0.model.borrow());
         let group = model.group(group);
         let group = group.ok_or_else(|| Refusal::missing("group-not-followed"))?;
-        let found = memberships(&model, author.key(), group.address());
-        let member = found
-            .first()
-            .ok_or_else(|| Refusal::forbidden("not-a-member"))?;
-        let thread = anchors::thread_of(proposal);
-        let post = Post {
-            text: text.to_owned(),
-            ..Post::blank(member, author.key(), &thread, Kind::Remark, at)
-        };
-        self.0.db.posts().add(&post).await?;
+        comments::add_for_demo(&self.0.db, &model, group, proposal, author.key(), at, text).await?;
         Ok(())
     }
 }

@@ -5,31 +5,21 @@ use axum::http::Method;
 use axum::http::request::Parts;
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
-use folkmoot_services::Error;
+use folkmoot_rules::ProposalId;
 use folkmoot_services::archive::MAX_ARCHIVE;
-use folkmoot_services::discussion::{FileUsage, Kind, Post, new_post, read_post};
+use folkmoot_services::discussion::Post;
+pub(crate) use folkmoot_services::discussion::files::MAX_FILE;
+use folkmoot_services::discussion::files::{self, FileDetails, MAX_IN_THREAD, MEGABYTE, NewFile};
 use folkmoot_words::{Words, say};
-use serde::{Deserialize, Serialize};
-use sha2::{Digest, Sha256};
 
-use super::posts::is_own;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
 use crate::site::Pages;
 use crate::ui::{Form, Link, Page};
 
-const MEGABYTE: u64 = 1_000_000;
-/// The largest file in bytes. The whole request is held in memory.
-pub(crate) const MAX_FILE: u64 = 2 * MEGABYTE;
 /// An allowance for the rest of the multipart form, in bytes.
 const FORM_OVERHEAD: u64 = 64_000;
-/// The most files that one seat can attach to one proposal.
-const MAX_IN_THREAD: u64 = 5;
-/// A seat's quota in bytes, so that one member can't use up the group's.
-const MAX_OF_SEAT: u64 = 20 * MEGABYTE;
-/// A group's quota in bytes, so that one group can't fill the disk.
-const MAX_OF_GROUP: u64 = 100 * MEGABYTE;
 
 /// A request extension that raises the body limit to this many bytes, because a signed-in member is uploading a file.
 #[derive(Debug, Clone, Copy)]
@@ -80,30 +70,39 @@ impl Upload {
     }
 }
 
-#[derive(Serialize, Deserialize)]
-struct Details {
-    bytes: u64,
-    sha256: String,
-}
-
 pub(super) fn path_of(file: &Post) -> String {
     format!("/files/{}", file.id)
 }
 
 /// Handles an upload, and returns its form.
-pub(super) async fn upload_form<'v>(page: &mut Page<'v>, group: &Group, thread: &str) -> Form<'v> {
-    let (req, words) = (page.req, &page.req.words);
+pub(super) async fn upload_form<'v>(
+    page: &mut Page<'v>,
+    group: &Group,
+    proposal: ProposalId,
+) -> Form<'v> {
+    let req = page.req;
     let mut form = Form::new(req, "attach");
-    let (name, bytes) = (form.file(MAX_TITLE), req.file.len() as u64);
+    let name = form.file(MAX_TITLE);
+    let bytes = req.file.len() as u64;
     form.limit_file_size(MAX_FILE);
     if !(1..=MAX_FILE).contains(&bytes) {
         form.add_error(
             "file",
-            say!(words, "fault-file-size", bytes = bytes, limit = MAX_FILE),
+            say!(
+                req.words,
+                "fault-file-size",
+                bytes = bytes,
+                limit = MAX_FILE
+            ),
         );
     }
     if let Some(name) = form.submitted(name) {
-        page.attempt(keep(req, group, thread, name).await);
+        let file = NewFile {
+            name: &name,
+            content: &req.file,
+        };
+        let attached = files::attach(req.services(), group, proposal, file).await;
+        page.redirect_after(attached.map(|()| req.local_url()));
     }
     page.check(&form);
     form
@@ -119,35 +118,6 @@ pub(super) fn limits(words: &Words) -> String {
     )
 }
 
-pub(super) async fn keep(req: &RequestContext, group: &Group, thread: &str, name: String) -> Reply {
-    let details = Details {
-        bytes: req.file.len() as u64,
-        sha256: hex::encode(Sha256::digest(&req.file)),
-    };
-    let details = serde_json::json!(details).to_string();
-    let post = new_post(req.services(), group, thread, Kind::File, name, details)?;
-    req.site
-        .db
-        .posts()
-        .attach(&post, &req.file, check_quota)
-        .await?;
-    Ok(Answer::redirect(req.local_url()))
-}
-
-fn check_quota(usage: FileUsage) -> Result<(), Error> {
-    let limits = [
-        ("files-of-thread", usage.in_thread, MAX_IN_THREAD),
-        ("files-of-seat", usage.of_seat, MAX_OF_SEAT),
-        ("files-of-group", usage.of_group, MAX_OF_GROUP),
-    ];
-    match limits.into_iter().find(|(_, found, limit)| found > limit) {
-        Some((slug, found, limit)) => {
-            Err(Error::conflict(slug).because(format!("{found} > {limit}")))
-        }
-        None => Ok(()),
-    }
-}
-
 /// A file as a discussion shows it.
 pub(super) struct Attachment {
     pub(super) link: Link,
@@ -158,7 +128,7 @@ pub(super) struct Attachment {
 impl Attachment {
     /// Returns `None` if the post isn't a file.
     pub(super) fn of(req: &RequestContext, post: &Post) -> Option<Self> {
-        let Details { bytes, sha256 } = serde_json::from_str(&post.details).ok()?;
+        let FileDetails { bytes, sha256 } = FileDetails::of(post)?;
         Some(Self {
             link: Link {
                 label: req.words.foreign(&post.text),
@@ -170,37 +140,11 @@ impl Attachment {
     }
 }
 
-/// Serves a file to the members of its group, and to its author even after they have left.
 pub(crate) async fn download(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "file");
     if require_sign_in(&mut page).await.is_none() {
         return page.finish();
     }
-    let file = req.site.db.posts().get(req.id()?).await?;
-    if !is_own(req, &file) {
-        let group = req.model.group(&file.group);
-        let group = group.ok_or_else(|| Refusal::forbidden("not-a-member"))?;
-        read_post(req.services(), group, file.id).await?;
-    }
-    let content = req.site.db.posts().content(file.id).await?;
-    Ok(Answer::Download(file.text, content))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn seats_and_groups_have_storage_quotas() {
-        let with = |of_seat, of_group| {
-            check_quota(FileUsage {
-                in_thread: 1,
-                of_seat,
-                of_group,
-            })
-            .is_ok()
-        };
-        assert!(with(MAX_OF_SEAT, MAX_OF_GROUP));
-        assert!(!with(MAX_OF_SEAT + 1, MAX_OF_GROUP) && !with(1, MAX_OF_GROUP + 1));
-    }
+    let file = files::download(req.services(), req.id()?).await?;
+    Ok(Answer::Download(file.name, file.content))
 }

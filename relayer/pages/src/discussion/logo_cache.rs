@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use folkmoot_journal::Group;
-use folkmoot_services::discussion::Post;
+use folkmoot_services::discussion::{Post, logos};
 use tokio::sync::watch;
 
 use crate::database::Database;
@@ -27,13 +27,13 @@ impl LogoCache {
         self.post(group).map(|post| post.id)
     }
 
-    pub(super) fn post(&self, group: &Group) -> Option<Arc<Post>> {
+    fn post(&self, group: &Group) -> Option<Arc<Post>> {
         let post = self.posts.borrow().get(group.address()).cloned();
         post.filter(|post| post.belongs_to(group))
     }
 
     pub(crate) async fn refresh(&self, db: &Database) -> Result<(), Refusal> {
-        let posts = db.posts().logos().await?.into_iter();
+        let posts = logos::all(db).await?.into_iter();
         let posts = posts.map(|post| (post.group.clone(), Arc::new(post)));
         self.posts.send_replace(posts.collect());
         Ok(())

@@ -3,14 +3,14 @@
 use askama::Template;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_services::discussion::Author;
+use folkmoot_services::meetings::routes::NewMinutes;
+use folkmoot_services::meetings::{self, MAX_NOTES, Meeting, MeetingRecord, Office};
 use folkmoot_words::say;
 
-use super::meeting_record::{Entry, MeetingRecord};
-use super::meetings::{Meeting, meetings};
 use super::minutes;
 use super::names::Names;
 use super::posts::require_author;
-use super::signers;
+use super::signers::SignerFields;
 use crate::books::Unpaid;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
@@ -20,8 +20,6 @@ use crate::views::cards;
 
 /// How many of the latest proposals the agenda form offers, besides those that are open or already on it.
 const RECENT_PROPOSALS: usize = 20;
-/// The longest notes, in bytes.
-const MAX_NOTES: usize = 16_000;
 
 #[derive(Template)]
 #[template(path = "screens/meeting.html")]
@@ -40,44 +38,36 @@ struct Screen<'a> {
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
-    let (group, id, mut page) = (
-        req.group()?,
-        req.id()?,
-        Page::new(req, req.t("table-meetings")),
-    );
-    let Some(own) = require_author(&mut page, group).await? else {
+    let group = req.group()?;
+    let id = req.id()?;
+    let mut page = Page::new(req, req.t("table-meetings"));
+    let Some(visitor) = require_author(&mut page, group).await? else {
         return page.finish();
     };
-    let meeting = meetings(req, group)
-        .await?
-        .into_iter()
-        .find(|one| one.id == id);
-    let meeting = meeting.ok_or_else(|| Refusal::missing("no-such-path"))?;
-    let record = MeetingRecord::load(req, group, id).await?;
     if req.query_param("format") == "json" {
-        return minutes::download(group, &meeting, &record);
+        let file = meetings::minutes_file(req.services(), group, id).await?;
+        return Ok(Answer::File(
+            format!("minutes-{id}.json"),
+            format!("{file:#}").into(),
+        ));
     }
-    let names = signers::names(req, group, &record).await?;
+    let (meeting, record) = MeetingRecord::read(req.services(), group, id).await?;
     page.title = req.words.foreign(&meeting.title);
-    let (mut agenda_form, mut minutes_form) = (None, None);
-    if !record.is_final(group)
-        && (meeting.organiser == own || record.message(group, &own).is_some())
-    {
-        agenda_form = Some(edit_agenda(&mut page, group, &record).await);
-        if meeting.has_begun(req) {
-            minutes_form = Some(edit_minutes(&mut page, &names, &meeting, &record).await);
-        }
-    } else if ["agenda", "minutes"].contains(&req.form_value("form")) {
-        page.refusal(&Refusal::forbidden("meeting-not-editable"));
-    }
+    let agenda_form = edit_agenda(&mut page, group, &meeting, &record).await;
+    let minutes_form = edit_minutes(&mut page, group, &meeting, &record).await?;
+    let sign_form = sign(&mut page, group, id, &record, &visitor).await;
     let agenda = record.agenda(group);
     let unpaid = Unpaid::in_group(req, group, &agenda).await?;
-    let sign_form = sign(&mut page, group, id, &record, &own).await;
+    let names = Names::new(
+        req,
+        group,
+        meetings::signer_names(req.services(), &record).await?,
+    );
     let signers = record
         .minutes
         .iter()
         .flat_map(|minutes| &minutes.signers)
-        .map(|(office, member)| signer(req, &names, &record, office, member));
+        .map(|(office, member)| signer(req, &names, &record, *office, member));
     let screen = Screen {
         req,
         title: page.title.clone(),
@@ -85,7 +75,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         link: Text::uri(&meeting.link),
         agenda: agenda
             .into_iter()
-            .map(|one| unpaid.mark(req, cards::proposal(req, group, one)))
+            .map(|proposal| unpaid.mark(req, cards::proposal(req, group, proposal)))
             .collect(),
         minutes: record.minutes.as_ref().map(|minutes| minutes.text.as_str()),
         signers: signers.collect(),
@@ -101,101 +91,102 @@ fn signer(
     req: &RequestContext,
     names: &Names<'_>,
     record: &MeetingRecord,
-    office: &str,
+    office: Office,
     member: &Author,
 ) -> (Avatar, String, String, Chip) {
     let group = names.group;
     let chip = match record.signature(group, member) {
         None => Chip::new(req.t("minutes-unsigned"), Tone::Warn),
-        Some(one) if one.imported => Chip::new(req.t("minutes-imported"), Tone::Neutral),
+        Some(signature) if signature.imported => {
+            Chip::new(req.t("minutes-imported"), Tone::Neutral)
+        }
         Some(_) => Chip::new(req.t("minutes-signed"), Tone::Good),
     };
-    let mut label = req.words.term("field", office);
-    if member.is_direct() && !group.holders_of(office, req.now()).contains(&member.seat) {
+    let role = office.as_str();
+    let mut label = req.words.term("field", role);
+    if member.is_direct() && !group.holders_of(role, req.now()).contains(&member.seat) {
         label = say!(req.words, "minutes-not-officer", office = label);
     }
     (names.avatar(member), names.full(member), label, chip)
 }
 
-async fn edit_agenda<'a>(page: &mut Page<'a>, group: &Group, record: &MeetingRecord) -> Form<'a> {
-    let (req, agenda) = (page.req, record.agenda(group));
-    let is_listed = |one: &Proposal| agenda.iter().any(|item| std::ptr::eq(*item, one));
-    let mut offered = agenda.clone();
+async fn edit_agenda<'a>(
+    page: &mut Page<'a>,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+) -> Option<Form<'a>> {
+    let req = page.req;
+    let mut form = Form::new(req, "agenda");
+    page.permitted(
+        &form,
+        meetings::require_editor(req.services(), group, meeting, record),
+    )?;
+    let agenda = record.agenda(group);
+    let mut offered: Vec<&Proposal> = agenda.clone();
     offered.extend(group.proposals().rev().take(RECENT_PROPOSALS));
-    offered.extend(group.unfinished().filter(|one| one.is_undecided()));
-    offered.sort_by_key(|one| one.view.proposal);
-    offered.dedup_by_key(|one| one.view.proposal);
-    let (mut form, mut options) = (Form::new(req, "agenda"), Vec::new());
-    for one in offered {
-        let (id, label) = (one.view.proposal, req.proposal_link(group, one).text);
-        options.push((
-            (id, one.view.opened_at),
-            id.to_string(),
-            label,
-            is_listed(one),
-        ));
+    offered.extend(
+        group
+            .unfinished()
+            .filter(|proposal| proposal.is_undecided()),
+    );
+    offered.sort_by_key(|proposal| proposal.view.proposal);
+    offered.dedup_by_key(|proposal| proposal.view.proposal);
+    let mut options = Vec::new();
+    for proposal in offered {
+        let id = proposal.view.proposal;
+        let label = req.proposal_link(group, proposal).text;
+        let is_listed = agenda.iter().any(|item| item.view.proposal == id);
+        options.push((id, id.to_string(), label, is_listed));
     }
     let chosen = form.checkboxes("agenda", options);
-    if let Some(entry) = form.submitted(Some(Entry::Agenda(chosen))) {
-        let saved = record
-            .save(req, group, req.t("meeting-agenda"), &entry)
-            .await;
-        page.attempt(saved.map(|()| Answer::redirect(req.uri.path())));
+    if let Some(chosen) = form.submitted(Some(chosen)) {
+        let saved = meetings::set_agenda(req.services(), group, meeting.id, &chosen).await;
+        page.redirect_after(saved.map(|()| req.uri.path()));
     }
-    form
+    Some(form)
 }
 
 async fn edit_minutes<'a>(
     page: &mut Page<'a>,
-    names: &Names<'_>,
+    group: &Group,
     meeting: &Meeting,
     record: &MeetingRecord,
-) -> Form<'a> {
+) -> Result<Option<Form<'a>>, Refusal> {
     let req = page.req;
-    let group = names.group;
     let mut form = Form::new(req, "minutes");
+    let permission = meetings::require_minutes_editor(req.services(), group, meeting, record);
+    if page.permitted(&form, permission).is_none() {
+        return Ok(None);
+    }
     if let Some(old) = &record.minutes {
         form.preset("minutes-notes", &old.notes);
-        for (office, member) in &old.signers {
-            form.preset(office, signers::form_value(member));
-        }
     }
-    let [chair, secretary] = ["chair", "secretary"].map(|office| {
-        if let Some(holder) = group.holders_of(office, req.now()).first() {
-            form.preset(office, holder);
-        }
-        signers::choose(&mut form, office, names)
-    });
+    let fields = SignerFields::load(req, group, record).await?;
+    let chair = fields.add(&mut form, Office::Chair);
+    let secretary = fields.add(&mut form, Office::Secretary);
     if chair.is_some() && chair == secretary {
         form.add_error("secretary", req.t("fault-same-signer"));
     }
     let notes = form.optional(|form| form.lines("minutes-notes", MAX_NOTES));
-    let seen = form
+    let revision = form
         .hidden_field("revision", record.revision())
-        .parse::<i64>();
-    if seen.is_ok_and(|seen| seen != record.revision()) {
-        page.refusal(&Refusal::conflict("minutes-edited"));
-    } else if let Some((chair, secretary)) = form.submitted(chair.zip(secretary)) {
-        let text = minutes::write(
-            req,
-            group,
-            meeting,
-            &record.agenda(group),
-            [names.full(&chair), names.full(&secretary)],
-            notes.as_deref(),
-        );
-        let entry = Entry::Minutes {
-            chair: chair.seat,
-            secretary: secretary.seat,
-            chair_home: chair.home,
-            secretary_home: secretary.home,
-            notes: notes.unwrap_or_default(),
+        .parse()
+        .ok();
+    if let Some((chair, secretary)) = form.submitted(chair.zip(secretary)) {
+        let new = NewMinutes {
+            chair: chair.into(),
+            secretary: secretary.into(),
+            notes,
+            revision,
         };
-        let saved = record.save(req, group, text, &entry).await;
-        page.attempt(saved.map(|()| Answer::redirect(req.uri.path())));
+        let saved = meetings::draw_up_minutes(req.services(), group, meeting.id, new, |content| {
+            minutes::write(req, group, content)
+        });
+        page.redirect_after(saved.await.map(|()| req.uri.path()));
     }
     page.check(&form);
-    form
+    Ok(Some(form))
 }
 
 async fn sign<'a>(
@@ -203,25 +194,22 @@ async fn sign<'a>(
     group: &Group,
     meeting: i64,
     record: &MeetingRecord,
-    own: &Author,
+    visitor: &Author,
 ) -> Option<Form<'a>> {
-    let message = record
-        .message(group, own)
-        .filter(|_| record.awaits(group, own))?;
-    let form = Form::new(page.req, "sign-minutes");
-    let home = page.req.membership_in(group).ok()?.home;
-    if page.req.is_frozen_in(home) {
-        let refusal = Refusal::conflict("minutes-frozen");
-        match form.is_sent() {
-            true => page.refusal(&refusal),
-            false => page.warning(refusal.sentence(&page.req.words)),
-        }
-        return None;
+    let req = page.req;
+    let form = Form::new(req, "sign-minutes");
+    let is_awaited = record.awaits(group, visitor);
+    let request = meetings::to_sign(req.services(), group, record);
+    if let Err(reason) = &request
+        && is_awaited
+        && !form.is_sent()
+    {
+        page.warning(Refusal::from(reason.clone()).sentence(&req.words));
     }
-    if let Some(minutes) = form.submitted(record.minutes.as_ref()) {
-        page.attempt(
-            signing::minutes(page.req, home, meeting, minutes.text.clone(), message).await,
-        );
+    let request = page.permitted(&form, request).filter(|_| is_awaited)?;
+    if let Some(request) = form.submitted(Some(request)) {
+        let home = request.member.home;
+        page.attempt(signing::minutes(req, home, meeting, request.text, request.message).await);
     }
     Some(form)
 }

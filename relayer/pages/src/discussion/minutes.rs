@@ -1,35 +1,28 @@
-//! Writes a meeting's minutes from the record of its votes, and collects their signatures.
+//! Words a meeting's minutes from the record of its votes, and links to those that await a signature.
 
 use folkmoot_api::action::Action;
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_services::discussion::Author;
 use folkmoot_services::group_names::without_group_addresses;
+use folkmoot_services::meetings::{self, MinutesContent, Signature};
 use folkmoot_services::membership::Membership;
 use folkmoot_words::say;
-use serde_json::json;
 
-use super::meeting_record::{Entry, MeetingRecord, Signature};
-use super::meetings::{Meeting, meetings};
 use crate::elections::{Count, status};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::Link;
 
-/// How many of the latest meetings the inbox checks for unsigned minutes.
-const RECENT_MEETINGS: usize = 5;
-
-/// Returns the minutes as plain text in the visitor's language. `signers` names the chair and the secretary.
-pub(super) fn write(
-    req: &RequestContext,
-    group: &Group,
-    meeting: &Meeting,
-    agenda: &[&Proposal],
-    signers: [String; 2],
-    notes: Option<&str>,
-) -> String {
+/// Returns the minutes as plain text in the visitor's language.
+pub(crate) fn write(req: &RequestContext, group: &Group, content: &MinutesContent<'_>) -> String {
     let words = &req.words;
-    let [chair, secretary] = signers;
+    let MinutesContent {
+        meeting,
+        agenda,
+        chair,
+        secretary,
+        notes,
+    } = content;
     let head = [
         say!(
             words,
@@ -43,13 +36,14 @@ pub(super) fn write(
     ];
     let items = (1_usize..)
         .zip(agenda)
-        .map(|(number, one)| format!("{number}. {}", item(req, group, one).join("\n")));
+        .map(|(number, proposal)| format!("{number}. {}", item(req, group, proposal).join("\n")));
     let notes = notes.map(|notes| format!("{}\n{notes}", req.t("minutes-notes-heading")));
     Vec::from_iter([head.join("\n")].into_iter().chain(items).chain(notes)).join("\n\n") + "\n"
 }
 
 fn item(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<String> {
-    let (words, view) = (&req.words, &proposal.view);
+    let words = &req.words;
+    let view = &proposal.view;
     let mut lines = vec![format!(
         "{} (#{})",
         req.proposal_title(group, proposal),
@@ -107,48 +101,8 @@ pub(crate) async fn add_signature(
     meeting: i64,
     signature: Signature,
 ) -> Reply {
-    let announcement = req.site.db.posts().get(meeting).await?;
-    let group = req.group_at(&announcement.group)?;
-    let member = req.membership_in(group)?;
-    let own = member.seat;
-    let is_own = signature
-        .signatures
-        .iter()
-        .all(|one| own.holder.keys().contains(&one.wallet.key()));
-    if member.home.address() != home || own.seat != signature.seat || !is_own {
-        return Err(Refusal::forbidden("signature-foreign"));
-    }
-    if req.is_frozen_in(member.home) {
-        return Err(Refusal::conflict("minutes-frozen"));
-    }
-    let record = MeetingRecord::load(req, group, meeting).await?;
-    if record.message(group, &Author::of(&member)).as_ref() != Some(&signature.message) {
-        return Err(Refusal::conflict("minutes-changed"));
-    }
-    record
-        .save(
-            req,
-            group,
-            req.t("minutes-signature"),
-            &Entry::Signature(signature),
-        )
-        .await?;
+    let group = meetings::add_signature(req.services(), home, meeting, signature).await?;
     Ok(Answer::redirect(paths::meeting(group.address(), meeting)))
-}
-
-pub(super) fn download(group: &Group, meeting: &Meeting, record: &MeetingRecord) -> Reply {
-    let minutes = record
-        .minutes
-        .as_ref()
-        .ok_or_else(|| Refusal::missing("no-such-path"))?;
-    let mut file = json!({ "group": group.address(), "text": minutes.text });
-    for (office, signer) in &minutes.signers {
-        file[*office] = json!(record.signature(group, signer));
-    }
-    Ok(Answer::File(
-        format!("minutes-{}.json", meeting.id),
-        format!("{file:#}").into(),
-    ))
 }
 
 /// Returns the recent meetings whose minutes a member has yet to sign.
@@ -157,22 +111,10 @@ pub(crate) async fn unsigned(
     member: &Membership<'_>,
 ) -> Result<Vec<Link>, Refusal> {
     let group = member.group();
-    if member.home.is_frozen(member.seat.seat, req.now()) {
-        return Ok(Vec::new());
-    }
-    let (mut past, mut links) = (meetings(req, group).await?, Vec::new());
-    past.retain(|one| one.has_begun(req));
-    for meeting in past.iter().rev().take(RECENT_MEETINGS) {
-        if MeetingRecord::load(req, group, meeting.id)
-            .await?
-            .awaits(group, &Author::of(member))
-        {
-            let (label, href) = (
-                req.words.foreign(&meeting.title),
-                paths::meeting(group.address(), meeting.id),
-            );
-            links.push(Link { label, href });
-        }
-    }
-    Ok(links)
+    let unsigned = meetings::unsigned(req.services(), group).await?;
+    let links = unsigned.iter().map(|meeting| Link {
+        label: req.words.foreign(&meeting.title),
+        href: paths::meeting(group.address(), meeting.id),
+    });
+    Ok(links.collect())
 }

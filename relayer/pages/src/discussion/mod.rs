@@ -8,7 +8,6 @@ pub(crate) mod files;
 pub(crate) mod logo;
 mod logo_cache;
 pub(crate) mod meeting;
-mod meeting_record;
 mod meetings;
 pub(crate) mod mentions;
 pub(crate) mod minutes;
@@ -16,16 +15,13 @@ mod my_posts;
 mod names;
 pub(crate) mod polls;
 mod posts;
-mod search;
-
 mod signers;
 mod thread;
+mod thread_pages;
 mod topics;
 
 pub(crate) use folkmoot_services::discussion::anchors::anchor_older_posts;
 pub(crate) use logo_cache::LogoCache;
-pub(crate) use meeting_record::Signature;
-pub(crate) use meetings::meetings;
 pub(crate) use my_posts::own;
 pub(crate) use thread::{Discussion, show as thread};
 pub(crate) use topics::{index, recent_topics, share_draft, topic};

@@ -1,8 +1,7 @@
 //! The names of those who take part in a group's discussion.
 
 use folkmoot_journal::Group;
-use folkmoot_services::discussion::{Author, PartnerAuthors};
-use folkmoot_words::say;
+use folkmoot_services::discussion::{Author, PartnerAuthors, Post};
 
 use crate::error::Refusal;
 use crate::request::RequestContext;
@@ -15,35 +14,36 @@ pub(super) struct Names<'a> {
 }
 
 impl<'a> Names<'a> {
-    pub(super) async fn load(req: &'a RequestContext, group: &'a Group) -> Result<Self, Refusal> {
-        let partners = PartnerAuthors::load(req.services(), group).await?;
-        Ok(Self {
+    pub(super) const fn new(
+        req: &'a RequestContext,
+        group: &'a Group,
+        partners: PartnerAuthors,
+    ) -> Self {
+        Self {
             req,
             group,
             partners,
-        })
+        }
+    }
+
+    /// Loads the names of these posts' authors.
+    pub(super) async fn of(
+        req: &'a RequestContext,
+        group: &'a Group,
+        posts: &[&Post],
+    ) -> Result<Self, Refusal> {
+        let partners = PartnerAuthors::of(req.services(), posts).await?;
+        Ok(Self::new(req, group, partners))
     }
 
     pub(super) fn short(&self, author: &Author) -> String {
-        match self.partners.get(author) {
-            Some(member) => self.req.words.foreign(&member.name),
-            None if author.is_direct() => self.req.member_name(self.group, author.seat),
-            None => self.req.t("author-former"),
-        }
+        self.partners
+            .short_name(&self.req.words, self.group, author)
     }
 
     /// Adds the group of a partner's member to their name.
     pub(super) fn full(&self, author: &Author) -> String {
-        let name = self.short(author);
-        match self.partners.get(author) {
-            Some(member) => say!(
-                self.req.words,
-                "author-of-group",
-                name = name,
-                group = member.group.as_str()
-            ),
-            None => name,
-        }
+        self.partners.full_name(&self.req.words, self.group, author)
     }
 
     pub(super) fn avatar(&self, author: &Author) -> Avatar {

@@ -1,100 +1,128 @@
-//! Who can be named as the chair or the secretary of a meeting.
-//!
-//! Partners don't see each other's member lists. A joint meeting therefore offers the visitor's own group, and the
-//! members of other partners who have written in the joint group.
+//! The form fields for the chair and the secretary of a meeting.
 
 use folkmoot_journal::Group;
-use folkmoot_services::discussion::Author;
-use folkmoot_services::membership::{has_partners, memberships};
+use folkmoot_services::discussion::polls::candidates_matching;
+use folkmoot_services::discussion::{Author, participant};
+use folkmoot_services::meetings::{MeetingRecord, Office, SignerChoices, signer_choices};
+use folkmoot_services::membership::has_partners;
+use folkmoot_services::permissions::Operation;
+use folkmoot_words::say;
 
-use super::meeting_record::MeetingRecord;
-use super::names::Names;
 use crate::error::Refusal;
 use crate::request::RequestContext;
-use crate::ui::{Form, Layout};
+use crate::ui::{Control, Form, Layout};
 
-/// Loads the names of the current signers, and of all whom the visitor could choose.
-pub(super) async fn names<'a>(
-    req: &'a RequestContext,
+pub(super) struct SignerFields<'a> {
     group: &'a Group,
-    record: &MeetingRecord,
-) -> Result<Names<'a>, Refusal> {
-    let mut names = Names::load(req, group).await?;
-    if let Some(minutes) = &record.minutes {
-        for (_, signer) in &minutes.signers {
-            names
-                .partners
-                .add(req.services(), signer, minutes.written_at)
-                .await?;
-        }
-    }
-    let own = req.membership_in(group)?;
-    if !own.is_direct() {
-        for seat in own.home.state.seats.all() {
-            let colleague = Author {
-                seat: seat.seat,
-                ..Author::of(&own)
-            };
-            names
-                .partners
-                .add(req.services(), &colleague, req.now())
-                .await?;
-        }
-    }
-    Ok(names)
+    record: &'a MeetingRecord,
+    /// `None` in a group without partners, which offers its own members.
+    joint: Option<SignerChoices>,
 }
 
-pub(super) fn form_value(member: &Author) -> String {
+impl<'a> SignerFields<'a> {
+    pub(super) async fn load(
+        req: &RequestContext,
+        group: &'a Group,
+        record: &'a MeetingRecord,
+    ) -> Result<Self, Refusal> {
+        let joint = match has_partners(group) {
+            true => Some(signer_choices(req.services(), group, record).await?),
+            false => None,
+        };
+        Ok(Self {
+            group,
+            record,
+            joint,
+        })
+    }
+
+    /// Adds the field for an office. It starts with the current signer, or else with the holder of the group's role.
+    pub(super) fn add(&self, form: &mut Form<'_>, office: Office) -> Option<Author> {
+        let req = form.req;
+        let field = office.as_str();
+        let mut signers = self
+            .record
+            .minutes
+            .iter()
+            .flat_map(|minutes| &minutes.signers);
+        let current = signers
+            .find(|(held, _)| *held == office)
+            .map(|(_, signer)| signer.clone());
+        let holder = self.group.holders_of(field, req.now()).first().copied();
+        let initial = current.or_else(|| holder.map(Author::direct));
+        if let Some(choices) = self.joint.as_ref().filter(|choices| !choices.is_complete) {
+            return self.add_typed(form, office, choices, initial.as_ref());
+        }
+        if let Some(initial) = &initial {
+            form.preset(field, form_value(initial));
+        }
+        let Some(choices) = &self.joint else {
+            let seat = form.seat_in(field, self.group, |seat| !seat.holder.is_group());
+            return seat.map(Author::direct);
+        };
+        let options = choices.people.iter().map(|person| {
+            let name = choices.names.full_name(&req.words, self.group, person);
+            (person.clone(), form_value(person), name)
+        });
+        let chosen = form.choice(field, options);
+        form.lay_out(Layout::People);
+        chosen
+    }
+
+    /// Adds a text field with suggestions, for a joint meeting with too many people to list.
+    fn add_typed(
+        &self,
+        form: &mut Form<'_>,
+        office: Office,
+        choices: &SignerChoices,
+        initial: Option<&Author>,
+    ) -> Option<Author> {
+        let req = form.req;
+        let label = |person: &Author| {
+            let name = choices.names.full_name(&req.words, self.group, person);
+            let name = name.replace(['\u{2068}', '\u{2069}'], "");
+            format!("{name} #{}", person.seat)
+        };
+        if let Some(initial) = initial {
+            form.preset(office.as_str(), label(initial));
+        }
+        let suggestions = choices
+            .people
+            .iter()
+            .map(|person| (label(person), String::new()));
+        let chosen = form.field(
+            office.as_str(),
+            Control::Line(suggestions.collect()),
+            |typed| match choices.people.iter().find(|person| label(person) == typed) {
+                Some(person) => Ok(person.clone()),
+                None => colleague(req, self.group, typed),
+            },
+        );
+        form.describe_as(match office {
+            Office::Chair => "chair-by-name",
+            Office::Secretary => "secretary-by-name",
+        });
+        chosen
+    }
+}
+
+/// Finds a member of the visitor's own group by name or number.
+fn colleague(req: &RequestContext, group: &Group, typed: &str) -> Result<Author, String> {
+    let member = participant(req.services(), group, Operation::CallMeeting);
+    let member = member.map_err(|error| Refusal::from(error).sentence(&req.words))?;
+    let found = candidates_matching(member.home, typed);
+    match found[..] {
+        [seat] => Ok(Author {
+            seat,
+            ..Author::of(&member)
+        }),
+        _ => Err(say!(req.words, "fault-candidate", count = found.len())),
+    }
+}
+
+fn form_value(member: &Author) -> String {
     match member.is_direct() {
         true => member.seat.to_string(),
         false => format!("{}-{}", member.home, member.seat),
     }
-}
-
-pub(super) fn choose(
-    form: &mut Form<'_>,
-    office: &'static str,
-    names: &Names<'_>,
-) -> Option<Author> {
-    let req = form.req;
-    let group = names.group;
-    if !has_partners(group) {
-        return form
-            .seat_in(office, group, |seat| !seat.holder.is_group())
-            .map(Author::direct);
-    }
-    let people = group
-        .state
-        .seats
-        .held()
-        .filter(|seat| !seat.holder.is_group());
-    let direct = people.map(|seat| Author::direct(seat.seat));
-    let others = names
-        .partners
-        .all()
-        .map(|(member, _)| member.clone())
-        .filter(|member| can_sign(req, group, member));
-    let options = direct
-        .chain(others)
-        .map(|member| (member.clone(), form_value(&member), names.full(&member)));
-    let chosen = form.choice(office, options);
-    form.lay_out(Layout::People);
-    chosen
-}
-
-/// Whether a partner's member still takes part in the joint group with this seat.
-fn can_sign(req: &RequestContext, group: &Group, member: &Author) -> bool {
-    let seat = req
-        .chain
-        .group(&member.home)
-        .and_then(|home| home.state.seats.get(member.seat));
-    let keys = seat
-        .filter(|seat| !seat.holder.is_group())
-        .map(|seat| seat.holder.keys());
-    keys.into_iter().flatten().any(|key| {
-        let found = memberships(&req.chain, key, group.address());
-        found
-            .first()
-            .is_some_and(|nearest| Author::of(nearest) == *member)
-    })
 }

@@ -5,18 +5,21 @@ use std::collections::HashSet;
 use askama::Template;
 use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_protocol::site_api::comments::NewComment;
 use folkmoot_rules::SeatId;
 use folkmoot_services::discussion::comments::{MAX_COMMENT, add_to_thread, readers};
-use folkmoot_services::discussion::{Author, Kind, Post, anchors, author_in, read_thread};
+use folkmoot_services::discussion::routes::NewComment;
+use folkmoot_services::discussion::{
+    Author, Kind, PartnerAuthors, Post, anchors, author_in, read_thread,
+};
 
 use super::comments::{Comment, handle_delete};
 use super::names::Names;
 use super::posts::require_author;
+use super::thread_pages::{self, COMMENT, Row};
 use super::{audience, files};
 use crate::error::Refusal;
 use crate::paths;
-use crate::request::{Answer, Reply, RequestContext};
+use crate::request::{Reply, RequestContext};
 use crate::ui::{Chip, Form, Link, Page, Pager, Tone};
 
 #[derive(Template)]
@@ -62,7 +65,8 @@ struct Screen<'a> {
 /// Shows a proposal's discussion on a page of its own, with the form for attaching a file.
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, proposal) = req.proposal()?;
-    let (id, mut page) = (proposal.view.proposal, Page::named(req, "talk"));
+    let id = proposal.view.proposal;
+    let mut page = Page::named(req, "talk");
     if require_author(&mut page, group).await?.is_none() {
         return page.finish();
     }
@@ -74,7 +78,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         },
         discussion: Discussion::of_proposal(&mut page, group, proposal).await?,
         upload_limits: files::limits(&req.words),
-        upload: files::upload_form(&mut page, group, &anchors::thread_of(id)).await,
+        upload: files::upload_form(&mut page, group, id).await,
     };
     page.screen(&screen);
     page.finish()
@@ -87,7 +91,8 @@ impl<'a> Discussion<'a> {
         group: &Group,
         proposal: &Proposal,
     ) -> Result<Self, Refusal> {
-        let (req, id) = (page.req, proposal.view.proposal);
+        let req = page.req;
+        let id = proposal.view.proposal;
         let proposer = match proposal.view.origin {
             Origin::Own { seat } => Some(seat),
             _ => None,
@@ -99,7 +104,7 @@ impl<'a> Discussion<'a> {
             let built = Thread::handle(page, group, &own, &name, Kind::Remark, proposer);
             thread = Some(built.await?);
             tabs = audience::tabs(req, group, proposal).await?;
-        } else if ["post", "sign-in"].contains(&req.form_value("form")) {
+        } else if is_posted_here(req) {
             require_author(page, group).await?;
         }
         Ok(Self {
@@ -144,7 +149,8 @@ impl<'a> Thread<'a> {
         kind: Kind,
         proposer: Option<SeatId>,
     ) -> Result<Self, Refusal> {
-        let (req, is_round) = (page.req, kind == Kind::Share);
+        let req = page.req;
+        let is_round = kind == Kind::Share;
         handle_delete(page).await?;
         let posts = read_thread(req.services(), group, name).await?;
         let mut form = Form::new(req, "post");
@@ -152,14 +158,18 @@ impl<'a> Thread<'a> {
         if let Some(text) = form.submitted(text) {
             let is_parent = |post: &&Post| !is_round && post.id.to_string() == form.raw("reply-to");
             let reply_to = posts.iter().find(is_parent).map(|parent| parent.id);
+            let is_on_first_page = thread_pages::has_room(&posts, &text);
             let comment = NewComment { text, reply_to };
             let added = add_to_thread(req.services(), group, name, kind, comment).await;
-            let next = |id| Answer::redirect(format!("{}#comment-{id}", req.uri.path()));
-            page.attempt(added.map(next).map_err(Refusal::from));
+            let path = req.uri.path();
+            page.redirect_after(added.map(|id| match is_on_first_page {
+                true => format!("{path}#comment-{id}"),
+                false => format!("{path}?{COMMENT}={id}#comment-{id}"),
+            }));
         }
         page.check(&form);
-        let authors = Names::load(req, group).await?;
-        let (comments, pager) = nest(page, &authors, proposer, &posts);
+        let (rows, pager) = thread_pages::paginate(page, &posts);
+        let comments = nest(req, group, proposer, &rows).await?;
         let speakers: HashSet<_> = posts.iter().map(Post::author).collect();
         Ok(Self {
             comments,
@@ -175,30 +185,43 @@ impl<'a> Thread<'a> {
     }
 }
 
-/// Returns one page of comments, each with its replies.
-fn nest<'a>(
-    page: &Page<'a>,
-    authors: &Names<'_>,
+/// Whether the posted form is one of a discussion's.
+fn is_posted_here(req: &RequestContext) -> bool {
+    let form = req.form_value("form");
+    let is_deletion = form
+        .strip_prefix("delete")
+        .is_some_and(|id| id.parse::<i64>().is_ok());
+    is_deletion || ["post", "sign-in"].contains(&form)
+}
+
+/// Returns each comment of a page with its replies.
+async fn nest<'a>(
+    req: &'a RequestContext,
+    group: &Group,
     proposer: Option<SeatId>,
-    posts: &[Post],
-) -> (Vec<(Comment<'a>, Vec<Comment<'a>>)>, Pager) {
-    let req = page.req;
-    let names: HashSet<&str> = match posts.iter().any(|post| post.text.contains('@')) {
-        true => {
-            let direct = authors
-                .group
-                .state
-                .seats
-                .held()
-                .map(|seat| seat.name.as_str());
-            let others = authors
+    rows: &[Row<'_>],
+) -> Result<Vec<(Comment<'a>, Vec<Comment<'a>>)>, Refusal> {
+    let mut shown = Vec::from_iter(rows.iter().map(|row| row.post));
+    shown.extend(rows.first().and_then(|row| row.parent));
+    let has_mentions = shown.iter().any(|post| post.text.contains('@'));
+    let authors = match has_mentions {
+        true => Names::new(
+            req,
+            group,
+            PartnerAuthors::load(req.services(), group).await?,
+        ),
+        false => Names::of(req, group, &shown).await?,
+    };
+    let mut names = HashSet::new();
+    if has_mentions {
+        names.extend(group.state.seats.held().map(|seat| seat.name.as_str()));
+        names.extend(
+            authors
                 .partners
                 .all()
-                .map(|(_, member)| member.name.as_str());
-            direct.chain(others).collect()
-        }
-        false => HashSet::new(),
-    };
+                .map(|(_, member)| member.name.as_str()),
+        );
+    }
     let comment = |post: &Post| {
         let author = post.author();
         let mut comment = Comment::new(req, post, authors.short(&author), &|name| {
@@ -211,20 +234,13 @@ fn nest<'a>(
         comment.chip = label.map(|label| Chip::new(label, Tone::Neutral));
         comment
     };
-    // A reply whose parent was lost in a rollback becomes a comment of its own.
-    let parent = |post: &Post| {
-        post.reply_to()
-            .filter(|id| posts.binary_search_by_key(id, |post| post.id).is_ok())
-    };
-    let parents: Vec<_> = posts.iter().map(|post| (parent(post), post)).collect();
-    let tops = parents.iter().filter(|(parent, _)| parent.is_none());
-    let (shown, pager) = page.paginate("posts", tops.map(|(_, post)| *post).collect());
-    let with_replies = |top: &Post| {
-        let replies = parents.iter().filter(|(parent, _)| *parent == Some(top.id));
-        (
-            comment(top),
-            replies.map(|(_, post)| comment(post)).collect(),
-        )
-    };
-    (shown.into_iter().map(with_replies).collect(), pager)
+    let mut comments: Vec<(Comment<'a>, Vec<Comment<'a>>)> = Vec::new();
+    for row in rows {
+        match (row.parent, comments.last_mut()) {
+            (None, _) => comments.push((comment(row.post), Vec::new())),
+            (Some(_), Some((_, replies))) => replies.push(comment(row.post)),
+            (Some(parent), None) => comments.push((comment(parent), vec![comment(row.post)])),
+        }
+    }
+    Ok(comments)
 }

@@ -3,29 +3,23 @@
 use askama::Template;
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::ProposalSpec;
-use folkmoot_api::wallet::Holder;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
-use folkmoot_services::discussion::{Kind, Post, read_post, read_thread};
+use folkmoot_services::discussion::topics::{self, Draft, Submitter};
+use folkmoot_services::discussion::{Kind, Post};
 use folkmoot_services::membership::has_partners;
 use folkmoot_words::say;
 
 use super::meetings::{self, Meetings};
 use super::mentions;
 use super::names::Names;
-use super::posts::{add_post, is_own, require_author};
+use super::posts::require_author;
 use super::thread::Discussion;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext, Submission};
 use crate::ui::{Chip, Form, Link, Page, Pager, ProposalCard, Text, Tone};
 use crate::views::preview::Preview;
 use crate::{paths, signing};
-
-/// The thread that holds a group's sharing rounds and drafts.
-const TOPICS: &str = "topics";
-
-/// The largest draft in bytes, including its saved form.
-const MAX_DRAFT: usize = 64_000;
 
 #[derive(Template)]
 #[template(path = "screens/topics.html")]
@@ -66,48 +60,63 @@ pub(crate) async fn index(req: &RequestContext) -> Reply {
     if require_author(&mut page, group).await?.is_none() {
         return page.finish();
     }
-    let names = Names::load(req, group).await?;
-    let topics = read_thread(req.services(), group, TOPICS).await?;
-    let lists = [("drafts", Kind::Draft), ("rounds", Kind::Round)].map(|(id, kind)| {
-        let is_listed =
-            |one: &&Post| one.kind == kind && (kind == Kind::Round || !one.text.is_empty());
-        let all: Vec<_> = topics.iter().rev().filter(is_listed).collect();
-        page.export(id, ["title", "member", "when"], &all, |one| {
-            [
-                Text::link(title(req, one), path_of(group, one.id)),
-                names.exported(&one.author()),
-                req.instant(one.at),
-            ]
-        });
-        let (shown, pager) = page.paginate(id, all);
-        let cards = shown.into_iter().map(|one| {
-            let (label, href) = (title(req, one), path_of(group, one.id));
-            let author = names.full(&one.author());
-            ProposalCard {
-                avatar: Some(names.avatar(&one.author())),
-                details: vec![author, req.words.day(one.at, req.clock())],
-                ..ProposalCard::new(Link { label, href })
-            }
-        });
-        (id, cards.collect(), pager)
-    });
-    let mut form = Form::new(req, "round");
-    let question = form.line("question", MAX_TITLE);
-    if let Some(question) = form.submitted(question) {
-        let added = add_post(req, group, TOPICS, Kind::Round, question, String::new()).await;
-        page.attempt(added.map(|id| Answer::redirect(path_of(group, id))));
-    }
-    page.check(&form);
+    let drafts = list(&mut page, group, "drafts", Kind::Draft).await?;
+    let rounds = list(&mut page, group, "rounds", Kind::Round).await?;
     let screen = Index {
         req,
         recent: mentions::latest(req, group).await?,
-        lists,
-        new_round: form,
+        lists: [drafts, rounds],
+        new_round: round_form(&mut page, group).await,
         meetings: meetings::section(&mut page, group).await?,
         polls: paths::below(group.address(), "polls"),
     };
     page.screen(&screen);
     page.finish()
+}
+
+/// Returns the ID, one page of cards and the pager of the drafts or of the sharing rounds.
+async fn list(
+    page: &mut Page<'_>,
+    group: &Group,
+    id: &'static str,
+    kind: Kind,
+) -> Result<(&'static str, Vec<ProposalCard>, Pager), Refusal> {
+    let req = page.req;
+    let all = topics::list(req.services(), group, kind).await?;
+    let all = Vec::from_iter(&all);
+    let names = Names::of(req, group, &all).await?;
+    page.export(id, ["title", "member", "when"], &all, |topic| {
+        [
+            Text::link(title(req, topic), path_of(group, topic.id)),
+            names.exported(&topic.author()),
+            req.instant(topic.at),
+        ]
+    });
+    let (shown, pager) = page.paginate(id, all);
+    let cards = shown.into_iter().map(|topic| {
+        let author = topic.author();
+        ProposalCard {
+            avatar: Some(names.avatar(&author)),
+            details: vec![names.full(&author), req.words.day(topic.at, req.clock())],
+            ..ProposalCard::new(Link {
+                label: title(req, topic),
+                href: path_of(group, topic.id),
+            })
+        }
+    });
+    Ok((id, cards.collect(), pager))
+}
+
+async fn round_form<'a>(page: &mut Page<'a>, group: &Group) -> Form<'a> {
+    let req = page.req;
+    let mut form = Form::new(req, "round");
+    let question = form.line("question", MAX_TITLE);
+    if let Some(question) = form.submitted(question) {
+        let opened = topics::open_round(req.services(), group, &question).await;
+        page.redirect_after(opened.map(|id| path_of(group, id)));
+    }
+    page.check(&form);
+    form
 }
 
 fn title(req: &RequestContext, topic: &Post) -> String {
@@ -124,9 +133,8 @@ pub(crate) async fn recent_topics(
     group: &Group,
     since: u64,
 ) -> Result<Vec<(Link, u64)>, Refusal> {
-    let mut topics = read_thread(req.services(), group, TOPICS).await?;
-    topics.retain(|topic| topic.at >= since && !topic.text.is_empty() && !is_own(req, topic));
-    let announced = topics.iter().map(|topic| {
+    let started = topics::started_by_others(req.services(), group, since).await?;
+    let announced = started.iter().map(|topic| {
         let key = if topic.kind == Kind::Draft {
             "update-draft"
         } else {
@@ -141,17 +149,9 @@ pub(crate) async fn recent_topics(
 
 /// Shares a draft proposal with the group, and redirects to it.
 pub(crate) async fn share_draft(req: &RequestContext, group: &Group, spec: ProposalSpec) -> Reply {
-    let draft = serde_json::json!([spec, Submission::shared(req)]).to_string();
-    if draft.len() > MAX_DRAFT {
-        return Err(Refusal::forbidden("refused").because(format!(
-            "a draft may take {MAX_DRAFT} bytes; this one takes {}",
-            draft.len()
-        )));
-    }
-    Ok(Answer::redirect(path_of(
-        group,
-        add_post(req, group, TOPICS, Kind::Draft, spec.title, draft).await?,
-    )))
+    let form = Submission::shared(req);
+    let id = topics::share_draft(req.services(), group, Draft { spec, form }).await?;
+    Ok(Answer::redirect(path_of(group, id)))
 }
 
 /// Shows a sharing round or a draft.
@@ -161,19 +161,16 @@ pub(crate) async fn topic(req: &RequestContext) -> Reply {
     let Some(member) = require_author(&mut page, group).await? else {
         return page.finish();
     };
-    let topic = read_post(req.services(), group, req.id()?).await?;
-    if topic.thread != TOPICS {
-        return Err(Refusal::missing("no-such-path"));
-    }
+    let topic = topics::read(req.services(), group, req.id()?).await?;
     let mut page = Page::new(req, title(req, &topic));
-    let draft = serde_json::from_str::<(ProposalSpec, Submission)>(&topic.details).ok();
+    let draft = Draft::<Submission>::of(&topic);
     let actions = match &draft {
-        Some(draft) => draft_actions(&mut page, group, &topic, draft).await?,
+        Some(draft) => draft_actions(&mut page, group, &topic, draft).await,
         None => Vec::new(),
     };
     let discussion = Discussion::of_post(&mut page, group, &member, &topic).await?;
     let author = topic.author();
-    let name = Names::load(req, group).await?.full(&author);
+    let name = Names::of(req, group, &[&topic]).await?.full(&author);
     let day = req.words.day(topic.at, req.clock());
     let screen = Screen {
         req,
@@ -185,7 +182,9 @@ pub(crate) async fn topic(req: &RequestContext) -> Reply {
         } else {
             "is-a-draft"
         }),
-        draft: (draft.as_ref()).map(|(spec, _)| Preview::new(req, group, spec)),
+        draft: draft
+            .as_ref()
+            .map(|draft| Preview::new(req, group, &draft.spec)),
         // A speaking order would list the partners' members.
         order: (topic.kind == Kind::Round && !has_partners(group))
             .then(|| speaking_order(&mut page, group, author.seat, &discussion)),
@@ -200,33 +199,29 @@ async fn draft_actions<'a>(
     page: &mut Page<'a>,
     group: &Group,
     topic: &Post,
-    (spec, form): &(ProposalSpec, Submission),
-) -> Result<Vec<Form<'a>>, Refusal> {
+    draft: &Draft<Submission>,
+) -> Vec<Form<'a>> {
     let req = page.req;
-    let edit = form.edit_button(req, "open-draft");
-    if is_own(req, topic) {
-        return Ok(vec![edit, Form::about(req, "delete", topic.id)]);
-    }
-    let proposer = req.proposer_in(group)?;
-    if proposer.is_direct() || !proposer.is_representative() {
-        return Ok(Vec::new());
-    }
-    if form
-        .action
-        .starts_with(&paths::below(group.address(), "propose/"))
-    {
-        return Ok(vec![edit]);
-    }
-    // In a representative's hands, the form for "repay me" would pay the representative.
+    let edit = draft.form.edit_button(req, "open-draft");
     let submit = Form::new(req, "proposal");
-    if submit.is_sent() {
-        page.attempt(signing::propose(req, group, spec.clone()).await);
+    let proposal_forms = paths::below(group.address(), "propose/");
+    match page.permitted(&submit, topics::submitter(req.services(), group, topic)) {
+        None => Vec::new(),
+        Some(Submitter::Author) => vec![edit, Form::about(req, "delete", topic.id)],
+        Some(Submitter::Representative) if draft.form.action.starts_with(&proposal_forms) => {
+            vec![edit]
+        }
+        // In a representative's hands, the form for "repay me" would pay the representative.
+        Some(Submitter::Representative) => {
+            if submit.is_sent() {
+                page.attempt(signing::propose(req, group, draft.spec.clone()).await);
+            }
+            vec![submit]
+        }
     }
-    Ok(vec![submit])
 }
 
-/// Returns the speaking order, starting with the member who opened the round. It isn't enforced, so absent members delay
-/// nobody.
+/// Returns one page of a round's speaking order. `first` opened the round.
 fn speaking_order(
     page: &mut Page<'_>,
     group: &Group,
@@ -234,23 +229,17 @@ fn speaking_order(
     discussion: &Discussion<'_>,
 ) -> (Vec<ProposalCard>, Pager) {
     let req = page.req;
-    let people = group
-        .state
-        .seats
-        .held()
-        .filter(|seat| matches!(seat.holder, Holder::Keys { .. }));
-    let mut circle: Vec<SeatId> = people.map(|seat| seat.seat).collect();
-    circle.sort_by_key(|seat| *seat < first);
-    let next = (circle.iter().copied()).find(|seat| !discussion.has_spoken(*seat));
+    let circle = topics::speaking_order(group, first);
+    let next = circle.clone().find(|seat| !discussion.has_spoken(*seat));
     let state = |seat| match discussion.has_spoken(seat) {
         true => Some((req.t("has-spoken"), Tone::Good)),
         false => (Some(seat) == next).then(|| (req.t("col-next"), Tone::Warn)),
     };
-    page.export("circle", ["member", "status"], &circle, |seat| {
-        let state = state(*seat).map(|(text, _)| text.into());
-        [req.seat_link(group, *seat), state.unwrap_or_default()]
+    page.export("circle", ["member", "status"], circle.clone(), |seat| {
+        let state = state(seat).map(|(text, _)| text.into());
+        [req.seat_link(group, seat), state.unwrap_or_default()]
     });
-    let (shown, pager) = page.paginate("circle", circle);
+    let (shown, pager) = page.paginate_lazily("circle", circle);
     let cards = shown.into_iter().map(|seat| {
         let (avatar, name) = req.person(group, seat);
         ProposalCard {

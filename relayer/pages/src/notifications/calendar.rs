@@ -2,12 +2,14 @@
 //! token, also includes meetings and bookings.
 
 use folkmoot_journal::Group;
+use folkmoot_services::meetings;
+use folkmoot_services::subscriptions::links::{self, Owner};
 use folkmoot_words::say;
 
 use super::icalendar::{CalendarEvent, calendar};
 use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
-use crate::{commons, discussion, paths};
+use crate::{commons, paths};
 
 pub(crate) fn of_group(req: &RequestContext) -> Reply {
     let group = req.group()?;
@@ -15,17 +17,13 @@ pub(crate) fn of_group(req: &RequestContext) -> Reply {
 }
 
 pub(crate) async fn of_member(req: &RequestContext) -> Reply {
-    let kept = sqlx::query_as("SELECT wallet, groups FROM calendars WHERE token = $1")
-        .bind(req.segment("member"));
-    let (wallet, groups): (String, String) = kept
-        .fetch_optional(req.site.db.readers())
-        .await?
-        .ok_or_else(|| Refusal::missing("no-such-path"))?;
+    let owner = links::calendar_owner(&req.site.db, req.segment("member")).await?;
+    let Owner { wallet, groups } = owner.ok_or_else(|| Refusal::missing("no-such-path"))?;
     let req = &RequestContext::on_behalf_of(&req.site, &wallet, &req.words).await?;
     let mut all = Vec::new();
     for membership in req.memberships() {
         let group = membership.group();
-        if !super::is_among(&groups, membership.home) {
+        if !groups.includes(membership.home.address()) {
             continue;
         }
         // A joint decision's deadline is that of the member's own group.
@@ -33,7 +31,7 @@ pub(crate) async fn of_member(req: &RequestContext) -> Reply {
             all.extend(dates(req, group));
             all.extend(commons::bookings_of(req, group.address(), &wallet));
         }
-        for one in discussion::meetings(req, group).await? {
+        for one in meetings::list(req.services(), group).await? {
             let summary = req
                 .words
                 .foreign(&format!("{}: {}", group.name(), one.title));
@@ -58,7 +56,8 @@ pub(crate) async fn of_member(req: &RequestContext) -> Reply {
 }
 
 fn dates(req: &RequestContext, group: &Group) -> Vec<CalendarEvent> {
-    let (address, mut all) = (group.address(), Vec::new());
+    let address = group.address();
+    let mut all = Vec::new();
     let words = req.words.within(address);
     let mut add = |key: String, at, what: String, page: &str, revision| {
         let url = req.site.settings.origin.clone() + &paths::below(address, page);

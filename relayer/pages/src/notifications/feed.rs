@@ -3,6 +3,7 @@
 
 use askama::Template;
 use folkmoot_journal::{Group, News};
+use folkmoot_services::subscriptions::links::{self, Owner};
 
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::rfc3339;
@@ -40,27 +41,21 @@ pub(crate) fn of_group(req: &RequestContext) -> Reply {
 
 pub(crate) async fn of_member(req: &RequestContext) -> Reply {
     let member = req.segment("member").to_lowercase();
-    let mut private: Option<(String, String)> = None;
-    if folkmoot_wallets::wallet_of(&member).is_err() {
-        let found = sqlx::query_as("SELECT wallet, groups FROM calendars WHERE feed_token = $1");
-        private = found
-            .bind(&member)
-            .fetch_optional(req.site.db.readers())
-            .await?;
-    }
-    let wallet = private.as_ref().map_or(&member, |(wallet, _)| wallet);
+    let private = match folkmoot_wallets::wallet_of(&member) {
+        Ok(_) => None,
+        Err(_) => links::feed_owner(&req.site.db, &member).await?,
+    };
+    let wallet = private.as_ref().map_or(&member, |owner| &owner.wallet);
     let reader = match private {
         Some(_) => RequestContext::on_behalf_of(&req.site, wallet, &req.words).await?,
         None => RequestContext::about_wallet(&req.site, wallet, &req.words),
     };
-    let (mut news, mut items) = (
-        super::news_for(&reader.model, wallet, |group| horizon(group, req.now())),
-        inbox::all(&reader).await?,
-    );
+    let mut news = super::news_for(&reader.model, wallet, |group| horizon(group, req.now()));
+    let mut items = inbox::all(&reader).await?;
     // The news already has the votes.
     items.retain(|item| item.kind != Kind::Vote);
-    if let Some((_, groups)) = &private {
-        news.retain(|one| super::is_among(groups, one.group));
+    if let Some(Owner { groups, .. }) = &private {
+        news.retain(|entry| groups.includes(entry.group.address()));
         items.retain(|item| super::covers(groups, item));
     }
     Ok(feed(req, "Folkmoot".to_owned(), news, items))

@@ -3,16 +3,16 @@
 use askama::Template;
 use axum::extract::{Path, State};
 use axum::http::StatusCode;
+use folkmoot_services::subscriptions::mail::{self, Subscription};
+use folkmoot_services::subscriptions::{self, links};
 use folkmoot_words::say;
 
-use super::mail::Subscription;
 use super::smtp::public_address;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
 use crate::site::Pages;
-use crate::token::random_token;
 use crate::ui::{Control, Facts, Form, FormScreen, Page, Text};
 
 #[derive(Template)]
@@ -57,14 +57,11 @@ pub(crate) async fn settings(req: &RequestContext) -> Reply {
     let mut page = Page::named(req, "notifications");
     let feed = |wallet| Text::uri(&req.feed_url(&format!("/members/{wallet}/feed.atom")));
     let mut settings = None;
-    if let Some(wallet) = require_sign_in(&mut page).await {
-        if super::seats(&req.model, wallet).next().is_none() {
-            return Err(Refusal::forbidden("not-a-member"));
-        }
-        let later_groups = later_groups(&mut page, wallet).await?;
-        let (private_links, new_links) = private_links(&mut page, wallet).await?;
+    if require_sign_in(&mut page).await.is_some() {
+        let later_groups = later_groups(&mut page).await?;
+        let (private_links, new_links) = private_links(&mut page).await?;
         let mail = match req.site.settings.mail {
-            Some(_) => Some(by_mail(&mut page, wallet).await?),
+            Some(_) => Some(by_mail(&mut page).await?),
             None => None,
         };
         settings = Some(Settings {
@@ -83,109 +80,62 @@ pub(crate) async fn settings(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-async fn later_groups<'a>(
-    page: &mut Page<'a>,
-    wallet: &str,
-) -> Result<Vec<(Text, Form<'a>)>, Refusal> {
-    let (req, db) = (page.req, page.req.site.db.writer());
-    let kept = sqlx::query_scalar(
-        "SELECT groups FROM subscriptions WHERE wallet = $1 UNION SELECT groups FROM calendars WHERE wallet = $1",
-    );
-    let kept: Vec<String> = kept.bind(wallet).fetch_all(db).await?;
-    let mut later = Vec::new();
-    for (group, _) in super::seats(&req.model, wallet).collect::<Vec<_>>() {
-        if kept.iter().all(|groups| super::is_among(groups, group)) {
-            continue;
-        }
-        let form = Form::about(req, "tell-too", group.address());
-        if form.is_sent() {
-            for add in [
-                "UPDATE subscriptions SET groups = groups || ' ' || $1 WHERE wallet = $2",
-                "UPDATE calendars SET groups = groups || ' ' || $1 WHERE wallet = $2",
-            ] {
-                sqlx::query(add)
-                    .bind(group.address())
-                    .bind(wallet)
-                    .execute(db)
-                    .await?;
-            }
-            page.attempt(Ok(Answer::redirect(req.local_url())));
-        }
-        later.push((req.group_link(group.address()), form));
-    }
-    Ok(later)
-}
-
-async fn private_links<'a>(
-    page: &mut Page<'a>,
-    wallet: &str,
-) -> Result<(Facts, Form<'a>), Refusal> {
-    let (req, db, form) = (
-        page.req,
-        page.req.site.db.writer(),
-        Form::new(page.req, "calendar"),
-    );
-    if form.is_sent() {
-        sqlx::query(
-            "INSERT INTO calendars (token, wallet, groups, feed_token) VALUES ($1, $2, $3, $4) \
-             ON CONFLICT (wallet) DO UPDATE SET token = $1, groups = $3, feed_token = $4",
-        )
-        .bind(random_token())
-        .bind(wallet)
-        .bind(super::groups_of(&req.model, wallet))
-        .bind(random_token())
-        .execute(db)
-        .await?;
+async fn later_groups<'a>(page: &mut Page<'a>) -> Result<Vec<(Text, Form<'a>)>, Refusal> {
+    let req = page.req;
+    if let Some(address) = req.form_value("form").strip_prefix("tell-too") {
+        subscriptions::cover(req.services(), req.group_at(address)?).await?;
         page.attempt(Ok(Answer::redirect(req.local_url())));
     }
-    let tokens: Option<(String, Option<String>)> =
-        sqlx::query_as("SELECT token, feed_token FROM calendars WHERE wallet = $1")
-            .bind(wallet)
-            .fetch_optional(db)
-            .await?;
+    let groups = subscriptions::uncovered(req.services()).await?;
+    let rows = groups.into_iter().map(|group| {
+        let address = group.address();
+        (
+            req.group_link(address),
+            Form::about(req, "tell-too", address),
+        )
+    });
+    Ok(rows.collect())
+}
+
+async fn private_links<'a>(page: &mut Page<'a>) -> Result<(Facts, Form<'a>), Refusal> {
+    let req = page.req;
+    let form = Form::new(req, "calendar");
+    if form.is_sent() {
+        links::renew(req.services()).await?;
+        page.attempt(Ok(Answer::redirect(req.local_url())));
+    }
+    let tokens = links::current(req.services()).await?;
     let url = |token, file| Text::uri(&req.feed_url(&format!("/members/{token}/{file}")));
-    let links = tokens.into_iter().flat_map(|(calendar, feed)| {
-        let feed = feed.map(|token| url(token, "feed.atom"));
+    let urls = tokens.into_iter().flat_map(|tokens| {
+        let feed = tokens.feed.map(|token| url(token, "feed.atom"));
         [
-            ("calendar", url(calendar, "calendar.ics")),
+            ("calendar", url(tokens.calendar, "calendar.ics")),
             ("private-feed", feed.unwrap_or_default()),
         ]
     });
-    let links = req.facts(links);
-    Ok((links, form))
+    Ok((req.facts(urls), form))
 }
 
-async fn by_mail<'a>(page: &mut Page<'a>, wallet: &str) -> Result<MailForms<'a>, Refusal> {
-    let (req, words, db) = (page.req, &page.req.words, page.req.site.db.writer());
-    let kept: Option<Subscription> =
-        sqlx::query_as("SELECT * FROM subscriptions WHERE wallet = $1")
-            .bind(wallet)
-            .fetch_optional(db)
-            .await?;
-    let (mut current, mut form) = (None, Form::new(req, "subscribe"));
-    if let Some(kept) = kept {
-        form.preset("mail", &kept.address);
-        form.preset("often", if kept.is_digest { "digest" } else { "each" });
-        let status = say!(
-            words,
-            if kept.since.is_some() {
-                "mail-goes-to"
-            } else {
-                "mail-unconfirmed"
-            },
-            address = kept.address
-        );
+async fn by_mail<'a>(page: &mut Page<'a>) -> Result<MailForms<'a>, Refusal> {
+    let req = page.req;
+    let words = &req.words;
+    let mut form = Form::new(req, "subscribe");
+    let mut current = None;
+    if let Some(stored) = mail::current(req.services()).await? {
+        form.preset("mail", &stored.address);
+        form.preset("often", if stored.is_digest { "digest" } else { "each" });
+        let key = match stored.since {
+            Some(_) => "mail-goes-to",
+            None => "mail-unconfirmed",
+        };
+        let status = say!(words, key, address = stored.address);
         // Never reveal the token here: the member could use it to confirm somebody else's address.
-        let form = Form::new(req, "stop-mail");
-        if form.is_sent() {
-            page.attempt(
-                req.site
-                    .unsubscribe(&kept.token)
-                    .await
-                    .map(|()| Answer::redirect(req.local_url())),
-            );
+        let stop = Form::new(req, "stop-mail");
+        if stop.is_sent() {
+            let stopped = mail::unsubscribe(&req.site.db, &stored.token).await;
+            page.redirect_after(stopped.map(|()| req.local_url()));
         }
-        current = Some((status, form));
+        current = Some((status, stop));
     }
     form.preset("often", "each");
     let address = form.field("mail", Control::Line(Vec::new()), |text| {
@@ -194,16 +144,7 @@ async fn by_mail<'a>(page: &mut Page<'a>, wallet: &str) -> Result<MailForms<'a>,
     });
     let often = form.term("often", &["each", "digest"], |word| word);
     if let Some((address, often)) = form.submitted(address.zip(often)) {
-        let subscription = Subscription {
-            token: random_token(),
-            wallet: wallet.to_owned(),
-            address,
-            language: words.language.code().to_owned(),
-            zone: words.zone.iana_name().unwrap_or("UTC").to_owned(),
-            is_digest: often == "digest",
-            since: None,
-            groups: super::groups_of(&req.model, wallet),
-        };
+        let subscription = Subscription::of_caller(req.services(), &address, often == "digest")?;
         page.attempt(
             req.site
                 .subscribe(&subscription)
@@ -220,40 +161,22 @@ async fn by_mail<'a>(page: &mut Page<'a>, wallet: &str) -> Result<MailForms<'a>,
 
 /// Confirms a subscription. This takes a button press, because mail scanners follow links.
 pub(crate) async fn confirm(req: &RequestContext) -> Reply {
-    let (mut page, form) = (
-        Page::named(req, "notifications"),
-        Form::new(req, "confirm-mail"),
-    );
+    let mut page = Page::named(req, "notifications");
+    let form = Form::new(req, "confirm-mail");
     if !form.is_sent() {
         FormScreen::new(form).show_on(&mut page);
         return page.finish();
     }
-    if req.now() == 0 {
-        return Err(Refusal::new(StatusCode::SERVICE_UNAVAILABLE, "try-later"));
-    }
-    let confirm =
-        sqlx::query("UPDATE subscriptions SET since = coalesce(since, $1) WHERE token = $2")
-            .bind(req.now().cast_signed());
-    if confirm
-        .bind(req.segment("token"))
-        .execute(req.site.db.writer())
-        .await?
-        .rows_affected()
-        == 0
-    {
-        return Err(Refusal::missing("no-such-path"));
-    }
+    mail::confirm(req.services(), req.segment("token")).await?;
     page.success(req.t("mail-confirmed"));
     page.finish()
 }
 
 pub(crate) async fn stop(req: &RequestContext) -> Reply {
-    let (mut page, form) = (
-        Page::named(req, "notifications"),
-        Form::new(req, "stop-mail"),
-    );
+    let mut page = Page::named(req, "notifications");
+    let form = Form::new(req, "stop-mail");
     if form.is_sent() {
-        req.site.unsubscribe(req.segment("token")).await?;
+        mail::unsubscribe(&req.site.db, req.segment("token")).await?;
         page.success(req.t("mail-stopped"));
     } else {
         FormScreen::new(form).show_on(&mut page);
@@ -266,7 +189,8 @@ pub(crate) async fn stop_at_one_click(
     State(Pages(site)): State<Pages>,
     Path(token): Path<String>,
 ) -> StatusCode {
-    site.unsubscribe(&token)
-        .await
-        .map_or_else(|refusal| refusal.status, |()| StatusCode::OK)
+    match mail::unsubscribe(&site.db, &token).await {
+        Ok(()) => StatusCode::OK,
+        Err(error) => Refusal::from(error).status,
+    }
 }

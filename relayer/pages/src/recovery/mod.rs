@@ -11,6 +11,7 @@ pub(crate) mod settlement;
 mod short_code;
 
 use folkmoot_journal::Model;
+use folkmoot_services::subscriptions::mailed;
 use folkmoot_words::{Words, say};
 
 pub(crate) use short_code::{has_code_of, short_code};
@@ -35,11 +36,7 @@ pub(crate) async fn warn_by_mail(site: &Site, chain: &Model) -> Result<(), Refus
                 let Some(to) = invitee.filter(|one| !one.email.is_empty()) else {
                     continue;
                 };
-                if site
-                    .record_mailed(&member, std::slice::from_ref(&key))
-                    .await?
-                    == 0
-                {
+                if !mailed::record_once(&site.db, &member, &key, chain.now.at).await? {
                     continue;
                 }
                 let page = site.settings.origin.clone() + &paths::seat(group.address(), keys.seat);
@@ -47,12 +44,7 @@ pub(crate) async fn warn_by_mail(site: &Site, chain: &Model) -> Result<(), Refus
                 if let Err(Failure::Server | Failure::Deferred) =
                     site.send_letter(&to.email, subject, body).await
                 {
-                    let retry = sqlx::query("DELETE FROM mailed WHERE wallet = $1 AND what = $2");
-                    retry
-                        .bind(&member)
-                        .bind(&key)
-                        .execute(site.db.writer())
-                        .await?;
+                    mailed::forget(&site.db, &member, &key).await?;
                 }
             }
         }

@@ -1,6 +1,7 @@
 //! The page on which a member reviews and signs a request.
 
 use folkmoot_api::msg::WalletSignature;
+use folkmoot_services::meetings::Signature;
 use folkmoot_words::say;
 use serde_json::json;
 use sha2::{Digest, Sha256};
@@ -13,7 +14,7 @@ use super::request::{SigningKind, SigningRequest, parse_answer};
 use super::screens::{Manual, SignScreen};
 use super::session::{back, start_session};
 use super::summary::summarise;
-use crate::discussion::{Signature, minutes};
+use crate::discussion::minutes;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Buttons, Control, Figure, Form, Page, Text};

@@ -185,6 +185,28 @@ impl<'v> Page<'v> {
         }
     }
 
+    /// Like [`Self::attempt`], for a service's result that was mapped to the path of the next page.
+    pub(crate) fn redirect_after(
+        &mut self,
+        next: Result<impl Into<String>, folkmoot_services::Error>,
+    ) {
+        self.attempt(next.map(Answer::redirect).map_err(Refusal::from));
+    }
+
+    /// Returns the result of a service's permission check. If it failed and the form was posted anyway, shows why.
+    pub(crate) fn permitted<T>(
+        &mut self,
+        form: &Form<'_>,
+        check: Result<T, folkmoot_services::Error>,
+    ) -> Option<T> {
+        if let Err(error) = &check
+            && form.is_sent()
+        {
+            self.refusal(&error.clone().into());
+        }
+        check.ok()
+    }
+
     /// Wraps content in a live region that is polled `every` so many seconds, if given. The browser replaces it only when
     /// it has changed, because a screen reader announces each replacement.
     pub(crate) fn live_region(&mut self, every: Option<u32>, content: &impl Template) -> Live {

@@ -5,8 +5,8 @@ use std::collections::HashSet;
 use folkmoot_api::msg::SeatView;
 use folkmoot_journal::{Group, InboxItem, Matter, RecoveryNeed, Topic};
 use folkmoot_rules::Status;
-use folkmoot_services::discussion::Author;
 use folkmoot_services::invitations::requests;
+use folkmoot_services::meetings;
 use folkmoot_services::membership::Membership;
 use folkmoot_services::permissions::Operation;
 use folkmoot_services::updates::RECENT;
@@ -14,7 +14,7 @@ use folkmoot_services::ventures::{Plan, current_plans};
 use folkmoot_words::{Words, say};
 
 use super::{cards, offers, updates};
-use crate::discussion::{meetings, mentions, minutes, polls};
+use crate::discussion::{mentions, minutes, polls};
 use crate::elections::status;
 use crate::error::Refusal;
 use crate::request::RequestContext;
@@ -334,7 +334,7 @@ async fn admissions(
 
 async fn open_polls(req: &RequestContext, member: &Membership<'_>) -> Result<Vec<Item>, Refusal> {
     let group = member.group();
-    let polls = polls::unanswered(req, group, &Author::of(member)).await?;
+    let polls = polls::unanswered(req, group).await?;
     let items = polls.into_iter().map(|poll| {
         let mut item = Item::task(req, group, "poll", poll.link, Some(poll.closes_at));
         let at = req.words.moment(poll.closes_at, req.now());
@@ -347,31 +347,35 @@ async fn open_polls(req: &RequestContext, member: &Membership<'_>) -> Result<Vec
 }
 
 async fn upcoming_meetings(req: &RequestContext, group: &Group) -> Result<Vec<Item>, Refusal> {
-    let (words, all) = (&req.words, meetings(req, group).await?);
-    let items = all.iter().filter(|one| !one.has_begun(req)).map(|one| {
-        let (label, href) = (
-            words.foreign(&one.title),
-            paths::meeting(group.address(), one.id),
-        );
-        Item {
-            kind: Kind::Meeting,
-            key: format!("meeting/{}/{}", one.id, one.at),
-            group: Some(group.address().to_owned()),
-            since: Some(one.announced_at),
-            until: one.at,
-            headline: say!(
-                words,
-                "news-meeting",
-                group = words.foreign(group.name()),
-                title = label.as_str(),
-                at = words.full_moment(one.at)
-            ),
-            card: ProposalCard {
-                details: vec![words.foreign(group.name())],
-                ..ProposalCard::new(Link { label, href })
-            },
-        }
-    });
+    let words = &req.words;
+    let all = meetings::list(req.services(), group).await?;
+    let items = all
+        .iter()
+        .filter(|one| !one.has_begun(req.services()))
+        .map(|one| {
+            let (label, href) = (
+                words.foreign(&one.title),
+                paths::meeting(group.address(), one.id),
+            );
+            Item {
+                kind: Kind::Meeting,
+                key: format!("meeting/{}/{}", one.id, one.at),
+                group: Some(group.address().to_owned()),
+                since: Some(one.announced_at),
+                until: one.at,
+                headline: say!(
+                    words,
+                    "news-meeting",
+                    group = words.foreign(group.name()),
+                    title = label.as_str(),
+                    at = words.full_moment(one.at)
+                ),
+                card: ProposalCard {
+                    details: vec![words.foreign(group.name())],
+                    ..ProposalCard::new(Link { label, href })
+                },
+            }
+        });
     Ok(items.collect())
 }
 

@@ -32,6 +32,33 @@ async fn a_reply_appears_under_its_comment_and_a_form_that_is_sent_twice_posts_o
 }
 
 #[tokio::test]
+async fn long_replies_are_spread_over_small_pages() {
+    let club = Club::open().await;
+    let mut eve = club.member("Eve").await;
+    let proposal = club.at("proposals/1");
+    eve.open(&proposal)
+        .await
+        .send("post", &[("words", "Is it dry?")])
+        .await;
+    for number in 2..=8 {
+        let reply = format!("Reply {number} {}", "\"".repeat(3_900));
+        eve.send("post", &[("words", &reply), ("reply-to", "1")])
+            .await
+            .shows(200, "Is it dry?")
+            .shows(200, &format!("Reply {number} "));
+        assert!(eve.html.len() < 100_000, "{} bytes", eve.html.len());
+    }
+    eve.open(&proposal)
+        .await
+        .shows(200, "?posts=2#posts")
+        .lacks("Reply 8");
+
+    let delete = format!("/api/v1{}", club.at("comments/8/delete"));
+    assert_eq!(eve.api_post(&delete, &serde_json::json!({})).await.0, 200);
+    assert!(!club.stores("Reply 8").await);
+}
+
+#[tokio::test]
 async fn only_signed_in_members_find_comments() {
     let club = Club::open().await;
     let mut eve = club.member("Eve").await;

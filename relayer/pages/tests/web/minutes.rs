@@ -1,6 +1,6 @@
 //! A meeting's agenda, and its signed minutes.
 
-use serde_json::Value;
+use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
 use super::{Action, Browser, Choice, Club, ProposalId, Wallet, between, ethereum};
@@ -157,6 +157,58 @@ async fn no_part_of_a_meeting_with_final_minutes_can_be_deleted() {
 }
 
 #[tokio::test]
+async fn a_program_holds_a_meeting_and_gets_the_same_minutes_as_the_page() {
+    let (club, mut eve) = prepared().await;
+    let fay = club.member("Fay").await;
+    let meetings = format!("/api/v1{}", club.at("meetings"));
+    let path = format!("{meetings}/1");
+    let (_, from_page) = eve.api_get(&path).await;
+    let new = json!({ "chair": { "seat": 3 }, "secretary": { "seat": 2 }, "notes": "In the yard" });
+    let (_, corrected) = eve.api_post(&format!("{path}/minutes"), &new).await;
+    let text = from_page["minutes"]["text"].as_str().unwrap();
+    assert_eq!(corrected["minutes"]["text"], text.replace("barn", "yard"));
+
+    let later = json!({ "title": "Picnic", "at": from_page["at"].as_u64().unwrap() + 30 * 86_400 });
+    let (_, picnic) = fay.api_post(&meetings, &later).await;
+    let agenda = format!("{meetings}/{}/agenda", picnic["id"]);
+    let proposals = json!({ "proposals": [1] });
+    assert_eq!(eve.api_post(&agenda, &proposals).await.0, 403);
+    assert_eq!(
+        fay.api_post(&agenda, &proposals).await.1["agenda"][0]["proposal"],
+        1
+    );
+    let (_, first) = eve.api_get(&format!("{meetings}?limit=1")).await;
+    assert_eq!(first["items"][0]["organiser"], "Fay");
+    let next = format!("{meetings}?cursor={}", first["next"].as_str().unwrap());
+    assert_eq!(eve.api_get(&next).await.1["items"][0]["title"], "Assembly");
+    let picnic = club.at(&format!("meetings/{}", picnic["id"]));
+    eve.open(&picnic)
+        .await
+        .send("sign-minutes", &[])
+        .await
+        .shows(403, "can sign them");
+
+    for (signer, name) in [(&eve, "Eve"), (&fay, "Fay")] {
+        let (_, shown) = signer.api_get(&path).await;
+        let message = shown["minutes"]["message_to_sign"].as_str().unwrap();
+        let digest = folkmoot_rules::wallet_formats::eip191_digest(message);
+        let signed =
+            json!({ "signatures": [hex::encode(ethereum(name).sign_digest(&digest).unwrap())] });
+        let (_, after) = signer
+            .api_post(&format!("{path}/signatures"), &signed)
+            .await;
+        assert_eq!(after["minutes"]["is_final"], name == "Fay", "{after}");
+    }
+    assert_eq!(
+        eve.api_post(&format!("{path}/delete"), &json!({})).await.0,
+        409
+    );
+    let (_, file) = eve.api_get(&format!("{path}/minutes")).await;
+    eve.open(&club.at("meetings/1?format=json")).await;
+    assert_eq!(file, serde_json::from_str::<Value>(&eve.html).unwrap());
+}
+
+#[tokio::test]
 async fn deleting_a_meeting_erases_its_unsigned_minutes() {
     let (club, mut eve) = prepared().await;
     assert!(club.stores("In the barn").await);
@@ -227,13 +279,13 @@ async fn a_frozen_seat_cannot_sign_minutes() {
     club.passes(recovery).await;
 
     let why = "sign minutes until";
-    eve.sign().await.shows(409, why);
+    eve.sign().await.shows(403, why);
     eve.open(&club.at("meetings/1"))
         .await
         .shows(200, why)
         .lacks("form-sign-minutes")
         .send("sign-minutes", &[])
         .await
-        .shows(409, why);
+        .shows(403, why);
     eve.open("/").await.lacks("Sign the minutes");
 }

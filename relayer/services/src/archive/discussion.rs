@@ -6,14 +6,16 @@ use cosmwasm_std::Binary;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
-use sha2::{Digest, Sha256};
+use serde_json::json;
 use sqlx::AnyConnection;
 
-use super::polls::{Totals, counted_answers};
+use super::polls::Totals;
 use crate::context::Context;
+use crate::discussion::files::is_content_of;
+use crate::discussion::polls::counted_answers;
 use crate::discussion::{Kind, Post, Posts, import_post, is_readable};
 use crate::error::Error;
+use crate::meetings::imported_details;
 
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct ArchivedDiscussion {
@@ -44,22 +46,6 @@ async fn closed_poll(cx: Context<'_>, group: &Group, poll: &Post) -> Result<Stri
     let answers = counted_answers(cx, group, poll.id, totals.closes_at).await?;
     totals.closes_at = totals.closes_at.min(cx.now());
     Ok(totals.with_anonymous(answers.iter().map(|answer| answer.choice)))
-}
-
-/// Whether a file has the hash that its post shows.
-fn is_content_of(file: &Post, content: &[u8]) -> bool {
-    let details: Value = serde_json::from_str(&file.details).unwrap_or_default();
-    details["bytes"].is_u64() && details["sha256"] == hex::encode(Sha256::digest(content))
-}
-
-/// Returns the details to store for an imported post. A signature of minutes is marked, because this site never verified it.
-fn imported_details(post: &Post) -> String {
-    let mut details: Value = serde_json::from_str(&post.details).unwrap_or_default();
-    let Some(signature) = details.get_mut("signature").and_then(Value::as_object_mut) else {
-        return post.details.clone();
-    };
-    signature.insert("imported".to_owned(), true.into());
-    details.to_string()
 }
 
 impl ArchivedDiscussion {

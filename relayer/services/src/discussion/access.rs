@@ -1,5 +1,6 @@
 //! Decides who may read and write a group's posts.
 
+use folkmoot_api::wallet::Holder;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 
@@ -10,18 +11,32 @@ use crate::context::Context;
 use crate::error::Error;
 use crate::group_names::founded_at;
 use crate::membership::{Membership, has_partners, last_membership};
+use crate::permissions::Operation;
 
-/// The last partners of a closed joint group keep its discussion, for example to arrange their refunds.
-fn member<'a>(cx: Context<'a>, group: &Group) -> Result<Membership<'a>, Error> {
+pub(super) const LOGO_THREAD: &str = "logo";
+
+/// Checks the caller's permission, and returns the membership through which they take part. The last partners of a
+/// closed joint group keep its discussion, for example to arrange their refunds.
+pub fn participant<'a>(
+    cx: Context<'a>,
+    group: &Group,
+    operation: Operation,
+) -> Result<Membership<'a>, Error> {
     let code = cx.caller.wallet().map_or("signed-out", |_| "not-a-member");
     let after_closing = || last_membership(cx.model, cx.caller.wallet()?, group.address());
     let found = cx.membership_in(group).ok().or_else(after_closing);
-    found.ok_or_else(|| Error::forbidden(code))
+    let member = found.ok_or_else(|| Error::forbidden(code))?;
+    cx.require(group, operation)?;
+    Ok(member)
+}
+
+fn reader<'a>(cx: Context<'a>, group: &Group) -> Result<Membership<'a>, Error> {
+    participant(cx, group, Operation::ReadDiscussion)
 }
 
 /// Identifies the caller in a group's discussion. A member of several partners always takes part through the same one.
 pub fn author_in(cx: Context<'_>, group: &Group) -> Result<Author, Error> {
-    Ok(Author::of(&member(cx, group)?))
+    Ok(Author::of(&reader(cx, group)?))
 }
 
 /// Whether a caller who belongs to a group may read one of its posts. Partners never read what was written before the
@@ -35,19 +50,67 @@ pub fn is_readable(cx: Context<'_>, group: &Group, post: &Post) -> bool {
 
 /// Returns the posts of a thread that the caller may read, oldest first.
 pub async fn read_thread(cx: Context<'_>, group: &Group, thread: &str) -> Result<Vec<Post>, Error> {
-    member(cx, group)?;
+    reader(cx, group)?;
     let mut posts = Posts(cx.db).thread(group, thread).await?;
     posts.retain(|post| is_readable(cx, group, post));
     Ok(posts)
 }
 
 pub async fn read_post(cx: Context<'_>, group: &Group, id: i64) -> Result<Post, Error> {
-    member(cx, group)?;
+    reader(cx, group)?;
     let post = Posts(cx.db).get(id).await?;
     match is_readable(cx, group, &post) {
         true => Ok(post),
         false => Err(Error::missing("no-such-path")),
     }
+}
+
+/// Whether the caller's wallet wrote the post, or belongs to the same person as the wallet that did. A member who
+/// takes over a seat doesn't own its earlier posts.
+pub fn is_own(cx: Context<'_>, post: &Post) -> bool {
+    let Some(wallet) = cx.caller.wallet() else {
+        return false;
+    };
+    let home = match post.home.is_empty() {
+        true => &post.group,
+        false => &post.home,
+    };
+    let home = cx.model.group(home);
+    let seat = home.and_then(|home| home.state.seats.of(&post.wallet));
+    let is_same_person = seat.is_some_and(|seat| {
+        matches!(seat.holder, Holder::Keys { signatures: 1, .. })
+            && seat.holder.keys().contains(&wallet)
+    });
+    wallet == post.wallet || is_same_person
+}
+
+pub fn require_own(cx: Context<'_>, post: &Post) -> Result<(), Error> {
+    match is_own(cx, post) {
+        true => Ok(()),
+        false => Err(Error::forbidden("not-yours")),
+    }
+}
+
+fn operation_of(thread: &str, kind: Kind) -> Operation {
+    match kind {
+        Kind::File if thread == LOGO_THREAD => Operation::ChangeLogo,
+        Kind::Round | Kind::Draft | Kind::Share | Kind::Remark | Kind::File => Operation::Comment,
+        Kind::Poll => Operation::AskOrAnswerPoll,
+        Kind::Meeting => Operation::CallMeeting,
+    }
+}
+
+/// Stores a post by the caller, and returns its ID. The text must have been checked.
+pub(crate) async fn add_post(
+    cx: Context<'_>,
+    group: &Group,
+    thread: &str,
+    kind: Kind,
+    text: String,
+    details: String,
+) -> Result<i64, Error> {
+    let post = new_post(cx, group, thread, kind, text, details)?;
+    Posts(cx.db).add(&post).await
 }
 
 /// Builds a post by the caller, without storing it.
@@ -59,7 +122,7 @@ pub fn new_post(
     text: String,
     details: String,
 ) -> Result<Post, Error> {
-    let member = member(cx, group)?;
+    let member = participant(cx, group, operation_of(thread, kind))?;
     Ok(Post {
         text,
         details,

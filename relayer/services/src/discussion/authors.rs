@@ -7,15 +7,15 @@ use std::collections::BTreeMap;
 
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
-use folkmoot_words::say;
+use folkmoot_words::{Words, say};
 
 use super::access::author_in;
 use super::anchors;
-use super::post::Author;
+use super::post::{Author, Post};
+use crate::books::member_name;
 use crate::context::Context;
 use crate::error::Error;
 use crate::group_names::{founded_at, label};
-use crate::membership::has_joined;
 
 pub struct PartnerAuthor {
     /// As the member's group has it, so escape it before display.
@@ -28,11 +28,18 @@ pub struct PartnerAuthor {
 pub struct PartnerAuthors(BTreeMap<Author, PartnerAuthor>);
 
 impl PartnerAuthors {
+    /// Names the authors of posts that the caller has read.
+    pub async fn of(cx: Context<'_>, posts: &[&Post]) -> Result<Self, Error> {
+        let mut authors = Self::default();
+        for post in posts.iter().filter(|post| !post.home.is_empty()) {
+            authors.add(cx, &post.author(), post.at).await?;
+        }
+        Ok(authors)
+    }
+
+    /// Names everybody who has written in the group through a partner. Prefer [`Self::of`], which reads less.
     pub async fn load(cx: Context<'_>, group: &Group) -> Result<Self, Error> {
         let mut authors = Self::default();
-        if !group.state.seats.all().iter().any(has_joined) {
-            return Ok(authors);
-        }
         author_in(cx, group)?;
         let rows = sqlx::query_as(
             "SELECT home, seat, seat_since, max(at) FROM posts WHERE grp = $1 AND home != '' AND joint_since = $2 \
@@ -59,6 +66,9 @@ impl PartnerAuthors {
 
     /// Adds somebody who took part at a Unix time, such as a meeting's chair. A later holder of the seat isn't named.
     pub async fn add(&mut self, cx: Context<'_>, author: &Author, at: u64) -> Result<(), Error> {
+        if self.0.contains_key(author) {
+            return Ok(());
+        }
         let Some(home) = cx.chain.group(&author.home) else {
             return Ok(());
         };
@@ -81,6 +91,44 @@ impl PartnerAuthors {
 
     pub fn get(&self, author: &Author) -> Option<&PartnerAuthor> {
         self.0.get(author)
+    }
+
+    /// Returns a name for display. A member of the group itself needn't have been added.
+    pub fn short_name(&self, words: &Words, group: &Group, author: &Author) -> String {
+        match self.get(author) {
+            Some(member) => words.foreign(&member.name),
+            None if author.is_direct() => member_name(words, group, author.seat),
+            None => say!(words, "author-former"),
+        }
+    }
+
+    /// Like [`Self::short_name`], with the group of a partner's member.
+    pub fn full_name(&self, words: &Words, group: &Group, author: &Author) -> String {
+        let name = self.short_name(words, group, author);
+        match self.get(author) {
+            Some(member) => say!(
+                words,
+                "author-of-group",
+                name = name,
+                group = member.group.as_str()
+            ),
+            None => name,
+        }
+    }
+
+    /// Returns a name as it was written, and the label of the author's group if that is a partner.
+    pub fn as_fields(
+        &self,
+        words: &Words,
+        group: &Group,
+        author: &Author,
+    ) -> (String, Option<String>) {
+        let seat = group.state.seats.get(author.seat);
+        match (self.get(author), seat) {
+            (Some(member), _) => (member.name.clone(), Some(member.group.clone())),
+            (None, Some(seat)) if author.is_direct() => (seat.name.clone(), None),
+            (None, _) => (say!(words, "author-former"), None),
+        }
     }
 
     pub fn all(&self) -> impl Iterator<Item = (&Author, &PartnerAuthor)> {

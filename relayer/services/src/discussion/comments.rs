@@ -1,8 +1,7 @@
 //! Reads and posts comments, and says who can read them.
 
-use folkmoot_journal::Group;
-use folkmoot_protocol::site_api::comments::{Comment, Comments, NewComment, PostedComment};
-use folkmoot_rules::{ProposalId, SeatId, visible};
+use folkmoot_journal::{Group, Model};
+use folkmoot_rules::ProposalId;
 use folkmoot_words::say;
 use serde_json::json;
 
@@ -10,11 +9,15 @@ use super::access::{new_post, read_post, read_thread};
 use super::anchors::thread_of;
 use super::authors::PartnerAuthors;
 use super::post::{Kind, Post};
+use super::routes::{Comment, Comments, NewComment, PostedComment};
 use super::store::Posts;
+use super::text;
 use crate::context::Context;
+use crate::database::Database;
 use crate::error::Error;
 use crate::group_names::label;
-use crate::membership::{group_in_seat, has_joined, stayed_to_the_end};
+use crate::membership::{group_in_seat, has_joined, memberships, stayed_to_the_end};
+use crate::paging::{PageQuery, PageRequest};
 
 /// The longest comment, in bytes.
 pub const MAX_COMMENT: usize = 4_000;
@@ -49,33 +52,35 @@ pub fn readers(cx: Context<'_>, group: &Group) -> String {
     say!(words, "readers-joint", group = name, partners = partners)
 }
 
-/// Returns the comments on a proposal, oldest first. Deleted comments and attachments are left out.
-pub async fn list(cx: Context<'_>, group: &Group, proposal: ProposalId) -> Result<Comments, Error> {
-    let mut posts = read_thread(cx, group, &proposal_thread(group, proposal)?).await?;
-    posts.retain(|post| post.kind == Kind::Remark && !post.text.is_empty());
-    let authors = PartnerAuthors::load(cx, group).await?;
-    let comment = |post: Post| {
-        let partner = authors.get(&post.author());
-        let name = match post.home.is_empty() {
-            true => group
-                .state
-                .seats
-                .get(SeatId(post.seat))
-                .map(|seat| seat.name.clone()),
-            false => partner.map(|author| author.name.clone()),
-        };
+/// Returns one page of the comments on a proposal, oldest first. Deleted comments and attachments are left out.
+pub async fn list(
+    cx: Context<'_>,
+    group: &Group,
+    proposal: ProposalId,
+    query: &PageQuery,
+) -> Result<Comments, Error> {
+    let posts = read_thread(cx, group, &proposal_thread(group, proposal)?).await?;
+    let request = PageRequest::<i64>::new(query)?;
+    let rest = posts.iter().filter(|post| {
+        post.kind == Kind::Remark && !post.text.is_empty() && Some(post.id) > request.after
+    });
+    let page = request.take(rest, |post| post.id);
+    let authors = PartnerAuthors::of(cx, &page.items).await?;
+    let page = page.map(|post| {
+        let (author, author_group) = authors.as_fields(cx.words, group, &post.author());
         Comment {
             id: post.id,
-            author: name.unwrap_or_else(|| say!(cx.words, "author-former")),
-            author_group: partner.map(|author| author.group.clone()),
+            author,
+            author_group,
             at: post.at,
             reply_to: post.reply_to(),
-            text: post.text,
+            text: post.text.clone(),
         }
-    };
+    });
     Ok(Comments {
         readers: readers(cx, group),
-        comments: posts.into_iter().map(comment).collect(),
+        comments: page.items,
+        next: page.next,
     })
 }
 
@@ -102,11 +107,9 @@ pub async fn add_to_thread(
     kind: Kind,
     comment: NewComment,
 ) -> Result<i64, Error> {
-    let text = folkmoot_input::clean(&comment.text)
-        .trim()
-        .replace("\r\n", "\n");
-    let mut post = new_post(cx, group, thread, kind, text, String::new())?;
-    check_text(&post.text)?;
+    let mut post = new_post(cx, group, thread, kind, String::new(), String::new())?;
+    post.text = text::lines("the comment", &comment.text, MAX_COMMENT)
+        .map_err(|error| invalid(error.detail))?;
     if let Some(id) = comment.reply_to {
         let parent = match read_post(cx, group, id).await {
             Ok(parent) if parent.thread == thread => parent,
@@ -118,32 +121,32 @@ pub async fn add_to_thread(
     Posts(cx.db).add(&post).await
 }
 
-fn proposal_thread(group: &Group, proposal: ProposalId) -> Result<String, Error> {
+/// Posts a comment for a member of a demo site, who has no session, as if at the Unix time `at`.
+pub async fn add_for_demo(
+    db: &Database,
+    chain: &Model,
+    group: &Group,
+    proposal: ProposalId,
+    wallet: &str,
+    at: u64,
+    text: &str,
+) -> Result<i64, Error> {
+    let found = memberships(chain, wallet, group.address());
+    let member = found
+        .first()
+        .ok_or_else(|| Error::forbidden("not-a-member"))?;
+    let post = Post {
+        text: text.to_owned(),
+        ..Post::blank(member, wallet, &thread_of(proposal), Kind::Remark, at)
+    };
+    Posts(db).add(&post).await
+}
+
+pub(super) fn proposal_thread(group: &Group, proposal: ProposalId) -> Result<String, Error> {
     match group.proposal(proposal) {
         Some(_) => Ok(thread_of(proposal)),
         None => Err(Error::missing("proposal-unknown")
             .because(format!("the group has no proposal {proposal}"))),
-    }
-}
-
-fn check_text(text: &str) -> Result<(), Error> {
-    let bytes = text.len();
-    if !(1..=MAX_COMMENT).contains(&bytes) {
-        return Err(invalid(format!(
-            "a comment must have 1 to {MAX_COMMENT} bytes, and this one has {bytes}"
-        )));
-    }
-    let shown = visible(text, true);
-    match text
-        .chars()
-        .zip(shown.chars())
-        .position(|(typed, seen)| typed != seen)
-    {
-        Some(index) => Err(invalid(format!(
-            "character {} of the comment is invisible",
-            index + 1
-        ))),
-        None => Ok(()),
     }
 }
 

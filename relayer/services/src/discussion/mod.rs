@@ -1,4 +1,4 @@
-//! Comments, drafts, polls, meetings and files, which are all stored as posts.
+//! Comments, drafts, sharing rounds, polls and files, which are all stored as posts. So are meetings.
 //!
 //! A group's members read and write its posts. In a joint group, so do the members of its partners at any depth.
 
@@ -6,10 +6,21 @@ mod access;
 pub mod anchors;
 mod authors;
 pub mod comments;
+pub mod files;
+pub mod logos;
+pub mod polls;
 mod post;
+pub mod recent;
+pub mod routes;
+mod search;
 mod store;
+pub(crate) mod text;
+pub mod topics;
 
-pub use access::{author_in, is_readable, new_post, read_post, read_thread};
+pub(crate) use access::add_post;
+pub use access::{
+    author_in, is_own, is_readable, new_post, participant, read_post, read_thread, require_own,
+};
 pub use authors::{PartnerAuthor, PartnerAuthors};
 pub use post::{Author, Kind, Post};
 pub use store::{FileUsage, PollAnswer, Posts, REPEAT_SECONDS, import_post};

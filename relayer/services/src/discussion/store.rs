@@ -211,6 +211,20 @@ impl Posts<'_> {
         Ok(current.collect())
     }
 
+    /// Whether a member has answered a poll, with a seat that wasn't lost in a rollback.
+    pub async fn has_answered(self, member: &Membership<'_>, poll: i64) -> Result<bool, Error> {
+        let author = Author::of(member);
+        let since: Option<i64> = sqlx::query_scalar(
+            "SELECT seat_since FROM answers WHERE poll = $1 AND home = $2 AND seat = $3",
+        )
+        .bind(poll)
+        .bind(&author.home)
+        .bind(i64::from(author.seat.0))
+        .fetch_optional(self.0.readers())
+        .await?;
+        Ok(since.is_some_and(|since| anchors::is_same_seat(member.home, author.seat, since)))
+    }
+
     /// Returns a wallet's answers as posts, with the question as their text and the choice as their details.
     pub async fn answers_of(self, wallet: &str) -> Result<Vec<Post>, Error> {
         let details = self.0.dialect().pick(

@@ -80,7 +80,14 @@ table! {
 
     // Discussion and meetings
     ReadDiscussion => ALL_MEMBERS,
+    /// Also attaching a file, sharing a draft and opening a sharing round.
     Comment => ALL_MEMBERS,
+    AskOrAnswerPoll => ALL_MEMBERS,
+    ChangeLogo => ALL_MEMBERS,
+    /// Only a meeting's organiser, chair and secretary can then edit it.
+    CallMeeting => ALL_MEMBERS,
+    /// The caller must also be the meeting's chair or secretary.
+    SignMinutes => anyone_of(&[Observer, Member, Officer, PartnersMember]),
 
     // The register and personal data
     DownloadRegister => SECRETARY,

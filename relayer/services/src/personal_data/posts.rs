@@ -6,9 +6,10 @@ use sqlx::{AnyConnection, AssertSqlSafe};
 use super::inventory;
 use super::subject::Subject;
 use super::types::{OwnPost, rfc3339};
-use crate::archive::polls::{Totals, counted_answers};
+use crate::archive::polls::Totals;
 use crate::context::Context;
 use crate::database::Database;
+use crate::discussion::polls::counted_answers;
 use crate::discussion::{Kind, Post, Posts};
 use crate::error::Error;
 

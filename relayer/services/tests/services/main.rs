@@ -1,5 +1,6 @@
 //! Tests the operations on a real chain, journal and database, without a web server.
 #![cfg(test)]
 
+mod discussion;
 mod sealing;
 mod site;

@@ -338,6 +338,13 @@ problem-minutes-are-final = The chair and the secretary have signed this meeting
 problem-minutes-edited = The minutes changed while you were editing. Read the current version, then send yours again to replace it.
 problem-minutes-changed = The minutes have changed. Open the meeting, and read them again before you sign.
 problem-minutes-frozen = You can't sign minutes until your account's recovery is completed or cancelled.
+problem-meeting-not-begun = The meeting hasn't begun, so it can't have minutes yet.
+problem-signers-only = Only the chair and the secretary who are named in the minutes can sign them.
+problem-signer-unknown = You can't name this person as chair or secretary. Choose a member of your own group, or somebody who has written in the joint group.
+field-chair-by-name = Chair of the meeting
+hint-chair-by-name = Choose a suggestion, or type the name or number of a member of your own group.
+field-secretary-by-name = Secretary of the meeting
+hint-secretary-by-name = Choose a suggestion, or type the name or number of a member of your own group.
 problem-meeting-not-editable = Only the organiser, the chair and the secretary can edit a meeting, and only until its minutes are signed.
 
 # Refusals by the group and the ballot box. The English must match the contracts' errors.

@@ -338,6 +338,13 @@ problem-minutes-are-final = La presidencia y la secretaría han firmado el acta 
 problem-minutes-edited = El acta cambió mientras la editabas. Lee la versión actual y vuelve a enviar la tuya para sustituirla.
 problem-minutes-changed = El acta ha cambiado. Abre la reunión y léela de nuevo antes de firmar.
 problem-minutes-frozen = No puedes firmar actas hasta que la recuperación de tu cuenta se complete o se cancele.
+problem-meeting-not-begun = La reunión no ha empezado, así que aún no puede tener acta.
+problem-signers-only = Solo pueden firmar el acta quienes figuran en ella como presidencia y secretaría.
+problem-signer-unknown = No puedes nombrar a esta persona para la presidencia o la secretaría. Elige a un miembro de tu grupo o a alguien que haya escrito en el grupo conjunto.
+field-chair-by-name = Presidencia de la reunión
+hint-chair-by-name = Elige una sugerencia o escribe el nombre o el número de un miembro de tu grupo.
+field-secretary-by-name = Secretaría de la reunión
+hint-secretary-by-name = Elige una sugerencia o escribe el nombre o el número de un miembro de tu grupo.
 problem-meeting-not-editable = Solo quien convocó, la presidencia y la secretaría pueden editar una reunión, y solo hasta que se firme el acta.
 
 # Refusals by the group and the ballot box. The English must match the contracts' errors.

@@ -2,21 +2,21 @@
 
 use askama::Template;
 use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
-use folkmoot_chain::folded;
 use folkmoot_journal::Group;
 use folkmoot_rules::{SeatId, check_line};
-use folkmoot_services::discussion::{Kind, Post, REPEAT_SECONDS, anchors, read_thread};
+use folkmoot_services::discussion::polls::routes::NewPoll;
+use folkmoot_services::discussion::polls::{self, Listed, MAX_CHOICES, MAX_DAYS};
 use folkmoot_words::{Words, say};
 
-use super::poll::{Choice, Details, POLLS, path_of};
 use crate::discussion::names::Names;
-use crate::discussion::posts::{add_post, is_own, require_author};
+use crate::discussion::posts::require_author;
 use crate::error::Refusal;
+use crate::paths;
 use crate::query::Query;
-use crate::request::{Answer, Reply, RequestContext};
+use crate::request::{Reply, RequestContext};
 use crate::ui::{Chip, EmptyState, Form, Icon, Link, Page, Pager, ProposalCard, Text, Tone};
 
-const MAX_CHOICES: usize = 20;
+const DEFAULT_DAYS: u32 = 7;
 
 #[derive(Template)]
 #[template(path = "screens/polls.html")]
@@ -31,46 +31,30 @@ struct Screen<'a> {
 }
 
 pub(crate) async fn index(req: &RequestContext) -> Reply {
-    let (group, words) = (req.group()?, &req.words);
+    let group = req.group()?;
     let mut page = Page::named(req, "polls");
     if require_author(&mut page, group).await?.is_none() {
         return page.finish();
     }
-    let names = Names::load(req, group).await?;
-    let posts = read_thread(req.services(), group, POLLS).await?;
-    let polls = posts.iter().rev();
-    let polls = Vec::from_iter(polls.filter_map(|post| Some((post, Details::of(post)?))));
-    page.export(
-        "polls",
-        ["title", "member", "ends"],
-        &polls,
-        |(post, details)| {
-            [
-                Text::link(details.title(words, post), path_of(group, post.id)),
-                names.exported(&post.author()),
-                req.when(details.closes_at),
-            ]
-        },
-    );
-    let mut new_poll = Form::new(req, "poll");
-    let question = new_poll.line("poll-question", MAX_TITLE);
-    let read = question.zip(choices(&mut new_poll, "choices", |line| {
-        written(words, line)
-    }));
-    open(&mut page, group, &polls, &mut new_poll, read).await;
-    let mut new_election = None;
-    if !group.state.about.roles.is_empty() {
-        let form = new_election.insert(Form::new(req, "election").prefilled());
-        let role = form.role(group);
-        let candidates = choices(form, "candidates", |line| candidate(words, group, line));
-        open(&mut page, group, &polls, form, role.zip(candidates)).await;
-    }
-    let (shown, pager) = page.paginate("polls", polls);
+    let all = polls::list(req.services(), group).await?;
+    let names = authors(req, group, &all).await?;
+    page.export("polls", ["title", "member", "ends"], &all, |poll| {
+        let Link { label, href } = link(req, group, poll);
+        [
+            Text::link(label, href),
+            names.exported(&poll.post.author()),
+            req.when(poll.details.closes_at),
+        ]
+    });
+    let new_poll = poll_form(&mut page, group).await;
+    let new_election = match group.state.about.roles.is_empty() {
+        true => None,
+        false => Some(election_form(&mut page, group).await),
+    };
+    let (shown, pager) = page.paginate("polls", all);
     page.screen(&Screen {
         req,
-        polls: Vec::from_iter(
-            (shown.iter()).map(|(post, details)| card(req, &names, post, details)),
-        ),
+        polls: shown.iter().map(|poll| card(req, &names, poll)).collect(),
         pager,
         empty: EmptyState {
             icon: Icon::Vote,
@@ -83,87 +67,110 @@ pub(crate) async fn index(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-/// Returns the polls whose question matches a search, newest first. The caller must check that the member is signed in.
+/// Returns the polls whose question matches a search, newest first.
 pub(crate) async fn matching(
     req: &RequestContext,
     group: &Group,
     sought: &Query,
 ) -> Result<Vec<ProposalCard>, Refusal> {
-    let names = Names::load(req, group).await?;
-    let posts = read_thread(req.services(), group, POLLS).await?;
-    let found = (posts.iter().rev()).filter(|post| sought.matches(&[&post.text]));
-    let cards = found.filter_map(|post| Some(card(req, &names, post, &Details::of(post)?)));
-    Ok(cards.collect())
+    let mut found = polls::list(req.services(), group).await?;
+    found.retain(|poll| sought.matches(&[&poll.post.text]));
+    let names = authors(req, group, &found).await?;
+    Ok(found.iter().map(|poll| card(req, &names, poll)).collect())
 }
 
-fn card(req: &RequestContext, names: &Names<'_>, post: &Post, details: &Details) -> ProposalCard {
-    let words = &req.words;
-    let group = names.group;
-    let author = names.full(&post.author());
-    let (label, href) = (details.title(words, post), path_of(group, post.id));
-    let (when, status, tone) = match req.now() < details.closes_at {
-        true => (
-            words.time_left(details.closes_at, req.now()),
-            "status-open",
-            Tone::Warn,
-        ),
-        false => (
-            words.day(details.closes_at, req.now()),
-            "poll-has-closed",
-            Tone::Neutral,
-        ),
-    };
-    ProposalCard {
-        avatar: Some(names.avatar(&post.author())),
-        details: vec![author, when],
-        chip: Some(Chip::new(req.t(status), tone)),
-        ..ProposalCard::new(Link { label, href })
+async fn authors<'a>(
+    req: &'a RequestContext,
+    group: &'a Group,
+    polls: &[Listed],
+) -> Result<Names<'a>, Refusal> {
+    let posts = Vec::from_iter(polls.iter().map(|poll| &poll.post));
+    Names::of(req, group, &posts).await
+}
+
+fn link(req: &RequestContext, group: &Group, poll: &Listed) -> Link {
+    Link {
+        label: poll.details.title(&req.words, &poll.post),
+        href: paths::poll(group.address(), poll.post.id),
     }
 }
 
-/// Adds the period to a form that has read a question and its choices, and opens the poll if the form is valid.
-async fn open(
-    page: &mut Page<'_>,
-    group: &Group,
-    polls: &[(&Post, Details)],
-    form: &mut Form<'_>,
-    read: Option<(String, Vec<Choice>)>,
-) {
+fn card(req: &RequestContext, names: &Names<'_>, poll: &Listed) -> ProposalCard {
+    let author = poll.post.author();
+    let closes_at = poll.details.closes_at;
+    let (when, chip) = match poll.details.is_open(req.now()) {
+        true => (
+            req.words.time_left(closes_at, req.now()),
+            Chip::new(req.t("status-open"), Tone::Warn),
+        ),
+        false => (
+            req.words.day(closes_at, req.now()),
+            Chip::new(req.t("poll-has-closed"), Tone::Neutral),
+        ),
+    };
+    ProposalCard {
+        avatar: Some(names.avatar(&author)),
+        details: vec![names.full(&author), when],
+        chip: Some(chip),
+        ..ProposalCard::new(link(req, names.group, poll))
+    }
+}
+
+async fn poll_form<'a>(page: &mut Page<'a>, group: &Group) -> Form<'a> {
     let req = page.req;
-    form.preset("period", 7);
-    let period = form.days("period");
-    page.check(form);
-    let Some(((question, choices), period)) = form.submitted(read.zip(period)) else {
-        return;
-    };
-    let closes_at = req.now().saturating_add(period.0);
-    // A form that is sent twice gives a later closing time, so the store can't recognise it.
-    let twin = polls.iter().find(|(post, details)| {
-        (is_own(req, post) && post.text == question && details.choices == choices)
-            && details.closes_at.abs_diff(closes_at) < REPEAT_SECONDS.unsigned_abs()
+    let mut form = Form::new(req, "poll");
+    let question = form.line("poll-question", MAX_TITLE);
+    let labels = choices(&mut form, "choices", |line| written(&req.words, line));
+    let days = period(&mut form);
+    page.check(&form);
+    if let Some(((question, choices), days)) = form.submitted(question.zip(labels).zip(days)) {
+        let opened = polls::ask(
+            req.services(),
+            group,
+            NewPoll {
+                question,
+                choices,
+                days,
+            },
+        )
+        .await;
+        page.redirect_after(opened.map(|id| paths::poll(group.address(), id)));
+    }
+    form
+}
+
+async fn election_form<'a>(page: &mut Page<'a>, group: &Group) -> Form<'a> {
+    let req = page.req;
+    let mut form = Form::new(req, "election").prefilled();
+    let role = form.role(group);
+    let candidates = choices(&mut form, "candidates", |line| {
+        candidate(&req.words, group, line)
     });
-    let details = Details {
-        is_election: choices.iter().all(|choice| choice.seat.is_some()),
-        closes_at,
-        choices,
-        imported_answers: Vec::new(),
-    };
-    let details = serde_json::json!(details).to_string();
-    let added = match twin {
-        Some((post, _)) => Ok(post.id),
-        None => add_post(req, group, POLLS, Kind::Poll, question, details).await,
-    };
-    page.attempt(added.map(|id| Answer::redirect(path_of(group, id))));
+    let days = period(&mut form);
+    page.check(&form);
+    if let Some(((role, candidates), days)) = form.submitted(role.zip(candidates).zip(days)) {
+        let opened = polls::open_election(req.services(), group, role, &candidates, days).await;
+        page.redirect_after(opened.map(|id| paths::poll(group.address(), id)));
+    }
+    form
+}
+
+/// Reads how many days a poll stays open.
+fn period(form: &mut Form<'_>) -> Option<u32> {
+    form.preset("period", DEFAULT_DAYS);
+    form.number("period", 1..=u64::from(MAX_DAYS))?
+        .try_into()
+        .ok()
 }
 
 /// Reads one choice per line, and rejects duplicates.
-fn choices(
+fn choices<T: PartialEq>(
     form: &mut Form<'_>,
     name: &'static str,
-    read: impl Fn(&str) -> Result<Choice, String>,
-) -> Option<Vec<Choice>> {
+    read: impl Fn(&str) -> Result<T, String>,
+) -> Option<Vec<T>> {
     let words = &form.req.words;
-    form.rows(name, 2..=MAX_CHOICES, |line, before: &[Choice]| {
+    form.rows(name, 2..=MAX_CHOICES, |line, before: &[T]| {
         let choice = read(line)?;
         match before.contains(&choice) {
             true => Err(say!(words, "fault-repeated")),
@@ -172,42 +179,18 @@ fn choices(
     })
 }
 
-fn written(words: &Words, line: &str) -> Result<Choice, String> {
+fn written(words: &Words, line: &str) -> Result<String, String> {
     match line.len() <= MAX_NAME && check_line("choice", line).is_ok() {
-        true => Ok(Choice {
-            label: line.to_owned(),
-            seat: None,
-            seat_since: None,
-        }),
+        true => Ok(line.to_owned()),
         false => Err(say!(words, "fault-poll-choice", limit = MAX_NAME)),
     }
 }
 
-/// Finds a candidate by seat number or by unique name. Member groups can't hold a role.
-fn candidate(words: &Words, group: &Group, line: &str) -> Result<Choice, String> {
-    let (number, name) = (line.parse::<SeatId>().ok(), folded(line));
-    let people = group
-        .state
-        .seats
-        .held()
-        .filter(|seat| !seat.holder.is_group());
-    let found: Vec<_> = people
-        .filter(|seat| {
-            number.map_or_else(|| folded(&seat.name) == name, |number| seat.seat == number)
-        })
-        .collect();
+/// Finds a candidate by member number or by unique name.
+fn candidate(words: &Words, group: &Group, line: &str) -> Result<SeatId, String> {
+    let found = polls::candidates_matching(group, line);
     match found[..] {
-        [only] => Ok(Choice {
-            // A private name is looked up when the poll is read, so that erasing it leaves no copy.
-            label: match group.on_chain().state.seats.get(only.seat) {
-                Some(public) if public.name == only.name => {
-                    format!("{} ({})", only.name, only.seat)
-                }
-                _ => String::new(),
-            },
-            seat: Some(only.seat),
-            seat_since: Some(anchors::seat_since(group, only.seat)),
-        }),
+        [only] => Ok(only),
         _ => Err(say!(words, "fault-candidate", count = found.len())),
     }
 }

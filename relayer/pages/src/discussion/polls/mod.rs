@@ -1,19 +1,16 @@
-//! Multiple-choice polls and elections. They aren't binding: the result can become a proposal, which the group then
-//! decides under its charter.
+//! The pages for polls and elections, and the proposal that a result can become.
 
 mod list;
-mod poll;
 mod screen;
 
-use axum::http::StatusCode;
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
-use folkmoot_services::discussion::{Author, read_thread};
+use folkmoot_services::discussion::polls::{self, Listed, Poll};
 use folkmoot_words::{Words, say};
 
-use self::poll::{Details, POLLS, Poll, path_of};
 use super::posts::require_author;
 use crate::error::Refusal;
+use crate::paths;
 use crate::register::Privacy;
 use crate::request::RequestContext;
 use crate::ui::{Form, Link, Page};
@@ -28,33 +25,20 @@ pub(crate) struct Unanswered {
     pub(crate) closes_at: u64,
 }
 
-/// The caller must check that the member is signed in.
 pub(crate) async fn unanswered(
     req: &RequestContext,
     group: &Group,
-    member: &Author,
 ) -> Result<Vec<Unanswered>, Refusal> {
-    let mut found = Vec::new();
-    for post in read_thread(req.services(), group, POLLS).await? {
-        let Some(details) = Details::of(&post).filter(|one| req.now() < one.closes_at) else {
-            continue;
-        };
-        let answers = req
-            .site
-            .db
-            .posts()
-            .answers(&req.chain, group, post.id)
-            .await?;
-        if answers.iter().all(|answer| answer.author != *member) {
-            let (label, href) = (details.title(&req.words, &post), path_of(group, post.id));
-            found.push(Unanswered {
-                link: Link { label, href },
-                opened_at: post.at,
-                closes_at: details.closes_at,
-            });
-        }
-    }
-    Ok(found)
+    let open = polls::unanswered(req.services(), group).await?;
+    let found = open.iter().map(|Listed { post, details }| Unanswered {
+        link: Link {
+            label: details.title(&req.words, post),
+            href: paths::poll(group.address(), post.id),
+        },
+        opened_at: post.at,
+        closes_at: details.closes_at,
+    });
+    Ok(found.collect())
 }
 
 /// Prefills a proposal form with the result of the poll that the query names, if any. Returns false if the visitor must
@@ -71,14 +55,16 @@ pub(crate) async fn fill_in(
     if require_author(page, group).await?.is_none() {
         return Ok(false);
     }
-    let mut poll = Poll::read(req, group, req.query_param("poll")).await?;
+    let id = req.query_param("poll").parse();
+    let id = id.map_err(|_| Refusal::missing("no-such-path"))?;
+    let mut poll = Poll::read(req.services(), group, id).await?;
     if req.profile(group).privacy == Privacy::Names {
         // The proposal's text will be public.
         let number = |seat: SeatId| say!(req.words, "member-number", seat = seat.to_string());
         poll.details.name_candidates(number);
     }
-    if poll.is_open(req) {
-        return Err(Refusal::new(StatusCode::CONFLICT, "poll-open"));
+    if poll.details.is_open(req.now()) {
+        return Err(Refusal::conflict("poll-open"));
     }
     // Proposals can't contain invisible characters, which include bidirectional isolates.
     let words = &Words {

@@ -1,17 +1,15 @@
 //! One poll: the member's answer, the result and the comments.
 
 use askama::Template;
-use axum::http::StatusCode;
 use folkmoot_journal::Group;
-use folkmoot_services::discussion::Author;
-use folkmoot_services::membership::Membership;
+use folkmoot_services::deletion::delete_post;
+use folkmoot_services::discussion::is_own;
+use folkmoot_services::discussion::polls::{self, Poll};
 use folkmoot_words::say;
 
-use super::poll::Poll;
 use crate::discussion::names::Names;
-use crate::discussion::posts::{is_own, require_author};
+use crate::discussion::posts::require_author;
 use crate::discussion::thread::Discussion;
-use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Bar, Chip, Form, Icon, Link, Page, Text, Tone};
@@ -44,124 +42,109 @@ struct Outcome {
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
-    let (group, words) = (req.group()?, &req.words);
+    let group = req.group()?;
+    let words = &req.words;
     let mut page = Page::named(req, "polls");
     let Some(visitor) = require_author(&mut page, group).await? else {
         return page.finish();
     };
-    let poll = Poll::read(req, group, req.segment("id")).await?;
-    let (close, delete) = (Form::new(req, "close-poll"), Form::new(req, "delete-poll"));
-    if close.is_sent() || delete.is_sent() {
-        return end(req, group, poll, delete.is_sent()).await;
+    let poll = Poll::read(req.services(), group, req.id()?).await?;
+    let close = Form::new(req, "close-poll");
+    if close.is_sent() {
+        polls::close(req.services(), group, poll.post.id).await?;
+        return Ok(Answer::redirect(req.local_url()));
     }
-    let (title, is_open) = (poll.details.title(words, &poll.post), poll.is_open(req));
+    let delete = Form::new(req, "delete-poll");
+    if delete.is_sent() {
+        delete_post(req.services(), poll.post.id).await?;
+        return Ok(Answer::redirect(paths::below(group.address(), "polls")));
+    }
+    let title = poll.details.title(words, &poll.post);
+    let is_open = poll.details.is_open(req.now());
+    let is_author = is_own(req.services(), &poll.post);
     let mut page = Page::new(req, title.clone());
-    let id = if is_open { "interim" } else { "result" };
-    page.export(
-        id,
-        ["choice", "answers"],
-        poll.result(),
-        |(choice, count)| {
-            [
-                words.foreign(&poll.exported_label(choice)).into(),
-                Text::of(count),
-            ]
-        },
-    );
-    let (answers, asked) = (poll.answers.len(), poll.electorate(req, group));
-    let results = poll.result().into_iter().map(|(choice, count)| {
-        let bar = Bar::new(&[("yes", count as u128)], answers as u128);
-        (words.foreign(&choice.label), count, bar)
-    });
-    let member = req.membership_in(group)?;
-    let own = own_answer(&member, &poll);
-    let name = Names::load(req, group).await?.full(&poll.post.author());
+    let own_answer = poll.own_answer(req.services(), group);
+    let own_choice = own_answer.and_then(|index| poll.details.choices.get(index));
+    let name = Names::of(req, group, &[&poll.post])
+        .await?
+        .full(&poll.post.author());
     let day = words.day(poll.post.at, req.clock());
-    let closes = say!(
-        words,
-        "closes",
-        at = words.moment(poll.details.closes_at, req.now())
-    );
+    let electorate = poll.electorate(&req.chain, group);
     let screen = Screen {
         req,
         title,
-        deadline: match is_open {
-            true => Chip::new(closes, Tone::Warn).with_icon(Icon::Clock),
-            false => Chip::new(req.t("poll-has-closed"), Tone::Neutral),
-        },
+        deadline: deadline(req, &poll),
         byline: say!(words, "asked-by", name = name, day = day),
         outcome: (!is_open).then(|| Outcome::of(req, group, &poll)),
-        answered: (own.and_then(|place| poll.details.choices.get(place)))
+        answered: own_choice
             .map(|choice| say!(words, "you-answered", choice = words.quoted(&choice.label))),
-        form: answer(&mut page, &member, &poll).await,
-        turnout: say!(words, "poll-turnout", part = answers, all = asked),
-        results: results.collect(),
+        results: results(&mut page, &poll),
+        form: answer_form(&mut page, group, &poll, own_answer).await,
+        turnout: say!(
+            words,
+            "poll-turnout",
+            part = poll.turnout(),
+            all = electorate
+        ),
         discussion: Discussion::of_post(&mut page, group, &visitor, &poll.post).await?,
-        close: (is_open && is_own(req, &poll.post)).then_some(close),
-        delete: is_own(req, &poll.post).then_some(delete),
+        close: (is_open && is_author).then_some(close),
+        delete: is_author.then_some(delete),
     };
     page.screen(&screen);
     page.finish()
 }
 
-/// Closes a poll now or deletes it, which only its author may do.
-async fn end(req: &RequestContext, group: &Group, poll: Poll, deletes: bool) -> Reply {
-    if !is_own(req, &poll.post) {
-        return Err(Refusal::forbidden("not-yours"));
+fn deadline(req: &RequestContext, poll: &Poll) -> Chip {
+    if !poll.details.is_open(req.now()) {
+        return Chip::new(req.t("poll-has-closed"), Tone::Neutral);
     }
-    if deletes {
-        req.site.db.posts().erase(poll.post.id).await?;
-        return Ok(Answer::redirect(paths::below(group.address(), "polls")));
-    }
-    let details = serde_json::json!(poll.closed_details(req.now())?).to_string();
-    req.site
-        .db
-        .posts()
-        .set_details(poll.post.id, &details)
-        .await?;
-    Ok(Answer::redirect(req.local_url()))
+    let at = req.words.moment(poll.details.closes_at, req.now());
+    Chip::new(say!(req.words, "closes", at = at), Tone::Warn).with_icon(Icon::Clock)
 }
 
-/// Returns the index of the member's choice. The answer of the seat's previous holder isn't theirs to see.
-fn own_answer(member: &Membership<'_>, poll: &Poll) -> Option<usize> {
-    let author = Author::of(member);
-    let keys = member.seat.holder.keys();
-    let own = poll
-        .answers
-        .iter()
-        .find(|answer| answer.author == author && keys.contains(&answer.wallet.as_str()))?;
-    Some(own.choice as usize)
+/// Returns each choice's label, count and bar, and offers them for export.
+fn results(page: &mut Page<'_>, poll: &Poll) -> Vec<(String, usize, Bar)> {
+    let req = page.req;
+    let table = match poll.details.is_open(req.now()) {
+        true => "interim",
+        false => "result",
+    };
+    page.export(
+        table,
+        ["choice", "answers"],
+        poll.result(),
+        |(choice, count)| {
+            let label = req.words.foreign(&poll.exported_label(choice));
+            [label.into(), Text::of(count)]
+        },
+    );
+    let rows = poll.result().into_iter().map(|(choice, count)| {
+        let bar = Bar::new(&[("yes", count as u128)], poll.turnout() as u128);
+        (req.words.foreign(&choice.label), count, bar)
+    });
+    rows.collect()
 }
 
 /// Handles a posted answer. Returns the form while the poll is open.
-async fn answer<'a>(page: &mut Page<'a>, member: &Membership<'_>, poll: &Poll) -> Option<Form<'a>> {
-    let (req, words) = (page.req, &page.req.words);
+async fn answer_form<'a>(
+    page: &mut Page<'a>,
+    group: &Group,
+    poll: &Poll,
+    own_answer: Option<usize>,
+) -> Option<Form<'a>> {
+    let req = page.req;
     let mut form = Form::new(req, "answer");
-    if !poll.is_open(req) {
-        if form.is_sent() {
-            page.refusal(&Refusal::new(StatusCode::CONFLICT, "poll-closed"));
-        }
-        return None;
-    }
-    if let Some(place) = own_answer(member, poll) {
-        form.preset("poll-answer", place);
+    page.permitted(&form, polls::require_open(req.services(), &poll.details))?;
+    if let Some(index) = own_answer {
+        form.preset("poll-answer", index);
     }
     let choices = poll.details.choices.iter().enumerate();
-    let choice = form.choice(
-        "poll-answer",
-        choices.map(|(place, one)| (place, place.to_string(), words.foreign(&one.label))),
-    );
-    if let Some((choice, wallet)) = form.submitted(choice.zip(req.signed_in())) {
-        let kept = req
-            .site
-            .db
-            .posts()
-            .answer(member, wallet, poll.post.id, choice, req.clock());
-        page.attempt(
-            kept.await
-                .map_err(Refusal::from)
-                .map(|()| Answer::redirect(req.local_url())),
-        );
+    let options =
+        choices.map(|(index, choice)| (index, index.to_string(), req.words.foreign(&choice.label)));
+    let choice = form.choice("poll-answer", options);
+    if let Some(choice) = form.submitted(choice) {
+        let answered = polls::answer(req.services(), group, poll.post.id, choice).await;
+        page.redirect_after(answered.map(|()| req.local_url()));
     }
     page.check(&form);
     Some(form)
@@ -169,7 +152,8 @@ async fn answer<'a>(page: &mut Page<'a>, member: &Membership<'_>, poll: &Poll) -
 
 impl Outcome {
     fn of(req: &RequestContext, group: &Group, poll: &Poll) -> Self {
-        let (winner, mut roles) = (poll.winner(group), group.state.about.roles.iter());
+        let winner = poll.winner(group);
+        let mut roles = group.state.about.roles.iter();
         let (kind, label) = match winner {
             Some(_) => ("appoint", "propose-the-winner"),
             None => ("statement", "propose-the-result"),
@@ -179,8 +163,8 @@ impl Outcome {
         Self {
             verdict: poll.verdict(&req.words),
             is_role_full: winner.is_some()
-                && roles.any(|one| one.role.name == poll.post.text && one.vacancies == 0),
-            propose: (!poll.answers.is_empty()).then(|| req.nav_link(label, form.href)),
+                && roles.any(|view| view.role.name == poll.post.text && view.vacancies == 0),
+            propose: (poll.turnout() > 0).then(|| req.nav_link(label, form.href)),
         }
     }
 }

@@ -1,16 +1,24 @@
-//! The discussion of a proposal. A joint group's proposal has the discussion that its partners share, and each
+//! The REST routes for comments on a proposal. A joint group's proposal has the discussion that its partners share, and each
 //! partner's mirror has its own.
 
+use folkmoot_protocol::site_api::{Done, Route};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::route::Route;
+use crate::paging::PageQuery;
 
 const PATH: &str = "/api/v1/groups/{group}/proposals/{id}/comments";
 
-pub const LIST: Route<(), Comments> = Route::get(PATH, "comments", "List a proposal's comments");
+pub const LIST: Route<PageQuery, Comments> =
+    Route::get(PATH, "comments", "List a proposal's comments");
 pub const ADD: Route<NewComment, PostedComment> =
     Route::post(PATH, "addComment", "Comment on a proposal");
+pub const DELETE: Route<Done, Done> = Route::post(
+    "/api/v1/groups/{group}/comments/{id}/delete",
+    "deleteComment",
+    "Delete your own comment",
+)
+.session_only();
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
 pub struct Comments {
@@ -18,6 +26,9 @@ pub struct Comments {
     pub readers: String,
     /// Oldest first, without deleted comments and attachments.
     pub comments: Vec<Comment>,
+    /// The `cursor` for the next page. The last page has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub next: Option<String>,
 }
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]

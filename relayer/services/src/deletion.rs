@@ -1,0 +1,30 @@
+//! Deletes a post at its author's request. Authors keep this right after they have left the group.
+
+use crate::context::Context;
+use crate::discussion::{Kind, Posts, require_own};
+use crate::error::Error;
+use crate::meetings;
+
+/// Deletes any kind of post. A meeting goes with its agenda and minutes, unless those are final.
+pub async fn delete_post(cx: Context<'_>, id: i64) -> Result<(), Error> {
+    let post = Posts(cx.db).get(id).await?;
+    require_own(cx, &post)?;
+    match post.kind {
+        Kind::Meeting => meetings::erase(cx, &post).await,
+        _ => Posts(cx.db).erase(id).await,
+    }
+}
+
+/// Like [`delete_post`], but only if the post is of this kind and in this group.
+pub async fn delete_post_in(
+    cx: Context<'_>,
+    group: &str,
+    kind: Kind,
+    id: i64,
+) -> Result<(), Error> {
+    let post = Posts(cx.db).get(id).await?;
+    if post.group != group || post.kind != kind {
+        return Err(Error::missing("no-such-path"));
+    }
+    delete_post(cx, id).await
+}

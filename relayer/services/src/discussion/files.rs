@@ -1,0 +1,133 @@
+//! Attachments in a proposal's discussion. A file is stored, hashed and offered for download, but never parsed.
+
+use folkmoot_api::limits::MAX_TITLE;
+use folkmoot_journal::Group;
+use folkmoot_rules::ProposalId;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use sha2::{Digest, Sha256};
+
+use super::access::{is_own, new_post, read_post};
+use super::comments::proposal_thread;
+use super::post::{Kind, Post};
+use super::store::{FileUsage, Posts};
+use super::text::{self, malformed};
+use crate::context::Context;
+use crate::error::Error;
+
+pub const MEGABYTE: u64 = 1_000_000;
+/// The largest file in bytes. The whole request is held in memory.
+pub const MAX_FILE: u64 = 2 * MEGABYTE;
+/// The most files that one seat can attach to one proposal.
+pub const MAX_IN_THREAD: u64 = 5;
+/// A seat's quota in bytes, so that one member can't use up the group's.
+const MAX_OF_SEAT: u64 = 20 * MEGABYTE;
+/// A group's quota in bytes, so that one group can't fill the disk.
+const MAX_OF_GROUP: u64 = 100 * MEGABYTE;
+
+#[derive(Clone, Copy)]
+pub struct NewFile<'a> {
+    pub name: &'a str,
+    pub content: &'a [u8],
+}
+
+pub struct Download {
+    /// As its author gave it, so escape it before use.
+    pub name: String,
+    pub content: Vec<u8>,
+}
+
+/// The details of a file's post. Its JSON form is stored.
+#[derive(Serialize, Deserialize)]
+pub struct FileDetails {
+    pub bytes: u64,
+    pub sha256: String,
+}
+
+impl FileDetails {
+    /// Returns `None` if the post isn't a file, or was deleted.
+    pub fn of(post: &Post) -> Option<Self> {
+        serde_json::from_str(&post.details).ok()
+    }
+}
+
+/// Whether a file has the hash that its post shows.
+pub fn is_content_of(file: &Post, content: &[u8]) -> bool {
+    FileDetails::of(file)
+        .is_some_and(|details| details.sha256 == hex::encode(Sha256::digest(content)))
+}
+
+pub async fn attach(
+    cx: Context<'_>,
+    group: &Group,
+    proposal: ProposalId,
+    file: NewFile<'_>,
+) -> Result<(), Error> {
+    store(cx, group, &proposal_thread(group, proposal)?, file).await
+}
+
+pub(super) async fn store(
+    cx: Context<'_>,
+    group: &Group,
+    thread: &str,
+    file: NewFile<'_>,
+) -> Result<(), Error> {
+    let bytes = file.content.len() as u64;
+    let sha256 = hex::encode(Sha256::digest(file.content));
+    let details = json!(FileDetails { bytes, sha256 }).to_string();
+    let mut post = new_post(cx, group, thread, Kind::File, String::new(), details)?;
+    post.text = text::line("the file's name", file.name, MAX_TITLE)?;
+    if !(1..=MAX_FILE).contains(&bytes) {
+        return Err(malformed(format!(
+            "a file must have 1 to {MAX_FILE} bytes, and this one has {bytes}"
+        )));
+    }
+    Posts(cx.db).attach(&post, file.content, check_quota).await
+}
+
+/// Returns a file to the members of its group, and to its author even after they have left.
+pub async fn download(cx: Context<'_>, id: i64) -> Result<Download, Error> {
+    let file = Posts(cx.db).get(id).await?;
+    if !is_own(cx, &file) {
+        let group = cx.model.group(&file.group);
+        let group = group.ok_or_else(|| Error::forbidden("not-a-member"))?;
+        read_post(cx, group, id).await?;
+    }
+    Ok(Download {
+        name: file.text,
+        content: Posts(cx.db).content(id).await?,
+    })
+}
+
+fn check_quota(usage: FileUsage) -> Result<(), Error> {
+    let limits = [
+        ("files-of-thread", usage.in_thread, MAX_IN_THREAD),
+        ("files-of-seat", usage.of_seat, MAX_OF_SEAT),
+        ("files-of-group", usage.of_group, MAX_OF_GROUP),
+    ];
+    match limits.into_iter().find(|(_, found, limit)| found > limit) {
+        Some((slug, found, limit)) => {
+            Err(Error::conflict(slug).because(format!("{found} > {limit}")))
+        }
+        None => Ok(()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn seats_and_groups_have_storage_quotas() {
+        let with = |of_seat, of_group| {
+            check_quota(FileUsage {
+                in_thread: 1,
+                of_seat,
+                of_group,
+            })
+            .is_ok()
+        };
+        assert!(with(MAX_OF_SEAT, MAX_OF_GROUP));
+        assert!(!with(MAX_OF_SEAT + 1, MAX_OF_GROUP) && !with(1, MAX_OF_GROUP + 1));
+    }
+}

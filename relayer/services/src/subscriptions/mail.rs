@@ -1,0 +1,177 @@
+//! Mail subscriptions. A wallet has at most one, and it gets no mail until its address is confirmed.
+
+use folkmoot_database::internal::from_row;
+use folkmoot_journal::Model;
+use folkmoot_rules::Seconds;
+use folkmoot_words::{Language, TimeZone, Words};
+
+use super::coverage::{Coverage, subscriber};
+use super::mailed;
+use crate::context::Context;
+use crate::database::{Database, Flag};
+use crate::error::Error;
+use crate::secret::random_token;
+
+/// The most confirmation mails that one wallet can request per day.
+const MAX_CONFIRMATIONS: u32 = 3;
+
+pub struct Subscription {
+    /// Confirms and ends the subscription. Only the mailed address may learn it, or the member could confirm somebody
+    /// else's address.
+    pub token: String,
+    pub wallet: String,
+    pub address: String,
+    language: String,
+    zone: String,
+    pub is_digest: bool,
+    /// The block time at which it was confirmed, in Unix seconds.
+    pub since: Option<i64>,
+    pub groups: Coverage,
+}
+
+from_row!(Subscription {
+    token,
+    wallet,
+    address,
+    language,
+    zone,
+    is_digest as Flag,
+    since,
+    groups as String,
+});
+
+impl Subscription {
+    /// Builds an unconfirmed subscription to each piece of news, in the language and time zone of `words`.
+    pub fn new(wallet: &str, address: &str, groups: Coverage, words: &Words) -> Self {
+        Self {
+            token: random_token(),
+            wallet: wallet.to_owned(),
+            address: address.to_owned(),
+            language: words.language.code().to_owned(),
+            zone: words.zone.iana_name().unwrap_or("UTC").to_owned(),
+            is_digest: false,
+            since: None,
+            groups,
+        }
+    }
+
+    /// Like [`Self::new`], for all of the caller's groups.
+    pub fn of_caller(cx: Context<'_>, address: &str, is_digest: bool) -> Result<Self, Error> {
+        let wallet = subscriber(cx)?;
+        let groups = Coverage::of_wallet(cx.model, wallet);
+        Ok(Self {
+            is_digest,
+            ..Self::new(wallet, address, groups, cx.words)
+        })
+    }
+
+    pub fn words(&self) -> Words {
+        Words {
+            language: Language::among(&self.language).unwrap_or(Language::English),
+            zone: TimeZone::get(&self.zone).unwrap_or(TimeZone::UTC),
+            ..Words::default()
+        }
+    }
+
+    /// Whether the wallet is known to have left all its subscribed groups. A group that isn't in the model doesn't
+    /// count as left.
+    pub fn has_left(&self, chain: &Model) -> bool {
+        self.groups.addresses().all(|address| {
+            let group = chain.group(address);
+            group.is_some_and(|group| group.state.seats.of(&self.wallet).is_none())
+        })
+    }
+
+    /// Stores the subscription in place of the wallet's earlier one. Call this once the confirmation link was sent.
+    pub async fn store_unconfirmed(&self, db: &Database) -> Result<(), Error> {
+        sqlx::query(
+            "INSERT INTO subscriptions (token, wallet, address, language, zone, is_digest, groups) \
+             VALUES ($1, $2, $3, $4, $5, $6, $7) ON CONFLICT (wallet) DO UPDATE \
+             SET token = $1, address = $3, language = $4, zone = $5, is_digest = $6, groups = $7, since = NULL",
+        )
+        .bind(&self.token)
+        .bind(&self.wallet)
+        .bind(&self.address)
+        .bind(&self.language)
+        .bind(&self.zone)
+        .bind(i64::from(self.is_digest))
+        .bind(&self.groups.0)
+        .execute(db.writer())
+        .await?;
+        Ok(())
+    }
+
+    /// Stores the subscription for an address that is known to be the member's. An existing subscription stays as it is.
+    pub async fn store_confirmed(&self, db: &Database, now: u64) -> Result<(), Error> {
+        sqlx::query(
+            "INSERT INTO subscriptions (token, wallet, address, language, zone, is_digest, groups, since) \
+             VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING",
+        )
+        .bind(&self.token)
+        .bind(&self.wallet)
+        .bind(&self.address)
+        .bind(&self.language)
+        .bind(&self.zone)
+        .bind(i64::from(self.is_digest))
+        .bind(&self.groups.0)
+        .bind(now.cast_signed())
+        .execute(db.writer())
+        .await?;
+        Ok(())
+    }
+}
+
+/// Returns the caller's subscription, whether or not it is confirmed.
+pub async fn current(cx: Context<'_>) -> Result<Option<Subscription>, Error> {
+    let select =
+        sqlx::query_as("SELECT * FROM subscriptions WHERE wallet = $1").bind(subscriber(cx)?);
+    Ok(select.fetch_optional(cx.db.writer()).await?)
+}
+
+pub async fn confirmed(db: &Database) -> Result<Vec<Subscription>, Error> {
+    let select = sqlx::query_as("SELECT * FROM subscriptions WHERE since IS NOT NULL");
+    Ok(select.fetch_all(db.writer()).await?)
+}
+
+/// Counts a confirmation mail against the wallet's daily limit. `clock` is the wall clock, and `now` the block time.
+pub async fn reserve_confirmation(
+    db: &Database,
+    wallet: &str,
+    clock: u64,
+    now: u64,
+) -> Result<(), Error> {
+    let day = clock / Seconds::days(1).0;
+    for nth in 1..=MAX_CONFIRMATIONS {
+        if mailed::record_once(db, wallet, &format!("confirm/{day}/{nth}"), now).await? {
+            return Ok(());
+        }
+    }
+    Err(Error::new(429, "too-many-acts")
+        .because(format!("{MAX_CONFIRMATIONS} confirmations a day")))
+}
+
+/// Starts the mail of the subscription with this token. The caller needn't be signed in.
+pub async fn confirm(cx: Context<'_>, token: &str) -> Result<(), Error> {
+    if cx.now() == 0 {
+        return Err(Error::try_later());
+    }
+    let updated =
+        sqlx::query("UPDATE subscriptions SET since = coalesce(since, $1) WHERE token = $2")
+            .bind(cx.now().cast_signed())
+            .bind(token)
+            .execute(cx.db.writer())
+            .await?;
+    match updated.rows_affected() {
+        0 => Err(Error::missing("no-such-path")),
+        _ => Ok(()),
+    }
+}
+
+/// Deletes the subscription with this token, including its address.
+pub async fn unsubscribe(db: &Database, token: &str) -> Result<(), Error> {
+    sqlx::query("DELETE FROM subscriptions WHERE token = $1")
+        .bind(token)
+        .execute(db.writer())
+        .await?;
+    Ok(())
+}

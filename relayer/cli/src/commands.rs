@@ -31,6 +31,7 @@ mod journal;
 mod keys;
 mod leave;
 mod localnet;
+mod meeting;
 mod names;
 mod objection;
 mod propose;
@@ -98,6 +99,7 @@ pub enum Command {
     /// Raise, withdraw or answer an oversight group's concern about a decision
     Concern(concern::ConcernArgs),
     Comment(comment::CommentArgs),
+    Meeting(meeting::MeetingArgs),
     /// Show, explain or change a group's rules
     Charter(charter::CharterArgs),
     /// List, check or propose a group's documents, such as its purpose
@@ -193,6 +195,7 @@ async fn run_async(
         Command::Join(args) => join::run(args, output).await,
         Command::Leave(args) => leave::run(args, output).await,
         Command::Comment(args) => comment::run(args, output).await,
+        Command::Meeting(args) => meeting::run(args, output).await,
         Command::Concern(args) => concern::run(args, output).await,
         Command::Charter(args) => charter::run(args, output).await,
         Command::Document(args) => document::run(args, output).await,

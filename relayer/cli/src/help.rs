@@ -21,6 +21,7 @@ const SECTIONS: [(&str, &[&str]); 8] = [
             "withdraw",
             "objection",
             "comment",
+            "meeting",
             "delegate",
             "execute",
             "concern",

@@ -136,6 +136,9 @@ fn hold_the_barbecue(hikers: &Club<'_>, swimmers: &Club<'_>, venture: &str) {
         let comments = club.text(&format!("comment list {venture} {number}"));
         assert_has(&comments, &["vegetarian dish", "halloumi"]);
     }
+    let comments = hikers.json(&format!("comment list {venture} {number}"));
+    let now = comments["comments"][0]["at"].as_i64().unwrap();
+    call_a_meeting(hikers, swimmers, venture, now);
     // This is each club's second vote, so the caterer is paid after four votes in all.
     assert_eq!(swimmers.vote(3, 1), 2);
     assert_eq!(hikers.vote(4, 2), 2);
@@ -157,6 +160,29 @@ fn hold_the_barbecue(hikers: &Club<'_>, swimmers: &Club<'_>, venture: &str) {
     let status = hikers.json(&format!("books mark-paid CLUB {} TX-1", payment["id"]));
     assert_eq!(status["to_pay"], json!([]));
     assert_eq!(swimmers.balance(venture), "10000");
+}
+
+/// `now` is the site's time, in Unix seconds.
+fn call_a_meeting(hikers: &Club<'_>, swimmers: &Club<'_>, venture: &str, now: i64) {
+    let at = now + 7 * 86_400;
+    let time = chrono::DateTime::from_timestamp(at, 0)
+        .unwrap()
+        .to_rfc3339();
+    let called = swimmers.json(&format!(
+        "meeting call {venture} Review --at {time} --link https://meet.example.org"
+    ));
+    assert_eq!(called["at"], at);
+    let listed = hikers.json(&format!("meeting list {venture}"));
+    assert_eq!(listed["meetings"][0]["id"], called["id"]);
+    let shown = hikers.text(&format!("meeting show {venture} {}", called["id"]));
+    assert_has(
+        &shown,
+        &[
+            "Review",
+            "sam Quillfeather (Swim Buddies)",
+            "https://meet.example.org",
+        ],
+    );
 }
 
 fn federate(hikers: &Club<'_>, swimmers: &Club<'_>, rowers: &Club<'_>, venture: &str) {

@@ -4,8 +4,7 @@
 pub mod books;
 pub mod browser;
 mod pages;
-
-pub(crate) mod register;
+pub mod register;
 
 pub(crate) mod invitations;
 

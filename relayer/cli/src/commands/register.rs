@@ -4,10 +4,8 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
-use folkmoot_protocol::site_api::paging::MAX_PAGE_SIZE;
 use folkmoot_rules::visible;
 use folkmoot_services::archive::routes::{self as archive_routes, ArchiveImport};
-use folkmoot_services::paging::PageQuery;
 use folkmoot_services::personal_data::register::{COLUMNS, RegisterEntry};
 use folkmoot_services::personal_data::rfc3339;
 use folkmoot_services::personal_data::routes::{ERASE, EXPORT, Erasure, REGISTER};
@@ -115,21 +113,9 @@ pub async fn run(args: RegisterArgs, output: &mut Output) -> Result<(), CliError
 }
 
 async fn export(app: &WebApp, group: &str, output: &mut Output) -> Result<(), CliError> {
-    let mut query = PageQuery {
-        cursor: None,
-        limit: Some(MAX_PAGE_SIZE),
+    let Some(entries) = app.list_if_supported(&REGISTER, &[group]).await? else {
+        return compat::export(app, group, output).await;
     };
-    let mut entries = Vec::new();
-    loop {
-        let Some(page) = app.call_if_supported(&REGISTER, &[group], &query).await? else {
-            return compat::export(app, group, output).await;
-        };
-        entries.extend(page.items);
-        query.cursor = page.next;
-        if query.cursor.is_none() {
-            break;
-        }
-    }
     if !output.is_json() {
         let rows = sanitize(csv(&entries).trim_start_matches('\u{feff}').trim_end());
         // The byte order mark tells a spreadsheet that this is UTF-8.

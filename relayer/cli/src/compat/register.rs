@@ -5,7 +5,8 @@ use std::path::Path;
 use folkmoot_protocol::site::PersonalData;
 use serde_json::Value;
 
-use crate::signing::web_app::{WebApp, read_data, read_json};
+use super::browser::{read_data, read_json};
+use crate::signing::web_app::WebApp;
 use crate::{CliError, Output};
 
 const MY_DATA: &str = "/my-data?format=json";

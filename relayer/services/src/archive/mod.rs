@@ -21,6 +21,9 @@ use crate::register::{Privacy, Reference};
 /// The largest archive, in bytes. It is held in memory.
 pub const MAX_ARCHIVE: u64 = 300_000_000;
 
+/// A group is private from its founding, so its earliest seats show whether it is.
+const EARLIEST_SEATS: usize = 200;
+
 /// The settings of the site that exports or imports.
 pub struct Host<'a> {
     pub chain_id: &'a str,
@@ -72,7 +75,7 @@ pub fn require_importer(cx: Context<'_>, group: &Group, host: &Host<'_>) -> Resu
 
 /// Whether the chain shows that a group has a private register, which this site doesn't have.
 pub fn awaits_import(cx: Context<'_>, group: &Group) -> bool {
-    let mut seats = group.on_chain().state.seats.all().iter();
+    let mut seats = group.on_chain().state.seats.iter().take(EARLIEST_SEATS);
     cx.profile(group).privacy == Privacy::Public
         && seats.any(|seat| Reference::parse(&seat.name).is_some())
 }

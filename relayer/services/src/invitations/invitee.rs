@@ -12,7 +12,7 @@ use crate::database::Database;
 #[derive(Clone)]
 pub struct Invitee {
     pub group: String,
-    pub(super) list: String,
+    pub(crate) list: String,
     /// The index of their invitation in its batch.
     pub place: u32,
     pub token: String,

@@ -3,7 +3,6 @@
 use std::collections::HashSet;
 
 use folkmoot_api::action::Action;
-use folkmoot_database::internal::from_row;
 use folkmoot_journal::Group;
 use sqlx::AnyConnection;
 
@@ -12,41 +11,8 @@ use super::texts;
 use crate::context::Context;
 use crate::database::Database;
 use crate::founding::FOUNDER_LIST;
-use crate::invitations::raise_version;
+use crate::invitations::{Invitee, raise_version};
 use crate::register::Reference;
-
-/// A row of a list of invitations.
-pub(super) struct Invitation {
-    list: String,
-    place: u32,
-    /// As the chain has it, or would.
-    pub(super) name: String,
-    pub(super) email: String,
-}
-
-from_row!(Invitation { list, place as i64, name, email });
-
-/// Returns the invitation with which the member joined, or the founder's row.
-pub(super) async fn invitation(
-    db: &Database,
-    subject: Subject<'_>,
-) -> sqlx::Result<Option<Invitation>> {
-    if subject.succession.is_some() {
-        return Ok(None);
-    }
-    let (list, place) = match subject.group.invitation_of(subject.seat.seat) {
-        Some((batch, place)) => (batch.spec.list.to_hex(), place),
-        None => (FOUNDER_LIST.to_owned(), subject.seat.seat.0),
-    };
-    sqlx::query_as(
-        "SELECT list, place, name, email FROM invitees WHERE grp = $1 AND list = $2 AND place = $3",
-    )
-    .bind(subject.address())
-    .bind(list)
-    .bind(i64::from(place))
-    .fetch_optional(db.readers())
-    .await
-}
 
 /// Returns the member's unused rows on other lists, such as a list that was corrected and sent again.
 ///
@@ -57,9 +23,9 @@ pub(super) async fn unused_invitations(
     subject: Subject<'_>,
     names: &[String],
     email: &str,
-) -> sqlx::Result<Vec<Invitation>> {
-    let mut rows: Vec<Invitation> = sqlx::query_as(
-        "SELECT list, place, name, email FROM invitees WHERE grp = $1 AND email != '' AND lower(email) = lower($2)",
+) -> sqlx::Result<Vec<Invitee>> {
+    let mut rows: Vec<Invitee> = sqlx::query_as(
+        "SELECT * FROM invitees WHERE grp = $1 AND email != '' AND lower(email) = lower($2)",
     )
     .bind(subject.address())
     .bind(email)
@@ -80,9 +46,9 @@ pub(super) async fn unused_invitations(
     Ok(rows)
 }
 
-async fn named(db: &Database, subject: Subject<'_>, name: &str) -> sqlx::Result<Vec<Invitation>> {
+async fn named(db: &Database, subject: Subject<'_>, name: &str) -> sqlx::Result<Vec<Invitee>> {
     sqlx::query_as(
-        "SELECT list, place, name, email FROM invitees WHERE grp = $1 AND (lower(name) = lower($2) OR name IN \
+        "SELECT * FROM invitees WHERE grp = $1 AND (lower(name) = lower($2) OR name IN \
          (SELECT 'private:' || hash FROM private_texts WHERE grp = $1 AND kind = 'name' AND lower(body) = lower($2)))",
     )
     .bind(subject.address())
@@ -100,13 +66,13 @@ enum State {
     Void,
 }
 
-fn state(group: &Group, row: &Invitation, now: u64) -> State {
+fn state(group: &Group, row: &Invitee, now: u64) -> State {
     let mut batches = Vec::from_iter(group.batches());
     batches.retain(|batch| batch.spec.list.to_hex() == row.list);
     // Without the group's whole history, a claim may be unknown.
     let is_uncertain = group.history.missing_to.is_some() && !batches.is_empty();
     let is_claimed =
-        (batches.iter()).any(|batch| group.claims(batch.batch).contains_key(&row.place));
+        (batches.iter()).any(|batch| group.claimed_by(batch.batch, row.place).is_some());
     if row.list == FOUNDER_LIST || is_claimed || is_uncertain {
         return State::Used;
     }
@@ -157,7 +123,7 @@ fn is_founder(subject: Subject<'_>) -> bool {
 pub(super) async fn erase(
     db: &mut AnyConnection,
     subject: Subject<'_>,
-    invitations: &[Invitation],
+    invitations: &[Invitee],
     email: &str,
 ) -> sqlx::Result<()> {
     let group = subject.address();

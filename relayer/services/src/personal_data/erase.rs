@@ -6,6 +6,7 @@ use super::subject::Subject;
 use super::{books, contact, notifications, posts, texts, tokens};
 use crate::context::Context;
 use crate::error::Error;
+use crate::invitations::Invitee;
 use crate::permissions::Operation;
 use crate::register::{Reference, add_texts};
 
@@ -54,7 +55,7 @@ async fn erase_membership(
     subject: Subject<'_>,
     browser: Option<&str>,
 ) -> Result<(), Error> {
-    let invitation = contact::invitation(cx.db, subject).await?;
+    let invitation = Invitee::of_seat(cx.db, subject.group, subject.seat.seat).await?;
     let invited_as = invitation.as_ref().map_or("", |row| &row.name);
     let email = invitation.as_ref().map_or("", |row| &row.email).to_owned();
     let own_texts = texts::find(cx, subject, invited_as).await?;

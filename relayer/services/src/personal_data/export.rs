@@ -11,6 +11,7 @@ use crate::archive::awaits_import;
 use crate::context::Context;
 use crate::discussion::Post;
 use crate::error::Error;
+use crate::invitations::Invitee;
 use crate::register::{Reference, is_erased};
 
 /// The caller's latest seat in a group, which may have ended.
@@ -73,7 +74,7 @@ async fn membership(
     origin: &str,
 ) -> Result<MembershipData, Error> {
     let db = cx.db;
-    let (invited_as, email) = match contact::invitation(db, subject).await? {
+    let (invited_as, email) = match Invitee::of_seat(db, subject.group, subject.seat.seat).await? {
         Some(invitation) => (invitation.name, Some(invitation.email)),
         None => (String::new(), None),
     };

@@ -35,7 +35,7 @@ pub struct RegisterEntry {
 
 pub async fn all(cx: Context<'_>, group: &Group) -> Result<Vec<RegisterEntry>, Error> {
     cx.require(group, Operation::DownloadRegister)?;
-    let seats = Vec::from_iter(group.state.seats.all());
+    let seats = Vec::from_iter(group.state.seats.iter());
     entries(cx.db, group, &seats).await
 }
 
@@ -46,9 +46,9 @@ pub async fn page(
 ) -> Result<Paged<RegisterEntry>, Error> {
     cx.require(group, Operation::DownloadRegister)?;
     let request = PageRequest::<u32>::new(query)?;
-    let all = group.state.seats.all();
-    let start = all.partition_point(|seat| Some(seat.seat.0) <= request.after);
-    let seats = request.take(&all[start..], |seat| seat.seat.0);
+    let first = request.after.map_or(0, |last| last.saturating_add(1));
+    let rest = group.state.seats.starting_at(SeatId(first));
+    let seats = request.take(rest, |seat| seat.seat.0);
     Ok(Paged {
         items: entries(cx.db, group, &seats.items).await?,
         next: seats.next,

@@ -20,8 +20,7 @@ impl<'a> Subject<'a> {
     pub(super) fn all_in(group: &'a Group, wallet: &str) -> Vec<Self> {
         let group = group.on_chain();
         let successions = group.successions();
-        let seats = group.state.seats.all().iter();
-        let own = seats.filter(|seat| seat.holder.keys().contains(&wallet));
+        let own = group.state.seats.with_key(wallet).into_iter();
         let subject = |seat: &'a SeatView| Self {
             group,
             seat,

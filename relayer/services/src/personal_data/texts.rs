@@ -157,7 +157,7 @@ fn proposed_names(subject: Subject<'_>) -> BTreeSet<&str> {
             }
         }
     }
-    for seat in subject.group.state.seats.all() {
+    for seat in subject.group.state.seats.iter() {
         names.remove(seat.name.as_str());
     }
     names
@@ -173,7 +173,7 @@ fn admitted_as(subject: Subject<'_>) -> Option<&str> {
     if succession.is_some() || group.invitation_of(seat.seat).is_some() {
         return None;
     }
-    let mut others = Vec::from_iter(group.state.seats.all());
+    let mut others = Vec::from_iter(group.state.seats.iter());
     others.retain(|other| other.since == seat.since && other.seat != seat.seat);
     let is_of_other = |spec: &SeatSpec| {
         others.iter().any(|other| {

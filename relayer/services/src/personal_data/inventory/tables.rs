@@ -84,11 +84,18 @@ pub const WEB_APP: &[Class<&str>] = &[
             ..OF_THE_GROUP
         },
     ),
+    (
+        &["invitation_lists"],
+        Treatment {
+            erasure: Partly("only a list's version changes, which empties caches"),
+            archive: No("it says when an unsigned list expires on this site"),
+            ..OF_THE_GROUP
+        },
+    ),
     (&["payments_made"], OF_THE_GROUP),
     (
         &[
             "invitation_keys",
-            "invitation_lists",
             "venture_plans",
             "venture_partners",
             "restores",

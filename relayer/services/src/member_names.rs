@@ -83,6 +83,15 @@ impl Part {
         later.iter().take_while(|other| **other == hash).count()
     }
 
+    fn has_current_member(&self, name: &str) -> bool {
+        let mut start = 0;
+        self.entries.iter().any(|entry| {
+            let own = &self.names[start..entry.name_end];
+            start = entry.name_end;
+            entry.is_held && own == name
+        })
+    }
+
     /// Scans for the longest word, and then checks the others only in the names that have it.
     fn matching(&self, words: &[String]) -> Vec<SeatId> {
         let Some(longest) = words.iter().max_by_key(|word| word.len()) else {
@@ -147,6 +156,16 @@ pub fn has_namesake(group: &Group, seat: &SeatView) -> bool {
     let index = Index::of(group);
     let count: usize = index.parts.iter().map(|part| part.count(hash)).sum();
     count > usize::from(seat.left_at.is_none())
+}
+
+/// Whether a current member has exactly this name.
+pub fn is_member_name(group: &Group, name: &str) -> bool {
+    let hash = hash_of(name);
+    let index = Index::of(group);
+    index
+        .parts
+        .iter()
+        .any(|part| part.count(hash) > 0 && part.has_current_member(name))
 }
 
 /// Returns the current and former members whose names match, in order of their numbers.

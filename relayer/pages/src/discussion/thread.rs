@@ -11,6 +11,7 @@ use folkmoot_services::discussion::routes::NewComment;
 use folkmoot_services::discussion::{
     Author, Kind, PartnerAuthors, Post, anchors, author_in, read_thread,
 };
+use folkmoot_services::member_names::is_member_name;
 
 use super::comments::{Comment, handle_delete};
 use super::names::Names;
@@ -212,21 +213,12 @@ async fn nest<'a>(
         ),
         false => Names::of(req, group, &shown).await?,
     };
-    let mut names = HashSet::new();
-    if has_mentions {
-        names.extend(group.state.seats.held().map(|seat| seat.name.as_str()));
-        names.extend(
-            authors
-                .partners
-                .all()
-                .map(|(_, member)| member.name.as_str()),
-        );
-    }
+    let partners = authors.partners.all();
+    let partners_names: HashSet<&str> = partners.map(|(_, member)| member.name.as_str()).collect();
+    let is_member = |name: &str| partners_names.contains(name) || is_member_name(group, name);
     let comment = |post: &Post| {
         let author = post.author();
-        let mut comment = Comment::new(req, post, authors.short(&author), &|name| {
-            names.contains(name)
-        });
+        let mut comment = Comment::new(req, post, authors.short(&author), &is_member);
         let label = match authors.partners.get(&author) {
             Some(member) => Some(member.group.clone()),
             None => (proposer.map(Author::direct) == Some(author)).then(|| req.t("proposer")),

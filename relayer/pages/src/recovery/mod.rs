@@ -26,7 +26,7 @@ use crate::site::Site;
 /// subscription, or whose subscription a thief has stopped.
 pub(crate) async fn warn_by_mail(site: &Site, chain: &Model) -> Result<(), Refusal> {
     for group in chain.groups.values() {
-        for keys in group.state.seats.all_keys() {
+        for keys in Vec::from_iter(group.state.seats.recovering()) {
             let announced = keys.recovery.iter().map(|one| ("announced", &one.wallet));
             let approved = keys.approvals.iter().map(|one| ("approved", &one.wallet));
             for (stage, wallet) in announced.chain(approved) {

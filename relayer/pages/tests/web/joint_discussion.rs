@@ -4,7 +4,7 @@ use serde_json::json;
 
 use super::partners::BARBECUE;
 use super::venture::{Venture, at};
-use super::{DAY, between};
+use super::{DAY, between, ethereum};
 
 #[tokio::test]
 async fn partners_share_one_discussion_and_each_keeps_its_own() {
@@ -241,6 +241,56 @@ async fn members_of_two_partners_sign_a_joint_meetings_minutes() {
     hana.send("minutes", &[])
         .await
         .shows(403, "until its minutes are signed");
+}
+
+#[tokio::test]
+async fn a_large_partners_members_are_named_as_signers_by_typing() {
+    let mut site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+    let people = ["Hana", "Hugo", "Hedy"];
+    let row = |name: &str, standing| format!("{name};{};{standing}", ethereum(name).address());
+    let voters = people.map(|name| row(name, "core"));
+    let observers = (4..=90).map(|number| row(&format!("Walker {number}"), "observer"));
+    let list = Vec::from_iter(voters.into_iter().chain(observers)).join("\n");
+    let fields = [("name", "Hikers"), ("members", list.as_str())];
+    let (address, mut hikers) = site.found("/found/group", &fields, people).await;
+    site.fund(&address, &mut hikers).await;
+    site.hikers = address;
+    let (address, mut swimmers) = site.add_club("Swimmers", ["Sam", "Sue", "Sol"]).await;
+    site.swimmers = address;
+    site.agree_on_terms(&mut hikers, &mut swimmers).await;
+
+    let hana = &mut hikers[0];
+    let meeting = [("title", "Planning"), ("when", "2026-01-03T19:30")];
+    hana.open(&at(&site.venture, "talk"))
+        .await
+        .send("meeting", &meeting)
+        .await;
+    site.wait(4 * DAY).await;
+    hana.open(&at(&site.venture, "meetings/1"))
+        .await
+        .shows(200, "Hugo (Hikers) #2")
+        .lacks("Walker 90");
+    hana.send(
+        "minutes",
+        &[("chair", "Hugo (Hikers) #2"), ("secretary", "Sol")],
+    )
+    .await
+    .shows(422, "");
+    let unknown = json!({ "chair": { "seat": 1, "home": site.hikers }, "secretary": { "seat": 3, "home": site.swimmers } });
+    let (status, problem) = hana
+        .api_post(
+            &format!("/api/v1{}", at(&site.venture, "meetings/1/minutes")),
+            &unknown,
+        )
+        .await;
+    assert_eq!(status, 400, "{problem}");
+    hana.send(
+        "minutes",
+        &[("chair", "Hugo (Hikers) #2"), ("secretary", "walker 90")],
+    )
+    .await
+    .shows(200, "Secretary of the meeting: Walker 90 (Hikers)")
+    .shows(200, "value=\"Walker 90 (Hikers) #90\"");
 }
 
 #[tokio::test]

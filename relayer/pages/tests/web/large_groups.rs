@@ -74,6 +74,47 @@ async fn pages_stay_small_and_members_are_picked_by_searching() {
     lists_are_counted_and_exported_whole(&club, &mut eve).await;
     one_member_is_picked(&club, &mut eve).await;
     several_members_are_picked(&club, &mut eve).await;
+    discussion_stays_small(&club, &mut eve).await;
+}
+
+async fn discussion_stays_small(club: &Club, eve: &mut Browser) {
+    let meeting = [("title", "Assembly"), ("when", "2026-01-07T19:30")];
+    eve.open(&club.at("talk"))
+        .await
+        .send("meeting", &meeting)
+        .await
+        .shows(200, "Assembly");
+    club.skip(4).await;
+    eve.open(&club.at("meetings/1"))
+        .await
+        .shows(200, "form-minutes")
+        .lacks("Resident");
+    eve.send("minutes", &[("chair", "nunez"), ("secretary", "1200")])
+        .await
+        .shows(200, "Secretary of the meeting: Ada Quill (1200)");
+    eve.open(&club.at("talk"))
+        .await
+        .send("round", &[("question", "Who comes?")])
+        .await
+        .shows(200, "?circle=50");
+    assert!(eve.html.len() < MAX_PAGE_BYTES);
+    let poll = [
+        ("poll-question", "Where?"),
+        ("choices", "Lake\nHills"),
+        ("period", "2"),
+    ];
+    eve.open(&club.at("polls"))
+        .await
+        .send("poll", &poll)
+        .await
+        .shows(200, "0 of 1,200");
+    eve.send(
+        "post",
+        &[("words", "@Resident of flat 1199 or @ada quill?")],
+    )
+    .await
+    .shows(200, "@Resident of flat 1199</")
+    .shows(200, "@ada quill?");
 }
 
 async fn lists_are_counted_and_exported_whole(club: &Club, eve: &mut Browser) {

@@ -62,13 +62,21 @@ impl Venture {
     /// transferred.
     pub(super) async fn running() -> (Self, [Browser; 3], [Browser; 3]) {
         let (mut site, mut hikers, mut swimmers) = Self::clubs().await;
-        let plan = site.plan(&mut hikers[0], &site.hikers, &TERMS).await;
-        site.agree(&mut swimmers[0], &plan.links[0]).await;
-        site.agree(&mut hikers[0], &plan.page).await;
-        site.decide(&site.swimmers, &mut swimmers, "yes").await;
-        site.decide(&site.hikers, &mut hikers, "yes").await;
-        site.venture = Self::started(&mut hikers[0], &plan).await;
+        site.agree_on_terms(&mut hikers, &mut swimmers).await;
         (site, hikers, swimmers)
+    }
+
+    pub(super) async fn agree_on_terms(
+        &mut self,
+        hikers: &mut [Browser],
+        swimmers: &mut [Browser],
+    ) {
+        let plan = self.plan(&mut hikers[0], &self.hikers, &TERMS).await;
+        self.agree(&mut swimmers[0], &plan.links[0]).await;
+        self.agree(&mut hikers[0], &plan.page).await;
+        self.decide(&self.swimmers, swimmers, "yes").await;
+        self.decide(&self.hikers, hikers, "yes").await;
+        self.venture = Self::started(&mut hikers[0], &plan).await;
     }
 
     pub(super) async fn empty(founders: Vec<String>) -> Self {

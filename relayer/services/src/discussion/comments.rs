@@ -32,8 +32,7 @@ pub fn readers(cx: Context<'_>, group: &Group) -> String {
         group
             .state
             .seats
-            .all()
-            .iter()
+            .of_groups()
             .filter(|seat| has_joined(seat)),
     );
     seats.retain(|seat| seat.left_at.is_none() || stayed_to_the_end(group, seat));

@@ -109,9 +109,9 @@ pub fn submitter(cx: Context<'_>, group: &Group, draft: &Post) -> Result<Submitt
 /// Returns a round's speaking order, starting with the member who opened it. It isn't enforced, so absent members delay
 /// nobody.
 pub fn speaking_order(group: &Group, first: SeatId) -> impl Iterator<Item = SeatId> + Clone {
-    let seats = group.state.seats.all();
-    let (earlier, later) = seats.split_at(seats.partition_point(|seat| seat.seat < first));
-    let circle = later.iter().chain(earlier);
+    let seats = &group.state.seats;
+    let earlier = seats.iter().take_while(move |seat| seat.seat < first);
+    let circle = seats.starting_at(first).chain(earlier);
     circle
         .filter(|seat| seat.left_at.is_none() && matches!(seat.holder, Holder::Keys { .. }))
         .map(|seat| seat.seat)

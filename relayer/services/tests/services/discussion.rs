@@ -23,7 +23,7 @@ use crate::site::{Site, Visit};
 const TENT: ProposalId = ProposalId(1);
 const DAY: u64 = 86_400;
 
-/// Ann, Bea and Cy have seats 0, 1 and 2 in a group with one proposal.
+/// Ann, Bea and Cy have seats 1, 2 and 3 in a group with one proposal.
 struct Club {
     world: World,
     site: Site,
@@ -50,8 +50,8 @@ impl Club {
         }
     }
 
-    async fn visit(&self, seat: usize) -> Visit<'_> {
-        self.site.visit(Some(&self.wallets[seat])).await
+    async fn visit(&self, index: usize) -> Visit<'_> {
+        self.site.visit(Some(&self.wallets[index])).await
     }
 }
 
@@ -262,7 +262,7 @@ async fn minutes_are_final_once_the_named_chair_and_secretary_have_signed() {
     let unknown = meetings::set_agenda(ann, group, id, &[ProposalId(9)]).await;
     assert_eq!(refusal(unknown), (400, "malformed"));
     meetings::set_agenda(ann, group, id, &[TENT]).await.unwrap();
-    let early = meetings::draw_up_minutes(ann, group, id, minutes(1, 2), write).await;
+    let early = meetings::draw_up_minutes(ann, group, id, minutes(2, 3), write).await;
     assert_eq!(refusal(early), (409, "meeting-not-begun"));
 
     club.world.advance(2 * DAY).await;
@@ -279,9 +279,9 @@ async fn minutes_are_final_once_the_named_chair_and_secretary_have_signed() {
         refusal(draw_up(minutes(1, 9)).await),
         (400, "signer-unknown")
     );
-    draw_up(minutes(1, 2)).await.unwrap();
+    draw_up(minutes(2, 3)).await.unwrap();
     assert_eq!(
-        refusal(draw_up(minutes(2, 1)).await),
+        refusal(draw_up(minutes(3, 2)).await),
         (409, "minutes-edited")
     );
     assert_eq!(
@@ -311,7 +311,7 @@ async fn minutes_are_final_once_the_named_chair_and_secretary_have_signed() {
             .unwrap();
     }
     assert_eq!(
-        refusal(draw_up(minutes(2, 1)).await),
+        refusal(draw_up(minutes(3, 2)).await),
         (403, "meeting-not-editable")
     );
     assert_eq!(

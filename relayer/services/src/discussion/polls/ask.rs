@@ -16,7 +16,9 @@ use crate::discussion::post::Kind;
 use crate::discussion::store::REPEAT_SECONDS;
 use crate::discussion::text::{self, malformed};
 use crate::error::Error;
+use crate::member_names;
 use crate::permissions::Operation;
+use crate::query::Query;
 
 pub const MAX_CHOICES: usize = 20;
 pub const MAX_DAYS: u32 = 366;
@@ -68,7 +70,9 @@ pub fn candidates_matching(group: &Group, typed: &str) -> Vec<SeatId> {
         Ok(number) => Vec::from_iter(seats.get(number)),
         Err(_) => {
             let name = folded(typed);
-            Vec::from_iter(seats.held().filter(|seat| folded(&seat.name) == name))
+            let query = Query::new(typed);
+            let similar = member_names::search(group, &query);
+            Vec::from_iter(similar.filter(|seat| folded(&seat.name) == name))
         }
     };
     found

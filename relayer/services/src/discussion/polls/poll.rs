@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use folkmoot_api::msg::SeatView;
-use folkmoot_journal::{Group, Model};
+use folkmoot_journal::{Group, Model, Seats};
 use folkmoot_rules::SeatId;
 use folkmoot_words::{Words, say};
 use serde::{Deserialize, Serialize};
@@ -133,6 +133,15 @@ impl Details {
         seat.left_at.is_none_or(|at| at >= self.closes_at)
     }
 
+    /// Counts one group's members who could answer, without going through those who have stayed throughout.
+    fn count_asked(&self, seats: &Seats) -> usize {
+        let present = seats.held_count() + seats.ended_since(self.closes_at).count();
+        let groups = seats.of_groups().filter(|seat| self.counts(seat)).count();
+        let newest_first = seats.iter().rev().filter(|seat| !seat.holder.is_group());
+        let joined_later = newest_first.take_while(|seat| seat.since > self.closes_at);
+        present.saturating_sub(groups + joined_later.count())
+    }
+
     pub fn title(&self, words: &Words, post: &Post) -> String {
         match self.is_election {
             true => say!(words, "election-of", role = words.preset_label(&post.text)),
@@ -193,7 +202,7 @@ impl Poll {
         };
         let mut groups = with_partners_at(chain, group, closes_at);
         // The largest group is only counted. The others' members are looked up in it.
-        groups.sort_by_key(|home| home.state.seats.all().len());
+        groups.sort_by_key(|home| home.state.seats.held_count());
         let largest = &groups.pop().unwrap_or(group).state.seats;
         let is_in_largest = |keys: &[&str]| {
             let seat = keys.first().and_then(|key| largest.last_of(key));
@@ -202,12 +211,12 @@ impl Poll {
         };
         let others: HashSet<Vec<&str>> = groups
             .iter()
-            .flat_map(|home| home.state.seats.all())
+            .flat_map(|home| home.state.seats.iter())
             .filter(was_asked)
             .map(|seat| seat.holder.keys())
             .filter(|keys| !is_in_largest(keys))
             .collect();
-        let people = largest.all().iter().filter(was_asked).count() + others.len();
+        let people = self.details.count_asked(largest) + others.len();
         people.max(self.turnout())
     }
 

@@ -101,7 +101,7 @@ impl Indexer {
             .network
             .iter()
             .filter_map(|network| model.group(network))
-            .flat_map(|network| network.state.seats.all());
+            .flat_map(|network| network.state.seats.of_groups());
         let others = seats
             .filter(|seat| seat.link == Some(LinkState::Linked))
             .flat_map(|seat| seat.holder.keys());

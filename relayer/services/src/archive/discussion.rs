@@ -9,10 +9,9 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use sqlx::AnyConnection;
 
-use super::polls::Totals;
 use crate::context::Context;
 use crate::discussion::files::is_content_of;
-use crate::discussion::polls::counted_answers;
+use crate::discussion::polls::{Details, counted_answers};
 use crate::discussion::{Kind, Post, Posts, import_post, is_readable};
 use crate::error::Error;
 use crate::meetings::imported_details;
@@ -40,12 +39,12 @@ fn fits(post: &Post, group: &Group, earlier: &HashSet<i64>) -> bool {
 
 /// Returns a poll's details for another host: closed, and with its answers but not who gave them.
 async fn closed_poll(cx: Context<'_>, group: &Group, poll: &Post) -> Result<String, Error> {
-    let Some(mut totals) = Totals::parse(&poll.details) else {
+    let Some(mut details) = Details::parse(&poll.details) else {
         return Ok(poll.details.clone());
     };
-    let answers = counted_answers(cx, group, poll.id, totals.closes_at).await?;
-    totals.closes_at = totals.closes_at.min(cx.now());
-    Ok(totals.with_anonymous(answers.iter().map(|answer| answer.choice)))
+    let answers = counted_answers(cx, group, poll.id, details.closes_at).await?;
+    details.close(cx.now());
+    Ok(details.with_anonymous(answers.iter().map(|answer| answer.choice)))
 }
 
 impl ArchivedDiscussion {

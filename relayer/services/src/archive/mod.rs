@@ -2,7 +2,6 @@
 
 mod discussion;
 mod file;
-pub(crate) mod polls;
 pub(crate) mod references;
 pub mod routes;
 mod verify;

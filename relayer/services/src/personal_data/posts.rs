@@ -1,15 +1,13 @@
 //! A member's posts and answers to polls, in their own group and in its joint groups.
 
-use serde_json::{Value, json};
 use sqlx::{AnyConnection, AssertSqlSafe};
 
 use super::inventory;
 use super::subject::Subject;
 use super::types::{OwnPost, rfc3339};
-use crate::archive::polls::Totals;
 use crate::context::Context;
 use crate::database::Database;
-use crate::discussion::polls::counted_answers;
+use crate::discussion::polls::{Details, counted_answers};
 use crate::discussion::{Kind, Post, Posts};
 use crate::error::Error;
 
@@ -89,10 +87,10 @@ pub(super) async fn answers_to_erase(
         let poll = Posts(cx.db).get(post.id).await?;
         let mut counted = None;
         if let Some(group) = cx.chain.group(&poll.group)
-            && let Some(totals) = Totals::parse(&poll.details)
-            && totals.closes_at <= cx.now()
+            && let Some(details) = Details::parse(&poll.details)
+            && !details.is_open(cx.now())
         {
-            let all = counted_answers(cx, group, poll.id, totals.closes_at).await?;
+            let all = counted_answers(cx, group, poll.id, details.closes_at).await?;
             let own = all.iter().find(|answer| answer.author == post.author());
             counted = own.map(|answer| answer.choice);
         }
@@ -113,14 +111,14 @@ pub(super) async fn erase_answer(db: &mut AnyConnection, answer: &Answer) -> sql
     if answer.counted.is_none() || deleted.rows_affected() == 0 {
         return Ok(());
     }
-    let details: String = sqlx::query_scalar("SELECT details FROM posts WHERE id = $1")
+    let stored: String = sqlx::query_scalar("SELECT details FROM posts WHERE id = $1")
         .bind(poll)
         .fetch_one(&mut *db)
         .await?;
-    if let Some(totals) = Totals::parse(&details) {
+    if let Some(details) = Details::parse(&stored) {
         sqlx::query("UPDATE posts SET details = $2 WHERE id = $1")
             .bind(poll)
-            .bind(totals.with_anonymous(answer.counted))
+            .bind(details.with_anonymous(answer.counted))
             .execute(db)
             .await?;
     }
@@ -129,8 +127,7 @@ pub(super) async fn erase_answer(db: &mut AnyConnection, answer: &Answer) -> sql
 
 /// The logo is the group's, and an election's only text is the name of a role.
 fn is_erasable(post: &Post) -> bool {
-    let details: Value = serde_json::from_str(&post.details).unwrap_or_default();
-    let is_election = post.kind == Kind::Poll && details["is_election"] == json!(true);
+    let is_election = Details::parse(&post.details).is_some_and(|details| details.is_election);
     inventory::erases_post(post.kind) && post.thread != "logo" && !is_election
 }
 

@@ -96,14 +96,26 @@ impl Listed {
 
 impl Details {
     fn of(post: &Post) -> Option<Self> {
-        serde_json::from_str(&post.details).ok()
+        Self::parse(&post.details)
+    }
+
+    /// Returns `None` if the poll was deleted.
+    pub(crate) fn parse(stored: &str) -> Option<Self> {
+        serde_json::from_str(stored).ok()
+    }
+
+    /// Returns the details to store, with more choices that name no member.
+    pub(crate) fn with_anonymous(mut self, choices: impl IntoIterator<Item = u32>) -> String {
+        self.imported_answers.extend(choices);
+        self.imported_answers.sort_unstable();
+        serde_json::json!(self).to_string()
     }
 
     pub const fn is_open(&self, now: u64) -> bool {
         now < self.closes_at
     }
 
-    pub(super) fn close(&mut self, now: u64) {
+    pub(crate) fn close(&mut self, now: u64) {
         self.closes_at = self.closes_at.min(now);
     }
 

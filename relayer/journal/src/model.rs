@@ -1,5 +1,6 @@
 //! The read models that pages and commands query: every group's state and history at one moment.
 
+mod access_loss;
 pub(crate) mod ballot_archive;
 pub(crate) mod books;
 pub(crate) mod bylaws;
@@ -136,6 +137,36 @@ impl Group {
         let all = proposal.ballots.iter().chain(archived);
         let counted = all.filter(|ballot| !ballot.lapsed);
         counted.map(|ballot| ballot.seat).collect()
+    }
+
+    /// Like [`Group::ballots`], but starts at a seat, and unpacks only the ballots that are read. Internal.
+    #[doc(hidden)]
+    pub fn ballots_from<'a>(
+        &'a self,
+        proposal: &'a Proposal,
+        first: SeatId,
+    ) -> impl Iterator<Item = BallotView> {
+        let start = proposal
+            .ballots
+            .partition_point(|ballot| ballot.seat < first);
+        let archived = self
+            .history
+            .ballots
+            .starting_at(proposal.view.proposal, first);
+        let is_archived = archived.is_some();
+        let archived = archived.into_iter().flatten();
+        let current = proposal.ballots.iter().skip(start);
+        let current = current.take_while(move |_| !is_archived).cloned();
+        current.chain(archived.map(|ballot| self.reveal_ballot(ballot)))
+    }
+
+    /// Whether a seat was frozen or recovered, or dropped a wallet, in a block after this height. That stays true when
+    /// the freeze ends or the wallet returns. If blocks are missing, the answer is yes. Internal.
+    #[doc(hidden)]
+    pub fn lost_access_after(&self, seat: SeatId, wallet: &str, height: u64) -> bool {
+        let latest_first = self.history.access_losses.iter().rev();
+        let mut later = latest_first.take_while(|loss| loss.height > height);
+        self.history.missing_to > Some(height) || later.any(|loss| loss.affects(seat, wallet))
     }
 
     /// A seat's ballot in the round that counts, whether or not it is archived.

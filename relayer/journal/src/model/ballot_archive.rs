@@ -95,6 +95,18 @@ impl Ballots {
         ballots.iter().map(|(pattern, _)| pattern.as_ref())
     }
 
+    /// Returns the ballots of this seat and the later ones, or `None` if the proposal is not archived.
+    pub(crate) fn starting_at(
+        &self,
+        id: ProposalId,
+        first: SeatId,
+    ) -> Option<impl Iterator<Item = BallotView>> {
+        let packed = self.0.get(&id)?;
+        let start = (packed.ballots).partition_point(|(pattern, _)| pattern.seat < first);
+        let ballots = packed.ballots.iter().skip(start);
+        Some(ballots.map(|ballot| packed.unpack(ballot)))
+    }
+
     pub(crate) fn of_seat(&self, id: ProposalId, seat: SeatId) -> Option<BallotView> {
         let packed = self.0.get(&id)?;
         let place = (packed.ballots).binary_search_by_key(&seat, |(pattern, _)| pattern.seat);

@@ -15,6 +15,7 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize};
 
 use crate::event::{Event, Place, names};
+use crate::model::access_loss::AccessLoss;
 use crate::model::ballot_archive::{Ballots, Transactions};
 use crate::model::books::{self, RecordedEntry};
 use crate::model::claim::Claim;
@@ -43,6 +44,9 @@ pub struct History {
     pub(crate) pay_out_changes: Vec<u64>,
     /// Announcements and cancellations of recovery plans, oldest first.
     pub(crate) plan_changes: Arc<Vec<PlanChange>>,
+    /// Freezes, recoveries and dropped wallets, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) access_losses: Arc<Vec<AccessLoss>>,
     /// The paths of the movement differences that checks have already reported.
     #[serde(rename = "told")]
     pub(crate) reported: BTreeSet<String>,
@@ -217,6 +221,9 @@ impl History {
 
     /// Applies the group's next event.
     pub fn apply(&mut self, event: &Event) {
+        if let Some(loss) = AccessLoss::of(event) {
+            Arc::make_mut(&mut self.access_losses).push(loss);
+        }
         match event.name.as_str() {
             names::COINS_MOVED => self.coins_moved(event),
             names::COINS_UNEXPLAINED => self.unexplained(event),
@@ -331,6 +338,7 @@ impl History {
     fn roll_back(&mut self, to: u64) {
         Arc::make_mut(&mut self.movements).retain(|movement| movement.height <= to);
         Arc::make_mut(&mut self.plan_changes).retain(|change| change.height <= to);
+        Arc::make_mut(&mut self.access_losses).retain(|loss| loss.height <= to);
         Arc::make_mut(&mut self.claims).retain(|claim| claim.height <= to);
         self.holder_changes.retain(|change| change.height <= to);
         self.share_requests.retain(|height| *height <= to);

@@ -72,6 +72,7 @@ pub(crate) const COMPONENTS: [Component; 4] = [
             "tokens",
             "registers",
             "private_texts",
+            "api_tokens",
             "founder_links",
             "invitees",
             "invitation_keys",

@@ -225,6 +225,10 @@ impl Loaded {
     ) -> Result<u64, BackupError> {
         let links = count(&mut self.0, "calendars").await?;
         execute(&mut self.0, folkmoot_pages::restore_sql(lost, has_chain)).await?;
+        let tables = table_names(&mut self.0).await?;
+        if tables.iter().any(|name| name == "api_tokens") {
+            execute(&mut self.0, "DELETE FROM api_tokens".to_owned()).await?;
+        }
         Ok(links.cast_unsigned())
     }
 

@@ -58,6 +58,8 @@ use folkmoot_services::query;
 pub use host::{Host, MailSettings};
 pub use intake::Intake;
 pub use notifications::{Mail, MailError};
+#[doc(hidden)]
+pub use request::KnownMember;
 pub use request::{ClientAddr, ClientQueues, ClientTurn, QueueFull};
 pub use restores::{record_restore, restore_sql};
 pub use site::ANYBODY;

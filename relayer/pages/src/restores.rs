@@ -11,7 +11,7 @@ use crate::database::{Database, DatabaseError};
 /// Prepares a restored copy of the web app's database, before the web app opens it. `lost` runs from the backup to the
 /// restore, in Unix seconds. `has_chain` means that the chain was restored too.
 ///
-/// Ends all sessions and revokes all private calendar links, because a member may have signed out or replaced a leaked
+/// Ends all sessions and revokes all tokens and private calendar links, because a member may have signed out or replaced a leaked
 /// link after the backup. Returns the number of links.
 ///
 /// # Errors
@@ -29,7 +29,8 @@ pub async fn record_restore(
     recorded.map_err(failed)
 }
 
-/// Returns the statements that [`record_restore`] runs, for a caller that restores into PostgreSQL.
+/// Returns the statements that [`record_restore`] runs, for a caller that restores into PostgreSQL. The caller must also
+/// empty the table `api_tokens`, which the backup of an earlier release lacks.
 pub fn restore_sql(lost: Range<u64>, has_chain: bool) -> String {
     restores::statements(lost, has_chain)
 }

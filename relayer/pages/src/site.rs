@@ -9,9 +9,11 @@ use folkmoot_chain::Node;
 use folkmoot_database::Source;
 use folkmoot_journal::Model;
 use folkmoot_rules::Seconds;
+use folkmoot_services::api_tokens;
 use folkmoot_services::invitations::InvitationCache;
 use folkmoot_services::ledger_cache::LedgerCache;
 use folkmoot_services::restores::{self, Restore};
+use folkmoot_services::sessions::MemberCredentials;
 use folkmoot_words::Denomination;
 use tokio::sync::{Mutex, mpsc, oneshot, watch};
 
@@ -109,6 +111,7 @@ pub(crate) struct Site {
     pub(crate) intake: Box<dyn Intake>,
     /// Sessions, signing requests and planned groups.
     pub(crate) tokens: Tokens,
+    pub(crate) member_credentials: MemberCredentials,
     pub(crate) db: Database,
     pub(crate) logos: Arc<LogoCache>,
     pub(crate) ledgers: LedgerCache,
@@ -166,7 +169,8 @@ impl Pages {
         tokio::spawn(anchor_older_posts((*db).clone(), model.clone()));
         Ok(Self(Arc::new(Site {
             restores: restores.map_err(DatabaseError::at(db.source()))?,
-            tokens: Tokens::new(db.clone()),
+            tokens: Tokens::new(&db),
+            member_credentials: MemberCredentials::default(),
             db,
             logos,
             ledgers: LedgerCache::default(),
@@ -199,6 +203,7 @@ impl Pages {
         let model = Arc::clone(&self.0.model.borrow());
         drop(tokens.prune(now).await);
         drop(tokens.review_sessions(&model, now).await);
+        drop(api_tokens::prune(&self.0.db, &model, now).await);
         drop(forget_unclaimed(&self.0.db, &model).await);
     }
 

@@ -19,13 +19,26 @@ pub enum Caller<'a> {
     Anonymous,
     /// The key of a wallet or passkey that has signed in.
     Wallet(&'a str),
+    /// A script with a member's token, which covers only the group with this address.
+    Token {
+        wallet: &'a str,
+        group: &'a str,
+    },
 }
 
 impl<'a> Caller<'a> {
     pub const fn wallet(self) -> Option<&'a str> {
         match self {
             Self::Anonymous => None,
-            Self::Wallet(key) => Some(key),
+            Self::Wallet(wallet) | Self::Token { wallet, .. } => Some(wallet),
+        }
+    }
+
+    /// Returns false if the caller has a token for another group.
+    pub fn covers(self, address: &str) -> bool {
+        match self {
+            Self::Anonymous | Self::Wallet(_) => true,
+            Self::Token { group, .. } => group == address,
         }
     }
 }
@@ -75,6 +88,14 @@ impl<'a> Context<'a> {
         })
     }
 
+    /// Refuses a caller who has a token for another group.
+    pub fn require_covered(self, address: &str) -> Result<(), Error> {
+        match self.caller.covers(address) {
+            true => Ok(()),
+            false => Err(Error::forbidden("token-other-group")),
+        }
+    }
+
     /// Returns the seat that the caller holds in a group.
     pub fn member_of(self, group: &Group) -> Result<&SeatView, Error> {
         let seat = group.state.seats.of(self.wallet()?);
@@ -83,6 +104,7 @@ impl<'a> Context<'a> {
 
     /// Returns the caller's nearest membership of a group, which may be through its partners.
     pub fn membership_in(self, group: &Group) -> Result<Membership<'a>, Error> {
+        self.require_covered(group.address())?;
         let found = memberships(self.model, self.wallet()?, group.address());
         found.into_iter().next().ok_or_else(Error::members_only)
     }
@@ -98,8 +120,10 @@ impl<'a> Context<'a> {
 
     /// Resolves references that aren't part of the model yet, such as those in a message to sign.
     pub fn resolver(self) -> Resolver {
-        let registers = self.readable.values().cloned().collect();
-        Resolver::new(registers, self.words.language)
+        let readable = self.readable.iter();
+        let covered = readable.filter(|(group, _)| self.caller.covers(group));
+        let registers = covered.map(|(_, register)| Arc::clone(register));
+        Resolver::new(registers.collect(), self.words.language)
     }
 
     /// Adds texts to a group's register. The operation must have checked that the caller may.

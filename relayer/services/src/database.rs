@@ -27,7 +27,8 @@ pub fn schema() -> Schema {
                 "0012_founder_links.sql",
                 "0013_venture_plans.sql",
                 "0014_joint_discussion.sql",
-                "0015_invitation_lists.sql"
+                "0015_invitation_lists.sql",
+                "0016_api_tokens.sql"
             ]
         ),
         postgres: migrations!(
@@ -40,7 +41,8 @@ pub fn schema() -> Schema {
                 "0005_founder_links.sql",
                 "0006_venture_plans.sql",
                 "0007_joint_discussion.sql",
-                "0008_invitation_lists.sql"
+                "0008_invitation_lists.sql",
+                "0009_api_tokens.sql"
             ]
         ),
         // Deleted text is overwritten. A write-ahead log would retain it.

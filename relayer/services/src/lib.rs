@@ -6,6 +6,7 @@
 //! returns data or an [`Error`] with a code. An operation that changes the chain returns the message for the caller to sign.
 #![doc(hidden)]
 
+pub mod api_tokens;
 pub mod archive;
 pub mod books;
 mod context;
@@ -15,6 +16,7 @@ pub mod discussion;
 mod error;
 pub mod founding;
 pub mod group_names;
+pub mod groups;
 pub mod invitations;
 pub mod ledger_cache;
 pub mod meetings;
@@ -29,6 +31,7 @@ pub mod register;
 pub mod restores;
 pub mod seal;
 pub mod secret;
+pub mod sessions;
 pub mod subscriptions;
 pub mod texts;
 pub mod updates;

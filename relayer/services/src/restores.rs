@@ -24,6 +24,8 @@ pub async fn record(db: &Database, lost: Range<u64>, has_chain: bool) -> sqlx::R
         .fetch_one(transaction.connection())
         .await?;
     execute(transaction.connection(), &statements(lost, has_chain)).await?;
+    // `statements` must also work on the tables of an earlier release.
+    execute(transaction.connection(), "DELETE FROM api_tokens").await?;
     transaction.commit().await?;
     Ok(links.cast_unsigned())
 }

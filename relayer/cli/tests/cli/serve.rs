@@ -193,6 +193,13 @@ fn a_receipt_proves_that_history_was_rewritten() {
 fn the_public_rpc_steers_nothing_founds_nothing_and_is_rate_limited() {
     let site = Site::start_with(&[("FOLKMOOT_MAX_REQUESTS_PER_MINUTE", "60")]);
     assert_eq!(site.get("/rpc/status").0, 200);
+    let (_, too_large) = site
+        .request("/rpc", Some(&json!("x".repeat(262_144))))
+        .unwrap();
+    assert_has(
+        &String::from_utf8(too_large).unwrap(),
+        &["more than 262144 bytes"],
+    );
     assert_eq!(site.get("/rpc/folkmoot_advance_time?seconds=60").0, 404);
 
     let mnemonic = folkmoot_localnet::dev_accounts(0, 1, "wasm")

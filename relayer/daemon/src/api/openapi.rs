@@ -56,8 +56,10 @@ pub(super) fn document(public: OpenApi, mut admin: OpenApi) -> Value {
     let mut definitions = generator.take_definitions();
     require_defaulted_fields(&mut definitions);
     document["components"]["schemas"] = json!(definitions);
-    document["components"]["securitySchemes"] =
-        json!({ "bearer": { "type": "http", "scheme": "bearer" } });
+    document["components"]["securitySchemes"] = json!({
+        "bearer": { "type": "http", "scheme": "bearer", "description": "A session from /api/v1/sign-in." },
+        "token": { "type": "http", "scheme": "bearer", "description": "A member's token for one group, with `read` or `write` access." },
+    });
     document
 }
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 use axum::Router;
 use axum::extract::DefaultBodyLimit;
 use axum::http::{Method, StatusCode, header};
-use axum::middleware::from_fn_with_state;
+use axum::middleware::{from_fn_with_state, map_response};
 use axum::routing::any;
 use folkmoot_pages::Pages;
 use serde_json::Value;
@@ -75,7 +75,7 @@ fn member_router(state: AppState, pages: Option<Pages>) -> Router {
     let limited = |routes: Router, bytes: usize| {
         routes
             .layer(from_fn_with_state(
-                limiter.for_interface(),
+                limiter.for_interface(bytes),
                 middleware::admit,
             ))
             .layer(DefaultBodyLimit::max(bytes))
@@ -106,10 +106,11 @@ fn member_router(state: AppState, pages: Option<Pages>) -> Router {
         guarded(routes.method_not_allowed_fallback(problem::no_such_method))
     });
     // Private data and the web app get no CORS headers, and their URLs aren't logged.
-    api.merge(private).fallback_service(match pages {
+    let all = api.merge(private).fallback_service(match pages {
         Some(pages) => pages.routes(guarded),
         None => guarded(Router::new().fallback(problem::no_such_path)),
-    })
+    });
+    all.layer(map_response(middleware::suggest_retry))
 }
 
 /// A 503 is the expected answer during a start or an outage, and its cause is logged where it arises.

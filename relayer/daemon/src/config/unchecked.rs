@@ -151,7 +151,9 @@ settings! {
     /// header itself, and not pass on the client's value.
     proxy_header: String, Default "x-forwarded-for";
     /// The maximum number of requests per minute from one IP address. They may come in one burst. Each vote or action in
-    /// a batch counts as a request. The default is ample for 100 people voting from one address in the same minute.
+    /// a batch counts as a request, and static files don't count. A signed-in member has this allowance separately, up to
+    /// ten times as much for all members at one address. The default is ample for 100 people who sign in and vote from one
+    /// address in the same minute.
     max_requests_per_minute: u32, Default 1_200;
     /// The maximum number of signed votes and actions per day from one member. They may come in one burst.
     max_acts_per_day: u32, Default 100;

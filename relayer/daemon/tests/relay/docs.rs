@@ -1,6 +1,7 @@
 //! Runs the examples in docs/api.md as written, and validates them against the OpenAPI document.
 
 use folkmoot_chain::keystore::EthereumSigner;
+use folkmoot_daemon::config::{Config, Site};
 use folkmoot_group::msg::SeatSpec;
 use folkmoot_group::wallet::{Holder, Wallet};
 use harness::builders::{charter, member, signer};
@@ -56,6 +57,10 @@ fn matches_example(told: &Value, found: &Value) -> bool {
                         .is_some_and(|found| matches_example(told, found))
                 })
         }
+        (Value::Array(told), Value::Array(found)) => {
+            let mut pairs = told.iter().zip(found);
+            told.len() == found.len() && pairs.all(|(told, found)| matches_example(told, found))
+        }
         (Value::Number(told), Value::Number(found)) => {
             let is_time = |number: &serde_json::Number| number.as_u64() >= Some(TIMES);
             told == found || is_time(told) && is_time(found)
@@ -98,8 +103,13 @@ async fn the_api_examples_work_as_written() {
         .create_group("Grill Club", charter(3), vec![member("Ann"), bob])
         .await;
     world.propose("Ann", &group, "A barbecue", vec![]).await;
-    let relay = world.relay(&[("Grill Club", &group)]).await;
+    let config = Config {
+        pages: Some(Site::default()),
+        ..world.config("relay.db")
+    };
+    let relay = world.relay_from(&config, &[("Grill Club", &group)]).await;
     relay.settle().await.unwrap();
+    relay.refresh_pages().await.unwrap();
     let (mut form, mut receipt) = (Value::Null, String::new());
     let (examples, described) = (examples(), ApiSpec::by(&world, &relay).await);
     assert!(examples.len() >= 6, "{}", examples.len());

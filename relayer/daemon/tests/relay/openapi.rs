@@ -35,6 +35,7 @@ impl ApiSpec {
     }
 
     fn operation(&self, path: &str) -> &Value {
+        let path = path.split('?').next().unwrap();
         let is_it = |pattern: &str| {
             let mut parts = pattern.split('/').zip(path.split('/'));
             pattern.split('/').count() == path.split('/').count()

@@ -190,6 +190,22 @@ async fn slow_or_oversized_requests_are_rejected() {
 }
 
 #[tokio::test]
+async fn idle_connections_leave_room_for_others_at_the_same_address() {
+    let (world, north, _) = group(false).await;
+    let few = |config: &mut Config| {
+        config.limits.max_connections = 8;
+        config.limits.proxies.clear();
+    };
+    let relay = relay(&world, &north, few).await;
+    let address: SocketAddr = relay.api_url().replace("http://", "").parse().unwrap();
+    let _idle = TcpStream::connect(address).await.unwrap();
+    let request = b"GET /api/v1/nowhere HTTP/1.1\r\nhost: a\r\n\r\n";
+    let answer = send_raw(&relay, request).await;
+    assert!(answer.starts_with("HTTP/1.1 404"), "{answer}");
+    assert!(answer.contains("connection: close"), "{answer}");
+}
+
+#[tokio::test]
 async fn an_address_has_a_quarter_of_the_connections() {
     let (world, north, _) = group(false).await;
     let few = |config: &mut Config| {

@@ -1,8 +1,10 @@
 //! The REST routes for private data. A handler calls the same service as the corresponding page, and returns JSON.
 
+mod api_tokens;
 mod books;
 mod comments;
 mod founding;
+mod groups;
 mod invitations;
 mod meetings;
 mod openapi;

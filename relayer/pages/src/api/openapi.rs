@@ -5,10 +5,11 @@ use schemars::r#gen::SchemaGenerator;
 use schemars::schema::Schema;
 use serde_json::{Map, Value, json};
 
+use super::operation::Operation;
 use super::routes::operations;
 
 /// Internal. Returns OpenAPI's path items, and adds their bodies to `generator`. They refer to the response `Problem`
-/// and the security scheme `bearer`.
+/// and the security schemes `bearer` and `token`.
 pub fn site_api_paths(generator: &mut SchemaGenerator) -> Map<String, Value> {
     let mut paths = Map::new();
     for operation in operations() {
@@ -23,8 +24,8 @@ pub fn site_api_paths(generator: &mut SchemaGenerator) -> Map<String, Value> {
                 "default": { "$ref": "#/components/responses/Problem" },
             },
         });
-        if !route.is_public {
-            described["security"] = json!([{ "bearer": [] }]);
+        if !route.is_public || operation.names_group() {
+            described["security"] = security(&operation);
         }
         let item = paths.entry(route.path).or_insert(Value::Null);
         let input = (operation.input_schema)(generator);
@@ -43,6 +44,15 @@ pub fn site_api_paths(generator: &mut SchemaGenerator) -> Map<String, Value> {
     paths
 }
 
+/// Lists the credentials that an operation accepts. An empty requirement stands for none.
+fn security(operation: &Operation) -> Value {
+    let mut accepted = vec![json!({ "bearer": [] })];
+    let access = operation.token_access();
+    accepted.extend(access.map(|access| json!({ "token": [access] })));
+    accepted.extend(operation.route.is_public.then(|| json!({})));
+    Value::Array(accepted)
+}
+
 fn parameter(name: &str) -> Value {
     json!({ "name": name, "in": "path", "required": true, "schema": { "type": "string" } })
 }
@@ -54,6 +64,10 @@ fn query_parameters(query: Schema) -> Vec<Value> {
         // A parameter can be missing, but can't be null.
         if let Some(types) = schema["type"].as_array() {
             schema["type"] = types[0].clone();
+        }
+        if let Some(alternatives) = schema["anyOf"].as_array() {
+            let first = alternatives[0].clone();
+            schema = json!({ "description": schema["description"].as_str().unwrap_or_default(), "allOf": [first] });
         }
         let is_required = fields.required.contains(name);
         json!({ "name": name, "in": "query", "required": is_required, "schema": schema })

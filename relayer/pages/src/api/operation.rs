@@ -3,6 +3,7 @@
 use axum::body::Bytes;
 use axum::http::StatusCode;
 use folkmoot_protocol::site_api::{Method, Route, RouteInfo};
+use folkmoot_services::api_tokens::{Grant, TokenAccess};
 use futures::future::BoxFuture;
 use schemars::JsonSchema;
 use schemars::r#gen::SchemaGenerator;
@@ -23,6 +24,8 @@ pub(super) struct Operation {
     pub(super) handler: Handler,
     pub(super) input_schema: fn(&mut SchemaGenerator) -> Schema,
     pub(super) output_schema: fn(&mut SchemaGenerator) -> Schema,
+    only_reads: bool,
+    filters_by_token: bool,
 }
 
 /// Pairs a `Route<I, O>` with an `async fn(&RequestContext, I) -> Result<O, Refusal>`.
@@ -50,6 +53,47 @@ impl Operation {
                 Method::Post => SchemaGenerator::subschema_for::<I>,
             },
             output_schema: SchemaGenerator::subschema_for::<O>,
+            only_reads: route.info.method == Method::Get,
+            filters_by_token: false,
+        }
+    }
+
+    /// Lets a read-only token use a POST route that changes nothing.
+    pub(super) const fn only_reads(mut self) -> Self {
+        self.only_reads = true;
+        self
+    }
+
+    /// Lets a token use a route that names no group. The handler must leave out everything of other groups.
+    pub(super) const fn filters_by_token(mut self) -> Self {
+        self.filters_by_token = true;
+        self
+    }
+
+    pub(super) fn names_group(&self) -> bool {
+        self.route.parameters().any(|name| name == "group")
+    }
+
+    /// Returns the access that a token needs, or `None` if the operation takes no token.
+    pub(super) fn token_access(&self) -> Option<TokenAccess> {
+        let is_scoped = self.names_group() || self.filters_by_token;
+        let access = match self.only_reads {
+            true => TokenAccess::Read,
+            false => TokenAccess::Write,
+        };
+        (is_scoped && !self.route.needs_session).then_some(access)
+    }
+
+    /// Refuses a script's token unless it covers this operation, in the group that the path names.
+    pub(super) fn check_token(&self, req: &RequestContext, grant: &Grant) -> Result<(), Refusal> {
+        let needed = self.token_access();
+        let needed = needed.ok_or_else(|| Refusal::forbidden("session-required"))?;
+        if self.names_group() {
+            req.services().require_covered(req.segment("group"))?;
+        }
+        match grant.access >= needed {
+            true => Ok(()),
+            false => Err(Refusal::forbidden("token-read-only")),
         }
     }
 

@@ -6,7 +6,7 @@ use axum::body::Bytes;
 use axum::extract::{MatchedPath, Request, State};
 use axum::http::request::Parts;
 use axum::http::{StatusCode, header};
-use axum::middleware::{Next, from_fn_with_state};
+use axum::middleware::{Next, from_fn_with_state, map_request_with_state};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{MethodFilter, on};
 use axum::{Json, Router};
@@ -19,7 +19,7 @@ use serde_json::Value;
 use super::operation::Operation;
 use crate::discussion::files::Upload;
 use crate::error::Refusal;
-use crate::request::{RequestContext, poll_on_blocking_threads};
+use crate::request::{KnownMember, RequestContext, bearer_of, poll_on_blocking_threads};
 use crate::site::Pages;
 
 /// In bytes. The largest attachment fits in base64.
@@ -31,6 +31,8 @@ pub(super) fn operations() -> Vec<Operation> {
     all.extend(super::invitations::operations());
     all.extend(super::texts::operations());
     all.extend(super::sign_in::operations());
+    all.extend(super::api_tokens::operations());
+    all.extend(super::groups::operations());
     all.extend(super::comments::operations());
     all.extend(super::meetings::operations());
     all.extend(super::polls::operations());
@@ -55,7 +57,9 @@ pub fn site_api_routes(pages: Option<Pages>, guarded: impl FnOnce(Router) -> Rou
         };
         router = router.route(operation.route.path, on(method, handler));
     }
-    guarded(router.with_state(pages.clone())).route_layer(from_fn_with_state(pages, raise_limit))
+    guarded(router.with_state(pages.clone()))
+        .route_layer(from_fn_with_state(pages.clone(), raise_limit))
+        .route_layer(map_request_with_state(pages, name_member))
 }
 
 async fn run(
@@ -70,12 +74,9 @@ async fn run(
         pages.0.catch_up().await;
     }
     let req = RequestContext::of_bearer(&pages, &mut head).await?;
-    if req.signed_in().is_none() && !operation.route.is_public {
-        let advice = "send a current token from /api/v1/sign-in as `Authorization: Bearer TOKEN`";
-        return Err(Problem::new(Code::SignInRequired, advice));
-    }
+    authorize(&operation, &req)?;
     let site = Arc::clone(&req.site);
-    let permits = site.renderer.admit(req.from).await;
+    let permits = site.renderer.admit(req.from, req.known_member).await;
     let permits = permits.map_err(|full| Problem::new(Code::TooManyRequests, full.to_string()))?;
     let work = async move {
         let result = (operation.handler)(&req, body).await;
@@ -83,6 +84,21 @@ async fn run(
     };
     let result = poll_on_blocking_threads(work, permits).await;
     result.unwrap_or_else(|| Err(Problem::new(Code::default(), "the request failed")))
+}
+
+/// Checks the caller's credential against the route. The operation then checks the member's own permission.
+fn authorize(operation: &Operation, req: &RequestContext) -> Result<(), Problem> {
+    if let Some(grant) = &req.grant {
+        let checked = operation.check_token(req, grant);
+        return checked.map_err(|refusal| explain(req, refusal));
+    }
+    // A script whose credential has ended must notice, instead of getting a visitor's view of its group.
+    let expects_member = operation.names_group() && !req.bearer().is_empty();
+    if req.signed_in().is_none() && (expects_member || !operation.route.is_public) {
+        let advice = "send a current token from /api/v1/sign-in or /account/tokens as `Authorization: Bearer TOKEN`";
+        return Err(Problem::new(Code::SignInRequired, advice));
+    }
+    Ok(())
 }
 
 /// Gives a problem the sentence that a page would show, unless its code has a title of its own.
@@ -114,6 +130,15 @@ fn respond(result: Result<Value, Problem>) -> Response {
     (headers, challenge, response).into_response()
 }
 
+/// Makes a request count against its member's rate limit, instead of that of its address.
+async fn name_member(State(pages): State<Option<Pages>>, mut request: Request) -> Request {
+    let secret = bearer_of(request.headers());
+    if let Some(member) = pages.and_then(|pages| pages.0.member_credentials.member(secret)) {
+        request.extensions_mut().insert(KnownMember(member));
+    }
+    request
+}
+
 /// Raises the body limit before the body is read. Anybody can sign in with a new key, so a session isn't enough.
 async fn raise_limit(
     State(pages): State<Option<Pages>>,
@@ -126,10 +151,11 @@ async fn raise_limit(
         .iter()
         .any(|operation| operation.route.is_large && operation.route.path == path.as_str());
     if is_large
+        && head.method == axum::http::Method::POST
         && let Some(pages) = &pages
         && let Ok(req) = RequestContext::of_bearer(pages, &mut head).await
         && let Some(wallet) = req.signed_in()
-        && (!req.seats().is_empty() || super::founding::is_founder(&req, wallet).await)
+        && (!req.memberships().is_empty() || super::founding::is_founder(&req, wallet).await)
     {
         let limit = super::register::archive_limit(&req, path.as_str());
         head.extensions

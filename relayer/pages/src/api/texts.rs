@@ -8,7 +8,7 @@ use crate::error::Refusal;
 use crate::request::RequestContext;
 
 pub(super) fn operations() -> Vec<Operation> {
-    vec![operation!(READ, read)]
+    vec![operation!(READ, read).only_reads()]
 }
 
 async fn read(req: &RequestContext, input: References) -> Result<Texts, Refusal> {

@@ -3,31 +3,18 @@
 //! The group calls a proposal open during its notice and its count, has no tally of a secret ballot until the count, and
 //! records the ballots in an election as Yes or No.
 
-use folkmoot_api::ballot_box::{ElectionResult, VoteStage};
-use folkmoot_api::bylaws::{Election, Seating};
+use folkmoot_api::ballot_box::VoteStage;
 use folkmoot_api::msg::Origin;
 use folkmoot_journal::{BoxBallotSummary, Group, Proposal};
-use folkmoot_protocol::election::{as_seated, needs_confirmation};
+use folkmoot_protocol::election::needs_confirmation;
 use folkmoot_rules::{Choice, Outcome, Rule, SeatId, Signal, Status, Translation, translate};
+pub(crate) use folkmoot_services::groups::progress::{
+    election, has_tally, is_secret, result, stage, turnout,
+};
 use folkmoot_words::{Words, say};
 
 use crate::request::RequestContext;
 use crate::ui::{Bar, Chip, Icon, Meter, Text, Tone};
-
-pub(crate) fn election(proposal: &Proposal) -> Option<&Election> {
-    proposal.formalities()?.election.as_ref()
-}
-
-pub(crate) fn is_secret(proposal: &Proposal) -> bool {
-    proposal.formalities().is_some_and(|found| found.secret)
-}
-
-/// Returns the stage of an election or a secret ballot, unless it was called off or the box can't be read.
-pub(crate) fn stage(proposal: &Proposal) -> Option<VoteStage> {
-    let stage = proposal.box_vote().filter(|_| proposal.uses_box())?.stage;
-    let is_called_off = matches!(proposal.view.status, Status::Withdrawn | Status::Superseded);
-    (!is_called_off || (stage == VoteStage::Counted && is_secret(proposal))).then_some(stage)
-}
 
 /// Returns when voting starts, during the notice period.
 pub(crate) fn opens_at(proposal: &Proposal) -> Option<u64> {
@@ -39,22 +26,6 @@ pub(crate) fn is_voting(proposal: &Proposal) -> bool {
     proposal.view.status == Status::Open
         && !proposal.is_in_notice()
         && proposal.until() == Some(proposal.closes_at())
-}
-
-/// Whether the group's tally shows how members have voted.
-pub(crate) fn has_tally(proposal: &Proposal) -> bool {
-    match proposal.uses_box() {
-        true => election(proposal).is_none() && stage(proposal) == Some(VoteStage::Counted),
-        false => !proposal.is_in_notice(),
-    }
-}
-
-/// Returns the number of members who have voted.
-pub(crate) fn turnout(proposal: &Proposal) -> u128 {
-    let in_box = proposal.box_vote().filter(|_| proposal.uses_box());
-    in_box.map_or(proposal.view.tally.seats.present(), |vote| {
-        vote.turnout.into()
-    })
 }
 
 /// Returns the result bars. Without a tally there is only the turnout, and during the notice period nothing.
@@ -185,34 +156,6 @@ pub(crate) fn kind_chip(req: &RequestContext, proposal: &Proposal) -> Option<Chi
         Icon::Members
     };
     Some(Chip::new(kind(req, proposal)?, Tone::Info).with_icon(icon))
-}
-
-/// Returns an election's count, in which only those who took office, or still can, are elected.
-pub(super) fn result(group: &Group, proposal: &Proposal) -> Option<ElectionResult> {
-    let view = &proposal.view;
-    let is_valid = matches!(view.outcome, Outcome::Passed | Outcome::Rejected);
-    let count = proposal.election_result().filter(|_| is_valid)?;
-    if view.status.is_final() && view.status != Status::Executed {
-        return Some(ElectionResult {
-            tied: Vec::new(),
-            ..as_seated(count, Some(&Seating::default()))
-        });
-    }
-    let mut result = as_seated(count, proposal.seating());
-    if proposal.seating().is_none() {
-        let mut steps = group
-            .timeline(view.proposal)
-            .into_iter()
-            .flat_map(|timeline| &timeline.steps);
-        let executed =
-            steps.rfind(|step| step.kind == "proposal_executed" && view.status == Status::Executed);
-        let until = executed.map_or(u64::MAX, |step| step.at);
-        let left_at = |seat| group.state.seats.get(seat)?.left_at;
-        result
-            .elected
-            .retain(|seat| left_at(*seat).is_none_or(|left| left > until));
-    }
-    Some(result)
 }
 
 /// Returns an outcome that "passed" or "too few voted" would misstate.

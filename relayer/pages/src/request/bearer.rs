@@ -1,8 +1,9 @@
 //! Identifies the caller of a REST route.
 
 use axum::extract::{FromRequestParts, Path};
-use axum::http::header;
 use axum::http::request::Parts;
+use axum::http::{HeaderMap, header};
+use folkmoot_services::api_tokens;
 
 use super::context::RequestContext;
 use crate::error::Refusal;
@@ -21,22 +22,35 @@ impl RequestContext {
             req.segments = segments;
             req.words.group = req.segment("group").to_owned();
         }
-        let tokens = &req.site.tokens;
-        req.session = tokens
-            .session(req.bearer(), &req.chain, req.clock())
-            .await?;
+        let site = &req.site;
+        if api_tokens::is_token(req.bearer()) {
+            req.grant =
+                api_tokens::authenticate(&site.db, &req.chain, req.bearer(), req.clock()).await?;
+            let wallet = req.grant.as_ref().map(|grant| grant.wallet.clone());
+            req.session = wallet.map(Session::Wallet);
+        } else {
+            req.session = site
+                .tokens
+                .session(req.bearer(), &req.chain, req.clock())
+                .await?;
+        }
         let key = req.session.as_ref().and_then(Session::wallet);
         req.wallet = key.and_then(|key| folkmoot_wallets::wallet_of(key).ok());
         req.load_registers().await?;
+        req.remember_credential(req.bearer());
         Ok(req)
     }
 
-    /// Returns the token in the `Authorization` header, or an empty string.
     pub(crate) fn bearer(&self) -> &str {
-        let value = self.headers.get(header::AUTHORIZATION);
-        match value.and_then(|value| value.to_str().ok()?.split_once(' ')) {
-            Some((scheme, token)) if scheme.eq_ignore_ascii_case("bearer") => token.trim(),
-            _ => "",
-        }
+        bearer_of(&self.headers)
+    }
+}
+
+/// Returns the token in the `Authorization` header, or an empty string.
+pub(crate) fn bearer_of(headers: &HeaderMap) -> &str {
+    let value = headers.get(header::AUTHORIZATION);
+    match value.and_then(|value| value.to_str().ok()?.split_once(' ')) {
+        Some((scheme, token)) if scheme.eq_ignore_ascii_case("bearer") => token.trim(),
+        _ => "",
     }
 }

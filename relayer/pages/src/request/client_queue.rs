@@ -6,12 +6,17 @@ use std::sync::{Arc, Mutex, PoisonError, Weak};
 
 use tokio::sync::{Mutex as Queue, OwnedMutexGuard};
 
+use super::client_addr::KnownMember;
+
 /// Requests of one address that may be queued. This is half of the default `max_requests_at_once`.
 const MAX_QUEUED: usize = 100;
 
+/// An address, and the signed-in member at that address if there is one.
+type Client = (IpAddr, Option<KnownMember>);
+
 /// A first-in, first-out queue for each client address.
 #[derive(Debug, Default)]
-pub struct ClientQueues(Mutex<HashMap<IpAddr, Weak<Queue<()>>>>);
+pub struct ClientQueues(Mutex<HashMap<Client, Weak<Queue<()>>>>);
 
 /// Keeps the address's other requests waiting until it is dropped.
 #[derive(Debug)]
@@ -27,19 +32,28 @@ pub struct QueueFull(IpAddr);
 impl ClientQueues {
     /// Waits for the address's earlier requests. Clients without an address don't wait, because they can't be told apart.
     pub async fn enter(&self, address: Option<IpAddr>) -> Result<ClientTurn, QueueFull> {
+        self.enter_as(address, None).await
+    }
+
+    /// Like [`Self::enter`], but a signed-in member has a queue of their own, because a meeting may share one address.
+    pub(super) async fn enter_as(
+        &self,
+        address: Option<IpAddr>,
+        member: Option<KnownMember>,
+    ) -> Result<ClientTurn, QueueFull> {
         let _guard = match address {
-            Some(address) => Some(self.queue_of(address)?.lock_owned().await),
+            Some(address) => Some(self.queue_of((address, member))?.lock_owned().await),
             None => None,
         };
         Ok(ClientTurn { _guard })
     }
 
-    fn queue_of(&self, address: IpAddr) -> Result<Arc<Queue<()>>, QueueFull> {
+    fn queue_of(&self, client: Client) -> Result<Arc<Queue<()>>, QueueFull> {
         let mut queues = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         queues.retain(|_, queue| queue.strong_count() > 0);
-        let known = queues.entry(address).or_default();
+        let known = queues.entry(client).or_default();
         if known.strong_count() >= MAX_QUEUED {
-            return Err(QueueFull(address));
+            return Err(QueueFull(client.0));
         }
         let queue = known.upgrade().unwrap_or_default();
         *known = Arc::downgrade(&queue);
@@ -68,6 +82,8 @@ mod tests {
             "192.0.2.1 has 100 requests waiting, which is the limit"
         );
         assert!(enter(member).unwrap().is_ok());
+        let signed_in = queues.enter_as(flooder, Some(KnownMember(1)));
+        assert!(signed_in.now_or_never().unwrap().is_ok());
         drop(turn);
         assert!(waiting.remove(0).now_or_never().unwrap().is_ok());
     }

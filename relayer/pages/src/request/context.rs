@@ -9,12 +9,13 @@ use axum::http::{HeaderMap, StatusCode, Uri, header};
 use folkmoot_api::msg::SeatView;
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::{Group, Model, Proposal};
+use folkmoot_services::api_tokens::Grant;
 use folkmoot_services::group_names::SiteNames;
 use folkmoot_services::membership::{Membership, all_memberships};
 use folkmoot_services::{Caller, Context};
 use folkmoot_words::{Language, TimeZone, Words};
 
-use super::client_addr::ClientAddr;
+use super::client_addr::{ClientAddr, KnownMember};
 use super::values::{Values, value};
 use crate::error::Refusal;
 use crate::register::Readable;
@@ -40,10 +41,14 @@ pub(crate) struct RequestContext {
     pub(crate) uri: Uri,
     pub(crate) headers: HeaderMap,
     pub(crate) from: ClientAddr,
+    /// Set if the request counts against a member's limits instead of those of its address.
+    pub(crate) known_member: Option<KnownMember>,
     /// The wallet named in a cookie. It is unauthenticated, so it may only be used to select public data.
     pub(crate) wallet: Option<Wallet>,
     /// Set by [`Self::load_session`].
     pub(crate) session: Option<Session>,
+    /// Set if a script calls the REST API with a member's token.
+    pub(crate) grant: Option<Grant>,
     /// This browser's CSRF token.
     pub(crate) csrf: String,
     pub(crate) query: Values,
@@ -95,6 +100,7 @@ impl RequestContext {
         Self {
             wallet: folkmoot_wallets::wallet_of(value(&cookies, "wallet")).ok(),
             session: None,
+            grant: None,
             csrf: cookies
                 .get(CSRF)
                 .filter(|token| !token.is_empty())
@@ -102,6 +108,7 @@ impl RequestContext {
                 .unwrap_or_else(random_token),
             query,
             from: head.extensions.get().copied().unwrap_or_default(),
+            known_member: head.extensions.get().copied(),
             headers: head.headers.clone(),
             posted: Values::new(),
             unsent: Values::new(),
@@ -153,6 +160,13 @@ impl RequestContext {
         if self.load_registers().await.is_err() {
             self.session = None;
         }
+        self.remember_credential(self.cookie("session"));
+    }
+
+    /// Tells the rate limits whether later requests with this cookie or token come from a member.
+    pub(super) fn remember_credential(&self, secret: &str) {
+        let credentials = &self.site.member_credentials;
+        credentials.record(secret, self.signed_in(), &self.chain);
     }
 
     /// Whether the visitor's wallet is known to have neither a seat nor a recovery on this site.
@@ -174,6 +188,9 @@ impl RequestContext {
             return Ok(());
         };
         self.readable = registers.readable_by(db, &self.chain, wallet).await?;
+        if let Some(grant) = &self.grant {
+            grant.narrow_registers(&self.chain, &mut self.readable);
+        }
         self.model = self.view_of(&self.chain);
         self.words.names = Some(Arc::new(SiteNames {
             model: Arc::clone(&self.model),
@@ -184,7 +201,18 @@ impl RequestContext {
 
     /// Returns what the visitor may see of a model, such as a later one than this request began with.
     pub(crate) fn view_of(&self, chain: &Arc<Model>) -> Arc<Model> {
-        (self.site.registers).view(chain, &self.readable, self.words.language)
+        let model = (self.site.registers).view(chain, &self.readable, self.words.language);
+        match &self.grant {
+            Some(grant) => grant.narrow_model(chain, model),
+            None => model,
+        }
+    }
+
+    fn caller(&self) -> Caller<'_> {
+        match &self.grant {
+            Some(grant) => grant.caller(),
+            None => self.signed_in().map_or(Caller::Anonymous, Caller::Wallet),
+        }
     }
 
     /// Returns the context in which a service acts for the visitor.
@@ -198,7 +226,7 @@ impl RequestContext {
             model: &self.model,
             readable: &self.readable,
             words: &self.words,
-            caller: self.signed_in().map_or(Caller::Anonymous, Caller::Wallet),
+            caller: self.caller(),
             prefix: &self.site.settings.prefix,
             clock: self.clock(),
         }
@@ -313,6 +341,7 @@ impl RequestContext {
         let wallet = self.wallet.iter();
         let mut all =
             Vec::from_iter(wallet.flat_map(|wallet| all_memberships(&self.model, wallet.key())));
+        all.retain(|membership| self.caller().covers(membership.group().address()));
         all.sort_by_key(|membership| (membership.path.len(), membership.group().name()));
         all
     }
@@ -329,6 +358,7 @@ impl RequestContext {
         let wallet = self.wallet.iter();
         let seats = wallet.flat_map(|wallet| self.model.seats_of(wallet.key()));
         let mut seats: Vec<_> = seats.filter(|(_, seat)| seat.left_at.is_none()).collect();
+        seats.retain(|(group, _)| self.caller().covers(group.address()));
         seats.sort_by_key(|(group, _)| group.name());
         seats
     }

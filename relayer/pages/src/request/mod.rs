@@ -15,7 +15,8 @@ mod unsent;
 mod values;
 
 pub(crate) use answer::{Answer, Reply};
-pub use client_addr::ClientAddr;
+pub(crate) use bearer::bearer_of;
+pub use client_addr::{ClientAddr, KnownMember};
 pub use client_queue::{ClientQueues, ClientTurn, QueueFull};
 pub(crate) use compression::{accepts_gzip, gzip};
 pub(crate) use context::{FILE, RequestContext};

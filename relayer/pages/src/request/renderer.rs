@@ -6,7 +6,7 @@ use std::task::{Context, Poll, Wake, Waker};
 
 use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
 
-use super::client_addr::ClientAddr;
+use super::client_addr::{ClientAddr, KnownMember};
 use super::client_queue::{ClientQueues, ClientTurn, QueueFull};
 
 /// One slow page must not keep all other visitors waiting, even on a single processor.
@@ -30,8 +30,9 @@ impl Renderer {
     pub(crate) async fn admit(
         &self,
         client: ClientAddr,
+        member: Option<KnownMember>,
     ) -> Result<(ClientTurn, Option<OwnedSemaphorePermit>), QueueFull> {
-        let turn = self.clients.enter(client.0).await?;
+        let turn = self.clients.enter_as(client.0, member).await?;
         let thread = Arc::clone(&self.threads).acquire_owned().await;
         Ok((turn, thread.ok()))
     }

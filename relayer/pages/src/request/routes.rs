@@ -12,8 +12,10 @@ use folkmoot_http::PROBLEM_JSON;
 use futures::future::BoxFuture;
 
 use super::answer::Answer;
+use super::client_addr::KnownMember;
 use super::context::RequestContext;
 use super::renderer::poll_on_blocking_threads;
+use super::values::value;
 use crate::commons::account;
 use crate::discussion::files::Upload;
 use crate::error::Refusal;
@@ -49,10 +51,11 @@ macro_rules! page {
 
 impl Pages {
     /// Returns the router for all pages. `guarded` wraps it in the caller's limits, whose rejections are shown as pages
-    /// too.
+    /// too. Static files are outside the limits, because they are served from memory and a first visit needs many.
     pub fn routes(&self, guarded: impl FnOnce(Router) -> Router) -> Router {
         guarded(site_routes().with_state(self.clone()))
             .layer(from_fn_with_state(self.clone(), around_limits))
+            .route(&format!("{}/{{name}}", *assets::FOLDER), get(assets::serve))
     }
 }
 
@@ -64,6 +67,10 @@ fn site_routes() -> Router<Pages> {
         .route("/search", page!(search::show, await))
         .route("/components", page!(gallery::show))
         .route("/account", page!(crate::views::account::show, await))
+        .route(
+            "/account/tokens",
+            page!(crate::views::api_tokens::show, await),
+        )
         .route("/preferences", page!(preferences::show))
         .route("/playground", page!(playground::show, await))
         .route("/demo", page!(crate::demo::enter, await))
@@ -114,7 +121,6 @@ fn site_routes() -> Router<Pages> {
         .route("/logos/{id}", page!(discussion::logo::image, await))
         .route("/sign/{token}", page!(signing::sign, await))
         .route("/receipts/{id}", page!(signing::receipt, await))
-        .route(&format!("{}/{{name}}", *assets::FOLDER), get(assets::serve))
         .nest("/groups/{group}", group_routes())
         .fallback(|req: RequestContext| async move {
             req.respond(Err(Refusal::missing("no-such-path")))
@@ -202,9 +208,18 @@ async fn redirect_to_stop(req: RequestContext) -> Response {
     req.respond(Ok(Answer::redirect(format!("{}/stop", req.uri.path()))))
 }
 
-/// Middleware outside the limits. It raises the body limit for a member's upload, and renders JSON errors as pages.
+/// Middleware outside the limits. It names a signed-in member, raises the body limit for a member's upload, and renders
+/// JSON errors as pages.
 async fn around_limits(State(pages): State<Pages>, request: Request, next: Next) -> Response {
     let (mut head, body) = request.into_parts();
+    let cookies = pages.0.cookies_of(&head.headers);
+    if let Some(member) = pages
+        .0
+        .member_credentials
+        .member(value(&cookies, "session"))
+    {
+        head.extensions.insert(KnownMember(member));
+    }
     let upload = Upload::of(&pages, &head).await;
     if let Some(upload) = upload {
         head.extensions.insert(upload);
@@ -221,6 +236,7 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
     if req.wants_problem_details() {
         return response;
     }
+    let retry_after = response.headers().get(header::RETRY_AFTER).cloned();
     let is_too_large = response.status() == StatusCode::PAYLOAD_TOO_LARGE;
     let problem = axum::body::to_bytes(response.into_body(), MAX_PROBLEM)
         .await
@@ -233,13 +249,14 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
     if is_too_large && let Some(upload) = upload {
         refusal = upload.too_large(&head).unwrap_or(refusal);
     }
-    req.respond(Err(refusal))
+    let retry_after = retry_after.map(|seconds| [(header::RETRY_AFTER, seconds)]);
+    (retry_after, req.respond(Err(refusal))).into_response()
 }
 
 /// Queues a request behind earlier ones from its address, and then runs its handler.
 async fn render(req: RequestContext, page: Handler) -> Response {
     let site = Arc::clone(&req.site);
-    let permits = match site.renderer.admit(req.from).await {
+    let permits = match site.renderer.admit(req.from, req.known_member).await {
         Ok(permits) => permits,
         Err(full) => {
             let refusal = Refusal::new(StatusCode::TOO_MANY_REQUESTS, "too-many-requests");

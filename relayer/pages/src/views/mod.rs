@@ -1,6 +1,7 @@
 //! The pages that display groups and proposals, one per file, and the sections that they share.
 
 pub(crate) mod account;
+pub(crate) mod api_tokens;
 mod budgets;
 pub(crate) mod cards;
 pub(crate) mod charter;

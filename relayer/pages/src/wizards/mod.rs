@@ -7,13 +7,12 @@ mod group_fields;
 mod joint;
 mod partner;
 mod partnership;
-mod planned;
 
 use askama::Template;
 use folkmoot_api::msg::InstantiateMsg;
 use folkmoot_founding::Founding;
+use folkmoot_services::founding::Planned;
 
-use self::planned::Planned;
 use crate::error::Refusal;
 use crate::founding::{self, FOUND_FOR_SITE};
 use crate::paths;

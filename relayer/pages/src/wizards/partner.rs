@@ -1,9 +1,9 @@
 //! The partner groups that a wizard combines.
 
 use folkmoot_rules::Seconds;
+use folkmoot_services::founding::Planned;
 use folkmoot_words::say;
 
-use super::planned::Planned;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::Text;

@@ -4,7 +4,9 @@
 #![expect(clippy::unwrap_used, reason = "a test ends at the first surprise")]
 
 mod account;
+mod api_groups;
 mod api_sign_in;
+mod api_tokens;
 mod assembly;
 mod books;
 mod books_api;
@@ -59,6 +61,7 @@ mod rollbacks;
 mod rules;
 mod secret_ballots;
 mod sessions;
+mod shared_address;
 mod sign_in;
 mod transfer;
 mod updates;

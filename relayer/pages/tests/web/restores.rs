@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use harness::world::GENESIS;
+use serde_json::json;
 
 use super::{Browser, Club, DAY, between};
 
@@ -18,6 +19,8 @@ async fn a_restore_revokes_calendar_links_and_shows_the_lost_period_for_four_wee
     let calendar = format!("/members/{}", between(section, "/members/", "?"));
     eve.open(&calendar).await.shows(200, "VCALENDAR");
     assert!(!eve.open("/").await.html.contains("restored"));
+    let tokens = format!("/api/v1{}", club.at("tokens"));
+    let (_, token) = eve.api_post(&tokens, &json!({ "name": "Report" })).await;
     let cookies = eve.cookies;
 
     club.relay.stop().await.unwrap();
@@ -52,4 +55,7 @@ async fn a_restore_revokes_calendar_links_and_shows_the_lost_period_for_four_wee
     eve.open("/").await.shows(200, "restored from a backup");
     club.world.clock.advance(Duration::from_secs(1));
     assert!(!eve.open("/").await.html.contains("restored"));
+    let secret = token["secret"].as_str().unwrap().to_owned();
+    eve.cookies.insert("folkmoot-session".to_owned(), secret);
+    assert_eq!(eve.api_get("/api/v1/groups").await.0, 401);
 }

@@ -17,12 +17,14 @@ pub const START: Route<NewVenture, VenturePlan> = Route::post(
     "/api/v1/groups/{group}/ventures",
     "startVenture",
     "Set the terms of a joint venture, and get a link for each partner",
-);
+)
+.session_only();
 pub const INVITE: Route<NewPartner, VenturePlan> = Route::post(
     "/api/v1/groups/{group}/partners",
     "invitePartner",
     "Get a link that invites another group to a joint group",
-);
+)
+.session_only();
 pub const READ_LINK: Route<PartnerSecret, PartnerInvitation> = Route::post(
     "/api/v1/partner-links/read",
     "readPartnerLink",
@@ -33,7 +35,8 @@ pub const ACCEPT: Route<PartnerSecret, VenturePlan> = Route::post(
     "/api/v1/groups/{group}/partner-links",
     "acceptPartnerLink",
     "Answer a partner's link for your group",
-);
+)
+.session_only();
 pub const CHANGE_LINK: Route<PartnerLinkChange, VenturePlan> = Route::post(
     "/api/v1/ventures/{id}/links",
     "changePartnerLink",

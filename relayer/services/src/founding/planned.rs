@@ -2,6 +2,7 @@
 
 use folkmoot_api::msg::InstantiateMsg;
 use folkmoot_founding::{CodeInfo, Founding};
+use folkmoot_rules::Seconds;
 use serde::{Deserialize, Serialize};
 use sqlx::AnyConnection;
 
@@ -9,6 +10,7 @@ use crate::context::Context;
 use crate::error::Error;
 use crate::register::{PrivateText, Profile, TextKind, add_texts};
 use crate::secret::id_of;
+use crate::sessions::Expiring;
 
 /// The site's account, which creates a group and pays for it.
 pub struct Sponsor {
@@ -29,6 +31,12 @@ pub struct Planned {
     privacy: String,
     currency: String,
     purpose: String,
+}
+
+/// A wizard keeps the group between its steps.
+impl Expiring for Planned {
+    const KIND: &'static str = "planned-group";
+    const LIFETIME: Seconds = Seconds::days(1);
 }
 
 impl Planned {

@@ -16,6 +16,7 @@ use crate::error::Error;
 impl Context<'_> {
     /// Refuses the caller, with the reason, unless the table lets them perform an operation in a group.
     pub fn require(self, group: &Group, operation: Operation) -> Result<(), Error> {
+        self.require_covered(group.address())?;
         let permission = operation.permission();
         let role = Role::of(self, group, permission.office);
         if permission.roles.contains(&role) {

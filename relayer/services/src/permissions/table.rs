@@ -56,6 +56,7 @@ table! {
     ReadPrivateTexts => ALL_MEMBERS,
 
     // Tokens for scripts
+    CreateToken => anyone_of(&[Observer, Member, Officer, PartnersMember]),
 
     // The books
     ReadBooks => ALL_MEMBERS,

@@ -4,6 +4,7 @@ use super::commons::Commons;
 use super::routes::Erased;
 use super::subject::Subject;
 use super::{books, contact, notifications, posts, texts, tokens};
+use crate::api_tokens;
 use crate::context::Context;
 use crate::error::Error;
 use crate::invitations::Invitee;
@@ -71,6 +72,9 @@ async fn erase_membership(
     texts::erase(db, &own_texts).await?;
     contact::erase(db, subject, &invitations, &email).await?;
     tokens::erase(db, &own_tokens).await?;
+    for wallet in subject.own_keys(cx.wallet()?) {
+        api_tokens::erase(db, wallet, subject.address()).await?;
+    }
     for answer in &answers {
         posts::erase_answer(db, answer).await?;
     }

@@ -7,6 +7,7 @@ use super::commons::Commons;
 use super::subject::Subject;
 use super::types::{MembershipData, OwnData, OwnPost, rfc3339};
 use super::{books, contact, notifications, posts, texts, tokens};
+use crate::api_tokens;
 use crate::archive::awaits_import;
 use crate::context::Context;
 use crate::discussion::Post;
@@ -65,6 +66,7 @@ pub async fn export(
         key: wallet.to_owned(),
         groups,
         sessions: tokens::sessions(cx, wallet).await?,
+        tokens: api_tokens::list(cx).await?,
     })
 }
 

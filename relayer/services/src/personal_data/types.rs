@@ -6,6 +6,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use crate::api_tokens::routes::ApiToken;
+
 /// Formats a Unix timestamp in seconds as RFC 3339.
 pub fn rfc3339(at: u64) -> String {
     let time = jiff::Timestamp::from_second(at.cast_signed());
@@ -20,6 +22,8 @@ pub struct OwnData {
     pub groups: Vec<MembershipData>,
     /// The browsers that are signed in with the key.
     pub sessions: Vec<OwnSession>,
+    /// The key's tokens for scripts, without their secrets. Their times are in Unix seconds.
+    pub tokens: Vec<ApiToken>,
 }
 
 #[derive(Serialize, Deserialize, JsonSchema)]

@@ -80,7 +80,7 @@ fn last_departure(joint: &Group, partner: &Group) -> Option<u64> {
 
 /// Returns a group and those whose texts can appear in it: the joint groups above it, and both sides of its oversight.
 /// Its members may read their registers. A link counts only if the other group reports it, because any group can claim one.
-pub(super) fn quoted_by<'a>(chain: &'a Model, own: &'a Group) -> BTreeSet<&'a str> {
+pub(crate) fn quoted_by<'a>(chain: &'a Model, own: &'a Group) -> BTreeSet<&'a str> {
     let mut found = BTreeSet::from([own.address()]);
     let mut partners = vec![own];
     while let Some(partner) = partners.pop() {

@@ -41,6 +41,12 @@ impl Readable {
         self.current.get(group).or_else(|| self.former.get(group))
     }
 
+    /// Drops the current registers of all other groups.
+    pub(crate) fn keep_only(&mut self, groups: &BTreeSet<&str>) {
+        self.current
+            .retain(|group, _| groups.contains(group.as_str()));
+    }
+
     /// Also admits the joint groups that the visitor's groups have left. Use such a view only to look up what those
     /// groups voted on.
     #[must_use]

@@ -12,6 +12,7 @@ mod store;
 use std::collections::HashMap;
 use std::sync::Arc;
 
+pub(crate) use access::quoted_by;
 pub use cache::{Readable, Registers, Resolver};
 pub use folkmoot_protocol::reference::Reference;
 pub use private_text::{PrivateText, TextKind};

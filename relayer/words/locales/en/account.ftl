@@ -46,6 +46,31 @@ device-since = Signed in { $at }
 device-current = This device
 sign-out-others = Sign out all other devices
 
+## Tokens for scripts
+
+page-api-tokens = Tokens for scripts
+api-tokens-lead = A token lets a program of yours read one group as you do. It can never vote or sign for you.
+api-tokens-none = You have no tokens.
+api-tokens-own = Your tokens
+api-tokens-ending = A token also ends if you leave the group, remove this passkey from it, or your account is frozen for a recovery.
+api-token-new = New token
+api-token-created = Your token is ready
+api-token-once = Copy it now, because it is shown only once. Keep it as secret as a password.
+api-token-copy = Copy token
+api-token-expires = Expires { $day }
+field-token-name = What is it for?
+hint-token-name = For example, Monthly report.
+field-token-access = What may it do?
+token-access-read = Only read
+token-access-write = Read and make changes, such as posting comments
+field-token-days = Days until it expires
+submit-create-token = Create token
+problem-too-many-tokens = You have too many tokens. Revoke one first.
+problem-token-unknown = You have no such token. It may have been revoked already.
+problem-token-other-group = This token is for another group.
+problem-token-read-only = This token can only read.
+problem-session-required = A token can't do this. Sign in instead.
+
 ## Signing
 
 sign-vote = Confirm your vote

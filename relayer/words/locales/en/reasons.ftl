@@ -658,6 +658,10 @@ why-body-has-more-than-bytes = the body has more than { $max_body } bytes
 why-body-was-not-after-s = the body was not there after { $patience } s
 why-this-relayer-has-too-much = this relayer has too much to do just now; try again soon, the same ballot has the same receipt
 
+## Tokens for scripts
+
+why-token-limit = a member can have { $limit } tokens, and you have { $count }
+
 ## Lookups
 
 why-this-relayer-does-not-follow = this relayer does not follow group { $group }

@@ -46,6 +46,31 @@ device-since = Inicio de sesión: { $at }
 device-current = Este dispositivo
 sign-out-others = Cerrar las demás sesiones
 
+## Tokens for scripts
+
+page-api-tokens = Tokens para programas
+api-tokens-lead = Un token permite que un programa tuyo lea un grupo igual que tú. Nunca puede votar ni firmar por ti.
+api-tokens-none = No tienes ningún token.
+api-tokens-own = Tus tokens
+api-tokens-ending = Un token también termina si sales del grupo, si quitas de él esta llave de acceso o si tu cuenta se congela por una recuperación.
+api-token-new = Nuevo token
+api-token-created = Tu token está listo
+api-token-once = Cópialo ahora, porque solo se muestra una vez. Guárdalo en secreto, como una contraseña.
+api-token-copy = Copiar token
+api-token-expires = Caduca: { $day }
+field-token-name = ¿Para qué es?
+hint-token-name = Por ejemplo, Informe mensual.
+field-token-access = ¿Qué puede hacer?
+token-access-read = Solo leer
+token-access-write = Leer y hacer cambios, como publicar comentarios
+field-token-days = Días hasta que caduque
+submit-create-token = Crear token
+problem-too-many-tokens = Tienes demasiados tokens. Revoca uno primero.
+problem-token-unknown = No tienes ese token. Puede que ya se haya revocado.
+problem-token-other-group = Este token es de otro grupo.
+problem-token-read-only = Este token solo puede leer.
+problem-session-required = Un token no puede hacer esto. Inicia sesión.
+
 ## Signing
 
 sign-vote = Confirma tu voto

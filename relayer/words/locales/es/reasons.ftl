@@ -658,6 +658,10 @@ why-body-has-more-than-bytes = la petición ocupa más de { $max_body } bytes
 why-body-was-not-after-s = el contenido de la petición no había llegado tras { $patience } s
 why-this-relayer-has-too-much = este retransmisor tiene demasiado trabajo ahora mismo; vuelve a intentarlo en un momento: el mismo voto tiene el mismo recibo
 
+## Tokens for scripts
+
+why-token-limit = un miembro puede tener { $limit } tokens, y tienes { $count }
+
 ## Lookups
 
 why-this-relayer-does-not-follow = este retransmisor no sigue al grupo { $group }

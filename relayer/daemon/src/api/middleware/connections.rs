@@ -71,16 +71,23 @@ pub(super) async fn serve(
             debug!(%from, most, "refused a connection: too many are open from its address");
             continue;
         };
+        // A browser keeps several connections open, so a meeting's idle ones would otherwise use up its address's share.
+        let is_crowded = !limits.is_proxy(from) && Arc::strong_count(&token) - 1 > most.div_ceil(2);
+        let mut http = http1::Builder::new();
+        http.timer(TokioTimer::new())
+            .header_read_timeout(limits.client_timeout)
+            .max_buf_size(MAX_BUFFER)
+            .keep_alive(!is_crowded);
         let (routes, time_limit, stop) = (routes.clone(), limits.client_timeout, stop.clone());
         // A response is a single write, so there is nothing to wait for.
         drop(stream.set_nodelay(true));
         let tls = tls.clone();
         connections.spawn(async move {
             match tls {
-                None => serve_connection(stream, Origin(from), routes, time_limit, stop).await,
+                None => serve_connection(stream, Origin(from), routes, http, stop).await,
                 Some(tls) => {
                     if let Ok(Ok(stream)) = timeout(time_limit, tls.accept(stream)).await {
-                        serve_connection(stream, Origin(from), routes, time_limit, stop).await;
+                        serve_connection(stream, Origin(from), routes, http, stop).await;
                     }
                 }
             }
@@ -108,7 +115,7 @@ async fn serve_connection(
     stream: impl AsyncRead + AsyncWrite + Unpin,
     from: Origin,
     routes: Router,
-    time_limit: Duration,
+    http: http1::Builder,
     stop: CancellationToken,
 ) {
     let routes = TowerToHyperService::new(routes);
@@ -116,10 +123,6 @@ async fn serve_connection(
         request.extensions_mut().insert(from);
         routes.call(request)
     });
-    let mut http = http1::Builder::new();
-    http.timer(TokioTimer::new())
-        .header_read_timeout(time_limit)
-        .max_buf_size(MAX_BUFFER);
     let mut connection = pin!(http.serve_connection(TokioIo::new(stream), service));
     tokio::select! {
         // The client already knows how the connection ended.

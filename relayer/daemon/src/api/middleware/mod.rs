@@ -1,6 +1,6 @@
 //! Rate limits, timeouts and concurrency limits, so that no client can keep others from voting.
 //!
-//! `connections.rs` limits connections. A request counts against its client's address, must arrive in full before a
+//! `connections.rs` limits connections. A request counts against its member or its client's address, must arrive in full before a
 //! timeout, and then waits for a concurrency permit. The engine's intake has a further limit for each seat.
 
 mod client_address;
@@ -16,14 +16,14 @@ use axum::Router;
 use axum::body::{Body, Bytes};
 use axum::extract::rejection::BytesRejection;
 use axum::extract::{DefaultBodyLimit, FromRequest, Request, State};
-use axum::http::StatusCode;
 use axum::http::request::Parts;
+use axum::http::{HeaderValue, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::Response;
 use folkmoot_engine::intake::Batch;
 use folkmoot_engine::metrics::Metrics;
 use folkmoot_engine::rate_limit::KeyedLimit;
-use folkmoot_pages::ClientQueues;
+use folkmoot_pages::{ClientQueues, KnownMember};
 use folkmoot_protocol::intake::{Code, Problem};
 use serde::de::IgnoredAny;
 use tokio::net::TcpListener;
@@ -33,7 +33,7 @@ use tokio_rustls::TlsAcceptor;
 use tokio_util::sync::CancellationToken;
 
 pub(crate) use self::tls::acceptor;
-use super::{ApiError, MAX_BODY};
+use super::ApiError;
 use crate::config::Limits;
 use connections::Origin;
 
@@ -46,6 +46,10 @@ const OWN_TRANSACTIONS: NonZeroU32 = NonZeroU32::new(20).unwrap();
 /// The timeout for queueing and handling a request. A database write that has begun still completes.
 const TIMEOUT: Duration = Duration::from_secs(30);
 
+/// How many allowances the signed-in members at one address have together. On some sites anybody can create a group, and
+/// with it any number of members.
+const MEMBERS_SHARE: NonZeroU32 = NonZeroU32::new(10).unwrap();
+
 /// How many times longer a file upload may take to arrive than another body.
 const UPLOAD_TIMEOUT_FACTOR: u32 = 6;
 
@@ -56,6 +60,8 @@ pub(crate) struct Limiter(Arc<Inner>);
 struct Inner {
     limits: Limits,
     addresses: KeyedLimit<IpAddr>,
+    members: KeyedLimit<KnownMember>,
+    members_by_address: KeyedLimit<IpAddr>,
     /// `None` stands for all clients of a proxy that does not name them.
     chain_requests: KeyedLimit<Option<IpAddr>>,
     chain_queues: ClientQueues,
@@ -63,6 +69,15 @@ struct Inner {
     own_transactions: KeyedLimit<IpAddr>,
     foundings: KeyedLimit<()>,
     metrics: Metrics,
+}
+
+/// The state for [`admit`]. Each interface has its own permits, so that slow pages or chain queries can't delay ballots.
+#[derive(Clone)]
+pub(super) struct Interface {
+    limiter: Limiter,
+    permits: Arc<Semaphore>,
+    /// In bytes.
+    max_body: usize,
 }
 
 /// The address that a request counts against, or `None` if it isn't limited.
@@ -74,6 +89,11 @@ impl Limiter {
     pub(crate) fn new(limits: Limits, metrics: Metrics) -> Self {
         Self(Arc::new(Inner {
             addresses: KeyedLimit::new(limits.max_requests_per_minute, MINUTE),
+            members: KeyedLimit::new(limits.max_requests_per_minute, MINUTE),
+            members_by_address: KeyedLimit::new(
+                limits.max_requests_per_minute.saturating_mul(MEMBERS_SHARE),
+                MINUTE,
+            ),
             chain_requests: KeyedLimit::new(limits.max_requests_per_minute, MINUTE),
             chain_queues: ClientQueues::default(),
             transactions: KeyedLimit::new(TRANSACTIONS, MINUTE),
@@ -84,11 +104,12 @@ impl Limiter {
         }))
     }
 
-    /// The state for [`admit`]. Each interface has its own permits, so that slow pages or chain queries can't delay
-    /// ballots.
-    pub(super) fn for_interface(&self) -> (Self, Arc<Semaphore>) {
-        let permits = Semaphore::new(self.0.limits.max_requests_at_once);
-        (self.clone(), Arc::new(permits))
+    pub(super) fn for_interface(&self, max_body: usize) -> Interface {
+        Interface {
+            limiter: self.clone(),
+            permits: Arc::new(Semaphore::new(self.0.limits.max_requests_at_once)),
+            max_body,
+        }
     }
 
     /// Serves until `stop` is cancelled, then gives requests in progress a moment to finish.
@@ -122,8 +143,23 @@ impl Limiter {
         taken.map_err(|wait| self.too_many_requests(&address.to_string(), wait))
     }
 
+    /// Counts a signed-in member's request, which leaves the allowance of their address to visitors.
+    fn count_member(&self, client: Client, member: KnownMember) -> Result<(), Problem> {
+        let Some(address) = client.0 else {
+            return Ok(());
+        };
+        let taken = self.0.members.take(&member, 1);
+        taken.map_err(|wait| self.too_many_requests(&address.to_string(), wait))?;
+        let most = (self.0.limits.max_requests_per_minute).saturating_mul(MEMBERS_SHARE);
+        let taken = self.0.members_by_address.take(&address, 1);
+        taken.map_err(|wait| self.over_limit(&address.to_string(), most, wait))
+    }
+
     fn too_many_requests(&self, client: &str, wait: Duration) -> Problem {
-        let most = self.0.limits.max_requests_per_minute;
+        self.over_limit(client, self.0.limits.max_requests_per_minute, wait)
+    }
+
+    fn over_limit(&self, client: &str, most: NonZeroU32, wait: Duration) -> Problem {
         let detail = format!("{client} may make {most} requests a minute");
         self.refuse(Code::TooManyRequests, detail)
             .with("limit", most.get())
@@ -173,7 +209,11 @@ impl Limiter {
 
 /// Admits a request if its client is within the rate limit, once its body has arrived and a permit is free.
 pub(super) async fn admit(
-    State((limiter, permits)): State<(Limiter, Arc<Semaphore>)>,
+    State(Interface {
+        limiter,
+        permits,
+        max_body,
+    }): State<Interface>,
     mut request: Request,
     next: Next,
 ) -> Result<Response, ApiError> {
@@ -183,8 +223,11 @@ pub(super) async fn admit(
         let headers = request.headers();
         client_address::client(*from, headers, &inner.limits)
     }));
-    limiter.count(client, 1)?;
-    let (mut limit, mut time_limit) = (MAX_BODY, inner.limits.client_timeout);
+    match request.extensions().get() {
+        Some(&member) => limiter.count_member(client, member)?,
+        None => limiter.count(client, 1)?,
+    }
+    let (mut limit, mut time_limit) = (max_body, inner.limits.client_timeout);
     if let Some(&folkmoot_pages::Upload(bytes)) = request.extensions().get() {
         (limit, time_limit) = (bytes, time_limit.saturating_mul(UPLOAD_TIMEOUT_FACTOR));
         DefaultBodyLimit::max(limit).apply(&mut request);
@@ -202,6 +245,15 @@ pub(super) async fn admit(
         next.run(Request::from_parts(head, Body::from(body))).await
     };
     Ok(timeout(TIMEOUT, work).await.map_err(|_| limiter.busy())?)
+}
+
+/// Adds `Retry-After` to a 429 whose limit doesn't say when it ends.
+pub(super) async fn suggest_retry(mut response: Response) -> Response {
+    if response.status() == StatusCode::TOO_MANY_REQUESTS {
+        let retry_after = response.headers_mut().entry(header::RETRY_AFTER);
+        retry_after.or_insert(HeaderValue::from(MINUTE.as_secs()));
+    }
+    response
 }
 
 /// Limits requests to a site's chain, after [`admit`]. The chain has one thread, so clients behind a proxy that does

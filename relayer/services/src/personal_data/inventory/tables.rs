@@ -59,7 +59,10 @@ pub const WEB_APP: &[Class<&str>] = &[
             ..EVERYWHERE
         },
     ),
-    (&["join_requests", "founder_links"], STAYS_ON_THIS_SITE),
+    (
+        &["api_tokens", "join_requests", "founder_links"],
+        STAYS_ON_THIS_SITE,
+    ),
     (
         &["subscriptions", "calendars", "mailed"],
         Treatment {

@@ -1,0 +1,16 @@
+//! Reads groups, their members, their proposals and the ballots.
+//!
+//! The caller can read the same groups as on the site's pages: their own, the joint groups above those, and public ones.
+
+mod ballots;
+mod members;
+mod overview;
+pub mod progress;
+mod proposals;
+pub mod routes;
+pub mod types;
+
+pub use ballots::ballots;
+pub use members::members;
+pub use overview::{details, own};
+pub use proposals::{proposal, proposals};

@@ -1,0 +1,114 @@
+//! Lists a group's proposals, and describes one with its result.
+
+use folkmoot_api::msg::ContentView;
+use folkmoot_journal::{Group, Model, Proposal};
+use folkmoot_rules::{ProposalId, Status};
+
+use super::overview::readable;
+use super::progress;
+use super::types::{
+    ProposalDetails, ProposalQuery, ProposalResult, ProposalState, ProposalSummary,
+};
+use crate::context::Context;
+use crate::error::Error;
+use crate::paging::{PageQuery, PageRequest, Paged};
+
+/// Returns proposals newest first.
+pub fn proposals(
+    cx: Context<'_>,
+    address: &str,
+    query: ProposalQuery,
+) -> Result<Paged<ProposalSummary>, Error> {
+    let group = readable(cx, address)?;
+    let page = PageRequest::<ProposalId>::new(&PageQuery {
+        cursor: query.cursor,
+        limit: query.limit,
+    })?;
+    let end = page.after.unwrap_or(ProposalId(u64::MAX));
+    let is_wanted =
+        |proposal: &&Proposal| query.state.is_none_or(|state| state == state_of(proposal));
+    let number = |proposal: &&Proposal| proposal.view.proposal;
+    let found = if query.state == Some(ProposalState::Open) {
+        let unfinished = group.unfinished().rev();
+        let older = unfinished.filter(|proposal| number(proposal) < end);
+        page.take(older.filter(is_wanted), number)
+    } else {
+        let older = group.state.proposals.range(..end).rev();
+        let older = older.map(|(_, proposal)| &**proposal);
+        page.take(older.filter(is_wanted), number)
+    };
+    Ok(found.map(summarize))
+}
+
+pub fn proposal(cx: Context<'_>, address: &str, id: ProposalId) -> Result<ProposalDetails, Error> {
+    let group = readable(cx, address)?;
+    let proposal = find(group, id)?;
+    let content = content(cx, group, proposal);
+    let (text, actions) = content
+        .map(|content| (content.text, content.actions))
+        .unzip();
+    Ok(ProposalDetails {
+        summary: summarize(proposal),
+        content_hash: proposal.view.content_hash.clone(),
+        text,
+        actions,
+        rule: proposal.view.rule,
+        is_secret: progress::is_secret(proposal),
+        result: result(group, proposal),
+    })
+}
+
+pub(super) fn find(group: &Group, id: ProposalId) -> Result<&Proposal, Error> {
+    match group.proposal(id) {
+        Some(proposal) => Ok(proposal),
+        None if group.state.unreadable.contains(&id) => Err(Error::new(501, "proposal-unreadable")),
+        None => Err(Error::missing("proposal-unknown")),
+    }
+}
+
+/// Returns what a proposal votes on. For a mirror that is the original, even in a joint group that the group has left.
+fn content(cx: Context<'_>, group: &Group, proposal: &Proposal) -> Option<ContentView> {
+    if proposal.mirrors().is_none() {
+        return Some(proposal.content.clone());
+    }
+    let read = |model: &Model| Some(model.content(group, proposal)?.1.clone());
+    read(cx.model).or_else(|| {
+        let readable = cx.readable.including_former();
+        read(&cx.registers.view(cx.chain, &readable, cx.words.language))
+    })
+}
+
+fn state_of(proposal: &Proposal) -> ProposalState {
+    match proposal.view.status {
+        Status::Passed | Status::Executed | Status::ExecutionFailed => ProposalState::Passed,
+        status if status.is_final() => ProposalState::Failed,
+        _ => ProposalState::Open,
+    }
+}
+
+fn summarize(proposal: &Proposal) -> ProposalSummary {
+    let view = &proposal.view;
+    ProposalSummary {
+        proposal: view.proposal,
+        title: view.title.clone(),
+        state: state_of(proposal),
+        status: view.status,
+        origin: view.origin.clone(),
+        opened_at: view.opened_at,
+        closes_at: proposal.closes_at(),
+        voted: progress::turnout(proposal).try_into().unwrap_or(u32::MAX),
+        electorate: view.electorate,
+    }
+}
+
+fn result(group: &Group, proposal: &Proposal) -> ProposalResult {
+    let election = progress::election(proposal).and(proposal.box_vote());
+    let candidates = election.map(|vote| vote.candidates.iter().map(|candidate| candidate.seat));
+    ProposalResult {
+        outcome: proposal.view.outcome,
+        decided_at: proposal.receipt.as_ref().map(|receipt| receipt.decided_at),
+        tally: progress::has_tally(proposal).then_some(proposal.view.tally),
+        candidates: candidates.map(Iterator::collect),
+        election: progress::result(group, proposal),
+    }
+}

@@ -1,0 +1,7 @@
+//! Stores sign-ins and other short-lived values, and recognises members' requests for the rate limits.
+
+mod member_credentials;
+mod store;
+
+pub use member_credentials::MemberCredentials;
+pub use store::{Expiring, TokenStore};

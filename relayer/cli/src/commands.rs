@@ -46,6 +46,7 @@ mod sign;
 mod simulate;
 mod site;
 mod teller;
+mod token;
 mod treasury;
 mod venture;
 mod verify;
@@ -100,6 +101,7 @@ pub enum Command {
     Concern(concern::ConcernArgs),
     Comment(comment::CommentArgs),
     Meeting(meeting::MeetingArgs),
+    Token(token::TokenArgs),
     /// Show, explain or change a group's rules
     Charter(charter::CharterArgs),
     /// List, check or propose a group's documents, such as its purpose
@@ -194,6 +196,7 @@ async fn run_async(
         Command::Execute(args) => execute::run(args, output).await,
         Command::Join(args) => join::run(args, output).await,
         Command::Leave(args) => leave::run(args, output).await,
+        Command::Token(args) => token::run(args, output).await,
         Command::Comment(args) => comment::run(args, output).await,
         Command::Meeting(args) => meeting::run(args, output).await,
         Command::Concern(args) => concern::run(args, output).await,

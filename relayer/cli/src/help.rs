@@ -57,7 +57,9 @@ const SECTIONS: [(&str, &[&str]); 8] = [
     ),
     (
         "Keys and signatures",
-        &["keys", "recovery", "sign", "carry", "cancel", "verify"],
+        &[
+            "keys", "token", "recovery", "sign", "carry", "cancel", "verify",
+        ],
     ),
     ("Tools", &["count", "names", "doctor", "completions"]),
 ];

@@ -35,9 +35,16 @@ pub struct SignInArgs {
     chain: ChainArgs,
     #[command(flatten)]
     signer: SignerArgs,
-    /// Whether a script's token won't do, because the command goes on to sign something.
+    /// Whether a script's token won't do, for example because the command goes on to sign something.
     #[arg(skip)]
     needs_key: bool,
+}
+
+impl SignInArgs {
+    /// Signs in with a key even if a script's token is set.
+    pub const fn require_key(&mut self) {
+        self.needs_key = true;
+    }
 }
 
 impl From<&ActingArgs> for SignInArgs {

@@ -135,6 +135,24 @@ fn every_command_shows_a_member_the_private_names_and_texts_without_a_prompt() {
 }
 
 #[test]
+fn a_member_creates_lists_and_revokes_a_token() {
+    let site = Site::start();
+    let terminal = terminal(&site);
+    let club = Club::found(&terminal, &link(&site), "Hikers", &["hana", "hugo"]);
+    let created = club.json("token create CLUB Reminders --write --days 7");
+    assert!(text(&created["secret"]).starts_with("folkmoot_token_"));
+    let id = text(&created["id"]);
+    assert_has(
+        &club.text("token list"),
+        &[&id, "Reminders: write access to Hikers"],
+    );
+    let revoke = format!("token revoke {id}");
+    assert_has(&terminal.run("hugo", &revoke).error(), &["no such token"]);
+    club.text(&revoke);
+    assert_eq!(club.json("token list"), json!({ "tokens": [] }));
+}
+
+#[test]
 fn partners_pay_in_more_correct_their_books_and_close_the_venture() {
     let site = Site::start();
     let terminal = terminal(&site);

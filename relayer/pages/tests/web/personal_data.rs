@@ -186,6 +186,8 @@ async fn a_member_exports_every_copy_and_erasure_leaves_none() {
     coop.act(ada, "books", "record-income", &dues).await;
     confirm(&coop, bo).await;
     let closed_poll = take_part(&coop, ada, &mut hal).await;
+    let token = json!({ "name": "A platypus" });
+    assert_eq!(hal.api_post(&coop.api("tokens"), &token).await.0, 200);
 
     let (status, exported) = hal.api_get("/api/v1/my-data").await;
     assert_eq!(status, 200, "{exported}");
@@ -202,6 +204,7 @@ async fn a_member_exports_every_copy_and_erasure_leaves_none() {
     assert_eq!(own["subscriptions"][0]["email"], "hal@example.org");
     assert_eq!(own["has_private_links"], true);
     assert_eq!(exported["sessions"].as_array().unwrap().len(), 1);
+    assert_eq!(exported["tokens"][0]["name"], "A platypus");
     assert!(!exported.to_string().contains("ida@"));
 
     let before = match coop.database() {
@@ -209,7 +212,10 @@ async fn a_member_exports_every_copy_and_erasure_leaves_none() {
         None => None,
     };
     coop.erase(&mut hal, 5).await;
-    for word in HALS_WORDS.into_iter().chain(["cassowary", "Hal@"]) {
+    for word in HALS_WORDS
+        .into_iter()
+        .chain(["cassowary", "platypus", "Hal@"])
+    {
         assert!(!coop.club.stores(word).await, "{word}");
     }
     for word in [

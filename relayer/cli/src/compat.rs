@@ -3,10 +3,9 @@
 
 pub mod books;
 pub mod browser;
+pub mod invitations;
 mod pages;
 pub mod register;
-
-pub(crate) mod invitations;
 
 use crate::error::CliError;
 use crate::output::{Output, Report};

@@ -54,17 +54,6 @@ impl Browser {
         }
     }
 
-    /// Uses a session of the REST API for the commands that still need pages.
-    pub fn with_session(site: &SiteClient, token: &str) -> Self {
-        let mut browser = Self::new(site);
-        let wallet = site.wallet.as_deref().unwrap_or_default();
-        for prefix in ["folkmoot", "__Host-folkmoot"] {
-            let cookies = format!("{prefix}-session={token}; {prefix}-wallet={wallet}");
-            browser.cookies.push(cookies);
-        }
-        browser
-    }
-
     pub async fn sign_out(&self) -> Result<(), CliError> {
         let fields = [("form", "forget")];
         self.post("/wallet", &fields, None).await.map(drop)
@@ -126,7 +115,7 @@ impl Browser {
 }
 
 /// Returns a response's body, unless the site sent an ordinary page instead of data.
-pub async fn read_data(response: Response) -> Result<String, CliError> {
+pub(super) async fn read_data(response: Response) -> Result<String, CliError> {
     let kind = response.headers().get(CONTENT_TYPE);
     if kind.is_none_or(|kind| kind.as_bytes().starts_with(b"text/html")) {
         return Err(not_offered());
@@ -134,7 +123,7 @@ pub async fn read_data(response: Response) -> Result<String, CliError> {
     response.text().await.map_err(request_failed)
 }
 
-pub async fn read_json<T: DeserializeOwned>(response: Response) -> Result<T, CliError> {
+pub(super) async fn read_json<T: DeserializeOwned>(response: Response) -> Result<T, CliError> {
     parse_json(&read_data(response).await?)
 }
 

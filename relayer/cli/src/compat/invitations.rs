@@ -6,9 +6,10 @@ use folkmoot_services::invitations::routes::{LinkAction, PeopleToInvite, PersonT
 use folkmoot_words::csv;
 use rand::seq::SliceRandom;
 
+use super::browser::read_json;
 use crate::CliError;
 use crate::commands::invitation::sending::{check_mail, only_match};
-use crate::signing::web_app::{WebApp, read_json};
+use crate::signing::web_app::WebApp;
 
 fn page(group: &str) -> String {
     format!("/groups/{group}/invitations?format=json")

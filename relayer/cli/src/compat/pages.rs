@@ -11,12 +11,12 @@ use crate::signing::web_app::WebApp;
 use crate::{CliError, Output};
 
 impl WebApp {
-    pub async fn get(&self, path: &str) -> Result<Response, CliError> {
+    pub(super) async fn get(&self, path: &str) -> Result<Response, CliError> {
         self.browser()?.get(path).await
     }
 
     /// Posts a form. Its field `form` says which of the page's forms it is.
-    pub async fn post(
+    pub(super) async fn post(
         &self,
         path: &str,
         fields: &[(&str, &str)],
@@ -26,7 +26,7 @@ impl WebApp {
     }
 
     /// Posts a form, and returns the path of the next page. A page ignores a form that it doesn't offer to this member.
-    pub async fn submit(
+    pub(super) async fn submit(
         &self,
         path: &str,
         fields: &[(&str, &str)],
@@ -41,7 +41,7 @@ impl WebApp {
     }
 
     /// Prints one of a page's exports, as CSV or as a JSON object for each row.
-    pub async fn print_table(
+    pub(super) async fn print_table(
         &self,
         path: &str,
         table: &str,

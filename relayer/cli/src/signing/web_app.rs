@@ -13,7 +13,6 @@ use super::site_client::SiteClient;
 use super::text_signer::TextSigner;
 use crate::args::{ActingArgs, ChainArgs, SignerArgs};
 use crate::compat::browser::Browser;
-pub use crate::compat::browser::{read_data, read_json};
 use crate::output::Report;
 use crate::{CliError, Output, parse};
 
@@ -91,7 +90,7 @@ pub struct WebApp {
 
 enum Credential {
     /// A session of the REST API.
-    Session(String, Box<Browser>),
+    Session(String),
     ScriptToken(String),
     /// A browser's session, on a site that has no REST routes for private data.
     Cookies(Box<Browser>),
@@ -143,9 +142,7 @@ impl WebApp {
                     challenge: form.challenge,
                 };
                 let session = site.call(None, &SIGN_IN, &[], &signed).await?;
-                let token = session.ok_or_else(|| unsupported(&site))?.token;
-                let browser = Browser::with_session(&site, &token);
-                Credential::Session(token, Box::new(browser))
+                Credential::Session(session.ok_or_else(|| unsupported(&site))?.token)
             }
             None => {
                 let sign = async |text: &str| sign_challenge(&key, text, origin).await;
@@ -163,7 +160,7 @@ impl WebApp {
     /// Ignores a failure, because the session's only token still ends with this process.
     pub async fn sign_out(self) {
         match &self.credential {
-            Credential::Session(..) => drop(self.call(&SIGN_OUT, &[], &Done {}).await),
+            Credential::Session(_) => drop(self.call(&SIGN_OUT, &[], &Done {}).await),
             Credential::Cookies(browser) => drop(browser.sign_out().await),
             Credential::ScriptToken(_) => {}
         }
@@ -206,7 +203,7 @@ impl WebApp {
         input: &I,
     ) -> Result<Option<O>, CliError> {
         match &self.credential {
-            Credential::Session(token, _) | Credential::ScriptToken(token) => {
+            Credential::Session(token) | Credential::ScriptToken(token) => {
                 self.site.call(Some(token), route, parameters, input).await
             }
             Credential::Cookies(_) => Ok(None),
@@ -244,11 +241,11 @@ impl WebApp {
         items.ok_or_else(|| unsupported(&self.site))
     }
 
-    /// Only `compat` can send requests with it.
+    /// Fails on a site that has the REST routes. Only `compat` can request pages with it.
     pub fn browser(&self) -> Result<&Browser, CliError> {
         match &self.credential {
-            Credential::Cookies(browser) | Credential::Session(_, browser) => Ok(browser),
-            Credential::ScriptToken(_) => Err(unsupported(&self.site)),
+            Credential::Cookies(browser) => Ok(browser),
+            Credential::Session(_) | Credential::ScriptToken(_) => Err(unsupported(&self.site)),
         }
     }
 }

@@ -117,6 +117,25 @@ fn every_command_shows_a_member_the_private_names_and_texts_without_a_prompt() {
     let to_sign = shown("sign ballot CLUB 1 yes --seat 3 --format eip191");
     assert!(!to_sign.contains("Boots"), "{to_sign}");
 
+    // A script has a token, and no key.
+    let token = text(&club.json("token create CLUB Reports")["secret"]);
+    let as_script = |line: &str, token: &str| {
+        let mut command = command(line);
+        command
+            .env_remove("FOLKMOOT_KEY")
+            .env_remove("FOLKMOOT_PASSPHRASE");
+        run(command.env("FOLKMOOT_TOKEN", token))
+    };
+    assert_eq!(as_script("seat list CLUB --json", &token).json(), completed);
+    assert_has(
+        &as_script("books status CLUB", &token).text(),
+        &["Raffle", &entry],
+    );
+    assert_has(
+        &as_script("seat list CLUB", "stale").error(),
+        &["FOLKMOOT_TOKEN"],
+    );
+
     for (variable, value) in [
         ("FOLKMOOT_PASSPHRASE", None),
         ("FOLKMOOT_PASSPHRASE", Some("wrong")),

@@ -6,5 +6,5 @@ pub(crate) mod privacy;
 mod request;
 
 pub(crate) use folkmoot_services::register::{
-    Privacy, Profile, Readable, Reference, Registers, Resolver, add_texts,
+    Privacy, Profile, Readable, Reference, Registers, Resolver,
 };

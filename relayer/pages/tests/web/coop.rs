@@ -57,6 +57,10 @@ impl Coop {
         format!("/groups/{}/{page}", self.group)
     }
 
+    pub(super) fn api(&self, route: &str) -> String {
+        format!("/api/v1{}", self.at(route))
+    }
+
     pub(super) async fn wait(&self, seconds: u64) {
         self.club.world.advance(seconds).await;
         self.club.settles().await;

@@ -47,6 +47,7 @@ mod pagination;
 mod partner_links;
 mod partners;
 mod payments;
+mod permissions;
 mod personal_data;
 mod plain_words;
 mod polls;

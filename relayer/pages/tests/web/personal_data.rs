@@ -28,10 +28,6 @@ const HALS_WORDS: [&str; 13] = [
 ];
 
 impl Coop {
-    fn api(&self, route: &str) -> String {
-        format!("/api/v1{}", self.at(route))
-    }
-
     /// Returns the web app's SQLite file, unless the test runs on PostgreSQL.
     pub(super) fn database(&self) -> Option<PathBuf> {
         let config = &self.club.config;

@@ -62,7 +62,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         let form = req.propose_link(group, "admit", &[("wallet", wallet.key())]);
         format!("{origin}{}", form.href)
     });
-    let seats = group.state.seats.held();
+    let seats = group.state.seats.held_by_groups();
     let invited = Vec::from_iter(seats.filter_map(|seat| Some((seat, state(req, group, seat)?))));
     page.export("invited", ["group", "status"], &invited, |(seat, state)| {
         [req.seat_link(group, seat.seat), state.clone()]

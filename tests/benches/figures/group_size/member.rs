@@ -12,6 +12,7 @@ use crate::common::Failure;
 
 /// A receipt is polled rarely, so that polling adds little to the cost.
 const POLL: Duration = Duration::from_secs(1);
+const MAX_RELOADS: usize = 30;
 
 /// Returns a browser that hasn't signed in.
 pub async fn visitor(site: &Site, member: usize) -> Browser {
@@ -75,6 +76,15 @@ pub async fn join(browser: &mut Browser, link: &str) -> Result<(), Failure> {
     let text = setup["text"].as_str().ok_or("no claim to sign")?;
     let signature = cosmwasm_std::to_hex(key.sign(text));
     browser.send("claim", &[("signature", &signature)]).await;
+    // On an overloaded machine, the page may not know the new member yet.
+    for _ in 0..MAX_RELOADS {
+        if browser.status == 200 {
+            break;
+        }
+        tokio::time::sleep(POLL).await;
+        let welcome = browser.path.clone();
+        browser.open(&welcome).await;
+    }
     browser.shows(200, "You have joined");
     Ok(())
 }

@@ -107,7 +107,7 @@ async fn discussion_stays_small(club: &Club, eve: &mut Browser) {
         .await
         .send("poll", &poll)
         .await
-        .shows(200, "0 of 1,200");
+        .shows(200, "0 of 1200");
     eve.send(
         "post",
         &[("words", "@Resident of flat 1199 or @ada quill?")],
@@ -122,10 +122,10 @@ async fn lists_are_counted_and_exported_whole(club: &Club, eve: &mut Browser) {
         ("seats?search=nunez+cy", "1 member<"),
         ("seats?search=quill", "(1200)"),
         ("seats?seats=1150", "Resident of flat 1199"),
-        ("proposals/2", "1 to 50 of 1,200"),
+        ("proposals/2", "1 to 50 of 1200"),
         ("proposals/2?ballots=1150", "Resident of flat 1199"),
         ("proposals/2?table=silent&format=csv", "Ada Quill (1200)"),
-        ("proposals/1/record", "1 to 50 of 1,199"),
+        ("proposals/1/record", "1 to 50 of 1199"),
         ("proposals/1/record", "?rows=all"),
         ("proposals/1/record?rows=all", "Resident of flat 1199"),
         ("health?table=fewest&format=csv", "1200,600,601"),

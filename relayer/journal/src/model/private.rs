@@ -245,6 +245,14 @@ impl<'a> Resolver<'a> {
                     name: Some(text), ..
                 }
                 | Action::AnswerConcern { text, .. } => self.text(text),
+                Action::AdoptDocument(document) => {
+                    self.text(&mut document.title);
+                    self.text(&mut document.uri);
+                    for answer in &mut document.answers {
+                        self.text(&mut answer.requirement);
+                        self.text(&mut answer.agreement);
+                    }
+                }
                 Action::ProposeUpstream { proposal, .. } => self.spec(proposal),
                 _ => {}
             }

@@ -1,17 +1,15 @@
 //! A form for each kind of action that can be proposed. Each form must add all its fields before it returns early.
 
-use cosmwasm_std::{Binary, HexBinary};
+use cosmwasm_std::Binary;
 use folkmoot_api::action::{Action, Ground};
-use folkmoot_api::document::{Answer, DocumentKind, DocumentSpec};
-use folkmoot_api::limits::{MAX_CONCERN, MAX_NAME, MAX_TITLE, MAX_URI, MAX_WEIGHT};
+use folkmoot_api::limits::{MAX_CONCERN, MAX_WEIGHT};
 use folkmoot_api::msg::{Origin, SeatSpec, Standing};
 use folkmoot_api::wallet::Holder;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::ProposalId;
 use folkmoot_words::say;
-use sha2::{Digest, Sha256};
 
-use super::{charter, rule};
+use super::{charter, document, rule};
 use crate::recovery::settlement;
 use crate::ui::{Control, Form};
 use crate::views::house::{concern_key, notice_key};
@@ -28,7 +26,7 @@ pub(super) const KINDS: [(&str, &[Kind]); 6] = [
         ("statement", |_, _| None),
         ("spend", spend),
         ("spend-several", |_, _| None),
-        ("document", document),
+        ("document", document::read),
         ("rescind", rescind),
     ]),
     ("topic-members", &[
@@ -201,77 +199,6 @@ fn rescind(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     })
 }
 
-fn document(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let words = &form.req.words;
-    let known = [
-        DocumentKind::Purpose,
-        DocumentKind::Requirements,
-        DocumentKind::CellState,
-    ];
-    let kind = form.optional(|form| {
-        form.choice(
-            "document-kind",
-            known.map(|kind| (kind.clone(), kind.key(), words.document(&kind))),
-        )
-    });
-    let title = form.line(
-        "document",
-        if kind.is_some() { MAX_TITLE } else { MAX_NAME },
-    );
-    let (uri, sha256) = uri_and_hash(form, group).unzip();
-    let answer = |line: &str| {
-        let (requirement, agreement) = line
-            .split_once('=')
-            .filter(|_| kind == Some(DocumentKind::CellState))
-            .ok_or_else(|| say!(words, "hint-answers"))?;
-        Ok(Answer {
-            requirement: requirement.trim().to_owned(),
-            agreement: agreement.trim().to_owned(),
-        })
-    };
-    let answers = form.optional(|form| {
-        form.field("answers", Control::Area, |text| {
-            text.lines().map(answer).collect()
-        })
-    });
-    // A founder has already typed the purpose, and only has to confirm it.
-    if form.req.query_param("document-kind") == "purpose"
-        && !form.req.query_param("text").is_empty()
-    {
-        form.hide(&["document-kind", "uri", "hash", "answers"]);
-    }
-    let kind = kind.unwrap_or(DocumentKind::Other(title.clone()?));
-    Some(Action::AdoptDocument(Box::new(DocumentSpec {
-        kind,
-        title: title?,
-        uri: uri?,
-        sha256: sha256?,
-        answers: answers.unwrap_or_default(),
-    })))
-}
-
-/// Reads a document's URI and hash. If both are empty, the document is the proposal's own text.
-fn uri_and_hash(form: &mut Form<'_>, group: &Group) -> Option<(String, HexBinary)> {
-    let (req, text) = (form.req, form.text("text"));
-    match (
-        form.optional(|form| form.line("uri", MAX_URI)),
-        form.optional(Form::hash),
-    ) {
-        (Some(uri), Some(hash)) => Some((uri, hash)),
-        (None, None) if !text.is_empty() => {
-            let here = crate::paths::documents(&req.site.settings.origin, group.address());
-            Some((here, Sha256::digest(text).to_vec().into()))
-        }
-        (uri, _) => {
-            form.add_error(
-                if uri.is_some() { "hash" } else { "uri" },
-                say!(req.words, "about-document"),
-            );
-            None
-        }
-    }
-}
-
 /// Reads a seat's weight. The field appears only if the charter uses fixed weights.
 fn weight(form: &mut Form<'_>, group: &Group) -> Option<u64> {
     let is_fixed =
@@ -308,6 +235,7 @@ fn admit_group(form: &mut Form<'_>, group: &Group) -> Option<Action> {
         let (address, _) = other.as_ref()?;
         Some(form.req.chain.group(address)?.name().to_owned())
     });
+    form.mark_public("public-field");
     // The field appears only for a group on another site, whose name is unknown here.
     form.hide(&["name"]);
     if other.is_some() && name.is_none() {
@@ -489,6 +417,7 @@ fn call(form: &mut Form<'_>, group: &Group) -> Option<Action> {
             )),
         },
     );
+    form.mark_public("public-field");
     let funds = form.coins_to_send(group);
     Some(Action::Call {
         contract: contract?,

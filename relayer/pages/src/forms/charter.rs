@@ -38,10 +38,9 @@ pub(super) fn amended(
 pub(super) fn add_role(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let words = &form.req.words;
     form.preset("places", 1);
-    let (name, places) = (
-        form.line("name", MAX_NAME),
-        form.number("places", 1..=MAX_PLACES.into()),
-    );
+    let name = form.line("name", MAX_NAME);
+    form.mark_public("public-field");
+    let places = form.number("places", 1..=MAX_PLACES.into());
     let ways = [
         (Filling::Decision, "decision"),
         (
@@ -70,9 +69,11 @@ pub(super) fn add_role(form: &mut Form<'_>, group: &Group) -> Option<Action> {
     let duties = form
         .optional(|form| form.lines("duties", MAX_DUTIES))
         .unwrap_or_default();
+    form.mark_public("public-field");
     let commitment = form
         .optional(|form| form.line("commitment", MAX_COMMITMENT))
         .unwrap_or_default();
+    form.mark_public("public-field");
     let allowance = allowance(form, group);
     let role = Role {
         name: name?,
@@ -301,11 +302,10 @@ fn refer(procedure: &mut Procedure, stage: &Stage) {
 }
 
 pub(super) fn found_subgroup(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let (name, preset, seats) = (
-        form.line("name", MAX_NAME),
-        preset(form, |name| !JOINT_PRESETS.contains(&name)),
-        form.confirmed_members(),
-    );
+    let name = form.line("name", MAX_NAME);
+    form.mark_public("public-field");
+    let preset = preset(form, |name| !JOINT_PRESETS.contains(&name));
+    let seats = form.confirmed_members();
     let sunset = form.optional(|form| form.date("until"));
     let funds = form.coins_to_send(group);
     let group_accounts = group.state.about.charter.charter.group_accounts.clone();

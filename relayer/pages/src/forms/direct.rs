@@ -7,6 +7,7 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_words::say;
 
 use super::actions::{notice, proposal};
+use crate::register::Privacy;
 use crate::ui::Form;
 use crate::views::delegations::cap_error;
 use crate::views::treasury::{claimant, is_payable};
@@ -63,7 +64,15 @@ fn resolve(form: &mut Form<'_>, group: &Group) -> Option<Act> {
 }
 
 fn concern(form: &mut Form<'_>, house: &Group) -> Option<Act> {
-    let ((group, proposal), text) = notice(form, house).zip(form.lines("concern", MAX_CONCERN))?;
+    let notice = notice(form, house);
+    let text = form.lines("concern", MAX_CONCERN);
+    // A concern is as private as the group that it is about.
+    let registers = &form.req.site.registers;
+    let mut overseen = house.state.about.reviewed.iter();
+    if overseen.any(|link| registers.profile(&link.group).privacy != Privacy::Members) {
+        form.mark_public("public-concern");
+    }
+    let ((group, proposal), text) = notice.zip(text)?;
     Some(Act::RaiseConcern {
         group,
         proposal,

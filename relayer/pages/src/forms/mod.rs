@@ -3,6 +3,7 @@
 mod actions;
 mod charter;
 mod direct;
+mod document;
 mod joint_rule;
 mod menu;
 mod pay_in;
@@ -117,6 +118,7 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
         return page.finish();
     }
     intro.extend(req.proposing_note(group));
+    signing::warn_unless_proposer(&mut page, group);
     if req.signed_in().is_some() {
         form.button("draft");
     }

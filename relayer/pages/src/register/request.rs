@@ -16,6 +16,11 @@ impl RequestContext {
         self.site.registers.profile(group.address())
     }
 
+    /// Whether the group that the path names keeps titles, descriptions and reasons off the chain.
+    pub(crate) fn hides_texts(&self) -> bool {
+        self.site.registers.profile(self.segment("group")).privacy == Privacy::Members
+    }
+
     /// Returns the key of a message's variant for a group that only members can see, if it has one and the group is such.
     pub(crate) fn key_for(&self, group: &str, key: &str) -> String {
         let private = format!("{key}-private");

@@ -4,7 +4,8 @@ use askama::Template;
 use folkmoot_input::clean;
 use folkmoot_words::say;
 
-use super::components::{MemberSearch, PersonPicker};
+use super::components::PersonPicker;
+pub(crate) use super::control::{Control, Layout};
 use crate::request::{RequestContext, Submission, Values, value};
 use crate::token::random_token;
 
@@ -48,35 +49,6 @@ struct Field {
     is_required: bool,
     error: String,
     layout: Layout,
-}
-
-/// How a field is shown.
-pub(crate) enum Layout {
-    Plain,
-    /// The field is sent but not shown, because there is nothing to choose.
-    Hidden,
-    /// A choice among members.
-    People,
-    /// The control appears inside a sentence, between these two parts.
-    Sentence(String, String),
-    /// A file input that refuses a file of more bytes than this before it is sent.
-    SizeLimit(u64),
-}
-
-/// The HTML control of a field.
-pub(crate) enum Control {
-    /// A text input, with suggested values and their labels.
-    Line(Vec<(String, String)>),
-    Number,
-    Date,
-    Minute,
-    Area,
-    File,
-    /// Radio buttons or a drop-down list, with values and their labels.
-    Choice(Vec<(String, String)>),
-    /// The field name, label and state of each checkbox.
-    Checkboxes(Vec<(String, String, bool)>),
-    Members(MemberSearch),
 }
 
 impl Submission {
@@ -359,6 +331,13 @@ impl<'v> Form<'v> {
         let words = &self.req.words;
         if let Some(field) = self.fields.last_mut() {
             (field.label, field.hint) = (words.term("field", name), words.term("hint", name));
+        }
+    }
+
+    /// Warns that the chain gets the last field as it is, with the message `note`, if the group is members-only.
+    pub(crate) fn mark_public(&mut self, note: &str) {
+        if let Some(field) = self.fields.last_mut().filter(|_| self.req.hides_texts()) {
+            field.hint = format!("{} {}", self.req.t(note), field.hint);
         }
     }
 

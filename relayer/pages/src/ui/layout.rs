@@ -154,7 +154,7 @@ impl Section {
         let is_offered = !has_closed(group) && !req.uri.path().starts_with(&action.href);
         Self {
             avatar: Some(req.group_avatar(group).large()),
-            purpose: purpose.map(|purpose| words.foreign(&purpose.title)),
+            purpose: purpose.map(|purpose| words.foreign(&req.resolver().shown(&purpose.title))),
             action: is_offered.then_some(action),
             ..Self::new(words.foreign(group.name()), tabs)
         }

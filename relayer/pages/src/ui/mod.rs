@@ -3,6 +3,7 @@
 mod chart;
 mod checkboxes;
 mod components;
+mod control;
 mod export;
 mod fields;
 mod form;

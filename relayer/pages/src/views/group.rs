@@ -3,8 +3,8 @@
 use askama::Template;
 use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
-use folkmoot_services::group_names;
 use folkmoot_services::membership::has_closed;
+use folkmoot_services::{group_names, texts};
 use folkmoot_words::say;
 
 use super::federation::{self, MapNode};
@@ -209,11 +209,13 @@ fn officers(req: &RequestContext, group: &Group) -> Vec<ProposalCard> {
 
 /// Exports the adopted documents, and the agreement that meets each requirement.
 fn export_documents(page: &mut Page<'_>, group: &Group) {
-    let (req, words, about) = (page.req, &page.req.words, &group.state.about);
+    let req = page.req;
+    let words = &req.words;
+    let documents = texts::documents(req.services(), group);
     page.export(
         "documents",
         ["document", "version", "proposal", "hash"],
-        &about.documents,
+        &documents,
         |one| {
             let title = Text {
                 text: words.foreign(&one.title),
@@ -234,10 +236,7 @@ fn export_documents(page: &mut Page<'_>, group: &Group) {
             ]
         },
     );
-    let answers = about
-        .documents
-        .iter()
-        .flat_map(|document| &document.answers);
+    let answers = documents.iter().flat_map(|document| &document.answers);
     page.export("answers", ["requirement", "agreement"], answers, |one| {
         [
             words.foreign(&one.requirement).into(),
@@ -248,7 +247,8 @@ fn export_documents(page: &mut Page<'_>, group: &Group) {
 
 fn document_links(req: &RequestContext, group: &Group) -> Vec<Text> {
     let here = paths::documents(&req.site.settings.origin, group.address());
-    let documents = group.state.about.documents.iter().map(|one| {
+    let documents = texts::documents(req.services(), group);
+    let documents = documents.iter().map(|one| {
         let href = match one.uri == here {
             true => paths::proposal(group.address(), one.proposal),
             false => Text::uri(&one.uri).href,

@@ -40,6 +40,7 @@ fn proposal(spec: &ProposalSpec) -> Result<(), String> {
             let mut seats = subgroup.seats.iter();
             seats.try_for_each(|seat| line("name", &seat.name, MAX_NAME))
         }
+        Action::AdoptDocument(document) => document.check().map_err(|error| error.to_string()),
         Action::AnswerConcern { text, .. } => lines("answer", text, MAX_CONCERN),
         Action::ProposeUpstream {
             proposal: inner, ..

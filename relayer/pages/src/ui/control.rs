@@ -1,0 +1,32 @@
+//! The kinds of field that a form can have.
+
+use super::components::MemberSearch;
+
+/// How a field is shown.
+pub(crate) enum Layout {
+    Plain,
+    /// The field is sent but not shown, because there is nothing to choose.
+    Hidden,
+    /// A choice among members.
+    People,
+    /// The control appears inside a sentence, between these two parts.
+    Sentence(String, String),
+    /// A file input that refuses a file of more bytes than this before it is sent.
+    SizeLimit(u64),
+}
+
+/// The HTML control of a field.
+pub(crate) enum Control {
+    /// A text input, with suggested values and their labels.
+    Line(Vec<(String, String)>),
+    Number,
+    Date,
+    Minute,
+    Area,
+    File,
+    /// Radio buttons or a drop-down list, with values and their labels.
+    Choice(Vec<(String, String)>),
+    /// The field name, label and state of each checkbox.
+    Checkboxes(Vec<(String, String, bool)>),
+    Members(MemberSearch),
+}

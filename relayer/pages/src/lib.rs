@@ -30,7 +30,6 @@ mod sessions;
 mod setup;
 mod signing;
 mod site;
-mod subgroups;
 mod token;
 mod transfer;
 mod ui;

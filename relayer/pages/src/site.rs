@@ -12,6 +12,7 @@ use folkmoot_rules::Seconds;
 use folkmoot_services::api_tokens;
 use folkmoot_services::invitations::InvitationCache;
 use folkmoot_services::ledger_cache::LedgerCache;
+use folkmoot_services::register::{AllowanceReasons, unsigned};
 use folkmoot_services::restores::{self, Restore};
 use folkmoot_services::sessions::MemberCredentials;
 use folkmoot_words::Denomination;
@@ -117,6 +118,7 @@ pub(crate) struct Site {
     pub(crate) ledgers: LedgerCache,
     pub(crate) invitations: InvitationCache,
     pub(crate) registers: Arc<Registers>,
+    allowance_reasons: AllowanceReasons,
     /// Read once: a restore needs the site to be stopped.
     pub(crate) restores: Vec<Restore>,
     pub(crate) streams: StreamLimits,
@@ -176,6 +178,7 @@ impl Pages {
             ledgers: LedgerCache::default(),
             invitations: InvitationCache::default(),
             registers,
+            allowance_reasons: AllowanceReasons::default(),
             streams: StreamLimits::new(settings.max_streams),
             is_stopping: watch::Sender::new(false),
             renderer: Renderer::new(),
@@ -196,14 +199,23 @@ impl Pages {
         &self.0.settings.origin
     }
 
-    /// Deletes expired sessions and signing requests from the database, the sessions of dropped wallets, and the details of
-    /// invited people who never joined. Errors are logged.
+    /// Deletes expired sessions and signing requests from the database, the sessions of dropped wallets, texts that
+    /// were never signed, and the details of invited people who never joined. Errors are logged.
     pub async fn prune_sessions(&self) {
         let (tokens, now) = (&self.0.tokens, self.0.intake.now());
         let model = Arc::clone(&self.0.model.borrow());
         drop(tokens.prune(now).await);
         drop(tokens.review_sessions(&model, now).await);
         drop(api_tokens::prune(&self.0.db, &model, now).await);
+        if let Some(node) = self.0.intake.chain() {
+            let reasons = &self.0.allowance_reasons;
+            drop(
+                reasons
+                    .publish(&self.0.db, &self.0.registers, &model, node)
+                    .await,
+            );
+        }
+        drop(unsigned::delete_expired(&self.0.db, &self.0.registers, &model).await);
         drop(forget_unclaimed(&self.0.db, &model).await);
     }
 

@@ -12,7 +12,7 @@ use crate::error::Error;
 use crate::invitations::InvitationCache;
 use crate::ledger_cache::LedgerCache;
 use crate::membership::{Membership, memberships};
-use crate::register::{PrivateText, Profile, Readable, Reference, Registers, Resolver, add_texts};
+use crate::register::{Profile, Readable, Reference, Registers, Resolver};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Caller<'a> {
@@ -115,21 +115,16 @@ impl<'a> Context<'a> {
 
     /// Returns a private record of a group, if the caller may read it.
     pub fn record<T: DeserializeOwned>(self, group: &str, reference: Reference) -> Option<T> {
-        self.readable.current_or_former(group)?.record(reference)
+        let register = self.readable.current_or_former(group)?;
+        register.record_for(self.readable.reader(), reference)
     }
 
-    /// Resolves references that aren't part of the model yet, such as those in a message to sign.
+    /// Resolves references that aren't part of the model yet, such as those in a message to sign. Of the unsigned texts,
+    /// it knows only the caller's own.
     pub fn resolver(self) -> Resolver {
         let readable = self.readable.iter();
         let covered = readable.filter(|(group, _)| self.caller.covers(group));
         let registers = covered.map(|(_, register)| Arc::clone(register));
-        Resolver::new(registers.collect(), self.words.language)
-    }
-
-    /// Adds texts to a group's register. The operation must have checked that the caller may.
-    pub async fn keep_private(self, group: &str, texts: &[PrivateText]) -> Result<(), Error> {
-        let mut transaction = self.db.begin_write().await?;
-        add_texts(transaction.connection(), group, texts, self.now()).await?;
-        Ok(transaction.commit().await?)
+        Resolver::new(registers.collect(), self.words.language).for_reader(self.readable.reader())
     }
 }

@@ -28,7 +28,8 @@ pub fn schema() -> Schema {
                 "0013_venture_plans.sql",
                 "0014_joint_discussion.sql",
                 "0015_invitation_lists.sql",
-                "0016_api_tokens.sql"
+                "0016_api_tokens.sql",
+                "0017_unsigned_texts.sql"
             ]
         ),
         postgres: migrations!(
@@ -42,7 +43,8 @@ pub fn schema() -> Schema {
                 "0006_venture_plans.sql",
                 "0007_joint_discussion.sql",
                 "0008_invitation_lists.sql",
-                "0009_api_tokens.sql"
+                "0009_api_tokens.sql",
+                "0010_unsigned_texts.sql"
             ]
         ),
         // Deleted text is overwritten. A write-ahead log would retain it.

@@ -58,6 +58,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     if let Some(request) = form.submitted(request) {
         page.attempt(submit(req, group, &denom, request).await);
     }
+    if books::allowances(req.services(), group).is_empty() {
+        crate::signing::warn_unless_proposer(&mut page, group);
+    }
     if kind == PayeeKind::Me
         && req
             .services()

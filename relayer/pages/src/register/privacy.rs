@@ -29,7 +29,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, mut page) = (req.group()?, Page::named(req, "privacy"));
     let is_member = req.membership_in(group).is_ok();
     let keeps_register = req.services().may(group, Operation::DownloadRegister);
-    if is_member && req.query_param("download") == "texts" {
+    if req.query_param("download") == "texts" {
         return texts(req, group).await;
     }
     if req.query_param("table") == TABLE {
@@ -61,17 +61,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 
 /// Returns every name, text and reason with its salt, with which a member can check the references on the chain.
 async fn texts(req: &RequestContext, group: &Group) -> Reply {
-    let rows = sqlx::query_as(
-        "SELECT hash, salt, body FROM private_texts WHERE grp = $1 AND kind IN ('name', 'reason', 'text') ORDER BY at, hash",
-    );
-    let rows: Vec<(String, String, String)> = rows
-        .bind(group.address())
-        .fetch_all(req.site.db.readers())
-        .await?;
-    let texts = rows
-        .into_iter()
-        .map(|(hash, salt, text)| json!({ "sha256": hash, "salt": salt, "text": text }));
-    let file = json!({ "group": group.address(), "texts": Vec::from_iter(texts) });
+    let texts = folkmoot_services::texts::download_all(req.services(), group).await?;
+    let file = json!({ "group": group.address(), "texts": texts });
     Ok(Answer::File(
         "private-texts.json".to_owned(),
         format!("{file:#}").into(),

@@ -182,7 +182,7 @@ impl RequestContext {
 
     pub(super) async fn load_registers(&mut self) -> Result<(), Refusal> {
         let (registers, db) = (&self.site.registers, &self.site.db);
-        crate::subgroups::inherit_privacy(registers, db, &self.chain).await?;
+        folkmoot_services::register::inherit_privacy(registers, db, &self.chain).await?;
         let Some(wallet) = self.signed_in() else {
             registers.refresh_if_old(db, self.clock());
             return Ok(());

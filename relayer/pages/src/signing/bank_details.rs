@@ -41,6 +41,7 @@ pub(crate) async fn prepare(
             _ => Vec::from_iter(req.wallet.clone()),
         },
         signatures: Vec::new(),
+        is_private: true,
         submission: Submission {
             action: paths::below(group.address(), "bank-details"),
             values: req.posted.clone(),

@@ -21,7 +21,7 @@ pub(crate) use advice::{BackupButton, warn_if_unsynced};
 pub(crate) use browser_key::public_point;
 pub(crate) use buttons::wallet_buttons;
 pub(crate) use prepare::{ballot, minutes, order};
-pub(crate) use proposing::{amend, propose};
+pub(crate) use proposing::{amend, propose, warn_unless_proposer};
 pub(crate) use receipt::{USED_RECOVERY_CODE, receipt};
 pub(crate) use require::{ask_for_wallet, ask_member_to_sign_in, require_sign_in};
 pub(crate) use session::{create_session, sign_out, start_session};

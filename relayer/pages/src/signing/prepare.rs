@@ -6,6 +6,7 @@ use folkmoot_journal::Group;
 use folkmoot_protocol::intake::{BallotRequest, Message};
 use folkmoot_rules::{Choice, ProposalId, Seconds};
 use folkmoot_services::preflight::{self, Mode, Relayer};
+use folkmoot_services::register::unsigned::Prepared;
 use folkmoot_services::seal::seal_reason;
 use folkmoot_wallets::SignInService;
 
@@ -42,7 +43,12 @@ pub(crate) async fn ballot(
     let service = req.site.intake.service();
     let form = service
         .ballot_form(group.address(), proposal, &request)
-        .await?;
+        .await;
+    if form.is_err() {
+        let texts = Prepared::of(req.services(), &request.reason).await?;
+        texts.expire_at(&req.site.db, req.now()).await?;
+    }
+    let form = form?;
     let kind = SigningKind::Ballot {
         proposal,
         ballot: form.unsigned(request),
@@ -81,8 +87,13 @@ pub(crate) async fn order(
         return Err(Refusal::conflict("founders-awaited"));
     }
     let relayer = req.relayer();
-    let checked =
-        preflight::check(req.services(), &relayer, group, wallet, act, Mode::Store).await?;
+    // A record, such as a payment's, has been stored before its order is checked.
+    let records = Prepared::of(req.services(), &act).await?;
+    let checked = preflight::check(req.services(), &relayer, group, wallet, act, Mode::Store).await;
+    if checked.is_err() {
+        records.expire_at(&req.site.db, req.now()).await?;
+    }
+    let checked = checked?;
     let form = checked.form;
     let kind = SigningKind::Order {
         order: checked.order,
@@ -167,11 +178,23 @@ async fn store_and_redirect(
         Some(Holder::Keys { wallets, .. }) => wallets.clone(),
         _ => vec![wallet.clone()],
     };
+    let texts = kind.texts(req).await?;
+    if let Some(expires) = kind.expires() {
+        texts.expire_at(&req.site.db, expires).await?;
+    }
+    let has_private_data =
+        !texts.is_empty() || group.is_some_and(|group| req.profile(group).privacy.hides_names());
+    // A request for a new device or a recovery is signed by a key that isn't signed in.
+    let is_own = wallets
+        .iter()
+        .any(|wallet| req.signed_in() == Some(wallet.key()));
     let group = group.map(Group::address).unwrap_or_default().to_owned();
     if let (Some(key), Some(unsigned), 1) =
         (crate::demo::key_of(req, wallet), kind.unsigned(), needed)
     {
-        return crate::demo::sign_and_submit(req, &key, &group, unsigned, &message).await;
+        let receipt = crate::demo::sign_and_submit(req, &key, &group, unsigned, &message).await?;
+        texts.publish(&req.site.db).await?;
+        return Ok(receipt);
     }
     // The page that asks for a sign-in may have a secret in its URL, which must not be stored.
     let is_sign_in = matches!(kind, SigningKind::SignIn { .. });
@@ -188,6 +211,7 @@ async fn store_and_redirect(
             Submission::shared(req)
         },
         author: req.browser_id(),
+        is_private: has_private_data && is_own,
         receipt: None,
     };
     let token = req.site.tokens.put(&request, req.from, req.clock()).await?;

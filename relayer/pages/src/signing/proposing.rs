@@ -4,11 +4,13 @@ use folkmoot_api::msg::{ExecuteMsg, ProposalSpec};
 use folkmoot_journal::Group;
 use folkmoot_rules::ProposalId;
 use folkmoot_services::membership::{Membership, proposer};
+use folkmoot_services::preflight::may_propose;
 use folkmoot_words::say;
 
 use super::prepare::order;
 use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
+use crate::ui::Page;
 
 impl RequestContext {
     /// Returns the membership through which the visitor proposes in a group. Their signature proves it later.
@@ -45,9 +47,21 @@ impl RequestContext {
     }
 }
 
+/// Tells a member who can't propose before they fill in a form. Sending the form gives the same sentence as its error.
+pub(crate) fn warn_unless_proposer(page: &mut Page<'_>, group: &Group) {
+    let req = page.req;
+    let member = req.proposer_in(group);
+    if req.posted.is_empty() && member.is_ok_and(|member| !may_propose(&member, req.now())) {
+        page.warning(req.t("problem-may-not-propose"));
+    }
+}
+
 /// Prepares a proposal, and redirects to the page for signing it.
 pub(crate) async fn propose(req: &RequestContext, group: &Group, spec: ProposalSpec) -> Reply {
     let membership = req.proposer_in(group)?;
+    if !may_propose(&membership, req.now()) {
+        return Err(Refusal::forbidden("may-not-propose"));
+    }
     let act = membership.proposal_message(spec);
     prepare(req, membership.home, act, "page-propose").await
 }

@@ -37,7 +37,8 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     let group = chain.group(&receipt.group);
     let token = req.query_param("paper");
     let request = req.site.tokens.get(token, req.clock()).await;
-    let mut request: Option<SigningRequest> = request.unwrap_or_default();
+    let request: Option<SigningRequest> = request.unwrap_or_default();
+    let mut request = request.filter(|request| request.check_reader(req).is_ok());
     if let Some(request) = &mut request {
         request.restore_form(req).await;
     }

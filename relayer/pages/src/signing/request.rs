@@ -7,9 +7,10 @@ use folkmoot_api::wallet::Wallet;
 use folkmoot_protocol::intake::{self, Message};
 use folkmoot_rules::{ProposalId, SeatId, Seconds};
 use folkmoot_services::preflight::Warning;
+use folkmoot_services::register::unsigned::Prepared;
 use folkmoot_wallets::{normalize_signature, normalize_text_signature};
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::error::Refusal;
 use crate::invitations::restore_list;
@@ -30,6 +31,9 @@ pub(crate) struct SigningRequest {
     pub(super) submission: Submission,
     /// The [browser ID](crate::request::RequestContext::browser_id) of the request's creator. A sign-in is valid only in that browser.
     pub(super) author: String,
+    /// Whether it has private data, so that only its signers may see it, after signing in.
+    #[serde(default)]
+    pub(super) is_private: bool,
     /// The ID of the receipt, once the message has been submitted.
     pub(super) receipt: Option<String>,
 }
@@ -94,9 +98,45 @@ impl SigningKind {
             Self::SignIn { .. } | Self::BankDetails { .. } | Self::Minutes { .. } => None,
         }
     }
+
+    /// Returns the visitor's hidden texts that the ballot or order refers to.
+    pub(super) async fn texts(&self, req: &RequestContext) -> Result<Prepared, Refusal> {
+        let message = match self {
+            Self::Ballot { ballot, .. } => json!(ballot.reason),
+            Self::Order { order, .. } => json!(order.act),
+            Self::SignIn { .. } | Self::BankDetails { .. } | Self::Minutes { .. } => Value::Null,
+        };
+        Ok(Prepared::of(req.services(), &message).await?)
+    }
+
+    /// Returns the Unix time from which the contract refuses the ballot or order.
+    pub(super) const fn expires(&self) -> Option<u64> {
+        match self {
+            Self::Ballot { ballot, .. } => Some(ballot.expires),
+            Self::Order { order, .. } => Some(order.expires),
+            Self::SignIn { .. } | Self::BankDetails { .. } | Self::Minutes { .. } => None,
+        }
+    }
 }
 
 impl SigningRequest {
+    /// Refuses a visitor who may not see the request. Its link alone isn't enough, because a browser's history keeps that.
+    pub(super) fn check_reader(&self, req: &RequestContext) -> Result<(), Refusal> {
+        let is_private = match self.kind {
+            SigningKind::BankDetails { .. } | SigningKind::Minutes { .. } => true,
+            SigningKind::Ballot { .. } | SigningKind::Order { .. } => self.is_private,
+            SigningKind::SignIn { .. } => false,
+        };
+        let signed = self.signatures.iter().map(|signature| &signature.wallet);
+        let mut signers = self.wallets.iter().chain(signed);
+        match req.signed_in() {
+            _ if !is_private => Ok(()),
+            Some(key) if signers.any(|wallet| wallet.key() == key) => Ok(()),
+            Some(_) => Err(Refusal::forbidden("signer-only")),
+            None => Err(Refusal::members_only()),
+        }
+    }
+
     /// Returns the number of signatures that are still needed.
     pub(super) fn missing(&self) -> usize {
         self.needed.saturating_sub(self.signatures.len())

@@ -36,6 +36,7 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
         }
         kind => matches!(kind, SigningKind::SignIn { .. }),
     };
+    request.check_reader(req)?;
     if req.wants_json() {
         return Ok(Answer::json(&request.message.text));
     }
@@ -191,7 +192,12 @@ impl SigningRequest {
     async fn submit(&self, req: &RequestContext) -> Result<String, Refusal> {
         let unsigned = self.kind.unsigned().ok_or_else(expired)?;
         let signed = unsigned.with_signatures(self.signatures.clone());
+        let texts = self.kind.texts(req).await?;
+        texts.keep(&req.site.db).await?;
         let service = req.site.intake.service();
-        Ok(service.submit(&self.group, signed).await?)
+        let receipt = service.submit(&self.group, signed).await?;
+        // If this fails, the texts are published once the chain refers to them.
+        drop(texts.publish(&req.site.db).await);
+        Ok(receipt)
     }
 }

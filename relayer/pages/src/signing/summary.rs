@@ -21,7 +21,7 @@ pub(super) fn summarise<'v>(
     req: &'v RequestContext,
     request: &SigningRequest,
 ) -> Result<Summary<'v>, Refusal> {
-    check_reader(req, request)?;
+    check_membership(req, request)?;
     let words = &req.words;
     Ok(match &request.kind {
         SigningKind::SignIn { .. } => Summary {
@@ -99,8 +99,8 @@ fn explain(req: &RequestContext, warnings: &[Warning]) -> Vec<String> {
         .collect()
 }
 
-/// Minutes and requests to the ballot box quote private texts, so their link alone must not show them.
-fn check_reader(req: &RequestContext, request: &SigningRequest) -> Result<(), Refusal> {
+/// Minutes and requests to the ballot box quote private texts, which a signer who has since left must not see.
+fn check_membership(req: &RequestContext, request: &SigningRequest) -> Result<(), Refusal> {
     match &request.kind {
         SigningKind::Minutes { .. } => {
             req.member_of(req.group_at(&request.group)?)?;

@@ -113,7 +113,7 @@ async fn a_list_is_editable_by_its_author_and_expires_unless_signed() {
     assert!(bo.html.find("Hal Wood").unwrap() < bo.html.find("Ivy Stone").unwrap());
 
     assert!(coop.club.stores("hal@example.org").await);
-    coop.wait(3 * DAY).await;
+    coop.wait(9 * DAY).await;
     coop.club.waits(Duration::from_secs(2 * DAY)).await;
     coop.club.relay.pages().unwrap().prune_sessions().await;
     for (text, is_kept) in [

@@ -56,6 +56,7 @@ mod preflight;
 mod privacy;
 mod private_names;
 mod proposal_page;
+mod public_fields;
 mod recovery;
 mod restores;
 mod rollbacks;
@@ -65,6 +66,7 @@ mod sessions;
 mod shared_address;
 mod sign_in;
 mod transfer;
+mod unsigned;
 mod updates;
 mod venture;
 

@@ -91,7 +91,7 @@ pub(super) async fn has_data(db: impl AnyExecutor<'_>, group: &str) -> Result<bo
 /// Returns the size of a group's private texts and receipts, in bytes.
 pub(super) async fn size_of_texts(db: &Database, group: &str) -> sqlx::Result<u64> {
     let size = sqlx::query_scalar(
-        "SELECT CAST(coalesce(sum(length(body)), 0) AS BIGINT) FROM private_texts WHERE grp = $1",
+        "SELECT CAST(coalesce(sum(length(body)), 0) AS BIGINT) FROM private_texts WHERE grp = $1 AND hidden = 0",
     );
     let size: i64 = size.bind(group).fetch_one(db.readers()).await?;
     Ok(size.unsigned_abs())
@@ -120,8 +120,8 @@ impl Archive {
             currency: profile.currency,
             purpose: profile.purpose,
             // Invitees are read before the texts, which then include the list of each.
-            invitees: rows(cx.db, group, "SELECT * FROM invitees WHERE grp = $1").await?,
-            texts: rows(cx.db, group, "SELECT * FROM private_texts WHERE grp = $1").await?,
+            invitees: rows(cx.db, group, "SELECT * FROM invitees WHERE grp = $1 AND list NOT IN (SELECT hash FROM private_texts WHERE grp = $1 AND hidden = 1)").await?,
+            texts: rows(cx.db, group, "SELECT * FROM private_texts WHERE grp = $1 AND hidden = 0").await?,
             payments_made: rows(cx.db, group, "SELECT * FROM payments_made WHERE grp = $1").await?,
             discussion: ArchivedDiscussion::read(cx, group).await?,
         })

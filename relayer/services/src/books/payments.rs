@@ -234,11 +234,11 @@ pub async fn is_unpaid(cx: Context<'_>, group: &Group, proposal: &Proposal) -> R
 
 /// Returns a receipt to those who may read the group's register, and to a former account holder that must pay it.
 pub async fn receipt(cx: Context<'_>, group: &str, id: &str) -> Result<Vec<u8>, Error> {
-    cx.wallet()?;
+    let wallet = cx.wallet()?;
     if !cx.readable.contains_key(group) && !must_pay(cx, group, id).await? {
         return Err(Error::members_only());
     }
-    let stored = store::receipt(cx.db, group, id).await?;
+    let stored = store::receipt(cx.db, group, id, wallet).await?;
     let content = stored.and_then(|body| BASE64_STANDARD.decode(body).ok());
     content.ok_or_else(|| Error::missing("no-such-path"))
 }

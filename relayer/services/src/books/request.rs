@@ -20,6 +20,7 @@ use super::types::{NewReceipt, Order, Payee, PaymentRequest};
 use crate::context::Context;
 use crate::error::Error;
 use crate::membership::proposer;
+use crate::preflight::require_proposer;
 use crate::register::{PrivateText, TextKind, add_texts};
 
 /// The most that a group's receipts can take together, in bytes of base64.
@@ -57,6 +58,7 @@ pub async fn request_payment(
     request: PaymentRequest,
 ) -> Result<Order, Error> {
     let Some(role) = request.role.clone() else {
+        require_proposer(cx, group)?;
         return propose(cx, group, payment_proposal(cx, group, request).await?);
     };
     let amount = Coin::new(request.amount, require_running(cx, group)?);

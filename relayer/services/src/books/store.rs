@@ -65,26 +65,28 @@ pub(super) async fn mark(db: &Database, group: &str, seat: SeatId, made: Made) -
         .map(drop)
 }
 
-/// Returns the size of a group's receipts, in bytes of base64.
+/// Returns the size of a group's signed receipts, in bytes of base64.
 pub(super) async fn size_of_receipts(db: &Database, group: &str) -> sqlx::Result<i64> {
     let query = sqlx::query_scalar(
-        "SELECT CAST(coalesce(sum(length(body)), 0) AS BIGINT) FROM private_texts WHERE grp = $1 AND kind = 'file'",
+        "SELECT CAST(coalesce(sum(length(body)), 0) AS BIGINT) FROM private_texts WHERE grp = $1 AND kind = 'file' AND hidden = 0",
     );
     query.bind(group).fetch_one(db.readers()).await
 }
 
-/// Returns a receipt in base64.
+/// Returns a receipt in base64. Until it is signed, only the `wallet` that uploaded it gets it.
 pub(super) async fn receipt(
     db: &Database,
     group: &str,
     hash: &str,
+    wallet: &str,
 ) -> sqlx::Result<Option<String>> {
     let query = sqlx::query_scalar(
-        "SELECT body FROM private_texts WHERE grp = $1 AND hash = $2 AND kind = 'file'",
+        "SELECT body FROM private_texts WHERE grp = $1 AND hash = $2 AND kind = 'file' AND (hidden = 0 OR author = $3)",
     );
     query
         .bind(group)
         .bind(hash)
+        .bind(wallet)
         .fetch_optional(db.readers())
         .await
 }

@@ -16,6 +16,7 @@ use crate::context::Context;
 use crate::error::Error;
 use crate::membership::proposer;
 use crate::permissions::Operation;
+use crate::register::unsigned::Prepared;
 
 /// The thread that holds a group's sharing rounds and drafts.
 const TOPICS: &str = "topics";
@@ -90,7 +91,11 @@ pub async fn share_draft<Form: Serialize + Send>(
         let detail = format!("a draft may take {MAX_DRAFT} bytes; this one takes {bytes}");
         return Err(Error::forbidden("refused").because(detail));
     }
-    add_post(cx, group, TOPICS, Kind::Draft, draft.spec.title, details).await
+    // A payment's details were stored as if for a signature.
+    let texts = Prepared::of(cx, &draft.spec).await?;
+    let id = add_post(cx, group, TOPICS, Kind::Draft, draft.spec.title, details).await?;
+    texts.publish(cx.db).await?;
+    Ok(id)
 }
 
 /// Refuses a caller who may not turn a draft into a proposal.

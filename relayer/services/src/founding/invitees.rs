@@ -10,9 +10,10 @@ use folkmoot_rules::{SeatId, Seconds, check_line};
 use sha2::{Digest, Sha256};
 use sqlx::AnyConnection;
 
+use crate::context::Context;
 use crate::database::{Database, ROWS_PER_INSERT, insert_rows};
 use crate::error::Error;
-use crate::register::{Privacy, PrivateText, Reference, TextKind, add_texts};
+use crate::register::{Privacy, PrivateText, Reference, TextKind, add_texts, unsigned};
 use crate::secret::random_token;
 
 /// Takes the place of a list's hash in the row with the founder's email address. That row's place is the founder's seat, and
@@ -22,7 +23,7 @@ pub const FOUNDER_LIST: &str = "founder";
 /// How long the details of somebody who doesn't join are kept, in seconds. It allows for the vote and for the batch.
 const RETENTION: u64 = 2 * BATCH_SECONDS;
 
-/// How long a list is kept for its author to sign. A signing request lasts a day, and its order may then have to wait.
+/// When to look first whether a list has been signed. An unsigned list stays for as long as its order could be valid.
 const SIGNING_PERIOD: Seconds = Seconds::days(2);
 
 /// Starts the salt of a shuffled list's record. Lists of earlier releases have their rows' order, and a wholly random salt.
@@ -135,6 +136,26 @@ impl NewList {
         now: u64,
     ) -> Result<(), sqlx::Error> {
         add_texts(db, group, &self.texts, now).await?;
+        self.store_people(db, group, now).await
+    }
+
+    /// Stores a list that the caller has yet to sign for. Its names stay hidden until then.
+    pub async fn store_unsigned(
+        &self,
+        cx: Context<'_>,
+        db: &mut AnyConnection,
+        group: &str,
+    ) -> Result<(), Error> {
+        unsigned::keep(cx, db, group, &self.texts).await?;
+        Ok(self.store_people(db, group, cx.now()).await?)
+    }
+
+    async fn store_people(
+        &self,
+        db: &mut AnyConnection,
+        group: &str,
+        now: u64,
+    ) -> Result<(), sqlx::Error> {
         let columns = [
             "grp",
             "list",

@@ -67,7 +67,7 @@ pub async fn propose_list(
     let list = NewList::new(people, cx.profile(group).privacy, &random_token());
     let mut transaction = cx.db.begin_write().await?;
     let db = transaction.connection();
-    list.store(db, group.address(), cx.now()).await?;
+    list.store_unsigned(cx, db, group.address()).await?;
     // An idle chain's latest block can be days old.
     let now = cx.now().max(cx.clock);
     list.await_signature(db, group.address(), inviter, now)

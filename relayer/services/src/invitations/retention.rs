@@ -69,6 +69,14 @@ fn is_signed(model: &Model, address: &str, list: &str) -> Option<bool> {
     (!is_incomplete(model, address) && group.state.unreadable.is_empty()).then_some(false)
 }
 
+/// Whether an order that names a list could still reach the chain. The register deletes the list's record once none can.
+async fn may_still_arrive(db: &Database, group: &str, list: &str) -> Result<bool, sqlx::Error> {
+    let record =
+        sqlx::query("SELECT hash FROM private_texts WHERE grp = $1 AND hash = $2 AND version > 0");
+    let record = record.bind(group).bind(list);
+    Ok(record.fetch_optional(db.readers()).await?.is_some())
+}
+
 async fn forget_unsigned_lists(db: &Database, model: &Model) -> Result<(), sqlx::Error> {
     let now = model.now.at;
     let due: Vec<(String, String)> = sqlx::query_as(
@@ -78,7 +86,10 @@ async fn forget_unsigned_lists(db: &Database, model: &Model) -> Result<(), sqlx:
     .fetch_all(db.readers())
     .await?;
     for (group, list) in due {
-        let is_signed = is_signed(model, &group, &list);
+        let mut is_signed = is_signed(model, &group, &list);
+        if is_signed == Some(false) && may_still_arrive(db, &group, &list).await? {
+            is_signed = None;
+        }
         if is_signed == Some(false) {
             let invitees = Invitee::of_list(db, &group, &list).await?;
             let mut transaction = db.begin_write().await?;

@@ -105,7 +105,7 @@ pub struct PersonToInvite {
     pub standing: Standing,
 }
 
-/// A stored list. The site deletes it after two days, unless its action has been signed.
+/// A stored list. The site deletes its people after 180 days, unless its action has been signed.
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
 pub struct PreparedList {
     /// Leaves out the people who are members or invited already.

@@ -26,7 +26,7 @@ pub(super) async fn mentions(
     subject: Subject<'_>,
 ) -> sqlx::Result<Vec<BooksMention>> {
     let records: Vec<(String, i64)> = sqlx::query_as(
-        "SELECT body, at FROM private_texts WHERE kind = 'record' AND at >= $2 \
+        "SELECT body, at FROM private_texts WHERE kind = 'record' AND hidden = 0 AND at >= $2 \
          AND (grp = $1 AND (body LIKE '%\"member\":%' OR body LIKE '%\"payer\":%') OR body LIKE $3) ORDER BY at",
     )
     .bind(subject.address())

@@ -9,7 +9,7 @@ use crate::context::Context;
 use crate::error::Error;
 use crate::invitations::Invitee;
 use crate::permissions::Operation;
-use crate::register::{Reference, add_texts};
+use crate::register::{Reference, add_texts, unsigned};
 
 /// Erases the data of all the caller's memberships of a group, including those that have ended. After an error it is
 /// safe to call again.
@@ -70,6 +70,7 @@ async fn erase_membership(
     let mut transaction = cx.db.begin_write().await?;
     let db = transaction.connection();
     texts::erase(db, &own_texts).await?;
+    unsigned::erase_member(db, subject.address(), subject.seat.seat, subject.since()).await?;
     contact::erase(db, subject, &invitations, &email).await?;
     tokens::erase(db, &own_tokens).await?;
     for wallet in subject.own_keys(cx.wallet()?) {

@@ -13,7 +13,7 @@ use crate::context::Context;
 use crate::discussion::Post;
 use crate::error::Error;
 use crate::invitations::Invitee;
-use crate::register::{Reference, is_erased};
+use crate::register::{Reference, is_erased, unsigned};
 
 /// The caller's latest seat in a group, which may have ended.
 pub struct OwnMembership<'a> {
@@ -84,6 +84,7 @@ async fn membership(
     let mut reasons = Vec::new();
     for text in texts::find(cx, subject, &invited_as).await? {
         match text.is_name() {
+            true if text.is_unsigned() => {}
             true => names.push(text.body),
             false => reasons.push(text.body),
         }
@@ -110,6 +111,8 @@ async fn membership(
         subscriptions: notifications::subscriptions(db, subject, cx.wallet()?).await?,
         has_private_links: notifications::has_private_links(db, subject).await?,
         signing_requests: tokens::signed_forms(db, subject).await?,
+        unsigned: unsigned::of_member(db, subject.address(), subject.seat.seat, subject.since())
+            .await?,
         commons: None,
     })
 }

@@ -28,11 +28,17 @@ pub(super) struct OwnText {
     hash: String,
     kind: String,
     pub(super) body: String,
+    author: String,
 }
 
-from_row!(OwnText { group = "grp", hash, kind, body });
+from_row!(OwnText { group = "grp", hash, kind, body, author });
 
 impl OwnText {
+    /// Such a name may be in another member's proposal, which nobody else may see yet.
+    pub(super) const fn is_unsigned(&self) -> bool {
+        !self.author.is_empty()
+    }
+
     pub(super) fn is_name(&self) -> bool {
         self.kind == TextKind::Name.as_str()
     }
@@ -67,7 +73,7 @@ pub(super) async fn find(
 
 async fn stored_with_seat(db: &Database, subject: Subject<'_>) -> sqlx::Result<Vec<OwnText>> {
     let select = format!(
-        "SELECT grp, hash, kind, body FROM private_texts WHERE grp = $1 AND seat = $2 AND at >= $3 \
+        "SELECT grp, hash, kind, body, author FROM private_texts WHERE grp = $1 AND seat = $2 AND at >= $3 \
          AND kind IN (SELECT value FROM {}) ORDER BY at",
         db.dialect().json_strings(4)
     );
@@ -90,7 +96,7 @@ async fn load(
     let Some(reference) = Reference::parse(on_chain) else {
         return Ok(None);
     };
-    sqlx::query_as("SELECT grp, hash, kind, body FROM private_texts WHERE grp = $1 AND hash = $2 AND kind = $3")
+    sqlx::query_as("SELECT grp, hash, kind, body, author FROM private_texts WHERE grp = $1 AND hash = $2 AND kind = $3")
         .bind(group)
         .bind(reference.hex())
         .bind(kind.as_str())

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::api_tokens::routes::ApiToken;
+use crate::register::unsigned::UnsignedText;
 
 /// Formats a Unix timestamp in seconds as RFC 3339.
 pub fn rfc3339(at: u64) -> String {
@@ -60,6 +61,9 @@ pub struct MembershipData {
     pub has_private_links: bool,
     /// The fields of the forms that the member sent for signing in the last day.
     pub signing_requests: Vec<BTreeMap<String, String>>,
+    /// The texts and files that the member prepared for a signature, and that nobody else can read yet.
+    #[serde(default)]
+    pub unsigned: Vec<UnsignedText>,
     /// The member's profile for shared resources.
     pub commons: Option<CommonsProfile>,
 }

@@ -2,10 +2,12 @@
 
 mod limits;
 mod prepare;
+mod proposers;
 pub mod routes;
 mod simulation;
 mod wording;
 
 pub use prepare::{Checked, Mode, Relayer, WOULD_BE_REFUSED, check, prepare};
+pub use proposers::{may_propose, require_proposer};
 pub use simulation::{Verdict, Warning, proposal_in, simulate};
 pub use wording::warning_sentence;

@@ -7,6 +7,7 @@ use folkmoot_journal::Group;
 use folkmoot_protocol::intake::{OrderForm, OrderRequest, Problem, Service};
 
 use super::limits::check_texts;
+use super::proposers::require_proposer;
 use super::routes::PreparedAct;
 use super::simulation::{Verdict, Warning, simulate};
 use super::wording::{needs_upgrade, warning_sentence, with_names};
@@ -75,6 +76,12 @@ pub async fn check(
                 .into());
         }
         Verdict::Accepted(warnings) => Some(warnings),
+        Verdict::Unchecked
+            if matches!(*order.act, ExecuteMsg::Propose { .. }) && cx.member_of(group).is_ok() =>
+        {
+            require_proposer(cx, group)?;
+            None
+        }
         Verdict::Unchecked => None,
     };
     if mode == Mode::Store {

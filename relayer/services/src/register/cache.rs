@@ -6,13 +6,17 @@ use std::ops::Deref;
 use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use folkmoot_journal::{Group, Model, PrivateTexts};
-use folkmoot_rules::SeatId;
-use folkmoot_words::{Language, Words, say};
+use folkmoot_journal::{Group, Model};
+use folkmoot_words::Language;
 use hashlink::LinkedHashMap;
 
 use super::access::{Access, quoted_by};
-use super::{Privacy, Profile, Reference, Register, store};
+use super::author::Reader;
+use super::privacy::Privacy;
+use super::publishing;
+use super::resolver::GrowingResolver;
+use super::snapshot::Register;
+use super::store::{self, Profile};
 use crate::database::Database;
 
 /// How long a visitor without a session may miss another process's change, in seconds. Until then they see a new group
@@ -29,6 +33,7 @@ pub struct Readable {
     former: BTreeMap<String, Arc<Register>>,
     /// The groups in which texts from `former` are resolved.
     with_history: BTreeSet<String>,
+    reader: Arc<Reader>,
 }
 
 impl Readable {
@@ -45,6 +50,11 @@ impl Readable {
     pub(crate) fn keep_only(&mut self, groups: &BTreeSet<&str>) {
         self.current
             .retain(|group, _| groups.contains(group.as_str()));
+    }
+
+    /// Identifies the unsigned texts that the visitor may read.
+    pub(crate) const fn reader(&self) -> &Arc<Reader> {
+        &self.reader
     }
 
     /// Also admits the joint groups that the visitor's groups have left. Use such a view only to look up what those
@@ -82,8 +92,9 @@ type ResolvedKey = (String, &'static str, Vec<(String, Option<u64>)>);
 
 #[derive(Clone)]
 struct Resolved {
-    /// The sum of the versions of the registers that were used.
-    version: i64,
+    /// The versions of the registers that were used.
+    versions: Vec<i64>,
+    texts: Arc<GrowingResolver>,
     group: Arc<Group>,
 }
 
@@ -138,15 +149,49 @@ impl Registers {
 
     /// Returns a group's register, whoever is asking. The cache must have been refreshed.
     pub async fn load(&self, db: &Database, group: &str) -> Result<Arc<Register>, sqlx::Error> {
-        let version = self.profile(group).version;
+        let profile = self.profile(group);
         let key = group.to_owned();
         let cached = get(&self.loaded, &key);
-        if let Some(register) = cached.filter(|register| register.version == version) {
-            return Ok(register);
-        }
-        let register = Arc::new(store::register(db, group, version).await?);
+        let earlier = match cached.filter(|cached| cached.generation() == profile.generation()) {
+            Some(cached) if cached.version() >= profile.version => return Ok(cached),
+            Some(cached) => cached,
+            None => Arc::new(Register::empty(profile.generation())),
+        };
+        let texts = store::texts_after(db, group, earlier.version()).await?;
+        let register = Arc::new(earlier.with(texts, profile.version));
         insert(&self.loaded, CAPACITY, key, Arc::clone(&register));
         Ok(register)
+    }
+
+    /// Like [`Self::load`], after publishing the texts that the chain now refers to.
+    pub(super) async fn load_settled(
+        &self,
+        db: &Database,
+        chain: &Model,
+        group: &str,
+    ) -> Result<Arc<Register>, sqlx::Error> {
+        // Members can still read while the database refuses writes. The next request tries again.
+        if let Err(error) = self.settle(db, chain, group).await {
+            tracing::warn!(%error, group, "signed texts couldn't be published");
+        }
+        self.load(db, group).await
+    }
+
+    async fn settle(&self, db: &Database, chain: &Model, group: &str) -> Result<(), sqlx::Error> {
+        if self.profile(group).needs_review && publishing::review(db, chain, group).await? {
+            self.refresh(db).await?;
+        }
+        let register = self.load(db, group).await?;
+        for source in register.sources(group) {
+            let Some(current) = chain.groups.get(source) else {
+                continue;
+            };
+            if publishing::publish_mentioned(db, &register, current).await? {
+                self.refresh(db).await?;
+            }
+            register.set_searched(current);
+        }
+        Ok(())
     }
 
     /// Returns the registers that a signed-in wallet may read.
@@ -159,17 +204,19 @@ impl Registers {
         self.refresh(db).await?;
         let profiles = self.profiles();
         let access = Access::of(chain, wallet);
-        let mut readable = Readable::new();
+        let mut readable = Readable {
+            reader: Arc::new(Reader::new(chain, wallet)),
+            ..Readable::new()
+        };
         for &group in &access.current {
             if profiles.contains_key(group) {
-                readable
-                    .current
-                    .insert(group.to_owned(), self.load(db, group).await?);
+                let register = self.load_settled(db, chain, group).await?;
+                readable.current.insert(group.to_owned(), register);
             }
         }
         for (&group, &until) in &access.former {
             if profiles.contains_key(group) {
-                let register = self.load(db, group).await?.before(until);
+                let register = self.load_settled(db, chain, group).await?.before(until);
                 readable.former.insert(group.to_owned(), Arc::new(register));
             }
         }
@@ -226,65 +273,51 @@ impl Registers {
     ) -> Arc<Group> {
         let (sources, registers): (Vec<_>, Vec<_>) = sources
             .into_iter()
-            .map(|(source, register)| ((source, register.until), register))
+            .map(|(source, register)| ((source, register.until()), register))
             .unzip();
-        let version = registers.iter().map(|one| one.version).sum();
         let key = (group.address().to_owned(), language.code(), sources);
-        let cached = get(&self.resolved, &key).filter(|cached| cached.version == version);
-        let group = Arc::new(match cached {
-            Some(cached) if std::ptr::eq(cached.group.on_chain(), group.as_ref()) => {
+        let versions = Vec::from_iter(registers.iter().map(|register| register.version()));
+        let cached = get(&self.resolved, &key).filter(|cached| cached.texts.advance(&registers));
+        let resolved = match cached {
+            Some(cached)
+                if cached.versions == versions
+                    && std::ptr::eq(cached.group.on_chain(), group.as_ref()) =>
+            {
                 return cached.group;
             }
-            Some(cached) => group.reveal_like(&cached.group),
-            None => group.reveal(Arc::new(Resolver::new(registers, language))),
-        });
-        let resolved = Resolved {
-            version,
-            group: Arc::clone(&group),
+            Some(cached) => Resolved {
+                group: Arc::new(group.reveal_like(&cached.group)),
+                texts: cached.texts,
+                versions,
+            },
+            None => {
+                let texts = Arc::new(GrowingResolver::new(registers, language));
+                let mut revealed = group.reveal(Arc::<GrowingResolver>::clone(&texts));
+                self.share_seats(&key, &mut revealed);
+                let group = Arc::new(revealed);
+                Resolved {
+                    versions,
+                    texts,
+                    group,
+                }
+            }
         };
-
+        let group = Arc::clone(&resolved.group);
         insert(&self.resolved, capacity, key, resolved);
         group
     }
-}
 
-/// Resolves references from some registers, and words those that none of them has.
-pub struct Resolver {
-    registers: Vec<Arc<Register>>,
-    words: Words,
-}
-
-impl Resolver {
-    pub fn new(registers: Vec<Arc<Register>>, language: Language) -> Self {
-        let words = Words {
-            language,
-            ..Words::default()
-        };
-        Self { registers, words }
-    }
-
-    /// Returns what to show for any text.
-    pub fn shown(&self, on_chain: &str) -> String {
-        self.text(on_chain).unwrap_or_else(|| on_chain.to_owned())
-    }
-
-    fn find(&self, reference: Reference) -> Option<String> {
-        let mut registers = self.registers.iter();
-        registers
-            .find_map(|one| one.text(reference))
-            .map(str::to_owned)
-    }
-}
-
-impl PrivateTexts for Resolver {
-    fn text(&self, on_chain: &str) -> Option<String> {
-        let found = self.find(Reference::parse(on_chain)?);
-        Some(found.unwrap_or_else(|| say!(self.words, "private-text")))
-    }
-
-    fn name(&self, seat: SeatId, on_chain: &str) -> Option<String> {
-        let found = self.find(Reference::parse(on_chain)?);
-        Some(found.unwrap_or_else(|| say!(self.words, "member-number", seat = seat.to_string())))
+    /// Keeps one copy of the members for all languages, which differ only in the placeholder for a missing name.
+    fn share_seats(&self, (address, _, sources): &ResolvedKey, revealed: &mut Group) {
+        for language in Language::ALL {
+            let key = (address.clone(), language.code(), sources.clone());
+            if let Some(other) = get(&self.resolved, &key)
+                && other.group.state.seats == revealed.state.seats
+            {
+                revealed.state.seats = Arc::clone(&other.group.state.seats);
+                return;
+            }
+        }
     }
 }
 

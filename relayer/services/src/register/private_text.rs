@@ -55,6 +55,8 @@ pub struct PrivateText {
     pub(super) body: String,
     /// The member who may erase it, or 0.
     pub(super) seat: u32,
+    /// Whether it may be deleted if the model never shows a reference to it.
+    pub(super) expires: bool,
 }
 
 impl PrivateText {
@@ -64,6 +66,7 @@ impl PrivateText {
             salt: random_token(),
             body,
             seat: 0,
+            expires: true,
         }
     }
 
@@ -86,6 +89,15 @@ impl PrivateText {
 
     pub fn of_seat(self, seat: u32) -> Self {
         Self { seat, ..self }
+    }
+
+    /// For a text whose reference the model can miss, such as the reason of a ballot that is then replaced. It expires
+    /// only if a signing request on this site sets a time.
+    pub(crate) fn without_expiry(self) -> Self {
+        Self {
+            expires: false,
+            ..self
+        }
     }
 
     pub fn reference(&self) -> Reference {

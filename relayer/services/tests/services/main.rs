@@ -4,3 +4,4 @@
 mod discussion;
 mod sealing;
 mod site;
+mod unsigned;

@@ -5,7 +5,7 @@ use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_pages::{DemoMember, Pages};
 use folkmoot_services::Error;
 use folkmoot_services::books::{self, NewIncome, PaymentRequest};
-use folkmoot_services::register::{Privacy, PrivateText, Profile};
+use folkmoot_services::register::{Privacy, PrivateText, Profile, add_texts};
 use folkmoot_services::seal::seal;
 use folkmoot_services::secret::random_token;
 
@@ -58,8 +58,8 @@ impl Site {
             let cx = member.services();
             let mut transaction = cx.db.begin_write().await?;
             profile.create(transaction.connection()).await?;
+            add_texts(transaction.connection(), &group.address, names, cx.now()).await?;
             transaction.commit().await?;
-            cx.keep_private(&group.address, names).await?;
             Ok(cx.registers.refresh(cx.db).await?)
         };
         attempt("storing the register", storing.await)

@@ -666,6 +666,8 @@ why-token-limit = a member can have { $limit } tokens, and you have { $count }
 
 why-this-relayer-does-not-follow = this relayer does not follow group { $group }
 why-host-dropped-group = this site's host has dropped group { $group }
+why-unsigned-files = your unsigned files would take { $bytes } bytes, and the limit is { $most }
+why-unsigned-texts = your unsigned texts would take { $bytes } bytes, and the limit is { $most }
 why-archive-over-limit = the archive has at least { $bytes } bytes, and the limit is { $most }
 why-group-has-no-proposal = group { $group } has no proposal { $proposal }
 

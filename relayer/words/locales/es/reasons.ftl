@@ -666,6 +666,8 @@ why-token-limit = un miembro puede tener { $limit } tokens, y tienes { $count }
 
 why-this-relayer-does-not-follow = este retransmisor no sigue al grupo { $group }
 why-host-dropped-group = quien aloja este sitio ha retirado el grupo { $group }
+why-unsigned-files = tus archivos sin firmar ocuparían { $bytes } bytes, y el límite es { $most }
+why-unsigned-texts = tus textos sin firmar ocuparían { $bytes } bytes, y el límite es { $most }
 why-archive-over-limit = el archivo ocupa al menos { $bytes } bytes, y el límite es { $most }
 why-group-has-no-proposal = el grupo { $group } no tiene la propuesta { $proposal }
 

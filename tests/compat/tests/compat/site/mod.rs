@@ -5,4 +5,5 @@ mod groups;
 mod hosted;
 mod interpreter;
 mod requests;
+mod texts;
 mod verification;

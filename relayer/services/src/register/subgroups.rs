@@ -6,17 +6,19 @@
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::SubgroupView;
 use folkmoot_journal::{Group, Model};
+use folkmoot_protocol::reference::Reference;
 
+use super::cache::Registers;
+use super::store::{self, Profile};
 use crate::database::Database;
-use crate::error::Refusal;
-use crate::register::{Profile, Reference, Registers, add_texts};
+use crate::error::Error;
 
 /// Creates the registers of new subgroups. Uses the database only if a subgroup with private names has no register.
-pub(crate) async fn inherit_privacy(
+pub async fn inherit_privacy(
     registers: &Registers,
     db: &Database,
     chain: &Model,
-) -> Result<(), Refusal> {
+) -> Result<(), Error> {
     let profiles = registers.profiles();
     for (address, profile) in profiles.iter() {
         let Some(parent) = chain.group(address) else {
@@ -30,7 +32,7 @@ pub(crate) async fn inherit_privacy(
             if !names.is_empty() {
                 // After a move to another host, the names are in the subgroup's own archive instead.
                 let register = registers.load(db, address).await?;
-                names.retain(|(_, name)| !register.name(&name.to_string()).is_empty());
+                names.retain(|(_, name)| register.stored(*name).is_some());
             }
             if !names.is_empty() {
                 create_register(db, profile, subgroup, &names).await?;
@@ -67,7 +69,7 @@ async fn create_register(
     parent: &Profile,
     subgroup: &SubgroupView,
     names: &[(u32, Reference)],
-) -> Result<(), Refusal> {
+) -> Result<(), Error> {
     let profile = Profile {
         group: subgroup.group.clone(),
         privacy: parent.privacy,
@@ -76,15 +78,9 @@ async fn create_register(
     let mut transaction = db.begin_write().await?;
     profile.create(transaction.connection()).await?;
     for (seat, name) in names {
-        sqlx::query("UPDATE private_texts SET grp = $1, seat = $2 WHERE grp = $3 AND hash = $4 AND kind = 'name'")
-            .bind(&subgroup.group)
-            .bind(i64::from(*seat))
-            .bind(&parent.group)
-            .bind(name.hex())
-            .execute(transaction.connection())
-            .await?;
+        let connection = transaction.connection();
+        store::move_name(connection, *name, &parent.group, &subgroup.group, *seat).await?;
     }
-    // Raises the parent's version, so that cached copies of its register are dropped.
-    add_texts(transaction.connection(), &parent.group, &[], subgroup.at).await?;
+    store::invalidate(transaction.connection(), &parent.group).await?;
     Ok(transaction.commit().await?)
 }

@@ -1,0 +1,191 @@
+//! A register in memory. A new version shares the texts of the previous one, so adding a text doesn't copy the rest.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::sync::{Arc, Mutex, PoisonError};
+
+use folkmoot_journal::Group;
+use folkmoot_protocol::reference::Reference;
+use serde::de::DeserializeOwned;
+
+use super::author::{Author, Reader};
+use super::private_text::TextKind;
+
+/// A group's private texts at one version, except for files.
+#[derive(Clone, Default)]
+pub struct Register {
+    version: i64,
+    /// Registers of the same generation differ only by added and published texts.
+    generation: i64,
+    /// A later layer overrides an earlier one, and is less than half its size. So there are few, and merging is rare.
+    layers: Vec<Arc<HashMap<Reference, StoredText>>>,
+    hidden_count: usize,
+    /// The groups in which the authors of hidden texts sign.
+    authors_groups: BTreeSet<String>,
+    /// The state of each group when it was last searched for references to hidden texts. A generation shares it.
+    searched: Arc<Mutex<BTreeMap<String, Arc<Group>>>>,
+    /// For a former partner, the Unix time from which texts are hidden.
+    until: Option<u64>,
+}
+
+#[derive(Clone)]
+pub(super) struct StoredText {
+    pub(super) kind: TextKind,
+    pub(super) body: Arc<str>,
+    /// The time of the latest block when the text was stored, in Unix seconds.
+    pub(super) at: u64,
+    /// Set until the text is signed.
+    pub(super) hidden_for: Option<Arc<Author>>,
+}
+
+impl Register {
+    /// Its version is below that of every stored text.
+    pub(super) fn empty(generation: i64) -> Self {
+        Self {
+            version: -1,
+            generation,
+            ..Self::default()
+        }
+    }
+
+    /// Returns a later version, in which these texts have been added or published.
+    pub(super) fn with(&self, texts: Vec<(Reference, StoredText)>, version: i64) -> Self {
+        let mut next = Self {
+            version,
+            ..self.clone()
+        };
+        for (reference, text) in &texts {
+            next.hidden_count -= usize::from(self.author_of_hidden(*reference).is_some());
+            if let Some(author) = &text.hidden_for {
+                next.hidden_count += 1;
+                next.authors_groups.insert(author.group.clone());
+            }
+        }
+        let mut layer = HashMap::from_iter(texts);
+        while let Some(below) = next.layers.pop_if(|below| below.len() <= 2 * layer.len()) {
+            let mut merged = Arc::unwrap_or_clone(below);
+            merged.extend(layer);
+            layer = merged;
+        }
+        next.layers.push(Arc::new(layer));
+        next
+    }
+
+    pub(super) fn before(&self, until: u64) -> Self {
+        Self {
+            until: Some(until),
+            ..self.clone()
+        }
+    }
+
+    pub(super) const fn version(&self) -> i64 {
+        self.version
+    }
+
+    pub(super) const fn generation(&self) -> i64 {
+        self.generation
+    }
+
+    pub(super) const fn until(&self) -> Option<u64> {
+        self.until
+    }
+
+    /// Returns a text whoever may read it.
+    pub(super) fn stored(&self, reference: Reference) -> Option<&StoredText> {
+        let mut newest_first = self.layers.iter().rev();
+        newest_first.find_map(|layer| layer.get(&reference))
+    }
+
+    fn find(&self, reader: Option<&Reader>, reference: Reference) -> Option<(TextKind, &str)> {
+        let text = self.stored(reference)?;
+        let is_in_time = self.until.is_none_or(|until| text.at < until);
+        let is_readable = (text.hidden_for.as_deref())
+            .is_none_or(|author| reader.is_some_and(|reader| reader.acts_for(author)));
+        (is_in_time && is_readable).then_some((text.kind, &*text.body))
+    }
+
+    /// Resolves a name, a title, a description or a reason. A record never resolves here, or a member could read one by
+    /// using its reference as a title.
+    pub(super) fn text(&self, reader: Option<&Reader>, reference: Reference) -> Option<&str> {
+        let (kind, body) = self.find(reader, reference)?;
+        (kind != TextKind::Record).then_some(body)
+    }
+
+    /// Returns a signed record. The operation must have checked that the caller may read it.
+    pub fn record<T: DeserializeOwned>(&self, reference: Reference) -> Option<T> {
+        self.record_for(&Reader::default(), reference)
+    }
+
+    /// Like [`Self::record`], but also finds the reader's own unsigned records.
+    pub(crate) fn record_for<T: DeserializeOwned>(
+        &self,
+        reader: &Reader,
+        reference: Reference,
+    ) -> Option<T> {
+        match self.find(Some(reader), reference)? {
+            (TextKind::Record, body) => serde_json::from_str(body).ok(),
+            _ => None,
+        }
+    }
+
+    /// Returns what to show for a name on the chain. It is empty if the name has been erased.
+    pub fn name<'a>(&'a self, on_chain: &'a str) -> &'a str {
+        Reference::parse(on_chain)
+            .map_or(on_chain, |name| self.text(None, name).unwrap_or_default())
+    }
+
+    pub(super) const fn has_hidden(&self) -> bool {
+        self.hidden_count > 0
+    }
+
+    pub(super) fn author_of_hidden(&self, reference: Reference) -> Option<&Author> {
+        self.stored(reference)?.hidden_for.as_deref()
+    }
+
+    /// Returns the groups in which a reference to a hidden text appears first: the register's own, and the authors'.
+    pub(super) fn sources<'a>(&'a self, own: &'a str) -> BTreeSet<&'a str> {
+        let authors = self.authors_groups.iter().map(String::as_str);
+        authors.chain([own]).collect()
+    }
+
+    pub(super) fn searched(&self, group: &str) -> Option<Arc<Group>> {
+        let searched = self.searched.lock().unwrap_or_else(PoisonError::into_inner);
+        searched.get(group).cloned()
+    }
+
+    pub(super) fn set_searched(&self, group: &Arc<Group>) {
+        let mut searched = self.searched.lock().unwrap_or_else(PoisonError::into_inner);
+        searched.insert(group.address().to_owned(), Arc::clone(group));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn name(number: i64) -> (Reference, StoredText) {
+        let body = number.to_string();
+        let text = StoredText {
+            kind: TextKind::Name,
+            body: body.as_str().into(),
+            at: 0,
+            hidden_for: None,
+        };
+        (Reference::of("salt", &body), text)
+    }
+
+    #[test]
+    fn new_texts_leave_the_earlier_ones_shared() {
+        let first = Register::empty(1).with((0..20_000).map(name).collect(), 1);
+        let mut register = first.clone();
+        for number in 20_000..21_000 {
+            register = register.with(vec![name(number)], number);
+        }
+        assert!(Arc::ptr_eq(&register.layers[0], &first.layers[0]));
+        assert!(register.layers.len() <= 11, "{}", register.layers.len());
+        for number in 0..21_000 {
+            let found = register.text(None, name(number).0);
+            assert_eq!(found, Some(number.to_string().as_str()));
+        }
+        assert_eq!(first.text(None, name(20_000).0), None);
+    }
+}

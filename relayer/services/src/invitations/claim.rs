@@ -42,11 +42,10 @@ pub enum Usability {
 pub async fn open<'a>(cx: Context<'a>, token: &str) -> Result<Opened<'a>, Error> {
     let unknown = || Error::missing("invitation-unknown");
     let invitee = Invitee::of_token(cx.db, token).await?.ok_or_else(unknown)?;
-    let group = cx.chain.groups.get(&invitee.group).ok_or_else(unknown)?;
+    let group = cx.chain.group(&invitee.group).ok_or_else(unknown)?;
     let batch = invitee.batch(group).ok_or_else(unknown)?;
     let own_seat = cx.member_of(group).ok().map(|seat| seat.seat);
-    let claims = cx.invitations.claims(group, batch);
-    let usability = match claims.get(&invitee.place).copied() {
+    let usability = match group.claimed_by(batch.batch, invitee.place) {
         Some(seat) if own_seat == Some(seat) => Usability::UsedByCaller,
         Some(_) => Usability::UsedByAnother,
         None if !group.is_open(batch, cx.now()) => Usability::Closed,

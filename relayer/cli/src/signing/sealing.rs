@@ -1,19 +1,21 @@
 //! Keeps a message's texts on the group's site, or warns that they are about to be published.
 
+use std::collections::BTreeSet;
+
 use folkmoot_api::action::Action;
-use folkmoot_api::ballot_box::Request;
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
 use folkmoot_protocol::reference::Reference;
 use folkmoot_services::preflight::proposal_in;
 use folkmoot_services::preflight::routes::{ActToPrepare, GroupPrivacy, PREPARE, PRIVACY};
+use folkmoot_services::seal::{Field, public_texts};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
 use super::web_app::{SignInArgs, WebApp};
-use crate::CliError;
 use crate::chain::reader::Reader;
 use crate::output::print_stderr;
 use crate::relayer_api::RelayerApi;
+use crate::{CliError, display};
 
 /// How many members' names are read to tell whether a group is private.
 const SEATS_SAMPLED: usize = 5;
@@ -25,7 +27,8 @@ pub async fn seal(
     act: ExecuteMsg,
     dry_run: bool,
 ) -> Result<ExecuteMsg, CliError> {
-    if text_in(group, &act).is_none() {
+    if hideable_fields(&act).is_empty() {
+        warn_of_remaining(&act);
         return Ok(act);
     }
     let input = ActToPrepare { act, dry_run };
@@ -50,6 +53,7 @@ pub async fn seal(
             "nothing was sent, because this group's texts are public: to publish yours, leave out --private",
         ));
     }
+    warn_of_remaining(&prepared.act);
     Ok(prepared.act)
 }
 
@@ -125,11 +129,15 @@ pub async fn would_publish(
     own: &str,
     message: &ExecuteMsg,
 ) -> bool {
-    let Some((group, _)) = text_in(own, message) else {
+    let fields = hideable_fields(message);
+    if fields.is_empty() {
         return false;
-    };
-    if let Some(privacy) = privacy_on_site(site, group).await {
-        return privacy.hides_texts || privacy.hides_names && names_a_member(message);
+    }
+    if let Some(privacy) = privacy_on_site(site, group_of_texts(own, message)).await {
+        let names_a_member = fields
+            .iter()
+            .any(|field| matches!(field, Field::MemberName(_)));
+        return privacy.hides_texts || privacy.hides_names && names_a_member;
     }
     // The chain shows only whether names are private.
     let Some(reader) = chain else {
@@ -156,39 +164,33 @@ pub const fn remedy_for(message: &ExecuteMsg) -> &'static str {
     }
 }
 
-/// Returns a message's main text, with the group that it belongs to, unless it is empty or already a reference.
-fn text_in<'a>(own: &'a str, message: &'a ExecuteMsg) -> Option<(&'a str, &'a str)> {
-    main_text(own, message).filter(|(_, text)| !text.is_empty() && Reference::parse(text).is_none())
+/// Returns the kinds of text in a message that a members-only group's site could keep off the chain.
+fn hideable_fields(message: &ExecuteMsg) -> Vec<Field> {
+    // The books store an entry's description as a record, and not by sealing it.
+    let is_new_entry = matches!(message, ExecuteMsg::RecordEntry(_));
+    let texts = public_texts(message).into_iter();
+    let hideable = texts.filter(|text| text.is_sealable || is_new_entry);
+    hideable.map(|text| text.field).collect()
 }
 
-fn main_text<'a>(own: &'a str, message: &'a ExecuteMsg) -> Option<(&'a str, &'a str)> {
+/// Returns the group whose privacy applies to a message's texts.
+fn group_of_texts<'a>(own: &'a str, message: &'a ExecuteMsg) -> &'a str {
     match message {
-        ExecuteMsg::Vote {
-            reason: Some(text), ..
-        }
-        | ExecuteMsg::ObjectNomination { reason: text, .. }
-        | ExecuteMsg::SpendAllowance { reason: text, .. }
-        | ExecuteMsg::BallotBox {
-            request: Request::Stand(text),
-            ..
-        } => Some((own, text)),
-        ExecuteMsg::RaiseConcern { group, text, .. } => Some((group, text)),
-        ExecuteMsg::RecordEntry(entry) => Some((own, &entry.reference)),
-        _ => final_proposal(own, message).map(|(group, spec)| (group, spec.title.as_str())),
+        ExecuteMsg::RaiseConcern { group, .. } => group,
+        _ => final_proposal(own, message).map_or(own, |(group, _)| group),
     }
 }
 
-fn names_a_member(message: &ExecuteMsg) -> bool {
-    let has_name = |action: &Action| match action {
-        Action::AdmitSeat { seat } => {
-            !seat.holder.is_group() && Reference::parse(&seat.name).is_none()
-        }
-        Action::ChangeSeat {
-            name: Some(name), ..
-        } => Reference::parse(name).is_none(),
-        _ => false,
-    };
-    proposal_in("", message).is_some_and(|(_, spec)| spec.actions.iter().any(has_name))
+/// Warns about the texts that sealing has left, such as a role's name, or a title in a group that hides only names.
+fn warn_of_remaining(sealed: &ExecuteMsg) {
+    let labels = BTreeSet::from_iter(public_texts(sealed).iter().map(|text| text.field.label()));
+    if !labels.is_empty() {
+        let fields = labels.into_iter().map(|label| format!("the {label}"));
+        let fields = display::locale().list(fields);
+        print_stderr(&format!(
+            "Warning: even with --private, this command publishes {fields}."
+        ));
+    }
 }
 
 async fn privacy_on_site(site: Option<&str>, group: &str) -> Option<GroupPrivacy> {

@@ -83,8 +83,8 @@ fn dates(req: &RequestContext, group: &Group) -> Vec<CalendarEvent> {
             view.version.saturating_sub(1),
         );
     }
-    let open_notices = group.state.notices.iter().filter(|one| one.is_open());
-    for view in open_notices.map(|one| &one.view) {
+    let open_notices = group.state.notices.iter().filter(|notice| notice.is_open());
+    for view in open_notices.map(|notice| &notice.view) {
         let title = say!(words, "quoted", text = req.notice_title(view));
         add(
             format!("notice/{}/{}", view.group, view.proposal),
@@ -104,11 +104,9 @@ fn dates(req: &RequestContext, group: &Group) -> Vec<CalendarEvent> {
         );
     }
     for role in &group.state.about.roles {
-        for (seat, at) in role
-            .holders
-            .iter()
-            .filter_map(|holder| Some((holder.seat, holder.until?)))
-        {
+        for holder in &role.holders {
+            let Some(at) = holder.until else { continue };
+            let seat = holder.seat;
             let what = say!(
                 words,
                 "date-term",

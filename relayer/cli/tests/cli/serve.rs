@@ -333,6 +333,23 @@ fn the_commons_and_daily_backups_stay_on_once_asked_for() {
         let shown = site.text(&["coop", "show", &id, "--key", "ann"]);
         shown.contains("active").then_some(())
     });
+    let email = "ann@farm.example";
+    site.text(&["coop", "enrol", "--email", email, "--key", "ann"]);
+    let profile =
+        || site.json(&["register", "my-data", "--key", "ann"])["groups"][0]["commons"].take();
+    assert_eq!(profile()["email"], email);
+    let erased = site.json(&["register", "erase", &farm, "--yes", "--key", "ann"]);
+    assert_eq!(erased["erased"][0], 1);
+    assert!(profile().is_null(), "{}", profile());
+    for file in std::fs::read_dir(site.home()).unwrap() {
+        let path = file.unwrap().path();
+        let bytes = std::fs::read(&path).unwrap_or_default();
+        assert!(
+            !String::from_utf8_lossy(&bytes).contains(email),
+            "{}",
+            path.display()
+        );
+    }
     eventually("there is a daily backup", || {
         let backups = std::fs::read_dir(site.home().join("backups")).ok()?;
         let mut names = backups.map(|entry| entry.unwrap().file_name());

@@ -148,17 +148,14 @@ impl Coop {
     /// Has these members vote yes on the newest proposal, and waits until it has been executed.
     pub(super) async fn passes(&self, voters: &mut [Browser], reason: &str) -> String {
         let number = self.view().await.proposals;
-        let (page, form) = (format!("proposals/{number}"), format!("vote{number}"));
+        let page = format!("proposals/{number}");
+        // The form names the proposal's version.
+        let form = "vote1";
         for voter in voters {
             voter.open(&self.at(&page)).await;
             if voter.html.contains("id=\"form-vote\"") {
-                self.act(
-                    voter,
-                    &page,
-                    &form,
-                    &[("choice", "yes"), ("reason", reason)],
-                )
-                .await;
+                self.act(voter, &page, form, &[("choice", "yes"), ("reason", reason)])
+                    .await;
             }
         }
         self.wait(14 * DAY).await;

@@ -42,15 +42,19 @@ impl Coop {
     }
 }
 
-/// Invites Hal with two abandoned lists and a correct one, and returns his browser. He has seat 5.
+/// Invites Hal with a correct list and two mistyped ones, and returns his browser. He has seat 5.
 async fn invite_hal(coop: &mut Coop, members: &mut [Browser]) -> Browser {
     let page = coop.at("invitations");
-    for list in [
+    let list = [("members", "Name\tEmail\nHal Zephyr\thal@example.org")];
+    coop.eve.open(&page).await.send("invite", &list).await;
+    coop.club.while_polling(coop.eve.sign()).await;
+    coop.passes(members, "").await;
+    // These come after the vote, so that they haven't expired by the erasure.
+    for rows in [
         "Hall Zephyr\thal@example.org\nIda Untouched\tida@example.org",
         "Hal Zephyr\thal@example.orgg",
-        "Hal Zephyr\thal@example.org",
     ] {
-        let list = format!("Name\tEmail\n{list}");
+        let list = format!("Name\tEmail\n{rows}");
         coop.eve
             .open(&page)
             .await
@@ -58,8 +62,6 @@ async fn invite_hal(coop: &mut Coop, members: &mut [Browser]) -> Browser {
             .await;
         coop.eve.shows(200, "Zephyr");
     }
-    coop.club.while_polling(coop.eve.sign()).await;
-    coop.passes(members, "").await;
     let links = coop.mail_invitations(2, &[], 1).await;
     let hal = coop.join(&links[0], "Hal").await;
     coop.wait(1).await;
@@ -137,7 +139,7 @@ async fn take_part(coop: &Coop, ada: &mut Browser, hal: &mut Browser) -> String 
     coop.act(
         hal,
         "proposals/2",
-        "vote2",
+        "vote1",
         &[("choice", "no"), ("reason", "An echidna")],
     )
     .await;
@@ -201,7 +203,13 @@ async fn a_member_exports_every_copy_and_erasure_leaves_none() {
     assert_eq!(own["has_private_links"], true);
     assert_eq!(exported["sessions"].as_array().unwrap().len(), 1);
     assert_eq!(exported["tokens"][0]["name"], "A platypus");
+    assert!(own["unsigned"].to_string().contains("galah"), "{own:#}");
     assert!(!exported.to_string().contains("ida@"));
+    let archive = coop.eve.api_get(&coop.api("archive")).await.1.to_string();
+    assert!(archive.contains("bilby"), "{archive}");
+    for unsigned in ["galah", "Ida Untouched", "ida@"] {
+        assert!(!archive.contains(unsigned), "{unsigned}");
+    }
 
     let before = match coop.database() {
         Some(file) => Some((contents(&file).await, file)),

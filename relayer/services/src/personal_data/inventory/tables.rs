@@ -108,6 +108,7 @@ pub const WEB_APP: &[Class<&str>] = &[
 ];
 
 pub const RELAYER: &[Class<&str>] = &[
+    (&["group_seats"], COPY_OF_THE_CHAIN),
     (
         &["ballots", "orders"],
         only_in_backups(

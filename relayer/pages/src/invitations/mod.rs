@@ -18,7 +18,7 @@ use folkmoot_words::say;
 
 pub(crate) use edit::restore_list;
 pub(crate) use folkmoot_services::founding::Person;
-pub(crate) use folkmoot_services::invitations::{Invitee, forget_unclaimed};
+pub(crate) use folkmoot_services::invitations::Invitee;
 pub(crate) use issue::SEED_COOKIE;
 
 use crate::request::RequestContext;

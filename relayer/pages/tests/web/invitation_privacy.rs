@@ -65,12 +65,12 @@ async fn places_are_shuffled_and_people_are_shown_by_name_in_parts() {
     let link = format!("/join/{}", between(&coop.eve.html, "/join/", "<"));
     let (_, details) = coop.eve.api_get(&api(&coop, "invitations/1")).await;
     assert_eq!(details["counts"]["undelivered"], 10);
+    let mut ada = coop.join(&link, "Ada").await;
     coop.eve.open(&format!("{page}/print?slips=50")).await;
-    coop.eve.shows(200, "Person 059").lacks("Person 049");
+    coop.eve.shows(200, "Person 050").lacks("Person 049");
     coop.eve.open("/").await.lacks("Send the invitations");
 
     // Another member sits down at the inviter's computer.
-    let mut ada = coop.join(&link, "Ada").await;
     let cookie = "folkmoot-invitation-seed";
     let seed = coop.eve.cookies[cookie].clone();
     ada.cookies.insert(cookie.to_owned(), seed);

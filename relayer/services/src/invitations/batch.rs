@@ -216,12 +216,21 @@ impl<'a> BatchView<'a> {
         (printable, unopened)
     }
 
-    /// Returns the places of the unused links that come from a seed, by name.
+    /// Returns the places of the links that come from a seed, by name, or none once all are used. A used link keeps its
+    /// position, so that the sheet's parts don't shift while people join.
     pub fn sheet(&self, seed: &Seed) -> Result<Vec<u32>, Error> {
         self.require_inviter()?;
+        let (printable, _) = self.count_printable(seed);
+        if printable == 0 {
+            return Ok(Vec::new());
+        }
         let sheet = seed.sheet();
-        let mut places = self.progress.roster.by_name.clone();
-        places.retain(|place| self.on_sheet(*place, sheet).is_some());
+        let roster = &self.progress.roster;
+        let mut places = roster.by_name.clone();
+        places.retain(|place| {
+            let entry = roster.entries.get(place);
+            entry.is_some_and(|entry| entry.link.on_sheet(sheet).is_some())
+        });
         Ok(places)
     }
 
@@ -229,7 +238,7 @@ impl<'a> BatchView<'a> {
         self.unclaimed(place)?.link.on_sheet(sheet)
     }
 
-    /// Returns one part of a [sheet](Self::sheet): each person, and when their link expires. It records that the inviter
+    /// Returns one part of a [sheet](Self::sheet): each person yet to join, and when their link expires. It records that the inviter
     /// has seen those links, because the site can't know whether they reached a printer.
     pub async fn print(&self, seed: &Seed, places: &[u32]) -> Result<Vec<(Invitee, u64)>, Error> {
         self.require_inviter()?;

@@ -8,7 +8,7 @@ use cosmwasm_std::{Coin, Uint128};
 use folkmoot_api::charter::{Basis, ElectorateKind};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{
-    Electorate, Outcome, Rule, SeatId, Seconds, Status, Tally, UNITS_PER_WEIGHT,
+    Choice, Electorate, Outcome, Rule, SeatId, Seconds, Status, Tally, UNITS_PER_WEIGHT,
     early_outcome, outcome,
 };
 use folkmoot_words::{Words, say};
@@ -246,7 +246,7 @@ fn fewest(rule: &Rule, weights: &Weights) -> [Option<u32>; 2] {
             ..Tally::default()
         };
         tally.seats.yes = count.into();
-        tally.weight.yes = weight_of_largest(weights, count).into();
+        tally.weight.yes = u128::from(weight_of_largest(weights, count)) * UNITS_PER_WEIGHT;
         tally
     };
     let so_far = |count| outcome(rule, &electorate, &yes_from(count));

@@ -4,11 +4,12 @@ use folkmoot_api::action::ActionKind;
 use folkmoot_api::charter::{Covers, ElectorateKind, Procedure, Proposers, Round, Stage};
 use folkmoot_api::limits::MAX_VERSIONS;
 use folkmoot_rules::{
-    BallotOptions, Choice, Consent, Counted, Electorate, Fallback, Outcome, Resolving, Rule,
-    Silence, Tally, Voter, outcome,
+    BallotOptions, Consent, Electorate, Fallback, Outcome, Resolving, Rule, Silence, Tally,
+    UNITS_PER_WEIGHT, outcome,
 };
 
 use super::{Seated, Section};
+use crate::requirements::least;
 use crate::say;
 use crate::words::Words;
 
@@ -245,21 +246,19 @@ pub(super) fn may_cover(covers: &Covers, kind: ActionKind) -> bool {
 
 /// Finds the fewest yes votes that pass, by running the rule itself. The other seats either vote no or don't vote.
 fn fewest(rule: &Rule, seats: &Electorate, others_say_no: bool) -> Option<u32> {
-    // The proposer votes yes first.
-    let mut tally = Tally {
-        proposer_yes: true,
-        ..Tally::default()
+    let all = u128::from(seats.seats);
+    let passes = |yes: u128| {
+        let no = if others_say_no { all - yes } else { 0 };
+        // The proposer votes yes first.
+        let mut tally = Tally {
+            proposer_yes: true,
+            ..Tally::default()
+        };
+        tally.seats.yes = yes;
+        tally.seats.no = no;
+        tally.weight.yes = yes * UNITS_PER_WEIGHT;
+        tally.weight.no = no * UNITS_PER_WEIGHT;
+        yes > 0 && outcome(rule, seats, &tally) == Outcome::Passed
     };
-    if others_say_no {
-        for _ in 0..seats.seats {
-            tally.add_ballot(Choice::No, 1).ok()?;
-        }
-    }
-    let no = others_say_no.then_some(Counted::own(Choice::No, 1));
-    (1..=seats.seats).find(|_| {
-        tally
-            .cast(Voter::default(), no, Counted::own(Choice::Yes, 1))
-            .is_ok()
-            && outcome(rule, seats, &tally) == Outcome::Passed
-    })
+    passes(all).then(|| least(all, passes))?.try_into().ok()
 }

@@ -12,7 +12,7 @@ use folkmoot_journal::Group;
 
 use super::access::{denom, record_order, require_books, require_recorder, require_running};
 use super::input::{check_amount, check_line, date_of, invalid, past_date};
-use super::lines::{Source, latest_lines};
+use super::lines::{Source, latest_entry_lines};
 use super::position::LinePosition;
 use super::records::{Income, IncomeItem, ItemId};
 use super::types::{DraftEntry, NewIncome, ReversibleIncome};
@@ -93,7 +93,7 @@ fn items_in_force<'a>(
     });
     // A reversal is newer than its item, so it is seen first.
     let mut reversed: HashSet<ItemId> = waiting.collect();
-    latest_lines(cx, group).filter_map(move |line| {
+    latest_entry_lines(cx, group).filter_map(move |line| {
         let position = LinePosition::of(&line);
         let Source::Item { id, item, reverses } = line.source else {
             return None;

@@ -60,14 +60,28 @@ pub fn itemise<'a>(cx: Context<'_>, group: &'a Group) -> Vec<Line<'a>> {
 
 /// Returns the ledger, newest first. It reads the private records of one block at a time.
 pub fn latest_lines<'a>(cx: Context<'a>, group: &'a Group) -> impl Iterator<Item = Line<'a>> {
+    latest_blocks(group).flat_map(move |block| lines_of(cx, group, block).into_iter().rev())
+}
+
+/// Like [`latest_lines`], without the blocks that have only payments.
+pub(super) fn latest_entry_lines<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+) -> impl Iterator<Item = Line<'a>> {
+    let movements = &group.history.movements;
+    let blocks =
+        latest_blocks(group).filter(|block| !movements[block.clone()].iter().all(is_payment));
+    blocks.flat_map(move |block| lines_of(cx, group, block).into_iter().rev())
+}
+
+/// Returns the positions of each block's movements, newest block first.
+fn latest_blocks(group: &Group) -> impl Iterator<Item = Range<usize>> {
     let movements = &group.history.movements;
     let mut start = movements.len();
     let blocks = movements.chunk_by(|movement, next| movement.height == next.height);
-    blocks.rev().flat_map(move |block| {
+    blocks.rev().map(move |block| {
         start -= block.len();
-        lines_of(cx, group, start..start + block.len())
-            .into_iter()
-            .rev()
+        start..start + block.len()
     })
 }
 

@@ -81,7 +81,7 @@ async fn populate(site: &Site, members: usize) -> Result<Group, Failure> {
     bulk.add_entries(100 + members / 10).await?;
     bulk.add_delegations().await?;
     let mut past = ProposalId(0);
-    for some in Vec::from_iter(0..30 + members / 100).chunks(PROPOSALS_AT_ONCE) {
+    for some in Vec::from_iter(0..100 + members / 100).chunks(PROPOSALS_AT_ONCE) {
         let payments = some.iter().map(|nth| Ok(vec![bulk.payment(*nth)?]));
         let payments = payments.collect::<Result<_, Failure>>()?;
         past = bulk.propose(payments, PAST_BALLOTS).await?;

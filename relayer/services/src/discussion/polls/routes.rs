@@ -24,7 +24,8 @@ pub const ANSWER: Route<NewPollAnswer, PollResult> = Route::post(
     "/api/v1/groups/{group}/polls/{id}/answer",
     "answerPoll",
     "Answer a poll, or change your answer",
-);
+)
+.session_only();
 
 pub const CLOSE: Route<Done, PollResult> = Route::post(
     "/api/v1/groups/{group}/polls/{id}/close",

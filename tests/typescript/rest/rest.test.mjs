@@ -67,14 +67,15 @@ test('Schemathesis finds nothing', async (context) => {
     ['--exclude-path-regex', '/(sign-out|erase)$'],
     // Input that fits the schema may still break a rule.
     ['--exclude-checks', 'positive_data_acceptance'],
-    ['--phases', process.env.SCHEMATHESIS_PHASES ?? 'fuzzing'],
-    ['--max-examples', process.env.SCHEMATHESIS_EXAMPLES ?? '10'],
+    // The coverage phase takes minutes on the contract's large messages.
+    ['--phases', 'fuzzing'],
+    ['--max-examples', process.env.SCHEMATHESIS_EXAMPLES ?? '25'],
     ['--max-redirects', '0'],
     ['--suppress-health-check', 'all'],
     ['--generation-deterministic', '--no-shrink', '--no-color'],
   ];
   const { stdout } = await run(join(process.env.SCHEMATHESIS, 'bin/schemathesis'), 'run', document, ...options.flat());
-  context.diagnostic(stdout.slice(stdout.indexOf('SUMMARY')));
+  context.diagnostic(stdout.match(/\d+ generated.*/)[0]);
   const stillSignedIn = await fetch(`${origin}/api/v1/tokens`, { headers: { Authorization: `Bearer ${session}` } });
   assert.equal(stillSignedIn.status, 200);
 });

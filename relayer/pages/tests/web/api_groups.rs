@@ -24,7 +24,7 @@ pub(super) async fn column(reader: &Browser, path: &str, field: &str) -> Value {
 #[tokio::test]
 async fn a_member_reads_a_private_group_page_by_page_and_an_outsider_reads_nothing() {
     let (coop, mut members) = Coop::with_members("members").await;
-    let api = |route: &str| format!("/api/v1{}", coop.at(route));
+    let api = |route: &str| coop.api(route);
     for title in ["Open on Sundays", "Sell bread"] {
         let fields = [("title", title), ("text", "It is worth a try")];
         coop.act(&mut members[0], "propose/statement", "review", &fields)
@@ -42,7 +42,11 @@ async fn a_member_reads_a_private_group_page_by_page_and_an_outsider_reads_nothi
         column(eve, &open, "title").await,
         json!(["Sell bread", "Open on Sundays"])
     );
-    coop.passes(&mut members, "Fresh every day").await;
+    for member in &mut members {
+        let ballot = [("choice", "yes"), ("reason", "Fresh every day")];
+        coop.act(member, "proposals/2", "vote1", &ballot).await;
+    }
+    coop.wait(14 * DAY).await;
 
     assert_eq!(column(eve, &open, "title").await, json!([]));
     for (state, numbers) in [

@@ -97,6 +97,11 @@ async fn an_election_seats_its_winner_and_a_tie_leads_to_a_run_off() {
         .shows(200, "Eve took office")
         .shows(200, "Fay and Gus tied")
         .shows(200, "Go to the run-off");
+    let (_, election) = hal.api_get(&format!("/api/v1{}", club.at(ELECTION))).await;
+    let result = &election["result"];
+    assert_eq!(result["candidates"], serde_json::json!([1, 2, 3]));
+    assert_eq!(result["election"]["elected"], serde_json::json!([1]));
+    assert!(result.get("tally").is_none(), "{result}");
     hal.open(&club.at("proposals/2/record"))
         .await
         .shows(200, "Elected: Eve")

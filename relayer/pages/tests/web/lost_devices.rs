@@ -149,6 +149,10 @@ async fn one_network_address_gets_a_limited_number_of_short_codes() {
         let mut phone = Browser::of(&coop.club.relay, name).await;
         phone.sign_in("/my-data").await.open("/recover").await;
         statuses.push(phone.send("ask-guardians", &[]).await.status);
+        assert_eq!(
+            phone.headers.contains_key("retry-after"),
+            phone.status == 429
+        );
     }
     assert_eq!(statuses, [[200; 10].as_slice(), &[429]].concat());
 }

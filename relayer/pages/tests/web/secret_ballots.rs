@@ -1,6 +1,7 @@
 //! Secret ballots, as members cast and count them with their own copy of the booth.
 
 use folkmoot_booth::Selection;
+use serde_json::json;
 
 use super::assembly::NAMES;
 use super::{Action, Browser, Club, Holder, SeatSpec, Seconds, between, charter, member};
@@ -76,6 +77,12 @@ async fn members_demand_secrecy_vote_in_person_and_by_proxy_and_two_tellers_coun
         .shows(200, "cast by Eve as delegate")
         .shows(200, "6 of 9 voted")
         .lacks("in favour");
+    let api = format!("/api/v1{}", club.at(page));
+    let (_, proposal) = eve.api_get(&api).await;
+    assert_eq!(proposal["voted"], 6);
+    assert_eq!(proposal["result"], json!({ "outcome": "undecided" }));
+    let (_, votes) = eve.api_get(&format!("{api}/votes?cursor=5")).await;
+    assert_eq!(votes, json!({ "items": [{ "seat": 8, "name": "Lou" }] }));
 
     club.skip(3).await;
     eve.open(&club.at("proposals"))

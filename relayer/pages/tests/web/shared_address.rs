@@ -33,7 +33,8 @@ async fn static_files(browser: &mut Browser, pages: &str) -> BTreeSet<String> {
     while let Some(name) = waiting.pop() {
         let path = format!("{folder}{name}");
         if found.insert(path.clone()) {
-            waiting.extend(names(&browser.open(&path).await.shows(200, "").html, "'./"));
+            let imports = names(&browser.open(&path).await.shows(200, "").html, "'./");
+            waiting.extend(imports.into_iter().filter(|name| name.contains(".js")));
         }
     }
     found

@@ -19,7 +19,7 @@ use crate::chain::transaction::Transaction;
 use crate::commands::group::warn_voter;
 use crate::names::NameCache;
 use crate::output::{Report, bold, indent};
-use crate::{CliError, Output, display, parse};
+use crate::{CliError, Output, display, parse, private_texts};
 
 /// Vote on a proposal. A Cosmos key sends a transaction, and an Ethereum key signs a vote for a relayer to submit
 #[derive(Args, Debug)]
@@ -219,6 +219,7 @@ impl Report for Voted {
         let missing = display::locale().missing_yes(&view.rule, &view.electorate, &view.tally);
         lines.extend(missing.map(|missing| format!("  {missing}")));
         lines.push(self.transaction.words());
-        display::references::replace(&lines.join("\n"), |_| "(private)".to_owned())
+        let revealed = private_texts::reveal(&lines.join("\n"));
+        display::references::replace(&revealed, |_| "(private)".to_owned())
     }
 }

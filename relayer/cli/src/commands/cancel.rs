@@ -36,6 +36,7 @@ struct Cancelled {
 
 pub async fn run(args: CancelArgs, output: &mut Output) -> Result<(), CliError> {
     let file = SignedFile::read(&args.file)?;
+    crate::private_texts::look_in(&file.group);
     let path = args.file.display();
     let order = file.order.as_ref().ok_or_else(|| {
         CliError::refused(format!(

@@ -161,11 +161,13 @@ impl Recount {
 }
 
 fn describe(record: &Record, verified: &Verified, tracked: Option<SeatId>) -> Vec<String> {
-    let name = |seat: SeatId| match record.electorate.iter().find(|member| member.seat == seat) {
-        Some(member) if Reference::parse(&member.name).is_none() => {
-            format!("{} (member {seat})", display::line(&member.name))
+    let name = |seat: SeatId| {
+        let member = record.electorate.iter().find(|member| member.seat == seat);
+        let name = member.map(|member| crate::private_texts::reveal(&member.name));
+        match name.filter(|name| Reference::parse(name).is_none()) {
+            Some(name) => format!("{} (member {seat})", display::line(&name)),
+            None => format!("member {seat}"),
         }
-        _ => format!("member {seat}"),
     };
     let title = record.display_title.as_ref().unwrap_or(&record.title);
     let mut lines = vec![

@@ -74,10 +74,12 @@ async fn pages_stay_small_and_members_are_picked_by_searching() {
     lists_are_counted_and_exported_whole(&club, &mut eve).await;
     one_member_is_picked(&club, &mut eve).await;
     several_members_are_picked(&club, &mut eve).await;
-    discussion_stays_small(&club, &mut eve).await;
 }
 
-async fn discussion_stays_small(club: &Club, eve: &mut Browser) {
+#[tokio::test]
+async fn meetings_rounds_polls_and_mentions_list_no_more_members_than_needed() {
+    let club = large_club().await;
+    let mut eve = club.member("Eve").await;
     let meeting = [("title", "Assembly"), ("when", "2026-01-07T19:30")];
     eve.open(&club.at("talk"))
         .await

@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use folkmoot_rules::{ProposalId, Status};
 use folkmoot_services::personal_data::inventory::WEB_APP;
 use serde_json::json;
 
@@ -212,15 +213,20 @@ async fn a_member_exports_every_copy_and_erasure_leaves_none() {
     }
 
     let before = match coop.database() {
-        Some(file) => Some((contents(&file).await, file)),
+        Some(file) => Some(contents(&file).await),
         None => None,
     };
     coop.erase(&mut hal, 5).await;
+    let tables = match coop.database() {
+        Some(file) => contents(&file).await,
+        None => Default::default(),
+    };
     for word in HALS_WORDS
         .into_iter()
         .chain(["cassowary", "platypus", "Hal@"])
     {
-        assert!(!coop.club.stores(word).await, "{word}");
+        let rows = Vec::from_iter(tables.values().flatten().filter(|row| row.contains(word)));
+        assert!(!coop.club.stores(word).await, "{word} in {rows:#?}");
     }
     for word in [
         "Ida Untouched",
@@ -239,11 +245,11 @@ async fn a_member_exports_every_copy_and_erasure_leaves_none() {
     }
     assert_eq!(after["has_private_links"], false);
 
-    if let Some((before, file)) = before {
+    if let Some(before) = before {
         let erased = classified(WEB_APP, ToString::to_string, |class| {
             class.erasure.is_touched()
         });
-        for (table, rows) in contents(&file).await {
+        for (table, rows) in tables {
             let is_as_classified = erased.contains(&table) || rows == before[&table];
             assert!(is_as_classified, "erasure changed {table}");
         }
@@ -280,7 +286,11 @@ async fn a_former_name_and_objections_are_erased() {
             fields,
         )
         .await;
-        coop.passes(&mut members, "").await;
+        let proposal = coop.passes(&mut members, "").await;
+        coop.wait(DAY).await;
+        let number = ProposalId(coop.view().await.proposals);
+        let view = coop.club.world.proposal(&coop.group, number).await;
+        assert_eq!(view.status, Status::Executed, "{proposal}: {view:?}");
     }
     let mut kim = Browser::of(&coop.club.relay, "Kim").await;
     kim.sign_in("/my-data").await;

@@ -9,7 +9,7 @@ use crate::context::Context;
 use crate::error::Error;
 use crate::invitations::Invitee;
 use crate::permissions::Operation;
-use crate::register::{Reference, add_texts, unsigned};
+use crate::register::{Reference, TextKind, add_texts, unsigned};
 
 /// Erases the data of all the caller's memberships of a group, including those that have ended. After an error it is
 /// safe to call again.
@@ -60,8 +60,11 @@ async fn erase_membership(
     let invited_as = invitation.as_ref().map_or("", |row| &row.name);
     let email = invitation.as_ref().map_or("", |row| &row.email).to_owned();
     let own_texts = texts::find(cx, subject, invited_as).await?;
-    let names = names(subject, &own_texts);
+    let mut names = names(subject, &own_texts);
     let mut invitations = contact::unused_invitations(cx, subject, &names, &email).await?;
+    for unused in &invitations {
+        names.push(texts::resolve(cx.db, subject, &unused.name, TextKind::Name).await?);
+    }
     invitations.extend(invitation);
     let own_tokens = tokens::to_erase(cx.db, subject, &names, &email, browser).await?;
     let own_posts = posts::posts(cx.db, subject).await?;

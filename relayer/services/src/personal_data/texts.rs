@@ -278,20 +278,26 @@ pub(super) async fn proposals(
     let mut own = Vec::new();
     for proposal in proposals {
         let text = match &proposal.content.text {
-            TextView::Stored { text } => resolve(db, subject, text).await?,
+            TextView::Stored { text } => resolve(db, subject, text, TextKind::Text).await?,
             _ => String::new(),
         };
         own.push(OwnProposal {
             number: proposal.view.proposal.0,
-            title: resolve(db, subject, &proposal.view.title).await?,
+            title: resolve(db, subject, &proposal.view.title, TextKind::Text).await?,
             text,
         });
     }
     Ok(own)
 }
 
-async fn resolve(db: &Database, subject: Subject<'_>, on_chain: &str) -> sqlx::Result<String> {
-    let text = load(db, subject.address(), on_chain, TextKind::Text).await?;
+/// Returns the text behind a reference in the member's group. Anything else is returned as it is.
+pub(super) async fn resolve(
+    db: &Database,
+    subject: Subject<'_>,
+    on_chain: &str,
+    kind: TextKind,
+) -> sqlx::Result<String> {
+    let text = load(db, subject.address(), on_chain, kind).await?;
     Ok(text.map_or_else(|| on_chain.to_owned(), |text| text.body))
 }
 

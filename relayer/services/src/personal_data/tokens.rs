@@ -23,6 +23,8 @@ struct SigningRequest {
     wallets: Vec<Wallet>,
     signatures: Vec<WalletSignature>,
     submission: Form,
+    /// Has the summary that the signer is shown, which names members where the form has their numbers.
+    kind: Value,
 }
 
 #[derive(Deserialize)]
@@ -39,6 +41,10 @@ impl SigningRequest {
         let signed = self.signatures.iter().map(|signature| &signature.wallet);
         let mut signers = self.wallets.iter().chain(signed);
         signers.any(|wallet| keys.contains(&wallet.key()))
+    }
+
+    fn mentions(&self, words: &str) -> bool {
+        self.submission.mentions(words) || json_has_words(&self.kind, words)
     }
 }
 
@@ -106,9 +112,8 @@ pub(super) async fn to_erase(
 ) -> sqlx::Result<Vec<String>> {
     let mut ids = Vec::new();
     for (id, request) in signing_requests(db, subject).await? {
-        let form = &request.submission;
-        let is_named = names.iter().any(|name| form.mentions(name));
-        if request.is_of(subject) || is_named || form.mentions(email) {
+        let is_named = names.iter().any(|name| request.mentions(name));
+        if request.is_of(subject) || is_named || request.mentions(email) {
             ids.push(id);
         }
     }
@@ -135,6 +140,15 @@ pub(super) async fn to_erase(
 impl Form {
     fn mentions(&self, words: &str) -> bool {
         self.values.values().any(|value| has_words(value, words))
+    }
+}
+
+fn json_has_words(json: &Value, words: &str) -> bool {
+    match json {
+        Value::String(text) => has_words(text, words),
+        Value::Array(items) => items.iter().any(|item| json_has_words(item, words)),
+        Value::Object(fields) => fields.values().any(|field| json_has_words(field, words)),
+        Value::Null | Value::Bool(_) | Value::Number(_) => false,
     }
 }
 

@@ -9,6 +9,7 @@
 )]
 
 pub mod backup;
+#[cfg(feature = "relayer")]
 pub mod browser;
 pub mod builders;
 pub mod world;

@@ -9,6 +9,7 @@
 //! There are two manual clocks: `advance` moves the chain's, and `clock.advance` moves the relayers'.
 
 mod chain;
+#[cfg(feature = "relayer")]
 mod relayer;
 
 use std::collections::BTreeMap;

@@ -8,7 +8,7 @@ use cosmos_sdk_proto::cosmwasm::wasm::v1::{
 };
 use cosmwasm_std::{CanonicalAddr, instantiate2_address};
 use folkmoot_chain::{Included, Job, Node, WriteError, execute, instantiate2, send};
-use folkmoot_daemon::relay::Contract;
+use folkmoot_engine::contract::Contract;
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::CharterSpec;
 use folkmoot_group::msg::{

@@ -128,10 +128,10 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-services",
         &[
-            "folkmoot-chain",
             "folkmoot-api",
             "folkmoot-chain",
             "folkmoot-database",
+            "folkmoot-wallets",
             "folkmoot-founding",
             "folkmoot-input",
             "folkmoot-journal",
@@ -561,4 +561,22 @@ fn sources(folder: &Path) -> Vec<PathBuf> {
         folder.display()
     );
     found
+}
+
+#[test]
+fn the_web_app_leaves_sql_to_the_services() {
+    let mut pending = vec![root().join("relayer/pages/src")];
+    let mut files = 0;
+    while let Some(path) = pending.pop() {
+        if let Ok(entries) = std::fs::read_dir(&path) {
+            pending.extend(entries.map(|entry| entry.unwrap().path()));
+            continue;
+        }
+        let code = std::fs::read_to_string(&path).unwrap();
+        // The web app only converts the driver's errors.
+        let uses_driver = code.replace("sqlx::Error", "").contains("sqlx");
+        assert!(!uses_driver, "{} uses sqlx", path.display());
+        files += 1;
+    }
+    assert!(files > 0);
 }

@@ -201,10 +201,11 @@ fn an_investment_is_paid_in_tranches_and_waits_while_it_is_disputed() {
     );
 }
 
-/// Checks the permissions against the table in `docs/commons.md`.
+/// Checks the permissions against the table in `docs/concepts/commons.md`.
 #[test]
 fn role_permissions_match_the_table_in_the_manual() {
-    let (mut scene, text) = (Scene::new(), include_str!("../../../../docs/commons.md"));
+    let mut scene = Scene::new();
+    let text = include_str!("../../../../docs/concepts/commons.md");
     for permission in folkmoot_commons::Permission::ALL {
         let row = text
             .lines()

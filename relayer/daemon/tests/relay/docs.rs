@@ -1,4 +1,4 @@
-//! Runs the examples in docs/api.md as written, and validates them against the OpenAPI document.
+//! Runs the examples in docs/integrating/api.md as written, and validates them against the OpenAPI document.
 
 use folkmoot_chain::keystore::EthereumSigner;
 use folkmoot_daemon::config::{Config, Site};
@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::openapi::ApiSpec;
 
-const TEXT: &str = include_str!("../../../../docs/api.md");
+const TEXT: &str = include_str!("../../../../docs/integrating/api.md");
 /// The key of the wallet in the examples.
 const KEY: &str = "4c0883a69102937d6231471b5dbb6204fe5129617082792ae468d01a3f362318";
 /// The placeholder for an omitted value.

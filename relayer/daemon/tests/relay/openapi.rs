@@ -1,5 +1,5 @@
-//! Checks the OpenAPI document against the relayer's behaviour. `docs.rs` also validates the examples in docs/api.md
-//! with it.
+//! Checks the OpenAPI document against the relayer's behaviour. `docs.rs` also validates the examples in
+//! docs/integrating/api.md with it.
 
 use folkmoot_daemon::relay::Relay;
 use folkmoot_rules::Choice;
@@ -124,7 +124,7 @@ async fn the_openapi_document_has_the_routes_and_real_answers_fit_it() {
     let paths = described.0["paths"].as_object().unwrap();
     for (pattern, item) in paths {
         assert!(
-            include_str!("../../../../docs/api.md").contains(&format!("{pattern}`")),
+            include_str!("../../../../docs/integrating/api.md").contains(&format!("{pattern}`")),
             "{pattern}"
         );
         let path = pattern

@@ -7,7 +7,7 @@ use harness::browser::between;
 
 use super::cluster::{Cluster, connect, count, run, service};
 
-const MANUAL: &str = include_str!("../../../../docs/commons-api.md");
+const MANUAL: &str = include_str!("../../../../docs/integrating/commons-api.md");
 
 #[tokio::test]
 #[ignore = "needs PgBouncer: scripts/commons-tests"]

@@ -122,6 +122,17 @@ async fn an_observer_is_told_at_the_form_that_she_cannot_propose_and_stores_noth
     ada.open(&coop.at("payments/new")).await.shows(200, refusal);
     request_payment(&coop, &mut ada, ABANDONED[3], "abandoned receipt").await;
     ada.shows(403, refusal);
+    let draft = [
+        ("form", "review"),
+        ("button", "draft"),
+        ("title", "Flour"),
+        ("amount", "5"),
+        ("supplier", ABANDONED[3]),
+    ];
+    ada.open(&coop.at("payments/new?payee=supplier")).await;
+    upload(&mut ada, &draft, "abandoned receipt")
+        .await
+        .shows(403, refusal);
     for text in ABANDONED {
         assert!(!coop.club.stores(text).await, "{text}");
     }

@@ -91,6 +91,10 @@ pub async fn payment_proposal(
     request: PaymentRequest,
 ) -> Result<ProposalSpec, Error> {
     let amount = vec![Coin::new(request.amount, require_running(cx, group)?)];
+    // A shared draft's receipt takes up the group's space without a signature.
+    if request.receipt.is_some() {
+        require_proposer(cx, group)?;
+    }
     let to = store_request(cx, group, &request).await?;
     let text = request.text.filter(|text| !text.is_empty());
     Ok(ProposalSpec {

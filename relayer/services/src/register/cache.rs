@@ -18,6 +18,7 @@ use super::resolver::GrowingResolver;
 use super::snapshot::Register;
 use super::store::{self, Profile};
 use crate::database::Database;
+use crate::membership::with_partners_at;
 
 /// How long a visitor without a session may miss another process's change, in seconds. Until then they see a new group
 /// as the chain has it.
@@ -182,7 +183,13 @@ impl Registers {
             self.refresh(db).await?;
         }
         let register = self.load(db, group).await?;
-        for source in register.sources(group) {
+        let mut sources = register.sources(group);
+        // A proposal for a joint group can appear first in a partner that isn't the author's own group.
+        if let Some(joint) = chain.group(group).filter(|_| register.has_hidden()) {
+            let partners = with_partners_at(chain, joint, chain.now.at);
+            sources.extend(partners.into_iter().map(Group::address));
+        }
+        for source in sources {
             let Some(current) = chain.groups.get(source) else {
                 continue;
             };

@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use folkmoot_api::action::Action;
 use folkmoot_api::charter::CharterSpec;
-use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
-use folkmoot_rules::{Choice, ProposalId, SeatId};
+use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, SeatSpec, Text};
+use folkmoot_api::wallet::Holder;
+use folkmoot_rules::{Choice, ProposalId, SeatId, Seconds};
 use folkmoot_services::register::unsigned::{self, MAX_FILE_BYTES};
 use folkmoot_services::register::{AllowanceReasons, PrivateText, Reference, TextKind};
 use folkmoot_services::seal::{Field, public_texts, seal};
@@ -231,6 +232,65 @@ async fn an_earlier_releases_texts_stay_if_anything_refers_to_them_and_are_other
     club.send("Bea", &proposal(&late.to_string(), vec![])).await;
     assert_eq!(club.hidden().await, ["abandoned receipt"]);
     assert_eq!(club.published().await, ["Repay Ann", "Signed late"]);
+}
+
+/// Creates a joint group, which a group of Ann and Cy then joins.
+async fn joint_group_above(world: &World, partner: &str) -> String {
+    let lead_time = Seconds(3 * DAY);
+    let seat = SeatSpec {
+        holder: Holder::Group {
+            address: partner.to_owned(),
+            lead_time,
+        },
+        ..member("club")
+    };
+    let seats = vec![seat, member("Bea")];
+    let joint = world.create_group("joint", charter(7), seats).await;
+    let join = Action::Join {
+        group: joint.clone(),
+        lead_time,
+    };
+    let id = world.propose("Ann", partner, "Join", vec![join]).await;
+    for voter in ["Ann", "Cy"] {
+        world.vote(voter, partner, id, Choice::Yes).await;
+    }
+    let execute = ExecuteMsg::Execute { proposal: id };
+    world.call("Ann", partner, &execute).await.unwrap();
+    joint
+}
+
+#[tokio::test]
+async fn a_joint_groups_text_appears_once_a_partner_refers_to_it() {
+    let relayers = ["club's relayer", "joint's relayer"];
+    let names = [&["founder", "Ann", "Bea", "Cy"][..], &relayers].concat();
+    let world = World::with(&names).await;
+    let members = ["Ann", "Cy"].map(member).into();
+    let address = world.create_group("club", charter(3), members).await;
+    let joint = joint_group_above(&world, &address).await;
+    let site = Site::new(&world, &[&address, &joint]).await;
+    site.make_private(&joint, "USD").await;
+    let club = Club {
+        world,
+        site,
+        address,
+    };
+
+    // An earlier release prepared this title, so its author's group is unknown.
+    let title = Reference::of("salt", "A shared van");
+    let visit = club.site.visit(None).await;
+    let db = visit.context().db;
+    let insert = sqlx::query(
+        "INSERT INTO private_texts (grp, hash, kind, salt, body, seat, at) VALUES ($1, $2, 'text', 'salt', 'A shared van', 0, 1)",
+    );
+    let insert = insert.bind(&joint).bind(title.hex());
+    insert.execute(db.writer()).await.unwrap();
+    let migrate = sqlx::query("UPDATE registers SET needs_review = 1, version = version + 1");
+    migrate.execute(db.writer()).await.unwrap();
+    assert_eq!(club.hidden().await, ["A shared van"]);
+
+    club.send("Ann", &proposal(&title.to_string(), vec![]))
+        .await;
+    assert_eq!(club.title(2).await, "A shared van");
 }
 
 #[tokio::test]

@@ -286,6 +286,10 @@ async fn a_former_name_and_objections_are_erased() {
             fields,
         )
         .await;
+        if kind == "role" {
+            // A change to the rules is discussed for a week first.
+            coop.wait(7 * DAY).await;
+        }
         let proposal = coop.passes(&mut members, "").await;
         coop.wait(DAY).await;
         let number = ProposalId(coop.view().await.proposals);

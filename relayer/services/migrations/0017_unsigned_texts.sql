@@ -10,6 +10,7 @@ ALTER TABLE private_texts ADD COLUMN keep_until INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE private_texts ADD COLUMN version INTEGER NOT NULL DEFAULT 0;
 
 CREATE INDEX private_texts_by_version ON private_texts (grp, version);
+CREATE INDEX private_files ON private_texts (grp, hidden) WHERE kind = 'file';
 CREATE INDEX hidden_texts_by_hash ON private_texts (hash) WHERE hidden = 1;
 CREATE INDEX hidden_texts_by_author ON private_texts (author_group, author_seat) WHERE hidden = 1;
 CREATE INDEX hidden_texts_to_delete ON private_texts (keep_until) WHERE hidden = 1;

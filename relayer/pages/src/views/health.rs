@@ -8,8 +8,8 @@ use cosmwasm_std::{Coin, Uint128};
 use folkmoot_api::charter::{Basis, ElectorateKind};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{
-    Choice, Electorate, Outcome, Rule, SeatId, Seconds, Status, Tally, UNITS_PER_WEIGHT,
-    early_outcome, outcome,
+    Electorate, Outcome, Rule, SeatId, Seconds, Status, Tally, UNITS_PER_WEIGHT, early_outcome,
+    outcome,
 };
 use folkmoot_words::{Words, say};
 

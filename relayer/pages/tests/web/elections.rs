@@ -361,16 +361,22 @@ async fn a_candidate_exports_and_erases_their_statement() {
 }
 
 #[tokio::test]
-async fn only_members_read_a_private_groups_request_to_the_ballot_box() {
+async fn only_its_signer_reads_a_private_groups_request_to_the_ballot_box() {
     for privacy in ["members", "names"] {
-        let (mut coop, ada) = candidacy(privacy).await;
+        let (mut coop, mut ada) = candidacy(privacy).await;
         let mut outsider = Browser::of(&coop.club.relay, "Fay").await;
         outsider
             .open(&ada.path)
             .await
             .shows(403, "For members only")
             .lacks("I bake");
-        coop.eve.open(&ada.path).await.shows(200, "I bake");
+        let path = ada.path.clone();
+        coop.eve
+            .open(&path)
+            .await
+            .shows(403, "Only the member who prepared this")
+            .lacks("I bake");
+        ada.open(&path).await.shows(200, "I bake");
     }
 }
 

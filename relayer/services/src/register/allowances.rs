@@ -17,7 +17,7 @@ use crate::error::Error;
 
 const PAGE_SIZE: u32 = 100;
 
-/// The number of payments and the register's generation when each group was last read.
+/// The number of payments without a proposal, and the register's generation when each group was last read.
 #[derive(Default)]
 pub struct AllowanceReasons(tokio::sync::Mutex<HashMap<String, (usize, i64)>>);
 
@@ -35,7 +35,7 @@ impl AllowanceReasons {
             let profile = registers.profile(address);
             let movements = group.history.movements.iter();
             let count = movements
-                .filter(|movement| movement.cause == "allowance_spent")
+                .filter(|movement| !movement.is_incoming && movement.proposal.is_none())
                 .count();
             let progress = (count, profile.generation());
             if profile.privacy != Privacy::Members

@@ -1,7 +1,7 @@
 //! Signs the results, decision records and audit trails that members download, and checks them offline.
 //!
 //! The signature is the member `signature` of the file's object, or of the last object in its array. It covers the rest of
-//! the file, whatever its spacing and key order. `docs/commons-api.md` gives the format, which must never change.
+//! the file, whatever its spacing and key order. `docs/integrating/commons-api.md` gives the format, which must never change.
 
 use std::sync::Arc;
 

@@ -26,7 +26,7 @@ pub trait Intake: Send + Sync {
         Box::new(Untyped(self))
     }
 
-    /// Calls the REST API (`docs/api.md`) at a path under `/api/v1/`. Uses POST if there is a body. The default
+    /// Calls the REST API (`docs/integrating/api.md`) at a path under `/api/v1/`. Uses POST if there is a body. The default
     /// implementation finds nothing.
     async fn ask(&self, _path: &str, _body: Option<Value>) -> Result<Value, Refusal> {
         Err(Refusal::missing("no-such-path"))

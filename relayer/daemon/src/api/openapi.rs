@@ -64,7 +64,7 @@ pub(super) fn document(public: OpenApi, mut admin: OpenApi) -> Value {
 }
 
 fn info() -> Info {
-    let description = "Get the message for a wallet to sign, submit the signature, and look up the result. Only private data needs a sign-in. docs/api.md has examples and the problem types.";
+    let description = "Get the message for a wallet to sign, submit the signature, and look up the result. Only private data needs a sign-in. docs/integrating/api.md has examples and the problem types.";
     let license = LicenseBuilder::new()
         .name("Apache-2.0")
         .identifier(Some("Apache-2.0"));

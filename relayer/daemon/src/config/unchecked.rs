@@ -110,7 +110,7 @@ settings! {
     /// The sender address for email.
     mail_from: Option<String>, Nothing "Folkmoot <folkmoot@example.org>";
     /// The joint group of the cooperatives that share resources. If set, this relayer serves the web app and the commons
-    /// for its groups (docs/commons.md). Set it on only one of a group's relayers.
+    /// for its groups (docs/concepts/commons.md). Set it on only one of a group's relayers.
     commons: Option<String>, Nothing "wasm1pkptre7fdkl6gfrzlesjjvhxhlc3r4gm32kke3";
     /// The `public_url` of each of the other commons servers in the network.
     federation: Vec<String>, Default [];

@@ -1,7 +1,7 @@
 //! Forms, which hold the message that a wallet signs, and the requests for them.
 #![expect(
     missing_docs,
-    reason = "docs/api.md describes the fields of the REST API"
+    reason = "docs/integrating/api.md describes the fields of the REST API"
 )]
 
 use cosmwasm_std::HexBinary;

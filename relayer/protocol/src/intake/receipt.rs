@@ -1,7 +1,7 @@
 //! Receipts, which report the status of a submitted ballot or order.
 #![expect(
     missing_docs,
-    reason = "docs/api.md describes the fields of the REST API"
+    reason = "docs/integrating/api.md describes the fields of the REST API"
 )]
 
 use folkmoot_api::msg::WalletSignature;

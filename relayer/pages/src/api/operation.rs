@@ -108,6 +108,11 @@ impl Operation {
             // Files that are saved on Windows often start with a byte order mark.
             Method::Post => body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body),
         };
+        // serde would also read a struct from a list of its fields' values.
+        if json.trim_ascii_start().starts_with(b"[") {
+            let detail = "the body must be a JSON object, but is a list";
+            return Err(malformed(detail.to_owned()));
+        }
         serde_json::from_slice(json)
             .map_err(|error| malformed(format!("the body can't be read: {error}")))
     }

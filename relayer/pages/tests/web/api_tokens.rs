@@ -291,6 +291,7 @@ async fn a_member_creates_and_revokes_tokens_on_a_page_and_sees_each_secret_once
     for bad in [
         json!({ "name": "a\nb" }),
         json!({ "name": "" }),
+        json!(["Report", "read", 1]),
         json!({ "name": "a", "days": 0 }),
     ] {
         assert_eq!(eve.api_post(&path, &bad).await.0, 400, "{bad}");

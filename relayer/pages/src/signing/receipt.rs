@@ -28,6 +28,14 @@ fn after_recovery_code(req: &RequestContext, group: Option<&Group>) -> String {
     own_page.unwrap_or_else(|| "/recover".to_owned())
 }
 
+/// Returns the request that led to a receipt, unless it has expired or the visitor may not see it.
+async fn signing_request(req: &RequestContext, token: &str) -> Option<SigningRequest> {
+    let mut request: SigningRequest = req.site.tokens.get(token, req.clock()).await.ok()??;
+    request.check_reader(req).ok()?;
+    request.restore_form(req).await;
+    Some(request)
+}
+
 pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     let (words, id) = (&req.words, req.segment("id"));
     hex::decode(id).map_err(|_| Refusal::missing("receipt-unknown"))?;
@@ -36,12 +44,7 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     let model = req.view_of(&chain);
     let group = chain.group(&receipt.group);
     let token = req.query_param("paper");
-    let request = req.site.tokens.get(token, req.clock()).await;
-    let request: Option<SigningRequest> = request.unwrap_or_default();
-    let mut request = request.filter(|request| request.check_reader(req).is_ok());
-    if let Some(request) = &mut request {
-        request.restore_form(req).await;
-    }
+    let request = signing_request(req, token).await;
     let state = match receipt.state {
         ReceiptState::Received => State::Received,
         ReceiptState::Carried => State::Counted,

@@ -32,6 +32,8 @@ pub use diff::{Change, changes};
 pub use explain::{Seated, Section};
 pub use heir::{is_nobody, nobody};
 pub use requirements::Test;
+#[doc(hidden)]
+pub use requirements::least;
 pub use spreadsheet::{csv, csv_with_columns, read_csv, spreadsheet_time};
 pub use words::{Names, Words};
 

@@ -250,8 +250,9 @@ impl Words {
     }
 }
 
-/// Finds the smallest number up to `most` for which `enough` holds. `enough` must be monotonic, and hold for `most`.
-pub(crate) fn least(most: u128, enough: impl Fn(u128) -> bool) -> u128 {
+/// Internal. Finds the smallest number up to `most` for which `enough` holds. `enough` must be monotonic, and hold for `most`.
+#[doc(hidden)]
+pub fn least(most: u128, enough: impl Fn(u128) -> bool) -> u128 {
     let (mut low, mut high) = (0, most);
     while low < high {
         let middle = low.midpoint(high);

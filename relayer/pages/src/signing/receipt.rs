@@ -45,11 +45,7 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     let group = chain.group(&receipt.group);
     let token = req.query_param("paper");
     let request = signing_request(req, token).await;
-    let state = match receipt.state {
-        ReceiptState::Received => State::Received,
-        ReceiptState::Carried => State::Counted,
-        ReceiptState::Refused | ReceiptState::Other(_) => State::Refused,
-    };
+    let state = state_of(&receipt);
     // A poll needs the live region, which the page for recovery doesn't have.
     let is_poll = !req.query_param("shown").is_empty();
     if state == State::Counted && token == USED_RECOVERY_CODE && !is_poll {
@@ -103,6 +99,14 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     };
     screen.show_on(&mut page);
     page.finish()
+}
+
+const fn state_of(receipt: &Receipt) -> State {
+    match receipt.state {
+        ReceiptState::Received => State::Received,
+        ReceiptState::Carried => State::Counted,
+        ReceiptState::Refused | ReceiptState::Other(_) => State::Refused,
+    }
 }
 
 /// Describes an order that was carried out. Its `name` is enough unless the member would wonder what happens next.

@@ -11,7 +11,7 @@ use folkmoot_rules::{
     Electorate, Outcome, Rule, SeatId, Seconds, Status, Tally, UNITS_PER_WEIGHT, early_outcome,
     outcome,
 };
-use folkmoot_words::{Words, say};
+use folkmoot_words::{Words, least, say};
 
 use super::{ledger, proposals, treasury};
 use crate::books::Payment;
@@ -220,16 +220,10 @@ fn weight_of_largest(weights: &Weights, mut count: u32) -> u64 {
 }
 
 /// Returns the least count from 1 to `most` that is enough. Every greater count must be enough too.
-fn least(most: u32, is_enough: impl Fn(u32) -> bool) -> Option<u32> {
-    let mut range = 1..most + 1;
-    while !range.is_empty() {
-        let middle = range.start.midpoint(range.end);
-        match is_enough(middle) {
-            true => range.end = middle,
-            false => range.start = middle + 1,
-        }
-    }
-    (range.start <= most).then_some(range.start)
+fn least_count(most: u32, is_enough: impl Fn(u32) -> bool) -> Option<u32> {
+    let holds = |count: u128| count > 0 && u32::try_from(count).is_ok_and(&is_enough);
+    let count = holds(most.into()).then(|| least(most.into(), holds))?;
+    count.try_into().ok()
 }
 
 /// Returns how many of the largest seats can reach the quorum, and how many can pass a proposal however the others
@@ -257,8 +251,8 @@ fn fewest(rule: &Rule, weights: &Weights) -> [Option<u32>; 2] {
         }
     };
     [
-        least(seats, |count| so_far(count) != Outcome::NoQuorum),
-        least(seats, passes),
+        least_count(seats, |count| so_far(count) != Outcome::NoQuorum),
+        least_count(seats, passes),
     ]
 }
 

@@ -225,16 +225,26 @@ impl Posts<'_> {
         Ok(since.is_some_and(|since| anchors::is_same_seat(member.home, author.seat, since)))
     }
 
-    /// Returns a wallet's answers as posts, with the question as their text and the choice as their details.
-    pub async fn answers_of(self, wallet: &str) -> Result<Vec<Post>, Error> {
+    /// Returns the start of a query for answers, in the table `own`. Each is its poll's post, with the question as its
+    /// text and the choice as its details.
+    pub(crate) fn select_answers(self) -> String {
         let details = self.0.dialect().pick(
             "json_object('answer', details ->> 'choices' ->> choice ->> 'label')",
             "json_build_object('answer', details::json -> 'choices' -> choice::int -> 'label')::text",
         );
-        let answers = sqlx::query_as(AssertSqlSafe(format!(
-            "SELECT id, grp, thread, a.seat, a.wallet, a.at, text, kind, a.seat_since, opening, a.home, joint_since, {details} AS details \
-             FROM answers a JOIN posts ON id = poll WHERE a.wallet = $1 ORDER BY id DESC"
-        )));
+        format!(
+            "SELECT id, grp, thread, own.seat, own.wallet, own.at, text, kind, own.seat_since, opening, own.home, joint_since, \
+             {details} AS details FROM answers own JOIN posts ON id = poll"
+        )
+    }
+
+    /// Returns a wallet's answers as posts, newest first.
+    pub async fn answers_of(self, wallet: &str) -> Result<Vec<Post>, Error> {
+        let sql = format!(
+            "{} WHERE own.wallet = $1 ORDER BY id DESC",
+            self.select_answers()
+        );
+        let answers = sqlx::query_as(AssertSqlSafe(sql));
         Ok(answers.bind(wallet).fetch_all(self.0.readers()).await?)
     }
 

@@ -60,15 +60,7 @@ pub(super) async fn posts(db: &Database, subject: Subject<'_>) -> sqlx::Result<V
 
 /// Returns each answer as its poll's post, with the member as its author and `{"answer": LABEL}` as its details.
 pub(super) async fn answers(db: &Database, subject: Subject<'_>) -> sqlx::Result<Vec<Post>> {
-    let details = db.dialect().pick(
-        "json_object('answer', details ->> 'choices' ->> choice ->> 'label')",
-        "json_build_object('answer', details::json -> 'choices' -> choice::int -> 'label')::text",
-    );
-    let from = format!(
-        "SELECT id, grp, thread, own.seat, own.wallet, own.at, text, kind, own.seat_since, opening, own.home, joint_since, \
-         {details} AS details FROM answers own JOIN posts ON id = poll"
-    );
-    select(db, subject, &from).await
+    select(db, subject, &Posts(db).select_answers()).await
 }
 
 /// An answer that is about to be erased.

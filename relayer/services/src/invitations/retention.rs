@@ -71,22 +71,26 @@ fn is_signed(model: &Model, address: &str, list: &str) -> Option<bool> {
 
 /// Whether an order that names a list could still reach the chain. The register deletes the list's record once none can.
 async fn may_still_arrive(db: &Database, group: &str, list: &str) -> Result<bool, sqlx::Error> {
-    let record =
-        sqlx::query("SELECT hash FROM private_texts WHERE grp = $1 AND hash = $2 AND version > 0");
+    let record = sqlx::query("SELECT hash FROM private_texts WHERE grp = $1 AND hash = $2");
     let record = record.bind(group).bind(list);
     Ok(record.fetch_optional(db.readers()).await?.is_some())
 }
 
 async fn forget_unsigned_lists(db: &Database, model: &Model) -> Result<(), sqlx::Error> {
     let now = model.now.at;
-    let due: Vec<(String, String)> = sqlx::query_as(
-        "SELECT grp, list FROM invitation_lists WHERE sign_by > 0 AND sign_by < $1 LIMIT 1000",
+    let due: Vec<(String, String, i64)> = sqlx::query_as(
+        "SELECT grp, list, author FROM invitation_lists WHERE sign_by > 0 AND sign_by < $1 LIMIT 1000",
     )
     .bind(now.cast_signed())
     .fetch_all(db.readers())
     .await?;
-    for (group, list) in due {
-        let mut is_signed = is_signed(model, &group, &list);
+    for (group, list, author) in due {
+        // A list from an earlier release has no author. An order for it may still be valid, so it counts as signed, and
+        // its people are forgotten like any who never join.
+        let mut is_signed = match author {
+            0 => Some(true),
+            _ => is_signed(model, &group, &list),
+        };
         if is_signed == Some(false) && may_still_arrive(db, &group, &list).await? {
             is_signed = None;
         }

@@ -4,11 +4,18 @@ use crate::context::Context;
 use crate::discussion::{Kind, Posts, require_own};
 use crate::error::Error;
 use crate::meetings;
+use crate::register::Withdrawal;
 
-/// Deletes any kind of post. A meeting goes with its agenda and minutes, unless those are final.
+/// Deletes any kind of post. A meeting goes with its agenda and minutes, unless those are final. A draft's
+/// payment is hidden again, unless it has been proposed.
 pub async fn delete_post(cx: Context<'_>, id: i64) -> Result<(), Error> {
     let post = Posts(cx.db).get(id).await?;
     require_own(cx, &post)?;
+    if let Some(withdrawal) = Withdrawal::of(cx, &post).await? {
+        let mut transaction = cx.db.begin_write().await?;
+        withdrawal.hide(transaction.connection()).await?;
+        transaction.commit().await?;
+    }
     match post.kind {
         Kind::Meeting => meetings::erase(cx, &post).await,
         _ => Posts(cx.db).erase(id).await,

@@ -14,7 +14,7 @@ use folkmoot_services::preflight::routes::PreparedAct;
 use folkmoot_services::secret::random_token;
 
 use super::operation::{Operation, operation};
-use super::prepare::{mode, prepare_in};
+use super::prepare::{mode, prepare_in, prepare_with_records};
 use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::signing;
@@ -58,7 +58,7 @@ async fn ledger(req: &RequestContext, query: PageQuery) -> Result<Paged<LedgerRo
 
 async fn record_income(req: &RequestContext, income: NewIncome) -> Prepared {
     let draft = books::record_income(req.services(), req.group()?, income, &random_token()).await?;
-    prepare(req, draft.order, Mode::Store).await
+    prepare_with_records(req, &draft.order.group, draft.order.message).await
 }
 
 async fn reversible(
@@ -75,7 +75,7 @@ async fn reversible(
 async fn reverse(req: &RequestContext, item: BooksItemId) -> Prepared {
     let draft =
         books::reverse_income(req.services(), req.group()?, &item.id, &random_token()).await?;
-    prepare(req, draft.order, Mode::Store).await
+    prepare_with_records(req, &draft.order.group, draft.order.message).await
 }
 
 async fn confirm(req: &RequestContext, step: BooksStep) -> Prepared {
@@ -100,7 +100,7 @@ async fn accept_handover(req: &RequestContext, step: BooksStep) -> Prepared {
 
 async fn request_payment(req: &RequestContext, request: PaymentRequest) -> Prepared {
     let order = books::request_payment(req.services(), req.group()?, request).await?;
-    prepare(req, order, Mode::Store).await
+    prepare_with_records(req, &order.group, order.message).await
 }
 
 async fn receipt(req: &RequestContext, (): ()) -> Result<FileContent, Refusal> {

@@ -14,7 +14,7 @@ use folkmoot_services::preflight::routes::PreparedAct;
 
 use super::founding::read_email;
 use super::operation::{Operation, operation};
-use super::prepare::prepare_in;
+use super::prepare::{prepare_in, prepare_with_records};
 use crate::error::Refusal;
 use crate::invitations::issue::Selection;
 use crate::invitations::{batch, join};
@@ -42,7 +42,7 @@ async fn prepare_list(req: &RequestContext, list: ProposedList) -> Result<Prepar
     Ok(PreparedList {
         hides_names: req.profile(group).privacy.hides_names(),
         hands_over_register: invitations::hands_over_register(group, &list.spec, req.now()),
-        prepared: prepare_in(req, group.address(), list.message, Mode::Store).await?,
+        prepared: prepare_with_records(req, group.address(), list.message).await?,
         spec: list.spec,
     })
 }

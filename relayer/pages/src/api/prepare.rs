@@ -5,6 +5,7 @@ use folkmoot_services::preflight::routes::{
     ActToPrepare, GroupPrivacy, PREPARE, PRIVACY, PreparedAct,
 };
 use folkmoot_services::preflight::{self, Mode};
+use folkmoot_services::register::unsigned::Prepared;
 
 use super::operation::{Operation, operation};
 use crate::error::Refusal;
@@ -32,6 +33,21 @@ pub(super) async fn prepare_in(
     let wallet = req.wallet.as_ref().ok_or_else(Refusal::members_only)?;
     let group = req.group_at(group)?;
     Ok(preflight::prepare(req.services(), &req.relayer(), group, wallet, act, mode).await?)
+}
+
+/// Like [`prepare_in`], for an action whose records this request has just stored. After a refusal the caller never
+/// learns their references, so they expire.
+pub(super) async fn prepare_with_records(
+    req: &RequestContext,
+    group: &str,
+    act: ExecuteMsg,
+) -> Result<PreparedAct, Refusal> {
+    let records = Prepared::of(req.services(), &act).await?;
+    let prepared = prepare_in(req, group, act, Mode::Store).await;
+    if prepared.is_err() {
+        records.expire_at(&req.site.db, req.now()).await?;
+    }
+    prepared
 }
 
 async fn privacy(req: &RequestContext, (): ()) -> Result<GroupPrivacy, Refusal> {

@@ -21,6 +21,7 @@ pub(super) fn operations() -> Vec<Operation> {
         operation!(personal_data::routes::REGISTER, member_register),
         operation!(personal_data::routes::EXPORT, export_own_data),
         operation!(personal_data::routes::ERASE, erase_own_data),
+        operation!(personal_data::routes::DISCARD_UNSIGNED, discard_unsigned),
         operation!(archive::routes::EXPORT, export_archive),
         operation!(archive::routes::STATUS, archive_status),
         operation!(archive::routes::IMPORT, import_archive),
@@ -52,6 +53,11 @@ async fn export_own_data(req: &RequestContext, (): ()) -> Result<OwnData, Refusa
 async fn erase_own_data(req: &RequestContext, _: Erasure) -> Result<Erased, Refusal> {
     let commons = req.site.commons_profiles();
     Ok(personal_data::erase(req.services(), req.segment("group"), None, commons).await?)
+}
+
+async fn discard_unsigned(req: &RequestContext, _: Erasure) -> Result<Done, Refusal> {
+    personal_data::discard_unsigned(req.services(), req.segment("group")).await?;
+    Ok(Done {})
 }
 
 async fn export_archive(req: &RequestContext, (): ()) -> Result<Value, Refusal> {

@@ -12,6 +12,8 @@ use crate::ui::{Form, Page};
 const PATH: &str = "/my-data";
 /// A form's ID continues with the group's address, a hyphen and the member's number.
 const ERASE: &str = "erase-data";
+/// A form's ID continues with the group's address.
+const DISCARD: &str = "discard-unsigned";
 
 #[derive(Template)]
 #[template(path = "screens/personal_data.html")]
@@ -30,6 +32,8 @@ struct Membership<'a> {
     /// Warns that an import would bring the data back.
     awaits_import: bool,
     erase: Form<'a>,
+    /// Set if the member has unsigned data.
+    discard: Option<Form<'a>>,
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
@@ -44,6 +48,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         personal_data::erase(cx, group, Some(&req.browser_id()), commons).await?;
         return Ok(Answer::redirect(format!("{PATH}?erased=yes")));
     }
+    if let Some(group) = req.form_value("form").strip_prefix(DISCARD) {
+        personal_data::discard_unsigned(cx, group).await?;
+        return Ok(Answer::redirect(format!("{PATH}?discarded=yes")));
+    }
     if req.query_param("format") == "json" {
         let data = personal_data::export(cx, &req.site.settings.origin, commons).await?;
         let file = format!("{:#}", json!(data));
@@ -51,6 +59,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     if !req.query_param("erased").is_empty() {
         page.success(req.t("data-erased"));
+    }
+    if !req.query_param("discarded").is_empty() {
+        page.success(req.t("unsigned-discarded"));
     }
     let memberships = personal_data::memberships(cx).await?;
     page.screen(&Screen {
@@ -79,6 +90,7 @@ impl<'a> Membership<'a> {
             is_erased: own.is_name_erased,
             awaits_import: own.awaits_import,
             erase: Form::about(req, ERASE, id),
+            discard: (own.has_unsigned).then(|| Form::about(req, DISCARD, own.group.address())),
         }
     }
 }

@@ -195,7 +195,15 @@ impl SigningRequest {
         let texts = self.kind.texts(req).await?;
         texts.keep(&req.site.db).await?;
         let service = req.site.intake.service();
-        let receipt = service.submit(&self.group, signed).await?;
+        let submitted = service.submit(&self.group, signed).await;
+        let submitted = submitted.map_err(Refusal::from);
+        // The relayer doesn't hold an order that it has refused, and the order can be retried only until it expires.
+        let is_refused =
+            (submitted.as_ref()).is_err_and(|refusal| refusal.status.is_client_error());
+        if is_refused && let SigningKind::Order { order, .. } = &self.kind {
+            texts.expire_at(&req.site.db, order.expires).await?;
+        }
+        let receipt = submitted?;
         // If this fails, the texts are published once the chain refers to them.
         drop(texts.publish(&req.site.db).await);
         Ok(receipt)

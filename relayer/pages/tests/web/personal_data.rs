@@ -43,14 +43,9 @@ impl Coop {
     }
 }
 
-/// Invites Hal with a correct list and two mistyped ones, and returns his browser. He has seat 5.
+/// Invites Hal with two mistyped lists and then a correct one, and returns his browser. He has seat 5.
 async fn invite_hal(coop: &mut Coop, members: &mut [Browser]) -> Browser {
     let page = coop.at("invitations");
-    let list = [("members", "Name\tEmail\nHal Zephyr\thal@example.org")];
-    coop.eve.open(&page).await.send("invite", &list).await;
-    coop.club.while_polling(coop.eve.sign()).await;
-    coop.passes(members, "").await;
-    // These come after the vote, so that they haven't expired by the erasure.
     for rows in [
         "Hall Zephyr\thal@example.org\nIda Untouched\tida@example.org",
         "Hal Zephyr\thal@example.orgg",
@@ -63,6 +58,10 @@ async fn invite_hal(coop: &mut Coop, members: &mut [Browser]) -> Browser {
             .await;
         coop.eve.shows(200, "Zephyr");
     }
+    let list = [("members", "Name\tEmail\nHal Zephyr\thal@example.org")];
+    coop.eve.open(&page).await.send("invite", &list).await;
+    coop.club.while_polling(coop.eve.sign()).await;
+    coop.passes(members, "").await;
     let links = coop.mail_invitations(2, &[], 1).await;
     let hal = coop.join(&links[0], "Hal").await;
     coop.wait(1).await;
@@ -257,6 +256,30 @@ async fn a_member_exports_every_copy_and_erasure_leaves_none() {
 }
 
 #[tokio::test]
+async fn erasure_spares_a_namesake_on_a_list_that_awaits_its_signature() {
+    let (coop, [mut ada, mut bo, _]) = Coop::with_members("members").await;
+    coop.wait(1).await;
+    let list = [("members", "Name\tEmail\nAda Quill\tnamesake@example.org")];
+    bo.open(&coop.at("invitations")).await;
+    bo.send("invite", &list)
+        .await
+        .shows(200, "namesake@example.org");
+    coop.erase(&mut ada, 2).await;
+    assert!(!coop.club.stores("ada@example.org").await);
+    for word in ["Ada Quill", "namesake@example.org"] {
+        assert!(coop.club.stores(word).await, "{word}");
+    }
+
+    let discard = format!("discard-unsigned{}", coop.group);
+    bo.open("/my-data").await.send(&discard, &[]).await;
+    bo.shows(200, "has been discarded");
+    assert!(!bo.html.contains("Discard unsigned data"));
+    assert!(!coop.club.stores("namesake@example.org").await);
+    let route = coop.api("my-data/discard-unsigned");
+    assert_eq!(bo.api_post(&route, &json!({})).await.0, 200);
+}
+
+#[tokio::test]
 async fn a_former_name_and_objections_are_erased() {
     let (coop, mut members) = Coop::with_members("members").await;
     let wallet = ethereum("Kim").address();
@@ -376,6 +399,11 @@ async fn any_core_member_keeps_the_register_once_the_inviter_has_left() {
 async fn a_frozen_keeper_gets_neither_the_register_nor_an_erasure() {
     let (coop, mut members) = Coop::with_members("members").await;
     let mut eve = coop.club.member("Eve").await;
+    let details = [("bank-details", "DE89 3704")];
+    coop.act(&mut eve, "bank-details", "review", &details).await;
+    eve.open("/my-data?format=json")
+        .await
+        .shows(200, "DE89 3704");
     let (_, code) = super::lost_devices::new_phone(&coop).await;
     coop.act(
         &mut members[0],
@@ -391,4 +419,8 @@ async fn a_frozen_keeper_gets_neither_the_register_nor_an_erasure() {
     let (_, refusal) = eve.api_post(&coop.api("my-data/erase"), &json!({})).await;
     assert_eq!(refusal["type"], "/problems/account-frozen");
     assert!(coop.club.stores("Evelyn Oakes").await);
+    eve.open("/my-data?format=json")
+        .await
+        .shows(200, "Evelyn Oakes");
+    assert!(!eve.html.contains("DE89 3704"), "{}", eve.html);
 }

@@ -18,11 +18,13 @@ use crate::register::Reference;
 ///
 /// The correction may have been in the name or in the address, so either identifies the member. But a household can
 /// share an address, and two people a name. A row that can still admit somebody must therefore have both.
+/// `own_list` is the list through which the member joined, if any.
 pub(super) async fn unused_invitations(
     cx: Context<'_>,
     subject: Subject<'_>,
     names: &[String],
     email: &str,
+    own_list: &str,
 ) -> sqlx::Result<Vec<Invitee>> {
     let mut rows: Vec<Invitee> = sqlx::query_as(
         "SELECT * FROM invitees WHERE grp = $1 AND email != '' AND lower(email) = lower($2)",
@@ -38,12 +40,30 @@ pub(super) async fn unused_invitations(
             rows.push(row);
         }
     }
-    rows.retain(|row| match state(subject.group, row, cx.now()) {
+    let pending = pending_lists(cx.db, subject, own_list).await?;
+    rows.retain(|row| match state(subject.group, row, &pending, cx.now()) {
         State::Used => false,
         State::Open => namesakes.contains(&row.name) && row.email.eq_ignore_ascii_case(email),
         State::Void => true,
     });
     Ok(rows)
+}
+
+/// Returns the lists that may still be signed. An unsubmitted list that came before the member's own list counts as
+/// replaced by it.
+async fn pending_lists(
+    db: &Database,
+    subject: Subject<'_>,
+    own_list: &str,
+) -> sqlx::Result<Vec<String>> {
+    sqlx::query_scalar(
+        "SELECT hash FROM private_texts WHERE grp = $1 AND kind = 'record' AND hidden = 1 \
+         AND (keep_until = 0 AND author != '' OR at > coalesce((SELECT at FROM private_texts WHERE grp = $1 AND hash = $2), 0))",
+    )
+    .bind(subject.address())
+    .bind(own_list)
+    .fetch_all(db.readers())
+    .await
 }
 
 async fn named(db: &Database, subject: Subject<'_>, name: &str) -> sqlx::Result<Vec<Invitee>> {
@@ -60,13 +80,13 @@ async fn named(db: &Database, subject: Subject<'_>, name: &str) -> sqlx::Result<
 enum State {
     /// Somebody has joined with the invitation, or may have.
     Used,
-    /// The list is the subject of a vote, or its invitations are valid.
+    /// The list awaits a signature or a vote, or its invitations are valid.
     Open,
-    /// The list was never approved, or has expired.
+    /// The list was replaced or rejected, or has expired.
     Void,
 }
 
-fn state(group: &Group, row: &Invitee, now: u64) -> State {
+fn state(group: &Group, row: &Invitee, pending: &[String], now: u64) -> State {
     let mut batches = Vec::from_iter(group.batches());
     batches.retain(|batch| batch.spec.list.to_hex() == row.list);
     // Without the group's whole history, a claim may be unknown.
@@ -81,7 +101,8 @@ fn state(group: &Group, row: &Invitee, now: u64) -> State {
         .flat_map(|proposal| &proposal.content.actions);
     let is_proposed = proposed
         .any(|action| matches!(action, Action::Invite(spec) if spec.list.to_hex() == row.list));
-    match is_proposed || batches.iter().any(|batch| group.is_open(batch, now)) {
+    let is_pending = is_proposed || pending.contains(&row.list);
+    match is_pending || batches.iter().any(|batch| group.is_open(batch, now)) {
         true => State::Open,
         false => State::Void,
     }

@@ -1,5 +1,7 @@
 //! Erases the caller's data in one group.
 
+use folkmoot_journal::Group;
+
 use super::commons::Commons;
 use super::routes::Erased;
 use super::subject::Subject;
@@ -9,7 +11,7 @@ use crate::context::Context;
 use crate::error::Error;
 use crate::invitations::Invitee;
 use crate::permissions::Operation;
-use crate::register::{Reference, TextKind, add_texts, unsigned};
+use crate::register::{Reference, TextKind, Withdrawal, add_texts, unsigned};
 
 /// Erases the data of all the caller's memberships of a group, including those that have ended. After an error it is
 /// safe to call again.
@@ -21,20 +23,13 @@ pub async fn erase(
     browser: Option<&str>,
     commons: Option<&dyn Commons>,
 ) -> Result<Erased, Error> {
-    // A former member may not read the group.
-    let group = cx.chain.group(group).map_or_else(|| cx.group(group), Ok)?;
+    let group = find_group(cx, group)?;
     let subjects = Subject::all_in(group, cx.wallet()?);
     // The email address is how a member hears of a recovery, so whoever has their phone mustn't remove it.
     if subjects.iter().copied().any(is_being_recovered) && cx.may(group, Operation::EraseOwnData) {
         return Err(Error::conflict("erase-during-recovery"));
     }
-    // A former member who now belongs through a partner has that role in the table.
-    if subjects
-        .last()
-        .is_none_or(|last| last.seat.left_at.is_none())
-    {
-        cx.require(group, Operation::EraseOwnData)?;
-    }
+    require_eraser(cx, group, &subjects)?;
     let mut member_numbers = Vec::new();
     for subject in subjects {
         if let Some(commons) = commons {
@@ -44,6 +39,41 @@ pub async fn erase(
         member_numbers.push(subject.seat.seat.0);
     }
     Ok(Erased { member_numbers })
+}
+
+/// Deletes what the caller has prepared in a group and not submitted, to free their quota. Their signing requests go
+/// too, so that nothing is signed without its texts.
+pub async fn discard_unsigned(cx: Context<'_>, group: &str) -> Result<(), Error> {
+    let group = find_group(cx, group)?;
+    let subjects = Subject::all_in(group, cx.wallet()?);
+    require_eraser(cx, group, &subjects)?;
+    for subject in subjects {
+        let requests = tokens::own_requests(cx.db, subject).await?;
+        let mut transaction = cx.db.begin_write().await?;
+        let db = transaction.connection();
+        tokens::erase(db, &requests).await?;
+        unsigned::discard(db, subject.address(), subject.seat.seat, subject.since()).await?;
+        transaction.commit().await?;
+    }
+    Ok(())
+}
+
+/// A former member may not read the group.
+fn find_group<'a>(cx: Context<'a>, address: &str) -> Result<&'a Group, Error> {
+    cx.chain
+        .group(address)
+        .map_or_else(|| cx.group(address), Ok)
+}
+
+fn require_eraser(cx: Context<'_>, group: &Group, subjects: &[Subject<'_>]) -> Result<(), Error> {
+    // A former member who now belongs through a partner has that role in the table.
+    match subjects
+        .last()
+        .is_some_and(|last| last.seat.left_at.is_some())
+    {
+        true => Ok(()),
+        false => cx.require(group, Operation::EraseOwnData),
+    }
 }
 
 fn is_being_recovered(subject: Subject<'_>) -> bool {
@@ -61,13 +91,19 @@ async fn erase_membership(
     let email = invitation.as_ref().map_or("", |row| &row.email).to_owned();
     let own_texts = texts::find(cx, subject, invited_as).await?;
     let mut names = names(subject, &own_texts);
-    let mut invitations = contact::unused_invitations(cx, subject, &names, &email).await?;
+    let own_list = invitation.as_ref().map_or("", |row| &row.list);
+    let mut invitations =
+        contact::unused_invitations(cx, subject, &names, &email, own_list).await?;
     for unused in &invitations {
         names.push(texts::resolve(cx.db, subject, &unused.name, TextKind::Name).await?);
     }
     invitations.extend(invitation);
     let own_tokens = tokens::to_erase(cx.db, subject, &names, &email, browser).await?;
     let own_posts = posts::posts(cx.db, subject).await?;
+    let mut withdrawals = Vec::new();
+    for post in &own_posts {
+        withdrawals.extend(Withdrawal::of(cx, post).await?);
+    }
     let answers = posts::answers_to_erase(cx, subject).await?;
 
     let mut transaction = cx.db.begin_write().await?;
@@ -84,6 +120,10 @@ async fn erase_membership(
     }
     for post in &own_posts {
         posts::erase_post(db, post).await?;
+    }
+    // These are only hidden, because the relayer may have accepted an order for one that the chain doesn't have yet.
+    for withdrawal in &withdrawals {
+        withdrawal.hide(db).await?;
     }
     notifications::erase(db, subject).await?;
     books::erase(db, subject).await?;

@@ -24,18 +24,27 @@ pub struct OwnMembership<'a> {
     pub is_name_erased: bool,
     /// Whether an import would bring erased data back.
     pub awaits_import: bool,
+    /// Whether the member has prepared texts or files that they can discard.
+    pub has_unsigned: bool,
 }
 
 pub async fn memberships(cx: Context<'_>) -> Result<Vec<OwnMembership<'_>>, Error> {
     let seats = Vec::from_iter(cx.chain.seats_of(cx.wallet()?));
     let mut memberships = Vec::new();
     for (group, seat) in seats {
+        let mut has_unsigned = false;
+        for subject in Subject::all_in(group, cx.wallet()?) {
+            let seat = subject.seat.seat;
+            has_unsigned |=
+                unsigned::can_discard(cx.db, group.address(), seat, subject.since()).await?;
+        }
         memberships.push(OwnMembership {
             group,
             seat,
             has_public_name: Reference::parse(&seat.name).is_none(),
             is_name_erased: is_erased(cx.db, group.address(), &seat.name).await?,
             awaits_import: awaits_import(cx, group),
+            has_unsigned,
         });
     }
     Ok(memberships)
@@ -60,6 +69,11 @@ pub async fn export(
                 .profile(subject.address(), subject.seat.seat)
                 .await?;
         }
+        // The key may be on a stolen phone. A signing request can hold bank details too.
+        if is_frozen(cx, subject.group, wallet) {
+            data.bank_details.clear();
+            data.signing_requests.clear();
+        }
         groups.push(data);
     }
     Ok(OwnData {
@@ -68,6 +82,11 @@ pub async fn export(
         sessions: tokens::sessions(cx, wallet).await?,
         tokens: api_tokens::list(cx).await?,
     })
+}
+
+fn is_frozen(cx: Context<'_>, group: &Group, wallet: &str) -> bool {
+    let seat = group.state.seats.of(wallet);
+    seat.is_some_and(|seat| group.is_frozen(seat.seat, cx.now()))
 }
 
 async fn membership(

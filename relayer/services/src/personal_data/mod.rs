@@ -19,7 +19,7 @@ mod tokens;
 mod types;
 
 pub use commons::Commons;
-pub use erase::erase;
+pub use erase::{discard_unsigned, erase};
 pub use export::{OwnMembership, export, memberships};
 pub use posts::{answers_of_caller, posts_of_caller};
 pub use types::*;

@@ -1,6 +1,6 @@
 //! The REST routes for the member register and for a member's own data.
 
-use folkmoot_protocol::site_api::Route;
+use folkmoot_protocol::site_api::{Done, Route};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -25,6 +25,13 @@ pub const ERASE: Route<Erasure, Erased> = Route::post(
     "/api/v1/groups/{group}/my-data/erase",
     "eraseOwnData",
     "Permanently erase your data in a group",
+)
+.session_only();
+
+pub const DISCARD_UNSIGNED: Route<Erasure, Done> = Route::post(
+    "/api/v1/groups/{group}/my-data/discard-unsigned",
+    "discardUnsignedData",
+    "Delete the texts and receipts that you have prepared and not sent",
 )
 .session_only();
 

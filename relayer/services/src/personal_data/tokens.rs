@@ -86,6 +86,13 @@ pub(super) async fn signed_forms(db: &Database, subject: Subject<'_>) -> sqlx::R
     Ok(own.map(|(_, request)| request.submission.values).collect())
 }
 
+/// Returns the IDs of the member's own signing requests.
+pub(super) async fn own_requests(db: &Database, subject: Subject<'_>) -> sqlx::Result<Vec<String>> {
+    let requests = signing_requests(db, subject).await?.into_iter();
+    let own = requests.filter(|(_, request)| request.is_of(subject));
+    Ok(own.map(|(id, _)| id).collect())
+}
+
 pub(super) async fn sessions(cx: Context<'_>, wallet: &str) -> sqlx::Result<Vec<OwnSession>> {
     let mut sessions = Vec::new();
     for (_, body) in values(cx.db, "session", wallet).await? {

@@ -186,16 +186,46 @@ pub(super) async fn of_member(
     query.fetch_all(db.readers()).await
 }
 
-pub(super) async fn erase_member(
+/// A text that was submitted has no expiry. The record of a joint group's deleted draft has no author's key, and a
+/// representative may have signed it.
+const UNSUBMITTED: &str = "keep_until > 0 AND (author != '' OR grp = author_group)";
+
+pub(super) async fn has_unsubmitted(
+    db: &Database,
+    group: &str,
+    seat: u32,
+    since: i64,
+) -> sqlx::Result<bool> {
+    let sql = format!("SELECT hash {OF_MEMBER} AND {UNSUBMITTED} LIMIT 1");
+    let query = sqlx::query(AssertSqlSafe(sql)).bind(group);
+    let query = query.bind(i64::from(seat)).bind(since);
+    Ok(query.fetch_optional(db.readers()).await?.is_some())
+}
+
+#[derive(Debug, Clone, Copy)]
+pub(super) enum Deletion {
+    /// Deletes the texts that haven't been submitted.
+    Discard,
+    /// Also deletes the member's own names and reasons.
+    Erase,
+}
+
+pub(super) async fn delete_of_member(
     db: &mut AnyConnection,
     group: &str,
     seat: u32,
     since: i64,
+    deletion: Deletion,
 ) -> sqlx::Result<()> {
+    let personal = match deletion {
+        Deletion::Discard => "",
+        Deletion::Erase => "OR kind = 'reason' OR kind = 'name' AND grp = $1 AND seat = $2",
+    };
+    let chosen = format!("{OF_MEMBER} AND ({UNSUBMITTED} {personal})");
     let statements = [
-        format!("UPDATE registers SET version = version + 1 WHERE grp IN (SELECT grp {OF_MEMBER})"),
-        format!("DELETE FROM invitees WHERE grp = $1 AND list IN (SELECT hash {OF_MEMBER})"),
-        format!("DELETE {OF_MEMBER}"),
+        format!("UPDATE registers SET version = version + 1 WHERE grp IN (SELECT grp {chosen})"),
+        format!("DELETE FROM invitees WHERE grp = $1 AND list IN (SELECT hash {chosen})"),
+        format!("DELETE {chosen}"),
     ];
     for sql in statements {
         let query = sqlx::query(AssertSqlSafe(sql)).bind(group);

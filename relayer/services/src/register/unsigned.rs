@@ -5,17 +5,18 @@
 //! refers to it can be valid any more. A text that may have been signed is never deleted.
 
 use folkmoot_journal::{Group, Model};
-use folkmoot_rules::{SeatId, Seconds};
+use folkmoot_rules::SeatId;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use sqlx::AnyConnection;
 
 use super::author::Author;
 use super::cache::Registers;
-use super::hidden::{self, Change, ROW_OVERHEAD, Row};
+use super::expiry::{self, end_of_day};
+use super::hidden::{self, Change, Deletion, ROW_OVERHEAD, Row};
 use super::private_text::{PrivateText, TextKind};
 use super::store::{self, Hiding};
-use super::{mentions, publishing};
+use super::{drafts, mentions, publishing};
 use crate::context::Context;
 use crate::database::Database;
 use crate::error::Error;
@@ -25,31 +26,40 @@ use crate::membership::proposer;
 pub const MAX_TEXT_BYTES: i64 = 10_000_000;
 /// The most bytes of unsigned files that a member can have, in base64. That is seven of the largest receipts.
 pub const MAX_FILE_BYTES: i64 = 20_000_000;
-/// A program may sign an order that is valid for a year, and may take a month to do so.
-pub const PROGRAM_LIFETIME: Seconds = Seconds::days(400);
 
 impl Context<'_> {
     /// Stores texts that the caller is about to sign for, hidden from everybody else. The operation must have checked that
     /// the caller may.
     pub async fn keep_private(self, group: &str, texts: &[PrivateText]) -> Result<(), Error> {
+        let author = Author::new(self.wallet()?, home(self, group)?);
+        let in_drafts = match texts.iter().any(|text| text.kind == TextKind::File) {
+            true => drafts::size_of_receipts(self, group, &author.group, author.seat).await?,
+            false => 0,
+        };
         let mut transaction = self.db.begin_write().await?;
-        keep(self, transaction.connection(), group, texts).await?;
+        let db = transaction.connection();
+        check_quota(db, &author, texts, in_drafts).await?;
+        insert(self, db, &author, group, texts).await?;
         Ok(transaction.commit().await?)
     }
 }
 
-/// Like [`Context::keep_private`], as part of a transaction.
+/// Like [`Context::keep_private`], as part of a transaction, and not for files.
 pub async fn keep(
     cx: Context<'_>,
     db: &mut AnyConnection,
     group: &str,
     texts: &[PrivateText],
 ) -> Result<(), Error> {
-    let home = match proposer(cx.model, cx.wallet()?, group) {
-        Some(member) => member.home,
-        None => cx.group(group)?,
-    };
-    keep_from(cx, db, home, group, texts).await
+    keep_from(cx, db, home(cx, group)?, group, texts).await
+}
+
+/// Returns the group in which the caller signs for `group`.
+fn home<'a>(cx: Context<'a>, group: &str) -> Result<&'a Group, Error> {
+    match proposer(cx.model, cx.wallet()?, group) {
+        Some(member) => Ok(member.home),
+        None => cx.group(group),
+    }
 }
 
 /// Like [`keep`], for a message that the caller signs in `home`.
@@ -61,18 +71,30 @@ pub(crate) async fn keep_from(
     texts: &[PrivateText],
 ) -> Result<(), Error> {
     let author = Author::new(cx.wallet()?, home);
-    check_quota(db, &author, texts).await?;
+    check_quota(db, &author, texts, 0).await?;
+    insert(cx, db, &author, group, texts).await
+}
+
+async fn insert(
+    cx: Context<'_>,
+    db: &mut AnyConnection,
+    author: &Author,
+    group: &str,
+    texts: &[PrivateText],
+) -> Result<(), Error> {
     let hiding = Hiding {
-        author: &author,
-        keep_until: end_of_day(PROGRAM_LIFETIME.after(cx.now())),
+        author,
+        keep_until: expiry::for_program(cx.now()),
     };
     Ok(store::insert(db, group, texts, cx.now(), Some(hiding)).await?)
 }
 
+/// `in_drafts` is the size of the receipts that the author has shared in drafts, in bytes.
 async fn check_quota(
     db: &mut AnyConnection,
     author: &Author,
     texts: &[PrivateText],
+    in_drafts: i64,
 ) -> Result<(), Error> {
     for of_files in [false, true] {
         let counted = (texts.iter()).filter(|text| (text.kind == TextKind::File) == of_files);
@@ -82,7 +104,8 @@ async fn check_quota(
         if added == 0 {
             continue;
         }
-        let bytes = added + hidden::size(db, author, of_files).await?;
+        let shared = if of_files { in_drafts } else { 0 };
+        let bytes = added + shared + hidden::size(db, author, of_files).await?;
         let detail = match of_files {
             true if bytes > MAX_FILE_BYTES => format!(
                 "your unsigned files would take {bytes} bytes, and the limit is {MAX_FILE_BYTES}"
@@ -95,13 +118,6 @@ async fn check_quota(
         return Err(Error::conflict("unsigned-quota").because(detail));
     }
     Ok(())
-}
-
-/// Texts expire together, at least an hour late, because each deletion searches the group and reloads its register.
-fn end_of_day(at: u64) -> u64 {
-    const DAY: u64 = 24 * 60 * 60;
-    const MARGIN: u64 = 60 * 60;
-    at.saturating_add(MARGIN + DAY) / DAY * DAY
 }
 
 /// The caller's own hidden texts that a message refers to.
@@ -171,12 +187,32 @@ pub async fn of_member(
     Ok(rows.into_iter().map(text).collect())
 }
 
-/// Deletes what [`of_member`] returns, and the addresses on the member's unsigned lists, as part of an erasure.
+/// Deletes what `discard` does, and also the member's own names and reasons that may have been signed.
 pub async fn erase_member(
     db: &mut AnyConnection,
     group: &str,
     seat: SeatId,
     since: i64,
 ) -> Result<(), Error> {
-    Ok(hidden::erase_member(db, group, seat.0, since).await?)
+    Ok(hidden::delete_of_member(db, group, seat.0, since, Deletion::Erase).await?)
+}
+
+/// Deletes the texts that a member has prepared since a Unix time and not submitted, with the addresses on such lists.
+pub(crate) async fn discard(
+    db: &mut AnyConnection,
+    group: &str,
+    seat: SeatId,
+    since: i64,
+) -> Result<(), Error> {
+    Ok(hidden::delete_of_member(db, group, seat.0, since, Deletion::Discard).await?)
+}
+
+/// Whether [`discard`] would delete anything.
+pub(crate) async fn can_discard(
+    db: &Database,
+    group: &str,
+    seat: SeatId,
+    since: i64,
+) -> Result<bool, Error> {
+    Ok(hidden::has_unsubmitted(db, group, seat.0, since).await?)
 }

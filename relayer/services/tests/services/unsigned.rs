@@ -1,5 +1,7 @@
 //! Texts that a program prepares, and signs later or never.
 
+mod deletion;
+
 use std::sync::Arc;
 
 use folkmoot_api::action::Action;

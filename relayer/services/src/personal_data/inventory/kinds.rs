@@ -25,7 +25,9 @@ pub const TEXT_KINDS: &[Class<TextKind>] = &[
         &[TextKind::File],
         Treatment {
             export: No("a receipt is the group's, and is downloaded from its payment"),
-            erasure: No("the group must keep its books"),
+            erasure: No(
+                "the group must keep its books. Only a receipt that was never submitted goes",
+            ),
             ..EVERYWHERE
         },
     ),

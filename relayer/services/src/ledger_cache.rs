@@ -6,6 +6,8 @@ use cosmwasm_std::Uint256;
 use folkmoot_journal::MovementCache;
 use tokio::sync::Mutex;
 
+use crate::dues_cache::DuesCache;
+
 #[derive(Default)]
 pub struct LedgerCache {
     /// The key and position of each payment that was unpaid at the last check.
@@ -14,6 +16,7 @@ pub struct LedgerCache {
     pub by_payee: MovementCache<Vec<PaymentPosition>>,
     /// By denomination.
     pub balances: MovementCache<HashMap<String, BalanceHistory>>,
+    pub dues: DuesCache,
 }
 
 #[derive(Clone, Copy)]

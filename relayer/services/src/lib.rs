@@ -13,6 +13,7 @@ mod context;
 pub mod database;
 pub mod deletion;
 pub mod discussion;
+pub mod dues_cache;
 mod error;
 pub mod founding;
 pub mod group_names;

@@ -13,9 +13,7 @@ mod work;
 
 use folkmoot_journal::Group;
 use folkmoot_services::books;
-pub(crate) use folkmoot_services::books::{
-    Line, Payment, consequences, in_force, itemise, latest_lines,
-};
+pub(crate) use folkmoot_services::books::{Line, Payment, consequences, latest_lines};
 pub(crate) use links::{receipt_link, tasks};
 pub(crate) use unpaid::Unpaid;
 pub(crate) use work::Work;

@@ -2,11 +2,11 @@
 
 use askama::Template;
 use cosmwasm_std::Coin;
-use folkmoot_api::books::is_booked;
-use folkmoot_journal::{DuesPayments, Group};
+use folkmoot_journal::Group;
+use folkmoot_services::books;
+use folkmoot_services::dues_cache::DuesReport;
 use folkmoot_words::say;
 
-use crate::books;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Bar, Control, Form, Page, Table};
 
@@ -56,13 +56,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     match amount.zip(period.filter(|period| !period.is_empty())) {
         _ if form.has_errors() => {}
         Some((amount, period)) => {
-            // Only the register says who paid what into the books.
-            if is_booked(&amount) {
-                req.member_of(group)?;
-            }
-            let lines = books::in_force(books::itemise(req.services(), group)).into_iter();
-            let movements: Vec<_> = lines.map(|line| line.movement.into_owned()).collect();
-            let found = DuesPayments::new(&group.state.seats, &movements, &amount, &period);
+            let found = books::dues(req.services(), group, &amount, &period)?;
             report = Some(self::report(&mut page, group, &amount, &found));
         }
         None if req.query.contains_key("amount") => page.warning(say!(words, "dues-ask")),
@@ -76,13 +70,18 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     page.finish()
 }
 
-fn report(page: &mut Page<'_>, group: &Group, amount: &Coin, found: &DuesPayments<'_>) -> Report {
+fn report(page: &mut Page<'_>, group: &Group, amount: &Coin, found: &DuesReport) -> Report {
     let (req, words) = (page.req, &page.req.words);
     let coin = |units| Coin::new(units, &amount.denom);
     if let Some(height) = group.history.missing_to {
         page.warning(say!(words, "history-missing", height = height));
     }
-    let (owing, settled, short) = found.totals();
+    let DuesReport {
+        owing,
+        settled,
+        short,
+        ..
+    } = *found;
     let summary = say!(
         words,
         "dues-sum",
@@ -92,7 +91,8 @@ fn report(page: &mut Page<'_>, group: &Group, amount: &Coin, found: &DuesPayment
         short = words.money(&coin(short))
     );
     let columns = ["member", "dues-paid", "dues-short", "dues-last"];
-    let members = page.counted_table("dues", columns, owing, found.owing(), |due| {
+    let rows = found.members(&group.state.seats, page.rows_needed("dues"));
+    let members = page.counted_table("dues", columns, owing, rows, |due| {
         [
             req.member_cell(group, due.seat),
             req.amount(&coin(due.paid)),

@@ -1,0 +1,127 @@
+//! Keeps the latest reports on dues, so that another view or page of a report reads no income record.
+
+use std::collections::{HashMap, VecDeque};
+use std::ops::Range;
+use std::sync::{Arc, Mutex, PoisonError, Weak};
+
+use cosmwasm_std::{Coin, Uint256};
+use folkmoot_journal::{DuesPayments, Movement, Seats};
+use folkmoot_rules::SeatId;
+use folkmoot_words::TimeZone;
+
+use crate::register::Register;
+
+/// The most reports that are kept in memory.
+const CAPACITY: usize = 16;
+
+#[derive(Clone, Copy)]
+pub struct MemberDues {
+    pub seat: SeatId,
+    pub paid: Uint256,
+    pub short: Uint256,
+    /// In Unix seconds.
+    pub last_paid_at: Option<u64>,
+}
+
+pub struct DuesReport {
+    /// The number of members who owe dues for the period.
+    pub owing: usize,
+    /// How many of them have paid in full.
+    pub settled: usize,
+    /// The total that is still owed.
+    pub short: Uint256,
+    /// Contributions that no member made.
+    pub from_others: Vec<Movement>,
+    payers: HashMap<SeatId, MemberDues>,
+    amount: Coin,
+    period: Range<u64>,
+}
+
+fn rows(payments: &DuesPayments<'_>) -> impl Iterator<Item = MemberDues> {
+    payments.owing().map(|due| MemberDues {
+        seat: due.seat,
+        paid: due.paid,
+        short: due.short,
+        last_paid_at: due.last_paid_at,
+    })
+}
+
+impl DuesReport {
+    pub(crate) fn new(
+        seats: &Seats,
+        movements: &[Movement],
+        amount: &Coin,
+        period: &Range<u64>,
+    ) -> Self {
+        let payments = DuesPayments::new(seats, movements, amount, period);
+        let (owing, settled, short) = payments.totals();
+        let payers = rows(&payments).filter(|row| row.last_paid_at.is_some());
+        let payers = payers.map(|row| (row.seat, row)).collect();
+        Self {
+            owing,
+            settled,
+            short,
+            from_others: payments.from_others.iter().copied().cloned().collect(),
+            payers,
+            amount: amount.clone(),
+            period: period.clone(),
+        }
+    }
+
+    /// Returns the first members who owe dues, by number. `seats` must be those that the report was made from.
+    pub fn members(&self, seats: &Seats, limit: usize) -> Vec<MemberDues> {
+        let unpaid = DuesPayments::new(seats, &[], &self.amount, &self.period);
+        let with_payments = |row: MemberDues| self.payers.get(&row.seat).copied().unwrap_or(row);
+        rows(&unpaid).take(limit).map(with_payments).collect()
+    }
+}
+
+/// Everything that a report depends on.
+pub(crate) struct DuesKey {
+    pub(crate) movements: Weak<Vec<Movement>>,
+    pub(crate) seats: Weak<Seats>,
+    /// Points to nothing if the reader may read no register.
+    pub(crate) register: Weak<Register>,
+    /// An item of income has a date, which begins at midnight in the reader's time zone.
+    pub(crate) zone: TimeZone,
+    pub(crate) amount: Coin,
+    pub(crate) period: Range<u64>,
+}
+
+impl DuesKey {
+    fn matches(&self, other: &Self) -> bool {
+        self.movements.ptr_eq(&other.movements)
+            && self.seats.ptr_eq(&other.seats)
+            && self.register.ptr_eq(&other.register)
+            && self.zone == other.zone
+            && self.amount == other.amount
+            && self.period == other.period
+    }
+
+    fn is_outdated(&self) -> bool {
+        self.movements.strong_count() == 0 || self.seats.strong_count() == 0
+    }
+}
+
+/// The newest report comes first.
+#[derive(Default)]
+pub struct DuesCache(Mutex<VecDeque<(DuesKey, Arc<DuesReport>)>>);
+
+impl DuesCache {
+    pub(crate) fn get(
+        &self,
+        key: DuesKey,
+        compute: impl FnOnce() -> DuesReport,
+    ) -> Arc<DuesReport> {
+        let lock = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some((_, report)) = lock().iter().find(|(known, _)| known.matches(&key)) {
+            return Arc::clone(report);
+        }
+        let report = Arc::new(compute());
+        let mut all = lock();
+        all.retain(|(known, _)| !known.is_outdated());
+        all.push_front((key, Arc::clone(&report)));
+        all.truncate(CAPACITY);
+        report
+    }
+}

@@ -26,6 +26,7 @@ mod recovery;
 mod register;
 mod request;
 mod restores;
+mod seat_summary;
 mod sessions;
 mod setup;
 mod signing;

@@ -25,6 +25,7 @@ use crate::intake::Intake;
 use crate::notifications::{Mail, Retries, StreamLimits};
 use crate::register::Registers;
 use crate::request::Renderer;
+use crate::seat_summary::SeatSummaries;
 use crate::token::Tokens;
 
 /// An entry in the list of founders that lets every wallet create groups.
@@ -115,6 +116,7 @@ pub(crate) struct Site {
     pub(crate) db: Database,
     pub(crate) logos: Arc<LogoCache>,
     pub(crate) ledgers: LedgerCache,
+    pub(crate) seat_summaries: SeatSummaries,
     pub(crate) invitations: InvitationCache,
     pub(crate) registers: Arc<Registers>,
     allowance_reasons: AllowanceReasons,
@@ -175,6 +177,7 @@ impl Pages {
             db,
             logos,
             ledgers: LedgerCache::default(),
+            seat_summaries: SeatSummaries::default(),
             invitations: InvitationCache::default(),
             registers,
             allowance_reasons: AllowanceReasons::default(),

@@ -140,7 +140,12 @@ async fn confirm(page: &mut Page<'_>, new: &Wallet, old: &Url) {
             continue;
         }
         // Another member could offer the same key, so each offer names its seat.
-        for seat in seats.held().filter(|seat| seat.offered.contains(new)) {
+        let summary = req.site.seat_summaries.of(group);
+        let offering = summary
+            .with_offers
+            .iter()
+            .filter_map(|seat| seats.get(*seat));
+        for seat in offering.filter(|seat| seat.offered.contains(new)) {
             let seat = seat.seat;
             let form = Form::about(
                 req,

@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use askama::Template;
 use cosmwasm_std::{Coin, Uint128};
@@ -16,6 +17,7 @@ use folkmoot_words::{Words, least, say};
 use super::{ledger, proposals, treasury};
 use crate::books::Payment;
 use crate::request::{Reply, RequestContext};
+use crate::seat_summary::SeatSummary;
 use crate::ui::{Facts, Page, Table, Text};
 
 #[derive(Template)]
@@ -96,7 +98,8 @@ fn months(page: &mut Page<'_>, group: &Group) -> Table {
 
 /// Shows how few members could decide under each procedure.
 fn majorities(page: &mut Page<'_>, group: &Group) -> Table {
-    let words = &page.req.words;
+    let req = page.req;
+    let words = &req.words;
     let rounds = group
         .state
         .about
@@ -110,7 +113,7 @@ fn majorities(page: &mut Page<'_>, group: &Group) -> Table {
         ["procedure", "members", "fewest-quorum", "fewest-pass"],
         rounds,
         |(procedure, round)| {
-            let weights = weights(group, &procedure.electorate);
+            let weights = weights(req, group, &procedure.electorate);
             let [quorum, pass] =
                 fewest(&round.rule, &weights).map(|count| count.map(Text::of).unwrap_or_default());
             [
@@ -191,14 +194,20 @@ fn has_equal_votes(group: &Group) -> bool {
     about.charter.charter.weighting.basis == Basis::Equal && weight == u64::from(seats)
 }
 
-fn weights(group: &Group, electorate: &ElectorateKind) -> Weights {
+fn seat_summary(req: &RequestContext, group: &Group) -> Arc<SeatSummary> {
+    let on_chain = req.chain.groups.get(group.address());
+    let summary = on_chain.map(|group| req.site.seat_summaries.of(group));
+    summary.unwrap_or_default()
+}
+
+fn weights(req: &RequestContext, group: &Group, electorate: &ElectorateKind) -> Weights {
     let about = &group.state.about;
     let seats = &group.state.seats;
     match electorate {
         ElectorateKind::CoreSeats if has_equal_votes(group) => {
             Weights::from([(1, about.group.electorate.seats)])
         }
-        ElectorateKind::CoreSeats => count_weights(seats.held().map(|seat| seat.weight)),
+        ElectorateKind::CoreSeats => seat_summary(req, group).weights.clone(),
         ElectorateKind::GroupSeats => count_weights(seats.held_by_groups().map(|seat| seat.weight)),
         ElectorateKind::Representatives => count_weights(about.representatives.iter().map(|_| 1)),
         ElectorateKind::Role(name) => {
@@ -257,15 +266,16 @@ fn fewest(rule: &Rule, weights: &Weights) -> [Option<u32>; 2] {
 }
 
 /// Returns the first of the seats with the most votes, its votes, and those of all seats.
-fn most_votes(group: &Group) -> Option<(SeatId, u128, u128)> {
-    let mut voting = group.state.seats.held().filter(|seat| seat.weight > 0);
+fn most_votes(req: &RequestContext, group: &Group) -> Option<(SeatId, u128, u128)> {
     if has_equal_votes(group) {
+        let first = group.state.seats.held().find(|seat| seat.weight > 0)?;
         let all = group.state.about.group.electorate.weight;
-        return Some((voting.next()?.seat, 1, all.into()));
+        return Some((first.seat, 1, all.into()));
     }
-    let all = voting.clone().map(|seat| u128::from(seat.weight)).sum();
-    let heaviest = voting.min_by_key(|seat| Reverse(seat.weight))?;
-    Some((heaviest.seat, heaviest.weight.into(), all))
+    let summary = seat_summary(req, group);
+    let (seat, most) = summary.heaviest?;
+    let all = weight_of_largest(&summary.weights, u32::MAX);
+    Some((seat, most.into(), all.into()))
 }
 
 /// Shows who has the largest share of the weight, roles, stakes and payments.
@@ -281,7 +291,7 @@ fn concentration(page: &mut Page<'_>, group: &Group, payees: &mut Facts) -> Tabl
         .flat_map(|role| &role.holders)
         .map(|holder| &holder.seat);
     let mut rows = vec![
-        most_votes(group).map(|(seat, part, all)| {
+        most_votes(req, group).map(|(seat, part, all)| {
             let what = say!(words, "col-weight");
             (what, req.member_cell(group, seat), part, all)
         }),

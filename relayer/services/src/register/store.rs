@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use folkmoot_database::internal::from_row;
 use folkmoot_protocol::reference::Reference;
-use sqlx::AnyConnection;
+use sqlx::any::AnyRow;
+use sqlx::{AnyConnection, FromRow};
 
 use super::author::Author;
 use super::privacy::Privacy;
@@ -176,13 +177,15 @@ pub(super) async fn texts_after(
     group: &str,
     version: i64,
 ) -> Result<Vec<(Reference, StoredText)>, sqlx::Error> {
-    let rows = sqlx::query_as(
+    let rows = sqlx::query(
         "SELECT hash, kind, body, at, hidden, author, author_group, author_seat FROM private_texts \
          WHERE grp = $1 AND version > $2 AND kind != 'file'",
     );
     let rows = rows.bind(group).bind(version);
-    let rows: Vec<TextRow> = rows.fetch_all(db.readers()).await?;
-    Ok(rows.into_iter().filter_map(TextRow::parse).collect())
+    // Each row is converted as it arrives, so that a large register is never in memory twice.
+    let texts = rows.try_map(|row: AnyRow| TextRow::from_row(&row).map(TextRow::parse));
+    let texts = texts.fetch_all(db.readers()).await?;
+    Ok(texts.into_iter().flatten().collect())
 }
 
 struct TextRow {

@@ -7,6 +7,7 @@ pub(crate) mod founded;
 pub(crate) mod issue;
 pub(crate) mod join;
 mod mail;
+pub(crate) mod names;
 pub(crate) mod order;
 pub(crate) mod overview;
 pub(crate) mod print;

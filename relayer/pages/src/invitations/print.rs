@@ -32,11 +32,12 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let seed = issue::seed(req).ok_or_else(nothing)?;
     let mut page = Page::named(req, "invitations");
     page.shows_section = false;
-    let (places, pager) = page.paginate("slips", view.sheet(&seed)?);
+    let (places, pager) = page.paginate_cards("slips", view.sheet(&seed)?);
     if places.is_empty() {
         return Err(nothing());
     }
-    let people = view.print(&seed, &places).await?;
+    view.record_opened(&seed, &places).await?;
+    let people = view.slips(&seed, &places).await?;
     let words = &req.words;
     let resolver = req.resolver();
     let slips = people.into_iter().map(|(invitee, expires)| {

@@ -11,6 +11,7 @@ use folkmoot_services::invitations::{self, ProposedList, requests};
 use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
 
+use super::edit::restore_long_list;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing;
@@ -55,6 +56,7 @@ impl<'a> Invite<'a> {
             let list = invitations::propose_list(cx, group, people).await?;
             page.attempt(ask_to_sign(req, group, list).await);
         }
+        restore_long_list(&mut form, group).await;
         page.check(&form);
         if req.wants_json() && req.posted.is_empty() {
             page.attempt(super::former_json::queue(req, group).await);

@@ -5,6 +5,4 @@ pub(crate) mod personal_data;
 pub(crate) mod privacy;
 mod request;
 
-pub(crate) use folkmoot_services::register::{
-    Privacy, Profile, Readable, Reference, Registers, Resolver,
-};
+pub(crate) use folkmoot_services::register::{Privacy, Profile, Readable, Registers, Resolver};

@@ -1,9 +1,8 @@
 //! What a request can read from the registers, and add to them.
 
 use folkmoot_journal::Group;
-use serde::de::DeserializeOwned;
 
-use super::{Privacy, Profile, Reference, Resolver};
+use super::{Privacy, Profile, Resolver};
 use crate::request::RequestContext;
 
 impl RequestContext {
@@ -28,15 +27,6 @@ impl RequestContext {
             Privacy::Members if self.words.knows(&private) => private,
             _ => key.to_owned(),
         }
-    }
-
-    /// Returns a private record of a group, if the visitor may read it.
-    pub(crate) fn record<T: DeserializeOwned>(
-        &self,
-        group: &str,
-        reference: Reference,
-    ) -> Option<T> {
-        self.services().record(group, reference)
     }
 
     /// Resolves references that aren't part of the model yet, such as those in a message to sign.

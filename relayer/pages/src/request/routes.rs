@@ -163,6 +163,7 @@ fn group_routes() -> Router<Pages> {
             page!(books::request::receipt, await),
         )
         .route("/invitations", page!(invitations::overview::show, await))
+        .route("/invitees/{list}", page!(invitations::names::show))
         .route("/invitations/{id}", page!(invitations::batch::show, await))
         .route(
             "/invitations/{id}/print",

@@ -94,6 +94,25 @@ fn round_up(level: Uint256) -> Uint256 {
     found.unwrap_or(Uint256::MAX)
 }
 
+/// Draws each run of dark modules as a line that is one module thick.
+fn qr_path(code: &QrCode) -> String {
+    let mut path = String::new();
+    for y in 0..code.size() {
+        let row = Vec::from_iter((0..code.size()).map(|x| code.get_module(x, y)));
+        path.push_str(&format!(
+            "M{QUIET_ZONE} {}.5",
+            y.unsigned_abs() + QUIET_ZONE
+        ));
+        for run in row.chunk_by(|module, next| module == next) {
+            path.push_str(&match run[0] {
+                true => format!("h{}", run.len()),
+                false => format!("m{} 0", run.len()),
+            });
+        }
+    }
+    path
+}
+
 impl Figure {
     /// Draws arrows from names on the left to names on the right. Arrows with the same target must be adjacent.
     pub(crate) fn arrows(caption: String, arrows: &[(String, String)]) -> Self {
@@ -127,23 +146,12 @@ impl Figure {
     /// Returns `None` if the text is too long for a QR code.
     pub(crate) fn qr_code(caption: String, text: &str) -> Option<Self> {
         let code = QrCode::encode_text(text, QrCodeEcc::Medium).ok()?;
-        let all = (0..code.size()).flat_map(|y| (0..code.size()).map(move |x| (x, y)));
-        let dark = all.filter(|(x, y)| code.get_module(*x, *y));
-        let path = dark
-            .map(|(x, y)| {
-                format!(
-                    "M{} {}h1v1h-1z",
-                    x.unsigned_abs() + QUIET_ZONE,
-                    y.unsigned_abs() + QUIET_ZONE
-                )
-            })
-            .collect();
         let side = code.size().unsigned_abs() + 2 * QUIET_ZONE;
         Some(Self {
             caption,
             class: "qr",
             size: (side, side),
-            path,
+            path: qr_path(&code),
             labels: Vec::new(),
         })
     }
@@ -152,6 +160,24 @@ impl Figure {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_lines_of_a_qr_code_cover_exactly_its_dark_modules() {
+        let code = QrCode::encode_text("https://example.org/join/1#secret", QrCodeEcc::Medium);
+        let code = code.unwrap();
+        let path = qr_path(&code).replace('h', ",h").replace('m', ",m");
+        let rows = Vec::from_iter(path.split('M').skip(1));
+        assert_eq!(rows.len(), code.size().unsigned_abs() as usize);
+        for (y, row) in (0..).zip(rows) {
+            let mut commands = row.split(',');
+            assert_eq!(commands.next().unwrap(), format!("4 {}.5", y + 4));
+            let drawn = commands.flat_map(|command| {
+                let length = command[1..].trim_end_matches(" 0").parse().unwrap();
+                std::iter::repeat_n(command.starts_with('h'), length)
+            });
+            assert!(drawn.eq((0..code.size()).map(|x| code.get_module(x, y))));
+        }
+    }
 
     #[test]
     fn the_top_of_a_chart_is_round_and_even() {

@@ -213,6 +213,14 @@ impl<'v> Form<'v> {
         errors.filter(|error| !error.is_empty()).collect()
     }
 
+    /// Shows another value in a field than the one that was posted, and drops the field's error.
+    pub(crate) fn replace_value(&mut self, name: &str, value: String) {
+        if let Some(field) = self.fields.iter_mut().find(|field| field.name == name) {
+            field.value = value;
+            field.error.clear();
+        }
+    }
+
     /// Returns `read` if this form was submitted without errors and should be processed.
     pub(crate) fn submitted<T>(&self, read: Option<T>) -> Option<T> {
         read.filter(|_| {

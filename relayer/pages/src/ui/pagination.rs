@@ -7,6 +7,8 @@ use super::{Page, Text};
 
 /// The number of rows on one page.
 const PAGE_SIZE: usize = 50;
+/// The number of cards on one page. A card with a QR code takes about 3.5 kB, and a page should stay under 100 kB.
+const CARDS_PER_PAGE: usize = 20;
 
 impl Page<'_> {
     /// Builds a table with the heading `table-{id}`, the columns `col-{name}` and the empty message `none-{id}`, and
@@ -59,6 +61,11 @@ impl Page<'_> {
         self.paginate_counted(id, items.len(), items)
     }
 
+    /// Like [`Self::paginate`], with fewer items on a page.
+    pub(crate) fn paginate_cards<T>(&self, id: &str, items: Vec<T>) -> (Vec<T>, Pager) {
+        self.split(id, items.len(), items, true, CARDS_PER_PAGE)
+    }
+
     /// Like [`Self::paginate`], for a list of known length. It stops reading after the requested page.
     pub(crate) fn paginate_counted<T>(
         &self,
@@ -66,7 +73,7 @@ impl Page<'_> {
         count: usize,
         items: impl IntoIterator<Item = T>,
     ) -> (Vec<T>, Pager) {
-        self.split(id, count, items, true)
+        self.split(id, count, items, true, PAGE_SIZE)
     }
 
     /// Like [`Self::paginate`], but stops reading after the requested page. Only the last page shows the total.
@@ -78,7 +85,7 @@ impl Page<'_> {
         let needed = self.rows_needed(id);
         let items = Vec::from_iter(items.into_iter().take(needed));
         let is_complete = items.len() < needed;
-        self.split(id, items.len(), items, is_complete)
+        self.split(id, items.len(), items, is_complete, PAGE_SIZE)
     }
 
     /// Returns how many items it takes to fill the requested page and to know whether another follows. An export
@@ -100,13 +107,14 @@ impl Page<'_> {
         all: usize,
         items: impl IntoIterator<Item = T>,
         is_complete: bool,
+        size: usize,
     ) -> (Vec<T>, Pager) {
         let req = self.req;
-        if self.shows_all_rows || all <= PAGE_SIZE {
+        if self.shows_all_rows || all <= size {
             return (Vec::from_iter(items), Pager::default());
         }
         let from = self.first_row(id).min(all - 1);
-        let to = all.min(from + PAGE_SIZE);
+        let to = all.min(from + size);
         let link = |key, from: usize| {
             req.link(
                 key,
@@ -119,7 +127,7 @@ impl Page<'_> {
         };
         let links = [
             Some(range.into()),
-            (from > 0).then(|| link("rows-before", from.saturating_sub(PAGE_SIZE))),
+            (from > 0).then(|| link("rows-before", from.saturating_sub(size))),
             (to < all).then(|| link("rows-next", to)),
         ];
         (

@@ -12,17 +12,15 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 use folkmoot_services::group_names;
 use folkmoot_services::invitations::hands_over_register;
-use folkmoot_services::query::simplified;
 use folkmoot_words::say;
 
 use super::description::Description;
 use super::diff::Changes;
 use super::spending::what_is_left;
 use crate::elections::status;
-use crate::register::Reference;
 use crate::request::RequestContext;
 use crate::ui::{Rules, Sentence, Text};
-use crate::{books, paths, recovery};
+use crate::{books, invitations, paths, recovery};
 
 #[derive(Template)]
 #[template(path = "components/effects.html")]
@@ -256,7 +254,7 @@ impl<'a> Effect<'a> {
         spec: &BatchSpec,
         inviter: &str,
     ) {
-        let (words, resolver) = (&req.words, req.resolver());
+        let words = &req.words;
         self.summary = say!(
             words,
             "invite-summary",
@@ -273,13 +271,8 @@ impl<'a> Effect<'a> {
             let note = say!(words, "invite-hands-over-register", inviter = inviter);
             self.details.push(note.into());
         }
-        let list = Reference::from_bytes(&spec.list);
-        if let Some(names) = list.and_then(|list| req.record::<Vec<String>>(group, list)) {
-            let mut names = Vec::from_iter(names.iter().map(|name| resolver.shown(name)));
-            names.sort_by_cached_key(|name| simplified(name));
-            let names = names.iter().map(|name| words.foreign(name));
-            self.details.push(words.list(names).into());
-        }
+        self.details
+            .extend(invitations::names::summary(req, group, spec));
     }
 
     /// Describes bylaws, an appointment of tellers or an election.

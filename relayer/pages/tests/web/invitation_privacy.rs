@@ -61,13 +61,17 @@ async fn places_are_shuffled_and_people_are_shown_by_name_in_parts() {
         .await;
     coop.club.while_polling(coop.eve.sign()).await;
     coop.eve.open(&format!("{page}/print")).await;
-    coop.eve.shows(200, "comes in parts").lacks("Person 050");
+    coop.eve.shows(200, "comes in parts").lacks("Person 020");
+    assert_eq!(coop.eve.html.matches("<figure class=\"qr\">").count(), 20);
+    assert!(coop.eve.html.len() < 100_000, "{}", coop.eve.html.len());
     let link = format!("/join/{}", between(&coop.eve.html, "/join/", "<"));
     let (_, details) = coop.eve.api_get(&api(&coop, "invitations/1")).await;
-    assert_eq!(details["counts"]["undelivered"], 10);
+    assert_eq!(details["counts"]["undelivered"], 40);
     let mut ada = coop.join(&link, "Ada").await;
-    coop.eve.open(&format!("{page}/print?slips=50")).await;
-    coop.eve.shows(200, "Person 050").lacks("Person 049");
+    coop.eve.open(&format!("{page}/print?slips=20")).await;
+    coop.eve.shows(200, "Person 020").lacks("Person 019");
+    coop.eve.open(&format!("{page}/print?slips=40")).await;
+    coop.eve.shows(200, "Person 059").lacks("Person 039");
     coop.eve.open("/").await.lacks("Send the invitations");
 
     // Another member sits down at the inviter's computer.
@@ -124,6 +128,38 @@ async fn a_list_is_editable_by_its_author_and_expires_unless_signed() {
     ] {
         assert_eq!(coop.club.stores(text).await, is_kept, "{text}");
     }
+}
+
+#[tokio::test]
+async fn a_proposal_links_to_a_long_list_instead_of_including_it() {
+    let (mut coop, [mut ada, mut bo, _]) = Coop::with_members("members").await;
+    let page = coop.at("invitations");
+    let list = alphabetical(60);
+    ada.open(&page).await;
+    ada.send("invite", &[("members", &list)]).await;
+    ada.shows(200, "See all 60 names").lacks("Person 0");
+    let sign_page = ada.path.clone();
+    let hash = between(&ada.html, "name=\"stored-list\" value=\"", "\"").to_owned();
+    let names = coop.at(&format!("invitees/{hash}"));
+    ada.open(&names).await.shows(200, "Person 000");
+    bo.open(&names).await.shows(404, "").lacks("Person 0");
+
+    let edit = [("stored-list", hash.as_str()), ("again", "yes")];
+    ada.open(&page).await.send("invite", &edit).await;
+    ada.shows(200, "person059@example.org");
+    bo.open(&page).await.send("invite", &edit).await;
+    bo.lacks("Person 0");
+
+    ada.open(&sign_page).await;
+    coop.club.while_polling(ada.sign()).await;
+    coop.eve.open(&coop.at("proposals/1")).await;
+    coop.eve.shows(200, &names).lacks("Person 0");
+    bo.open(&names).await.shows(200, "Person 049");
+    bo.lacks("Person 050").lacks("person049@");
+    bo.open(&format!("{names}?invitees=50")).await;
+    bo.shows(200, "Person 059").lacks("Person 049");
+    let mut outsider = coop.club.member("Zed").await;
+    outsider.open(&names).await.lacks("Person 0");
 }
 
 #[tokio::test]

@@ -238,31 +238,46 @@ impl<'a> BatchView<'a> {
         self.unclaimed(place)?.link.on_sheet(sheet)
     }
 
-    /// Returns one part of a [sheet](Self::sheet): each person yet to join, and when their link expires. It records that the inviter
-    /// has seen those links, because the site can't know whether they reached a printer.
-    pub async fn print(&self, seed: &Seed, places: &[u32]) -> Result<Vec<(Invitee, u64)>, Error> {
+    /// Returns one part of a [sheet](Self::sheet): each person yet to join, and when their link expires.
+    pub async fn slips(&self, seed: &Seed, places: &[u32]) -> Result<Vec<(Invitee, u64)>, Error> {
         self.require_inviter()?;
         let sheet = seed.sheet();
-        let mut slips = Vec::new();
-        let mut unopened = Vec::new();
-        for invitee in self.invitees(places).await? {
-            let Some((expires, delivery)) = self.on_sheet(invitee.place, sheet) else {
-                continue;
-            };
-            if delivery == Delivery::AwaitsPrinting {
-                unopened.push((invitee.clone(), seed.public_key(invitee.place)));
-            }
-            slips.push((invitee, expires.min(self.batch.until)));
+        let slip = |invitee: Invitee| {
+            let (expires, _) = self.on_sheet(invitee.place, sheet)?;
+            Some((invitee, expires.min(self.batch.until)))
+        };
+        let invitees = self.invitees(places).await?;
+        Ok(invitees.into_iter().filter_map(slip).collect())
+    }
+
+    /// Records that the inviter has opened one part of a sheet, because the site can't know whether the links reached
+    /// a printer. Opening that part again writes nothing.
+    pub async fn record_opened(&self, seed: &Seed, places: &[u32]) -> Result<(), Error> {
+        self.require_inviter()?;
+        let sheet = seed.sheet();
+        let mut unopened = places.to_vec();
+        unopened.retain(|place| {
+            matches!(
+                self.on_sheet(*place, sheet),
+                Some((_, Delivery::AwaitsPrinting))
+            )
+        });
+        if unopened.is_empty() {
+            return Ok(());
         }
-        if !unopened.is_empty() {
-            let mut transaction = self.cx.db.begin_write().await?;
-            let db = transaction.connection();
-            for (invitee, key) in &unopened {
-                invitee.store_outcome(db, key, Outcome::Printed).await?;
-            }
-            raise_version(db, self.group.address(), &self.batch.spec.list.to_hex()).await?;
-            transaction.commit().await?;
+        let invitees = self.invitees(&unopened).await?;
+        let keys = Vec::from_iter(
+            invitees
+                .iter()
+                .map(|invitee| seed.public_key(invitee.place)),
+        );
+        let mut transaction = self.cx.db.begin_write().await?;
+        let db = transaction.connection();
+        for (invitee, key) in invitees.iter().zip(&keys) {
+            invitee.store_outcome(db, key, Outcome::Printed).await?;
         }
-        Ok(slips)
+        raise_version(db, self.group.address(), &self.batch.spec.list.to_hex()).await?;
+        transaction.commit().await?;
+        Ok(())
     }
 }

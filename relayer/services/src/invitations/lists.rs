@@ -15,6 +15,7 @@ use crate::error::Error;
 use crate::founding::{NewList, Person, SHUFFLED_SALT_PREFIX};
 use crate::permissions::{Office, Operation, register_passes_to_inviter};
 use crate::query::simplified;
+use crate::register::Reference;
 use crate::secret::random_token;
 
 pub struct ProposedList {
@@ -110,6 +111,15 @@ pub async fn own_list(cx: Context<'_>, group: &Group, list: &[u8]) -> Result<Vec
     let mut people = Vec::from_iter(invitees.into_iter().map(person));
     people.sort_by_cached_key(|person| simplified(&person.name));
     Ok(people)
+}
+
+/// Returns the names on a list, sorted. Anybody who can read the group's register can read a signed list.
+pub fn names_on_list(cx: Context<'_>, group: &str, list: &[u8]) -> Option<Vec<String>> {
+    let names: Vec<String> = cx.record(group, Reference::from_bytes(list)?)?;
+    let resolver = cx.resolver();
+    let mut names = Vec::from_iter(names.iter().map(|name| resolver.shown(name)));
+    names.sort_by_cached_key(|name| simplified(name));
+    Some(names)
 }
 
 /// Whether approving a batch would make its inviter the keeper of the register, in somebody else's place.

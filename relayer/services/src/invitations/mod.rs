@@ -25,7 +25,7 @@ pub use invitee::{Invitee, Outcome, record_delivery};
 pub use issuing::{Draft, Medium, choose, issue};
 pub use keys::Seed;
 pub use lists::{
-    ProposedList, hands_over_register, is_membership_officer, leave_out_invited,
+    ProposedList, hands_over_register, is_membership_officer, leave_out_invited, names_on_list,
     order_may_reveal_names, own_list, propose_list,
 };
 pub use retention::forget_unclaimed;

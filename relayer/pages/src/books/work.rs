@@ -11,7 +11,7 @@ use super::forms;
 use super::links::receipt_link;
 use crate::paths;
 use crate::request::RequestContext;
-use crate::ui::{Buttons, Form, Page, Text};
+use crate::ui::{Buttons, Form, Page, Pager, Text};
 
 #[derive(Template)]
 #[template(path = "screens/books_work.html")]
@@ -21,6 +21,7 @@ pub(crate) struct Work<'a> {
     /// Says who confirms an entry.
     confirming: String,
     to_pay: Vec<Card<'a>>,
+    to_pay_pager: Pager,
     requests: Vec<Card<'a>>,
     debts: Vec<Card<'a>>,
 }
@@ -46,6 +47,8 @@ impl askama::filters::HtmlSafe for Card<'_> {}
 impl<'a> Work<'a> {
     pub(crate) fn new(page: &mut Page<'a>, group: &Group, status: &Status) -> Self {
         let req = page.req;
+        let (payments, to_pay_pager) =
+            page.paginate_cards("to-pay", Vec::from_iter(&status.to_pay));
         let mut work = Self {
             req,
             to_confirm: Vec::new(),
@@ -54,13 +57,14 @@ impl<'a> Work<'a> {
                 None => "to-confirm-about",
             }),
             to_pay: Vec::new(),
+            to_pay_pager,
             requests: Vec::new(),
             debts: Vec::new(),
         };
         for entry in &status.to_confirm {
             work.to_confirm.push(entry_card(req, entry));
         }
-        for payment in &status.to_pay {
+        for payment in payments {
             work.to_pay.push(payment_card(page, payment));
         }
         for request in &status.share_requests {

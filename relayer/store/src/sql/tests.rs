@@ -66,7 +66,7 @@ async fn readers_are_read_only_and_do_not_wait_for_writers() {
 async fn an_older_database_is_migrated_without_data_loss() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("book.sqlite");
-    let all = super::schema().sqlite;
+    let all = schema().sqlite;
     for version in 1..all.migrations.len() {
         let first = all.migrations.iter().take(version).cloned().collect();
         let before = Migrator {

@@ -157,10 +157,10 @@ step('the members elect a treasurer and pass a repayment, which she marks as pai
   await dimitri.sees('Your bank details are saved');
   await dimitri.open(`${group}/propose/spend`);
   await dimitri.sees('Repay me');
-  const receipt = dimitri.page.locator('[type=file]');
-  await receipt.setInputFiles({ name: 'photo.jpg', mimeType: 'image/jpeg', buffer: Buffer.alloc(3_040_000) });
-  assert.match(await receipt.evaluate((input) => input.validationMessage), /is 3\.1 MB, and the limit is 2 MB/);
-  await receipt.setInputFiles({ name: 'flour.pdf', mimeType: 'application/pdf', buffer: RECEIPT });
+  const upload = dimitri.page.locator('[type=file]');
+  await upload.setInputFiles({ name: 'photo.jpg', mimeType: 'image/jpeg', buffer: Buffer.alloc(3_040_000) });
+  assert.match(await upload.evaluate((input) => input.validationMessage), /is 3\.1 MB, and the limit is 2 MB/);
+  await upload.setInputFiles({ name: 'flour.pdf', mimeType: 'application/pdf', buffer: RECEIPT });
   repayment = await dimitri.proposes({ title: 'Flour for the open day', amount: '42.80' });
   await dimitri.sees(`Pay €42.80 to ${ROWS[3].name}`, '€257.20 would be left', 'flour.pdf');
 

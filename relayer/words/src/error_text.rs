@@ -272,7 +272,7 @@ mod tests {
             "../daemon/src/api",
             "../engine/src/intake",
             "../hub/src",
-            "../pages/src/transfer",
+            "../services/src/archive",
             "../wallets/src",
         ]
         .map(|path| sources(path.as_ref()))

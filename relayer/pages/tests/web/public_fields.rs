@@ -198,7 +198,7 @@ async fn members_read_a_sealed_document_before_and_after_it_is_adopted() {
         "Ada gets 22 an hour",
     ];
     let form = members[0].open(&coop.at("propose/document")).await;
-    form.shows(200, "Public, unless you choose a kind");
+    form.shows(200, "Public, unless you choose a document type");
     coop.act(&mut members[0], "propose/document", "review", &fields)
         .await;
     let proposal = coop.passes(&mut members, "").await;

@@ -68,8 +68,9 @@ pub async fn call(cx: Context<'_>, group: &Group, meeting: NewMeeting) -> Result
     let at = meeting.at;
     let now = cx.now();
     if at <= now || at > MAX_NOTICE.after(now) {
+        let start = cx.words.full_moment(at);
         return Err(malformed(format!(
-            "a meeting must begin within the next 366 days, but its Unix time is {at} and it is {now} now"
+            "a meeting must begin within the next 366 days, but this one begins on {start}"
         )));
     }
     let link = match meeting.link {

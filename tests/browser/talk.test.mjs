@@ -40,8 +40,7 @@ test('a file is attached, a poll and an election lead to proposals, and a budget
   const [download] = await Promise.all([ann.page.waitForEvent('download'), ann.push('año 1.html')]);
   assert.deepEqual([download.suggestedFilename(), readFileSync(await download.path())], ['año 1.html', buffer]);
   await ann.page.setInputFiles('[type=file]', { name: 'film.mp4', mimeType: 'video/mp4', buffer: Buffer.alloc(9_000_000) });
-  await ann.press('Upload');
-  await ann.sees('too long');
+  assert.match(await ann.page.locator('[type=file]').evaluate((input) => input.validationMessage), /is 9 MB, and the limit is 2 MB/);
 
   await ann.open(`${group}/talk`);
   await ann.press('Polls');

@@ -71,7 +71,7 @@ function addSuggestions(picker, search) {
     clearTimeout(timer);
     request.abort();
     request = new AbortController();
-    timer = setTimeout(async () => {
+    timer = window.setTimeout(async () => {
       // If this fails, sending the form still searches.
       const copy = await fetchPicker(search, request.signal).catch(() => null);
       if (copy) showMatches(picker, copy);

@@ -34,6 +34,7 @@ const ROWS: &str = r#"
     INSERT INTO mailed VALUES ('w', 'key', 1);
     INSERT INTO calendars VALUES ('token', 'w');
     INSERT INTO tokens VALUES ('hash', 'session', 'session', '{}', 1, 1, 1, 2);
+    INSERT INTO api_tokens VALUES ('hash', 'w', 'g', '[]', 'Report', 0, 1, 1, 2);
     INSERT INTO registers (grp, privacy) VALUES ('g', 'members');
     INSERT INTO private_texts VALUES ('g', 'hash', 'name', 'salt', 'Zoë', 1, 1);
     INSERT INTO founder_links VALUES ('hash', 'Choir', 1, '', '');
@@ -163,6 +164,7 @@ async fn every_row_of_every_table_comes_back() {
         let rows = old.rows(table).await;
         assert_ne!(rows, "", "{table} needs a row in this test");
         let is_revoked = [
+            "api_tokens",
             "identities",
             "sessions",
             "public_keys",

@@ -58,6 +58,7 @@ use folkmoot_services::query;
 pub use host::{Host, MailSettings};
 pub use intake::Intake;
 pub use notifications::{Mail, MailError};
+/// Internal.
 #[doc(hidden)]
 pub use request::KnownMember;
 pub use request::{ClientAddr, ClientQueues, ClientTurn, QueueFull};

@@ -4,6 +4,7 @@
 mod backup {
     mod daily;
     mod damage;
+    mod migrations;
     mod postgres;
     mod round_trip;
     mod site;

@@ -10,6 +10,22 @@ groups:
     annotations:
       summary: "The relayer {{ $labels.instance }} does not answer"
       runbook: docs/hosting/monitoring.md#folkmootdown
+  - alert: FolkmootCheckFailing
+    # The clock has jumped, or a database is damaged.
+    expr: folkmoot_health_check_level == 2
+    for: 2m
+    labels: {severity: page}
+    annotations:
+      summary: "The {{ $labels.check }} check of {{ $labels.instance }} is failing"
+      runbook: docs/hosting/monitoring.md#folkmootcheckfailing
+  - alert: FolkmootCheckWarning
+    # Mail isn't being delivered, or there is no recent backup. Members can still use the site.
+    expr: folkmoot_health_check_level == 1
+    for: 30m
+    labels: {severity: ticket}
+    annotations:
+      summary: "The {{ $labels.check }} check of {{ $labels.instance }} has a warning"
+      runbook: docs/hosting/monitoring.md#folkmootcheckwarning
   - alert: FolkmootBlind
     expr: time() - folkmoot_chain_time_seconds > 300
     for: 5m

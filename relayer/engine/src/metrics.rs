@@ -61,6 +61,13 @@ pub struct RequestLabels {
     pub method: &'static str,
 }
 
+/// Internal. The labels of a health check.
+#[doc(hidden)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, EncodeLabelSet)]
+pub struct CheckLabels {
+    check: &'static str,
+}
+
 /// Histogram buckets for a roll-up's lag in blocks.
 const LAG_BLOCKS: [f64; 8] = [1.0, 2.0, 3.0, 5.0, 10.0, 50.0, 500.0, 5_000.0];
 /// Histogram buckets for a roll-up's lag in seconds.
@@ -115,6 +122,8 @@ metrics! {
     journal_height: Gauge = "journal_height";
     /// Groups that couldn't be read at the last attempt.
     groups_unread: Gauge = "groups_unread";
+    /// The result of each health check: 0 if it passed, 1 for a warning, and 2 if it is failing.
+    health_check_level: Family<CheckLabels, Gauge> = "health_check_level";
     /// Completed jobs, by kind.
     duties_done: Family<DutyLabels, Counter> = "duties_done";
     /// Failed attempts at jobs, by kind.
@@ -215,6 +224,13 @@ impl Metrics {
         self.oldest_undone.get_or_create(&labels).set(oldest);
     }
 
+    /// Internal. Sets the level of a health check.
+    #[doc(hidden)]
+    pub fn checked(&self, check: &'static str, level: i64) {
+        let labels = CheckLabels { check };
+        self.health_check_level.get_or_create(&labels).set(level);
+    }
+
     /// Counts a decided proposal.
     pub fn decided(&self, outcome: &'static str) {
         let labels = OutcomeLabels { outcome };
@@ -286,6 +302,7 @@ mod tests {
         metrics.duty_failed("roll_up");
         metrics.undone("roll_up", 1, 5);
         metrics.decided("passed");
+        metrics.checked("mail", 1);
         metrics.balance("wasm1a", "ustake", 1);
         metrics.refused("too-many-requests");
         metrics.spent("wasm1g", "roll_up", 7);

@@ -10,6 +10,7 @@ use folkmoot_database::Source;
 use folkmoot_journal::Model;
 use folkmoot_rules::Seconds;
 use folkmoot_services::api_tokens;
+use folkmoot_services::health::Checks;
 use folkmoot_services::invitations::{InvitationCache, forget_unclaimed};
 use folkmoot_services::ledger_cache::LedgerCache;
 use folkmoot_services::register::{AllowanceReasons, unsigned};
@@ -114,6 +115,8 @@ pub(crate) struct Site {
     pub(crate) tokens: Tokens,
     pub(crate) member_credentials: MemberCredentials,
     pub(crate) db: Database,
+    /// Every health check of this process.
+    pub(crate) checks: Checks,
     pub(crate) logos: Arc<LogoCache>,
     pub(crate) ledgers: LedgerCache,
     pub(crate) seat_summaries: SeatSummaries,
@@ -175,6 +178,7 @@ impl Pages {
             tokens: Tokens::new(&db),
             member_credentials: MemberCredentials::default(),
             db,
+            checks: Checks::default(),
             logos,
             ledgers: LedgerCache::default(),
             seat_summaries: SeatSummaries::default(),
@@ -194,6 +198,12 @@ impl Pages {
             demo_visits: OnceLock::new(),
             endpoints: watch::Sender::new(None),
         })))
+    }
+
+    /// Internal. Returns the list of health checks.
+    #[doc(hidden)]
+    pub fn checks(&self) -> &Checks {
+        &self.0.checks
     }
 
     /// Returns the public address of the web app.

@@ -18,6 +18,7 @@ mod error;
 pub mod founding;
 pub mod group_names;
 pub mod groups;
+pub mod health;
 pub mod invitations;
 pub mod ledger_cache;
 pub mod meetings;

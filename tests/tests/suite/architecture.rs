@@ -211,6 +211,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-daemon",
         &[
+            "folkmoot-services",
             "folkmoot-http",
             "folkmoot-database",
             "folkmoot-engine",
@@ -234,6 +235,8 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-site",
         &[
+            "folkmoot-services",
+            "folkmoot-words",
             "folkmoot-founding",
             "folkmoot-backup",
             "folkmoot-chain",

@@ -4,6 +4,7 @@ mod args;
 pub mod checks;
 pub mod disk;
 pub mod report;
+mod server;
 
 use self::report::print_checks;
 use crate::{CliError, Output};

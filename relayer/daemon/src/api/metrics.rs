@@ -16,6 +16,10 @@ use super::AppState;
 )]
 pub(super) async fn show(State(state): State<AppState>) -> Response {
     state.context.metrics.requested(&state.context.client);
+    for check in state.checks.list() {
+        let metrics = &state.context.metrics;
+        metrics.checked(check.name, check.level as i64);
+    }
     let commons = state
         .hub
         .as_ref()

@@ -2,7 +2,6 @@
 //!
 //! The bodies contain the contract's messages, whose schemas come from schemars. Handlers refer to them by name.
 
-use folkmoot_engine::health::Health;
 use folkmoot_engine::intake::{Ballots, Orders};
 use folkmoot_http::PROBLEM_JSON;
 use folkmoot_protocol::intake::{
@@ -16,7 +15,7 @@ use utoipa::openapi::{
     ResponseBuilder, Server, ServerBuilder, ServerVariableBuilder,
 };
 
-use super::probes::Alive;
+use super::probes::{Alive, Readiness};
 
 /// Builds the OpenAPI 3.1 document.
 pub(super) fn document(public: OpenApi, mut admin: OpenApi) -> Value {
@@ -105,7 +104,7 @@ fn schemas() -> SchemaGenerator {
         SchemaGenerator::subschema_for::<Orders>,
         SchemaGenerator::subschema_for::<Receipt>,
         SchemaGenerator::subschema_for::<Alive>,
-        SchemaGenerator::subschema_for::<Health>,
+        SchemaGenerator::subschema_for::<Readiness>,
         SchemaGenerator::subschema_for::<Problem>,
     ] {
         register(&mut generator);

@@ -7,6 +7,8 @@ use axum::http::StatusCode;
 use axum::routing::get;
 use axum::{Json, Router};
 use folkmoot_engine::health::{Health, examine};
+use folkmoot_services::health::{Check, Level, Report};
+use folkmoot_words::Words;
 use schemars::JsonSchema;
 use serde::Serialize;
 use tokio::sync::Mutex;
@@ -18,6 +20,17 @@ use super::AppState;
 pub(super) struct Alive {
     /// Always true.
     alive: bool,
+}
+
+/// The result of the readiness checks.
+#[derive(Serialize, JsonSchema)]
+#[schemars(rename = "Health")]
+pub(super) struct Readiness {
+    #[serde(flatten)]
+    health: Health,
+    /// Further checks, the most serious first. The public address omits them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    checks: Vec<Report>,
 }
 
 #[utoipa::path(
@@ -42,13 +55,18 @@ pub(super) async fn alive() -> Json<Alive> {
         (status = 503, description = "Service Unavailable", body = ref("#/components/schemas/Health")),
     ),
 )]
-pub(super) async fn ready(State(state): State<AppState>) -> (StatusCode, Json<Health>) {
-    answer(health_of(&state).await)
+pub(super) async fn ready(State(state): State<AppState>) -> (StatusCode, Json<Readiness>) {
+    let checks = state.checks.list();
+    let health = health_of(&state, &checks).await;
+    let words = Words::default();
+    let checks = checks.iter().map(|check| check.report(&words)).collect();
+    (status_of(&health), Json(Readiness { health, checks }))
 }
 
 /// The commons know their members only once the journal has read the groups, which takes longer than the relayer does.
-async fn health_of(state: &AppState) -> Health {
+async fn health_of(state: &AppState, checks: &[Check]) -> Health {
     let mut health = examine(&state.context).await;
+    health.ready &= checks.iter().all(|check| check.level != Level::Failing);
     if let Some(Err(refusal)) = state.hub.as_ref().map(|hub| hub.check_ready()) {
         (health.ready, health.groups.ready) = (false, false);
         health.groups.detail = format!("{}; {refusal}", health.groups.detail);
@@ -79,17 +97,21 @@ async fn status_only(state: AppState, cache: Arc<Cache>) -> (StatusCode, Json<He
     {
         return answer(health.clone());
     }
-    let health = without_details(health_of(&state).await);
+    let checks = state.checks.list();
+    let health = without_details(health_of(&state, &checks).await);
     *cache = Some((state.context.clock.now(), health.clone()));
     answer(health)
 }
 
 fn answer(health: Health) -> (StatusCode, Json<Health>) {
-    let status = match health.ready {
+    (status_of(&health), Json(health))
+}
+
+fn status_of(health: &Health) -> StatusCode {
+    match health.ready {
         true => StatusCode::OK,
         false => StatusCode::SERVICE_UNAVAILABLE,
-    };
-    (status, Json(health))
+    }
 }
 
 /// Keeps only which checks passed.

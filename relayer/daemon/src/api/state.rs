@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use folkmoot_engine::intake::{BatchWriterTask, Intake, IntakeSettings};
 use folkmoot_engine::{Context, Handle};
+use folkmoot_services::health::Checks;
 
 use super::middleware::Limiter;
 use crate::config::Config;
@@ -18,6 +19,8 @@ pub(crate) struct AppState {
     /// Set once the commons are open.
     pub hub: Option<Arc<folkmoot_hub::Hub>>,
     pub hosting: Option<Hosting>,
+    /// The web app's list, once that is open.
+    pub checks: Checks,
 }
 
 impl AppState {
@@ -41,6 +44,7 @@ impl AppState {
             intake,
             hub: None,
             hosting,
+            checks: Checks::default(),
         };
         (state, task)
     }

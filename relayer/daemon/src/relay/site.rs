@@ -67,7 +67,9 @@ pub(super) async fn open(
     .await?;
     if let Some(hosting) = &state.hosting {
         pages.set_host(Arc::clone(&hosting.host));
+        pages.checks().include(hosting.checks());
     }
+    state.checks = pages.checks().clone();
     Ok(Some((pages, indexer)))
 }
 

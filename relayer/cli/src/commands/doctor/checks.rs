@@ -9,8 +9,8 @@ use folkmoot_daemon::config::Config;
 use folkmoot_store::{Source, SqlStore, Store, StoreError};
 
 use super::args::DoctorArgs;
-use super::disk;
 use super::report::Check;
+use super::{disk, server};
 use crate::args::KeystoreArgs;
 use crate::chain::code::group_code;
 use crate::chain::reader::Reader;
@@ -37,8 +37,21 @@ pub async fn all(args: DoctorArgs, checks: &mut Vec<Check>) {
         let chain = client.as_ref().map(Client::chain_id);
         checks.push(database(&config, chain).await);
         checks.push(disk::check(&config.database));
+        // A relayer is often checked before its first start, so it need not answer.
+        let admin_url = format!("http://{}", config.admin_listen);
+        checks.extend(server::checks(&admin_url).await.unwrap_or_default());
     } else if let Some(site) = args.keys.site() {
         checks.push(disk::check(&site.chain_file()));
+        if let Some(running) = site.running() {
+            match server::checks(&running.admin).await {
+                Ok(found) => checks.extend(found),
+                Err(error) => checks.push(Check::broken(
+                    "health checks",
+                    format!("the site doesn't report its health: {error}"),
+                    "read the site's log, and restart it",
+                )),
+            }
+        }
     }
 }
 

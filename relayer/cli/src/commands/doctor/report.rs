@@ -1,5 +1,6 @@
 //! The result of a check, and the report that lists them.
 
+use folkmoot_services::health::{self, Level};
 use serde::Serialize;
 
 use crate::output::{Report, bad, good, warn};
@@ -15,7 +16,7 @@ pub enum Health {
 
 #[derive(Debug, Serialize)]
 pub struct Check {
-    name: &'static str,
+    name: String,
     health: Health,
     found: String,
     /// The suggested fix.
@@ -32,7 +33,7 @@ struct CheckReport {
 impl Check {
     pub fn ok(name: &'static str, found: impl Into<String>) -> Self {
         Self {
-            name,
+            name: name.to_owned(),
             health: Health::Well,
             found: found.into(),
             mend: None,
@@ -41,7 +42,7 @@ impl Check {
 
     pub fn broken(name: &'static str, found: impl Into<String>, fix: impl Into<String>) -> Self {
         Self {
-            name,
+            name: name.to_owned(),
             health: Health::Broken,
             found: found.into(),
             mend: Some(fix.into()),
@@ -52,6 +53,21 @@ impl Check {
         Self {
             health: Health::Look,
             ..Self::broken(name, found, fix)
+        }
+    }
+}
+
+impl From<health::Report> for Check {
+    fn from(report: health::Report) -> Self {
+        Self {
+            name: report.name,
+            health: match report.level {
+                Level::Ok => Health::Well,
+                Level::Warning => Health::Look,
+                Level::Failing => Health::Broken,
+            },
+            found: report.found,
+            mend: report.remedy,
         }
     }
 }

@@ -23,11 +23,15 @@ pub(super) struct Coop {
 impl Coop {
     /// Creates the group, with books in euros and an invitation for each row.
     pub(super) async fn create(privacy: &str, list: &str) -> Self {
+        Self::from_preset("consumer-cooperative", privacy, list).await
+    }
+
+    pub(super) async fn from_preset(preset: &str, privacy: &str, list: &str) -> Self {
         let club = Club::open().await;
         let mut eve = club.member("Eve").await;
         let fields = [
             ("name", "Corner Shop"),
-            ("preset", "consumer-cooperative"),
+            ("preset", preset),
             ("budget", "100"),
             ("currency", "EUR"),
             ("privacy", privacy),

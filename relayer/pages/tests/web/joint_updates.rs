@@ -6,7 +6,7 @@ use super::venture::{Venture, at};
 use super::{Browser, DAY, between};
 
 /// Checks that a member, who is the only subscriber, finds each text at home and in one round of mail.
-async fn is_told(site: &Venture, member: &mut Browser, texts: &[&str]) {
+pub(super) async fn is_told(site: &Venture, member: &mut Browser, texts: &[&str]) {
     let mail = site.club.mail().await.concat();
     for text in texts {
         member.open("/").await.shows(200, text);

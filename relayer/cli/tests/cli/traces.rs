@@ -82,11 +82,20 @@ fn requests_and_commands_of_the_commons_have_spans() {
     let refused = command(&net, &request).output().unwrap();
     let reason = String::from_utf8(refused.stderr).unwrap();
     assert!(reason.contains("no seat in a registered"), "{reason}");
+    continue_trace(api, b"a caller's trace");
     relay.stop();
 
     let sent: Vec<u8> = spans.try_iter().flatten().collect();
     let sent = String::from_utf8_lossy(&sent);
-    for name in ["POST /api/v1/events", "folkmoot_hub::commands"] {
+    for name in [
+        "POST /api/v1/events",
+        "folkmoot_hub::commands",
+        "a caller's trace",
+        "http.route",
+        "http.response.status_code",
+        "mutual_aid_requested",
+        "forbidden",
+    ] {
         assert!(sent.contains(name), "{name}");
     }
 }
@@ -105,4 +114,11 @@ async fn wait_until_ready(api: &str) {
         tokio::time::sleep(std::time::Duration::from_millis(100)).await;
     }
     panic!("the relayer never became ready");
+}
+
+#[tokio::main(flavor = "current_thread")]
+async fn continue_trace(api: &str, trace: &[u8; 16]) {
+    let parent = format!("00-{}-00f067aa0ba902b7-01", hex::encode(trace));
+    let request = reqwest::Client::new().get(format!("{api}/api/v1/me"));
+    request.header("traceparent", parent).send().await.unwrap();
 }

@@ -235,3 +235,29 @@ async fn a_rejection_is_in_graphql_and_grpc() {
     let opened = proposal_id(&cluster.groups[0], NEXT + 1).to_string();
     assert_eq!(status.await.unwrap().get_ref().proposal_id, opened);
 }
+
+#[tokio::test]
+async fn a_vote_that_everybody_has_lost_closes_before_its_deadline() {
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    half_approved(&cluster).await;
+    vote_no(&cluster).await;
+    let baker = cluster.client("bakery").await;
+    let page = get(&baker, "events?type=proposal_rejected").await;
+    assert_eq!(page["items"].as_array().unwrap().len(), 1, "{page}");
+}
+
+#[tokio::test]
+async fn a_proposal_is_found_before_the_journal_has_read_it() {
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let baker = cluster.client("bakery").await;
+    let caller = cluster.caller(0, "bakery");
+    let group = &cluster.groups[0];
+    cluster.world.propose("bakery", group, "Rye", vec![]).await;
+    let hub = cluster.hub(0);
+    // The request is polled first, while the journal is still behind.
+    let asked = hub.signed_results(&caller, proposal_id(group, NEXT));
+    let (results, ()) = tokio::join!(biased; asked, cluster.settle());
+    assert_eq!(results.unwrap()["title"], "Rye");
+    let unknown = baker.results(proposal_id(group, NEXT + 1)).await;
+    assert!(unknown.unwrap_err().to_string().contains("no proposal"));
+}

@@ -82,6 +82,24 @@ async fn graphql_refuses_queries_that_multiply() {
 }
 
 #[tokio::test]
+async fn graphql_counts_type_names_for_each_item_of_a_list() {
+    let cluster = Cluster::of(2, 1, |_| {}).await;
+    let baker = cluster.client("bakery").await;
+    let names = numbered(280, |nth| format!("a{nth}: __typename "));
+    for query in [
+        format!("{{ resources(first: 200) {{ ...f }} }} fragment f on Aggregate {{ {names} }}"),
+        format!("query($size: Int = 200) {{ events(first: $size) {{ {names} }} }}"),
+        format!("{{ governanceEvents(first: 200) {{ items {{ {names} }} }} }}"),
+        format!("{{ resources(first: 5) {{ events {{ {names} }} }} }}"),
+    ] {
+        let error = graphql_error(&baker, &query).await;
+        assert!(error.contains("20000 fields"), "{query:.60}: {error}");
+    }
+    let usual = "{ resources(first: 200) { __typename id participants { __typename id } } }";
+    assert_eq!(graphql_error(&baker, usual).await, "");
+}
+
+#[tokio::test]
 async fn graphql_refuses_deep_brackets_before_parsing() {
     let cluster = Cluster::shared().await;
     let baker = cluster.client("bakery").await;

@@ -7,6 +7,7 @@ mod cluster;
 mod downloads;
 mod federation;
 mod governance;
+mod holds;
 mod identity;
 mod interfaces;
 mod limits;

@@ -158,7 +158,7 @@ test('an office goes round, and a round is shared', async () => {
   await ann.open('/found/group');
   await ann.founds('Bridge Group', 'association', [ann.wallet, ethereum('Ben')]);
   const { group } = ann;
-  await ann.press('Roles', 'Pass the role to the next', 'Confirm');
+  await ann.press('Roles', 'Start my turn', 'Confirm');
   await ann.sees(/chair(?:(?!secretary)[^])*Ann\s*(Since|Until)/);
   await ann.forward(92);
   await ann.open(`${group}/roles`);

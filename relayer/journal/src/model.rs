@@ -20,6 +20,7 @@ pub(crate) mod seat_keys;
 pub(crate) mod seats;
 pub(crate) mod state;
 pub(crate) mod succession;
+mod terms;
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -94,6 +95,19 @@ impl Group {
             .map(|sum| sum.common_fund.amount)
             .or_else(|| self.history.balance(denom))
             .unwrap_or_default()
+    }
+
+    /// Returns the seat whose term in a role ended last, and that Unix time. Internal.
+    #[doc(hidden)]
+    pub fn last_ended_term(&self, role: &str, now: u64) -> Option<(SeatId, u64)> {
+        let planned = terms::ends(&self.history.terms, role).into_iter();
+        let actual = planned.map(|(seat, end)| {
+            let left_at = self.state.seats.get(seat).and_then(|seat| seat.left_at);
+            (seat, end.min(left_at.unwrap_or(u64::MAX)))
+        });
+        actual
+            .filter(|(_, end)| *end <= now)
+            .max_by_key(|(_, end)| *end)
     }
 
     /// Returns the current holders of a role.

@@ -36,6 +36,7 @@ pub mod secret;
 pub mod sessions;
 pub mod subscriptions;
 pub mod texts;
+pub mod turns;
 pub mod updates;
 pub mod ventures;
 

@@ -23,6 +23,7 @@ use crate::model::index_cache::Indexes;
 use crate::model::joint_books::HolderChange;
 use crate::model::private_texts::{MissingTexts, PrivateTexts};
 use crate::model::state::State;
+use crate::model::terms::TermChange;
 
 /// A group's current state and its history.
 #[derive(Debug, Clone)]
@@ -47,6 +48,9 @@ pub struct History {
     /// Freezes, recoveries and dropped wallets, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) access_losses: Arc<Vec<AccessLoss>>,
+    /// Appointments to roles and early ends of terms, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) terms: Arc<Vec<TermChange>>,
     /// The paths of the movement differences that checks have already reported.
     #[serde(rename = "told")]
     pub(crate) reported: BTreeSet<String>,
@@ -224,6 +228,9 @@ impl History {
         if let Some(loss) = AccessLoss::of(event) {
             Arc::make_mut(&mut self.access_losses).push(loss);
         }
+        if let Some(change) = TermChange::of(event) {
+            Arc::make_mut(&mut self.terms).push(change);
+        }
         match event.name.as_str() {
             names::COINS_MOVED => self.coins_moved(event),
             names::COINS_UNEXPLAINED => self.unexplained(event),
@@ -339,6 +346,7 @@ impl History {
         Arc::make_mut(&mut self.movements).retain(|movement| movement.height <= to);
         Arc::make_mut(&mut self.plan_changes).retain(|change| change.height <= to);
         Arc::make_mut(&mut self.access_losses).retain(|loss| loss.height <= to);
+        Arc::make_mut(&mut self.terms).retain(|change| change.height <= to);
         Arc::make_mut(&mut self.claims).retain(|claim| claim.height <= to);
         self.holder_changes.retain(|change| change.height <= to);
         self.share_requests.retain(|height| *height <= to);

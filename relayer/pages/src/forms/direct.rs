@@ -27,6 +27,7 @@ pub(super) const ORDERS: &[Kind] = &[
     ("nominate", |form, group| form.role(group).zip(form.seat(group, |_| true)).map(|(role, seat)| Act::Nominate { role, seat })),
     ("object-nomination", object_nomination),
     ("resign", |form, group| Some(Act::Resign { role: Some(form.role(group)?) })),
+    ("pass-turn", |form, group| Some(Act::Resign { role: Some(own_turn(form, group)?) })),
     ("spend-allowance", spend_allowance),
     ("pledge", |form, group| Some(Act::Pledge { amount: form.coin(group)? })),
     ("take-stake", |form, group| Some(Act::TakeStake { amount: form.coin(group)? })),
@@ -45,10 +46,19 @@ pub(super) const ORDERS: &[Kind] = &[
 #[rustfmt::skip]
 pub(super) const CALLS: &[Kind] = &[
     ("rotate", |form, group| Some(Act::Rotate { role: form.role(group)? })),
+    ("start-turn", |form, group| Some(Act::Rotate { role: own_turn(form, group)? })),
     ("acclaim", |form, group| form.role(group).zip(form.seat(group, |_| true)).map(|(role, seat)| Act::Acclaim { role, seat })),
     ("settle", settle),
     ("pay-claim", pay_claim),
 ];
+
+/// A choice among the rotating roles in which the visitor is next.
+fn own_turn(form: &mut Form<'_>, group: &Group) -> Option<String> {
+    let own = form.req.seat_in(group).map(|own| own.seat);
+    let roles = group.state.about.roles.iter();
+    let own_turns = roles.filter(|view| view.next.is_some() && view.next == own);
+    form.name_among("role", own_turns.map(|view| view.role.name.as_str()))
+}
 
 fn resolve(form: &mut Form<'_>, group: &Group) -> Option<Act> {
     let proposal = proposal(form, group, Proposal::is_undecided);

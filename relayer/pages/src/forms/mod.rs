@@ -33,11 +33,12 @@ pub(crate) use updates::warn_of_other_code;
 /// The longest proposal text, in bytes. It must still fit in a request after URL encoding.
 const MAX_TEXT: usize = 16_000;
 /// The forms whose messages the contract refuses from a frozen seat.
-const REFUSED_WHEN_FROZEN: [&str; 9] = [
+const REFUSED_WHEN_FROZEN: [&str; 10] = [
     "add-wallet",
     "delegate",
     "drop-wallet",
     "leave",
+    "pass-turn",
     "pay-out",
     "pledge",
     "resign",

@@ -1,6 +1,7 @@
 //! Everything that concerns a member now. The home page, mail and feeds all show this list.
 
 mod item;
+mod terms;
 
 use std::collections::HashSet;
 
@@ -31,6 +32,7 @@ pub(crate) async fn all(req: &RequestContext) -> Result<Vec<Item>, Refusal> {
     for (group, seat) in req.seats() {
         all.extend(open_nominations(req, group, seat));
         if req.signed_in().is_some() {
+            all.extend(terms::items(req, group, seat));
             all.extend(admissions(req, group, seat).await?);
             if recovery::reminder::is_due(req, group, seat.seat).await? {
                 let link = req.nav_link(

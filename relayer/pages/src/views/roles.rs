@@ -5,6 +5,7 @@ use folkmoot_api::charter::Filling;
 use folkmoot_api::msg::{NominationView, RoleView};
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
+use folkmoot_services::turns;
 use folkmoot_words::say;
 
 use crate::paths;
@@ -101,12 +102,14 @@ impl Role {
         });
         let apprentices = (view.apprentices.iter())
             .map(|seat| Person::new(req, group, *seat, Some("col-apprentice")));
-        let next = (view.next).map(|seat| Person::new(req, group, seat, Some("col-next")));
+        let next = turns::successor(group, view, req.now())
+            .map(|seat| Person::new(req, group, seat, Some("col-next")));
         let nominees = (view.nominations.iter()).map(|one| nominee(req, group, &role.name, one));
         let left = view.allowance.as_ref().map(|it| words.money(&it.left));
         let notes = [
             Some(words.preset_label(&role.commitment)).filter(|text| !text.is_empty()),
             left.map(|amount| say!(words, "roles-left", amount = amount)),
+            turns::waits_for_members(group, view, req.now()).then(|| req.t("turn-waits")),
         ];
         Self {
             name: words.preset_label(&role.name),
@@ -176,12 +179,21 @@ fn actions(req: &RequestContext, group: &Group, view: &RoleView) -> Vec<Text> {
     let holds_it = req
         .seat_in(group)
         .is_some_and(|own| view.holders.iter().any(|holder| holder.seat == own.seat));
+    let successor = turns::successor(group, view, req.now());
+    let is_next = req
+        .seat_in(group)
+        .is_some_and(|own| Some(own.seat) == successor);
     let links = [
         (view.vacancies > 0).then(|| match view.role.filling {
             Filling::Decision => req.propose_link(group, "appoint", &named),
             Filling::Acclamation { .. } => req.action_link(group, "nominate", &named),
+            Filling::Rotation if turns::waits_for_members(group, view, req.now()) => {
+                Text::default()
+            }
+            Filling::Rotation if is_next => req.action_link(group, "start-turn", &named),
             Filling::Rotation => req.action_link(group, "rotate", &named),
         }),
+        is_next.then(|| req.action_link(group, "pass-turn", &named)),
         (view.role.filling == Filling::Decision)
             .then(|| req.propose_link(group, "election", &named)),
         (holds_it && view.allowance.is_some())

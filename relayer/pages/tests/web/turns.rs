@@ -72,7 +72,6 @@ async fn roles_start_with_different_members_and_each_successor_is_notified() {
     let mails = coop.club.mail().await;
     assert_eq!(recipients(&mails, "Your turn as chair begins on"), "cy");
     assert_eq!(recipients(&mails, "your term as"), "eve");
-    assert_eq!(recipients(&mails, "Quill"), "");
     assert_eq!(recipients(&mails, "is next in turn"), "ada bo");
     cy.open("/")
         .await
@@ -84,7 +83,7 @@ async fn roles_start_with_different_members_and_each_successor_is_notified() {
     assert_eq!(mails.len(), 1, "{mails:?}");
     coop.wait(3 * DAY).await;
     let mails = coop.club.mail().await;
-    assert_eq!(recipients(&mails, "Nobody has been chair"), "ada bo eve");
+    assert_eq!(recipients(&mails, "is no longer chair"), "ada bo eve");
 
     let pass = "do/pass-turn?role=chair";
     cy.open(&coop.at("roles")).await.shows(200, pass);
@@ -94,12 +93,13 @@ async fn roles_start_with_different_members_and_each_successor_is_notified() {
     let mails = coop.club.mail().await;
     assert_eq!(recipients(&mails, "Your turn as chair has come"), "eve");
     start_turn(&coop, &mut eve, "chair").await;
-    ada.open("/").await.lacks("Nobody has been chair");
+    ada.open("/").await.lacks("is no longer chair");
 
-    // A resignation is announced at once.
     coop.act(&mut bo, "do/resign", "review", &[("role", "treasurer")])
         .await;
     let mails = coop.club.mail().await;
     assert_eq!(recipients(&mails, "Your turn as treasurer has come"), "cy");
-    assert_eq!(recipients(&mails, "Nobody has been treasurer"), "ada eve");
+    coop.wait(3 * DAY).await;
+    let mails = coop.club.mail().await;
+    assert_eq!(recipients(&mails, "is no longer treasurer"), "ada bo eve");
 }

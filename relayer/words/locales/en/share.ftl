@@ -116,6 +116,13 @@ roles-nominated = Nominated
 roles-nominated-by = Nominated by { $name }. Members can object until { $time }.
 roles-objection = Objection by { $name }
 roles-rules = How this role works
+turn-waits = Turns start once more members have joined
+turn-has-come = Your turn as { $role } has come
+turn-begins = Your turn as { $role } begins on { $at }, after { $name }
+term-ends = { $name } is { $role } until { $at }. The role is vacant from then, unless the group fills it
+term-ends-next = { $name } is { $role } until { $at }. { $next } is next in turn
+term-vacant = { $name } is no longer { $role }, and the role is vacant
+term-vacant-next = { $name } is no longer { $role }, and the role is vacant. { $next } has yet to take over
 
 ## Oversight
 

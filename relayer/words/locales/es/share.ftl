@@ -116,6 +116,13 @@ roles-nominated = Candidatura
 roles-nominated-by = Propuesta de { $name }. Plazo para objetar: { $time }.
 roles-objection = Objeción de { $name }
 roles-rules = Cómo funciona este cargo
+turn-waits = Los turnos empezarán cuando se unan más miembros
+turn-has-come = Te toca ocupar el cargo de { $role }
+turn-begins = Tu turno en el cargo de { $role } empieza el { $at }, después de { $name }
+term-ends = { $name } ocupa el cargo de { $role } hasta el { $at }. Después quedará vacante, salvo que el grupo lo cubra
+term-ends-next = { $name } ocupa el cargo de { $role } hasta el { $at }. Después le toca a { $next }
+term-vacant = { $name } ya no ocupa el cargo de { $role }, que está vacante
+term-vacant-next = { $name } ya no ocupa el cargo de { $role }, que está vacante. { $next } aún no ha tomado el relevo
 
 ## Oversight
 

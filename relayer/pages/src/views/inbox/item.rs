@@ -64,6 +64,21 @@ impl Item {
         }
     }
 
+    /// Builds a task without a deadline. The link's label says what the member should do.
+    pub(crate) fn titled_task(
+        req: &RequestContext,
+        group: &Group,
+        key: String,
+        link: Link,
+    ) -> Self {
+        let mut item = Self::update(req, group, key, link, req.now());
+        item.kind = Kind::Task;
+        item.since = None;
+        item.card.details.truncate(1);
+        item.card.action = Some(req.t("inbox-review"));
+        item
+    }
+
     /// Builds a task in a group. `what` names its kind, and `about` its subject.
     pub(crate) fn task(
         req: &RequestContext,

@@ -1,0 +1,60 @@
+//! The ends of terms in roles, which the contract forgets.
+
+use std::collections::BTreeMap;
+
+use folkmoot_rules::SeatId;
+use serde::{Deserialize, Serialize};
+
+use crate::event::Event;
+
+/// An appointment, a renewal or the early end of a term.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct TermChange {
+    role: String,
+    seat: SeatId,
+    pub(super) height: u64,
+    kind: Kind,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Kind {
+    Filled { until: Option<u64> },
+    Ended { at: u64 },
+}
+
+impl TermChange {
+    pub(super) fn of(event: &Event) -> Option<Self> {
+        let kind = match event.kind() {
+            "role_filled" => Kind::Filled {
+                until: event.number("until"),
+            },
+            "role_ended" => Kind::Ended { at: event.at },
+            _ => return None,
+        };
+        Some(Self {
+            role: event.text("role").to_owned(),
+            seat: event.number("seat")?,
+            height: event.height,
+            kind,
+        })
+    }
+}
+
+/// Returns when each seat's latest term in a role ends or ended, in Unix seconds. A term without an end has `u64::MAX`.
+pub(super) fn ends(changes: &[TermChange], role: &str) -> BTreeMap<SeatId, u64> {
+    let mut ends = BTreeMap::new();
+    for change in changes.iter().filter(|change| change.role == role) {
+        match change.kind {
+            Kind::Filled { until } => {
+                ends.insert(change.seat, until.unwrap_or(u64::MAX));
+            }
+            // The same event ends an apprenticeship, which has no term.
+            Kind::Ended { at } => {
+                ends.entry(change.seat)
+                    .and_modify(|end| *end = at.min(*end));
+            }
+        }
+    }
+    ends
+}

@@ -62,16 +62,16 @@ async fn assert_refused(member: &mut Browser, group: &str) {
 
 #[tokio::test]
 async fn only_a_partners_treasurer_acts_for_it() {
-    let (site, _, [mut sam, mut sue, _]) = Venture::running().await;
+    let (site, _, [_, mut sue, mut sol]) = Venture::running().await;
     sue.open("/").await.shows(200, PAY_SHARE);
-    sam.open(&at(&site.swimmers, "do/rotate")).await;
+    sol.open(&at(&site.swimmers, "do/rotate")).await;
     site.club
-        .while_polling(sam.send("call", &[("role", "treasurer")]))
+        .while_polling(sol.send("call", &[("role", "treasurer")]))
         .await;
     sue.open("/").await.lacks(PAY_SHARE);
     assert_refused(&mut sue, &site.venture).await;
     assert_refused(&mut sue, &site.swimmers).await;
-    site.complete(&mut sam, PAY_SHARE, "pay-share").await;
+    site.complete(&mut sol, PAY_SHARE, "pay-share").await;
     sue.open(&at(&site.venture, "treasury"))
         .await
         .shows(200, "Swimmers recorded $200")

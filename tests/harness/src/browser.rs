@@ -1,13 +1,9 @@
-//! Test clients for the web app: a browser without JavaScript, and a mail server.
+//! A browser without JavaScript, for tests of the web app.
 //!
 //! A `Browser` keeps cookies, follows redirects and holds the last page. Its calls chain: `open` a path, `send` a form,
 //! and check the status and text with `shows`.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::{BufRead, BufReader, Write};
-use std::net::TcpListener;
-use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, mpsc};
 
 use folkmoot_daemon::relay::Relay;
 use folkmoot_rules::wallet_formats::eip191_digest;
@@ -15,6 +11,7 @@ use reqwest::redirect::Policy;
 use serde_json::Value;
 
 use super::builders::ethereum;
+pub use super::mailbox::Mailbox;
 
 pub struct Browser {
     http: reqwest::Client,
@@ -251,93 +248,4 @@ pub fn between<'a>(text: &'a str, start: &str, end: &str) -> &'a str {
         .and_then(|(_, rest)| rest.split_once(end))
         .unwrap_or_else(|| panic!("no {start} in {text}"))
         .0
-}
-
-/// A fake SMTP server that records the mail it receives.
-pub struct Mailbox {
-    pub url: String,
-    pub is_down: Arc<AtomicBool>,
-    /// While this is set, the server doesn't acknowledge a mail. Once it is cleared, the server drops the connection.
-    pub hangs: Arc<AtomicBool>,
-    /// While this is set, the server doesn't acknowledge a mail. Once it is cleared, the server accepts the mail.
-    pub is_slow: Arc<AtomicBool>,
-    mails: mpsc::Receiver<String>,
-    commands: mpsc::Receiver<String>,
-    /// The start of a command, and the reply that refuses it.
-    refusal: Arc<Mutex<Option<(&'static str, &'static str)>>>,
-}
-
-impl Mailbox {
-    pub fn open() -> Self {
-        let (listener, (mail_tx, mails)) =
-            (TcpListener::bind("127.0.0.1:0").unwrap(), mpsc::channel());
-        let (command_tx, commands) = mpsc::channel();
-        let mailbox = Self {
-            url: format!("smtp://club:secret@{}", listener.local_addr().unwrap()),
-            is_down: Arc::default(),
-            hangs: Arc::default(),
-            is_slow: Arc::default(),
-            mails,
-            commands,
-            refusal: Arc::default(),
-        };
-        let (refusal, is_slow) = (Arc::clone(&mailbox.refusal), Arc::clone(&mailbox.is_slow));
-        let (is_down, hangs) = (Arc::clone(&mailbox.is_down), Arc::clone(&mailbox.hangs));
-        std::thread::spawn(move || {
-            for stream in listener
-                .incoming()
-                .flatten()
-                .filter(|_| !is_down.load(Ordering::SeqCst))
-            {
-                let say =
-                    |reply: &str| drop((&stream).write_all(format!("{reply}\r\n").as_bytes()));
-                let mut lines = BufReader::new(&stream).lines().map_while(Result::ok);
-                say("220 here");
-                while let Some(line) = lines.next() {
-                    drop(command_tx.send(line.clone()));
-                    if line == "DATA" {
-                        say("354 go on");
-                        let mail: Vec<String> =
-                            lines.by_ref().take_while(|line| line != ".").collect();
-                        let is_cut = hangs.load(Ordering::SeqCst);
-                        mail_tx.send(mail.join("\n").replace("=\n", "")).unwrap();
-                        while (is_cut && hangs.load(Ordering::SeqCst))
-                            || is_slow.load(Ordering::SeqCst)
-                        {
-                            std::thread::sleep(std::time::Duration::from_millis(5));
-                        }
-                        if is_cut {
-                            break;
-                        }
-                    }
-                    say(match *refusal.lock().unwrap() {
-                        Some((command, reply)) if line.starts_with(command) => reply,
-                        _ if line.starts_with("EHLO") => "250-here\r\n250 AUTH PLAIN",
-                        _ if line.starts_with("AUTH") => "235 welcome",
-                        _ => "250 done",
-                    });
-                }
-            }
-        });
-        mailbox
-    }
-
-    pub fn refuse(&self, command: &'static str, reply: &'static str) {
-        *self.refusal.lock().unwrap() = Some((command, reply));
-    }
-
-    pub fn refuse_nothing(&self) {
-        *self.refusal.lock().unwrap() = None;
-    }
-
-    /// The commands of one kind since the last call. Those of other kinds are discarded.
-    pub fn new_commands(&self, kind: &str) -> Vec<String> {
-        let all = self.commands.try_iter();
-        all.filter(|line| line.starts_with(kind)).collect()
-    }
-
-    /// Returns the mail received since the last call.
-    pub fn new_mail(&self) -> Vec<String> {
-        self.mails.try_iter().collect()
-    }
 }

@@ -12,4 +12,5 @@ pub mod backup;
 #[cfg(feature = "relayer")]
 pub mod browser;
 pub mod builders;
+pub mod mailbox;
 pub mod world;

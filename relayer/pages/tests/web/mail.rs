@@ -31,7 +31,7 @@ impl Club {
     }
 
     /// Eve and Fay each have one mail due.
-    async fn with_mail_due() -> Self {
+    pub(super) async fn with_mail_due() -> Self {
         let club = Self::open().await;
         club.subscribe("Eve", "eve@example.org").await;
         club.subscribe("Fay", "fay@example.org").await;

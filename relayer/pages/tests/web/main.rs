@@ -44,6 +44,7 @@ mod new_group;
 mod new_wallets;
 mod news;
 mod outages;
+mod outbox;
 mod pagination;
 mod partner_links;
 mod partners;

@@ -1,7 +1,10 @@
 //! `folkmoot serve`, as a host and members use it.
 
+mod clock;
 mod crashes;
 mod founders;
+pub mod in_process;
+mod outages;
 pub mod site;
 
 use serde_json::{Value, json};

@@ -60,6 +60,7 @@ mod private_names;
 mod proposal_page;
 mod public_fields;
 mod recovery;
+mod restored_payments;
 mod restores;
 mod rollbacks;
 mod rules;

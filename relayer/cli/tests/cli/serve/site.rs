@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 use tokio::runtime::Runtime;
 
+use super::in_process::{Computer, InProcess};
 use crate::cli::harness::{CommandOutput, Daemon, program};
 
 /// Polls until `look` returns a value. Panics after a generous timeout.
@@ -40,9 +41,11 @@ impl Voter {
 }
 
 pub struct Site {
+    /// Comes first, so that it stops before its folder is deleted.
+    in_process: Option<InProcess>,
     pub folder: TempDir,
     pub started: Value,
-    environment: Vec<(&'static str, &'static str)>,
+    pub environment: Vec<(&'static str, &'static str)>,
     process: Option<Daemon>,
     runtime: Runtime,
     http: reqwest::Client,
@@ -54,16 +57,34 @@ impl Site {
     }
 
     pub fn start_with(environment: &[(&'static str, &'static str)]) -> Self {
-        let mut site = Self {
+        let mut site = Self::unstarted(environment);
+        site.restart();
+        site
+    }
+
+    /// Starts the site in this process, by the computer's clocks.
+    pub fn start_on(computer: &Computer) -> Self {
+        let mut site = Self::unstarted(&[]);
+        site.restart_on(computer);
+        site
+    }
+
+    pub fn restart_on(&mut self, computer: &Computer) {
+        self.kill();
+        let (site, started) = InProcess::start(&self.home(), computer);
+        (self.in_process, self.started) = (Some(site), started);
+    }
+
+    fn unstarted(environment: &[(&'static str, &'static str)]) -> Self {
+        Self {
+            in_process: None,
             folder: TempDir::new().unwrap(),
             started: Value::Null,
             environment: environment.to_vec(),
             process: None,
             runtime: Runtime::new().unwrap(),
             http: reqwest::Client::new(),
-        };
-        site.restart();
-        site
+        }
     }
 
     pub fn home(&self) -> PathBuf {
@@ -95,6 +116,7 @@ impl Site {
     /// Sends SIGKILL.
     pub fn kill(&mut self) {
         self.process = None;
+        self.in_process = None;
     }
 
     /// The process, for another thread to kill.
@@ -103,7 +125,7 @@ impl Site {
     }
 
     pub fn log(&self) -> String {
-        std::fs::read_to_string(self.folder.path().join("log")).unwrap()
+        std::fs::read_to_string(self.folder.path().join("log")).unwrap_or_default()
     }
 
     pub fn run(&self, arguments: &[&str]) -> CommandOutput {
@@ -140,6 +162,21 @@ impl Site {
     pub fn get(&self, path: &str) -> (u16, String) {
         let (status, body) = self.request(path, None).unwrap();
         (status, String::from_utf8(body).unwrap())
+    }
+
+    /// Gets a path at the address for health checks and metrics.
+    pub fn admin(&self, path: &str) -> (u16, String) {
+        let url = format!("{}{path}", self.started["admin"].as_str().unwrap());
+        self.runtime.block_on(async {
+            let answer = self.http.get(url).send().await.unwrap();
+            (answer.status().as_u16(), answer.text().await.unwrap())
+        })
+    }
+
+    pub fn wait_until_ready(&self) {
+        eventually("the site is ready", || {
+            (self.admin("/readyz").0 == 200).then_some(())
+        });
     }
 
     pub fn download(&self, path: &str, name: &str) {

@@ -15,6 +15,7 @@ pub mod cycle;
 pub mod deciding;
 mod decimal;
 pub mod judging;
+mod label;
 pub mod lead_time;
 pub mod moment;
 pub mod numbers;
@@ -41,6 +42,9 @@ pub use content::{Content, TextRef, content_hash};
 pub use cycle::{contribution_weight, share};
 pub use deciding::{Phase, Reached, Rounds, Stand, next_revision, reached, stand};
 pub use judging::{Judged, judge};
+/// Internal.
+#[doc(hidden)]
+pub use label::contract_label;
 pub use lead_time::{LeadTimeError, ask_deadline, check_period, lead_time};
 pub use moment::{Height, Moment};
 pub use numbers::{NumberError, ProposalId, SeatId};

@@ -33,6 +33,7 @@ mod cli {
     mod orders;
     mod oversight;
     mod partner_links;
+    mod platforms;
     mod preflight;
     mod private_groups;
     mod proposals;

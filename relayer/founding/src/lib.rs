@@ -28,9 +28,6 @@ pub use self::error::FoundingError;
 /// How long a new group waits for most of its invited founding members.
 pub const FOUNDING_WAIT: Seconds = Seconds::days(14);
 
-/// The longest contract label that wasmd accepts, in bytes.
-const MAX_LABEL: usize = 128;
-
 /// The plan for creating one group.
 #[derive(Debug, serde::Serialize, serde::Deserialize)]
 pub struct Founding {
@@ -229,7 +226,7 @@ impl Founding {
             founded,
             ..self.group.clone()
         };
-        let label: String = label(&self.group.name);
+        let label = folkmoot_rules::contract_label(&self.group.name);
         let salt = self.salt();
         Ok(instantiate2(
             &self.founder,
@@ -290,16 +287,6 @@ fn coin(amount: &str, denom: &str) -> ProtoCoin {
         amount: amount.to_owned(),
         denom: denom.to_owned(),
     }
-}
-
-/// Truncates the name at a character boundary, and trims it because chains reject labels with surrounding spaces.
-fn label(name: &str) -> String {
-    let name = name.trim_start();
-    let mut end = name.len().min(MAX_LABEL);
-    while !name.is_char_boundary(end) {
-        end = end.saturating_sub(1);
-    }
-    name.get(..end).unwrap_or_default().trim_end().to_owned()
 }
 
 #[cfg(test)]

@@ -133,11 +133,3 @@ fn a_founding_resumes_only_with_the_same_seats() {
         "{error}"
     );
 }
-
-#[test]
-fn a_label_is_cut_where_a_character_ends() {
-    assert_eq!(label("Swim Buddies"), "Swim Buddies");
-    let long = "ü".repeat(80);
-    assert_eq!(label(&long).len(), 128);
-    assert_eq!(label(&format!("a{long}")).len(), 127);
-}

@@ -120,7 +120,7 @@ pub(crate) fn found(
         .add_message(WasmMsg::Instantiate2 {
             admin: Some(address.clone()),
             code_id,
-            label: spec.name,
+            label: folkmoot_rules::contract_label(&spec.name),
             msg: binary(&founding),
             funds: vec![],
             salt: Binary::from(salt),

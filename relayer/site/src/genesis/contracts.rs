@@ -98,7 +98,8 @@ fn contract(chain: &ChainFile, (address, info): &(String, ContractInfo)) -> Valu
             "code_id": info.code_id.to_string(),
             "creator": info.creator,
             "admin": info.admin,
-            "label": info.label,
+            // The embedded chain accepts more characters than wasmd.
+            "label": folkmoot_rules::contract_label(&info.label),
             "created": info.created.as_ref().map(position),
         },
         "contract_code_history": history.iter().map(history_entry).collect::<Value>(),

@@ -319,3 +319,18 @@ fn a_site_with_uncounted_secret_ballots_does_not_move() {
     assert_has(&error, &["proposal 3", &group, "has secret ballots"]);
     assert!(!home.path("genesis.json").exists() && !home.read("site.toml").contains("moved_at"));
 }
+
+#[test]
+fn a_name_that_wasmd_refuses_as_a_label_is_cleaned() {
+    let home = Home::new();
+    let (site, _) = home.serve();
+    let members = [format!("Joe={JOE}"), format!("Ann={OTHER}")];
+    home.create_group("生活\u{3000}クラブ", "majority", &members);
+    site.stop();
+    home.write("template.json", TEMPLATE);
+    home.write("validators.toml", &two_validators());
+    home.export("genesis.json", &["--json"]).json();
+    let genesis: Value = serde_json::from_str(&home.read("genesis.json")).unwrap();
+    let contract = &genesis["app_state"]["wasm"]["contracts"][0];
+    assert_eq!(contract["contract_info"]["label"], "生活 クラブ");
+}

@@ -1,1 +1,64 @@
-../../../relayer/operations/alerts.yml
+# Alerts for whoever runs a relayer. Each links to what to do about it in docs/hosting/monitoring.md.
+# `page` wakes somebody: votes may be lost. `ticket` can wait for the morning.
+groups:
+- name: folkmoot
+  rules:
+  - alert: FolkmootDown
+    expr: up{job="folkmoot"} == 0
+    for: 5m
+    labels: {severity: page}
+    annotations:
+      summary: "The relayer {{ $labels.instance }} does not answer"
+      runbook: docs/hosting/monitoring.md#folkmootdown
+  - alert: FolkmootCheckFailing
+    # The clock has jumped, or a database is damaged.
+    expr: folkmoot_health_check_level == 2
+    for: 2m
+    labels: {severity: page}
+    annotations:
+      summary: "The {{ $labels.check }} check of {{ $labels.instance }} is failing"
+      runbook: docs/hosting/monitoring.md#folkmootcheckfailing
+  - alert: FolkmootCheckWarning
+    # Mail isn't being delivered, or there is no recent backup. Members can still use the site.
+    expr: folkmoot_health_check_level == 1
+    for: 30m
+    labels: {severity: ticket}
+    annotations:
+      summary: "The {{ $labels.check }} check of {{ $labels.instance }} has a warning"
+      runbook: docs/hosting/monitoring.md#folkmootcheckwarning
+  - alert: FolkmootBlind
+    expr: time() - folkmoot_chain_time_seconds > 300
+    for: 5m
+    labels: {severity: page}
+    annotations:
+      summary: "The relayer {{ $labels.instance }} has seen no block for {{ $value | humanizeDuration }}"
+      runbook: docs/hosting/monitoring.md#folkmootblind
+  - alert: FolkmootHalfTheBufferUsed
+    expr: folkmoot_relay_buffer_used_ratio > 0.5
+    labels: {severity: page}
+    annotations:
+      summary: "A group's vote hasn't reached its joint group, and {{ $value | humanizePercentage }} of the time for it has passed"
+      runbook: docs/hosting/monitoring.md#folkmoothalfthebufferused
+  - alert: FolkmootDutyUndone
+    # a decision that can't be carried out yet is the members' business for a day
+    expr: folkmoot_duties_undone_oldest_seconds{kind!="execute"} > 1800 or folkmoot_duties_undone_oldest_seconds{kind="execute"} > 86400
+    for: 5m
+    labels: {severity: ticket}
+    annotations:
+      summary: "A job of kind {{ $labels.kind }} has been due for {{ $value | humanizeDuration }}"
+      runbook: docs/hosting/monitoring.md#folkmootdutyundone
+  - alert: FolkmootGroupUnread
+    expr: folkmoot_groups_unread > 0
+    for: 15m
+    labels: {severity: ticket}
+    annotations:
+      summary: "{{ $value }} groups can't be read"
+      runbook: docs/hosting/monitoring.md#folkmootgroupunread
+  - alert: FolkmootLowBalance
+    # Enough for about 80 votes at a gas price of 0.025. Adjust it to your chain's price.
+    expr: folkmoot_account_balance < 525000
+    for: 5m
+    labels: {severity: ticket}
+    annotations:
+      summary: "{{ $labels.address }} has {{ $value }} {{ $labels.denom }} left for fees"
+      runbook: docs/hosting/monitoring.md#folkmootlowbalance

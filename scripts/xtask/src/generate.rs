@@ -1,4 +1,4 @@
-//! Generates the files in `schema/` from the code, and the gRPC code from its schema. With `--check`,
+//! Generates the files in `schema/` from the code, the gRPC code from its schema, and the crates' copies of files. With `--check`,
 //! reports the files that are out of date.
 
 use std::collections::BTreeMap;
@@ -19,7 +19,8 @@ pub fn run(root: &Path, check: bool) -> Result<()> {
     let schemas = schemas(root)?
         .into_iter()
         .map(|(path, text)| (format!("schema/{path}"), text.into_bytes()));
-    for (path, content) in schemas.chain(grpc(root)?) {
+    let copies = crate::copies::all(root)?;
+    for (path, content) in schemas.chain(grpc(root)?).chain(copies) {
         let file = root.join(&path);
         if fs::read(&file).is_ok_and(|stored| stored == content) {
             continue;

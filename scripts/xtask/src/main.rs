@@ -4,6 +4,7 @@
 #![recursion_limit = "256"]
 
 mod chaos;
+mod copies;
 mod gas;
 mod generate;
 mod key;

@@ -25,8 +25,8 @@ struct File {
     content: &'static [u8],
 }
 
-/// Embeds a file from `files/`. That directory holds symbolic links, which `cargo package` replaces with copies.
-macro_rules! linked {
+/// Embeds a file from `files/`. `cargo xtask gen` copies it there, because a package can't include files from outside.
+macro_rules! embedded {
     ($name:literal, $description:literal) => {
         File {
             name: $name,
@@ -37,36 +37,36 @@ macro_rules! linked {
 }
 
 static FILES: &[File] = &[
-    linked!(
+    embedded!(
         "joint-venture.toml",
         "two clubs and their joint group, for `folkmoot deploy`"
     ),
-    linked!(
+    embedded!(
         "first-vote.toml",
         "a small federation for trying out a relayer"
     ),
-    linked!("van.json", "a shared van, for `folkmoot resource offer`"),
-    linked!("folkmoot.service", "a systemd unit for `folkmoot serve`"),
-    linked!(
+    embedded!("van.json", "a shared van, for `folkmoot resource offer`"),
+    embedded!("folkmoot.service", "a systemd unit for `folkmoot serve`"),
+    embedded!(
         "folkmoot-relay.service",
         "a systemd unit for `folkmoot relay`"
     ),
-    linked!("Caddyfile", "a reverse proxy with TLS, using Caddy"),
-    linked!("nginx.conf", "a reverse proxy with TLS, using nginx"),
-    linked!("compose.site.yml", "a compose file for `folkmoot serve`"),
-    linked!("prometheus.yml", "a Prometheus configuration"),
-    linked!("alerts.yml", "Prometheus alert rules"),
-    linked!(
+    embedded!("Caddyfile", "a reverse proxy with TLS, using Caddy"),
+    embedded!("nginx.conf", "a reverse proxy with TLS, using nginx"),
+    embedded!("compose.site.yml", "a compose file for `folkmoot serve`"),
+    embedded!("prometheus.yml", "a Prometheus configuration"),
+    embedded!("alerts.yml", "Prometheus alert rules"),
+    embedded!(
         "commons-alerts.yml",
         "Prometheus alert rules for shared resources"
     ),
-    linked!("alertmanager.yml", "Alertmanager routes for the alerts"),
-    linked!("board.json", "a Grafana dashboard"),
-    linked!(
+    embedded!("alertmanager.yml", "Alertmanager routes for the alerts"),
+    embedded!("board.json", "a Grafana dashboard"),
+    embedded!(
         "commons-board.json",
         "a Grafana dashboard for shared resources"
     ),
-    linked!("relay-backup", "a script that backs up a relayer"),
+    embedded!("relay-backup", "a script that backs up a relayer"),
     File {
         name: "folkmoot_group.wasm",
         description: "the group contract, for real chains",

@@ -1,1 +1,0 @@
-../../../relayer/wallets/tests/doubles/mod.rs

@@ -66,9 +66,15 @@ pub struct Cli {
 
 /// Runs the program with the process's own arguments.
 pub fn main() -> ExitCode {
-    let code = run(std::env::args_os());
-    private_texts::finish();
-    code
+    let program = || {
+        let code = run(std::env::args_os());
+        private_texts::finish();
+        code
+    };
+    runtime::on_large_stack(program).unwrap_or_else(|error| {
+        print_error(&error.chain(), false);
+        ExitCode::FAILURE
+    })
 }
 
 fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {

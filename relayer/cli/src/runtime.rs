@@ -11,11 +11,54 @@ pub const DEFAULT_LOG_FILTER: &str = "warn";
 /// Some stories make a job fail on purpose. Each story checks its own results, so the relayer's warning is only noise.
 pub const DEMO_LOG_FILTER: &str = "warn,folkmoot_engine::scheduler::attempt=error";
 
+/// Twice what Linux gives the main thread. Memory is used only as the stack grows.
+const STACK_BYTES: usize = 16 * 1024 * 1024;
+
 pub fn build() -> Result<tokio::runtime::Runtime, CliError> {
     tokio::runtime::Builder::new_multi_thread()
         .enable_all()
         .build()
         .map_err(|error| CliError::other("the program can't start its threads", error))
+}
+
+/// Runs the program on a thread of its own, because the main thread has only 1 MB of stack on Windows.
+pub fn on_large_stack<T: Send + 'static>(
+    program: impl FnOnce() -> T + Send + 'static,
+) -> Result<T, CliError> {
+    let thread = std::thread::Builder::new().name("main".to_owned());
+    let thread = thread.stack_size(STACK_BYTES).spawn(program);
+    let thread =
+        thread.map_err(|error| CliError::other("the program can't start its threads", error))?;
+    Ok(thread
+        .join()
+        .unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
+}
+
+/// Raises the limit on open files as far as allowed. The usual 1,024, or 256 on macOS, is less than a server's connections and
+/// databases need.
+#[cfg(unix)]
+fn allow_more_open_files() {
+    use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
+
+    /// macOS refuses a higher limit, even if its maximum is unlimited.
+    const WANTED: u64 = if cfg!(target_os = "macos") {
+        10_240
+    } else {
+        65_536
+    };
+
+    let Rlimit { current, maximum } = getrlimit(Resource::Nofile);
+    let wanted = maximum.map_or(WANTED, |maximum| maximum.min(WANTED));
+    if current.is_none_or(|current| current >= wanted) {
+        return;
+    }
+    let raised = Rlimit {
+        current: Some(wanted),
+        maximum,
+    };
+    if let Err(error) = setrlimit(Resource::Nofile, raised) {
+        tracing::warn!(%error, "the limit on open files can't be raised to {wanted}");
+    }
 }
 
 /// Starts logging to stderr. `FOLKMOOT_LOG` overrides the default filter.
@@ -34,6 +77,8 @@ pub async fn with_log(
     let traces = traces.map_err(|error| CliError::other("traces can't be exported", error))?;
     let filter = log::filter(&config.log)?;
     log::start(config.log_format, filter, traces.as_ref())?;
+    #[cfg(unix)]
+    allow_more_open_files();
     let result = server.await;
     if let Some(traces) = traces {
         traces.end();

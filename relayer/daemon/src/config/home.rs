@@ -38,7 +38,8 @@ pub enum HomeError {
 }
 
 impl Home {
-    /// Uses the named folder, or else `folkmoot` in `$XDG_DATA_HOME`, or else in `~/.local/share`.
+    /// Uses the named folder, or else `folkmoot` in `$XDG_DATA_HOME`, or else in `~/.local/share`. Without `HOME`, as on
+    /// Windows, it is in `%LOCALAPPDATA%`.
     pub fn find(named: Option<&Path>) -> Result<Self, HomeError> {
         Self::among(named, |variable| std::env::var_os(variable))
     }
@@ -52,8 +53,11 @@ impl Home {
             let folder = variable(name).map(PathBuf::from);
             folder.filter(|folder| folder.is_absolute())
         };
-        let data =
-            || folder("XDG_DATA_HOME").or_else(|| Some(folder("HOME")?.join(".local/share")));
+        let data = || {
+            folder("XDG_DATA_HOME")
+                .or_else(|| Some(folder("HOME")?.join(".local/share")))
+                .or_else(|| folder("LOCALAPPDATA"))
+        };
         let home = match named {
             Some(named) => std::path::absolute(named).ok(),
             None => data().map(|data| data.join("folkmoot")),
@@ -116,6 +120,7 @@ fn is_ours(path: &Path) -> bool {
 }
 
 #[cfg(test)]
+#[cfg(unix)]
 mod tests {
     use super::*;
 

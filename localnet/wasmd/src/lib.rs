@@ -13,9 +13,8 @@
 //!
 //! The nodes run real consensus, on loopback ports that the system chooses. The accounts' keys are public and governance
 //! votes last seconds, so use these networks only for tests and experiments.
-
-#[cfg(not(target_os = "linux"))]
-compile_error!("nodes are known by what /proc says of them: Linux only");
+//!
+//! The crate compiles everywhere, but nodes start only on Linux, because `/proc` identifies their processes.
 
 mod accounts;
 mod binary;

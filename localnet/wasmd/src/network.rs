@@ -5,8 +5,6 @@ use std::process::Child;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use rustix::process::Signal;
-
 use crate::binary;
 use crate::config;
 use crate::error::Error;
@@ -184,7 +182,7 @@ impl Network {
     /// # Errors
     /// There is no such node, or it can't be signalled.
     pub fn kill(&mut self, index: usize) -> Result<(), Error> {
-        self.terminate(index, Signal::KILL)
+        self.terminate(index, process::Signal::Kill)
     }
 
     /// Restarts a node on the same ports, and returns once it responds. It may still have to catch up.
@@ -192,7 +190,7 @@ impl Network {
     /// # Errors
     /// There is no such node, or it fails to start.
     pub fn restart(&mut self, index: usize) -> Result<(), Error> {
-        self.terminate(index, Signal::TERM)?;
+        self.terminate(index, process::Signal::Terminate)?;
         self.launch(index)?;
         self.wait(index, Until::Answer)
     }
@@ -311,7 +309,7 @@ impl Network {
         }
     }
 
-    fn terminate(&mut self, index: usize, signal: Signal) -> Result<(), Error> {
+    fn terminate(&mut self, index: usize, signal: process::Signal) -> Result<(), Error> {
         let node = self.node(index)?.clone();
         process::terminate(&node, self.children[index].take(), signal)?;
         let node = &mut self.description.nodes[index];

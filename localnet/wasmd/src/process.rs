@@ -1,34 +1,45 @@
 //! Starts and stops node processes, taking care never to signal an unrelated process.
 
 use std::fs::{self, File};
-use std::os::unix::process::CommandExt;
+use std::io;
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::thread;
-use std::time::{Duration, Instant};
-
-use rustix::process::{Pid, PidfdFlags, Signal, pidfd_open, pidfd_send_signal};
+use std::time::Duration;
 
 use crate::error::Error;
 use crate::folder::{Description, NodeDescription};
 
-/// How long a node may take to shut down before it is killed.
-const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(15);
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
+
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum Signal {
+    Terminate,
+    Kill,
+}
 
 /// Starts a node in its own process group, so that Ctrl-C in the terminal does not reach it.
 pub(crate) fn start(wasmd: &Path, home: &Path, log: &Path) -> Result<Child, Error> {
+    if !cfg!(target_os = "linux") {
+        let reason = "local networks of wasmd need Linux";
+        return Err(Error::Run {
+            program: wasmd.display().to_string(),
+            source: io::Error::new(io::ErrorKind::Unsupported, reason),
+        });
+    }
     let open = || File::options().create(true).append(true).open(log);
     let out = open().map_err(Error::file(log))?;
     let err = open().map_err(Error::file(log))?;
-    let mut child = Command::new(wasmd)
+    let mut command = Command::new(wasmd);
+    #[cfg(unix)]
+    std::os::unix::process::CommandExt::process_group(&mut command, 0);
+    let mut child = command
         .arg("--home")
         .arg(home)
         .args(["start", "--log_level", "warn", "--log_no_color"])
         .stdin(Stdio::null())
         .stdout(out)
         .stderr(err)
-        .process_group(0)
         .spawn()
         .map_err(|source| Error::Run {
             program: wasmd.display().to_string(),
@@ -92,7 +103,7 @@ pub(crate) fn stop_all(
         let ending: Vec<_> = nodes
             .map(|(node, child)| {
                 scope.spawn(move || {
-                    terminate(node, child.take(), Signal::TERM)?;
+                    terminate(node, child.take(), Signal::Terminate)?;
                     node.pid = None;
                     node.started = None;
                     Ok(())
@@ -108,7 +119,16 @@ pub(crate) fn stop_all(
     })
 }
 
+#[cfg(not(target_os = "linux"))]
+fn signal_and_wait(_: &NodeDescription, pid: u32, _: Signal) -> Result<(), Error> {
+    let source = io::ErrorKind::Unsupported.into();
+    Err(Error::Signal { pid, source })
+}
+
+#[cfg(target_os = "linux")]
 fn signal_and_wait(node: &NodeDescription, pid: u32, signal: Signal) -> Result<(), Error> {
+    use rustix::process::{self, Pid, PidfdFlags, pidfd_open, pidfd_send_signal};
+
     let failed = |error: rustix::io::Errno| Error::Signal {
         pid,
         source: error.into(),
@@ -129,9 +149,12 @@ fn signal_and_wait(node: &NodeDescription, pid: u32, signal: Signal) -> Result<(
         Ok(()) | Err(rustix::io::Errno::SRCH) => Ok(()),
         Err(error) => Err(failed(error)),
     };
-    send(signal)?;
+    send(match signal {
+        Signal::Terminate => process::Signal::TERM,
+        Signal::Kill => process::Signal::KILL,
+    })?;
     if !wait_for_exit(node, pid) {
-        send(Signal::KILL)?;
+        send(process::Signal::KILL)?;
         wait_for_exit(node, pid);
     }
     Ok(())
@@ -139,8 +162,12 @@ fn signal_and_wait(node: &NodeDescription, pid: u32, signal: Signal) -> Result<(
 
 /// Waits for the process to exit, and returns false on timeout. [`running`] would answer too early: an exiting process
 /// loses its arguments before it releases its ports and files.
+#[cfg(target_os = "linux")]
 fn wait_for_exit(node: &NodeDescription, pid: u32) -> bool {
-    let from = Instant::now();
+    /// How long a node may take to shut down before it is killed.
+    const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(15);
+
+    let from = std::time::Instant::now();
     while started(pid) == node.started {
         if from.elapsed() > SHUTDOWN_TIMEOUT {
             return false;

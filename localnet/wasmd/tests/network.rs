@@ -1,5 +1,6 @@
 //! Networks of real wasmd nodes. Run these tests with `scripts/wasmd-tests`. The first build of wasmd takes minutes.
 
+#![cfg(target_os = "linux")]
 #![expect(clippy::unwrap_used, reason = "a test's helpers are part of the test")]
 
 use std::fs;

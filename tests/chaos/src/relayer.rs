@@ -14,7 +14,6 @@ use folkmoot_daemon::duty::{Faults, Point};
 use folkmoot_daemon::log;
 use folkmoot_daemon::relay::{Relay, Signers, start_with};
 use futures::future::BoxFuture;
-use rustix::process::{Signal, getpid, kill_process};
 use serde::{Deserialize, Serialize};
 use tokio::sync::mpsc;
 
@@ -214,7 +213,18 @@ impl Faults for Death {
         if *left > 0 {
             return Box::pin(std::future::ready(()));
         }
-        kill_process(getpid(), Signal::KILL).expect("one may kill oneself");
+        kill_this_process();
         Box::pin(pending())
     }
+}
+
+#[cfg(unix)]
+fn kill_this_process() {
+    use rustix::process::{Signal, getpid, kill_process};
+    kill_process(getpid(), Signal::KILL).expect("one may kill oneself");
+}
+
+#[cfg(not(unix))]
+fn kill_this_process() {
+    std::process::abort();
 }

@@ -13,6 +13,8 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 
 const PROGRAM: &str = env!("CARGO_BIN_EXE_folkmoot");
+/// `scripts/coverage` needs the first. Without the others, a process on Windows has no sockets or temporary folder.
+const KEPT_VARIABLES: [&str; 3] = ["LLVM_PROFILE_FILE", "SystemRoot", "TEMP"];
 
 /// Returns a command for the binary, with a clean environment and `folder` as its working and home folder.
 pub fn program(folder: &Path) -> Command {
@@ -20,8 +22,11 @@ pub fn program(folder: &Path) -> Command {
     command
         .current_dir(folder)
         .env_clear()
-        // `scripts/coverage` needs this variable.
-        .envs(std::env::vars_os().filter(|(name, _)| name == "LLVM_PROFILE_FILE"))
+        .envs(
+            KEPT_VARIABLES
+                .iter()
+                .filter_map(|name| Some((name, std::env::var_os(name)?))),
+        )
         .env("TZ", "UTC")
         .env("FOLKMOOT_HOME", folder)
         .stdin(Stdio::null());
@@ -98,7 +103,12 @@ impl Daemon {
     }
 
     /// Sends SIGTERM, as a service manager does, and waits for a clean exit.
+    ///
+    /// Windows has no such signal, so there the process is killed.
     pub fn stop(mut self) {
+        if cfg!(windows) {
+            return;
+        }
         let pid = self.0.id().to_string();
         let signalled = Command::new("kill").args(["-TERM", &pid]).status().unwrap();
         assert!(signalled.success());

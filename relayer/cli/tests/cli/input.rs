@@ -275,6 +275,7 @@ fn a_budget_threshold_with_a_name_in_lower_case_is_refused() {
     run("group create --members-file list --budget-above 12EUR").text();
 }
 
+#[cfg(unix)]
 #[test]
 fn doctor_notices_that_nothing_can_be_written() {
     let net = Net::start();

@@ -5,6 +5,7 @@ mod crashes;
 mod founders;
 pub mod in_process;
 mod outages;
+mod separate_relayer;
 pub mod site;
 
 use serde_json::{Value, json};

@@ -1,6 +1,6 @@
 //! `folkmoot relay check`: checks everything that a relayer's configuration depends on, and suggests fixes.
 
-mod accounts;
+pub(super) mod accounts;
 mod budget;
 mod grants;
 mod groups;

@@ -8,10 +8,11 @@ use clap::Args;
 use cosmos_sdk_proto::cosmos::auth::v1beta1::{Bech32PrefixRequest, Bech32PrefixResponse};
 use cosmos_sdk_proto::cosmos::base::node::v1beta1::{ConfigRequest, ConfigResponse};
 use folkmoot_chain::keystore::{KeyKind, KeyName};
-use folkmoot_chain::{ChainError, Client};
+use folkmoot_chain::{ChainError, Client, Node};
 use folkmoot_daemon::config::{Known, MAX_GROUPS, UncheckedGroup, example};
 use serde::Serialize;
 
+use super::check::accounts::how_to_open_account;
 use super::storage;
 use crate::args::{ChainArgs, KeystoreArgs};
 use crate::chain::code::{CodeArgs, code_to_search};
@@ -67,6 +68,9 @@ pub async fn run(args: InitArgs, output: &mut Output) -> Result<(), CliError> {
     if let Some((price, denom)) = price(&client).await? {
         known.text("gas_price", &price);
         known.text("denom", &denom);
+    } else if client.status().await?.is_embedded {
+        // A real node without a minimum says nothing about the validators' prices. The embedded chain has only this node.
+        known.text("gas_price", "0");
     }
     if let Some(keystore) = &args.keys.keystore {
         let keystore = std::path::absolute(keystore).map_err(CliError::file(keystore))?;
@@ -88,6 +92,14 @@ pub async fn run(args: InitArgs, output: &mut Output) -> Result<(), CliError> {
         missing.push(reason.to_owned());
     }
     let carrier = carrier(&keys, &known.groups);
+    for (address, key) in &keys {
+        if Some(key) == carrier.as_ref() && client.account(address).await?.is_none() {
+            missing.push(format!(
+                "{key} has no account yet: {}",
+                how_to_open_account(&client, address).await?
+            ));
+        }
+    }
     match &carrier {
         Some(key) => known.text("carrier", key.as_str()),
         None => missing.push(

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use folkmoot_chain::Client;
 use folkmoot_chain::keystore::{KeyKind, KeyName, Keystore};
+use folkmoot_chain::{ChainError, Client, Node};
 use folkmoot_daemon::config::{Config, GroupAccount};
 use folkmoot_daemon::relay::Signers;
 
@@ -142,10 +142,9 @@ async fn check_balance(config: &Config, client: &Client, who: &str, address: &st
         Err(error) => return Check::broken("balance", error.to_string(), "check the node"),
     };
     let Some((votes, needed)) = votes(config, balance) else {
-        return Check::ok(
-            "balance",
-            format!("{who}, {address}, needs no coins: the gas price is 0"),
-        );
+        let checked = check_free_account(client, who, address).await;
+        return checked
+            .unwrap_or_else(|error| Check::broken("balance", error.to_string(), "check the node"));
     };
     let found =
         format!("{who}, {address}, has {balance} {denom}: enough to submit {votes} group votes");
@@ -155,4 +154,29 @@ async fn check_balance(config: &Config, client: &Client, who: &str, address: &st
         few if few < MIN_ROLL_UPS => Check::warning("balance", found, fix),
         _ => Check::ok("balance", found),
     }
+}
+
+/// A chain without fees still takes transactions only from an address that has received coins.
+async fn check_free_account(
+    client: &Client,
+    who: &str,
+    address: &str,
+) -> Result<Check, ChainError> {
+    if client.account(address).await?.is_some() {
+        let found = format!("{who}, {address}, needs no coins: the gas price is 0");
+        return Ok(Check::ok("balance", found));
+    }
+    let found = format!("{who}, {address}, has no account, so it can't send transactions");
+    Ok(Check::broken(
+        "balance",
+        found,
+        how_to_open_account(client, address).await?,
+    ))
+}
+
+pub async fn how_to_open_account(client: &Client, address: &str) -> Result<String, ChainError> {
+    Ok(match client.status().await?.is_embedded {
+        true => format!("ask the chain's host to run `folkmoot keys fund {address} 1ustake`"),
+        false => format!("send coins to {address}"),
+    })
 }

@@ -49,6 +49,7 @@ pub struct Handle {
     codes: Vec<Code>,
     resumed_at: Option<u64>,
     client: Option<ChainClient>,
+    password: rpc::Password,
     shutdown: CancellationToken,
     server: Option<JoinHandle<std::io::Result<()>>>,
 }
@@ -106,7 +107,9 @@ pub async fn spawn_with(config: Config, options: Options) -> Result<Handle, Erro
     let (client, resumed_at) =
         chain::start(config, options, accounts.clone(), address.to_string()).await?;
     let shutdown = CancellationToken::new();
-    let server = tokio::spawn(rpc::serve(listener, client.clone(), shutdown.clone()));
+    let password = rpc::Password::default();
+    let serving = rpc::serve(listener, client.clone(), password.clone(), shutdown.clone());
+    let server = tokio::spawn(serving);
     Ok(Handle {
         address,
         chain_id,
@@ -116,6 +119,7 @@ pub async fn spawn_with(config: Config, options: Options) -> Result<Handle, Erro
         codes,
         resumed_at,
         client: Some(client),
+        password,
         shutdown,
         server: Some(server),
     })
@@ -124,7 +128,16 @@ pub async fn spawn_with(config: Config, options: Options) -> Result<Handle, Erro
 impl Handle {
     /// The JSON-RPC URL, such as `http://127.0.0.1:26657`.
     pub fn rpc_url(&self) -> String {
-        format!("http://{}", self.address)
+        match self.password.credentials() {
+            Some(credentials) => format!("http://{credentials}@{}", self.address),
+            None => format!("http://{}", self.address),
+        }
+    }
+
+    /// Internal. Refuses later requests without this password, which must be safe in a URL. [`Self::rpc_url`] then has it.
+    #[doc(hidden)]
+    pub fn require_password(&self, password: &str) {
+        self.password.set(password);
     }
 
     /// The WebSocket URL, such as `ws://127.0.0.1:26657/websocket`.

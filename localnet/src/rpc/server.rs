@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use axum::Router;
 use axum::extract::DefaultBodyLimit;
+use axum::middleware::from_fn_with_state;
 use axum::routing::get;
 use axum::serve::ListenerExt;
 use tokio::net::TcpListener;
@@ -11,6 +12,7 @@ use tokio_util::sync::CancellationToken;
 use tower_http::cors::{AllowHeaders, AllowMethods, Any, CorsLayer};
 
 use super::backend::Backend;
+use super::password::{self, Password};
 use super::state::ServerState;
 use super::{http, rest, websocket};
 
@@ -46,6 +48,7 @@ fn http_routes<B: Backend>(max_body: usize) -> Router<Arc<ServerState<B>>> {
 pub async fn serve<B: Backend>(
     listener: TcpListener,
     backend: B,
+    password: Password,
     shutdown: CancellationToken,
 ) -> std::io::Result<()> {
     let shared = Arc::new(ServerState {
@@ -54,6 +57,7 @@ pub async fn serve<B: Backend>(
     });
     let routes = http_routes(MAX_BODY)
         .route("/websocket", get(websocket::upgrade::<B>))
+        .layer(from_fn_with_state(password, password::require))
         .with_state(shared);
     // Responses are small and clients wait for each one, so Nagle's algorithm would only add latency.
     let listener = listener.tap_io(|stream| drop(stream.set_nodelay(true)));

@@ -248,6 +248,9 @@ impl ChainError {
             StatusCode::FORBIDDEN => {
                 " (if this is a Folkmoot site, its node is at its address followed by /rpc)"
             }
+            StatusCode::UNAUTHORIZED => {
+                " (if this is a Folkmoot site with a closed chain, write a member's current token as the URL's password)"
+            }
             _ => "",
         };
         let (node, reason) = (node.to_owned(), format!("HTTP status {status}{advice}"));

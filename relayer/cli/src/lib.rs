@@ -69,6 +69,7 @@ pub fn main() -> ExitCode {
     let program = || {
         let code = run(std::env::args_os());
         private_texts::finish();
+        signing::closed_chain::finish();
         code
     };
     runtime::on_large_stack(program).unwrap_or_else(|error| {
@@ -91,6 +92,7 @@ fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     };
     let command_line = argv::CommandLine::new(&program, &matches);
     signing::site_texts::start(&command_line);
+    signing::closed_chain::start(&command_line);
     let arguments = match command_line.may_contain_names() {
         true => runtime::build().and_then(|runtime| runtime.block_on(command_line.resolve_names())),
         false => Ok(arguments),

@@ -15,6 +15,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::CliError;
+use crate::signing::closed_chain;
 
 /// The interval at which a receipt is polled.
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
@@ -179,16 +180,25 @@ impl RelayerApi {
         self.read(status, &body)
     }
 
-    /// Sends a request, and retries it if it is rate-limited for a short time.
+    /// Sends a request, and retries it if it needs a sign-in or is rate-limited for a short time.
     async fn fetch(
         &self,
         request: impl Fn() -> reqwest::RequestBuilder,
     ) -> Result<(StatusCode, String), CliError> {
         let failed = |error| unreachable(&self.url, &error);
         let mut retries = 0;
+        let mut token = None;
         loop {
-            let response = request().send().await.map_err(failed)?;
+            let request = match &token {
+                Some(token) => request().bearer_auth(token),
+                None => request(),
+            };
+            let response = request.send().await.map_err(failed)?;
             let status = response.status();
+            if status == StatusCode::UNAUTHORIZED && token.is_none() {
+                token = Some(closed_chain::token_for_site(&self.url)?);
+                continue;
+            }
             let pause = response.headers().get(RETRY_AFTER);
             let pause = pause.and_then(|pause| pause.to_str().ok()?.parse().ok());
             let pause = pause.map(Duration::from_secs);

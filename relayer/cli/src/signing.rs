@@ -1,5 +1,6 @@
 //! Ballots and orders (signed actions): drafting them, signing them, and submitting them through a relayer.
 
+pub mod closed_chain;
 pub mod draft;
 pub mod file;
 pub mod recovery_code;
@@ -7,6 +8,7 @@ pub mod relayed;
 pub mod relayer_draft;
 pub mod sealing;
 pub mod site_client;
+pub mod site_login;
 pub mod site_texts;
 pub mod submit;
 pub mod text_signer;

@@ -99,7 +99,9 @@ impl Discovery {
             };
             // clap needs a `'static` default.
             let url: &'static str = url.map_or(NO_NODE, |url| url.clone().leak());
-            arg.default_value(url)
+            // The node of a closed chain has a password.
+            let is_hidden = arg.is_hide_default_value_set() || url.contains('@');
+            arg.default_value(url).hide_default_value(is_hidden)
         };
         let command = command.mut_args(with_default);
         command.mut_subcommands(|command| self.apply(command))

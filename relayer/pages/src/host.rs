@@ -11,6 +11,12 @@ pub trait Host: Send + Sync {
     /// Whether an address is one of the site's own accounts, which issue its coins.
     fn is_operator(&self, address: &str) -> bool;
 
+    /// Internal. Whether the chain's data needs a member's or the host's credential.
+    #[doc(hidden)]
+    fn is_chain_closed(&self) -> bool {
+        false
+    }
+
     /// Whether this is the secret of a setup link that is unused and has not expired.
     fn is_setup_token(&self, token: &str) -> bool;
 

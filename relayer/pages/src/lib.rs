@@ -7,6 +7,7 @@
 mod api;
 mod assets;
 mod books;
+mod closed_chain;
 mod commons;
 mod compat;
 mod database;

@@ -202,3 +202,9 @@ pub fn offers_to<'m>(chain: &'m Model, invited: &str) -> Vec<(&'m Group, &'m Sea
         .filter(|(_, seat)| seat.left_at.is_none() && seat.link == Some(LinkState::Offered))
         .collect()
 }
+
+/// Whether a key has a seat in any of the site's groups. Anybody can sign in with a new key, so a session proves less.
+pub fn is_site_member(chain: &Model, wallet: &str) -> bool {
+    let mut seats = chain.seats_of(wallet);
+    seats.any(|(_, seat)| seat.left_at.is_none())
+}

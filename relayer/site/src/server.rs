@@ -80,6 +80,8 @@ struct Parts {
     /// The groups that the running relayer works for or leaves alone.
     known_groups: BTreeSet<String>,
     chain: Handle,
+    /// Protects the loopback node while the chain is closed.
+    node_password: String,
     _lock: File,
 }
 
@@ -134,6 +136,7 @@ impl Site {
             },
             known_groups: BTreeSet::new(),
             chain,
+            node_password: crate::random_hex(24),
             _lock: lock,
         };
         let (relay, running, setup_link) = parts.start_relayer().await?;
@@ -197,6 +200,11 @@ impl Site {
 impl Parts {
     async fn start_relayer(&mut self) -> Result<(Relay, Running, Option<SetupLink>), SiteError> {
         let (home, settings) = (self.host.home.clone(), self.host.settings().clone());
+        if settings.closed_chain {
+            // Other users of this computer, and pages in its browsers, can reach the loopback port too.
+            self.chain.require_password(&self.node_password);
+            self.client = Client::connect(&self.chain.rpc_url()).await?;
+        }
         let config = Config {
             listen: self.listen,
             admin_listen: self.admin_listen,

@@ -37,6 +37,9 @@ pub struct Settings {
     pub commons: Option<String>,
     /// How many daily backups to keep.
     pub daily_backups: Option<usize>,
+    /// Whether the chain's data needs a member's or the host's credential.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub closed_chain: bool,
     /// The first block of the network that the site has moved to. While it is set, the site does not start.
     pub moved_at_height: Option<u64>,
 }

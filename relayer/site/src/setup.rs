@@ -88,6 +88,10 @@ impl Host for SiteHost {
         self.operators.iter().any(|operator| operator == address)
     }
 
+    fn is_chain_closed(&self) -> bool {
+        self.settings().closed_chain
+    }
+
     fn is_setup_token(&self, token: &str) -> bool {
         // comparing hashes takes the same time however much of the token is right
         SetupLink::read(&self.home, SystemClock.now())

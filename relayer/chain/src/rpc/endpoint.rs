@@ -7,14 +7,15 @@ use std::time::Duration;
 
 use reqwest::header::CONTENT_TYPE;
 use reqwest::{StatusCode, Url};
+use secrecy::{ExposeSecret, SecretString};
 use tendermint_rpc::endpoint::abci_query::{self, AbciQuery};
 use tendermint_rpc::endpoint::status;
 use tendermint_rpc::{Method, Response as _, SimpleRequest};
 use tokio::sync::{OnceCell, SemaphorePermit};
 
-use super::decode;
 use super::http::http;
 use super::rate_limit::{Lane, RateLimiter};
+use super::{credentials, decode};
 use crate::clock::Backoff;
 use crate::node_url::{no_connection, no_scheme, redacted};
 use crate::{ChainError, Status};
@@ -35,6 +36,8 @@ pub(super) struct Endpoint {
     http: reqwest::Client,
     /// Set once the node has reported the expected chain id.
     checked: OnceCell<()>,
+    /// Set once the node has demanded a token.
+    token: OnceCell<SecretString>,
     limiter: RateLimiter,
     /// Request counts by RPC method.
     requests: Mutex<BTreeMap<&'static str, u64>>,
@@ -56,6 +59,7 @@ impl Endpoint {
             parsed: Url::parse(url).map_err(|error| unusable(error.to_string()))?,
             http: http(REQUEST_TIMEOUT).map_err(|error| unusable(error.to_string()))?,
             checked: OnceCell::new(),
+            token: OnceCell::new(),
             limiter: RateLimiter::at(max_per_second),
             requests: Mutex::default(),
         })
@@ -107,15 +111,46 @@ impl Endpoint {
             node: self.redacted.clone(),
             reason: no_connection(&self.redacted),
         };
-        let request = self.http.post(self.parsed.clone()).body(json);
-        let request = request.header(CONTENT_TYPE, "application/json");
-        let response = request.send().await.map_err(unreachable)?;
+        let had_token = self.token.initialized();
+        let mut response = self.send(&json).await.map_err(unreachable)?;
+        if response.status() == StatusCode::UNAUTHORIZED && !had_token && self.fetch_token().await?
+        {
+            response = self.send(&json).await.map_err(unreachable)?;
+        }
         let status = response.status();
         let body = response.bytes().await.map_err(unreachable)?;
         match status {
             StatusCode::OK => Ok(body.into()),
             _ => Err(ChainError::of_http_status(&self.redacted, status)),
         }
+    }
+
+    async fn send(&self, json: &str) -> Result<reqwest::Response, reqwest::Error> {
+        let mut request = self.http.post(self.parsed.clone()).body(json.to_owned());
+        if let Some(token) = self.token.get() {
+            request = request.bearer_auth(token.expose_secret());
+        }
+        request
+            .header(CONTENT_TYPE, "application/json")
+            .send()
+            .await
+    }
+
+    /// Asks the program for a token. Returns false if the URL has its own password, or the program supplies no tokens.
+    async fn fetch_token(&self) -> Result<bool, ChainError> {
+        if self.parsed.password().is_some() {
+            return Ok(false);
+        }
+        let Some(token) = credentials::token_for(&self.url).await else {
+            return Ok(false);
+        };
+        let token = token.map_err(|reason| ChainError::TurnedAway {
+            node: self.redacted.clone(),
+            is_limit: false,
+            reason,
+        })?;
+        self.token.get_or_init(async || token.into()).await;
+        Ok(true)
     }
 
     pub(super) async fn ask<R: SimpleRequest>(&self, request: R) -> Result<R::Output, ChainError> {

@@ -1,6 +1,7 @@
 //! The JSON-RPC client: queries, failover between nodes, and rate limiting.
 
 mod client;
+mod credentials;
 mod decode;
 mod endpoint;
 mod failover;
@@ -12,6 +13,7 @@ mod rate_limit;
 pub(crate) mod websocket;
 
 pub use client::Client;
+pub use credentials::set_token_source;
 pub use http::http;
 pub use lenient_json::from_value_lenient;
 pub use pagination::Page;

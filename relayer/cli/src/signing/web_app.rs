@@ -166,6 +166,13 @@ impl WebApp {
         }
     }
 
+    pub fn token(&self) -> Option<&str> {
+        match &self.credential {
+            Credential::Session(token) | Credential::ScriptToken(token) => Some(token),
+            Credential::Cookies(_) => None,
+        }
+    }
+
     fn key(&self) -> Result<&TextSigner, CliError> {
         self.key.as_ref().ok_or_else(|| {
             CliError::refused(format!(

@@ -1,6 +1,7 @@
 //! `folkmoot serve`, as a host and members use it.
 
 mod clock;
+mod closed_chain;
 mod crashes;
 mod founders;
 pub mod in_process;

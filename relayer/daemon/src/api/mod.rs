@@ -5,6 +5,7 @@
 
 mod ballot_boxes;
 mod ballots;
+mod closed_chain;
 mod group_code;
 mod local_client;
 mod metrics;

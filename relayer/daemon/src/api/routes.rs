@@ -21,7 +21,10 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::openapi::document;
-use super::{AppState, MAX_BODY, ballots, metrics, middleware, orders, probes, problem, receipts};
+use super::{
+    AppState, MAX_BODY, ballots, closed_chain, metrics, middleware, orders, probes, problem,
+    receipts,
+};
 
 /// The largest request to a site's chain, in bytes: the longest proposal, written in hexadecimal.
 const MAX_CHAIN_BODY: usize = 256 * 1024;
@@ -91,9 +94,14 @@ fn member_router(state: AppState, pages: Option<Pages>) -> Router {
     });
     let chain = state.hosting.clone().map(|hosting| {
         let limit = from_fn_with_state(limiter.clone(), middleware::limit_chain_requests);
-        limited(hosting.routes.layer(limit), MAX_CHAIN_BODY)
+        let admit = from_fn_with_state(pages.clone(), closed_chain::admit);
+        limited(hosting.routes.layer(admit).layer(limit), MAX_CHAIN_BODY)
     });
     let api = Router::from(member_api())
+        .route_layer(from_fn_with_state(
+            pages.clone(),
+            closed_chain::admit_to_forms,
+        ))
         .merge(probes::public())
         .route("/api/{*rest}", any(problem::no_such_path))
         .method_not_allowed_fallback(problem::no_such_method);

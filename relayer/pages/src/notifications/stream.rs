@@ -5,6 +5,7 @@ use std::sync::{Arc, Weak};
 
 use axum::extract::{Extension, Path, State};
 use axum::http::StatusCode;
+use axum::http::request::Parts;
 use axum::response::sse::{Event, KeepAlive, Sse};
 use axum::response::{IntoResponse, Response};
 use folkmoot_journal::Model;
@@ -15,10 +16,15 @@ use crate::site::Pages;
 
 /// Sends an event immediately, in case a change was missed, and then one for each change. The data is the block height.
 pub(crate) async fn stream(
-    State(Pages(site)): State<Pages>,
+    State(pages): State<Pages>,
     Path(group): Path<String>,
     from: Option<Extension<ClientAddr>>,
+    head: Parts,
 ) -> Response {
+    if pages.admit_to_chain(&head).await.is_err() {
+        return StatusCode::NO_CONTENT.into_response();
+    }
+    let Pages(site) = pages;
     if site.model.borrow().group(&group).is_none() {
         return StatusCode::NOT_FOUND.into_response();
     }

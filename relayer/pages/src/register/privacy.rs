@@ -19,6 +19,7 @@ const TABLE: &str = "register";
 struct Screen<'a> {
     req: &'a RequestContext,
     privacy: Privacy,
+    is_chain_closed: bool,
     is_member: bool,
     has_partners: bool,
     keeps_register: bool,
@@ -51,6 +52,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     page.screen(&Screen {
         req,
         privacy: req.profile(group).privacy,
+        is_chain_closed: req.site.is_chain_closed(),
         is_member,
         has_partners: has_partners(group),
         keeps_register,

@@ -77,7 +77,10 @@ impl RequestContext {
             .and_then(|code| Language::among(code))
             .or_else(|| Language::among(accepted?))
             .unwrap_or(Language::English);
-        let model = site.registers.view(&chain, &Readable::new(), language);
+        let model = match site.is_chain_closed() {
+            true => without_groups(&chain),
+            false => site.registers.view(&chain, &Readable::new(), language),
+        };
         let words = Words {
             language,
             zone: chosen("zone")
@@ -201,6 +204,9 @@ impl RequestContext {
 
     /// Returns what the visitor may see of a model, such as a later one than this request began with.
     pub(crate) fn view_of(&self, chain: &Arc<Model>) -> Arc<Model> {
+        if self.is_shut_out() {
+            return without_groups(chain);
+        }
         let model = (self.site.registers).view(chain, &self.readable, self.words.language);
         match &self.grant {
             Some(grant) => grant.narrow_model(chain, model),
@@ -371,4 +377,11 @@ impl RequestContext {
             .map(Wallet::key)
             .filter(|key| *key == proven)
     }
+}
+
+/// Returns what a stranger may see of a closed chain.
+fn without_groups(chain: &Model) -> Arc<Model> {
+    let mut model = chain.clone();
+    model.groups.clear();
+    Arc::new(model)
 }

@@ -7,6 +7,8 @@ use folkmoot_journal::Model;
 use hashlink::LinkedHashMap;
 use sha2::{Digest, Sha256};
 
+use crate::membership::is_site_member;
+
 /// Beyond this many credentials, the least recently used one counts against its address for one request.
 const CAPACITY: usize = 20_000;
 
@@ -30,11 +32,7 @@ impl MemberCredentials {
     /// Records the result of checking a credential. Anybody can sign in with a new key, so the key must have a seat.
     pub fn record(&self, secret: &str, wallet: Option<&str>, chain: &Model) {
         let hash: [u8; 32] = Sha256::digest(secret).into();
-        let has_seat = |wallet: &&str| {
-            let mut seats = chain.seats_of(wallet);
-            seats.any(|(_, seat)| seat.left_at.is_none())
-        };
-        let member = wallet.filter(has_seat);
+        let member = wallet.filter(|wallet| is_site_member(chain, wallet));
         let mut members = self.lock();
         match member {
             Some(wallet) => members.insert(hash, self.hasher.hash_one(wallet)),

@@ -1,0 +1,136 @@
+//! A site whose chain is closed to strangers.
+
+use serde_json::{Value, json};
+
+use super::site::{Site, Voter};
+use super::{club, text};
+use crate::cli::barbecue::clubs::{Club, Terminal};
+use crate::cli::harness::assert_has;
+use crate::cli::visitor::Visitor;
+
+fn closed_site() -> Site {
+    let mut site = Site::start();
+    site.kill();
+    let file = site.home().join("site.toml");
+    let settings = std::fs::read_to_string(&file).unwrap();
+    std::fs::write(file, format!("closed_chain = true\n{settings}")).unwrap();
+    site.restart();
+    site
+}
+
+fn running(site: &Site, field: &str) -> String {
+    let running = std::fs::read(site.home().join("running.json")).unwrap();
+    text(&serde_json::from_slice::<Value>(&running).unwrap()[field])
+}
+
+/// A computer other than the server.
+fn terminal(site: &Site) -> Terminal {
+    let url = running(site, "url");
+    Terminal::new(format!("{url}/rpc"), url)
+}
+
+fn status_of(url: &str) -> u16 {
+    let runtime = tokio::runtime::Runtime::new().unwrap();
+    let response = runtime.block_on(reqwest::get(url));
+    response.unwrap().status().as_u16()
+}
+
+#[test]
+fn strangers_get_no_chain_data_on_any_interface() {
+    let site = closed_site();
+    let members = [Voter::new(1)];
+    // The host's commands work, and this group is public.
+    let group = club(&site, "North", &["ann"], &members);
+    site.json(&["propose", &group, "--title", "Seeds", "--key", "ann"]);
+    site.json(&["vote", &group, "1", "yes", "--key", "ann"]);
+
+    let api = format!("/api/v1/groups/{group}");
+    let wallet = members[0].address();
+    for path in [
+        "/chain/export".to_owned(),
+        "/rpc/status".to_owned(),
+        "/rpc/block?height=2".to_owned(),
+        format!("/rpc/cosmos/bank/v1beta1/balances/{group}"),
+        format!("{api}/proposals/1/ballot-form?choice=yes&wallet={wallet}"),
+    ] {
+        let (status, body) = site.get(&path);
+        assert_eq!(status, 401, "{path}: {body}");
+        assert_has(&body, &["closed to strangers"]);
+    }
+    let status = json!({"jsonrpc": "2.0", "id": 1, "method": "status"});
+    assert_eq!(site.request("/rpc", Some(&status)).unwrap().0, 401);
+    let order = site.request(&format!("{api}/order-form"), Some(&json!({})));
+    assert_eq!(order.unwrap().0, 401);
+    for below in [
+        "",
+        "/members",
+        "/proposals",
+        "/proposals/1",
+        "/proposals/1/votes",
+        "/books/ledger",
+    ] {
+        let (status, body) = site.get(&format!("{api}{below}"));
+        assert!(matches!(status, 401 | 403), "{below}: {status} {body}");
+    }
+
+    // A cookie that names a member's wallet proves nothing.
+    let mut visitor = Visitor::at(&running(&site, "api"));
+    visitor
+        .cookies
+        .insert("folkmoot-wallet".to_owned(), wallet.clone());
+    let mut pages = vec![
+        "/".to_owned(),
+        "/groups".to_owned(),
+        "/search?search=Seeds".to_owned(),
+    ];
+    pages.push(format!("/members/{wallet}/feed.atom"));
+    for below in [
+        "",
+        "/seats",
+        "/treasury",
+        "/feed.atom",
+        "/proposals/1",
+        "/proposals/1/record.json",
+    ] {
+        pages.push(format!("/groups/{group}{below}"));
+    }
+    for page in pages {
+        let html = &visitor.open(&page).html;
+        assert!(
+            !html.contains(">Seeds") && !html.contains("North"),
+            "{page}: {html}"
+        );
+    }
+
+    let node = running(&site, "node");
+    let (credentials, address) = node.split_once('@').unwrap();
+    assert_eq!(status_of(&format!("{node}/status")), 200);
+    assert_eq!(status_of(&format!("http://{address}/status")), 401);
+    let password = credentials.rsplit(':').next().unwrap();
+    let help = site.text(&["group", "list", "--help"]);
+    for output in [site.log(), help, site.run(&["doctor"]).stdout] {
+        assert!(!output.contains(password), "{output}");
+    }
+
+    // Anybody can sign in with a new key.
+    let stranger = terminal(&site);
+    stranger.json("eve", "keys new eve --work-factor 10");
+    let refused = stranger.run("eve", &format!("group show {group}")).error();
+    assert_has(&refused, &["closed chain"]);
+}
+
+#[test]
+fn members_join_vote_and_read_from_their_own_computers() {
+    let site = closed_site();
+    let link = text(&site.json(&["site", "founder-link", "new"])["link"]);
+    let terminal = terminal(&site);
+    let club = Club::found(&terminal, &link, "Hikers", &["hana", "hugo"]);
+    club.json("propose CLUB --title Boots --private");
+    club.decide();
+    assert_has(&club.text("group show Hikers --proposal 1"), &["Boots"]);
+
+    let token = text(&club.json("token create CLUB Audit")["secret"]);
+    let url = running(&site, "url").replace("://", &format!("://member:{token}@"));
+    assert_eq!(status_of(&format!("{url}/chain/export")), 200);
+    assert_eq!(status_of(&format!("{url}/rpc/status")), 200);
+}

@@ -8,13 +8,13 @@ use crate::charter::charters::charter_in_force;
 use crate::charter::{CharterSpec, Filling, Role};
 use crate::error::{ContractError, RoleError, SeatError};
 use crate::events::{Event, RoleEvent};
-use crate::limits::{MAX_REPRESENTATIVES, MAX_TURNS_A_CALL};
+use crate::limits::MAX_REPRESENTATIVES;
 use crate::msg::{Height, SeatId, Standing};
 use crate::permission::Caller;
 use crate::proposals::decision::moment;
 use crate::roles::roster::{Desk, Roster, end_role, nomination};
+use crate::roles::turns::{Turn, turn};
 use crate::seats::live::{gone, live, still_there};
-use crate::seats::registry;
 use crate::seats::seat::Seat;
 
 /// Looks up a role in the current charter.
@@ -275,43 +275,6 @@ pub(crate) fn end_missing(
     Ok(())
 }
 
-/// The result of one bounded search for the next seat in a rotation.
-pub(crate) enum Turn {
-    /// It is this seat's turn.
-    Of(SeatId),
-    /// No seat up to this one qualifies. The next call continues after it.
-    Behind(SeatId),
-    /// No seat qualifies.
-    Nobody,
-}
-
-/// Finds the next seat in the rotation: the first core seat after the previous one that is not a group and doesn't hold
-/// the role.
-pub(crate) fn turn(
-    storage: &dyn Storage,
-    roster: &Roster,
-    now: u64,
-) -> Result<Turn, ContractError> {
-    let most = usize::try_from(MAX_TURNS_A_CALL).unwrap_or_default();
-    let mut seats = registry::list(storage, roster.last, Some(MAX_TURNS_A_CALL))?;
-    let behind = seats.len();
-    if behind < most {
-        let first = registry::list(storage, None, Some(MAX_TURNS_A_CALL))?;
-        let first = first.into_iter().filter(|(id, _)| Some(*id) <= roster.last);
-        seats.extend(first.take(most.saturating_sub(behind)));
-    }
-    let free = |(id, seat): &&(SeatId, Seat)| {
-        seat.is_core() && !seat.is_group() && !roster.is_held_by(*id, now)
-    };
-    Ok(match (seats.iter().find(free), seats.last()) {
-        (Some((id, _)), _) => Turn::Of(*id),
-        (None, Some((id, _))) if seats.len() >= most && Some(*id) != roster.last => {
-            Turn::Behind(*id)
-        }
-        (None, _) => Turn::Nobody,
-    })
-}
-
 fn check_rotation(role: &Role) -> Result<(), RoleError> {
     match role.filling {
         Filling::Rotation => Ok(()),
@@ -335,7 +298,7 @@ pub fn rotate(mut deps: DepsMut, env: &Env, name: &str) -> Result<Response, Cont
     let now = env.block.time.seconds();
     let mut roster = Roster::load(deps.storage, Some(name))?;
     check_place(&roster, &role, None, now)?;
-    match turn(deps.storage, &roster, now)? {
+    match turn(deps.storage, name, now)? {
         Turn::Of(seat) => {
             roster.last = Some(seat);
             fill(
@@ -392,7 +355,7 @@ pub fn resign(
     }
     let in_turn = seat.standing() == Standing::Core
         && check_rotation(&role(deps.storage, name)?).is_ok()
-        && matches!(turn(deps.storage, &roster, now)?, Turn::Of(next) if next == id);
+        && matches!(turn(deps.storage, name, now)?, Turn::Of(next) if next == id);
     if !in_turn {
         return Err(not_held(id, Some(name)).into());
     }

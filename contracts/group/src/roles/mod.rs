@@ -6,3 +6,4 @@ pub(crate) mod filling;
 pub(crate) mod nominating;
 pub(crate) mod queries;
 pub(crate) mod roster;
+pub(crate) mod turns;

@@ -2,23 +2,26 @@
 
 use cosmwasm_std::{Coin, Deps, Env};
 
+use crate::charter::Role;
 use crate::charter::charters::charter_in_force;
-use crate::charter::{Filling, Role};
 use crate::error::ContractError;
 use crate::msg::{
     AllowanceLeft, AllowanceSpendView, NominationObjection, NominationView, RoleHolder, RoleView,
 };
-use crate::roles::filling::{Turn, turn};
 use crate::roles::roster::{AllowanceSpend, AllowanceUse, Desk, Nomination, Roster, spends};
+use crate::roles::turns::{Turn, turns};
 use crate::treasury::allowance::used;
 
 pub(crate) fn roles(deps: Deps, env: &Env) -> Result<Vec<RoleView>, ContractError> {
     let (_, charter) = charter_in_force(deps.storage)?;
-    let roles = charter.spec().roles.iter();
-    roles.map(|role| view(deps, env, role)).collect()
+    let roles = &charter.spec().roles;
+    let turns = turns(deps.storage, roles, env.block.time.seconds())?;
+    let all = roles.iter().zip(turns);
+    all.map(|(role, turn)| view(deps, env, role, turn))
+        .collect()
 }
 
-fn view(deps: Deps, env: &Env, role: &Role) -> Result<RoleView, ContractError> {
+fn view(deps: Deps, env: &Env, role: &Role, turn: Turn) -> Result<RoleView, ContractError> {
     let now = env.block.time.seconds();
     let roster = Roster::load(deps.storage, Some(&role.name))?;
     let desk = Desk::load(deps.storage, &role.name)?;
@@ -31,12 +34,9 @@ fn view(deps: Deps, env: &Env, role: &Role) -> Result<RoleView, ContractError> {
         })
         .collect();
     let held = u32::try_from(holders.len()).unwrap_or(u32::MAX);
-    let next = match role.filling {
-        Filling::Rotation => match turn(deps.storage, &roster, now)? {
-            Turn::Of(seat) => Some(seat),
-            Turn::Behind(_) | Turn::Nobody => None,
-        },
-        _ => None,
+    let next = match turn {
+        Turn::Of(seat) => Some(seat),
+        Turn::Behind(_) | Turn::Nobody => None,
     };
     let open = desk.nominations.into_iter().filter(|one| now < one.lapses);
     Ok(RoleView {

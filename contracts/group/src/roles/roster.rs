@@ -86,6 +86,16 @@ impl Roster {
         others.count()
     }
 
+    /// Returns when one of `places` is or was free, in Unix seconds, or 0 if a place was left unfilled.
+    #[must_use]
+    pub fn free_from(&self, places: u32) -> u64 {
+        if u32::try_from(self.holdings.len()).is_ok_and(|held| held < places) {
+            return 0;
+        }
+        let ends = self.holdings.iter().filter_map(|one| one.until);
+        ends.min().unwrap_or(u64::MAX)
+    }
+
     /// Returns the holders at the start of this block.
     #[must_use]
     pub fn at_block_start(&self, Moment { at, height }: Moment) -> Vec<SeatId> {

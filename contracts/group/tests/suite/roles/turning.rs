@@ -26,6 +26,28 @@ fn seats_take_turns_in_order() {
     }
 }
 
+/// The order in which vacant roles are filled doesn't change who gets them.
+#[test]
+fn rotating_roles_start_with_different_seats() {
+    let names = ["chair", "secretary", "treasurer"];
+    let rules = names
+        .iter()
+        .fold(charter(), |rules, name| rules.role(rotating(name, WEEK)));
+    let trio = Trio::with(&rules);
+    let group = &trio.group;
+    for expected in [[1, 2, 3], [2, 3, 1]] {
+        assert_eq!(
+            names.map(|name| group.role(name).next),
+            expected.map(|seat| Some(SeatId(seat)))
+        );
+        for (name, seat) in names.into_iter().zip(expected).rev() {
+            group.rotates(name).ok();
+            assert_eq!(group.holders(name), [seat]);
+        }
+        trio.world.advance(WEEK);
+    }
+}
+
 /// The next seat can pass before its turn starts, or resign afterwards. The rotation then continues immediately.
 #[test]
 fn a_seat_may_pass_its_turn() {

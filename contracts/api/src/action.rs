@@ -16,6 +16,7 @@ use crate::bylaws::{Bylaws, Election, Tellers};
 use crate::changes::{Bylaw, BylawChange, RuleChange, merge_bylaws};
 use crate::charter::CharterSpec;
 use crate::document::DocumentSpec;
+use crate::funding::StakeEntry;
 use crate::invitation::BatchSpec;
 use crate::joint_books::{BooksTerms, ShareRequest};
 use crate::msg::{ProposalSpec, SeatSpec, Standing, SubgroupSpec};
@@ -39,7 +40,8 @@ pub enum Action {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         cycle: Option<u32>,
     },
-    /// Gives coins to another group's common fund, from this group's common fund or a funding cycle's pool.
+    /// Gives coins to another group's common fund, from this group's common fund or a funding cycle's pool. Money in the
+    /// books can be given only to a subgroup, as its budget.
     Contribute {
         /// The receiving group's address. It must run code that this group trusts.
         group: String,
@@ -286,6 +288,9 @@ pub enum Action {
     },
     /// Changes 1 to 100 named bylaws, and keeps the others. Without other actions, it is decided by an open vote.
     ChangeBylaws(Vec<BylawChange>),
+    /// Adds a waiting stake to the books at once, even a contested one. An office can't decide it. Skipped if the stake is no
+    /// longer waiting.
+    AcceptStake(Box<StakeEntry>),
 }
 
 /// The reason for a veto. Only these three are allowed.
@@ -374,6 +379,7 @@ impl Action {
             }
             Self::OpenCycle { .. }
             | Self::TakeStake { .. }
+            | Self::AcceptStake(_)
             | Self::StartBooks(_)
             | Self::RequestShares { .. }
             | Self::ConfirmEntry(_) => ActionKind::Cycles,

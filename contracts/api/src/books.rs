@@ -1,8 +1,8 @@
 //! A group's books: its own record of money that it keeps elsewhere, usually in a bank.
 //!
 //! Amounts in the books have a denomination such as `books~EUR`, in the currency's smallest unit. No chain allows `~` in a
-//! denomination, so they can never be coins. They can't be staked, pledged or sent to another group. A payment from the
-//! books needs the same decision or allowance as any other, and then only lowers their balance.
+//! denomination, so they can never be coins. A payment from the books needs the same decision or allowance as any
+//! other, and then only lowers their balance. Members' own money in the books is described in [`crate::funding`].
 
 use cosmwasm_std::Coin;
 use folkmoot_rules::SeatId;

@@ -4,6 +4,7 @@
 
 mod books;
 mod bylaws;
+mod funding;
 mod houses;
 mod invitations;
 mod recovery;
@@ -18,6 +19,7 @@ use crate::msg::{Claimant, Hindrance, Initiator, ProposalId, Resolution, SeatId,
 
 pub use books::BooksEvent;
 pub use bylaws::BylawsEvent;
+pub use funding::FundingEvent;
 pub use houses::HouseEvent;
 pub use invitations::InvitationEvent;
 pub use recovery::RecoveryEvent;
@@ -52,7 +54,8 @@ listed!(
     InvitationEvent,
     BooksEvent,
     BylawsEvent,
-    VentureEvent
+    VentureEvent,
+    FundingEvent
 );
 
 /// A value that can be formatted as an event attribute.

@@ -13,6 +13,7 @@ pub mod client;
 pub mod document;
 pub mod error;
 pub mod events;
+pub mod funding;
 pub mod invitation;
 pub mod joint_books;
 pub mod json;

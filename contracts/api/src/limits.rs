@@ -148,3 +148,5 @@ pub const MAX_CANDIDATES: usize = 40;
 pub const MAX_STATEMENT: usize = 1_000;
 /// The most voters in an election by single transferable vote, whose count reads every ballot in one call.
 pub const MAX_STV_VOTERS: u32 = 2_000;
+/// Seconds in which any member can contest a stake in the books, so that two members can't invent one.
+pub const STAKE_NOTICE_SECONDS: u64 = 7 * 24 * 60 * 60;

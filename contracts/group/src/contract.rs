@@ -31,7 +31,7 @@ use crate::recovery::{announcing, freeze, plan, settling};
 use crate::reviews::{concerns, linking, notices, refer, veto};
 use crate::roles::{filling, nominating};
 use crate::seats::{delegating, invitations, membership, wallets, weights};
-use crate::treasury::{allowance, books, deposits, funds, paying_out, staking};
+use crate::treasury::{allowance, books, budgets, deposits, funds, paying_in, paying_out, staking};
 use crate::ventures::{self, entries, partner, shares};
 use crate::{migrations, query};
 
@@ -220,6 +220,16 @@ pub(crate) fn dispatch(
         ExecuteMsg::RecordEntry(entry) => books::record(deps, env, info, caller, entry),
         ExecuteMsg::ConfirmEntry(entry) => books::confirm(deps, env, info, caller, &entry),
         ExecuteMsg::DiscardEntry(entry) => books::discard(deps, info, caller, &entry),
+        ExecuteMsg::RecordStake {
+            seat,
+            amount,
+            pledge,
+        } => paying_in::record(deps, env, info, caller, seat, amount, pledge),
+        ExecuteMsg::ConfirmStake(stake) => paying_in::confirm(deps, env, info, caller, &stake),
+        ExecuteMsg::ContestStake { seat } => paying_in::contest(deps, info, caller, seat),
+        ExecuteMsg::DiscardStake { seat } => paying_in::discard(deps, info, caller, seat),
+        ExecuteMsg::CountStake { seat } => paying_in::count(deps, env, seat),
+        ExecuteMsg::ReceiveBudget { amount } => budgets::receive(deps, env, info, &amount),
         ExecuteMsg::SetVentureTerms { terms, agree_by } => {
             founding::set_venture_terms(deps, env, &terms, agree_by)
         }

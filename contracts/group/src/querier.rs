@@ -39,6 +39,11 @@ pub(crate) fn members(querier: &QuerierWrapper, group: &str) -> StdResult<u64> {
     Ok(ask(querier, group, &QueryMsg::Group {})?.field("core_seats")?)
 }
 
+/// Returns the address of the account or group that founded a group.
+pub(crate) fn founder(querier: &QuerierWrapper, group: &str) -> StdResult<String> {
+    Ok(ask(querier, group, &QueryMsg::Group {})?.field("founder")?)
+}
+
 /// Returns how many proposals a group has opened, which is also the id of its newest.
 pub(crate) fn proposals(querier: &QuerierWrapper, group: &str) -> StdResult<ProposalId> {
     Ok(ask(querier, group, &QueryMsg::Group {})?.field("proposals")?)

@@ -70,6 +70,13 @@ pub(crate) fn answer(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, Con
             limit,
         )?),
         QueryMsg::PendingEntries {} => binary(&treasury::books::pending(deps.storage)?),
+        QueryMsg::PendingStakes { start_after, limit } => binary(&treasury::pending_stakes::page(
+            deps.storage,
+            start_after,
+            limit,
+        )?),
+        QueryMsg::Budget {} => binary(&treasury::budgets::own(deps.storage)?),
+        QueryMsg::NextBooksStep {} => binary(&treasury::steps::next(deps, env)?),
         QueryMsg::JointBooks {} => binary(&crate::ventures::state::may_load(deps.storage)?),
         QueryMsg::Bylaws {} => binary(&bylaws::settings::load(deps.storage)?),
         QueryMsg::Formalities { proposal } => {

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use folkmoot_api::books::is_booked;
+use folkmoot_api::funding::payee;
 use folkmoot_chain::{BlockView, Event as ChainEvent, TxHash};
 
 use crate::event::{Event, Place, names};
@@ -94,9 +95,24 @@ impl Message<'_> {
     /// Converts a change to the balance of a group's books, for which the bank reports no transfer.
     fn booked(&self, index: usize, group: &str, cause: &Event) -> Option<Event> {
         let (mut event, coins) = match cause.kind() {
-            "coins_paid" => (
+            "coins_paid" | Movement::STAKE_RETURNED => (
                 self.paid(index, group, cause.text("to")),
                 cause.text("coins"),
+            ),
+            Movement::CLAIM_PAID => (
+                self.paid(index, group, cause.text("to")),
+                cause.text("amount"),
+            ),
+            kind @ Movement::STAKE_RECEIVED => {
+                let owner = payee(cause.number("seat")?);
+                (
+                    self.coins_moved(index, group, ("from", &owner), Some(kind)),
+                    cause.text("coins"),
+                )
+            }
+            kind @ Movement::BUDGET_RECEIVED => (
+                self.coins_moved(index, group, ("from", cause.text("group")), Some(kind)),
+                cause.text("amount"),
             ),
             kind @ "entry_confirmed" => {
                 let way = if cause.text("reversal") == "true" {

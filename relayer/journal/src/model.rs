@@ -8,6 +8,7 @@ mod claim;
 pub(crate) mod content_hash;
 pub(crate) mod dues;
 pub(crate) mod freeze;
+pub(crate) mod funding;
 pub(crate) mod history;
 pub(crate) mod index_cache;
 mod indexes;
@@ -29,6 +30,7 @@ use std::sync::Arc;
 use cosmwasm_std::{HexBinary, Uint256};
 use folkmoot_api::ballot_box::CeremonyView;
 use folkmoot_api::bylaws::BylawsView;
+use folkmoot_api::funding::{Budget, PendingStake};
 use folkmoot_api::joint_books::JointBooks;
 use folkmoot_api::limits::MAX_DEPTH;
 use folkmoot_api::msg::{BallotView, ContentView, SeatView};
@@ -75,6 +77,19 @@ impl Group {
     #[doc(hidden)]
     pub fn joint_books(&self) -> Option<&JointBooks> {
         self.state.seats.joint_books.as_deref()
+    }
+
+    /// Returns a committee's budget, which its parent's bank account holds. Internal.
+    #[doc(hidden)]
+    pub fn budget(&self) -> Option<&Budget> {
+        self.state.seats.funding.as_ref()?.budget.as_ref()
+    }
+
+    /// Returns the stakes in the books that don't count yet, in seat order. Internal.
+    #[doc(hidden)]
+    pub fn pending_stakes(&self) -> &[PendingStake] {
+        let funding = self.state.seats.funding.as_deref();
+        funding.map_or(&[], |funding| &funding.pending_stakes)
     }
 
     /// Returns the key ceremony of the current tellers.

@@ -97,6 +97,12 @@ pub enum Duty {
         /// The joint group's address.
         group: String,
     },
+    /// Internal. Counts a stake after its notice, or gives money in the books back to its owner.
+    #[doc(hidden)]
+    SettleBooks {
+        /// The group's address.
+        group: String,
+    },
 }
 
 /// Why a ballot can no longer be relayed.
@@ -183,6 +189,9 @@ kinds! {
     /// Internal.
     #[doc(hidden)]
     EndVenture => "end_venture",
+    /// Internal.
+    #[doc(hidden)]
+    SettleBooks => "settle_books",
 }
 
 /// Identifies a duty for deduplication. It is written as `chain/group/number/kind`.
@@ -192,7 +201,7 @@ pub struct Key {
     pub chain: String,
     /// The group's contract address.
     pub group: String,
-    /// The seat number for [`Kind::RefreshWeight`], 0 for [`Kind::EndVenture`], and the proposal number otherwise.
+    /// The seat number for [`Kind::RefreshWeight`], 0 for a job on the whole group, and the proposal number otherwise.
     pub subject: u64,
     /// The action to perform on the subject.
     pub kind: Kind,
@@ -274,6 +283,7 @@ impl Duty {
             | Self::CarryBallots { group, .. }
             | Self::RefuseBallots { group, .. }
             | Self::EndVenture { group }
+            | Self::SettleBooks { group }
             | Self::ReportVeto { group, .. } => group,
         }
     }
@@ -291,7 +301,7 @@ impl Duty {
             | Self::CarryBallots { proposal, .. }
             | Self::RefuseBallots { proposal, .. }
             | Self::ReportVeto { proposal, .. } => Some(*proposal),
-            Self::RefreshWeight { .. } | Self::EndVenture { .. } => None,
+            Self::RefreshWeight { .. } | Self::EndVenture { .. } | Self::SettleBooks { .. } => None,
         }
     }
 

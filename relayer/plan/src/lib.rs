@@ -13,8 +13,8 @@ mod context;
 mod duty;
 mod planner;
 mod time;
+mod timed;
 mod tracker;
-mod ventures;
 mod view;
 
 pub use assessment::{Assessment, assess, assess_with};
@@ -24,10 +24,10 @@ pub use compat::*;
 pub use duty::{Duty, Key, KeyError, Kind, Refused};
 pub use planner::{URGENT_BEFORE, URGENT_WAIT, due, plan};
 pub use time::Now;
-pub use tracker::{DutyTracker, Progress};
 /// Internal.
 #[doc(hidden)]
-pub use ventures::{EndingVenture, plan_with_ventures};
+pub use timed::{TimedJob, plan_with_timed_jobs};
+pub use tracker::{DutyTracker, Progress};
 pub use view::{
     Announced, Ballot, DelegatedSeat, Group, GroupSeat, Mirror, Proposal, View, WaitingBallot,
 };

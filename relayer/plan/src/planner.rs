@@ -98,7 +98,7 @@ const fn order(duty: &Duty) -> u8 {
         | Duty::Execute { .. }
         | Duty::ReportVeto { .. } => 4,
         Duty::RefuseBallots { .. } => 5,
-        Duty::RefreshWeight { .. } | Duty::EndVenture { .. } => 6,
+        Duty::RefreshWeight { .. } | Duty::EndVenture { .. } | Duty::SettleBooks { .. } => 6,
     }
 }
 

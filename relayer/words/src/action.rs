@@ -36,6 +36,11 @@ impl Words {
             Action::Pledge { group, amount } => say!(self, "do-pledge", coins = money(self, amount), group = at(group)),
             Action::TakeStake { group, amount } => say!(self, "do-take-stake", coins = money(self, amount), group = at(group)),
             Action::OpenCycle { denom, ends_at } => say!(self, "do-open-cycle", denom = self.denomination(denom), until = date(self, *ends_at)),
+            Action::AcceptStake(stake) => {
+                let key = if stake.pledge.is_zero() { "do-accept-stake" } else { "do-accept-pledged-stake" };
+                let pledge = money(self, &Coin::new(stake.pledge, &stake.amount.denom));
+                say!(self, key, seat = seat(&stake.seat), coins = money(self, &stake.amount), pledge = pledge)
+            }
             Action::AdmitSeat { seat } => self.admit(seat),
             Action::RemoveSeat { seat: id } => say!(self, "do-remove", seat = seat(id)),
             Action::ChangeSeat { seat: id, revision, name, standing, holder, weight } => {

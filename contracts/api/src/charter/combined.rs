@@ -8,7 +8,7 @@ use crate::action::{Action, ActionError, Bill};
 
 impl CharterSpec {
     /// Returns the procedure that decides a combined decision, or `None` if one of the charter's procedures covers all the
-    /// actions. Only a proposal that joins a group, pays into it and names representatives can combine procedures.
+    /// actions. Only a proposal that joins a group, or that appoints an oversight group, can combine procedures.
     #[must_use]
     pub fn combined_procedure(&self, actions: &[Action]) -> Option<Result<Procedure, ActionError>> {
         let bill = Bill::of(actions).ok()?;
@@ -42,7 +42,7 @@ impl CharterSpec {
             if index == first_index || others.contains(&index) {
                 continue;
             }
-            if !only_joins(actions) {
+            if !only_joins(actions) && !only_starts_oversight(actions) {
                 return Err(mixed(first, procedure));
             }
             others.push(index);
@@ -79,6 +79,17 @@ fn only_joins(actions: &[Action]) -> bool {
         | Action::Contribute { group, .. } => Some(group) == joined,
         Action::Appoint { role: None, .. } => true,
         _ => false,
+    })
+}
+
+/// Whether the actions appoint an oversight group, and otherwise only change the charter and admit members without a vote.
+fn only_starts_oversight(actions: &[Action]) -> bool {
+    let [Action::AppointHouse { .. }, others @ ..] = actions else {
+        return false;
+    };
+    others.iter().all(|action| match action {
+        Action::AdmitSeat { seat } => !seat.standing.is_core(),
+        _ => action.changes_charter(),
     })
 }
 

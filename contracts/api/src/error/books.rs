@@ -19,4 +19,20 @@ pub enum BooksError {
     NotPending,
     #[error("another member must confirm the entry")]
     OwnEntry,
+    #[error("this member already has a stake that is waiting")]
+    StakeWaiting,
+    #[error("a stake can be at most {limit}, not {amount}")]
+    StakeTooLarge { amount: u128, limit: u64 },
+    #[error("only the owner of a stake can pledge it, and at most its amount")]
+    StakePledge,
+    #[error("only its owner or its recorder can discard a stake")]
+    NotOwnStake,
+    #[error("this stake counts only by a decision of the members")]
+    StakeNeedsDecision,
+    #[error("this stake must first be confirmed, and then go uncontested for a week")]
+    StakeNotDue,
+    #[error("a committee's money comes only from the group that founded it")]
+    Committee,
+    #[error("a budget can only go to a subgroup that has no books of its own, and back")]
+    NoBudget,
 }

@@ -1,6 +1,6 @@
 //! The messages that change a group, each with who may send it.
 
-use cosmwasm_std::{Coin, HexBinary};
+use cosmwasm_std::{Coin, HexBinary, Uint128};
 use folkmoot_rules::Choice;
 use folkmoot_wire::{Decode, Encode, Permissions};
 use schemars::JsonSchema;
@@ -13,6 +13,7 @@ use super::{
 use crate::ballot_box::Request;
 use crate::books::Entry;
 use crate::bylaws::Bylaws;
+use crate::funding::StakeEntry;
 use crate::invitation::{BatchSpec, InvitationClaim};
 use crate::joint_books::{BooksTerms, EntryStep};
 use crate::wallet::Wallet;
@@ -555,5 +556,44 @@ pub enum ExecuteMsg {
     ReturnShare {
         /// The reference of the share's entry.
         reference: String,
+    },
+    /// Records money that a member has paid in as a stake in the books. The owner can send it. So can a treasurer, which
+    /// also confirms it.
+    #[permission(OwnSeat)]
+    RecordStake {
+        /// The owner, who must have no other stake waiting. It can't be a member group.
+        seat: SeatId,
+        /// Above 0 and below 2^64, in a denomination such as `books~EUR`.
+        amount: Coin,
+        /// The part of the amount to pledge for the next cycle. It must be 0 unless the owner sends the message.
+        pledge: Uint128,
+    },
+    /// Confirms that a stake has arrived, which starts a week's notice. A treasurer other than the owner can send it, or any
+    /// other core member if the owner is a treasurer or there is none.
+    #[permission(OwnSeat)]
+    ConfirmStake(StakeEntry),
+    /// Makes a waiting stake, and any that replaces it, depend on an `accept_stake` decision. Any seat can send it.
+    #[permission(AnySeat)]
+    ContestStake {
+        /// The stake's owner.
+        seat: SeatId,
+    },
+    /// Removes a waiting stake. Its owner or its recorder can send it.
+    #[permission(OwnSeat)]
+    DiscardStake {
+        /// The stake's owner.
+        seat: SeatId,
+    },
+    /// Adds a confirmed stake to the books after its notice, unless its currency determines weights. Anyone can send it.
+    #[permission(Anybody)]
+    CountStake {
+        /// The stake's owner, who gets a claim instead if they have left.
+        seat: SeatId,
+    },
+    /// Adds a payment between a group and its committee to the payee's books. Only the payer's contract can send it.
+    #[permission(OtherGroup)]
+    ReceiveBudget {
+        /// The amount that has left the payer's books.
+        amount: Coin,
     },
 }

@@ -4,6 +4,7 @@
 //! [`cw3`] and [`cw4`]. Folkmoot's own queries have other names.
 
 mod ballots;
+mod books_step;
 mod cells;
 mod consent;
 pub mod cw3;
@@ -12,6 +13,7 @@ mod execute;
 mod houses;
 mod neighbours;
 mod orders;
+mod parameters;
 mod proposal;
 mod query;
 mod recovery;
@@ -32,6 +34,7 @@ use crate::charter::CharterSpec;
 pub use folkmoot_rules::{Height, ProposalId, SeatId};
 
 pub use ballots::{BallotResult, SignedBallot, WalletSignature};
+pub use books_step::BooksStep;
 pub use cells::{AdmissionView, Condition, ConditionView, DocumentView, SubgroupView};
 pub use consent::{
     ConsentView, ObjectionRef, ObjectionState, ObjectionView, Resolution, VersionView,
@@ -44,8 +47,9 @@ pub use neighbours::{
 };
 
 pub use orders::{OrderPlace, Ordered, SignedOrder, Subject};
+pub use parameters::{MemberPage, NoDetails};
 pub use proposal::{ContentView, Origin, ProposalView, RollUpView, StageView, TextView};
-pub use query::{MemberPage, NoDetails, QueryMsg};
+pub use query::QueryMsg;
 pub use recovery::{
     Approval, Initiator, KeysView, PendingChange, Recovery, RecoveryPlan, RecoveryState,
 };

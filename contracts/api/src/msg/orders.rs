@@ -177,6 +177,10 @@ impl ExecuteMsg {
                 Self::RecordEntry(_)
                     | Self::ConfirmEntry(_)
                     | Self::DiscardEntry(_)
+                    | Self::RecordStake { .. }
+                    | Self::ConfirmStake(_)
+                    | Self::ContestStake { .. }
+                    | Self::DiscardStake { .. }
                     | Self::JointEntry { .. }
             )
     }
@@ -226,6 +230,10 @@ impl ExecuteMsg {
             Self::RecordEntry(_) => "record an entry in the books",
             Self::ConfirmEntry(_) => "confirm an entry in the books",
             Self::DiscardEntry(_) => "discard an entry in the books",
+            Self::RecordStake { .. } => "record a stake in the books",
+            Self::ConfirmStake(_) => "confirm that a stake has arrived",
+            Self::ContestStake { .. } => "contest a stake",
+            Self::DiscardStake { .. } => "discard a stake that is waiting",
             Self::JointEntry { step, .. } => match step {
                 EntryStep::Record => "record an entry in a joint group's books",
                 EntryStep::Confirm => "confirm an entry in a joint group's books",

@@ -6,15 +6,17 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    AdmissionView, AllowanceSpendView, AskView, BallotView, CharterView, ClaimKey, ClaimView,
-    ConcernView, ContentView, CycleView, DelegationView, DocumentView, GroupView, HouseView,
-    KeysView, NoticeView, ObjectionRef, ObjectionView, PayOutView, ProposalId, ProposalView,
-    Receipt, RoleView, SeatId, SeatView, SeatVoteView, StakeView, SubgroupView, TreasurySum,
-    TreasuryView, UplinkView, VersionView, WeightView, cw3, cw4,
+    AdmissionView, AllowanceSpendView, AskView, BallotView, BooksStep, CharterView, ClaimKey,
+    ClaimView, ConcernView, ContentView, CycleView, DelegationView, DocumentView, GroupView,
+    HouseView, KeysView, MemberPage, NoDetails, NoticeView, ObjectionRef, ObjectionView,
+    PayOutView, ProposalId, ProposalView, Receipt, RoleView, SeatId, SeatView, SeatVoteView,
+    StakeView, SubgroupView, TreasurySum, TreasuryView, UplinkView, VersionView, WeightView, cw3,
+    cw4,
 };
 use crate::books::PendingEntry;
 use crate::bylaws::{BylawsView, Formalities, Seating};
 use crate::document::DocumentKind;
+use crate::funding::{Budget, PendingStake};
 use crate::invitation::Batch;
 use crate::joint_books::JointBooks;
 
@@ -478,21 +480,20 @@ pub enum QueryMsg {
         /// The proposal's number.
         proposal: ProposalId,
     },
-}
-
-/// The empty object, for a query with no parameters.
-#[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Copy, Debug, PartialEq, Eq)]
-#[serde(rename_all = "snake_case", deny_unknown_fields)]
-pub struct NoDetails {}
-
-/// Pagination parameters for a list of members.
-#[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Debug, PartialEq, Eq)]
-#[serde(rename_all = "snake_case", deny_unknown_fields)]
-pub struct MemberPage {
-    /// Any address of the last seat on the previous page.
-    #[serde(default)]
-    pub start_after: Option<String>,
-    /// The page size: 30 by default, 100 at most. A shorter page is the last.
-    #[serde(default)]
-    pub limit: Option<u32>,
+    /// Lists the stakes in the books that don't count yet, in seat order: `Vec<PendingStake>`.
+    #[answer(Vec<PendingStake>)]
+    PendingStakes {
+        /// The owner of the last stake on the previous page.
+        #[serde(default)]
+        start_after: Option<SeatId>,
+        /// The page size: 30 by default, 100 at most.
+        #[serde(default)]
+        limit: Option<u32>,
+    },
+    /// Returns a committee's budget, or null if the group isn't a committee with books: `Option<Budget>`.
+    #[answer(Option<Budget>)]
+    Budget {},
+    /// Returns the earliest message that the books are waiting for, if any: `Option<BooksStep>`.
+    #[answer(Option<BooksStep>)]
+    NextBooksStep {},
 }

@@ -60,9 +60,9 @@ pub struct TreasurySum {
     pub pledged: Coin,
     /// The number of the latest funding cycle, or null if none has opened.
     pub last_cycle: Option<u32>,
-    /// The total of all gifts received.
+    /// The total of all gifts received. In the books, it includes stakes.
     pub given: Coin,
-    /// The total of all payments made by decisions and from allowances.
+    /// The total of all payments made by decisions and from allowances. In the books, it includes repaid stakes.
     pub paid: Coin,
 }
 

@@ -5,12 +5,11 @@ use cosmwasm_std::{Binary, DepsMut, Env, Response, StdError, WasmMsg, instantiat
 use crate::cells::subgroups;
 use crate::charter::{AgreedFigures, CharterSpec};
 use crate::checks::{Place, check_core_limit, check_name, check_weight};
-use crate::client::GroupClient;
 use crate::error::{ContractError, FoundingError, SeatError, SubgroupError};
 use crate::events::Event;
 use crate::json::binary;
 use crate::limits::MAX_SEATS_A_MESSAGE;
-use crate::msg::{ExecuteMsg, Height, InstantiateMsg, ProposalId, SeatId, SubgroupSpec};
+use crate::msg::{Height, InstantiateMsg, ProposalId, SeatId, SubgroupSpec};
 use crate::querier;
 use crate::treasury::funds;
 use crate::wallet::Holder;
@@ -128,11 +127,5 @@ pub(crate) fn found(
     if spec.funds.is_empty() {
         return Ok(response);
     }
-    funds::draw(deps, env, None, &spec.funds)?;
-    let response = response.add_event(Event::CoinsPaid {
-        to: &address,
-        coins: &spec.funds,
-    });
-    let gift = GroupClient::new(address).execute(&ExecuteMsg::Contribute {}, spec.funds)?;
-    Ok(response.add_message(gift))
+    funds::fund_group(deps, env, response, &address, spec.funds, None)
 }

@@ -8,12 +8,12 @@ use crate::error::{ContractError, WindingError};
 use crate::limits::MAX_DENOMS;
 use crate::msg::Claimant;
 use crate::proposals::unfinished::unfinished;
-use crate::treasury::funds::bequeath;
+use crate::treasury::funds::{bequeath, return_budget};
 use crate::treasury::ledger;
 use crate::ventures::settling;
 
 /// Message: turns the common fund of an ended group into a claim of the heir. Call it again if more money arrives.
-/// The money in joint books goes to the last partners instead.
+/// The money in joint books goes to the last partners instead, and a committee's budget to its parent.
 ///
 /// # Errors
 /// The group can still decide, a proposal may still be executed, too many denominations are named, or the fund holds
@@ -32,6 +32,7 @@ pub fn wind_up(
     let heir = Claimant::Address(heir.unwrap_or_else(|| group.founder.into_string()));
     let denoms = named(deps.storage, denoms)?;
     let settled = settling::settle(&mut deps, env, Response::new())?;
+    let settled = return_budget(&mut deps, env, settled)?;
     bequeath(&mut deps, env, settled, &heir, &denoms)
 }
 

@@ -2,7 +2,7 @@
 
 use cosmwasm_std::{StdResult, Storage};
 
-use crate::action::ActionError;
+use crate::action::{Action, ActionError};
 use crate::charter::AgreedFigures;
 use crate::joint::uplinks;
 use crate::reviews::houses;
@@ -25,6 +25,33 @@ pub(crate) fn agreed(storage: &dyn Storage) -> StdResult<AgreedFigures> {
             .map(|(_, reviewed)| reviewed.link.response_time)
             .min(),
     })
+}
+
+/// Like [`agreed`], with the oversight groups that a proposal appoints, so that its charter can already name them.
+pub(crate) fn agreed_after(storage: &dyn Storage, actions: &[Action]) -> StdResult<AgreedFigures> {
+    let mut figures = agreed(storage)?;
+    for action in actions {
+        if let Action::AppointHouse {
+            group,
+            response_time,
+        } = action
+        {
+            figures.houses.push((group.clone(), *response_time));
+        }
+    }
+    Ok(figures)
+}
+
+/// Like [`agreed`], with the oversight groups that haven't answered yet. An answer arrives only after the last action of
+/// the decision that asked for it.
+pub(super) fn agreed_or_offered(storage: &dyn Storage) -> StdResult<AgreedFigures> {
+    let mut figures = agreed(storage)?;
+    for (house, link) in houses::houses(storage)? {
+        if link.since_height.is_none() {
+            figures.houses.push((house, link.response_time));
+        }
+    }
+    Ok(figures)
 }
 
 /// Checks that an amendment is based on the current charter version. An amendment based on a future version could

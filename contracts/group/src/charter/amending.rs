@@ -5,7 +5,7 @@ use folkmoot_rules::HouseWord;
 
 use crate::action::Action;
 use crate::cells::group::Group;
-use crate::charter::agreed::{agreed, check_version};
+use crate::charter::agreed::{agreed, agreed_or_offered, check_version};
 use crate::charter::charters::{amend, charter_in_force};
 use crate::charter::{Charter, CharterSpec, LaterStage, Refer};
 use crate::error::{ContractError, HouseError, SeatError};
@@ -73,7 +73,7 @@ pub(crate) fn amend_charter(
 ) -> Result<Response, ContractError> {
     let (current, before) = charter_in_force(deps.storage)?;
     check_version(version, current)?;
-    let after = Charter::checked(spec, deps.api, &agreed(deps.storage)?)?;
+    let after = Charter::checked(spec, deps.api, &agreed_or_offered(deps.storage)?)?;
     after
         .spec()
         .can_begin(env.block.time.seconds(), env.contract.address.as_str())?;

@@ -25,7 +25,7 @@ pub(crate) fn check_actions(
     }
     actions
         .iter()
-        .try_for_each(|action| check_action(deps, env, action))?;
+        .try_for_each(|action| check_action(deps, env, actions, action))?;
     // Check every string in the actions, including those that only another group would read.
     Ok(check_lines(
         "list of actions",

@@ -20,7 +20,7 @@ use crate::recovery::{announcing, settling};
 use crate::reviews::{concerns, linking, veto};
 use crate::roles::filling;
 use crate::seats::{invitations, membership};
-use crate::treasury::{funds, staking};
+use crate::treasury::{funds, paying_in, staking};
 use crate::ventures::{self, entries, partner, shares};
 
 /// Predicts obstacles for a new proposal, and returns the temporary ones as warnings.
@@ -95,6 +95,7 @@ fn look(outlook: &Outlook<'_>, place: usize, action: &Action) -> Seen {
             amount,
             cycle,
         } => {
+            outlook.budget(group, amount)?;
             outlook.trusted(group)?;
             outlook.pool(place, amount, *cycle)
         }
@@ -120,11 +121,12 @@ fn look(outlook: &Outlook<'_>, place: usize, action: &Action) -> Seen {
         }
         Action::AmendCharter { version, charter } => outlook.charter(place, *version, charter),
         Action::ChangeRules { .. } | Action::ChangeBylaws(_) => {
-            check_action(outlook.deps, outlook.env, action).map_err(never)?;
+            check_action(outlook.deps, outlook.env, outlook.actions, action).map_err(never)?;
             let replacement = as_replacement(outlook.deps.storage, action).map_err(never)?;
             replacement.map_or(Ok(()), |replacement| look(outlook, place, &replacement))
         }
         Action::OpenCycle { denom, ends_at } => outlook.cycle(place, denom, *ends_at),
+        Action::AcceptStake(stake) => outlook.stake(stake),
         Action::Upgrade { code_id } => outlook.code(*code_id),
         Action::Call { contract, msg, .. } => outlook.call(contract, msg),
         Action::AdoptDocument(document) => outlook.document(document),
@@ -253,6 +255,9 @@ pub(crate) fn perform(
         }
         Action::OpenCycle { denom, ends_at } => {
             staking::open_cycle(deps, env, response, place.0, (&denom, ends_at))
+        }
+        Action::AcceptStake(stake) => {
+            paying_in::accept(deps.storage, env, response, place.0, &stake)
         }
         Action::PayShare { group, amount } => {
             partner::pay_share(deps, env, response, place.0, &group, amount)

@@ -3,6 +3,7 @@
 //!
 //! Actions are checked in order, each taking the earlier actions of the proposal into account.
 
+mod funding;
 mod links;
 mod recovery;
 mod seats;
@@ -209,6 +210,11 @@ impl Outlook<'_> {
             return Err(today(Hindrance::Cycle)(cycle_end(now, ends_at)));
         }
         let may = stakes::may_open(self.deps.storage, now, denom);
+        if matches!(may, Err(TreasuryError::NoPledges { .. }))
+            && self.accepts_pledge(place, denom)?
+        {
+            return Ok(());
+        }
         let books = may.map_err(today(Hindrance::Cycle))?;
         let opens = |action: &Action| matches!(action, Action::OpenCycle { denom: other, .. } if other == denom);
         match self.earlier(place).any(opens) {

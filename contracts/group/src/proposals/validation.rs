@@ -8,7 +8,7 @@ use crate::action::{Action, ActionError, Bill};
 use crate::bylaws::{elections, settings};
 use crate::cells::descent;
 use crate::charter::AgreedFigures;
-use crate::charter::agreed::{agreed, check_version};
+use crate::charter::agreed::{agreed_after, check_version};
 use crate::charter::charters::charter_in_force;
 use crate::charter::merging::as_replacement;
 use crate::checks::{
@@ -27,7 +27,13 @@ use crate::treasury::{books, ledger};
 use crate::wallet::Holder;
 
 /// Rejects a proposed action that could never be executed. Conditions that may change are checked at execution.
-pub(crate) fn check_action(deps: Deps, env: &Env, action: &Action) -> Result<(), ContractError> {
+/// `all` are the actions of the same proposal.
+pub(crate) fn check_action(
+    deps: Deps,
+    env: &Env,
+    all: &[Action],
+    action: &Action,
+) -> Result<(), ContractError> {
     let place = Place {
         api: deps.api,
         now: env.block.time.seconds(),
@@ -35,12 +41,12 @@ pub(crate) fn check_action(deps: Deps, env: &Env, action: &Action) -> Result<(),
     };
     check_form(place, action)?;
     if let Some(replacement) = as_replacement(deps.storage, action)? {
-        return check_action(deps, env, &replacement);
+        return check_action(deps, env, all, &replacement);
     }
     match action {
         Action::AmendCharter { version, charter } => {
             check_version(*version, charter_in_force(deps.storage)?.0)?;
-            charter.check(deps.api, &agreed(deps.storage)?, None)?;
+            charter.check(deps.api, &agreed_after(deps.storage, all)?, None)?;
             Ok(())
         }
         Action::Release { seat, role } => {
@@ -108,6 +114,7 @@ fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
         Action::StartBooks(terms) => return books::check_denom(&terms.denom),
         Action::RequestShares { denom, .. } => return books::check_denom(denom),
         Action::ConfirmEntry(entry) => return books::check_denom(&entry.amount.denom),
+        Action::AcceptStake(stake) => return books::check_denom(&stake.amount.denom),
         Action::ProposeUpstream { group, proposal } => {
             check_above(place, group, proposal)?;
             group

@@ -27,6 +27,9 @@ pub(crate) const fn blocks(msg: &ExecuteMsg) -> bool {
             | ExecuteMsg::IssueInvitations { .. }
             | ExecuteMsg::RecordEntry(_)
             | ExecuteMsg::ConfirmEntry(_)
+            | ExecuteMsg::RecordStake { .. }
+            | ExecuteMsg::ConfirmStake(_)
+            | ExecuteMsg::DiscardStake { .. }
             | ExecuteMsg::JointEntry { .. }
             | ExecuteMsg::Delegate { to: Some(_), .. }
     )

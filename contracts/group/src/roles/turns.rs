@@ -63,7 +63,7 @@ pub(crate) fn turns(
 }
 
 /// Finds the first core seat after the previous one that is not a group, doesn't hold the role, and has the fewest
-/// `terms` that last beyond `start`.
+/// `terms` that last beyond `start`. The previous seat comes last, or it could not pass its turn.
 fn search(
     storage: &dyn Storage,
     roster: &Roster,
@@ -88,7 +88,7 @@ fn search(
     let next = seats
         .iter()
         .filter(|(id, seat)| seat.is_core() && !seat.is_group() && !roster.is_held_by(*id, now))
-        .min_by_key(|(id, _)| count_terms(*id));
+        .min_by_key(|(id, _)| (Some(*id) == roster.last, count_terms(*id)));
     Ok(match (next, seats.last()) {
         (Some((id, _)), _) => Turn::Of(*id),
         (None, Some((id, _))) if seats.len() >= most && Some(*id) != roster.last => {

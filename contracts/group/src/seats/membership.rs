@@ -23,7 +23,7 @@ use crate::seats::registry::{self, Totals};
 use crate::seats::seat::{Occupant, Seat};
 use crate::seats::weights::{self, rewrite};
 use crate::treasury::clock::clock;
-use crate::treasury::{ledger, payouts, stakes};
+use crate::treasury::{ledger, payouts, pending_stakes, stakes};
 use crate::wallet::{Holder, Wallet, compact};
 
 /// The state shared by a batch of admissions, which is read once and written once.
@@ -328,11 +328,17 @@ pub(crate) fn replace_wallets(
     Ok(())
 }
 
-/// Whether a seat has stakes or claims.
-pub(crate) fn owns_something(storage: &dyn Storage, id: SeatId) -> Result<bool, ContractError> {
+/// Whether a seat has stakes or claims in a denomination that `counts`.
+pub(crate) fn owns_something(
+    storage: &dyn Storage,
+    id: SeatId,
+    counts: fn(&str) -> bool,
+) -> Result<bool, ContractError> {
     let staked = stakes::of_seat(storage, id)?;
-    Ok(staked.iter().any(|(_, stake)| stake.is_owed())
-        || ledger::is_claimant(storage, &Claimant::Seat(id)))
+    Ok(staked
+        .iter()
+        .any(|(denom, stake)| stake.is_owed() && counts(denom))
+        || ledger::is_claimant(storage, &Claimant::Seat(id), counts))
 }
 
 /// Moves the outgoing holder's stakes and claims to a new, already ended seat, because the money belongs to the holder.
@@ -343,7 +349,7 @@ fn part_with(
     id: SeatId,
     seat: &Seat,
 ) -> Result<Option<SeatId>, ContractError> {
-    if !owns_something(storage, id)? {
+    if !owns_something(storage, id, |_| true)? && pending_stakes::may_load(storage, id)?.is_none() {
         return Ok(None);
     }
     let now = env.block.time.seconds();
@@ -352,6 +358,7 @@ fn part_with(
     let former = registry::keep_former(storage, Height(env.block.height), former)?;
     let (from, to) = (Claimant::Seat(id), Claimant::Seat(former));
     stakes::hand_over(storage, id, former)?;
+    pending_stakes::hand_over(storage, id, former)?;
     ledger::hand_over(storage, &from, &to)?;
     payouts::hand_over(storage, now, id, former)?;
     let cycles_at = clock(storage, env)?;

@@ -2,6 +2,7 @@
 //! a wallet without its key. Removing another wallet needs notice, so that one stolen wallet can't take over the seat.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use folkmoot_api::books::currency;
 
 use crate::charter::charters::charter_in_force;
 use crate::error::{ContractError, SeatError};
@@ -227,7 +228,7 @@ fn check_payable(
     wallet: &Wallet,
 ) -> Result<(), ContractError> {
     let paid_to = payouts::lasting_address(storage, now, id, seat, Some(wallet))?;
-    if paid_to.is_none() && owns_something(storage, id)? {
+    if paid_to.is_none() && owns_something(storage, id, |denom| currency(denom).is_none())? {
         return Err(SeatError::Change {
             seat: id,
             why: "it has stakes or claims and nowhere to be paid: name a pay-out address first",

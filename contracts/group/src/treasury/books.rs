@@ -1,5 +1,5 @@
-//! Keeps a group's [books](folkmoot_api::books). Their balance is the confirmed income minus the payments, both of which
-//! the ledger records as it does for coins.
+//! Keeps a group's [books](folkmoot_api::books). Their balance is the confirmed income and stakes minus the payments and
+//! repayments. The ledger reserves stakes, pools and claims within it, as it does for coins.
 
 use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Response, StdResult, Storage, Uint256};
 use folkmoot_api::books::{Entry, PendingEntry, TREASURER_ROLE, currency, is_booked};
@@ -13,8 +13,9 @@ use crate::limits::MAX_PENDING_ENTRIES;
 use crate::msg::SeatId;
 use crate::permission::{Caller, check_role};
 use crate::roles::roster::Roster;
+use crate::seats::seat::Seat;
 use crate::table::Single;
-use crate::treasury::ledger;
+use crate::treasury::{budgets, ledger};
 use crate::ventures::state;
 
 const PENDING: Single<Vec<PendingEntry>> = Single::new("2");
@@ -28,9 +29,10 @@ pub(crate) fn balance(storage: &dyn Storage, denom: &str) -> StdResult<Uint256> 
     Ok(sums.given.saturating_sub(sums.paid))
 }
 
-/// Fails if the books hold less than this amount.
+/// Fails if the common fund in the books holds less than this amount.
 pub(crate) fn check_balance(storage: &dyn Storage, coin: &Coin) -> Result<(), ContractError> {
-    let there = balance(storage, &coin.denom)?;
+    let reserved = ledger::reserved_total(storage, &coin.denom)?;
+    let there = balance(storage, &coin.denom)?.saturating_sub(reserved.into());
     if coin.amount > there {
         return Err(TreasuryError::TooLittle {
             fund: "the common fund".into(),
@@ -46,8 +48,10 @@ pub(crate) fn check_balance(storage: &dyn Storage, coin: &Coin) -> Result<(), Co
 /// Rejects an action that would treat an amount in the books as coins.
 pub(crate) fn check_action(action: &Action) -> Result<(), BooksError> {
     let denom = match action {
-        Action::Spend { cycle: None, .. } | Action::PayShare { .. } => None,
-        Action::OpenCycle { denom, .. } => Some(denom),
+        Action::Spend { .. }
+        | Action::Contribute { .. }
+        | Action::FoundSubgroup(_)
+        | Action::PayShare { .. } => None,
         Action::TakeStake { amount, .. } | Action::Pledge { amount, .. } => Some(&amount.denom),
         _ => action
             .coins()
@@ -76,6 +80,7 @@ pub fn record(
     entry: Entry,
 ) -> Result<Response, ContractError> {
     Group::ready(&mut deps, env)?;
+    check_own_account(deps.storage)?;
     let seat = check_treasurer(deps.storage, env, info, caller)?;
     add_pending(deps.storage, seat, entry)
 }
@@ -89,6 +94,17 @@ pub(crate) fn check_treasurer(
 ) -> Result<SeatId, ContractError> {
     check_own_books(storage)?;
     let (seat, member) = caller.seat(info)?;
+    check_keeps_books(storage, env, seat, &member)?;
+    Ok(seat)
+}
+
+/// Checks that a seat is a treasurer, or a core member while there is none.
+pub(super) fn check_keeps_books(
+    storage: &dyn Storage,
+    env: &Env,
+    seat: SeatId,
+    member: &Seat,
+) -> Result<(), ContractError> {
     let treasurers = Roster::load(storage, Some(TREASURER_ROLE))?;
     let is_vacant = treasurers
         .holders(env.block.time.seconds())
@@ -97,7 +113,16 @@ pub(crate) fn check_treasurer(
     if !(is_vacant && member.is_core()) {
         check_role(storage, env, TREASURER_ROLE, seat)?;
     }
-    Ok(seat)
+    Ok(())
+}
+
+/// Fails if another group's bank account holds the money. Members here could otherwise invent money that it would pay out.
+pub(crate) fn check_own_account(storage: &dyn Storage) -> Result<(), ContractError> {
+    check_own_books(storage)?;
+    match budgets::own(storage)? {
+        Some(_) => Err(BooksError::Committee.into()),
+        None => Ok(()),
+    }
 }
 
 /// Fails in a joint group with books, where a person's seat could otherwise bypass the partners.
@@ -161,7 +186,7 @@ pub fn confirm(
     entry: &Entry,
 ) -> Result<Response, ContractError> {
     Group::ready(&mut deps, env)?;
-    check_own_books(deps.storage)?;
+    check_own_account(deps.storage)?;
     let (seat, _) = caller.seat(info)?;
     if take(deps.storage, entry)?.seat == seat {
         return Err(BooksError::OwnEntry.into());

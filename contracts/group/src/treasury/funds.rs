@@ -5,6 +5,7 @@ use cosmwasm_std::{
     Uint256,
 };
 use folkmoot_api::books::{currency, is_booked};
+use folkmoot_api::funding::payee;
 
 use crate::action::Action;
 use crate::cells::group::Group;
@@ -13,11 +14,12 @@ use crate::client::GroupClient;
 use crate::error::{ContractError, TreasuryError, WindingError};
 use crate::events::{Event, TreasuryEvent};
 use crate::joint::trust::{check_trusted, is_linked};
-use crate::msg::{Claimant, ExecuteMsg};
+use crate::msg::{Claimant, ExecuteMsg, SeatId};
 use crate::recovery::freeze;
 use crate::seats::registry::{self, find_seat};
+use crate::seats::seat::Seat;
 use crate::treasury::clock::clock;
-use crate::treasury::{books, ledger, payouts, stakes};
+use crate::treasury::{books, budgets, ledger, payouts, stakes};
 
 /// Message: accepts a gift to the common fund.
 ///
@@ -67,12 +69,13 @@ pub(crate) fn draw(
     coins: &[Coin],
 ) -> Result<(), ContractError> {
     for coin in coins {
-        if is_booked(coin) {
+        if is_booked(coin) && cycle.is_none() {
             books::check_balance(deps.storage, coin)?;
         }
         let querier = deps.querier;
         ledger::record_payment(deps.storage, coin, |reserved, _| match cycle {
             Some(_) => Ok(()),
+            None if is_booked(coin) => Ok(()),
             None => check_common_fund(querier, env, coin, reserved),
         })?;
         if let Some(cycle) = cycle {
@@ -132,7 +135,7 @@ fn balance(querier: QuerierWrapper, env: &Env, denom: &str) -> Result<Uint256, C
 
 /// Returns the denominations whose reserves must be checked at the end of an execution. A single action is checked as
 /// it runs. A denomination with no reserves needs only the bank's check, unless a called contract could create some
-/// meanwhile.
+/// meanwhile. The books change as each action runs, so they need no second check.
 pub(crate) fn denoms_at_risk(
     storage: &dyn Storage,
     actions: &[Action],
@@ -146,7 +149,7 @@ pub(crate) fn denoms_at_risk(
         .any(|action| matches!(action, Action::Call { .. }));
     for coin in actions.iter().flat_map(Action::coins) {
         let at_risk = calls || ledger::reserved_total(storage, &coin.denom)? > 0;
-        if at_risk && !denoms.contains(&coin.denom) {
+        if at_risk && !is_booked(coin) && !denoms.contains(&coin.denom) {
             denoms.push(coin.denom.clone());
         }
     }
@@ -204,6 +207,7 @@ pub(crate) fn spend(
         to: to.as_str(),
         coins: &amount,
     });
+    let response = budgets::pass_on(deps.storage, response, to.as_str(), &amount)?;
     // The treasurer makes a payment from the books, outside the chain.
     amount.retain(|coin| !is_booked(coin));
     if amount.is_empty() {
@@ -251,14 +255,80 @@ pub(crate) fn give(
     let group = deps.api.addr_validate(group)?;
     not_itself(env, &group)?;
     check_trusted(deps.as_ref(), env, group.as_str())?;
+    fund_group(deps, env, response, group.as_str(), amount, cycle)
+}
+
+/// Pays into another group's common fund. Money in the books becomes its budget.
+pub(crate) fn fund_group(
+    deps: &mut DepsMut,
+    env: &Env,
+    response: Response,
+    group: &str,
+    mut amount: Vec<Coin>,
+    cycle: Option<u32>,
+) -> Result<Response, ContractError> {
     draw(deps, env, cycle, &amount)?;
-    let event = Event::CoinsPaid {
-        to: group.as_str(),
+    let response = response.add_event(Event::CoinsPaid {
+        to: group,
         coins: &amount,
-    };
-    let response = response.add_event(event);
-    let msg = GroupClient::new(group.as_str()).execute(&ExecuteMsg::Contribute {}, amount)?;
+    });
+    budgets::open(deps.storage, group, &amount)?;
+    let response = budgets::pass_on(deps.storage, response, group, &amount)?;
+    amount.retain(|coin| !is_booked(coin));
+    if amount.is_empty() {
+        return Ok(response);
+    }
+    let msg = GroupClient::new(group).execute(&ExecuteMsg::Contribute {}, amount)?;
     Ok(response.add_message(msg))
+}
+
+/// Returns where a seat is repaid. For the books, the treasurer knows the seat's bank account.
+pub(super) fn repay_to(
+    storage: &dyn Storage,
+    env: &Env,
+    (id, seat): (SeatId, &Seat),
+    denom: &str,
+) -> Result<String, ContractError> {
+    if currency(denom).is_some() {
+        return Ok(payee(id));
+    }
+    let to = payouts::address(storage, env.block.time.seconds(), id, seat)?;
+    Ok(to.ok_or(TreasuryError::NoPayOut { seat: id })?)
+}
+
+/// Sends money that was reserved for its owner until now, or takes it out of the books for the treasurer to pay.
+pub(super) fn repay(
+    deps: &mut DepsMut,
+    env: &Env,
+    response: Response,
+    to: String,
+    coin: Coin,
+) -> Result<Response, ContractError> {
+    if is_booked(&coin) {
+        draw(deps, env, None, &[coin])?;
+        return Ok(response);
+    }
+    Ok(response.add_message(BankMsg::Send {
+        to_address: to,
+        amount: vec![coin],
+    }))
+}
+
+/// Gives the rest of a committee's budget back to its parent, whoever the heir is.
+pub(crate) fn return_budget(
+    deps: &mut DepsMut,
+    env: &Env,
+    response: Response,
+) -> Result<Response, ContractError> {
+    let Some(budget) = budgets::own(deps.storage)? else {
+        return Ok(response);
+    };
+    let mut rest = budget.received;
+    rest.amount = books::balance(deps.storage, &rest.denom)?;
+    if rest.amount.is_zero() {
+        return Ok(response);
+    }
+    spend(deps, env, response, &budget.parent, vec![rest], None)
 }
 
 /// Message: pays one claim. Each call covers one payee and one denomination, so a failing transfer blocks no other
@@ -268,7 +338,7 @@ pub(crate) fn give(
 /// Nothing is due, or the seat has no pay-out address. If the bank rejects the transfer, the claim stays.
 #[inline(never)]
 pub fn pay_claim(
-    deps: DepsMut,
+    mut deps: DepsMut,
     env: &Env,
     claimant: Claimant,
     denom: String,
@@ -277,9 +347,7 @@ pub fn pay_claim(
         Claimant::Seat(id) => {
             let seat = registry::load(deps.storage, id)?;
             freeze::check(deps.storage, env, id)?;
-            let now = env.block.time.seconds();
-            let to = payouts::address(deps.storage, now, id, &seat)?;
-            let to = to.ok_or(TreasuryError::NoPayOut { seat: id })?;
+            let to = repay_to(deps.storage, env, (id, &seat), &denom)?;
             (Claimant::Seat(id), to)
         }
         Claimant::Address(address) => {
@@ -294,10 +362,8 @@ pub fn pay_claim(
         to: &to,
         amount: &amount,
     };
-    Ok(Response::new().add_event(event).add_message(BankMsg::Send {
-        to_address: to,
-        amount: vec![amount],
-    }))
+    let response = Response::new().add_event(event);
+    repay(&mut deps, env, response, to, amount)
 }
 
 /// Turns the common fund in these denominations into claims of the heir. Reserved money stays with its owners. A later

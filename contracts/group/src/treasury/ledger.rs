@@ -11,10 +11,13 @@ mod claims;
 
 use cosmwasm_std::{Coin, Order, StdResult, Storage, Uint128, Uint256};
 use cw_storage_plus::{Bound, Map};
+use folkmoot_api::books::currency;
 use folkmoot_wire::{Decode, Encode};
 use serde::{Deserialize, Serialize};
 
-pub(crate) use claims::{SEAT_TAG, claim, claims, hand_over, is_claimant, make_claim, take_claim};
+pub(crate) use claims::{
+    all_claims, claim, claimant_seat, claims, hand_over, is_claimant, make_claim, take_claim,
+};
 
 use crate::error::{ContractError, TreasuryError};
 use crate::msg::Claimant;
@@ -337,6 +340,17 @@ pub(crate) fn known<'a>(
         None,
         Order::Ascending,
     )
+}
+
+/// Iterates over the denominations of the books.
+pub(crate) fn booked(
+    storage: &dyn Storage,
+) -> impl Iterator<Item = StdResult<(String, TreasurySums)>> {
+    known(storage, Some("books~")).take_while(|entry| {
+        entry
+            .as_ref()
+            .map_or(true, |(denom, _)| currency(denom).is_some())
+    })
 }
 
 /// Returns the first page of denominations, and whether more exist. The named ones come first, then known ones, then

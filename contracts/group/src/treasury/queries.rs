@@ -1,6 +1,8 @@
 //! Queries for the treasury's totals, stakes, cycles and claims.
 
 use cosmwasm_std::{Coin, Deps, Env, StdResult, Uint256};
+use folkmoot_api::books::currency;
+use folkmoot_api::funding::payee;
 use folkmoot_rules::share;
 
 use crate::charter::charters::charter_in_force;
@@ -12,7 +14,7 @@ use crate::msg::{
 use crate::seats::registry;
 use crate::storage::page;
 use crate::treasury::clock::clock;
-use crate::treasury::ledger::{self, SEAT_TAG, TreasurySums};
+use crate::treasury::ledger::{self, TreasurySums};
 use crate::treasury::stakes::{self, Committed, Cycle, Stake};
 use crate::treasury::{funds, payouts};
 use crate::wallet::written;
@@ -158,6 +160,7 @@ pub(crate) fn claims(
         .map(|((key, denom), due)| {
             let claimant = claimant(deps, &key)?;
             let pay_to = match &claimant {
+                Claimant::Seat(seat) if currency(&denom).is_some() => Some(payee(*seat)),
                 Claimant::Seat(seat) => pay_out(deps, env, *seat)?.address,
                 Claimant::Address(address) => Some(address.clone()),
             };
@@ -193,12 +196,8 @@ pub(crate) fn owned(deps: Deps, seat: SeatId) -> Result<Vec<Coin>, ContractError
 }
 
 fn claimant(deps: Deps, key: &[u8]) -> Result<Claimant, ContractError> {
-    let seat = match key.split_first() {
-        Some((&SEAT_TAG, id)) => id.try_into().ok().map(u32::from_be_bytes),
-        _ => None,
-    };
-    Ok(match seat {
-        Some(seat) => Claimant::Seat(SeatId(seat)),
+    Ok(match ledger::claimant_seat(key) {
+        Some(seat) => Claimant::Seat(seat),
         None => Claimant::Address(written(key, deps.api)?),
     })
 }

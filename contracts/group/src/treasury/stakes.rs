@@ -15,7 +15,7 @@ use crate::storage::page;
 use crate::table::Table;
 use crate::treasury::ledger::{self, Fund, books, shift};
 
-pub(crate) use pledges::{change_holder, changed_holder_since, cut_pledges, weighing};
+pub(crate) use pledges::{change_holder, changed_holder_since, cut_pledges, unsettled, weighing};
 
 const STAKES: Table<(u32, &str), Stake> = Table::new("S");
 const CYCLES: Table<(&str, u32), Cycle> = Table::new("C");

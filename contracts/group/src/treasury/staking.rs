@@ -1,6 +1,6 @@
 //! Messages and actions for a seat's own money: staking, pledging, withdrawing, and settling after a cycle.
 
-use cosmwasm_std::{BankMsg, Coin, DepsMut, Env, MessageInfo, Response, Storage};
+use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Response, Storage};
 
 use crate::cells::ended::{has_ended, must_have_ended};
 use crate::cells::group::Group;
@@ -98,7 +98,7 @@ pub fn stake_for(
 /// The free stake is too small, or the seat has no pay-out address.
 #[inline(never)]
 pub fn take_stake(
-    deps: DepsMut,
+    mut deps: DepsMut,
     env: &Env,
     info: &MessageInfo,
     caller: Caller,
@@ -108,19 +108,13 @@ pub fn take_stake(
     let taken = ledger::amount_of(&amount)?;
     let cycles_at = clock(deps.storage, env)?;
     stakes::take(deps.storage, cycles_at, id, &amount.denom, taken)?;
-    let now = env.block.time.seconds();
-    let to = payouts::address(deps.storage, now, id, &seat)?;
-    let to = to.ok_or(TreasuryError::NoPayOut { seat: id })?;
-    let amount = vec![amount];
-    let event = TreasuryEvent::StakeReturned {
+    let to = funds::repay_to(deps.storage, env, (id, &seat), &amount.denom)?;
+    let response = Response::new().add_event(TreasuryEvent::StakeReturned {
         seat: id,
         to: &to,
-        coins: &amount,
-    };
-    Ok(Response::new().add_event(event).add_message(BankMsg::Send {
-        to_address: to,
-        amount,
-    }))
+        coins: std::slice::from_ref(&amount),
+    });
+    funds::repay(&mut deps, env, response, to, amount)
 }
 
 /// Message: sets how much of the sender's free stake goes into the next cycle. Zero cancels the pledge.

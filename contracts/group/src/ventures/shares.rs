@@ -10,7 +10,7 @@ use crate::error::{ContractError, VentureError};
 use crate::events::VentureEvent;
 use crate::limits::{MAX_PARTNERS_AT_ONCE, MAX_WAIT_SECONDS};
 use crate::seats::registry;
-use crate::treasury::books;
+use crate::treasury::{books, budgets};
 use crate::ventures::state;
 
 /// Sets the terms of a venture that is being founded. It starts once every partner has agreed to them.
@@ -62,7 +62,8 @@ fn new_books(
     // The account holder would otherwise owe money that it has never confirmed.
     let has_books = state::may_load(storage)?.is_some()
         || !books::balance(storage, &terms.denom)?.is_zero()
-        || !books::pending(storage)?.is_empty();
+        || !books::pending(storage)?.is_empty()
+        || budgets::own(storage)?.is_some();
     if has_books {
         return Err(VentureError::HasBooks.into());
     }

@@ -243,11 +243,10 @@ fn a_refused_record_does_not_come_back_after_its_twin_is_confirmed() {
 fn an_action_that_needs_coins_is_refused_when_it_is_proposed() {
     let coop = Coop::new();
     let group = coop.world.account("a parent").to_string();
-    let ends_at = Seconds::days(100).after(coop.world.now());
     for action in [
-        Action::OpenCycle {
-            denom: EUR.into(),
-            ends_at,
+        Action::Pledge {
+            group: group.clone(),
+            amount: coin(1, EUR),
         },
         Action::TakeStake {
             group,

@@ -20,7 +20,7 @@ use folkmoot_rules::{
 use folkmoot_store::Ballot;
 
 use super::former_seats::FormerSeats;
-use crate::contract::{Contract, Roster, VentureEnd};
+use crate::contract::{Contract, Roster, VentureEnd, next_books_step};
 
 /// Amendments, resolving and the fallback round all end within a year of the moment that fixed the electorate.
 const LONGEST_COURSE: Seconds = Seconds::days(366);
@@ -39,6 +39,7 @@ pub(super) struct Structure {
     /// Whether a group has ever held a seat, or been offered one.
     pub is_joint: bool,
     pub venture_end: Option<VentureEnd>,
+    pub books_due_at: Option<u64>,
 }
 
 /// Reads a group's totals and links as of `height` or later, and applies `changes` to its known `seats`.
@@ -76,6 +77,7 @@ async fn structure_with(
     structure.neighbours.extend(houses);
     structure.neighbours.extend(reviewed.iter().cloned());
     structure.reviewed = reviewed;
+    structure.books_due_at = next_books_step(contract).await?.map(|step| step.at);
     Ok(structure)
 }
 
@@ -112,6 +114,7 @@ fn structure_of(
         reviewed: Vec::new(),
         is_joint,
         venture_end: None,
+        books_due_at: None,
         roster: Roster::new(
             view.name.clone(),
             ProposalId(view.proposals),

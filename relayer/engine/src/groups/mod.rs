@@ -83,6 +83,9 @@ struct CachedGroup {
     /// The neighbours that this group oversees.
     reviewed: Vec<String>,
     venture_end: Option<VentureEnd>,
+    /// When the books need their next step, in Unix seconds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    books_due_at: Option<u64>,
     /// Proposals of a kind that this release doesn't know.
     newer: BTreeSet<ProposalId>,
     /// All proposals up to this one are finished.
@@ -341,6 +344,7 @@ impl GroupCache {
                 neighbours: fresh.neighbours,
                 reviewed: fresh.reviewed,
                 venture_end: fresh.venture_end,
+                books_due_at: fresh.books_due_at,
                 newer: BTreeSet::new(),
                 finished_through: ProposalId::default(),
             };

@@ -1,20 +1,32 @@
 //! Keeps the ends of joint ventures current. A refusal happens in a partner's contract, so the venture emits no event.
 
-use folkmoot_plan::EndingVenture;
+use folkmoot_plan::{Duty, TimedJob};
 
 use super::GroupCache;
 use crate::contract::VentureEnd;
 
 impl GroupCache {
-    /// Returns the ventures that the planner must end in time.
-    pub(crate) fn ventures(&self) -> Vec<EndingVenture> {
-        let ending = self.groups.iter().filter_map(|(group, known)| {
-            Some(EndingVenture {
-                ends_at: known.venture_end.as_ref()?.at,
-                group: group.clone(),
-            })
-        });
-        ending.collect()
+    /// Returns the ventures that the planner must end in time, and the books that are waiting for a step.
+    pub(crate) fn timed_jobs(&self) -> Vec<TimedJob> {
+        let mut jobs = Vec::new();
+        for (group, known) in &self.groups {
+            if let Some(end) = &known.venture_end {
+                let duty = Duty::EndVenture {
+                    group: group.clone(),
+                };
+                jobs.push(TimedJob {
+                    duty,
+                    due_at: end.at,
+                });
+            }
+            if let Some(due_at) = known.books_due_at {
+                let duty = Duty::SettleBooks {
+                    group: group.clone(),
+                };
+                jobs.push(TimedJob { duty, due_at });
+            }
+        }
+        jobs
     }
 
     /// Marks the ventures as stale whose end may have changed.

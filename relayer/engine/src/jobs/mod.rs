@@ -21,6 +21,7 @@ mod registry;
 mod report_veto;
 mod results;
 mod roll_up;
+mod settle_books;
 mod transactions;
 
 pub(crate) use error::Cost;

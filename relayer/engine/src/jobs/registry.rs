@@ -5,7 +5,7 @@ use folkmoot_plan::Duty;
 use super::perform::Perform;
 use super::{
     carry_ballots, count_absent, end_venture, execute, fan_out, move_on, refer, refresh_weight,
-    refuse_ballots, report_veto, roll_up,
+    refuse_ballots, report_veto, roll_up, settle_books,
 };
 
 /// Returns the implementation of a planned job. Each is named after its [`folkmoot_plan::Kind`].
@@ -17,6 +17,7 @@ pub fn performer(duty: Duty) -> Box<dyn Perform> {
         Duty::Refer { group, proposal } => Box::new(refer::Refer { group, proposal }),
         Duty::Execute { group, proposal } => Box::new(execute::Execute { group, proposal }),
         Duty::EndVenture { group } => Box::new(end_venture::EndVenture { group }),
+        Duty::SettleBooks { group } => Box::new(settle_books::SettleBooks { group }),
         Duty::ReportVeto { group, proposal } => {
             Box::new(report_veto::ReportVeto { group, proposal })
         }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use folkmoot_plan::{
-    Duty, DutyTracker, EndingVenture, Key, Kind, Now, Proposal, View, plan_with_ventures,
+    Duty, DutyTracker, Key, Kind, Now, Proposal, TimedJob, View, plan_with_timed_jobs,
 };
 use folkmoot_rules::reached;
 
@@ -26,7 +26,7 @@ impl Backlog {
         &mut self,
         metrics: &Metrics,
         view: &View,
-        ventures: &[EndingVenture],
+        timed: &[TimedJob],
         now: Now,
         is_skipped: impl Fn(&Duty) -> bool,
     ) {
@@ -37,7 +37,7 @@ impl Backlog {
             return;
         }
         self.counted_at = Some(now.clock);
-        let mut due = plan_with_ventures(view, ventures, &DutyTracker::default(), now);
+        let mut due = plan_with_timed_jobs(view, timed, &DutyTracker::default(), now);
         due.retain(|duty| !is_skipped(duty));
         let keys: BTreeSet<Key> = due.iter().map(|duty| duty.key(&view.chain)).collect();
         self.since.retain(|key, _| keys.contains(key));

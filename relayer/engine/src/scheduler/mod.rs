@@ -19,7 +19,7 @@ use std::time::Duration;
 
 use folkmoot_chain::clock::Backoff;
 use folkmoot_chain::{BlockReader, BlockView, ChainError, Client};
-use folkmoot_plan::{Duty, DutyTracker, Kind, Now, Progress, plan_with_ventures};
+use folkmoot_plan::{Duty, DutyTracker, Kind, Now, Progress, plan_with_timed_jobs};
 use folkmoot_rules::ProposalId;
 use folkmoot_store::Waiting;
 use tokio::sync::{mpsc, oneshot};
@@ -289,19 +289,19 @@ impl Scheduler {
         let (chain, is_guess) = self.follower.time(clock).await?;
         let view = self.cache.view(&self.context);
         let now = Now { chain, clock };
-        let ventures = self.cache.ventures();
-        let mut duties = plan_with_ventures(&view, &ventures, &self.tracker, now);
+        let timed = self.cache.timed_jobs();
+        let mut duties = plan_with_timed_jobs(&view, &timed, &self.tracker, now);
         {
             let is_skipped = |duty: &Duty| self.operator.skips(duty);
             duties.retain(|duty| !is_skipped(duty));
             self.backlog
-                .count(&self.context.metrics, &view, &ventures, now, is_skipped);
+                .count(&self.context.metrics, &view, &timed, now, is_skipped);
         }
         obsolete::close_all(
             &self.context,
             &mut self.tracker,
             view,
-            &ventures,
+            &timed,
             &self.cache.unread(),
             now,
         )

@@ -3,9 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use folkmoot_api::msg::AskState;
-use folkmoot_plan::{
-    DutyTracker, EndingVenture, Key, Kind, Now, Progress, View, plan_with_ventures,
-};
+use folkmoot_plan::{DutyTracker, Key, Kind, Now, Progress, TimedJob, View, plan_with_timed_jobs};
 use folkmoot_rules::{ProposalId, Status};
 use tracing::{debug, info};
 
@@ -18,11 +16,11 @@ pub(super) async fn close_all(
     context: &Context,
     tracker: &mut DutyTracker,
     view: View,
-    ventures: &[EndingVenture],
+    timed: &[TimedJob],
     unread: &BTreeMap<String, String>,
     now: Now,
 ) {
-    for key in found(tracker, view, ventures, unread, now) {
+    for key in found(tracker, view, timed, unread, now) {
         let closed = async {
             let ending = ending(context, &key).await?;
             info!(%key, ?ending, "the job is no longer needed");
@@ -39,7 +37,7 @@ pub(super) async fn close_all(
 fn found(
     tracker: &DutyTracker,
     mut view: View,
-    ventures: &[EndingVenture],
+    timed: &[TimedJob],
     unread: &BTreeMap<String, String>,
     now: Now,
 ) -> Vec<Key> {
@@ -62,7 +60,7 @@ fn found(
         group.ballots.clear();
     }
     let groups: BTreeSet<&str> = view.groups.iter().map(|one| one.address.as_str()).collect();
-    let duties = plan_with_ventures(&view, ventures, &DutyTracker::default(), now);
+    let duties = plan_with_timed_jobs(&view, timed, &DutyTracker::default(), now);
     let wanted: BTreeSet<Key> = duties.iter().map(|duty| duty.key(&view.chain)).collect();
     let waiting = std::iter::once(first).chain(waiting).map(|(key, _)| key);
     let obsolete =
@@ -75,7 +73,7 @@ async fn ending(context: &Context, key: &Key) -> Result<AttemptResult, JobError>
     let contract = context.contract(&key.group);
     let proposal = ProposalId(key.subject);
     let missed = match key.kind {
-        Kind::RefreshWeight | Kind::EndVenture => None,
+        Kind::RefreshWeight | Kind::EndVenture | Kind::SettleBooks => None,
         Kind::FanOut => {
             let asks = contract.asks(proposal).await?;
             let unasked = asks.into_iter().find_map(|ask| match ask.state {

@@ -200,6 +200,18 @@ impl Movement {
     /// The cause of a cancelled share's return. `other` is the joint group's address, `/` and the share's reference. Internal.
     #[doc(hidden)]
     pub const SHARE_RETURNED: &str = "share_returned";
+    /// The cause of a stake's arrival. In the books, `other` is the owner's `funding::payee`. Internal.
+    #[doc(hidden)]
+    pub const STAKE_RECEIVED: &str = "stake_received";
+    /// The cause of a repayment that the owner of a stake asked for. Internal.
+    #[doc(hidden)]
+    pub const STAKE_RETURNED: &str = "stake_returned";
+    /// The cause of a repayment after a member has left or a cycle has ended. Internal.
+    #[doc(hidden)]
+    pub const CLAIM_PAID: &str = "claim_paid";
+    /// The cause of money from a committee's parent, or from a group's committee. Internal.
+    #[doc(hidden)]
+    pub const BUDGET_RECEIVED: &str = "budget_received";
 }
 
 /// The path prefix of a difference that concerns movements.

@@ -10,6 +10,7 @@ use folkmoot_rules::SeatId;
 use serde::{Deserialize, Serialize};
 
 use super::bylaws::{FormalVote, GroupBylaws};
+use super::funding::Funding;
 use super::seat_keys::SeatKeys;
 
 /// All seats, including ended ones, indexed by number and by wallet. Cloning it is cheap.
@@ -24,6 +25,7 @@ pub struct Seats {
     pub(crate) bylaws: Option<Box<GroupBylaws>>,
     /// The partners' shares, which change together with their seats.
     pub(crate) joint_books: Option<Box<JointBooks>>,
+    pub(crate) funding: Option<Box<Funding>>,
 }
 
 /// The serialized form of a group's seats. It stays a plain list, as earlier releases wrote it, while there is nothing to add.
@@ -41,6 +43,8 @@ pub(crate) enum SeatsRow {
         bylaws: Option<Box<GroupBylaws>>,
         #[serde(default, skip_serializing_if = "Option::is_none")]
         joint_books: Option<Box<JointBooks>>,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        funding: Option<Box<Funding>>,
     },
 }
 
@@ -55,12 +59,14 @@ impl From<SeatsRow> for Seats {
                 batches,
                 bylaws,
                 joint_books,
+                funding,
             } => Self {
                 keys: keys.into_iter().collect(),
                 departures,
                 batches,
                 bylaws,
                 joint_books,
+                funding,
                 ..all.into()
             },
         }
@@ -73,7 +79,8 @@ impl From<Seats> for SeatsRow {
         let keys = Vec::from_iter(seats.keys.map().iter().cloned());
         let has_no_lists =
             keys.is_empty() && seats.departures.is_empty() && seats.batches.is_empty();
-        match has_no_lists && seats.bylaws.is_none() && seats.joint_books.is_none() {
+        let has_no_books = seats.joint_books.is_none() && seats.funding.is_none();
+        match has_no_lists && has_no_books && seats.bylaws.is_none() {
             true => Self::Plain(all),
             false => Self::Full {
                 all,
@@ -82,6 +89,7 @@ impl From<Seats> for SeatsRow {
                 batches: seats.batches,
                 bylaws: seats.bylaws,
                 joint_books: seats.joint_books,
+                funding: seats.funding,
             },
         }
     }
@@ -96,6 +104,7 @@ impl From<Vec<SeatView>> for Seats {
             batches: Vec::new(),
             bylaws: None,
             joint_books: None,
+            funding: None,
         }
     }
 }
@@ -199,6 +208,7 @@ impl Seats {
             batches: self.batches.clone(),
             bylaws: self.bylaws.clone(),
             joint_books: self.joint_books.clone(),
+            funding: self.funding.clone(),
         }
     }
 

@@ -9,6 +9,7 @@ use folkmoot_protocol::reader::GroupReader;
 use folkmoot_rules::SeatId;
 
 use super::stale::Stale;
+use crate::model::funding::Funding;
 use crate::model::seats::{Departure, Seats};
 use crate::model::state::State;
 
@@ -45,7 +46,19 @@ pub(super) async fn read(
     if seats.of_groups().next().is_some() {
         seats.joint_books = or_empty(contract.joint_books().await)?.map(Box::new);
     }
+    seats.funding = match before.filter(|_| !stale.treasury) {
+        Some(before) => before.seats.funding.clone(),
+        None => funding(contract).await?,
+    };
     Ok(seats)
+}
+
+async fn funding(contract: GroupReader<'_>) -> Result<Option<Box<Funding>>, ChainError> {
+    let funding = Funding {
+        pending_stakes: or_empty(contract.pending_stakes().await)?,
+        budget: or_empty(contract.budget().await)?,
+    };
+    Ok((funding != Funding::default()).then(|| Box::new(funding)))
 }
 
 /// Treats an answer as empty if the contract is of a release that doesn't have it.

@@ -5,14 +5,15 @@ use std::pin::Pin;
 use folkmoot_api::books::PendingEntry;
 use folkmoot_api::bylaws::{BylawsView, Formalities, Seating};
 use folkmoot_api::document::DocumentKind;
+use folkmoot_api::funding::{Budget, PendingStake};
 use folkmoot_api::invitation::Batch;
 use folkmoot_api::joint_books::JointBooks;
 use folkmoot_api::msg::{
-    AdmissionView, AskView, BallotView, CharterView, ClaimKey, ClaimView, ConcernView, ContentView,
-    CycleView, DelegationView, DocumentView, GroupView, HouseView, KeysView, NoticeView,
-    ObjectionRef, ObjectionView, PayOutView, ProposalId, ProposalView, QueryMsg, Receipt, RoleView,
-    SeatId, SeatView, SeatVoteView, StakeView, SubgroupView, TreasurySum, TreasuryView, UplinkView,
-    VersionView, WeightView,
+    AdmissionView, AskView, BallotView, BooksStep, CharterView, ClaimKey, ClaimView, ConcernView,
+    ContentView, CycleView, DelegationView, DocumentView, GroupView, HouseView, KeysView,
+    NoticeView, ObjectionRef, ObjectionView, PayOutView, ProposalId, ProposalView, QueryMsg,
+    Receipt, RoleView, SeatId, SeatView, SeatVoteView, StakeView, SubgroupView, TreasurySum,
+    TreasuryView, UplinkView, VersionView, WeightView,
 };
 use folkmoot_chain::{ChainError, Page};
 
@@ -109,6 +110,10 @@ queries! {
     fn pending_entries() -> Vec<PendingEntry> = PendingEntries;
     /// Returns a joint group's books, if it keeps any. Contracts before version 0.4.1 refuse this query.
     fn joint_books() -> Option<JointBooks> = JointBooks;
+    /// Returns a committee's budget. Contracts before version 0.4.1 refuse this query.
+    fn budget() -> Option<Budget> = Budget;
+    /// Returns the earliest message that the books are waiting for. Contracts before version 0.4.1 refuse this query.
+    fn next_books_step() -> Option<BooksStep> = NextBooksStep;
     /// Returns the bylaws and the tellers. Contracts before version 0.4.0 refuse this query.
     fn bylaws() -> BylawsView = Bylaws;
     /// Returns what the bylaws require of a proposal. Contracts before version 0.4.0 refuse this query.
@@ -147,6 +152,8 @@ lists! {
     fn notices(group: &str) -> Vec<NoticeView> = Notices, by |notice| notice.proposal;
     /// Returns the concerns that members have raised about an overseen group's decision.
     fn concerns(group: &str, proposal: ProposalId) -> Vec<ConcernView> = Concerns, by |concern| concern.seat;
+    /// Returns the stakes in the books that don't count yet. Contracts before version 0.4.1 refuse this query.
+    fn pending_stakes() -> Vec<PendingStake> = PendingStakes, by |pending| pending.stake.seat;
     /// Returns every funding cycle in a denomination, oldest first.
     fn cycles(denom: &str) -> Vec<CycleView> = Cycles, by |cycle| cycle.cycle;
     /// Returns everything that the group owes and hasn't paid yet.

@@ -87,6 +87,12 @@ pub(super) fn message(visitor: &mut dyn Visitor, own: &str, act: &mut ExecuteMsg
         ExecuteMsg::Contribute {}
         | ExecuteMsg::Stake {}
         | ExecuteMsg::StakeFor { seat: _ }
+        | ExecuteMsg::RecordStake { seat: _, amount: _, pledge: _ }
+        | ExecuteMsg::ConfirmStake(_)
+        | ExecuteMsg::ContestStake { seat: _ }
+        | ExecuteMsg::DiscardStake { seat: _ }
+        | ExecuteMsg::CountStake { seat: _ }
+        | ExecuteMsg::ReceiveBudget { amount: _ }
         | ExecuteMsg::TakeStake { amount: _ }
         | ExecuteMsg::Pledge { amount: _ }
         | ExecuteMsg::Settle { seat: _, denom: _ }
@@ -195,6 +201,7 @@ fn action(visitor: &mut dyn Visitor, group: &str, action: &mut Action) {
         | Action::Stake { group: _, amount: _ }
         | Action::Pledge { group: _, amount: _ }
         | Action::TakeStake { group: _, amount: _ }
+        | Action::AcceptStake(_)
         | Action::OpenCycle { denom: _, ends_at: _ }
         | Action::PayShare { group: _, amount: _ }
         | Action::StartBooks(_)

@@ -799,6 +799,14 @@ why-books-denom = the books are kept in a denomination such as books~EUR, not { 
 why-books-not-coins = { $denom } exists only in this group's books, and can only be spent from the common fund
 why-books-full = this entry is already waiting to be confirmed, or { $limit } others are
 why-books-not-pending = no such entry is waiting to be confirmed
+why-books-stake-waiting = this member already has a stake that is waiting
+why-books-stake-pledge = only the owner of a stake can pledge it, and at most its amount
+why-books-not-own-stake = only its owner or its recorder can discard a stake
+why-books-stake-needs-decision = this stake counts only by a decision of the members
+why-books-stake-not-due = this stake must first be confirmed, and then go uncontested for a week
+why-books-committee = a committee's money comes only from the group that founded it
+why-books-no-budget = a budget can only go to a subgroup that has no books of its own, and back
+why-books-stake-too-large = a stake can be at most { $limit }, not { $amount }
 why-books-own-entry = another member must confirm the entry
 
 ## Joint books

@@ -799,6 +799,14 @@ why-books-denom = las cuentas se llevan en una denominación como books~EUR, no 
 why-books-not-coins = { $denom } solo existe en las cuentas de este grupo, y solo se puede gastar del fondo común
 why-books-full = este apunte ya está pendiente de confirmación, o lo están otros { $limit }
 why-books-not-pending = ese apunte no está pendiente de confirmación
+why-books-stake-waiting = este miembro ya tiene una aportación pendiente
+why-books-stake-pledge = solo quien hace una aportación puede comprometerla, y como máximo por su importe
+why-books-not-own-stake = solo puede descartar una aportación quien la hizo o quien la anotó
+why-books-stake-needs-decision = esta aportación solo cuenta si lo deciden los miembros
+why-books-stake-not-due = esta aportación debe confirmarse y pasar después una semana sin que nadie la impugne
+why-books-committee = el dinero de una comisión solo procede del grupo que la creó
+why-books-no-budget = un presupuesto solo puede ir a un subgrupo sin cuentas propias, y volver de él
+why-books-stake-too-large = una aportación puede ser como máximo de { $limit }, no de { $amount }
 why-books-own-entry = el apunte debe confirmarlo otro miembro
 
 ## Joint books

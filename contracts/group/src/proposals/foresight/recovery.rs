@@ -1,5 +1,7 @@
 //! Checks before the vote on recoveries, and on actions that voters could mistake for one.
 
+use folkmoot_api::books::is_booked;
+
 use crate::action::Action;
 use crate::error::{ContractError, RecoveryError, Refusal};
 use crate::events::coin_list;
@@ -41,7 +43,10 @@ impl Outlook<'_> {
             else {
                 continue;
             };
-            let coins = coin_list(&owned(self.deps, seat)?);
+            // The treasurer repays money in the books, whatever the pay-out address.
+            let mut coins = owned(self.deps, seat)?;
+            coins.retain(|coin| !is_booked(coin));
+            let coins = coin_list(&coins);
             if coins.is_empty() {
                 continue;
             }

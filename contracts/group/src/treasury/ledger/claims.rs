@@ -5,7 +5,7 @@ use cw_storage_plus::Bound;
 
 use super::{Fund, amount_of, books, shift};
 use crate::error::TreasuryError;
-use crate::msg::Claimant;
+use crate::msg::{Claimant, SeatId};
 use crate::storage::page;
 use crate::table::Table;
 use crate::wallet::compact;
@@ -77,10 +77,15 @@ pub(crate) fn hand_over(
     Ok(())
 }
 
-/// Whether the claimant has any claims.
-pub(crate) fn is_claimant(storage: &dyn Storage, claimant: &Claimant) -> bool {
+/// Whether the claimant has a claim in a denomination that `counts`.
+pub(crate) fn is_claimant(
+    storage: &dyn Storage,
+    claimant: &Claimant,
+    counts: fn(&str) -> bool,
+) -> bool {
     let key = claim_key(claimant);
-    CLAIMS.under::<String>(storage, &key, None).next().is_some()
+    let mut claims = CLAIMS.under::<String>(storage, &key, None);
+    claims.any(|claim| claim.map_or(true, |(denom, _)| counts(&denom)))
 }
 
 /// A claim's claimant key, denomination and amount.
@@ -102,8 +107,20 @@ pub(crate) fn claims(
         .collect()
 }
 
+pub(crate) fn all_claims(storage: &dyn Storage) -> impl Iterator<Item = StdResult<Due>> {
+    CLAIMS.range::<(Vec<u8>, String)>(storage, None, None, Order::Ascending)
+}
+
 /// The first byte of a seat's claimant key, which distinguishes it from an address.
-pub(crate) const SEAT_TAG: u8 = 3;
+const SEAT_TAG: u8 = 3;
+
+/// Returns the seat that a claimant key names, or `None` for an address.
+pub(crate) fn claimant_seat(key: &[u8]) -> Option<SeatId> {
+    match key.split_first()? {
+        (&SEAT_TAG, id) => id.try_into().ok().map(u32::from_be_bytes).map(SeatId),
+        _ => None,
+    }
+}
 
 /// Encodes a claimant as a compact storage key.
 fn claim_key(claimant: &Claimant) -> Vec<u8> {

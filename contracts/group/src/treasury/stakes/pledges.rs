@@ -1,13 +1,13 @@
 //! The history of pledges. A pledge gives weight only as far as it existed before the cycle was proposed.
 
-use cosmwasm_std::{StdResult, Storage};
+use cosmwasm_std::{Order, StdResult, Storage};
 use cw_storage_plus::{Bound, Map};
 use folkmoot_rules::{Height, Moment};
 
 use crate::error::TreasuryError;
 use crate::msg::SeatId;
 use crate::treasury::ledger::{self};
-use crate::treasury::stakes::{CYCLES, PLEDGED, load, pledge};
+use crate::treasury::stakes::{CYCLES, PLEDGED, STAKES, load, pledge};
 
 /// The block in which a decision last gave each seat to another holder. Earlier pledges were not the new holder's.
 const HANDED: Map<u32, Height> = Map::new("j");
@@ -87,4 +87,25 @@ pub(crate) fn weighing(
         return Ok(None);
     };
     Ok(Some(pledged_before(storage, (seat, denom), cycle, height)?))
+}
+
+/// Iterates over the seats whose share of a cycle hasn't become a claim, each with its oldest such cycle. It reads every
+/// stake, so only a query may use it.
+pub(crate) fn unsettled<'a>(
+    storage: &'a dyn Storage,
+    denom: &'a str,
+    last_cycle: u32,
+) -> impl Iterator<Item = StdResult<(SeatId, u32)>> {
+    let all = STAKES.range::<(u32, String)>(storage, None, None, Order::Ascending);
+    all.filter_map(move |entry| match entry {
+        Ok(((seat, own), stake)) if own == denom => {
+            let committed = stake.committed.filter(|committed| !committed.settled);
+            let opened = stake.pledge.filter(|pledge| pledge.cycle <= last_cycle);
+            let cycle = committed.map(|committed| committed.cycle);
+            let cycle = cycle.or(opened.map(|pledge| pledge.cycle))?;
+            Some(Ok((SeatId(seat), cycle)))
+        }
+        Ok(_) => None,
+        Err(error) => Some(Err(error)),
+    })
 }

@@ -299,6 +299,23 @@ fn invitations_books_and_bylaws(world: &World, seat: SeatId) -> [ExecuteMsg; 15]
         ExecuteMsg::RecordEntry(entry()),
         ExecuteMsg::ConfirmEntry(entry()),
         ExecuteMsg::DiscardEntry(entry()),
+        ExecuteMsg::RecordStake {
+            seat: SeatId(1),
+            amount: entry().amount,
+            pledge: 0_u128.into(),
+        },
+        ExecuteMsg::ConfirmStake(folkmoot_api::funding::StakeEntry::new(
+            SeatId(1),
+            entry().amount,
+            0_u128.into(),
+            folkmoot_rules::Height(1),
+        )),
+        ExecuteMsg::ContestStake { seat: SeatId(1) },
+        ExecuteMsg::DiscardStake { seat: SeatId(1) },
+        ExecuteMsg::CountStake { seat: SeatId(1) },
+        ExecuteMsg::ReceiveBudget {
+            amount: entry().amount,
+        },
         ExecuteMsg::SetVentureTerms {
             terms: BooksTerms::new("books~EUR", "holder", vec![]),
             agree_by: 1,
@@ -370,9 +387,15 @@ fn said_to_a_stranger(msg: &ExecuteMsg) -> Option<&'static str> {
         | ExecuteMsg::RecordEntry(_)
         | ExecuteMsg::ConfirmEntry(_)
         | ExecuteMsg::DiscardEntry(_)
+        | ExecuteMsg::RecordStake { .. }
+        | ExecuteMsg::ConfirmStake(_)
+        | ExecuteMsg::ContestStake { .. }
+        | ExecuteMsg::DiscardStake { .. }
         | ExecuteMsg::JointEntry { .. }
         | ExecuteMsg::BallotBox { .. }
         | ExecuteMsg::KeepWallet { .. } => no_seat,
+        ExecuteMsg::CountStake { .. } => Some("no such entry is waiting"),
+        ExecuteMsg::ReceiveBudget { .. } => Some("a budget can only go to a subgroup"),
         ExecuteMsg::CallOffVenture { .. } => Some("keeps no books"),
         ExecuteMsg::PartnerEntry { .. } | ExecuteMsg::PromiseShare(_) => Some("is not a partner"),
         ExecuteMsg::ReturnShare { .. } => Some("has paid no such share"),

@@ -79,6 +79,9 @@ async fn why_not(client: &Client, seen: &Survey, key: &Key, entry: Option<&Duty>
     if key.kind == Kind::EndVenture {
         return "the group has no money to return to partners now".to_owned();
     }
+    if key.kind == Kind::SettleBooks {
+        return "the group's books have no stake to count and no money to give back now".to_owned();
+    }
     if key.kind == Kind::RefreshWeight {
         return format!(
             "the votes of member group {} already match its number of members",

@@ -4,6 +4,7 @@ use cosmwasm_std::{Coin, HexBinary, coin};
 use folkmoot_api::ballot_box::Request;
 use folkmoot_api::bylaws::{Bylaws, Election, Method, Tellers};
 use folkmoot_api::changes::{Bylaw, BylawChange, RuleChange};
+use folkmoot_api::funding::{PendingStake, StakeEntry};
 use folkmoot_api::joint_books::EntryStep;
 use folkmoot_group::action::{Action, Ground};
 use folkmoot_group::books::Entry;
@@ -11,8 +12,8 @@ use folkmoot_group::document::{DocumentKind, DocumentSpec};
 use folkmoot_group::invitation::{BatchSpec, Invitation, InvitationClaim, Tree, claim_text};
 use folkmoot_group::msg::{
     Claimant, ExecuteMsg, Handshake, HouseSays, LinkSide, MirrorSpec, NoticeSpec, ProposalId,
-    ProposalSpec, RecoveryPlan, Resolution, SeatId, SignalSpec, SignedBallot, SignedOrder,
-    Standing, SubgroupSpec,
+    ProposalSpec, QueryMsg, RecoveryPlan, Resolution, SeatId, SignalSpec, SignedBallot,
+    SignedOrder, Standing, SubgroupSpec,
 };
 use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::{Choice, ReviewMode, Seconds, Signal, UpstreamBallot};
@@ -116,6 +117,12 @@ every! { MESSAGES: ExecuteMsg, |any|
     PartnerEntry { path: vec![], step: any.dice.pick(&ENTRY_STEPS), entry: any.entry() },
     PromiseShare(any.entry()),
     ReturnShare { reference: any.entry().reference },
+    RecordStake { seat: any.dice.pick(&[any.own(), any.member()]), amount: any.entry().amount, pledge: any.dice.pick(&[0, STAKE]).into() },
+    ConfirmStake(any.stake()),
+    ContestStake { seat: any.member() },
+    DiscardStake { seat: any.member() },
+    CountStake { seat: any.stake().seat },
+    ReceiveBudget { amount: any.entry().amount },
 }
 
 const ENTRY_STEPS: [EntryStep; 4] = [
@@ -181,6 +188,7 @@ every! { ACTIONS: Action, |any|
     RequestShares { denom: EUR.into(), shares: any.arena.terms(&any.arena.front).shares },
     ConfirmEntry(any.entry().into()),
     CloseVenture {},
+    AcceptStake(any.stake().into()),
 }
 
 /// Makes the choices for one move of the attacker in `seat`.
@@ -336,6 +344,22 @@ impl<'a> Mover<'a> {
             amount: coin(STAKE, EUR),
             reference: "Sales".into(),
             reversal: self.dice.one_in(8),
+        }
+    }
+
+    fn stake(&self) -> StakeEntry {
+        let waiting: Vec<PendingStake> = self.arena.coop.group.ask(&QueryMsg::PendingStakes {
+            start_after: None,
+            limit: None,
+        });
+        match waiting.is_empty() {
+            true => StakeEntry::new(
+                self.own(),
+                self.entry().amount,
+                STAKE.into(),
+                folkmoot_rules::Height(1),
+            ),
+            false => self.dice.pick(&waiting).stake,
         }
     }
 

@@ -1,0 +1,83 @@
+//! Finds the next message that the books are waiting for, so that a relayer needs one query to keep them up to date.
+
+use cosmwasm_std::{Deps, Env, Storage};
+use folkmoot_api::books::currency;
+
+use crate::cells::ended::has_ended;
+use crate::cells::group::Group;
+use crate::error::ContractError;
+use crate::msg::{BooksStep, Claimant, ExecuteMsg};
+use crate::recovery::freeze;
+use crate::treasury::{books, budgets, ledger, paying_in, pending_stakes, stakes};
+
+/// The earliest of the steps that have been offered.
+struct Earliest(Option<BooksStep>);
+
+impl Earliest {
+    #[inline(never)]
+    fn offer(&mut self, at: u64, message: ExecuteMsg) {
+        if self.0.as_ref().is_none_or(|step| at < step.at) {
+            self.0 = Some(BooksStep::new(at, message));
+        }
+    }
+}
+
+pub(crate) fn next(deps: Deps, env: &Env) -> Result<Option<BooksStep>, ContractError> {
+    let storage = deps.storage;
+    let mut earliest = Earliest(None);
+    for entry in ledger::booked(storage) {
+        let (denom, sums) = entry?;
+        let reserved = sums.reserved.unwrap_or_default();
+        if reserved.claims > 0 {
+            offer_claim(storage, env, &mut earliest)?;
+        }
+        if reserved.pools > 0 {
+            for unsettled in stakes::unsettled(storage, &denom, reserved.cycles) {
+                let (seat, cycle) = unsettled?;
+                let at = stakes::cycle(storage, &denom, cycle)?.ends_at;
+                let denom = denom.clone();
+                earliest.offer(at, ExecuteMsg::Settle { seat, denom });
+            }
+        }
+    }
+    for pending in pending_stakes::list(storage, None) {
+        let pending = pending?;
+        if let Ok(at) = paying_in::counts_at(storage, &pending) {
+            let seat = pending.stake.seat;
+            earliest.offer(at, ExecuteMsg::CountStake { seat });
+        }
+    }
+    if let Some(budget) = budgets::own(storage)?
+        && !books::balance(storage, &budget.received.denom)?.is_zero()
+    {
+        let end = match has_ended(storage, env)? {
+            true => Some(0),
+            false => Group::load(storage)?.sunset,
+        };
+        if let Some(at) = end {
+            let denoms = vec![budget.received.denom];
+            earliest.offer(at, ExecuteMsg::WindUp { denoms });
+        }
+    }
+    Ok(earliest.0)
+}
+
+/// Offers the first claim in the books that can be paid now.
+fn offer_claim(
+    storage: &dyn Storage,
+    env: &Env,
+    earliest: &mut Earliest,
+) -> Result<(), ContractError> {
+    for claim in ledger::all_claims(storage) {
+        let ((key, denom), _) = claim?;
+        if let Some(seat) = ledger::claimant_seat(&key)
+            && currency(&denom).is_some()
+            && freeze::check(storage, env, seat).is_ok()
+        {
+            let claimant = Claimant::Seat(seat);
+            earliest.offer(0, ExecuteMsg::PayClaim { claimant, denom });
+            break;
+        }
+    }
+    Ok(())
+}

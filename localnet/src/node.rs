@@ -64,6 +64,16 @@ impl Caller {
         rpc::answer(&self.0, rpc::Request::parse(request).ok()?, Source::Program).await
     }
 
+    /// Internal. Refuses each new transaction that calls a contract, if `filter` returns a reason for its sender and
+    /// that contract. It replaces any earlier filter.
+    #[doc(hidden)]
+    pub fn filter_calls(
+        &self,
+        filter: impl Fn(&str, &str) -> Option<String> + Send + Sync + 'static,
+    ) {
+        self.0.filter_calls(Box::new(filter));
+    }
+
     /// Yields after each transaction that created a contract, and whenever one may have been missed.
     pub fn new_contracts(&self) -> impl Stream<Item = ()> + use<> {
         futures::stream::unfold(self.0.notifications(), async |mut notifications| {

@@ -91,6 +91,14 @@ impl Commands {
         requests: Vec<(String, Request)>,
     ) -> Result<Vec<Event>, Refusal> {
         check_batch_size(requests.len())?;
+        let own_group = caller
+            .cooperative()
+            .and_then(|own| self.store.group_of(own).ok());
+        ensure!(
+            own_group.is_none_or(|group| !self.accounts.is_suspended(&group)),
+            Forbidden,
+            "the site's host has suspended this group"
+        );
         let changed = requests.iter().filter_map(|(_, one)| one.aggregate_id);
         self.store.read(|state| state.prefetch(changed));
         let mut commands = Vec::new();

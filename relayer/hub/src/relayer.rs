@@ -16,6 +16,12 @@ pub trait Relayer: Send + Sync {
     /// Returns the key of a group's account. A server writes for the cooperatives whose keys it has.
     fn signer(&self, group: &str) -> Option<Arc<dyn Signer>>;
 
+    /// Internal. Whether the site's host has suspended a group, whose members then record nothing.
+    #[doc(hidden)]
+    fn is_suspended(&self, _group: &str) -> bool {
+        false
+    }
+
     /// Returns the service that takes signed ballots and orders. By default it calls [`Self::post`] and [`Self::get`].
     fn service(&self) -> Box<dyn Service + '_> {
         Box::new(Untyped(self))

@@ -11,6 +11,7 @@ mod read_blocks;
 mod reconcile;
 mod rollback;
 mod snapshot;
+mod stored;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -55,6 +55,7 @@ const ASSETS: &[Asset] = &[
     asset!("icon.svg", "image/svg+xml"),
     asset!("htmx.js", SCRIPT, ["htmx-2.0.11.min.js"]),
     asset!("live.js", SCRIPT),
+    asset!("own-address.js", SCRIPT),
     asset!("vote.js", SCRIPT),
     asset!("in-place.js", SCRIPT),
     asset!("ballot.js", SCRIPT),

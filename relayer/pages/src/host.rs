@@ -17,6 +17,10 @@ pub trait Host: Send + Sync {
         false
     }
 
+    /// Internal. Makes the chain refuse members' transactions to every group that `_is_suspended` accepts.
+    #[doc(hidden)]
+    fn enforce_suspensions(&self, _is_suspended: Box<dyn Fn(&str) -> bool + Send + Sync>) {}
+
     /// Whether this is the secret of a setup link that is unused and has not expired.
     fn is_setup_token(&self, token: &str) -> bool;
 

@@ -5,6 +5,8 @@ use folkmoot_rules::{ProposalId, SeatId};
 /// The page on which a member gets a passkey for another host name.
 pub(crate) const NEW_ADDRESS: &str = "/new-address";
 
+pub(crate) const HOST: &str = "/host";
+
 pub(crate) fn group(group: &str) -> String {
     format!("/groups/{group}")
 }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use axum::http::StatusCode;
+use folkmoot_services::hosting;
 use folkmoot_words::say;
 
 use crate::error::Refusal;
@@ -32,7 +33,13 @@ pub(crate) fn address(req: &RequestContext) -> Reply {
     let (host, words) = (host(req)?, &req.words);
     let mut page = Page::named(req, "setup");
     let mut form = Form::new(req, "setup");
-    form.preset("public-url", &req.site.settings.origin);
+    let saved_url = host.public_url();
+    let suggests_address = saved_url.is_none() && !form.is_sent();
+    let suggested = saved_url.or_else(|| host.read_address(&browser_address(req)?));
+    form.preset(
+        "public-url",
+        suggested.as_ref().unwrap_or(&req.site.settings.origin),
+    );
     let url = form.field("public-url", Control::Line(Vec::new()), |typed| {
         let url = host.read_address(typed);
         url.ok_or_else(|| say!(words, "fault-public-url"))
@@ -51,8 +58,27 @@ pub(crate) fn address(req: &RequestContext) -> Reply {
             Err(reason) => page.refusal(&refused(reason)),
         }
     }
-    (FormScreen::new(form).intro([req.t("setup-address")])).show_on(&mut page);
+    let mut screen = FormScreen::new(form).intro([req.t("setup-address")]);
+    screen.script = suggests_address.then_some("own-address.js");
+    screen.show_on(&mut page);
     page.finish()
+}
+
+/// Returns the address that the browser opened, as a proxy reports it. Returns `None` for this machine's own addresses.
+fn browser_address(req: &RequestContext) -> Option<String> {
+    let first = |name: &str| {
+        let values = req.headers.get(name)?.to_str().ok()?;
+        values.split(',').next().map(str::trim)
+    };
+    let authority = first("x-forwarded-host").or_else(|| first("host"))?;
+    let name = authority.split(':').next()?;
+    // A passkey can't belong to an IP address.
+    if name == "localhost" || name.starts_with('[') || name.parse::<std::net::Ipv4Addr>().is_ok() {
+        return None;
+    }
+    // Passkeys need HTTPS everywhere but on localhost.
+    let scheme = first("x-forwarded-proto").unwrap_or("https");
+    Some(format!("{scheme}://{authority}"))
 }
 
 fn mail(form: &mut Form<'_>) -> Option<MailSettings> {
@@ -83,9 +109,20 @@ pub(crate) async fn founder(req: &RequestContext) -> Reply {
     };
     let form = Form::new(req, "finish-setup");
     if form.is_sent() {
-        let finished = host.finish_setup(token, wallet).map_err(refused);
+        let finished = finish(req, host.as_ref(), wallet).await;
         page.attempt(finished.map(|()| Answer::redirect("/found/group")));
     }
     (FormScreen::new(form).intro([req.t("setup-signed-in")])).show_on(&mut page);
     page.finish()
+}
+
+/// Only the first setup of a site names its host. A later link may have been passed on to a founder.
+async fn finish(req: &RequestContext, host: &dyn Host, wallet: &str) -> Result<(), Refusal> {
+    let is_first = host.founders().is_empty();
+    host.finish_setup(req.segment("token"), wallet)
+        .map_err(refused)?;
+    if is_first {
+        hosting::name_first_host(req.services()).await?;
+    }
+    Ok(())
 }

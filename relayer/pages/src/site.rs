@@ -108,6 +108,8 @@ pub struct Pages(pub(crate) Arc<Site>);
 pub(crate) struct Site {
     pub(crate) settings: Settings,
     pub(crate) model: watch::Receiver<Arc<Model>>,
+    /// Also has the groups in `dropped_groups`.
+    pub(crate) model_with_dropped: OnceLock<watch::Receiver<Arc<Model>>>,
     /// The commons, if this relayer serves them.
     pub(crate) hub: Option<Arc<folkmoot_hub::Hub>>,
     pub(crate) intake: Box<dyn Intake>,
@@ -172,6 +174,8 @@ impl Pages {
         // Without these, a private group would be shown as public.
         let registers = Arc::<Registers>::default();
         (registers.refresh(&db).await).map_err(DatabaseError::at(db.source()))?;
+        let restrictions = registers.restrictions.refresh(&db).await;
+        restrictions.map_err(DatabaseError::at(db.source()))?;
         tokio::spawn(anchor_older_posts((*db).clone(), model.clone()));
         Ok(Self(Arc::new(Site {
             restores: restores.map_err(DatabaseError::at(db.source()))?,
@@ -193,6 +197,7 @@ impl Pages {
             model,
             hub,
             intake: Box::new(intake),
+            model_with_dropped: OnceLock::new(),
             host: OnceLock::new(),
             playground: OnceLock::new(),
             demo_visits: OnceLock::new(),
@@ -238,7 +243,8 @@ impl Pages {
 
     /// Connects the web app to a site that runs its own chain. Only the first call has an effect.
     pub fn set_host(&self, host: Arc<dyn Host>) {
-        self.0.host.get_or_init(|| host);
+        let host = self.0.host.get_or_init(|| host);
+        host.enforce_suspensions(self.suspension_check());
     }
 
     /// Enables the playground, where anybody can ask for a seat and advance time on this node's chain. Only the first
@@ -270,12 +276,20 @@ impl Pages {
 impl Site {
     /// The wallets that may create groups, or [`ANYBODY`].
     pub(crate) fn founders(&self) -> Vec<String> {
+        let mut founders = self.listed_founders();
+        founders.retain(|key| !self.registers.restrictions.is_revoked(key));
+        founders
+    }
+
+    /// Like [`Self::founders`], including those that the host has revoked.
+    pub(crate) fn listed_founders(&self) -> Vec<String> {
         let added = self.host.get().map(|host| host.founders());
         [self.settings.founders.clone(), added.unwrap_or_default()].concat()
     }
 
     pub(crate) fn may_found(&self, wallet: &str) -> bool {
         (self.founders().iter()).any(|one| one == ANYBODY || one == wallet)
+            && !self.registers.restrictions.is_revoked(wallet)
     }
 
     /// Waits briefly for the journal to reach the latest block, so that a script sees the effect of its previous step.

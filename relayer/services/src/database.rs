@@ -29,7 +29,8 @@ pub fn schema() -> Schema {
                 "0014_joint_discussion.sql",
                 "0015_invitation_lists.sql",
                 "0016_api_tokens.sql",
-                "0017_unsigned_texts.sql"
+                "0017_unsigned_texts.sql",
+                "0018_hosting.sql"
             ]
         ),
         postgres: migrations!(
@@ -44,7 +45,8 @@ pub fn schema() -> Schema {
                 "0007_joint_discussion.sql",
                 "0008_invitation_lists.sql",
                 "0009_api_tokens.sql",
-                "0010_unsigned_texts.sql"
+                "0010_unsigned_texts.sql",
+                "0011_hosting.sql"
             ]
         ),
         // Deleted text is overwritten. A write-ahead log would retain it.

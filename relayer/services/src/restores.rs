@@ -26,6 +26,11 @@ pub async fn record(db: &Database, lost: Range<u64>, has_chain: bool) -> sqlx::R
     execute(transaction.connection(), &statements(lost, has_chain)).await?;
     // `statements` must also work on the tables of an earlier release.
     execute(transaction.connection(), "DELETE FROM api_tokens").await?;
+    execute(
+        transaction.connection(),
+        "UPDATE site_host SET link_hash = ''",
+    )
+    .await?;
     transaction.commit().await?;
     Ok(links.cast_unsigned())
 }

@@ -117,6 +117,7 @@ impl Site {
             operators: operators.map_err(SiteError::file(&chain_file))?,
             home,
             settings: Mutex::new(settings),
+            chain: chain.caller(),
             changed: Notify::new(),
         });
         let routes = chain.caller().map(|chain| routes(&chain, chain_file));

@@ -65,6 +65,7 @@ pub(crate) struct SiteHost {
     pub settings: Mutex<Settings>,
     /// Everybody who ever was an operator of the chain.
     pub operators: Vec<String>,
+    pub chain: Option<folkmoot_localnet::Caller>,
     /// Signals that the relayer must restart with new settings.
     pub changed: Notify,
 }
@@ -90,6 +91,18 @@ impl Host for SiteHost {
 
     fn is_chain_closed(&self) -> bool {
         self.settings().closed_chain
+    }
+
+    fn enforce_suspensions(&self, is_suspended: Box<dyn Fn(&str) -> bool + Send + Sync>) {
+        let Some(chain) = &self.chain else {
+            return;
+        };
+        // The site's own accounts still submit the votes that have a receipt, and close the decisions.
+        let operators = self.operators.clone();
+        chain.filter_calls(move |sender, contract| {
+            let is_refused = is_suspended(contract) && !operators.iter().any(|own| own == sender);
+            is_refused.then(|| "the site's host has suspended this group".to_owned())
+        });
     }
 
     fn is_setup_token(&self, token: &str) -> bool {

@@ -11,12 +11,16 @@ use sha2::{Digest, Sha256};
 use tokio::sync::{broadcast, oneshot};
 
 use super::command::{BroadcastMode, Command, PreparedTx, TxStatus};
+use crate::chain::error::{AbciError, Kind};
 use crate::chain::render;
-use crate::chain::tx::{self, DecodedTx, SignatureCheck, SignerAccount};
+use crate::chain::tx::{self, DecodedTx, Msg, SignatureCheck, SignerAccount};
 use crate::rpc::{Backend, Bytes, Method, Notification, RpcError};
 
 /// A native contract that loops forever can't be stopped, but its callers can be given an error.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// Takes the sender and the contract of a call, and returns the reason to refuse it, if any.
+type CallFilter = Box<dyn Fn(&str, &str) -> Option<String> + Send + Sync>;
 
 /// Sends commands to the actor.
 #[derive(Clone)]
@@ -34,6 +38,8 @@ struct Shared {
     allows_dev_methods: bool,
     /// A cache of signer accounts. The actor verifies a signature again if the cached account turns out to be stale.
     accounts: RwLock<HashMap<String, SignerAccount>>,
+    /// It applies before the actor sees a transaction, so a replay doesn't depend on it.
+    call_filter: RwLock<Option<CallFilter>>,
 }
 
 impl ChainClient {
@@ -53,6 +59,7 @@ impl ChainClient {
                 prefix,
                 allows_dev_methods,
                 accounts,
+                call_filter: RwLock::default(),
             }),
             gas_cap: u64::MAX,
         }
@@ -65,6 +72,25 @@ impl ChainClient {
             gas_cap,
             ..self.clone()
         }
+    }
+
+    pub fn filter_calls(&self, filter: CallFilter) {
+        let current = self.shared.call_filter.write();
+        *current.unwrap_or_else(PoisonError::into_inner) = Some(filter);
+    }
+
+    fn check_calls(&self, tx: DecodedTx) -> Result<DecodedTx, AbciError> {
+        let filter = self.shared.call_filter.read();
+        let filter = filter.unwrap_or_else(PoisonError::into_inner);
+        for message in &tx.messages {
+            // Bech32 also allows capital letters.
+            if let (Msg::Execute(call), Some(filter)) = (message, filter.as_ref())
+                && let Some(reason) = filter(&call.sender, &call.contract.to_ascii_lowercase())
+            {
+                return Err(AbciError::new(Kind::Unauthorized, reason));
+            }
+        }
+        Ok(tx)
     }
 
     async fn request<T>(
@@ -148,7 +174,8 @@ impl ChainClient {
 
     async fn send(&self, bytes: Vec<u8>, mode: BroadcastMode) -> Result<Value, RpcError> {
         let hash = Sha256::digest(&bytes);
-        let decoded = match tx::decode(bytes, &self.shared.prefix) {
+        let decoded = tx::decode(bytes, &self.shared.prefix);
+        let decoded = match decoded.and_then(|decoded| self.check_calls(decoded)) {
             Ok(decoded) => decoded,
             Err(error) => {
                 return Ok(broadcast_response(

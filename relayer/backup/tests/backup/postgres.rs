@@ -38,6 +38,10 @@ const ROWS: &str = r#"
     INSERT INTO registers (grp, privacy) VALUES ('g', 'members');
     INSERT INTO private_texts VALUES ('g', 'hash', 'name', 'salt', 'Zoë', 1, 1);
     INSERT INTO founder_links VALUES ('hash', 'Choir', 1, '', '');
+    INSERT INTO site_host VALUES (1, 'w', '', 0);
+    INSERT INTO suspended_groups VALUES ('g', 'g');
+    INSERT INTO revoked_founders VALUES ('w');
+    INSERT INTO group_founders VALUES ('g', 'w');
     INSERT INTO invitees VALUES ('g', 'list', 0, 'token', 'Ann', 'core', 'a@example.org', '', '', 0);
     INSERT INTO invitation_keys VALUES ('g', 'root', 'list', '{}', 1);
     INSERT INTO invitation_lists VALUES ('g', 'list', 1, 0, 1);

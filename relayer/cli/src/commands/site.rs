@@ -1,7 +1,11 @@
 //! `folkmoot site`: commands for a site's operator.
 
+mod founder;
 pub(super) mod founder_link;
 mod genesis;
+mod group;
+mod host_link;
+mod local_site;
 
 use std::path::PathBuf;
 
@@ -11,12 +15,13 @@ use folkmoot_site::{SetupLink, SiteHome};
 use serde::Serialize;
 
 use crate::args::{HomeArgs, SignArgs};
+use crate::commands::relay::ConfigArgs;
 use crate::commands::treasury;
 use crate::output::{Report, print_stderr};
 use crate::site_discovery::{existing, not_running};
 use crate::{CliError, Output, parse};
 
-/// Manage a hosted site: invite founders, issue coins, export or move the chain
+/// Manage a hosted site: invite founders, suspend groups, issue coins, export or move the chain
 #[derive(Args, Debug)]
 #[command(after_help = "Example:\n  folkmoot site issue wasm1… 500000ustake")]
 pub struct SiteArgs {
@@ -26,7 +31,12 @@ pub struct SiteArgs {
 
 #[derive(Subcommand, Debug)]
 enum Command {
+    /// Create a one-time link that makes you the site's host. The previous host loses access at once
+    #[command(after_help = "Example:\n  folkmoot site host-link")]
+    HostLink(ConfigArgs),
     FounderLink(founder_link::FounderLinkArgs),
+    Founder(founder::FounderArgs),
+    Group(group::GroupArgs),
     /// Issue coins to a group's treasury. Members can see that they came from the operator
     #[command(after_help = "Example:\n  folkmoot site issue wasm1… 500000ustake")]
     Issue {
@@ -57,7 +67,10 @@ enum Command {
 
 pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
+        Command::HostLink(args) => host_link::run(&args, output).await,
         Command::FounderLink(args) => founder_link::run(args, output).await,
+        Command::Founder(args) => founder::run(args, output).await,
+        Command::Group(args) => group::run(args, output).await,
         Command::Issue {
             group,
             amount,
@@ -73,7 +86,7 @@ pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
             let setup_link = link.url().to_owned();
             print_stderr(
                 "warning: anybody who has this link can replace the site's mail server, and so read every group's invitations. \
-                 To let somebody create a group, use `folkmoot site founder-link new`.",
+                 To let somebody create a group, use `folkmoot site founder-link new`. To open the host's page, use `folkmoot site host-link`.",
             );
             output.print(&NewLink { setup_link })
         }

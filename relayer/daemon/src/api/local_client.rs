@@ -218,6 +218,10 @@ impl Intake for LocalClient {
 }
 
 impl folkmoot_hub::Relayer for LocalClient {
+    fn is_suspended(&self, group: &str) -> bool {
+        self.state.intake.is_suspended(group)
+    }
+
     fn signer(&self, group: &str) -> Option<Arc<dyn folkmoot_chain::Signer>> {
         self.state.context.accounts.signer(group)
     }

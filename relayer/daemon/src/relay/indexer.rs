@@ -41,6 +41,8 @@ pub(super) struct Indexer {
     /// Opened on first use, because a long journal takes time to load.
     follower: Arc<Mutex<Option<(Follower, Rollbacks)>>>,
     model: watch::Sender<Arc<Model>>,
+    /// Lets the members of dropped groups export and erase their data.
+    model_with_dropped: watch::Sender<Arc<Model>>,
 }
 
 /// Decides when a node that is below the journal has been rolled back, and does not merely lag.
@@ -86,12 +88,28 @@ impl Indexer {
             dropped: config.dropped(),
             follower: Arc::default(),
             model: watch::Sender::default(),
+            model_with_dropped: watch::Sender::default(),
         }
     }
 
     /// Subscribes to the latest read model.
     pub(super) fn model(&self) -> watch::Receiver<Arc<Model>> {
         self.model.subscribe()
+    }
+
+    pub(super) fn model_with_dropped(&self) -> watch::Receiver<Arc<Model>> {
+        self.model_with_dropped.subscribe()
+    }
+
+    fn publish(&self, model: Model) {
+        let mut model = Arc::new(model);
+        self.model_with_dropped.send_replace(Arc::clone(&model));
+        for group in &self.dropped {
+            let served = Arc::make_mut(&mut model);
+            served.groups.remove(group);
+            served.unread.remove(group);
+        }
+        self.model.send_replace(model);
     }
 
     /// Returns the groups to index: the relayer's own, and every group in the network, whose decisions and payments the
@@ -108,6 +126,7 @@ impl Indexer {
         let own = self.context.pulse.now().followed;
         own.iter()
             .chain(&self.network)
+            .chain(&self.dropped)
             .cloned()
             .chain(others.map(str::to_owned))
             .collect()
@@ -121,9 +140,8 @@ impl Indexer {
             None => {
                 let store = self.location.open().await?;
                 let (client, snapshot) = (self.context.client.clone(), self.read_snapshot().await);
-                let opened = Follower::resume(store, client, self.at_once, snapshot).await?;
-                let mut follower = opened.without(self.dropped.clone());
-                self.model.send_replace(Arc::new(follower.model()));
+                let mut follower = Follower::resume(store, client, self.at_once, snapshot).await?;
+                self.publish(follower.model());
                 opened_follower.insert((follower, Rollbacks::default()))
             }
         };
@@ -142,7 +160,7 @@ impl Indexer {
             .metrics
             .journal_height
             .set(model.now.height.0.cast_signed());
-        self.model.send_replace(Arc::new(model));
+        self.publish(model);
         if follower.events_since_snapshot() >= SNAPSHOT_EVERY {
             let snapshot = follower.snapshot();
             drop(opened_follower);

@@ -65,6 +65,8 @@ pub(super) async fn open(
         open,
     )
     .await?;
+    pages.set_dropped(config.dropped(), indexer.model_with_dropped());
+    state.intake.enforce_suspensions(pages.suspension_check());
     if let Some(hosting) = &state.hosting {
         pages.set_host(Arc::clone(&hosting.host));
         pages.checks().include(hosting.checks());
@@ -89,8 +91,17 @@ pub(super) fn spawn(
     }
     let stop = engine.stop_token();
     tasks.spawn("journal", indexer.watch(stop.clone()));
+    tasks.spawn(
+        "suspensions",
+        watch_suspensions(pages.clone(), stop.clone()),
+    );
     tasks.spawn("streams", close_streams(pages.clone(), stop.clone()));
     tasks.spawn("mail", mail(engine.clone(), pages, stop));
+}
+
+async fn watch_suspensions(pages: Pages, stop: CancellationToken) -> Result<(), Infallible> {
+    stop.run_until_cancelled(pages.watch_suspensions()).await;
+    Ok(())
 }
 
 async fn close_streams(pages: Pages, stop: CancellationToken) -> Result<(), Infallible> {

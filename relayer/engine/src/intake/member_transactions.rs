@@ -97,6 +97,7 @@ fn build_draft(
 impl Intake {
     /// Returns the document that a wallet signs for a member's own transaction.
     pub async fn draft_transaction(&self, call: Call<'_>) -> Result<Value, Problem> {
+        self.suspensions.check(call.group)?;
         let context = &self.context;
         let account = context
             .client
@@ -148,6 +149,7 @@ impl Intake {
         call: Call<'_>,
         answer: &Value,
     ) -> Result<(u64, String), Problem> {
+        self.suspensions.check(call.group)?;
         let context = &self.context;
         let Answer { signed, signature } = Answer::deserialize(answer)
             .map_err(|error| Problem::malformed(format!("the wallet's answer: {error}")))?;

@@ -21,6 +21,7 @@ mod service;
 mod signable;
 mod signatures;
 mod sponsored;
+mod suspension;
 
 use std::num::{NonZero, NonZeroU32};
 use std::sync::Arc;
@@ -38,6 +39,7 @@ pub use self::proof::SignedReceipt;
 use self::query_cache::QueryCache;
 use self::quota::SeatQuota;
 pub use self::receipts::Found;
+use self::suspension::Suspensions;
 use crate::{Context, Handle};
 
 /// The limits and options of an [`Intake`].
@@ -61,6 +63,7 @@ pub struct Intake {
     queries: QueryCache,
     read_ahead: ReadAhead,
     signs_receipts: bool,
+    suspensions: Suspensions,
     /// Limits concurrent signature checks to the number of processors.
     verifiers: Arc<Semaphore>,
 }
@@ -80,9 +83,22 @@ impl Intake {
             queries: QueryCache::new(settings.requests_per_second),
             read_ahead: ReadAhead::default(),
             signs_receipts: settings.signs_receipts,
+            suspensions: Suspensions::default(),
             verifiers: Arc::new(Semaphore::new(processors)),
         };
         (intake, task)
+    }
+
+    /// Internal. Refuses new messages for every group that `is_suspended` accepts. Only the first call has an effect.
+    #[doc(hidden)]
+    pub fn enforce_suspensions(&self, is_suspended: Box<dyn Fn(&str) -> bool + Send + Sync>) {
+        self.suspensions.set(is_suspended);
+    }
+
+    /// Internal. Whether the site's host has suspended a group.
+    #[doc(hidden)]
+    pub fn is_suspended(&self, group: &str) -> bool {
+        self.suspensions.includes(group)
     }
 
     /// Runs a signature check on a blocking thread, once a processor is free.

@@ -44,6 +44,7 @@ impl Intake {
         group: &str,
         messages: Vec<Any>,
     ) -> Result<u64, Problem> {
+        self.suspensions.check(group)?;
         let now = self.context.pulse.chain_time();
         admission::check_payer(self, group, CARRY_ORDERS, now).await?;
         let charge = BudgetCharge {

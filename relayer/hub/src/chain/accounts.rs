@@ -33,6 +33,10 @@ impl GroupAccounts {
         self.relayer.signer(group)
     }
 
+    pub fn is_suspended(&self, group: &str) -> bool {
+        self.relayer.is_suspended(group)
+    }
+
     /// Returns true if this server writes for the cooperative.
     pub fn serves(&self, state: &State, cooperative: Uuid) -> bool {
         state

@@ -74,6 +74,12 @@ impl Operation {
         self.route.parameters().any(|name| name == "group")
     }
 
+    /// Whether a suspension stops the operation. Members can always read, and delete what is theirs.
+    pub(super) fn is_new_action(&self) -> bool {
+        let path = self.route.path;
+        !self.only_reads && !path.contains("/my-data/") && !path.ends_with("/delete")
+    }
+
     /// Returns the access that a token needs, or `None` if the operation takes no token.
     pub(super) fn token_access(&self) -> Option<TokenAccess> {
         let is_scoped = self.names_group() || self.filters_by_token;

@@ -75,6 +75,10 @@ async fn run(
     }
     let req = RequestContext::of_bearer(&pages, &mut head).await?;
     authorize(&operation, &req)?;
+    if operation.is_new_action() {
+        let active = req.services().require_active(req.segment("group"));
+        active.map_err(|error| explain(&req, error.into()))?;
+    }
     let site = Arc::clone(&req.site);
     let permits = site.renderer.admit(req.from, req.known_member).await;
     let permits = permits.map_err(|full| Problem::new(Code::TooManyRequests, full.to_string()))?;

@@ -1,10 +1,12 @@
 //! The page on which a member, or a former member, exports or erases what this site holds about them.
 
 use askama::Template;
+use folkmoot_services::archive::require_mover;
 use folkmoot_services::personal_data::{self, OwnMembership};
 use folkmoot_words::say;
 use serde_json::json;
 
+use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
 use crate::ui::{Form, Page};
@@ -31,6 +33,8 @@ struct Membership<'a> {
     is_erased: bool,
     /// Warns that an import would bring the data back.
     awaits_import: bool,
+    /// The page with the archive, if the group is suspended and the member may download it.
+    archive: Option<String>,
     erase: Form<'a>,
     /// Set if the member has unsigned data.
     discard: Option<Form<'a>>,
@@ -80,7 +84,11 @@ impl<'a> Membership<'a> {
         let words = &req.words;
         let day = |at| words.day(at, req.now());
         let id = format!("{}-{}", own.group.address(), own.seat.seat);
+        let address = own.group.address();
+        let offers_archive = req.site.registers.restrictions.is_suspended(address)
+            && require_mover(req.services(), own.group).is_ok();
         Self {
+            archive: offers_archive.then(|| paths::below(address, "move")),
             group: words.foreign(own.group.name()),
             about: match own.seat.left_at {
                 Some(at) => say!(words, "member-left", day = day(at)),

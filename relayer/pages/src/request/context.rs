@@ -68,7 +68,13 @@ impl RequestContext {
             .headers
             .get(header::ACCEPT_LANGUAGE)
             .and_then(|tags| tags.to_str().ok());
-        let chain = Arc::clone(&site.model.borrow());
+        // A nested router sees only the end of the path.
+        let uri = head
+            .extensions
+            .get::<axum::extract::OriginalUri>()
+            .map_or(&head.uri, |whole| &whole.0)
+            .clone();
+        let chain = site.model_for(uri.path());
         let query: Values =
             serde_urlencoded::from_str(head.uri.query().unwrap_or_default()).unwrap_or_default();
         // Feed readers send no cookies, so preferences may also be in the query.
@@ -94,12 +100,6 @@ impl RequestContext {
             group: String::new(),
             isolates: true,
         };
-        // A nested router sees only the end of the path.
-        let uri = head
-            .extensions
-            .get::<axum::extract::OriginalUri>()
-            .map_or(&head.uri, |whole| &whole.0)
-            .clone();
         Self {
             wallet: folkmoot_wallets::wallet_of(value(&cookies, "wallet")).ok(),
             session: None,
@@ -147,6 +147,12 @@ impl RequestContext {
         let mut req = Self::about_wallet(site, wallet, like);
         req.session = Some(Session::Wallet(wallet.to_owned()));
         req.load_registers().await?;
+        // Nobody can act on a suspended group's news, and its texts may be the abuse.
+        let restrictions = &site.registers.restrictions;
+        if restrictions.has_suspensions() {
+            let groups = &mut Arc::make_mut(&mut req.model).groups;
+            groups.retain(|address, _| !restrictions.is_suspended(address));
+        }
         Ok(req)
     }
 
@@ -367,6 +373,13 @@ impl RequestContext {
         seats.retain(|(group, _)| self.caller().covers(group.address()));
         seats.sort_by_key(|(group, _)| group.name());
         seats
+    }
+
+    /// Whether to offer a link to the host's page.
+    pub(crate) fn seems_to_be_host(&self) -> bool {
+        let restrictions = &self.site.registers.restrictions;
+        self.signed_in()
+            .is_some_and(|key| restrictions.names_host(key))
     }
 
     /// Returns the visitor's wallet if it has a valid session.

@@ -81,6 +81,7 @@ fn site_routes() -> Router<Pages> {
         .route("/found/group", page!(wizards::group, await))
         .route("/found/joint", page!(wizards::joint, await))
         .route("/found/partnership", page!(wizards::partnership, await))
+        .merge(host_routes())
         .merge(venture_routes())
         .route("/notifications", page!(notifications::settings, await))
         .route(
@@ -182,6 +183,17 @@ fn group_routes() -> Router<Pages> {
         .route("/do/{kind}", page!(forms::act, await))
 }
 
+fn host_routes() -> Router<Pages> {
+    use crate::host_page;
+    Router::new()
+        .route(paths::HOST, page!(host_page::show, await))
+        .route("/host/link/{secret}", page!(host_page::use_link, await))
+        .route(
+            "/host/groups/{address}",
+            page!(host_page::manage_group, await),
+        )
+}
+
 fn venture_routes() -> Router<Pages> {
     use crate::ventures::{invitation, new, status};
     Router::new()
@@ -256,6 +268,10 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
 
 /// Queues a request behind earlier ones from its address, and then runs its handler.
 async fn render(req: RequestContext, page: Handler) -> Response {
+    let is_action = !req.posted.is_empty() && req.form_value("form") != "sign-in";
+    if is_action && let Err(error) = req.services().require_active(req.segment("group")) {
+        return req.respond(Err(error.into()));
+    }
     let site = Arc::clone(&req.site);
     let permits = match site.renderer.admit(req.from, req.known_member).await {
         Ok(permits) => permits,

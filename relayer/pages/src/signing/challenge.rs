@@ -140,5 +140,6 @@ fn is_known(req: &RequestContext, wallet: &Wallet) -> bool {
     req.wallet.as_ref() == Some(wallet)
         || req.form_value(CANDIDATES).split(' ').any(|one| one == key)
         || req.chain.groups.values().any(|group| has_seat(group))
-        || req.site.founders().iter().any(|one| one == key)
+        || req.site.listed_founders().iter().any(|one| one == key)
+        || req.site.registers.restrictions.names_host(key)
 }

@@ -15,6 +15,8 @@ pub(crate) struct FormScreen<'v> {
     /// Links to related forms, each with whether it leads to this one.
     pub(crate) tabs: Vec<(Text, bool)>,
     pub(crate) wallets: Option<WalletButtons>,
+    /// The name of a script among the assets.
+    pub(crate) script: Option<&'static str>,
     form: Form<'v>,
 }
 
@@ -25,6 +27,7 @@ impl<'v> FormScreen<'v> {
             intro: Vec::new(),
             tabs: Vec::new(),
             wallets: None,
+            script: None,
             form,
         }
     }

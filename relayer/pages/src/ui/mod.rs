@@ -18,6 +18,7 @@ mod pagination;
 mod picker;
 mod prose;
 mod sentence;
+mod suspension;
 mod table;
 mod text;
 

@@ -9,6 +9,7 @@ use folkmoot_words::say;
 
 use super::form::Form;
 use super::notice::{Alert, Notice};
+use super::suspension;
 use super::text::{Buttons, Text};
 use crate::error::Refusal;
 use crate::paths;
@@ -95,6 +96,11 @@ impl<'v> Page<'v> {
         };
         if group.is_some_and(|group| req.model.unread.contains_key(group.address())) {
             page.warning(say!(req.words, "may-be-old"));
+        }
+        if let Some(group) = group {
+            page.notices.extend(suspension::notices(req, group));
+            // The tabs of a dropped group lead nowhere.
+            page.shows_section = !req.site.registers.restrictions.is_dropped(group.address());
         }
         // Only the pages that lead to a proposal need to say why there can't be one yet.
         let deciding = group.filter(|_| {

@@ -12,9 +12,12 @@ use sqlx::AnyConnection;
 use crate::context::Context;
 use crate::discussion::files::is_content_of;
 use crate::discussion::polls::{Details, counted_answers};
-use crate::discussion::{Kind, Post, Posts, import_post, is_readable};
+use crate::discussion::{Kind, Post, Posts, import_post};
 use crate::error::Error;
 use crate::meetings::imported_details;
+
+/// Says which posts an archive includes.
+pub(super) type PostFilter = fn(Context<'_>, &Group, &Post) -> bool;
 
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct ArchivedDiscussion {
@@ -48,7 +51,11 @@ async fn closed_poll(cx: Context<'_>, group: &Group, poll: &Post) -> Result<Stri
 }
 
 impl ArchivedDiscussion {
-    pub(super) async fn read(cx: Context<'_>, group: &Group) -> Result<Self, Error> {
+    pub(super) async fn read(
+        cx: Context<'_>,
+        group: &Group,
+        includes: PostFilter,
+    ) -> Result<Self, Error> {
         let mut archive = Self::default();
         let mut ids = HashSet::new();
         let posts: Vec<Post> = sqlx::query_as("SELECT * FROM posts WHERE grp = $1 ORDER BY id")
@@ -56,7 +63,7 @@ impl ArchivedDiscussion {
             .fetch_all(cx.db.readers())
             .await?;
         for mut post in posts {
-            if !fits(&post, group, &ids) || !is_readable(cx, group, &post) {
+            if !fits(&post, group, &ids) || !includes(cx, group, &post) {
                 continue;
             }
             match post.kind {

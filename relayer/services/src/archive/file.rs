@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use sqlx::any::AnyRow;
 use sqlx::{AnyConnection, AnyExecutor, FromRow};
 
-use super::discussion::ArchivedDiscussion;
+use super::discussion::{ArchivedDiscussion, PostFilter};
 use crate::context::Context;
 use crate::database::{Database, insert_rows};
 use crate::error::Error;
@@ -110,6 +110,7 @@ impl Archive {
         cx: Context<'_>,
         group: &Group,
         chain_id: &str,
+        includes: PostFilter,
     ) -> Result<Self, Error> {
         let profile = cx.profile(group);
         Ok(Self {
@@ -123,7 +124,7 @@ impl Archive {
             invitees: rows(cx.db, group, "SELECT * FROM invitees WHERE grp = $1 AND list NOT IN (SELECT hash FROM private_texts WHERE grp = $1 AND hidden = 1)").await?,
             texts: rows(cx.db, group, "SELECT * FROM private_texts WHERE grp = $1 AND hidden = 0").await?,
             payments_made: rows(cx.db, group, "SELECT * FROM payments_made WHERE grp = $1").await?,
-            discussion: ArchivedDiscussion::read(cx, group).await?,
+            discussion: ArchivedDiscussion::read(cx, group, includes).await?,
         })
     }
 

@@ -6,12 +6,14 @@ pub(crate) mod references;
 pub mod routes;
 mod verify;
 
+use discussion::PostFilter;
 pub use file::Archive;
 use folkmoot_journal::Group;
 use routes::ArchiveStatus;
 pub use verify::{INVALID_ARCHIVE, parse, parse_value};
 
 use crate::context::Context;
+use crate::discussion::{is_current, is_readable};
 use crate::error::Error;
 use crate::membership::memberships;
 use crate::permissions::Operation;
@@ -96,9 +98,27 @@ pub async fn status(
 /// Returns a group's archive as JSON, unless it is too large for another host to import.
 pub async fn export(cx: Context<'_>, group: &Group, host: &Host<'_>) -> Result<Vec<u8>, Error> {
     require_mover(cx, group)?;
+    to_json(cx, group, host.chain_id, is_readable).await
+}
+
+/// Like [`export`], for the host's command. It checks no permission.
+pub(crate) async fn export_whole(
+    cx: Context<'_>,
+    group: &Group,
+    chain_id: &str,
+) -> Result<Vec<u8>, Error> {
+    to_json(cx, group, chain_id, is_current).await
+}
+
+async fn to_json(
+    cx: Context<'_>,
+    group: &Group,
+    chain_id: &str,
+    includes: PostFilter,
+) -> Result<Vec<u8>, Error> {
     // Receipts alone can exceed the limit, so they are measured before they are loaded.
     check_size(file::size_of_texts(cx.db, group.address()).await?)?;
-    let archive = Archive::read(cx, group, host.chain_id).await?;
+    let archive = Archive::read(cx, group, chain_id, includes).await?;
     let json = serde_json::to_vec(&archive);
     let json = json.map_err(|error| Error::conflict("refused").because(error))?;
     check_size(json.len() as u64)?;

@@ -42,10 +42,14 @@ pub fn author_in(cx: Context<'_>, group: &Group) -> Result<Author, Error> {
 /// Whether a caller who belongs to a group may read one of its posts. Partners never read what was written before the
 /// group had any.
 pub fn is_readable(cx: Context<'_>, group: &Group, post: &Post) -> bool {
+    is_current(cx, group, post) && (post.joint_since != 0 || cx.member_of(group).is_ok())
+}
+
+/// Whether the chain still has a post's subject and author.
+pub fn is_current(cx: Context<'_>, group: &Group, post: &Post) -> bool {
     let home = cx.chain.group(&post.home);
     post.belongs_to(group)
         && home.is_none_or(|home| anchors::is_same_seat(home, SeatId(post.seat), post.seat_since))
-        && (post.joint_since != 0 || cx.member_of(group).is_ok())
 }
 
 /// Returns the posts of a thread that the caller may read, oldest first.

@@ -19,7 +19,8 @@ pub mod topics;
 
 pub(crate) use access::add_post;
 pub use access::{
-    author_in, is_own, is_readable, new_post, participant, read_post, read_thread, require_own,
+    author_in, is_current, is_own, is_readable, new_post, participant, read_post, read_thread,
+    require_own,
 };
 pub use authors::{PartnerAuthor, PartnerAuthors};
 pub use post::{Author, Kind, Post};

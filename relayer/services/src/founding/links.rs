@@ -16,6 +16,9 @@ pub const ANYBODY: &str = "anybody";
 /// An entry in the setting `founders` that makes each invitation to a venture a founder's link too.
 pub const PARTNERS: &str = "partners";
 
+/// How long a link works, unless the host chooses otherwise.
+pub const DEFAULT_DAYS: u16 = 14;
+
 const ID_DIGITS: usize = 10;
 
 #[derive(Debug)]

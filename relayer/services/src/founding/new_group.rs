@@ -13,6 +13,7 @@ use super::permission::Permission;
 use super::planned::{Planned, Sponsor};
 use crate::context::Context;
 use crate::error::Error;
+use crate::hosting::record_founder;
 use crate::register::{Privacy, Profile};
 
 /// The founder, and a full list of other members who have keys.
@@ -109,6 +110,7 @@ impl Sealed {
         if let Permission::Link(link) = permission {
             links::use_for(db, &link.hash, cx.wallet()?, &address).await?;
         }
+        record_founder(db, &address, cx.wallet()?).await?;
         self.planned.store_register(db, cx.now()).await?;
         if let Some(list) = &self.list {
             list.store(db, &address, cx.now()).await?;

@@ -3,6 +3,7 @@
 use super::links::{self, ANYBODY, Link};
 use crate::context::Context;
 use crate::error::Error;
+use crate::hosting::require_no_suspended_group;
 
 #[derive(Debug)]
 pub enum Permission {
@@ -19,11 +20,13 @@ pub async fn authorize(
     secret: Option<&str>,
 ) -> Result<Permission, Error> {
     let is_caller = |key: &str| cx.caller.wallet() == Some(key);
+    require_no_suspended_group(cx).await?;
     let Some(secret) = secret else {
-        return match founders
+        let wallet = cx.caller.wallet().unwrap_or_default();
+        let is_listed = founders
             .iter()
-            .any(|entry| entry == ANYBODY || is_caller(entry))
-        {
+            .any(|entry| entry == ANYBODY || is_caller(entry));
+        return match is_listed && !cx.registers.restrictions.is_revoked(wallet) {
             true => Ok(Permission::Standing),
             false => Err(Error::forbidden("not-a-founder")),
         };

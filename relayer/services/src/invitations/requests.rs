@@ -33,6 +33,7 @@ pub async fn group_of_link<'a>(cx: Context<'a>, token: &str) -> Result<&'a Group
 /// Gives the same answer whether or not the address is known, so that asking reveals nobody's membership.
 pub async fn ask(cx: Context<'_>, token: &str, name: &str, email: &str) -> Result<(), Error> {
     let group = group_of_link(cx, token).await?;
+    cx.require_active(group.address())?;
     if load(cx, group).await?.len() >= MAX_WAITING {
         return Err(Error::new(429, "too-many-join-requests"));
     }

@@ -4,6 +4,7 @@
 //! the one table in `table.rs`. The contract still checks every signed message by the group's own rules.
 
 mod role;
+mod suspension;
 mod table;
 
 use folkmoot_journal::Group;
@@ -20,7 +21,10 @@ impl Context<'_> {
         let permission = operation.permission();
         let role = Role::of(self, group, permission.office);
         if permission.roles.contains(&role) {
-            return Ok(());
+            return match operation.outlasts_suspension() {
+                true => Ok(()),
+                false => self.require_active(group.address()),
+            };
         }
         Err(match (role, permission.office) {
             (Role::Visitor | Role::Invited | Role::Former, _) => Error::members_only(),

@@ -19,6 +19,7 @@ use super::snapshot::Register;
 use super::store::{self, Profile};
 use crate::database::Database;
 use crate::membership::with_partners_at;
+use crate::restrictions::Restrictions;
 
 /// How long a visitor without a session may miss another process's change, in seconds. Until then they see a new group
 /// as the chain has it.
@@ -79,6 +80,8 @@ impl Deref for Readable {
 
 #[derive(Default)]
 pub struct Registers {
+    /// A suspended group is hidden like a members-only one.
+    pub restrictions: Restrictions,
     profiles: Mutex<Arc<BTreeMap<String, Profile>>>,
     sum_of_versions: AtomicI64,
     refreshed_at: AtomicU64,
@@ -165,7 +168,7 @@ impl Registers {
     }
 
     /// Like [`Self::load`], after publishing the texts that the chain now refers to.
-    pub(super) async fn load_settled(
+    pub(crate) async fn load_settled(
         &self,
         db: &Database,
         chain: &Model,
@@ -241,7 +244,8 @@ impl Registers {
                 .map(|one| one.privacy)
                 .unwrap_or_default()
         };
-        if profiles.values().all(|one| one.privacy == Privacy::Public) {
+        let has_suspensions = self.restrictions.has_suspensions();
+        if !has_suspensions && profiles.values().all(|one| one.privacy == Privacy::Public) {
             return Arc::clone(chain);
         }
         // Every request needs the public view of each group, so those must all fit.
@@ -250,6 +254,10 @@ impl Registers {
         model.groups.retain(|address, group| {
             let own = privacy(address);
             if own == Privacy::Members && !readable.contains_key(address) {
+                return false;
+            }
+            let is_suspended = has_suspensions && self.restrictions.is_suspended(address);
+            if is_suspended && !readable.with_history.contains(address) {
                 return false;
             }
             let mut quoted = quoted_by(chain, group);

@@ -18,6 +18,7 @@ pub(super) fn require_voter(cx: Context<'_>, group: &str) -> Result<(), Error> {
     if found.is_empty() {
         return Err(Error::members_only());
     }
+    cx.require_active(group)?;
     match found
         .iter()
         .any(|membership| membership.seat.standing.is_core())

@@ -126,6 +126,7 @@ pub fn check_partner(cx: Context<'_>, plan: &Plan, group: &Group) -> Result<(), 
     if is_related || plan.number_of(group.address()).is_some() {
         return Err(Error::conflict("plan-already-partner"));
     }
+    cx.require_active(plan.inviter())?;
     check_ready(group)?;
     let own = books::denom(cx, group);
     if plan.denom.is_some() && own != plan.denom {

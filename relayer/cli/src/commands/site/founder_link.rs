@@ -3,17 +3,15 @@
 use clap::{Args, Subcommand};
 use folkmoot_api::limits::MAX_NAME;
 use folkmoot_chain::clock::{Clock, SystemClock};
-use folkmoot_daemon::config::Config;
-use folkmoot_daemon::relay::effective_storage;
 use folkmoot_rules::Seconds;
-use folkmoot_services::database::{Database, schema};
+use folkmoot_services::database::Database;
 use folkmoot_services::founding::links::{self, Link, short_id};
 use folkmoot_services::secret::{id_of, random_token};
 use serde::Serialize;
 
+use super::local_site::{LocalSite, database_failed};
 use crate::commands::relay::ConfigArgs;
 use crate::output::Report;
-use crate::site_discovery::{has_moved, not_running};
 use crate::{CliError, Output, display};
 
 /// Let somebody create one group, without any access to the site's settings
@@ -33,7 +31,7 @@ enum Command {
         #[arg(long = "for", value_name = "TEXT")]
         label: Option<String>,
         /// How many days the link works for
-        #[arg(long, default_value_t = 14, value_parser = clap::value_parser!(u16).range(1..=365))]
+        #[arg(long, default_value_t = links::DEFAULT_DAYS, value_parser = clap::value_parser!(u16).range(1..=365))]
         days: u16,
         #[command(flatten)]
         site: ConfigArgs,
@@ -80,53 +78,18 @@ pub struct FounderLinks {
     origin: String,
 }
 
-fn database_failed(error: impl std::error::Error + Send + Sync + 'static) -> CliError {
-    CliError::other("the site's database can't be used", error)
-}
-
-fn relayer_origin(config: &Config) -> String {
-    match (config.peers.own.as_str(), config.listen.port()) {
-        ("", 0) => String::new(),
-        ("", port) if config.tls.identity.is_some() => format!("https://localhost:{port}"),
-        ("", port) => format!("http://localhost:{port}"),
-        (public_url, _) => public_url.to_owned(),
-    }
-}
-
 impl FounderLinks {
     pub async fn open(args: &ConfigArgs) -> Result<Self, CliError> {
-        let home = args
-            .home
-            .site()
-            .filter(|home| args.config.is_none() && !has_moved(home));
-        let running = home
-            .map(|home| home.running().ok_or_else(|| not_running(&home)))
-            .transpose()?;
-        let config = effective_storage(&args.read()?)
-            .await
-            .map_err(database_failed)?;
-        if config.carrier.is_none()
-            || config
-                .pages
-                .as_ref()
-                .is_none_or(|pages| pages.code_id.is_none())
-        {
+        let site = LocalSite::open(args).await?;
+        let pages = site.config.pages.as_ref();
+        if site.config.carrier.is_none() || pages.is_none_or(|pages| pages.code_id.is_none()) {
             return Err(CliError::refused(
                 "this relayer creates no groups: set `pages`, `code_id` and `carrier` in its configuration",
             ));
         }
-        let source = config.pages_database()?;
-        if config.postgres.is_none() && !source.name().exists() {
-            return Err(CliError::refused(format!(
-                "there is no database {}: has the relayer run with this configuration?",
-                source.name().display()
-            )));
-        }
         Ok(Self {
-            db: Database::open(source, &schema())
-                .await
-                .map_err(database_failed)?,
-            origin: running.map_or_else(|| relayer_origin(&config), |site| site.url),
+            db: site.db,
+            origin: site.origin,
         })
     }
 

@@ -45,6 +45,7 @@ impl<'a> BallotValidator<'a> {
         proposal: ProposalId,
     ) -> Result<Self, Problem> {
         let roster = lookup::followed(intake, group).await?;
+        intake.suspensions.check(group)?;
         let now = intake.context.pulse.moment();
         let view = lookup::proposal(intake, &roster, group, proposal).await?;
         Ok(Self {

@@ -98,6 +98,15 @@ pub const WEB_APP: &[Class<&str>] = &[
     (&["payments_made"], OF_THE_GROUP),
     (
         &[
+            "site_host",
+            "suspended_groups",
+            "revoked_founders",
+            "group_founders",
+        ],
+        only_in_backups("the host needs it to protect the site, and it names people only by key"),
+    ),
+    (
+        &[
             "invitation_keys",
             "venture_plans",
             "venture_partners",

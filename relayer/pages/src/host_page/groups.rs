@@ -1,0 +1,112 @@
+//! A group as the host sees it, and the page on which the host suspends it or deletes its data.
+
+use askama::Template;
+use folkmoot_api::limits::MAX_NAME;
+use folkmoot_input::clean;
+use folkmoot_services::hosting::{Admin, GroupState, HostedGroup};
+use folkmoot_words::say;
+
+use super::access::admit;
+use crate::error::Refusal;
+use crate::paths;
+use crate::request::{Reply, RequestContext};
+use crate::ui::{Avatar, Chip, Form, Page, Tone};
+
+pub(super) struct GroupRow {
+    pub(super) avatar: Avatar,
+    pub(super) name: String,
+    pub(super) details: String,
+    /// `None` while the group is active.
+    pub(super) state: Option<Chip>,
+    pub(super) path: String,
+}
+
+impl GroupRow {
+    pub(super) fn new(req: &RequestContext, group: &HostedGroup) -> Self {
+        let on_chain = req.chain.group(&group.address);
+        let members = on_chain.map(|one| req.size_of(one)).unwrap_or_default();
+        let state = match group.state {
+            GroupState::Active => None,
+            GroupState::Suspended => Some(req.t("host-group-suspended")),
+            GroupState::Dropped => Some(req.t("host-group-dropped")),
+        };
+        Self {
+            avatar: Avatar::group(&group.name),
+            name: req.words.foreign(&group.name),
+            details: format!("{members} · {}", size(req, group.bytes)),
+            state: state.map(|label| Chip::new(label, Tone::Warn)),
+            path: format!("{}/groups/{}", paths::HOST, group.address),
+        }
+    }
+}
+
+/// Rounds up, so that only an empty group has no size.
+pub(super) fn size(req: &RequestContext, bytes: u64) -> String {
+    match bytes {
+        ..1_000_000 => say!(req.words, "host-kilobytes", count = bytes.div_ceil(1_000)),
+        _ => say!(
+            req.words,
+            "host-megabytes",
+            count = bytes.div_ceil(1_000_000)
+        ),
+    }
+}
+
+#[derive(Template)]
+#[template(path = "screens/host_group.html")]
+struct Screen<'v> {
+    req: &'v RequestContext,
+    row: GroupRow,
+    address: &'v str,
+    state: GroupState,
+    suspend: Form<'v>,
+    lift: Form<'v>,
+    delete: Form<'v>,
+}
+
+pub(crate) async fn manage(req: &RequestContext) -> Reply {
+    let mut page = Page::named(req, "host");
+    if !admit(&mut page).await? {
+        return page.finish();
+    }
+    let admin = Admin::signed_in(req.services()).await?;
+    let address = req.segment("address");
+    let mut groups = admin.groups().await?.into_iter();
+    let group = groups.find(|group| group.address == address);
+    let group = group.ok_or_else(|| Refusal::missing("group-not-followed"))?;
+    let row = GroupRow::new(req, &group);
+    page.title.clone_from(&row.name);
+
+    let suspend = Form::new(req, "suspend-group");
+    if suspend.is_sent() {
+        page.redirect_after(admin.suspend(address).await.map(|()| row.path.clone()));
+    }
+    let lift = Form::new(req, "lift-suspension");
+    if lift.is_sent() {
+        let lifted = admin.lift_suspension(address).await;
+        page.redirect_after(lifted.map(|()| row.path.clone()));
+    }
+    let mut delete = Form::new(req, "delete-group-data");
+    let typed = delete.line("confirm-group", MAX_NAME);
+    if typed.as_deref() != Some(clean(&group.name).trim()) {
+        delete.add_error("confirm-group", req.t("fault-confirm-group"));
+    }
+    page.check(&delete);
+    if delete.submitted(typed).is_some() {
+        let deleted = admin.delete_data(address).await;
+        page.redirect_after(deleted.map(|()| format!("{}?deleted=yes", row.path)));
+    }
+    if req.posted.is_empty() && !req.query_param("deleted").is_empty() {
+        page.success(req.t("host-data-deleted"));
+    }
+    page.screen(&Screen {
+        req,
+        row,
+        address,
+        state: group.state,
+        suspend,
+        lift,
+        delete,
+    });
+    page.finish()
+}

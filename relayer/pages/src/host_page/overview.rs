@@ -1,0 +1,70 @@
+//! The host's page: health, backups, groups and founders.
+
+use askama::Template;
+use folkmoot_services::health::{Check, Level};
+use folkmoot_services::hosting::Admin;
+use folkmoot_words::say;
+
+use super::access::admit;
+use super::founders::{self, Founders};
+use super::groups::GroupRow;
+use crate::request::{Reply, RequestContext};
+use crate::ui::{Chip, Page, Tone};
+
+#[derive(Template)]
+#[template(path = "screens/host.html")]
+struct Screen<'v> {
+    req: &'v RequestContext,
+    summary: String,
+    checks: Vec<CheckRow>,
+    groups: Vec<GroupRow>,
+    founders: Founders<'v>,
+}
+
+struct CheckRow {
+    title: String,
+    found: String,
+    remedy: Option<String>,
+    level: Chip,
+}
+
+impl CheckRow {
+    fn new(req: &RequestContext, check: &Check) -> Self {
+        let report = check.report(&req.words);
+        Self {
+            title: check.title(&req.words),
+            found: report.found,
+            remedy: report.remedy,
+            level: match check.level {
+                Level::Ok => Chip::new(req.t("host-level-ok"), Tone::Good),
+                Level::Warning => Chip::new(req.t("host-level-warning"), Tone::Warn),
+                Level::Failing => Chip::new(req.t("host-level-failing"), Tone::Bad),
+            },
+        }
+    }
+}
+
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    // A command opens this page after a change, so that the change applies by the time the command ends.
+    req.site.refresh_restrictions().await;
+    let mut page = Page::named(req, "host");
+    if !admit(&mut page).await? {
+        return page.finish();
+    }
+    let admin = Admin::signed_in(req.services()).await?;
+    let founders = founders::section(&mut page, admin).await?;
+    let groups = admin.groups().await?;
+    let checks = req.site.checks.list();
+    let problems = checks.iter().filter(|one| one.level != Level::Ok).count();
+    page.screen(&Screen {
+        req,
+        summary: match problems {
+            0 => req.t("host-all-well"),
+            count => say!(req.words, "host-problems", count = count),
+        },
+        checks: checks.iter().map(|one| CheckRow::new(req, one)).collect(),
+        groups: groups.iter().map(|one| GroupRow::new(req, one)).collect(),
+        founders,
+    });
+    page.finish()
+}

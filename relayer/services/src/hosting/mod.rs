@@ -1,0 +1,17 @@
+//! What the person who runs a site can do: suspend groups, manage founders, and hand over or delete a group's data.
+//!
+//! The host's page and the `folkmoot site` commands both work through an [`Admin`]. Being the host is no role in any
+//! group, so it opens no private text.
+
+mod admin;
+mod founders;
+mod groups;
+mod host_key;
+mod suspension;
+
+pub use admin::Admin;
+pub use founders::Founder;
+pub(crate) use founders::{record_founder, require_no_suspended_group};
+pub use groups::{GroupState, HostedGroup};
+pub use host_key::{LINK_PATH, check_link, is_host, name_first_host, new_link, use_link};
+pub use suspension::suspend_subgroups;

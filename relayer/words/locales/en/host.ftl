@@ -1,0 +1,82 @@
+# The host's pages, and what members see of a suspension.
+
+## Access
+
+page-host = Your site
+page-become-host = Become this site's host
+submit-become-host = Become the host
+host-link-sign-in = Sign in with the passkey that you want to use as the host, or create one.
+host-link-signed-in = The passkey or wallet that you are signed in with will open the host's page from now on.
+host-other-key = If you are the host, sign in with the passkey that you use for this page.
+problem-host-only = This page is for the person who runs the site. To get access, run this on the server: folkmoot site host-link
+problem-host-link = This link has expired or was already used. To make a new one, run this on the server: folkmoot site host-link
+
+## Health
+
+host-health = Health
+host-all-well = Nothing needs you.
+host-problems = { $count ->
+    [one] One thing needs you.
+   *[other] { $count } things need you.
+}
+host-level-ok = OK
+host-level-warning = Warning
+host-level-failing = Failing
+
+## Groups
+
+host-no-groups = There are no groups yet.
+host-manage = Manage
+host-kilobytes = { $count } kB
+host-megabytes = { $count } MB
+host-storage-about = Sizes count each group's names, texts and files. This page doesn't let you read them.
+host-group-suspended = Suspended
+host-group-dropped = Removed
+host-suspension = Suspension
+host-suspension-stops = A suspended group and its subgroups can't propose, vote, comment or invite, and visitors can't open their pages. The founder can't create another group.
+host-suspension-keeps = Members can still read everything, and download or erase their data. Deadlines keep running, and votes that were already cast still count.
+host-suspension-partners = Its partners see that it is suspended. Their joint decisions go on without its vote.
+submit-suspend-group = Suspend this group
+submit-lift-suspension = Lift the suspension
+host-hand-over = Hand over its data
+host-hand-over-about = The group's secretary can download its archive, even during a suspension.
+host-hand-over-command = Create the archive on the server instead
+host-delete = Delete its data
+host-delete-about = This permanently deletes the group's member list, private texts, discussions, files and bank details. Its record of votes and amounts stays. Your backups keep the data until they are replaced.
+field-confirm-group = Type the group's name to confirm
+fault-confirm-group = Type the name exactly as it appears above.
+submit-delete-group-data = Delete the data permanently
+host-data-deleted = The group's data has been deleted.
+problem-group-not-suspended = Suspend the group first, and give its members time to download their data.
+problem-group-dropped = This group is in the setting dropped_groups. To bring it back, remove it there and restart the site.
+problem-parent-suspended = This is a subgroup of a suspended group. Lift that group's suspension first.
+
+## Founders
+
+host-another-group = Host another group
+host-link-about = The link lets one person create a group here. It gives no access to your settings.
+field-link-for = Who is it for?
+submit-create-founder-link = Create a founder's link
+host-link-created = Send this link to the founder
+host-link-once = Copy it now. It won't be shown again.
+host-link-copy = Copy link
+host-unused-links = Unused links
+host-link-unnamed = Link { $id }
+host-link-until = Works until { $day }
+host-founders = Founders
+host-founder-you = You
+host-founder-of = A member of { $groups }
+host-founder-no-group = Somebody without a group
+host-founder-active = Can create groups without a link
+host-founder-revoked = Revoked
+host-founder-restore = Restore
+problem-founder-link-gone = That link has already been used or revoked.
+problem-founder-unknown = That founder isn't on the list.
+
+## For members
+
+suspended-notice = The site's host has suspended this group, so nobody can propose, vote or comment. You can still download or erase your data.
+suspended-archive = Download the group's archive
+suspended-partner = The site's host has suspended { $name }, so it can't vote or record payments for now.
+problem-group-suspended = The site's host has suspended the group, so this isn't possible for now. Members can still download or erase their data.
+problem-founder-suspended = You can't create a group here while one of your groups is suspended. Contact the person who runs the site.

@@ -1,0 +1,82 @@
+# The host's pages, and what members see of a suspension.
+
+## Access
+
+page-host = Tu sitio
+page-become-host = Administrar este sitio
+submit-become-host = Pasar a administrarlo
+host-link-sign-in = Inicia sesión con la llave de acceso que quieras usar para administrar el sitio, o crea una.
+host-link-signed-in = La llave de acceso o cartera con la que has iniciado sesión abrirá a partir de ahora la página de administración.
+host-other-key = Si administras el sitio, inicia sesión con la llave de acceso que usas para esta página.
+problem-host-only = Esta página es para quien administra el sitio. Para obtener acceso, ejecuta esto en el servidor: folkmoot site host-link
+problem-host-link = Este enlace ha caducado o ya se usó. Para crear otro, ejecuta esto en el servidor: folkmoot site host-link
+
+## Health
+
+host-health = Estado
+host-all-well = Nada requiere tu atención.
+host-problems = { $count ->
+    [one] Un asunto requiere tu atención.
+   *[other] { $count } asuntos requieren tu atención.
+}
+host-level-ok = Bien
+host-level-warning = Aviso
+host-level-failing = Fallo
+
+## Groups
+
+host-no-groups = Todavía no hay grupos.
+host-manage = Gestionar
+host-kilobytes = { $count } kB
+host-megabytes = { $count } MB
+host-storage-about = El tamaño incluye los nombres, textos y archivos de cada grupo. Esta página no te permite leerlos.
+host-group-suspended = Suspendido
+host-group-dropped = Retirado
+host-suspension = Suspensión
+host-suspension-stops = Un grupo suspendido y sus subgrupos no pueden proponer, votar, comentar ni invitar, y los visitantes no pueden abrir sus páginas. Quien lo fundó no puede crear otro grupo.
+host-suspension-keeps = Sus miembros pueden seguir leyéndolo todo, y descargar o borrar sus datos. Los plazos siguen corriendo, y los votos ya emitidos cuentan.
+host-suspension-partners = Los grupos asociados ven que está suspendido. Sus decisiones conjuntas siguen adelante sin su voto.
+submit-suspend-group = Suspender este grupo
+submit-lift-suspension = Levantar la suspensión
+host-hand-over = Entregar sus datos
+host-hand-over-about = La secretaría del grupo puede descargar su archivo, incluso durante una suspensión.
+host-hand-over-command = Crear el archivo en el servidor
+host-delete = Eliminar sus datos
+host-delete-about = Esto elimina para siempre la lista de miembros, los textos privados, los debates, los archivos y los datos bancarios del grupo. Su registro de votos e importes se conserva. Tus copias de seguridad guardan los datos hasta que se sustituyan.
+field-confirm-group = Escribe el nombre del grupo para confirmar
+fault-confirm-group = Escribe el nombre tal como aparece arriba.
+submit-delete-group-data = Eliminar los datos para siempre
+host-data-deleted = Se han eliminado los datos del grupo.
+problem-group-not-suspended = Suspende primero el grupo, y da tiempo a sus miembros para descargar sus datos.
+problem-group-dropped = Este grupo figura en el ajuste dropped_groups. Para recuperarlo, quítalo de ahí y reinicia el sitio.
+problem-parent-suspended = Es un subgrupo de un grupo suspendido. Levanta primero la suspensión de ese grupo.
+
+## Founders
+
+host-another-group = Alojar otro grupo
+host-link-about = El enlace permite a una persona crear un grupo aquí. No da acceso a tus ajustes.
+field-link-for = ¿Para quién es?
+submit-create-founder-link = Crear un enlace de fundación
+host-link-created = Envía este enlace a quien vaya a fundar el grupo
+host-link-once = Cópialo ahora. No se volverá a mostrar.
+host-link-copy = Copiar enlace
+host-unused-links = Enlaces sin usar
+host-link-unnamed = Enlace { $id }
+host-link-until = Válido hasta el { $day }
+host-founders = Quién puede fundar grupos
+host-founder-you = Tú
+host-founder-of = Miembro de { $groups }
+host-founder-no-group = Alguien sin grupo
+host-founder-active = Puede crear grupos sin enlace
+host-founder-revoked = Permiso revocado
+host-founder-restore = Restablecer
+problem-founder-link-gone = Ese enlace ya se usó o se revocó.
+problem-founder-unknown = Esa persona no figura en la lista.
+
+## For members
+
+suspended-notice = Quien administra el sitio ha suspendido este grupo, así que nadie puede proponer, votar ni comentar. Aún puedes descargar o borrar tus datos.
+suspended-archive = Descargar el archivo del grupo
+suspended-partner = Quien administra el sitio ha suspendido a { $name }, así que por ahora no puede votar ni registrar pagos.
+problem-group-suspended = Quien administra el sitio ha suspendido el grupo, así que por ahora esto no es posible. Sus miembros aún pueden descargar o borrar sus datos.
+problem-founder-suspended = No puedes crear un grupo aquí mientras uno de tus grupos esté suspendido. Ponte en contacto con quien administra el sitio.

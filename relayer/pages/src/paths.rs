@@ -7,6 +7,9 @@ pub(crate) const NEW_ADDRESS: &str = "/new-address";
 
 pub(crate) const HOST: &str = "/host";
 
+/// The page on which a group asks for oversight, or offers it.
+pub(crate) const NEW_OVERSIGHT: &str = "/oversight/new";
+
 pub(crate) fn group(group: &str) -> String {
     format!("/groups/{group}")
 }

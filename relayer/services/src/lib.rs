@@ -25,6 +25,7 @@ pub mod ledger_cache;
 pub mod meetings;
 pub mod member_names;
 pub mod membership;
+pub mod oversight;
 pub mod paging;
 pub mod permissions;
 pub mod personal_data;

@@ -54,6 +54,9 @@ enum Command {
         /// The https:// address of an online meeting
         #[arg(long, value_name = "URL")]
         link: Option<String>,
+        /// Invite the members of the group's oversight groups too
+        #[arg(long)]
+        with_oversight: bool,
     },
 }
 
@@ -83,8 +86,14 @@ pub async fn run(args: MeetingArgs, output: &mut Output) -> Result<(), CliError>
             title,
             at,
             link,
+            with_oversight,
         } => {
-            let meeting = NewMeeting { title, at, link };
+            let meeting = NewMeeting {
+                title,
+                at,
+                link,
+                with_oversight,
+            };
             let work = async |app: &WebApp| app.call(&CALL, &[&site.group], &meeting).await;
             site.report(output, work).await
         }

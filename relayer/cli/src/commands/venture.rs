@@ -1,5 +1,6 @@
 //! `folkmoot venture`.
 
+mod oversight;
 mod propose;
 mod reports;
 mod select;
@@ -13,7 +14,7 @@ use self::select::{find_plan, secret_of};
 use crate::signing::web_app::{OnSite, SignInArgs, WebApp};
 use crate::{CliError, Output};
 
-/// Form a joint venture with other groups on your site
+/// Form a joint venture with other groups on your site, or start oversight
 #[derive(Args, Debug)]
 #[command(
     after_help = "One group sets the terms, each partner accepts its link, and then every group votes once.\n\nExample:\n  folkmoot venture start Hikers --name Barbecue --share 400 --partner Swimmers=200\n  folkmoot venture accept Swimmers https://vote.example.org/partner/3f9c --key sam\n  folkmoot venture propose Hikers Barbecue"
@@ -27,6 +28,7 @@ pub struct VentureArgs {
 enum Command {
     Start(start::StartArgs),
     Invite(start::InviteArgs),
+    Oversight(oversight::OversightArgs),
     /// Show the terms of a partner's link, without using it up
     #[command(
         after_help = "Example:\n  folkmoot venture read https://vote.example.org/partner/3f9c"
@@ -78,6 +80,7 @@ pub async fn run(args: VentureArgs, output: &mut Output) -> Result<(), CliError>
     match args.command {
         Command::Start(args) => start::start(&args, output).await,
         Command::Invite(args) => start::invite(&args, output).await,
+        Command::Oversight(args) => oversight::run(&args, output).await,
         Command::Read { link, sign_in } => {
             let secret = secret_of(&link)?;
             let read = async |app: &WebApp| app.call(&ventures::READ_LINK, &[], &secret).await;

@@ -1,12 +1,12 @@
-//! The REST routes that form a joint venture.
+//! The REST routes that form a joint venture, or start oversight.
 
 use std::sync::Arc;
 
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_protocol::site_api::Done;
 use folkmoot_protocol::site_api::ventures::{
-    self as routes, NewPartner, NewVenture, PartnerInvitation, PartnerLinkChange, PartnerSecret,
-    VenturePlan, VenturePlans, VentureProposal, VentureProposalRequest,
+    self as routes, NewOversight, NewPartner, NewVenture, PartnerInvitation, PartnerLinkChange,
+    PartnerSecret, VenturePlan, VenturePlans, VentureProposal, VentureProposalRequest,
 };
 use folkmoot_services::preflight::Mode;
 use folkmoot_services::ventures::{self, Issued, Plan};
@@ -21,6 +21,7 @@ pub(super) fn operations() -> Vec<Operation> {
         operation!(routes::LIST, list),
         operation!(routes::START, start),
         operation!(routes::INVITE, invite),
+        operation!(routes::START_OVERSIGHT, start_oversight),
         operation!(routes::READ_LINK, read_link),
         operation!(routes::ACCEPT, accept),
         operation!(routes::CHANGE_LINK, change_link),
@@ -63,16 +64,26 @@ async fn invite(req: &RequestContext, partner: NewPartner) -> Result<VenturePlan
     Ok(report_links(req, issued))
 }
 
+async fn start_oversight(
+    req: &RequestContext,
+    terms: NewOversight,
+) -> Result<VenturePlan, Refusal> {
+    let group = req.group()?;
+    let issued = ventures::start_oversight(req.services(), &*req.site, group, terms, None).await?;
+    Ok(report_links(req, issued))
+}
+
 async fn read_link(
     req: &RequestContext,
     link: PartnerSecret,
 ) -> Result<PartnerInvitation, Refusal> {
     let invitation = ventures::invitation(req.services(), &link.secret).await?;
     let plan = &invitation.plan;
+    let VenturePlan { name, terms, .. } = report(req, plan);
     Ok(PartnerInvitation {
-        name: plan.name.clone(),
+        name,
         inviter: plan.inviter().to_owned(),
-        terms: report(req, plan).terms,
+        terms,
         share: plan.share_of(invitation.number),
         expires: invitation.expires,
     })

@@ -1,8 +1,10 @@
-//! The tabs with which a member switches between the discussions of one joint decision.
+//! The tabs with which a member switches between the discussions of one joint or reviewed decision.
 
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_services::discussion::{anchors, author_in, read_thread};
+use folkmoot_services::discussion::{anchors, participant_in, read_thread, sharing_groups};
 use folkmoot_services::membership::{has_closed, has_partners};
+use folkmoot_services::oversight::reviewers;
+use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
 
 use crate::error::Refusal;
@@ -24,9 +26,12 @@ pub(super) async fn tabs(
     }
     for (level, vote) in levels {
         let id = vote.view.proposal;
-        let posts = read_thread(req.services(), level, &anchors::thread_of(id)).await?;
+        let thread = anchors::thread_of(id);
+        let posts = read_thread(req.services(), level, &thread).await?;
+        let is_reviewed = !sharing_groups(&req.chain, level, &thread).is_empty();
         let count = posts.iter().filter(|post| !post.text.is_empty()).count();
         let label = match vote.mirrors().is_none() && (has_partners(level) || has_closed(level)) {
+            _ if is_reviewed => say!(req.words, "audience-oversight", count = count),
             true => say!(req.words, "audience-all", count = count),
             false => say!(
                 req.words,
@@ -46,9 +51,17 @@ fn levels<'a>(
     group: &'a Group,
     proposal: &'a Proposal,
 ) -> Vec<(&'a Group, &'a Proposal)> {
-    let mut levels = Vec::from_iter(req.model.original(group, proposal));
-    levels.retain(|(joint, original)| {
-        original.view.group_electorate.seats > 0 && author_in(req.services(), joint).is_ok()
+    let vetoed = proposal.content.veto().and_then(|(team, id)| {
+        let team = req.model.group(team)?;
+        Some((team, team.proposal(id)?))
+    });
+    let mut levels = Vec::from_iter(vetoed.or_else(|| req.model.original(group, proposal)));
+    levels.retain(|(home, original)| {
+        let thread = anchors::thread_of(original.view.proposal);
+        let has_levels =
+            original.view.group_electorate.seats > 0 || !reviewers(home, original).is_empty();
+        has_levels
+            && participant_in(req.services(), home, &thread, Operation::ReadDiscussion).is_ok()
     });
     let own = req.memberships();
     let mut next = 0;
@@ -56,7 +69,8 @@ fn levels<'a>(
         for membership in &own {
             let partner = membership.group();
             let mirror = partner.mirror_of(joint.address(), vote.view.proposal);
-            levels.extend(mirror.map(|mirror| (partner, mirror)));
+            let veto = || partner.vetoes(joint.address(), vote.view.proposal).last();
+            levels.extend(mirror.or_else(veto).map(|own_vote| (partner, own_vote)));
         }
         next += 1;
     }

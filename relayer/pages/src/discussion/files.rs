@@ -8,8 +8,10 @@ use folkmoot_journal::Group;
 use folkmoot_rules::ProposalId;
 use folkmoot_services::archive::MAX_ARCHIVE;
 use folkmoot_services::discussion::Post;
-pub(crate) use folkmoot_services::discussion::files::MAX_FILE;
+pub(crate) use folkmoot_services::discussion::attendee;
+use folkmoot_services::discussion::files::MAX_FILE;
 use folkmoot_services::discussion::files::{self, FileDetails, MAX_IN_THREAD, MEGABYTE, NewFile};
+use folkmoot_services::permissions::Operation;
 use folkmoot_words::{Words, say};
 
 use crate::error::Refusal;
@@ -48,7 +50,11 @@ impl Upload {
         let wallet = req.signed_in()?;
         match creates_group {
             true => drop(crate::founding::permission(&req, secret).await.ok()?),
-            false => req.membership_in(req.model.group(group)?).ok().map(drop)?,
+            false => {
+                let group = req.model.group(group)?;
+                let is_overseer = attendee(req.services(), group, Operation::Comment).is_ok();
+                (req.belongs_to(group) || is_overseer).then_some(())?;
+            }
         }
         let is_archive =
             head.uri.path().ends_with("/move") && req.site.archive_host().lets_import(wallet);

@@ -2,14 +2,14 @@
 
 use askama::Template;
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_services::discussion::Author;
+use folkmoot_services::discussion::{Author, SHARED_MEETINGS, sharing_groups};
 use folkmoot_services::meetings::routes::NewMinutes;
 use folkmoot_services::meetings::{self, MAX_NOTES, Meeting, MeetingRecord, Office};
 use folkmoot_words::say;
 
 use super::minutes;
 use super::names::Names;
-use super::posts::require_author;
+use super::posts::require_author_in;
 use super::signers::SignerFields;
 use crate::books::Unpaid;
 use crate::error::Refusal;
@@ -28,6 +28,8 @@ struct Screen<'a> {
     title: String,
     when: Text,
     link: Text,
+    /// Names the groups that meet, if oversight groups are invited.
+    groups: Option<String>,
     agenda: Vec<ProposalCard>,
     minutes: Option<&'a str>,
     /// Each signer's avatar, name, office and progress.
@@ -41,7 +43,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let group = req.group()?;
     let id = req.id()?;
     let mut page = Page::new(req, req.t("table-meetings"));
-    let Some(visitor) = require_author(&mut page, group).await? else {
+    let Some(visitor) = require_author_in(&mut page, group, SHARED_MEETINGS).await? else {
         return page.finish();
     };
     if req.query_param("format") == "json" {
@@ -73,6 +75,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         title: page.title.clone(),
         when: req.when(meeting.at),
         link: Text::uri(&meeting.link),
+        groups: meeting.is_shared.then(|| meeting_groups(req, group)),
         agenda: agenda
             .into_iter()
             .map(|proposal| unpaid.mark(req, cards::proposal(req, group, proposal)))
@@ -85,6 +88,19 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     };
     page.screen(&screen);
     page.finish()
+}
+
+fn meeting_groups(req: &RequestContext, team: &Group) -> String {
+    let overseers = sharing_groups(&req.chain, team, SHARED_MEETINGS);
+    let names = [team]
+        .into_iter()
+        .chain(overseers)
+        .map(|group| req.group_label(group));
+    say!(
+        req.words,
+        "oversight-meeting-of",
+        groups = req.words.list(names)
+    )
 }
 
 fn signer(
@@ -162,7 +178,7 @@ async fn edit_minutes<'a>(
     if let Some(old) = &record.minutes {
         form.preset("minutes-notes", &old.notes);
     }
-    let fields = SignerFields::load(req, group, record).await?;
+    let fields = SignerFields::load(req, group, meeting, record).await?;
     let chair = fields.add(&mut form, Office::Chair);
     let secretary = fields.add(&mut form, Office::Secretary);
     if chair.is_some() && chair == secretary {

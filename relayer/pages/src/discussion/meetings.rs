@@ -3,19 +3,36 @@
 use askama::Template;
 use folkmoot_api::limits::{MAX_TITLE, MAX_URI};
 use folkmoot_journal::Group;
+use folkmoot_services::discussion::attendee;
 use folkmoot_services::meetings::routes::NewMeeting;
 use folkmoot_services::meetings::{self, Meeting};
+use folkmoot_services::oversight::overseers;
+use folkmoot_services::permissions::Operation;
+use folkmoot_words::say;
 
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::{Control, Form, Page, Pager, Text};
 
+/// The most meetings with oversight groups that the oversight page lists.
+const MAX_SHARED: usize = 20;
+
+/// Which of a group's meetings a list has.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Scope {
+    All,
+    /// Those of a team with its oversight groups.
+    Shared,
+}
+
 /// A group's meetings, latest first, and the form for scheduling one.
 #[derive(Template)]
 #[template(path = "screens/meetings.html")]
-pub(super) struct Meetings<'a> {
+pub(crate) struct Meetings<'a> {
     req: &'a RequestContext,
+    id: String,
+    heading: String,
     /// The title, time and link of each meeting.
     rows: Vec<[Text; 3]>,
     pager: Pager,
@@ -30,26 +47,63 @@ pub(super) async fn section<'a>(
 ) -> Result<Meetings<'a>, Refusal> {
     let req = page.req;
     let all = meetings::list(req.services(), group).await?;
-    let row = |meeting: &Meeting| {
-        let path = paths::meeting(group.address(), meeting.id);
-        let title = Text::link(req.words.foreign(&meeting.title), path);
-        [title, req.when(meeting.at), Text::uri(&meeting.link)]
-    };
+    let row = |meeting: &Meeting| row(req, group, meeting);
     page.export("meetings", ["title", "when", "link"], all.iter().rev(), row);
     let (shown, pager) = page.paginate("meetings", all.iter().rev().collect());
     let rows = shown.into_iter().map(row).collect();
-    let form = call_form(page, group).await;
+    let form = call_form(page, group, Scope::All).await;
     Ok(Meetings {
         req,
+        id: "meetings".to_owned(),
+        heading: req.t("table-meetings"),
         rows,
         pager,
         form,
     })
 }
 
-async fn call_form<'a>(page: &mut Page<'a>, group: &Group) -> Form<'a> {
+/// Returns a team's latest meetings with its oversight groups, if the visitor may attend them. `other` is the group that
+/// the visitor's group meets.
+pub(crate) async fn shared_section<'a>(
+    page: &mut Page<'a>,
+    team: &Group,
+    other: String,
+) -> Result<Option<Meetings<'a>>, Refusal> {
     let req = page.req;
-    let mut form = Form::new(req, "meeting");
+    if attendee(req.services(), team, Operation::CallMeeting).is_err() {
+        return Ok(None);
+    }
+    let mut all = meetings::list(req.services(), team).await?;
+    all.retain(|meeting| meeting.is_shared);
+    let rows = all
+        .iter()
+        .rev()
+        .take(MAX_SHARED)
+        .map(|meeting| row(req, team, meeting))
+        .collect();
+    let form = call_form(page, team, Scope::Shared).await;
+    Ok(Some(Meetings {
+        req,
+        id: format!("meetings-{}", team.address()),
+        heading: say!(req.words, "oversight-meetings", group = other),
+        rows,
+        pager: Pager::default(),
+        form,
+    }))
+}
+
+fn row(req: &RequestContext, group: &Group, meeting: &Meeting) -> [Text; 3] {
+    let path = paths::meeting(group.address(), meeting.id);
+    let title = Text::link(req.words.foreign(&meeting.title), path);
+    [title, req.when(meeting.at), Text::uri(&meeting.link)]
+}
+
+async fn call_form<'a>(page: &mut Page<'a>, group: &Group, scope: Scope) -> Form<'a> {
+    let req = page.req;
+    let mut form = match scope {
+        Scope::All => Form::new(req, "meeting"),
+        Scope::Shared => Form::about(req, "meeting", group.address()),
+    };
     let title = form.line("title", MAX_TITLE);
     let at = form.instant("when", Control::Minute);
     let link = form.optional(|form| form.line("link", MAX_URI));
@@ -59,10 +113,31 @@ async fn call_form<'a>(page: &mut Page<'a>, group: &Group) -> Form<'a> {
     {
         form.add_error("link", req.t("fault-link"));
     }
+    let with_oversight = scope == Scope::Shared || invites_overseers(&mut form, group);
     if let Some((title, at)) = form.submitted(title.zip(at)) {
-        let called = meetings::call(req.services(), group, NewMeeting { title, at, link }).await;
+        let meeting = NewMeeting {
+            title,
+            at,
+            link,
+            with_oversight,
+        };
+        let called = meetings::call(req.services(), group, meeting).await;
         page.redirect_after(called.map(|_| req.local_url()));
     }
     page.check(&form);
     form
+}
+
+/// Adds a checkbox if the group has oversight.
+fn invites_overseers(form: &mut Form<'_>, team: &Group) -> bool {
+    let req = form.req;
+    let groups = overseers(&req.chain, team);
+    if groups.is_empty() {
+        return false;
+    }
+    let names = req
+        .words
+        .list(groups.into_iter().map(|group| req.group_label(group)));
+    let chosen = form.checkboxes("also-invite", [((), "oversight".to_owned(), names, false)]);
+    !chosen.is_empty()
 }

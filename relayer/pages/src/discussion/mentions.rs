@@ -2,7 +2,6 @@
 
 use folkmoot_journal::Group;
 use folkmoot_services::discussion::recent;
-use folkmoot_services::membership::Membership;
 
 use super::thread_pages::COMMENT;
 use crate::error::Refusal;
@@ -20,10 +19,9 @@ pub(crate) struct Found<'g>(recent::Found<'g>);
 /// Returns the comments that await the signed-in member's attention.
 pub(crate) async fn addressed_to<'g>(
     req: &RequestContext,
-    member: &Membership<'g>,
+    group: &'g Group,
 ) -> Result<Vec<Found<'g>>, Refusal> {
-    let found =
-        recent::addressed_to_caller(req.services(), member.group(), Prose::mentions).await?;
+    let found = recent::addressed_to_caller(req.services(), group, Prose::mentions).await?;
     Ok(found.into_iter().map(Found).collect())
 }
 

@@ -4,7 +4,6 @@ use folkmoot_api::action::Action;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_services::group_names::without_group_addresses;
 use folkmoot_services::meetings::{self, MinutesContent, Signature};
-use folkmoot_services::membership::Membership;
 use folkmoot_words::say;
 
 use crate::elections::{Count, status};
@@ -106,11 +105,7 @@ pub(crate) async fn add_signature(
 }
 
 /// Returns the recent meetings whose minutes a member has yet to sign.
-pub(crate) async fn unsigned(
-    req: &RequestContext,
-    member: &Membership<'_>,
-) -> Result<Vec<Link>, Refusal> {
-    let group = member.group();
+pub(crate) async fn unsigned(req: &RequestContext, group: &Group) -> Result<Vec<Link>, Refusal> {
     let unsigned = meetings::unsigned(req.services(), group).await?;
     let links = unsigned.iter().map(|meeting| Link {
         label: req.words.foreign(&meeting.title),

@@ -8,7 +8,7 @@ pub(crate) mod files;
 pub(crate) mod logo;
 mod logo_cache;
 pub(crate) mod meeting;
-mod meetings;
+pub(crate) mod meetings;
 pub(crate) mod mentions;
 pub(crate) mod minutes;
 mod my_posts;

@@ -1,7 +1,8 @@
 //! Asks the visitor of a discussion's page to sign in.
 
 use folkmoot_journal::Group;
-use folkmoot_services::discussion::{Author, author_in};
+use folkmoot_services::discussion::{Author, author_in, participant_in};
+use folkmoot_services::permissions::Operation;
 
 use crate::error::Refusal;
 use crate::signing::require_sign_in;
@@ -17,4 +18,23 @@ pub(super) async fn require_author(
         Some(_) => Ok(Some(author_in(page.req.services(), group)?)),
         None => Ok(None),
     }
+}
+
+/// Like [`require_author`], for a thread that an oversight group may share.
+pub(super) async fn require_author_in(
+    page: &mut Page<'_>,
+    group: &Group,
+    thread: &str,
+) -> Result<Option<Author>, Refusal> {
+    page.lead = Some(page.req.t("talk-is-private"));
+    if require_sign_in(page).await.is_none() {
+        return Ok(None);
+    }
+    let member = participant_in(
+        page.req.services(),
+        group,
+        thread,
+        Operation::ReadDiscussion,
+    )?;
+    Ok(Some(Author::of(&member)))
 }

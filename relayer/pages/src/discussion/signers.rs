@@ -2,8 +2,8 @@
 
 use folkmoot_journal::Group;
 use folkmoot_services::discussion::polls::candidates_matching;
-use folkmoot_services::discussion::{Author, participant};
-use folkmoot_services::meetings::{MeetingRecord, Office, SignerChoices, signer_choices};
+use folkmoot_services::discussion::{Author, attendee};
+use folkmoot_services::meetings::{Meeting, MeetingRecord, Office, SignerChoices, signer_choices};
 use folkmoot_services::membership::has_partners;
 use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
@@ -15,7 +15,7 @@ use crate::ui::{Control, Form, Layout};
 pub(super) struct SignerFields<'a> {
     group: &'a Group,
     record: &'a MeetingRecord,
-    /// `None` in a group without partners, which offers its own members.
+    /// `None` if only the group's own members meet.
     joint: Option<SignerChoices>,
 }
 
@@ -23,9 +23,10 @@ impl<'a> SignerFields<'a> {
     pub(super) async fn load(
         req: &RequestContext,
         group: &'a Group,
+        meeting: &Meeting,
         record: &'a MeetingRecord,
     ) -> Result<Self, Refusal> {
-        let joint = match has_partners(group) {
+        let joint = match has_partners(group) || meeting.is_shared {
             true => Some(signer_choices(req.services(), group, record).await?),
             false => None,
         };
@@ -108,7 +109,7 @@ impl<'a> SignerFields<'a> {
 
 /// Finds a member of the visitor's own group by name or number.
 fn colleague(req: &RequestContext, group: &Group, typed: &str) -> Result<Author, String> {
-    let member = participant(req.services(), group, Operation::CallMeeting);
+    let member = attendee(req.services(), group, Operation::CallMeeting);
     let member = member.map_err(|error| Refusal::from(error).sentence(&req.words))?;
     let found = candidates_matching(member.home, typed);
     match found[..] {

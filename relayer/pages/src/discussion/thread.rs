@@ -6,16 +6,17 @@ use askama::Template;
 use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::SeatId;
-use folkmoot_services::discussion::comments::{MAX_COMMENT, add_to_thread, readers};
+use folkmoot_services::discussion::comments::{MAX_COMMENT, add_to_thread, readers_of};
 use folkmoot_services::discussion::routes::NewComment;
 use folkmoot_services::discussion::{
-    Author, Kind, PartnerAuthors, Post, anchors, author_in, read_thread,
+    Author, Kind, PartnerAuthors, Post, anchors, participant_in, read_thread,
 };
 use folkmoot_services::member_names::is_member_name;
+use folkmoot_services::permissions::Operation;
 
 use super::comments::{Comment, handle_delete};
 use super::names::Names;
-use super::posts::require_author;
+use super::posts::require_author_in;
 use super::thread_pages::{self, COMMENT, Row};
 use super::{audience, files};
 use crate::error::Refusal;
@@ -68,7 +69,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, proposal) = req.proposal()?;
     let id = proposal.view.proposal;
     let mut page = Page::named(req, "talk");
-    if require_author(&mut page, group).await?.is_none() {
+    if require_author_in(&mut page, group, &anchors::thread_of(id))
+        .await?
+        .is_none()
+    {
         return page.finish();
     }
     let screen = Screen {
@@ -100,13 +104,15 @@ impl<'a> Discussion<'a> {
         };
         let mut thread = None;
         let mut tabs = Vec::new();
-        if let Ok(own) = author_in(req.services(), group) {
-            let name = anchors::thread_of(id);
+        let name = anchors::thread_of(id);
+        if let Ok(member) = participant_in(req.services(), group, &name, Operation::ReadDiscussion)
+        {
+            let own = Author::of(&member);
             let built = Thread::handle(page, group, &own, &name, Kind::Remark, proposer);
             thread = Some(built.await?);
             tabs = audience::tabs(req, group, proposal).await?;
         } else if is_posted_here(req) {
-            require_author(page, group).await?;
+            require_author_in(page, group, &name).await?;
         }
         Ok(Self {
             req,
@@ -177,7 +183,7 @@ impl<'a> Thread<'a> {
             pager,
             is_round,
             may_post: !is_round || form.is_sent() || !speakers.contains(own),
-            readers: readers(req.services(), group),
+            readers: readers_of(req.services(), group, name),
             speakers,
             typed: form.raw("words").to_owned(),
             reply_to: form.raw("reply-to").to_owned(),

@@ -9,7 +9,7 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::ProposalId;
 use folkmoot_words::say;
 
-use super::{charter, document, rule};
+use super::{charter, document, oversight, rule};
 use crate::recovery::settlement;
 use crate::ui::{Control, Form};
 use crate::views::house::{concern_key, notice_key};
@@ -60,13 +60,11 @@ pub(super) const KINDS: [(&str, &[Kind]); 6] = [
     ("topic-houses", &[
         ("veto", veto),
         ("answer", answer),
-        ("appoint-house", |form, own| {
-            form.other_group(own).zip(form.days("response-time")).map(|(group, response_time)| Action::AppointHouse { group, response_time })
-        }),
+        ("appoint-house", |_, _| None),
         ("become-house", |form, own| {
             form.other_group(own).zip(form.days("response-time")).map(|(group, response_time)| Action::BecomeHouse { group, response_time })
         }),
-        ("guard", charter::guard),
+        ("guard", oversight::start_reviews),
         ("dismiss-house", |form, own| {
             Some(Action::DismissHouse { group: form.group_among(own.state.about.houses.iter().map(|link| &link.group))? })
         }),

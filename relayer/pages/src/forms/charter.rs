@@ -5,9 +5,10 @@ use folkmoot_api::charter::{Allowance, CharterSpec, Covers, Filling, Procedure, 
 use folkmoot_api::limits::{MAX_COMMITMENT, MAX_DUTIES, MAX_NAME, MAX_PLACES};
 use folkmoot_api::msg::{LinkState, SubgroupSpec};
 use folkmoot_journal::Group;
-use folkmoot_presets::{House, Preset, Setting, deciding};
+use folkmoot_presets::{House, Preset, Setting};
 use folkmoot_protocol::changes::charter_action;
-use folkmoot_rules::{Fallback, ReviewMode, Seconds};
+use folkmoot_rules::{ReviewMode, Seconds};
+use folkmoot_services::oversight::{action_kinds, add_stage};
 use folkmoot_words::say;
 
 use super::joint_rule::JointRule;
@@ -187,7 +188,7 @@ fn keep_houses(old: &[Procedure], new: &mut Vec<Procedure>) -> Option<()> {
             .refers()
             .filter(|one| one.mode != ReviewMode::Escalate)
         {
-            let mut missing = kinds(before).to_vec();
+            let mut missing = action_kinds(before).to_vec();
             missing.retain(|kind| !is_named(new, kind));
             if !missing.is_empty() && new.iter().all(|one| one.covers != before.covers) {
                 let mut names = [before.name.clone()]
@@ -203,102 +204,17 @@ fn keep_houses(old: &[Procedure], new: &mut Vec<Procedure>) -> Option<()> {
                 };
                 new.insert(new.len() - 1, own);
             }
-            let takes_over = |after: &Procedure| match (kinds(before), kinds(after)) {
+            let takes_over = |after: &Procedure| match (action_kinds(before), action_kinds(after)) {
                 ([], []) => true,
                 ([], now) => now.iter().any(|kind| !is_named(old, kind)),
                 (then, now) => now.iter().any(|kind| then.contains(kind)),
             };
             for after in new.iter_mut().filter(|one| takes_over(one)) {
-                refer(after, &Stage::Refer(review.clone()));
+                add_stage(after, &Stage::Refer(review.clone()));
             }
         }
     }
     Some(())
-}
-
-/// Returns the kinds of action that a procedure names. The catch-all procedure names none.
-fn kinds(procedure: &Procedure) -> &[ActionKind] {
-    match &procedure.covers {
-        Covers::Kinds(kinds) => kinds,
-        Covers::SpendsAbove(_) => &[ActionKind::Spend],
-        Covers::Everything {} => &[],
-    }
-}
-
-/// Lets a house veto payments, and requires its approval for documents, charters and upgrades. The voting rules don't
-/// change.
-pub(super) fn guard(form: &mut Form<'_>, group: &Group) -> Option<Action> {
-    let houses = &group.state.about.houses;
-    let address = form.group_among(
-        houses
-            .iter()
-            .filter(|link| link.state == LinkState::Linked)
-            .map(|link| &link.group),
-    )?;
-    let house = House {
-        response_time: houses
-            .iter()
-            .find(|link| link.group == address)?
-            .response_time,
-        address,
-    };
-    amended(group, |charter| {
-        let setting = Setting {
-            relay_buffer: charter.relay_buffer,
-            house: Some(house),
-            ..Setting::default()
-        };
-        let guarded = [
-            (ActionKind::Spend, "payments", setting.house_may_stop()?),
-            (
-                ActionKind::Documents,
-                "documents",
-                setting.house_must_agree()?,
-            ),
-            (
-                ActionKind::AmendCharter,
-                "charter",
-                setting.house_must_agree()?,
-            ),
-            (ActionKind::Upgrade, "code", setting.house_must_agree()?),
-        ];
-        for (kind, name, stage) in guarded {
-            let names_it = |one: &Procedure| kinds(one).contains(&kind);
-            if !charter.procedures.iter().any(names_it) {
-                let own = Procedure {
-                    name: name.to_owned(),
-                    covers: Covers::Kinds(vec![kind]),
-                    ..charter.procedures.last()?.clone()
-                };
-                charter.procedures.insert(charter.procedures.len() - 1, own);
-            }
-            for procedure in charter.procedures.iter_mut().filter(|one| names_it(one)) {
-                refer(procedure, &stage);
-            }
-        }
-        Some(())
-    })
-}
-
-/// Adds a review stage. A house has only one stage per procedure, so an existing stage is strengthened instead.
-fn refer(procedure: &mut Procedure, stage: &Stage) {
-    for old in &mut procedure.stages {
-        if let (Stage::Refer(old), Stage::Refer(new)) = (old, stage)
-            && old.house == new.house
-        {
-            let escalated = old.mode == ReviewMode::Escalate;
-            old.strengthen(new);
-            // The contract rejects a charter that escalates but has no escalation stage.
-            if escalated
-                && let Some(resolving) =
-                    deciding(procedure).and_then(|round| round.resolving.as_mut())
-            {
-                resolving.fallback = Fallback::Drop;
-            }
-            return;
-        }
-    }
-    procedure.stages.push(stage.clone());
 }
 
 pub(super) fn found_subgroup(form: &mut Form<'_>, group: &Group) -> Option<Action> {

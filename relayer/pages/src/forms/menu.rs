@@ -3,6 +3,9 @@
 use askama::Template;
 use folkmoot_api::msg::LinkState;
 use folkmoot_journal::Group;
+use folkmoot_protocol::site_api::ventures::OversightSide;
+use folkmoot_services::oversight::{ReviewState, state_as_team};
+use folkmoot_services::ventures::check_ready;
 
 use super::actions::KINDS;
 use crate::paths;
@@ -45,7 +48,13 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     let amends = req
         .amended(group)
         .map(|_| ("amends", req.query_param("amends")));
-    let link = |kind| req.propose_link(group, kind, amends.as_slice());
+    let link = |kind| {
+        let form = req.propose_link(group, kind, amends.as_slice());
+        match oversight_screen(group, kind).filter(|_| amends.is_none()) {
+            Some(href) => Text::link(form.text, href),
+            None => form,
+        }
+    };
     let usual = USUAL.into_iter().filter_map(|(kind, icon)| {
         let link = match kind {
             _ if !can_work(req, kind, group) => return None,
@@ -96,6 +105,18 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     page.finish()
 }
 
+/// Oversight starts with a link for the other group, and not with a proposal.
+fn oversight_screen(group: &Group, kind: &str) -> Option<String> {
+    let side = match kind {
+        "appoint-house" => OversightSide::Team,
+        "become-house" => OversightSide::Overseer,
+        _ => return None,
+    };
+    check_ready(group).ok()?;
+    let query = [("group", group.address()), ("side", side.as_str())];
+    Some(paths::with(paths::NEW_OVERSIGHT, &query))
+}
+
 /// Whether a kind of proposal suits a group's money and members.
 fn can_work(req: &RequestContext, kind: &str, group: &Group) -> bool {
     match kind {
@@ -130,7 +151,11 @@ fn applies(kind: &str, group: &Group) -> bool {
             .iter()
             .any(|link| link.state == LinkState::Linked),
         "veto" | "end-review" => !about.reviewed.is_empty(),
-        "answer" | "guard" | "dismiss-house" => !about.houses.is_empty(),
+        "answer" | "dismiss-house" => !about.houses.is_empty(),
+        "guard" => about
+            .houses
+            .iter()
+            .any(|link| state_as_team(group, link) == ReviewState::NotInRules),
         _ => true,
     }
 }

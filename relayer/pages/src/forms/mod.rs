@@ -6,6 +6,7 @@ mod direct;
 mod document;
 mod joint_rule;
 mod menu;
+mod oversight;
 mod pay_in;
 mod payments;
 mod rule;
@@ -249,6 +250,7 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
     ) {
         (Some(("statement", _)), _) => Some(Vec::new()),
         (Some(("spend-several", _)), _) => payments::several(form, group),
+        (Some(("appoint-house", _)), _) => oversight::appoint(form, group),
         (Some((_, read)), _) => read(form, group).map(|action| vec![action]),
         (None, _) if Update::of_kind(kind).is_some() => Some(Vec::new()),
         (None, Some(old)) if kind == "reword" => Some(old.content.actions.clone()),

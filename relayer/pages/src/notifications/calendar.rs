@@ -3,6 +3,7 @@
 
 use folkmoot_journal::Group;
 use folkmoot_services::meetings;
+use folkmoot_services::oversight::overseen_by;
 use folkmoot_services::subscriptions::links::{self, Owner};
 use folkmoot_words::say;
 
@@ -31,28 +32,34 @@ pub(crate) async fn of_member(req: &RequestContext) -> Reply {
             all.extend(dates(req, group));
             all.extend(commons::bookings_of(req, group.address(), &wallet));
         }
-        for one in meetings::list(req.services(), group).await? {
-            let summary = req
-                .words
-                .foreign(&format!("{}: {}", group.name(), one.title));
-            all.push(CalendarEvent {
-                key: format!("{}/meeting/{}", group.address(), one.id),
-                at: one.at,
-                summary,
-                url: match one.link.is_empty() {
-                    true => {
-                        req.site.settings.origin.clone() + &paths::meeting(group.address(), one.id)
-                    }
-                    false => one.link,
-                },
-                ..CalendarEvent::default()
-            });
+        all.extend(meeting_dates(req, group).await?);
+        for team in overseen_by(&req.model, group) {
+            if membership.is_direct() {
+                all.extend(meeting_dates(req, team).await?);
+            }
         }
     }
     // A booking appears twice if the member belongs to both of its cooperatives.
     all.sort_by(|one, other| (one.at, &one.key).cmp(&(other.at, &other.key)));
     all.dedup_by(|one, other| one.key == other.key);
     Ok(calendar(req, "Folkmoot", &all))
+}
+
+async fn meeting_dates(req: &RequestContext, group: &Group) -> Result<Vec<CalendarEvent>, Refusal> {
+    let all = meetings::list(req.services(), group).await?;
+    let events = all.into_iter().map(|meeting| CalendarEvent {
+        key: format!("{}/meeting/{}", group.address(), meeting.id),
+        at: meeting.at,
+        summary: req
+            .words
+            .foreign(&format!("{}: {}", group.name(), meeting.title)),
+        url: match meeting.link.is_empty() {
+            true => req.site.settings.origin.clone() + &paths::meeting(group.address(), meeting.id),
+            false => meeting.link,
+        },
+        ..CalendarEvent::default()
+    });
+    Ok(events.collect())
 }
 
 fn dates(req: &RequestContext, group: &Group) -> Vec<CalendarEvent> {

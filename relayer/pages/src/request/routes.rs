@@ -146,7 +146,7 @@ fn group_routes() -> Router<Pages> {
         .route("/proposals/{id}/talk", page!(discussion::thread, await))
         .merge(election_routes())
         .route("/meetings/{id}", page!(discussion::meeting::show, await))
-        .route("/house", page!(house::show))
+        .route("/house", page!(house::show, await))
         .route("/treasury", page!(money::show, await))
         .route("/dues", page!(dues::show))
         .route("/delegations", page!(delegations::show))
@@ -195,10 +195,11 @@ fn host_routes() -> Router<Pages> {
 }
 
 fn venture_routes() -> Router<Pages> {
-    use crate::ventures::{invitation, new, status};
+    use crate::ventures::{invitation, new, oversight, status};
     Router::new()
         .route("/ventures/new", page!(new::start, await))
         .route("/ventures/invite", page!(new::invite, await))
+        .route(paths::NEW_OVERSIGHT, page!(oversight::show, await))
         .route("/ventures/{id}", page!(status::show, await))
         .route("/partner/{token}", page!(invitation::show, await))
 }

@@ -127,19 +127,21 @@ impl Section {
             label: words.term("page", name),
             href: paths::below(group.address(), name),
         };
-        let has_oversight = !about.houses.is_empty() || !about.reviewed.is_empty();
+        // An oversight group's reviews come before the pages that fold away.
+        let is_only_reviewed = !about.houses.is_empty() && about.reviewed.is_empty();
         let has_delegation = about.charter.charter.delegation != Delegating::Nowhere;
         let is_member = req.belongs_to(group);
         let pages = [
             ("proposals", true),
             ("seats", true),
             ("treasury", true),
+            ("house", !about.reviewed.is_empty()),
             ("talk", is_member),
             ("charter", true),
             ("roles", !about.roles.is_empty()),
             ("elections", about.group.group_electorate.seats == 0),
             ("polls", is_member),
-            ("house", has_oversight),
+            ("house", is_only_reviewed),
             ("delegations", has_delegation),
             ("health", true),
             ("privacy", true),

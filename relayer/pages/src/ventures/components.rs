@@ -4,7 +4,7 @@ use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::PlanStage;
 use folkmoot_rules::SeatId;
-use folkmoot_services::ventures::{self, Plan, Topic};
+use folkmoot_services::ventures::{self, Plan, PlanKind, Topic};
 use folkmoot_words::say;
 
 use crate::request::{Reply, RequestContext};
@@ -40,10 +40,11 @@ impl Terms {
     }
 }
 
-pub(super) fn steps(req: &RequestContext, is_admission: bool, stage: PlanStage) -> Timeline {
-    let names = match is_admission {
-        true => ["link", "admit", "joined"],
-        false => ["link", "vote", "start"],
+pub(super) fn steps(req: &RequestContext, kind: PlanKind, stage: PlanStage) -> Timeline {
+    let names = match kind {
+        PlanKind::Venture => ["link", "vote", "start"],
+        PlanKind::Admission => ["link", "admit", "joined"],
+        PlanKind::Oversight => ["invite", "agree", "reviews"],
     };
     let progress = match stage {
         PlanStage::Inviting => [Progress::Now, Progress::Later, Progress::Later],
@@ -81,14 +82,15 @@ pub(super) fn group_choice(req: &RequestContext, group: &Group) -> ProposalCard 
 }
 
 /// Makes a form ask a group to vote, and returns the chosen representative if the group can have one.
-pub(super) fn ask_to_vote(form: &mut Form<'_>, group: &Group) -> Option<SeatId> {
+pub(super) fn ask_to_vote(form: &mut Form<'_>, plan: &Plan, group: &Group) -> Option<SeatId> {
     let req = form.req;
     form.relabel(say!(
         req.words,
         "forming-ask-to-vote",
         group = req.words.foreign(group.name())
     ));
-    let own = req.member_of(group).ok()?;
+    let own = req.member_of(group).ok();
+    let own = own.filter(|_| plan.kind() != PlanKind::Oversight)?;
     form.preset(REPRESENTATIVE, own.seat);
     let chosen = form.seat_in(REPRESENTATIVE, group, ventures::can_represent);
     form.lay_out(Layout::Plain);

@@ -3,6 +3,7 @@
 use askama::Template;
 use folkmoot_api::books;
 use folkmoot_journal::Group;
+use folkmoot_protocol::site_api::ventures::OversightSide;
 use folkmoot_services::founding::links as founder_links;
 use folkmoot_services::ventures::{self, INVITER, Plan};
 use folkmoot_words::say;
@@ -42,16 +43,13 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     let inviter = plan.name_of(&req.chain, INVITER);
     let invited = plan.name_of(&req.chain, invitation.number);
-    let heading = say!(
-        words,
-        "forming-invites",
-        inviter = words.foreign(inviter),
-        group = words.foreign(invited)
-    );
+    let heading = ventures::invitation_line(words, &req.chain, plan, invited);
     let mut page = Page::new(req, heading.clone());
     let (mut eligible, obstacles) = sort_groups(req, plan);
     let form = match choose(req, &eligible, invited) {
-        Some(index) => Some(answer(&mut page, plan, eligible.remove(index)).await),
+        Some(index) => {
+            Some(answer(&mut page, plan, invitation.number, eligible.remove(index)).await)
+        }
         None => None,
     };
     let identity = plan
@@ -67,7 +65,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             words.foreign(inviter),
             identity.unwrap_or_default()
         ),
-        name: words.foreign(&plan.name),
+        name: ventures::title(words, &req.chain, plan),
         terms: Terms::of(req, plan),
         sign_in: req
             .signed_in()
@@ -115,11 +113,11 @@ fn choose(req: &RequestContext, eligible: &[&Group], invited: &str) -> Option<us
     first.filter(|_| first == eligible.iter().rposition(is_meant))
 }
 
-/// Shows and handles the form. The last partner to answer goes straight on to its proposal.
-async fn answer<'a>(page: &mut Page<'a>, plan: &Plan, group: &Group) -> Form<'a> {
+/// Shows and handles the form. The last partner to answer goes straight on to its proposal, unless another group votes first.
+async fn answer<'a>(page: &mut Page<'a>, plan: &Plan, number: usize, group: &Group) -> Form<'a> {
     let req = page.req;
-    let can_vote =
-        plan.unanswered() == 1 && !plan.is_admission() && waiting_notice(req, group).is_none();
+    let votes_second = plan.is_admission() || plan.side_of(number) == Some(OversightSide::Team);
+    let can_vote = plan.unanswered() == 1 && !votes_second && waiting_notice(req, group).is_none();
     let mut form = Form::new(req, "agree");
     form.post_to(paths::with(req.uri.path(), &[("group", group.address())]));
     form.relabel(say!(
@@ -127,7 +125,9 @@ async fn answer<'a>(page: &mut Page<'a>, plan: &Plan, group: &Group) -> Form<'a>
         "forming-answer",
         group = req.words.foreign(group.name())
     ));
-    let representative = can_vote.then(|| ask_to_vote(&mut form, group)).flatten();
+    let representative = can_vote
+        .then(|| ask_to_vote(&mut form, plan, group))
+        .flatten();
     if form.submitted(Some(())).is_some() {
         let accepted =
             ventures::accept(req.services(), &*req.site, group, req.segment("token")).await;

@@ -1,9 +1,10 @@
-//! The pages that form a joint venture: the terms, a partner's invitation, and the plan's progress.
+//! The pages that form a joint venture or start oversight: the terms, a partner's invitation, and the plan's progress.
 
 mod components;
 mod host;
 pub(crate) mod invitation;
 pub(crate) mod new;
+pub(crate) mod oversight;
 mod overview;
 pub(crate) mod status;
 mod terms_form;

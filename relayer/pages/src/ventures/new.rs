@@ -4,7 +4,7 @@ use askama::Template;
 use axum::http::StatusCode;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::{PartnerLink, PlanStage, VentureVotes};
-use folkmoot_services::ventures::{self, INVITER, Issued, MAX_INVITED, Plan};
+use folkmoot_services::ventures::{self, Issued, MAX_INVITED, Plan, PlanKind};
 use folkmoot_words::say;
 
 use super::components::{self, group_choice, steps};
@@ -39,29 +39,39 @@ struct Chooser<'a> {
 }
 
 pub(crate) async fn start(req: &RequestContext) -> Reply {
-    show(Page::new(req, req.t("forming-start")), false).await
+    show(Page::new(req, req.t("forming-start")), PlanKind::Venture).await
 }
 
 pub(crate) async fn invite(req: &RequestContext) -> Reply {
-    show(Page::new(req, req.t("forming-invite")), true).await
+    show(Page::new(req, req.t("forming-invite")), PlanKind::Admission).await
 }
 
-async fn show(mut page: Page<'_>, is_admission: bool) -> Reply {
+/// Returns the group that the visitor acts for. Without one, the page asks them to sign in or to choose.
+pub(super) async fn choose_group<'a>(page: &mut Page<'a>) -> Result<Option<&'a Group>, Refusal> {
     let req = page.req;
-    if require_sign_in(&mut page).await.is_none() {
-        return page.finish();
+    if require_sign_in(page).await.is_none() {
+        return Ok(None);
     }
-    let title = page.title.clone();
     let own = ventures::own_groups(req.services());
-    let group = match (req.query_param("group"), own.as_slice()) {
-        ("", [only]) => *only,
+    match (req.query_param("group"), own.as_slice()) {
+        ("", [only]) => Ok(Some(*only)),
         ("", _) => {
+            let title = page.title.clone();
             let groups = own.iter().map(|group| group_choice(req, group)).collect();
             page.screen(&Chooser { req, title, groups });
-            return page.finish();
+            Ok(None)
         }
-        (address, _) => req.membership_in(req.group_at(address)?)?.group(),
+        (address, _) => Ok(Some(req.membership_in(req.group_at(address)?)?.group())),
+    }
+}
+
+async fn show(mut page: Page<'_>, kind: PlanKind) -> Reply {
+    let req = page.req;
+    let Some(group) = choose_group(&mut page).await? else {
+        return page.finish();
     };
+    let title = page.title.clone();
+    let is_admission = kind == PlanKind::Admission;
     let denom = match is_admission {
         true => group.joint_books().map(|books| books.denom.clone()),
         false => req.books_denom(group),
@@ -76,7 +86,7 @@ async fn show(mut page: Page<'_>, is_admission: bool) -> Reply {
         key: key.unwrap_or_else(random_token),
         form: TermsForm::new(req, &denom),
         denom,
-        steps: steps(req, is_admission, PlanStage::Inviting),
+        steps: steps(req, kind, PlanStage::Inviting),
     };
     if req.form_value("form") == "terms" && req.form_value("button") != "add" {
         match screen.submit().await {
@@ -89,12 +99,12 @@ async fn show(mut page: Page<'_>, is_admission: bool) -> Reply {
 }
 
 /// Mails the links, and shows them. A redirect would lose them, because they aren't stored.
-async fn deliver(req: &RequestContext, issued: &Issued, emails: &[&str]) -> Reply {
+pub(super) async fn deliver(req: &RequestContext, issued: &Issued, emails: &[&str]) -> Reply {
     let Issued { plan, links } = issued;
     if links.is_empty() {
         return Ok(Answer::redirect(components::path(plan)));
     }
-    let mut page = Page::new(req, req.words.foreign(&plan.name));
+    let mut page = Page::new(req, ventures::title(&req.words, &req.chain, plan));
     for (link, email) in links.iter().zip(emails) {
         if !email.is_empty() {
             mail(&mut page, plan, link, email).await;
@@ -106,14 +116,13 @@ async fn deliver(req: &RequestContext, issued: &Issued, emails: &[&str]) -> Repl
 async fn mail(page: &mut Page<'_>, plan: &Plan, link: &PartnerLink, email: &str) {
     let req = page.req;
     let words = &req.words;
-    let inviter = words.foreign(plan.name_of(&req.chain, INVITER));
-    let subject = say!(
-        words,
-        "forming-invites",
-        inviter = inviter,
-        group = words.foreign(&link.name)
-    );
-    let mut paragraphs = vec![format!("{subject}: {}", words.foreign(&plan.name))];
+    let subject = ventures::invitation_line(words, &req.chain, plan, &link.name);
+    let mut paragraphs = vec![match plan.kind() {
+        PlanKind::Oversight => subject.clone(),
+        PlanKind::Venture | PlanKind::Admission => {
+            format!("{subject}: {}", words.foreign(&plan.name))
+        }
+    }];
     paragraphs.extend(ventures::terms(words, &req.chain, plan).map(|(_, sentence)| sentence));
     paragraphs.push(link.link.clone());
     paragraphs.push(say!(

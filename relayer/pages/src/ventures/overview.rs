@@ -1,4 +1,4 @@
-//! The section of a group's overview that starts a venture, and lists those being formed.
+//! The section of a group's overview that starts a venture or oversight, and lists the open plans.
 
 use askama::Template;
 use folkmoot_journal::Group;
@@ -38,7 +38,7 @@ impl Collaboration {
             let progress = Progress::of(&plan, &req.chain);
             if is_related && progress.is_open() {
                 let link = Link {
-                    label: req.words.foreign(&plan.name),
+                    label: ventures::title(&req.words, &req.chain, &plan),
                     href: components::path(&plan),
                 };
                 section.plans.push(ProposalCard {
@@ -57,6 +57,9 @@ impl Collaboration {
                     .push(link("forming-invite", "/ventures/invite"));
             }
             section.actions.push(link("forming-start", "/ventures/new"));
+            section
+                .actions
+                .push(link("oversight-start", paths::NEW_OVERSIGHT));
         }
         Ok(section)
     }

@@ -6,7 +6,8 @@ use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::{
     PartnerLink, PartnerLinkChange, PartnerState, PlanStage,
 };
-use folkmoot_services::ventures::{self, INVITER, Issued, Plan, Progress};
+use folkmoot_services::oversight::ReviewState;
+use folkmoot_services::ventures::{self, INVITER, Issued, Plan, PlanKind, Progress, Sides};
 use folkmoot_words::say;
 
 use super::components::{self, Terms, ask_to_vote, propose, stage_chip, steps};
@@ -51,7 +52,7 @@ struct Partner<'a> {
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let plan = ventures::plan(req.services(), req.segment("id")).await?;
-    let mut page = Page::new(req, req.words.foreign(&plan.name));
+    let mut page = Page::new(req, ventures::title(&req.words, &req.chain, &plan));
     match change(req, &plan).await {
         Ok(Some(Issued { links, .. })) if links.is_empty() => {
             return Ok(Answer::redirect(components::path(&plan)));
@@ -114,7 +115,7 @@ pub(super) async fn render(mut page: Page<'_>, plan: &Plan, links: &[PartnerLink
             continue;
         }
         let mut form = form_for(req, plan, "agree", number);
-        let representative = ask_to_vote(&mut form, group);
+        let representative = ask_to_vote(&mut form, plan, group);
         if form.submitted(Some(())).is_some() {
             page.attempt(propose(req, group, plan, representative).await);
         }
@@ -133,10 +134,11 @@ pub(super) async fn render(mut page: Page<'_>, plan: &Plan, links: &[PartnerLink
     let numbers = 0..plan.partners.len();
     let started = plan
         .venture_in(&req.model)
+        .or_else(|| plan.group_of(&req.model, plan.oversight?.team))
         .filter(|_| progress.stage == PlanStage::Started);
     page.screen(&Screen {
         req,
-        name: words.foreign(&plan.name),
+        name: ventures::title(words, &req.chain, plan),
         stage: stage_chip(req, progress.stage),
         note: note(req, plan, progress.stage),
         links: links.collect(),
@@ -145,7 +147,7 @@ pub(super) async fn render(mut page: Page<'_>, plan: &Plan, links: &[PartnerLink
             .collect(),
         terms: Terms::of(req, plan),
         proposals,
-        steps: steps(req, plan.is_admission(), progress.stage),
+        steps: steps(req, plan.kind(), progress.stage),
         venture: started.map(|venture| Link {
             label: say!(words, "forming-open", group = words.foreign(venture.name())),
             href: paths::group(venture.address()),
@@ -168,6 +170,14 @@ fn form_for<'a>(
 }
 
 fn note(req: &RequestContext, plan: &Plan, stage: PlanStage) -> Option<String> {
+    if plan.kind() == PlanKind::Oversight {
+        let state = Sides::of(plan, &req.chain).and_then(Sides::state);
+        return Some(req.t(match stage {
+            _ if state == Some(ReviewState::Running) => "oversight-plan-running",
+            PlanStage::Inviting | PlanStage::Voting => "oversight-plan-not-started",
+            PlanStage::Started | PlanStage::CalledOff => "oversight-plan-not-running",
+        }));
+    }
     let books = plan.venture_in(&req.chain).and_then(Group::joint_books);
     let holds_shares =
         books.is_some_and(|books| matches!(books.stage, VentureStage::Forming { .. }));

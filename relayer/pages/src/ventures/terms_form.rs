@@ -1,5 +1,7 @@
 //! Reads the form for a venture's terms. It has a row for each partner, so its fields have no fixed names.
 
+use std::ops::RangeInclusive;
+
 use askama::Template;
 use cosmwasm_std::Uint128;
 use folkmoot_input::clean;
@@ -34,7 +36,12 @@ pub(super) fn typed(req: &RequestContext, name: &str) -> String {
 }
 
 impl Input {
-    fn new(req: &RequestContext, name: String, label: String, mode: &'static str) -> Self {
+    pub(super) fn new(
+        req: &RequestContext,
+        name: String,
+        label: String,
+        mode: &'static str,
+    ) -> Self {
         Self {
             value: typed(req, &name),
             name,
@@ -49,8 +56,36 @@ impl Input {
         parse(&self.value).map_err(|error| self.error = error).ok()
     }
 
-    fn read_name(&mut self, req: &RequestContext) -> Option<String> {
+    pub(super) fn read_name(&mut self, req: &RequestContext) -> Option<String> {
         self.read(|name| name_fault(&req.words, name).map_or_else(|| Ok(name.to_owned()), Err))
+    }
+
+    /// An empty field is valid.
+    pub(super) fn check_email(&mut self, req: &RequestContext) -> Option<()> {
+        self.read(
+            |text| match text.is_empty() || public_address(text).is_some() {
+                true => Ok(()),
+                false => Err(req.t("fault-mail")),
+            },
+        )
+    }
+
+    /// The inner value is `None` for an empty field.
+    pub(super) fn read_days(
+        &mut self,
+        req: &RequestContext,
+        range: RangeInclusive<u32>,
+    ) -> Option<Option<u32>> {
+        self.read(|text| match text.parse::<u32>() {
+            _ if text.is_empty() => Ok(None),
+            Ok(days) if range.contains(&days) => Ok(Some(days)),
+            _ => Err(say!(
+                req.words,
+                "fault-number",
+                least = *range.start(),
+                most = *range.end()
+            )),
+        })
     }
 
     fn read_share(&mut self, req: &RequestContext, denom: &str) -> Option<Uint128> {
@@ -80,12 +115,7 @@ impl Row {
     pub(super) fn read(&mut self, req: &RequestContext, denom: &str) -> Option<NewPartner> {
         let name = self.name.read_name(req);
         let share = self.share.read_share(req, denom);
-        self.email.read(
-            |text| match text.is_empty() || public_address(text).is_some() {
-                true => Ok(()),
-                false => Err(req.t("fault-mail")),
-            },
-        )?;
+        self.email.check_email(req)?;
         Some(NewPartner {
             name: name?,
             share: share?,
@@ -151,16 +181,7 @@ impl TermsForm {
     pub(super) fn read(&mut self, req: &RequestContext, denom: &str) -> Option<NewVenture> {
         let name = self.name.read_name(req);
         let share = self.share.read_share(req, denom);
-        let voting_days = self.days.read(|text| match text.parse() {
-            _ if text.is_empty() => Ok(None),
-            Ok(days @ 1..=MAX_VOTING_DAYS) => Ok(Some(days)),
-            _ => Err(say!(
-                req.words,
-                "fault-number",
-                least = 1_u32,
-                most = MAX_VOTING_DAYS
-            )),
-        });
+        let voting_days = self.days.read_days(req, 1..=MAX_VOTING_DAYS);
         let mut partners = Vec::new();
         let mut account_holder = self.account_holder;
         for (number, row) in (1..).zip(&mut self.rows) {

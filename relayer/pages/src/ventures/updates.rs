@@ -1,7 +1,8 @@
 //! The tasks and news about a plan, for the inbox and mail.
 
-use folkmoot_protocol::site_api::ventures::{PartnerState, PlanStage};
-use folkmoot_services::ventures::{self, INVITER, Plan, Progress};
+use folkmoot_protocol::site_api::ventures::{OversightSide, PartnerState, PlanStage};
+use folkmoot_services::oversight::ReviewState;
+use folkmoot_services::ventures::{self, INVITER, Plan, Progress, Sides};
 
 use super::components;
 use crate::invitations::waiting_notice;
@@ -18,6 +19,26 @@ pub(crate) struct Update {
     pub(crate) happened_at: Option<u64>,
 }
 
+fn request(plan: &Plan, own: usize) -> &'static str {
+    match plan.side_of(own) {
+        None => "plan-propose",
+        Some(OversightSide::Team) => "oversight-appoint",
+        Some(OversightSide::Overseer) => "oversight-oversee",
+    }
+}
+
+/// Returns `None` for oversight that both groups agreed to, if its reviews aren't running.
+fn outcome(req: &RequestContext, plan: &Plan, stage: PlanStage) -> Option<&'static str> {
+    match (stage, Sides::of(plan, &req.chain)) {
+        (PlanStage::Started, Some(sides)) => {
+            (sides.state() == Some(ReviewState::Running)).then_some("oversight-started")
+        }
+        (PlanStage::Started, None) if plan.is_admission() => Some("plan-admitted"),
+        (PlanStage::Started, None) => Some("plan-started"),
+        _ => Some("plan-called-off"),
+    }
+}
+
 /// Returns the updates for the members of the partner with the number `own`.
 pub(crate) fn updates(req: &RequestContext, plan: &Plan, own: usize) -> Vec<Update> {
     let progress = Progress::of(plan, &req.chain);
@@ -25,11 +46,11 @@ pub(crate) fn updates(req: &RequestContext, plan: &Plan, own: usize) -> Vec<Upda
         let names = about
             .iter()
             .map(|number| req.words.foreign(plan.name_of(&req.chain, *number)));
-        let label = format!(
-            "{} ({})",
-            req.words.foreign(&plan.name),
-            req.words.list(names)
-        );
+        let title = ventures::title(&req.words, &req.chain, plan);
+        let label = match plan.oversight {
+            Some(_) => title,
+            None => format!("{title} ({})", req.words.list(names)),
+        };
         Update {
             what,
             key,
@@ -42,15 +63,9 @@ pub(crate) fn updates(req: &RequestContext, plan: &Plan, own: usize) -> Vec<Upda
     };
     let others = Vec::from_iter((0..plan.partners.len()).filter(|number| *number != own));
     if !progress.is_open() {
-        let what = match progress.stage {
-            PlanStage::Started if plan.is_admission() => "plan-admitted",
-            PlanStage::Started => "plan-started",
-            _ => "plan-called-off",
-        };
+        let news = outcome(req, plan, progress.stage).zip(progress.ended_at);
         return Vec::from_iter(
-            progress
-                .ended_at
-                .map(|at| update(what, String::new(), &others, Some(at))),
+            news.map(|(what, at)| update(what, String::new(), &others, Some(at))),
         );
     }
     let mut all = Vec::new();
@@ -66,7 +81,7 @@ pub(crate) fn updates(req: &RequestContext, plan: &Plan, own: usize) -> Vec<Upda
         if number == own {
             let has_members = group.is_some_and(|group| waiting_notice(req, group).is_none());
             if can_act && has_members && progress.can_propose(own) {
-                all.push(update("plan-propose", key, &others, None));
+                all.push(update(request(plan, own), key, &others, None));
             }
         } else if let (PartnerState::Voting, Some(proposal)) = (reached.state, proposal) {
             all.push(update(

@@ -6,6 +6,7 @@ use folkmoot_journal::Group;
 use folkmoot_words::{Seated, say};
 
 use super::diff::Changes;
+use super::review_state;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Page, RuleSection, Sentence};
 
@@ -64,6 +65,9 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     }
     let bylaws = group.bylaws().and_then(|state| state.bylaws.as_ref());
     let mut page = Page::named(req, "charter");
+    for warning in review_state::skipped_reviews(req, group) {
+        page.warning(warning);
+    }
     page.screen(&Screen {
         req,
         version: say!(words, "rules-version", version = about.charter.version),

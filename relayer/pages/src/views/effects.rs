@@ -5,7 +5,7 @@ use folkmoot_api::action::Action;
 use folkmoot_api::books::is_booked;
 use folkmoot_api::document::{DocumentKind, DocumentSpec};
 use folkmoot_api::invitation::BatchSpec;
-use folkmoot_api::msg::SeatSpec;
+use folkmoot_api::msg::{SeatSpec, Standing};
 use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_commons::Motion;
 use folkmoot_journal::{Group, Proposal};
@@ -182,6 +182,14 @@ impl<'a> Effect<'a> {
             Action::AdmitSeat { seat } if is_ordinary(seat) => {
                 effect.shorten(say!(words, "admit-member", name = words.quoted(&seat.name)));
             }
+            Action::AdmitSeat { seat } if is_plain_observer(seat) => {
+                effect.shorten(say!(
+                    words,
+                    "admit-observer",
+                    name = words.quoted(&seat.name)
+                ));
+            }
+            Action::BecomeHouse { .. } => effect.details.push(req.say("oversight-needs-team")),
             Action::Join { group: joint, .. } => {
                 effect.details.extend(rules_link(req, group, joint))
             }
@@ -429,6 +437,13 @@ fn founding_members(req: &RequestContext, seats: &[SeatSpec]) -> Vec<Sentence> {
 fn is_ordinary(seat: &SeatSpec) -> bool {
     let has_one_passkey = matches!(&seat.holder, Holder::Keys { wallets, .. } if matches!(wallets[..], [Wallet::Passkey(_)]));
     has_one_passkey && seat.standing.is_core() && seat.weight.is_none()
+}
+
+/// Whether a new seat is that of an observer who has only passkeys.
+fn is_plain_observer(seat: &SeatSpec) -> bool {
+    let is_passkey = |wallet: &Wallet| matches!(wallet, Wallet::Passkey(_));
+    seat.standing == Standing::Observer
+        && matches!(&seat.holder, Holder::Keys { wallets, .. } if wallets.iter().all(is_passkey))
 }
 
 fn warning(text: String) -> Text {

@@ -6,6 +6,7 @@ use folkmoot_api::msg::LinkState;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
+use super::review_state;
 use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::{Avatar, Chip, Link, Page, ProposalCard, Tone};
@@ -87,14 +88,18 @@ fn links<'g>(req: &'g RequestContext, group: &'g Group) -> Vec<(&'static str, &'
     let seats = group.state.seats.held_by_groups();
     let above = (about.uplinks.iter()).map(|link| ("above", link.group.as_str(), link.state));
     let below = seats.filter_map(|seat| Some(("below", *seat.holder.keys().first()?, seat.link?)));
-    let houses = (about.houses.iter()).map(|link| ("house", link.group.as_str(), link.state));
-    let reviewed =
-        (about.reviewed.iter()).map(|link| ("reviewed", link.group.as_str(), link.state));
+    let states = about
+        .houses
+        .iter()
+        .chain(&about.reviewed)
+        .map(|link| link.state);
+    let oversight = review_state::links(req, group).into_iter().zip(states);
+    let oversight = oversight.map(|(link, state)| (link.relation(), link.other, state));
     let founded =
         (about.subgroups.iter()).map(|one| ("founded", one.group.as_str(), LinkState::Linked));
     let founder = req.any_group(&about.group.founder);
     let founder = founder.map(|parent| ("founder", parent.address(), LinkState::Linked));
-    let links = above.chain(below).chain(houses).chain(reviewed);
+    let links = above.chain(below).chain(oversight);
     links.chain(founded).chain(founder).collect()
 }
 
@@ -123,12 +128,16 @@ pub(super) fn related(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
     let others = links
         .into_iter()
         .filter(|(relation, ..)| *relation != "below");
-    let card = |(relation, other, state)| {
+    let card = |(relation, other, state): (&str, &str, LinkState)| {
         let name = req.group_link(other).text;
         let pending = (state != LinkState::Linked).then(|| status(state).text);
+        let mut title = Link::from(req.group_link(other));
+        if relation == "not-reviewing" {
+            title.href = paths::below(group.address(), "house");
+        }
         ProposalCard {
             avatar: Some(Avatar::group(&name)),
-            title: req.group_link(other).into(),
+            title,
             details: [req.words.term("relation", relation)]
                 .into_iter()
                 .chain(pending)

@@ -6,10 +6,13 @@ use folkmoot_api::charter::LaterStage;
 use folkmoot_api::msg::ConcernView;
 use folkmoot_journal::{Group, Notice, Proposal};
 use folkmoot_rules::{ReviewMode, Status};
+use folkmoot_services::oversight::{overseen_by, overseers};
 use folkmoot_words::say;
 
-use super::cards;
 use super::effects::Effects;
+use super::{cards, review_state};
+use crate::discussion::meetings::{Meetings, shared_section};
+use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Avatar, Chip, EmptyState, Icon, Link, Page, Pager, ProposalCard, Text, Tone};
@@ -18,6 +21,10 @@ use crate::ui::{Avatar, Chip, EmptyState, Icon, Link, Page, Pager, ProposalCard,
 #[template(path = "screens/oversight.html")]
 struct Screen<'a> {
     req: &'a RequestContext,
+    /// The other groups, each with whether reviews have started.
+    groups: Vec<ProposalCard>,
+    money: Vec<Link>,
+    meetings: Vec<Meetings<'a>>,
     open: Vec<OpenReview<'a>>,
     /// Shown if the group reviews others, and has nothing to review now.
     nothing_open: Option<EmptyState>,
@@ -61,12 +68,13 @@ struct Concern {
     actions: Vec<Text>,
 }
 
-pub(crate) fn show(req: &RequestContext) -> Reply {
-    let (group, mut page) = (req.group()?, Page::named(req, "house"));
-    let (reviews_others, is_reviewed) = {
-        let about = &group.state.about;
-        (!about.reviewed.is_empty(), !about.houses.is_empty())
-    };
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let group = req.group()?;
+    let mut page = Page::named(req, "house");
+    let meetings = meetings(&mut page, group).await?;
+    let links = review_state::links(req, group);
+    let reviews_others = !group.state.about.reviewed.is_empty();
+    let is_reviewed = !group.state.about.houses.is_empty();
     let mut notices: Vec<&Notice> = group.state.notices.iter().collect();
     notices.sort_by_key(|one| match one.is_open() {
         true => (false, one.view.ends.at),
@@ -96,6 +104,9 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     };
     let screen = Screen {
         req,
+        groups: links.iter().map(|link| link.card(req, group)).collect(),
+        money: links.iter().filter_map(|link| link.money(req)).collect(),
+        meetings,
         nothing_open: (open.is_empty() && (reviews_others || !is_reviewed))
             .then(|| empty("oversight-nothing-open")),
         open,
@@ -109,6 +120,25 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     };
     page.screen(&screen);
     page.finish()
+}
+
+/// Returns the meetings with the group's oversight groups, and those with each team that it oversees.
+async fn meetings<'a>(page: &mut Page<'a>, group: &Group) -> Result<Vec<Meetings<'a>>, Refusal> {
+    let req = page.req;
+    let mut sections = Vec::new();
+    let own_overseers = overseers(&req.model, group);
+    if !own_overseers.is_empty() {
+        let names = Vec::from_iter(
+            own_overseers
+                .into_iter()
+                .map(|overseer| req.group_label(overseer)),
+        );
+        sections.extend(shared_section(page, group, req.words.list(names)).await?);
+    }
+    for team in overseen_by(&req.model, group) {
+        sections.extend(shared_section(page, team, req.group_label(team)).await?);
+    }
+    Ok(sections)
 }
 
 fn reviewed<'r>(req: &'r RequestContext, notice: &Notice) -> Option<(&'r Group, &'r Proposal)> {
@@ -208,7 +238,16 @@ impl Review {
             let details = vec![req.t("col-veto"), words.term("ground", ground.as_str())];
             Some(cards::with_details(req, house, veto, details))
         });
+        let waits_for_silence =
+            notice.is_open() && view.mode == ReviewMode::Optimistic && !is_overdue;
         let notes = [
+            waits_for_silence.then(|| {
+                say!(
+                    words,
+                    "oversight-goes-ahead",
+                    group = req.group_label(house)
+                )
+            }),
             is_overdue.then(|| req.t("waits-for-blocks")),
             view.extended.then(|| req.t("window-extended")),
         ];
@@ -220,6 +259,10 @@ impl Review {
             );
             actions.push(req.action_link(house, "concern", &[("notice", &key)]));
             actions.push(req.propose_link(house, "veto", &[("notice", &key), ("title", &title)]));
+        }
+        let decision = paths::proposal(&view.group, view.proposal);
+        if reviewed(req, notice).is_some() && req.uri.path() != decision {
+            actions.push(req.link("oversight-discuss", format!("{decision}#posts")));
         }
         actions.retain(|link| !link.text.is_empty());
         let time = req.instant(view.ends.at).text;

@@ -1,6 +1,7 @@
 //! Everything that concerns a member now. The home page, mail and feeds all show this list.
 
 mod item;
+mod oversight;
 mod terms;
 
 use std::collections::HashSet;
@@ -8,9 +9,11 @@ use std::collections::HashSet;
 use folkmoot_api::msg::SeatView;
 use folkmoot_journal::Group;
 use folkmoot_rules::Status;
+use folkmoot_services::discussion::attendee;
 use folkmoot_services::invitations::requests;
 use folkmoot_services::meetings;
 use folkmoot_services::membership::Membership;
+use folkmoot_services::oversight::overseen_by;
 use folkmoot_services::permissions::Operation;
 use folkmoot_services::updates::RECENT;
 use folkmoot_services::ventures::{Plan, current_plans};
@@ -34,6 +37,7 @@ pub(crate) async fn all(req: &RequestContext) -> Result<Vec<Item>, Refusal> {
         if req.signed_in().is_some() {
             all.extend(terms::items(req, group, seat));
             all.extend(admissions(req, group, seat).await?);
+            all.extend(oversight::items(req, group, seat));
             if recovery::reminder::is_due(req, group, seat.seat).await? {
                 let link = req.nav_link(
                     "backup-was-cleared",
@@ -94,11 +98,25 @@ async fn of_membership(
     }
     if req.signed_in().is_some() {
         all.extend(open_polls(req, member).await?);
-        all.extend(upcoming_meetings(req, group).await?);
-        all.extend(comments(req, member).await?);
-        for link in minutes::unsigned(req, member).await? {
-            all.push(Item::chore(req, group, "sign-minutes", "", link));
+        all.extend(of_discussion(req, group).await?);
+        if member.is_direct() {
+            for team in overseen_by(&req.model, group) {
+                all.extend(of_discussion(req, team).await?);
+            }
         }
+    }
+    Ok(all)
+}
+
+/// Returns the meetings, comments and minutes of a group that the visitor belongs to or oversees.
+async fn of_discussion(req: &RequestContext, group: &Group) -> Result<Vec<Item>, Refusal> {
+    if attendee(req.services(), group, Operation::ReadDiscussion).is_err() {
+        return Ok(Vec::new());
+    }
+    let mut all = upcoming_meetings(req, group).await?;
+    all.extend(comments(req, group).await?);
+    for link in minutes::unsigned(req, group).await? {
+        all.push(Item::chore(req, group, "sign-minutes", "", link));
     }
     Ok(all)
 }
@@ -249,9 +267,8 @@ async fn upcoming_meetings(req: &RequestContext, group: &Group) -> Result<Vec<It
     Ok(items.collect())
 }
 
-async fn comments(req: &RequestContext, member: &Membership<'_>) -> Result<Vec<Item>, Refusal> {
-    let group = member.group();
-    let comments = mentions::addressed_to(req, member).await?;
+async fn comments(req: &RequestContext, group: &Group) -> Result<Vec<Item>, Refusal> {
+    let comments = mentions::addressed_to(req, group).await?;
     let items = comments.iter().map(|comment| {
         let card = comment.card(req);
         Item {

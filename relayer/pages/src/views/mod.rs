@@ -32,6 +32,7 @@ pub(crate) mod preferences;
 pub(crate) mod preview;
 pub(crate) mod proposal;
 pub(crate) mod proposals;
+mod review_state;
 pub(crate) mod roles;
 pub(crate) mod search;
 pub(crate) mod seats;

@@ -23,7 +23,7 @@ pub(super) struct Offer {
     pub(super) since: Option<u64>,
 }
 
-/// Leaves out the seats that belong to `plans`, which have tasks of their own.
+/// Leaves out the offers that belong to `plans`, which have tasks of their own.
 pub(super) fn to(req: &RequestContext, group: &Group, plans: &[Plan]) -> Vec<Offer> {
     let mut all = Vec::new();
     for (joint, seat) in offers_to(&req.chain, group.address()) {
@@ -36,6 +36,10 @@ pub(super) fn to(req: &RequestContext, group: &Group, plans: &[Plan]) -> Vec<Off
         }
     }
     for other in req.chain.groups.values() {
+        let is_planned = |plan: &Plan| plan.is_oversight_between(group.address(), other.address());
+        if plans.iter().any(is_planned) {
+            continue;
+        }
         let about = &other.state.about;
         for (kind, links) in [
             ("become-house", &about.houses),

@@ -91,7 +91,7 @@ pub(crate) async fn joint(req: &RequestContext) -> Reply {
 
 /// Whether a member who has just arrived needs the other way to form a venture. This wizard is for founders, lists only
 /// the groups that they can read, and starts no books.
-fn needs_links(req: &RequestContext) -> bool {
+pub(super) fn needs_links(req: &RequestContext) -> bool {
     let Some(wallet) = req
         .signed_in()
         .filter(|_| req.query.is_empty() && req.posted.is_empty())

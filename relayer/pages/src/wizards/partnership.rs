@@ -3,18 +3,18 @@
 
 use askama::Template;
 use folkmoot_api::action::Action;
-use folkmoot_api::charter::Procedure;
 use folkmoot_api::document::DocumentKind;
-use folkmoot_api::msg::HouseView;
 use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
+use folkmoot_services::oversight::{ReviewState, response_time, review_state};
 use folkmoot_words::say;
 
+use super::joint::needs_links;
 use super::partner::Partner;
 use super::{GroupChooser, Plan};
 use crate::invitations::overview::pending_proposal;
 use crate::paths;
-use crate::request::{Reply, RequestContext};
+use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Buttons, Facts, Page, Text};
 
 const PATH: &str = "/found/partnership";
@@ -51,6 +51,9 @@ impl Step {
 }
 
 pub(crate) async fn partnership(req: &RequestContext) -> Reply {
+    if needs_links(req) {
+        return Ok(Answer::redirect(paths::NEW_OVERSIGHT));
+    }
     let mut page = Page::named(req, "found-partnership");
     let sides = [
         Partner::find(req, req.query_param(SIDES[0])).await?,
@@ -172,24 +175,10 @@ fn checklist(req: &RequestContext, house: &Group, cell: &Group) -> Vec<Step> {
     steps
 }
 
-/// Returns the step in which both groups approve the link, and the team adds the house to its charter.
+/// Returns the step in which the stakeholders offer their reviews, and the team then accepts them.
 fn link(req: &RequestContext, house: &Group, cell: &Group) -> Step {
-    let is_guarded = cell
-        .state
-        .about
-        .charter
-        .charter
-        .procedures
-        .iter()
-        .flat_map(Procedure::refers)
-        .any(|refer| refer.house == house.address());
-    let has =
-        |links: &[HouseView], other: &Group| links.iter().any(|link| link.group == other.address());
-    let (asked, agreed) = (
-        has(&cell.state.about.houses, house),
-        has(&house.state.about.reviewed, cell),
-    );
-    let days = response_days(house).to_string();
+    let state = review_state(cell, house);
+    let days = (response_time(house).0 / Seconds::days(1).0).to_string();
     let task = |group, other: &Group, kind, is_it: fn(&Action) -> bool| {
         let title = req.words.term("propose", kind);
         let form = req.propose_link(
@@ -204,39 +193,17 @@ fn link(req: &RequestContext, house: &Group, cell: &Group) -> Step {
         pending_proposal(req, group, is_it)
             .unwrap_or_else(|| form.noted(req.group_link(group.address()).text))
     };
-    let tasks = [
-        (!asked).then(|| {
-            task(cell, house, "appoint-house", |action| {
-                matches!(action, Action::AppointHouse { .. })
-            })
-        }),
-        (!agreed).then(|| {
-            task(house, cell, "become-house", |action| {
+    let next = match state {
+        None | Some(ReviewState::AwaitsOverseer) => {
+            Some(task(house, cell, "become-house", |action| {
                 matches!(action, Action::BecomeHouse { .. })
-            })
-        }),
-        (asked && agreed && !is_guarded)
-            .then(|| task(cell, house, "guard", Action::changes_charter)),
-    ];
-    Step::new(
-        req,
-        "decide",
-        is_guarded,
-        tasks.into_iter().flatten().collect(),
-    )
-}
-
-/// Returns a response time that is long enough for a veto and for a ratification, and at least a week.
-fn response_days(house: &Group) -> u64 {
-    let charter = &house.state.about.charter.charter;
-    let veto = charter.procedure_for(
-        Some(folkmoot_api::action::ActionKind::Veto),
-        &Default::default(),
-    );
-    let veto = veto.and_then(|(_, one)| Some(one.round()?.longest(1).saturating_add(one.delay())));
-    veto.unwrap_or(Seconds::ZERO)
-        .max(charter.lead_time())
-        .max(Seconds::days(7))
-        .0
-        .div_ceil(Seconds::days(1).0)
+            }))
+        }
+        Some(ReviewState::AwaitsTeam) => Some(task(cell, house, "appoint-house", |action| {
+            matches!(action, Action::AppointHouse { .. })
+        })),
+        Some(ReviewState::NotInRules) => Some(task(cell, house, "guard", Action::changes_charter)),
+        Some(ReviewState::Running) => None,
+    };
+    Step::new(req, "decide", next.is_none(), Vec::from_iter(next))
 }

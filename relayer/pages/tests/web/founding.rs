@@ -206,7 +206,7 @@ async fn two_houses_have_one_plan_and_nothing_is_founded_before_it_is_confirmed(
     club.while_polling(eve.send("", &confirmed))
         .await
         .shows(200, "done ✓")
-        .shows(200, "to oversee us");
+        .shows(200, "Oversee another group");
     assert_eq!(club.world.transactions("carrier").await, 2);
     eve.open("/found/partnership?house=expired")
         .await

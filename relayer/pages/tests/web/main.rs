@@ -45,6 +45,7 @@ mod new_wallets;
 mod news;
 mod outages;
 mod outbox;
+mod oversight;
 mod pagination;
 mod partner_links;
 mod partners;

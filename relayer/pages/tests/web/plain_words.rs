@@ -46,7 +46,7 @@ fn faults(html: &str) -> Vec<String> {
 
 /// Opens every page of a group or a venture's plan that a member can reach from home. Returns their paths, and what is
 /// wrong with them.
-async fn crawl(member: &mut Browser) -> (BTreeSet<String>, Vec<String>) {
+pub(super) async fn crawl(member: &mut Browser) -> (BTreeSet<String>, Vec<String>) {
     let mut seen = BTreeSet::new();
     let mut problems = Vec::new();
     let mut waiting = vec![("/".to_owned(), String::new())];

@@ -1,4 +1,4 @@
-//! Forming a joint venture: a plan with the terms, a link for each partner, and one decision in each group.
+//! Forming a joint venture or starting oversight: a plan with the terms, a link for each partner, and one decision in each group.
 
 use cosmwasm_std::{Coin, Uint128};
 use folkmoot_api::msg::ExecuteMsg;
@@ -23,6 +23,12 @@ pub const INVITE: Route<NewPartner, VenturePlan> = Route::post(
     "/api/v1/groups/{group}/partners",
     "invitePartner",
     "Get a link that invites another group to a joint group",
+)
+.session_only();
+pub const START_OVERSIGHT: Route<NewOversight, VenturePlan> = Route::post(
+    "/api/v1/groups/{group}/oversight",
+    "startOversight",
+    "Ask for oversight or offer it, and get a link for the other group",
 )
 .session_only();
 pub const READ_LINK: Route<PartnerSecret, PartnerInvitation> = Route::post(
@@ -110,6 +116,45 @@ pub struct NewPartner {
     /// The amount that it puts in, in the smallest unit of the inviting group's currency.
     #[serde(default)]
     pub share: Uint128,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum OversightSide {
+    /// The group whose payments are reviewed.
+    Team,
+    /// The group that reviews them.
+    Overseer,
+}
+
+impl OversightSide {
+    pub const ALL: [Self; 2] = [Self::Team, Self::Overseer];
+
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Team => "team",
+            Self::Overseer => "overseer",
+        }
+    }
+
+    pub fn parse(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|side| side.as_str() == name)
+    }
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewOversight {
+    /// The side that the inviting group takes.
+    pub side: OversightSide,
+    /// The invited group's name, as it appears on the invitation.
+    pub other: String,
+    /// The days that a review lasts, unless the oversight group needs longer to vote. From 7 to 90. Default: 14.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub review_days: Option<u32>,
+    /// Whether the oversight group's members become observers in the team, so that they can put in money.
+    #[serde(default)]
+    pub funders: bool,
 }
 
 #[derive(Serialize, Deserialize, JsonSchema)]
@@ -214,6 +259,9 @@ pub struct PlanPartner {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub share: Option<Coin>,
     pub state: PartnerState,
+    /// Only in a plan for oversight.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub side: Option<OversightSide>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]

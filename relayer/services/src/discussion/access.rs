@@ -6,6 +6,7 @@ use folkmoot_rules::SeatId;
 
 use super::anchors;
 use super::post::{Author, Kind, Post};
+use super::sharing::{SHARED_MEETINGS, as_overseer, is_shared};
 use super::store::Posts;
 use crate::context::Context;
 use crate::error::Error;
@@ -30,17 +31,51 @@ pub fn participant<'a>(
     Ok(member)
 }
 
-fn reader<'a>(cx: Context<'a>, group: &Group) -> Result<Membership<'a>, Error> {
-    participant(cx, group, Operation::ReadDiscussion)
+/// Like [`participant`], for one thread. If the thread is shared with an oversight group, its members may do there
+/// what they may do in their own group.
+pub fn participant_in<'a>(
+    cx: Context<'a>,
+    group: &Group,
+    thread: &str,
+    operation: Operation,
+) -> Result<Membership<'a>, Error> {
+    participant(cx, group, operation).or_else(|refusal| {
+        let outsider = cx
+            .caller
+            .wallet()
+            .filter(|_| cx.membership_in(group).is_err());
+        let guest = outsider.and_then(|wallet| as_overseer(cx.model, wallet, group, thread));
+        let guest = guest.ok_or(refusal)?;
+        cx.require_covered(group.address())?;
+        cx.require(guest.home, operation)?;
+        Ok(guest)
+    })
+}
+
+/// Like [`participant`], but admits the members of every oversight group. Check that they may read the post, too.
+pub fn attendee<'a>(
+    cx: Context<'a>,
+    group: &Group,
+    operation: Operation,
+) -> Result<Membership<'a>, Error> {
+    participant_in(cx, group, SHARED_MEETINGS, operation)
+}
+
+pub(super) fn may_read_thread(cx: Context<'_>, group: &Group, thread: &str) -> bool {
+    participant_in(cx, group, thread, Operation::ReadDiscussion).is_ok()
 }
 
 /// Identifies the caller in a group's discussion. A member of several partners always takes part through the same one.
 pub fn author_in(cx: Context<'_>, group: &Group) -> Result<Author, Error> {
-    Ok(Author::of(&reader(cx, group)?))
+    Ok(Author::of(&participant(
+        cx,
+        group,
+        Operation::ReadDiscussion,
+    )?))
 }
 
-/// Whether a caller who belongs to a group may read one of its posts. Partners never read what was written before the
-/// group had any.
+/// Whether a caller who belongs to a group may read one of its posts. Partners and oversight groups never read what
+/// was written only for the group's own members.
 pub fn is_readable(cx: Context<'_>, group: &Group, post: &Post) -> bool {
     is_current(cx, group, post) && (post.joint_since != 0 || cx.member_of(group).is_ok())
 }
@@ -54,16 +89,16 @@ pub fn is_current(cx: Context<'_>, group: &Group, post: &Post) -> bool {
 
 /// Returns the posts of a thread that the caller may read, oldest first.
 pub async fn read_thread(cx: Context<'_>, group: &Group, thread: &str) -> Result<Vec<Post>, Error> {
-    reader(cx, group)?;
+    participant_in(cx, group, thread, Operation::ReadDiscussion)?;
     let mut posts = Posts(cx.db).thread(group, thread).await?;
     posts.retain(|post| is_readable(cx, group, post));
     Ok(posts)
 }
 
 pub async fn read_post(cx: Context<'_>, group: &Group, id: i64) -> Result<Post, Error> {
-    reader(cx, group)?;
+    attendee(cx, group, Operation::ReadDiscussion)?;
     let post = Posts(cx.db).get(id).await?;
-    match is_readable(cx, group, &post) {
+    match is_readable(cx, group, &post) && may_read_thread(cx, group, &post.thread) {
         true => Ok(post),
         false => Err(Error::missing("no-such-path")),
     }
@@ -126,7 +161,12 @@ pub fn new_post(
     text: String,
     details: String,
 ) -> Result<Post, Error> {
-    let member = participant(cx, group, operation_of(thread, kind))?;
+    let operation = operation_of(thread, kind);
+    let member = match kind {
+        // The caller has read the meeting, or is calling one.
+        Kind::Meeting => attendee(cx, group, operation)?,
+        _ => participant_in(cx, group, thread, operation)?,
+    };
     Ok(Post {
         text,
         details,
@@ -152,7 +192,10 @@ impl Post {
             seat_since: anchors::seat_since(member.home, seat),
             opening: anchors::opening(group, thread),
             home,
-            joint_since: match has_partners(group) || !member.is_direct() {
+            joint_since: match has_partners(group)
+                || !member.is_direct()
+                || is_shared(group, thread)
+            {
                 true => founded_at(group).cast_signed(),
                 false => 0,
             },

@@ -9,13 +9,14 @@ use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
 use folkmoot_words::{Words, say};
 
-use super::access::author_in;
+use super::access::attendee;
 use super::anchors;
 use super::post::{Author, Post};
 use crate::books::member_name;
 use crate::context::Context;
 use crate::error::Error;
 use crate::group_names::{founded_at, label};
+use crate::permissions::Operation;
 
 pub struct PartnerAuthor {
     /// As the member's group has it, so escape it before display.
@@ -40,7 +41,7 @@ impl PartnerAuthors {
     /// Names everybody who has written in the group through a partner. Prefer [`Self::of`], which reads less.
     pub async fn load(cx: Context<'_>, group: &Group) -> Result<Self, Error> {
         let mut authors = Self::default();
-        author_in(cx, group)?;
+        attendee(cx, group, Operation::ReadDiscussion)?;
         let rows = sqlx::query_as(
             "SELECT home, seat, seat_since, max(at) FROM posts WHERE grp = $1 AND home != '' AND joint_since = $2 \
              GROUP BY home, seat, seat_since",

@@ -10,6 +10,7 @@ use super::anchors::thread_of;
 use super::authors::PartnerAuthors;
 use super::post::{Kind, Post};
 use super::routes::{Comment, Comments, NewComment, PostedComment};
+use super::sharing::sharing_groups;
 use super::store::Posts;
 use super::text;
 use crate::context::Context;
@@ -24,8 +25,19 @@ pub const MAX_COMMENT: usize = 4_000;
 /// The most partners that the sentence about a discussion's readers names.
 const MAX_NAMED: usize = 6;
 
-/// Says who can read what the caller writes in a group.
-pub fn readers(cx: Context<'_>, group: &Group) -> String {
+/// Says who can read what the caller writes in one of a group's threads.
+pub fn readers_of(cx: Context<'_>, group: &Group, thread: &str) -> String {
+    let overseers = sharing_groups(cx.chain, group, thread);
+    if overseers.is_empty() {
+        return readers(cx, group);
+    }
+    let groups = [group].into_iter().chain(overseers);
+    let names = groups.map(|group| label(cx.chain, cx.words, group));
+    say!(cx.words, "readers-oversight", groups = cx.words.list(names))
+}
+
+/// Says who can read what the caller writes in a thread that no oversight group shares.
+fn readers(cx: Context<'_>, group: &Group) -> String {
     let words = cx.words;
     let name = words.foreign(group.name());
     let mut seats = Vec::from_iter(
@@ -77,7 +89,7 @@ pub async fn list(
         }
     });
     Ok(Comments {
-        readers: readers(cx, group),
+        readers: readers_of(cx, group, &thread_of(proposal)),
         comments: page.items,
         next: page.next,
     })
@@ -94,7 +106,7 @@ pub async fn add(
     let id = add_to_thread(cx, group, &thread, Kind::Remark, comment).await?;
     Ok(PostedComment {
         id,
-        readers: readers(cx, group),
+        readers: readers_of(cx, group, &thread),
     })
 }
 

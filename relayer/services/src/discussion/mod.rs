@@ -1,6 +1,7 @@
 //! Comments, drafts, sharing rounds, polls and files, which are all stored as posts. So are meetings.
 //!
-//! A group's members read and write its posts. In a joint group, so do the members of its partners at any depth.
+//! A group's members read and write its posts. In a joint group, so do the members of its partners at any depth. The
+//! members of an oversight group take part only in the threads that the team shares with them.
 
 mod access;
 pub mod anchors;
@@ -13,15 +14,18 @@ mod post;
 pub mod recent;
 pub mod routes;
 mod search;
+mod sharing;
 mod store;
 pub(crate) mod text;
 pub mod topics;
 
 pub(crate) use access::add_post;
 pub use access::{
-    author_in, is_current, is_own, is_readable, new_post, participant, read_post, read_thread,
-    require_own,
+    attendee, author_in, is_current, is_own, is_readable, new_post, participant, participant_in,
+    read_post, read_thread, require_own,
 };
 pub use authors::{PartnerAuthor, PartnerAuthors};
 pub use post::{Author, Kind, Post};
+pub(crate) use sharing::as_overseer;
+pub use sharing::{SHARED_MEETINGS, sharing_groups};
 pub use store::{FileUsage, PollAnswer, Posts, REPEAT_SECONDS, import_post};

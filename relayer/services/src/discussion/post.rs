@@ -94,7 +94,7 @@ pub struct Post {
     /// See [`Author::home`].
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub home: String,
-    /// When the group was founded, if the post was written for its partners' members too. Otherwise 0.
+    /// When the group was founded, if the post was written for its partners or its oversight groups too. Otherwise 0.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub joint_since: i64,
 }

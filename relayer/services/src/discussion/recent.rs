@@ -6,7 +6,7 @@ use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Seconds;
 
-use super::access::{is_readable, participant};
+use super::access::{attendee, is_readable, may_read_thread, participant};
 use super::anchors;
 use super::authors::PartnerAuthors;
 use super::post::{Author, Post};
@@ -43,9 +43,12 @@ pub async fn addressed_to_caller<'g>(
     group: &'g Group,
     mentions: fn(&str, &str) -> bool,
 ) -> Result<Vec<Found<'g>>, Error> {
-    let member = participant(cx, group, Operation::ReadDiscussion)?;
+    let member = attendee(cx, group, Operation::ReadDiscussion)?;
     let author = Author::of(&member);
     let mut comments = recent(cx, group).await?;
+    if participant(cx, group, Operation::ReadDiscussion).is_err() {
+        comments.retain(|found| may_read_thread(cx, group, &found.post.thread));
+    }
     let mut own_comments = HashSet::new();
     if comments.iter().any(|found| found.post.reply_to().is_some()) {
         own_comments.extend(Posts(cx.db).comment_ids(group, &author).await?);

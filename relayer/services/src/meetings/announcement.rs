@@ -8,8 +8,11 @@ use serde_json::json;
 use super::routes::NewMeeting;
 use crate::context::Context;
 use crate::discussion::text::{self, malformed};
-use crate::discussion::{Author, Kind, Post, add_post, participant, read_post, read_thread};
+use crate::discussion::{
+    Author, Kind, Post, SHARED_MEETINGS, add_post, attendee, participant, read_post, read_thread,
+};
 use crate::error::Error;
+use crate::oversight::overseers;
 use crate::permissions::Operation;
 
 /// The thread that holds a group's meetings.
@@ -27,13 +30,17 @@ pub struct Meeting {
     pub link: String,
     pub announced_at: u64,
     pub organiser: Author,
+    /// Whether the oversight groups are invited.
+    pub is_shared: bool,
 }
 
 impl Meeting {
     /// Returns `None` if the post isn't an announcement, or was deleted.
     fn of(post: Post) -> Option<Self> {
         let (at, link) = serde_json::from_str(&post.details).ok()?;
-        (post.thread == MEETINGS).then(|| Self {
+        let is_shared = post.thread == SHARED_MEETINGS;
+        (is_shared || post.thread == MEETINGS).then(|| Self {
+            is_shared,
             id: post.id,
             announced_at: post.at,
             organiser: post.author(),
@@ -53,9 +60,12 @@ impl Meeting {
     }
 }
 
-/// Returns a group's meetings in chronological order.
+/// Returns a group's meetings in chronological order. An oversight group's member gets those that they are invited to.
 pub async fn list(cx: Context<'_>, group: &Group) -> Result<Vec<Meeting>, Error> {
-    let posts = read_thread(cx, group, MEETINGS).await?;
+    let mut posts = read_thread(cx, group, SHARED_MEETINGS).await?;
+    if participant(cx, group, Operation::ReadDiscussion).is_ok() {
+        posts.extend(read_thread(cx, group, MEETINGS).await?);
+    }
     let mut meetings = Vec::from_iter(posts.into_iter().filter_map(Meeting::of));
     meetings.sort_by_key(|meeting| meeting.at);
     Ok(meetings)
@@ -63,7 +73,13 @@ pub async fn list(cx: Context<'_>, group: &Group) -> Result<Vec<Meeting>, Error>
 
 /// Returns the new meeting's ID. The same meeting within ten minutes is stored once.
 pub async fn call(cx: Context<'_>, group: &Group, meeting: NewMeeting) -> Result<i64, Error> {
-    participant(cx, group, Operation::CallMeeting)?;
+    attendee(cx, group, Operation::CallMeeting)?;
+    let is_shared =
+        meeting.with_oversight || participant(cx, group, Operation::CallMeeting).is_err();
+    if is_shared && overseers(cx.chain, group).is_empty() {
+        return Err(Error::conflict("oversight-missing"));
+    }
+    let thread = if is_shared { SHARED_MEETINGS } else { MEETINGS };
     let title = text::line("the title", &meeting.title, MAX_TITLE)?;
     let at = meeting.at;
     let now = cx.now();
@@ -78,7 +94,7 @@ pub async fn call(cx: Context<'_>, group: &Group, meeting: NewMeeting) -> Result
         None => String::new(),
     };
     let details = json!([at, link]).to_string();
-    add_post(cx, group, MEETINGS, Kind::Meeting, title, details).await
+    add_post(cx, group, thread, Kind::Meeting, title, details).await
 }
 
 fn checked_link(typed: &str) -> Result<String, Error> {

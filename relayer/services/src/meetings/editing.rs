@@ -10,7 +10,7 @@ use super::routes::NewMinutes;
 use super::signers::checked_name;
 use crate::context::Context;
 use crate::discussion::text::{self, malformed};
-use crate::discussion::{Author, Post, Posts, participant};
+use crate::discussion::{Author, Post, Posts, attendee};
 use crate::error::Error;
 use crate::permissions::Operation;
 
@@ -36,7 +36,7 @@ pub fn require_editor(
     meeting: &Meeting,
     record: &MeetingRecord,
 ) -> Result<(), Error> {
-    let caller = Author::of(&participant(cx, group, Operation::CallMeeting)?);
+    let caller = Author::of(&attendee(cx, group, Operation::CallMeeting)?);
     let is_editor = meeting.organiser == caller || record.message(group, &caller).is_some();
     match is_editor && !record.is_final(group) {
         true => Ok(()),

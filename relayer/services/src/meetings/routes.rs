@@ -68,6 +68,9 @@ pub struct NewMeeting {
     /// The `https://` address of an online meeting.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,
+    /// Whether the group's oversight groups are invited. They always are if the caller belongs to one.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub with_oversight: bool,
 }
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]

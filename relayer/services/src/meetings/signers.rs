@@ -9,7 +9,7 @@ use folkmoot_journal::Group;
 
 use super::record::MeetingRecord;
 use crate::context::Context;
-use crate::discussion::{Author, PartnerAuthors, participant};
+use crate::discussion::{Author, PartnerAuthors, SHARED_MEETINGS, as_overseer, attendee};
 use crate::error::Error;
 use crate::membership::memberships;
 use crate::permissions::Operation;
@@ -65,7 +65,7 @@ pub async fn signer_choices(
     group: &Group,
     record: &MeetingRecord,
 ) -> Result<SignerChoices, Error> {
-    let member = participant(cx, group, Operation::CallMeeting)?;
+    let member = attendee(cx, group, Operation::CallMeeting)?;
     let caller = Author::of(&member);
     let mut names = known_names(cx, group, record).await?;
     let mut people = BTreeSet::new();
@@ -115,7 +115,7 @@ pub(super) async fn checked_name(
     record: &MeetingRecord,
     signer: &Author,
 ) -> Result<String, Error> {
-    let caller = Author::of(&participant(cx, group, Operation::CallMeeting)?);
+    let caller = Author::of(&attendee(cx, group, Operation::CallMeeting)?);
     let mut names = PartnerAuthors::default();
     if signer.home == caller.home {
         names.add(cx, signer, cx.now()).await?;
@@ -139,8 +139,9 @@ fn can_sign(cx: Context<'_>, group: &Group, person: &Author) -> bool {
     person.is_direct()
         || seat.holder.keys().into_iter().any(|key| {
             let found = memberships(cx.chain, key, group.address());
-            found
-                .first()
-                .is_some_and(|nearest| Author::of(nearest) == *person)
+            let nearest = found.into_iter().next();
+            nearest
+                .or_else(|| as_overseer(cx.chain, key, group, SHARED_MEETINGS))
+                .is_some_and(|nearest| Author::of(&nearest) == *person)
         })
 }

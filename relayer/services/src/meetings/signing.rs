@@ -11,7 +11,7 @@ use super::announcement::{Meeting, list};
 use super::record::{Entry, MeetingRecord, Signature};
 use crate::context::Context;
 use crate::discussion::text::malformed;
-use crate::discussion::{Author, Posts, participant};
+use crate::discussion::{Author, Posts, attendee};
 use crate::error::Error;
 use crate::membership::Membership;
 use crate::permissions::Operation;
@@ -31,12 +31,11 @@ pub struct ToSign<'a> {
 
 /// A frozen account can't sign, whether its seat is in the group itself or in a partner.
 fn signer<'a>(cx: Context<'a>, group: &Group) -> Result<Membership<'a>, Error> {
-    let member = participant(cx, group, Operation::ReadDiscussion)?;
+    let member = attendee(cx, group, Operation::ReadDiscussion)?;
     if member.home.is_frozen(member.seat.seat, cx.now()) {
         return Err(Error::forbidden("minutes-frozen"));
     }
-    cx.require(group, Operation::SignMinutes)?;
-    Ok(member)
+    attendee(cx, group, Operation::SignMinutes)
 }
 
 /// Refuses a caller who can't sign a meeting's minutes.
@@ -119,7 +118,9 @@ pub async fn add_signature<'a>(
 ) -> Result<&'a Group, Error> {
     let announcement = Posts(cx.db).get(meeting).await?;
     let group = cx.group(&announcement.group)?;
-    cx.require(group, Operation::ReadDiscussion)?;
+    if attendee(cx, group, Operation::ReadDiscussion).is_err() {
+        cx.require(group, Operation::ReadDiscussion)?;
+    }
     let member = signer(cx, group)?;
     let keys = member.seat.holder.keys();
     let is_own = signature

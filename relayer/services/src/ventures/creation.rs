@@ -12,7 +12,7 @@ use folkmoot_protocol::site_api::ventures::VentureVotes;
 use folkmoot_rules::Seconds;
 
 use super::host::Host;
-use super::plan::Plan;
+use super::plan::{Plan, PlanKind};
 use super::store;
 use crate::context::Context;
 use crate::error::Error;
@@ -29,7 +29,7 @@ pub(super) async fn ensure_venture<H: Host>(
     host: &H,
     plan: &mut Plan,
 ) -> Result<Arc<Model>, H::Error> {
-    if plan.is_admission() || plan.venture_in(cx.chain).is_some() {
+    if plan.kind() != PlanKind::Venture || plan.venture_in(cx.chain).is_some() {
         return Ok(Arc::clone(cx.chain));
     }
     let groups = (0..plan.partners.len()).map(|number| plan.group_of(cx.chain, number));

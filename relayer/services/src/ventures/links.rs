@@ -10,7 +10,7 @@ use super::access::{self, own_numbers, require_voter};
 use super::host::Host;
 use super::plan::{INVITER, Issued, LINK_LIFETIME, Plan};
 use super::progress::Progress;
-use super::{creation, store};
+use super::{creation, oversight, store};
 use crate::books;
 use crate::context::Context;
 use crate::error::Error;
@@ -128,6 +128,7 @@ pub fn check_partner(cx: Context<'_>, plan: &Plan, group: &Group) -> Result<(), 
     }
     cx.require_active(plan.inviter())?;
     check_ready(group)?;
+    oversight::check_answer(cx.chain, plan, group)?;
     let own = books::denom(cx, group);
     if plan.denom.is_some() && own != plan.denom {
         let currency = |denom: &Option<String>| {
@@ -170,12 +171,40 @@ pub async fn accept<H: Host>(
             }
             store::save(cx.db, Some(&before), &plan).await?;
             founder_links::withdraw(cx.db, &id_of(secret)).await?;
+            end_earlier_oversight(cx, &plan).await?;
         }
     }
     if Progress::of(&plan, cx.chain).stage == PlanStage::Voting {
         creation::ensure_venture(cx, host, &mut plan).await?;
     }
     Ok(plan)
+}
+
+/// Ends the unfinished plans for the same oversight, which would otherwise count this plan's votes as their own.
+async fn end_earlier_oversight(cx: Context<'_>, plan: &Plan) -> Result<(), Error> {
+    let sides = |plan: &Plan| {
+        let oversight = plan.oversight?;
+        let team = plan.address_of(oversight.team)?.to_owned();
+        Some((team, plan.address_of(oversight.overseer())?.to_owned()))
+    };
+    if plan.oversight.is_none() {
+        return Ok(());
+    }
+    for earlier in store::of_group(cx.db, plan.inviter(), 0).await? {
+        if earlier.id == plan.id || earlier.cancelled_at.is_some() || sides(&earlier) != sides(plan)
+        {
+            continue;
+        }
+        let progress = Progress::of(&earlier, cx.chain);
+        if progress.stage != PlanStage::Started {
+            let ended = Plan {
+                cancelled_at: Some(progress.ended_at.unwrap_or(cx.now())),
+                ..earlier.clone()
+            };
+            store::save(cx.db, Some(&earlier), &ended).await?;
+        }
+    }
+    Ok(())
 }
 
 /// Replaces or revokes a partner's link, and discards its answer. This is possible until every partner has answered.

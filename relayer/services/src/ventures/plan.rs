@@ -2,7 +2,7 @@
 
 use cosmwasm_std::{Coin, Uint128};
 use folkmoot_journal::{Group, Model};
-use folkmoot_protocol::site_api::ventures::{PartnerLink, VentureVotes};
+use folkmoot_protocol::site_api::ventures::{OversightSide, PartnerLink, VentureVotes};
 use folkmoot_rules::Seconds;
 use serde::{Deserialize, Serialize};
 
@@ -30,6 +30,36 @@ pub struct Plan {
     /// First for the answers, and then for the decisions.
     pub deadline: u64,
     pub cancelled_at: Option<u64>,
+    /// Set if one of the two partners will oversee the other. Such a plan creates no venture.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub oversight: Option<Oversight>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum PlanKind {
+    Venture,
+    Admission,
+    Oversight,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Oversight {
+    /// The number of the partner whose payments are reviewed.
+    pub team: usize,
+    pub review_period: Seconds,
+    /// Whether the oversight group's members become observers in the team.
+    pub has_funders: bool,
+}
+
+impl Oversight {
+    pub const fn is_asked_by_team(self) -> bool {
+        self.team == INVITER
+    }
+
+    /// Returns the number of the partner that reviews.
+    pub const fn overseer(self) -> usize {
+        if self.is_asked_by_team() { 1 } else { INVITER }
+    }
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -61,6 +91,29 @@ impl Plan {
     /// Whether an existing joint group is inviting a further partner.
     pub fn is_admission(&self) -> bool {
         self.venture.as_deref() == Some(self.inviter())
+    }
+
+    pub fn kind(&self) -> PlanKind {
+        match self.oversight {
+            Some(_) => PlanKind::Oversight,
+            None if self.is_admission() => PlanKind::Admission,
+            None => PlanKind::Venture,
+        }
+    }
+
+    /// Returns `None` unless the plan is for oversight.
+    pub fn side_of(&self, number: usize) -> Option<OversightSide> {
+        Some(match self.oversight?.team == number {
+            true => OversightSide::Team,
+            false => OversightSide::Overseer,
+        })
+    }
+
+    /// Whether the plan is for one of these groups to oversee the other.
+    pub fn is_oversight_between(&self, group: &str, other: &str) -> bool {
+        self.oversight.is_some()
+            && self.number_of(group).is_some()
+            && self.number_of(other).is_some()
     }
 
     pub fn address_of(&self, number: usize) -> Option<&str> {

@@ -3,11 +3,13 @@
 use folkmoot_api::action::Action;
 use folkmoot_api::joint_books::VentureStage;
 use folkmoot_journal::{Group, Model, Proposal};
-use folkmoot_protocol::site_api::ventures::{PartnerState, PlanStage};
+use folkmoot_protocol::site_api::ventures::{OversightSide, PartnerState, PlanStage};
 use folkmoot_rules::{ProposalId, Status};
 
+use super::oversight::Sides;
 use super::plan::{INVITER, Plan};
 use crate::membership::with_partners_at;
+use crate::oversight::{ReviewState, names_overseer};
 
 /// The number of the invited group in an admission.
 pub(super) const NEWCOMER: usize = 1;
@@ -34,10 +36,18 @@ pub(super) enum Step {
     PayShare,
     Admit,
     RequestShare,
+    Oversee,
+    AppointOverseer,
+    AddReviews,
 }
 
 impl Step {
     fn all_of(plan: &Plan, number: usize) -> Vec<Self> {
+        match plan.side_of(number) {
+            Some(OversightSide::Overseer) => return vec![Self::Oversee],
+            Some(OversightSide::Team) => return vec![Self::AppointOverseer, Self::AddReviews],
+            None => {}
+        }
         if plan.is_admission() && number == INVITER {
             let request = plan.share_of(NEWCOMER).map(|_| Self::RequestShare);
             return [Self::Admit].into_iter().chain(request).collect();
@@ -46,7 +56,21 @@ impl Step {
         [Self::Join].into_iter().chain(payment).collect()
     }
 
-    fn is_taken_by(self, plan: &Plan, action: &Action) -> bool {
+    /// Whether the groups have taken a step of oversight in any way, perhaps before the plan was made.
+    fn is_in_effect(self, sides: Sides<'_>) -> bool {
+        let state = sides.state();
+        match self {
+            Self::Oversee => state.is_some_and(|state| state != ReviewState::AwaitsOverseer),
+            Self::AppointOverseer => state.is_some_and(|state| state != ReviewState::AwaitsTeam),
+            Self::AddReviews => {
+                let charter = &sides.team.state.about.charter.charter;
+                names_overseer(charter, sides.overseer.address())
+            }
+            Self::Join | Self::PayShare | Self::Admit | Self::RequestShare => false,
+        }
+    }
+
+    fn is_taken_by(self, plan: &Plan, chain: &Model, action: &Action) -> bool {
         let newcomer = plan.address_of(NEWCOMER).unwrap_or_default();
         match (self, action) {
             (Self::Join, Action::Join { group, .. })
@@ -57,26 +81,33 @@ impl Step {
             (Self::RequestShare, Action::RequestShares { shares, .. }) => {
                 shares.iter().any(|share| share.group == newcomer)
             }
+            (Self::Oversee, Action::BecomeHouse { group, .. })
+            | (Self::AppointOverseer, Action::AppointHouse { group, .. }) => {
+                plan.number_of(group).is_some()
+            }
+            (Self::AddReviews, _) => {
+                Sides::of(plan, chain).is_some_and(|sides| sides.adds_reviews(action))
+            }
             _ => false,
         }
     }
 
-    fn is_in(self, plan: &Plan, proposal: &Proposal) -> bool {
+    fn is_in(self, plan: &Plan, chain: &Model, proposal: &Proposal) -> bool {
         proposal
             .content
             .actions
             .iter()
-            .any(|action| self.is_taken_by(plan, action))
+            .any(|action| self.is_taken_by(plan, chain, action))
     }
 
     /// Whether an action passes this step on to `target`, through any number of groups.
-    fn is_passed_on_by(self, plan: &Plan, target: &str, action: &Action) -> bool {
+    fn is_passed_on_by(self, plan: &Plan, chain: &Model, target: &str, action: &Action) -> bool {
         let Action::ProposeUpstream { group, proposal } = action else {
             return false;
         };
         proposal.actions.iter().any(|inner| match group == target {
-            true => self.is_taken_by(plan, inner),
-            false => self.is_passed_on_by(plan, target, inner),
+            true => self.is_taken_by(plan, chain, inner),
+            false => self.is_passed_on_by(plan, chain, target, inner),
         })
     }
 }
@@ -91,11 +122,18 @@ fn proposals<'m>(plan: &Plan, group: &'m Group) -> Vec<&'m Proposal> {
 }
 
 /// Returns the steps that a group has yet to carry out.
-pub(super) fn outstanding(plan: &Plan, number: usize, group: &Group) -> Vec<Step> {
+pub(super) fn outstanding(plan: &Plan, chain: &Model, number: usize, group: &Group) -> Vec<Step> {
     let mut executed = proposals(plan, group);
     executed.retain(|proposal| proposal.view.status == Status::Executed);
     let mut steps = Step::all_of(plan, number);
-    steps.retain(|step| !executed.iter().any(|proposal| step.is_in(plan, proposal)));
+    steps.retain(|step| {
+        !executed
+            .iter()
+            .any(|proposal| step.is_in(plan, chain, proposal))
+    });
+    if let Some(sides) = Sides::of(plan, chain) {
+        steps.retain(|step| !step.is_in_effect(sides));
+    }
     steps
 }
 
@@ -113,10 +151,10 @@ impl PartnerProgress {
                 decided_at: None,
             };
         };
-        let steps = outstanding(plan, number, group);
+        let steps = outstanding(plan, chain, number, group);
         let subject = steps.first().copied().or(Step::all_of(plan, number).pop());
         let mut related = proposals(plan, group);
-        related.retain(|proposal| subject.is_some_and(|step| step.is_in(plan, proposal)));
+        related.retain(|proposal| subject.is_some_and(|step| step.is_in(plan, chain, proposal)));
         let executed = related
             .iter()
             .rfind(|proposal| proposal.view.status == Status::Executed);
@@ -148,9 +186,13 @@ fn settled_at(proposal: &Proposal) -> Option<u64> {
     stages.chain(decided_at).max()
 }
 
-/// A newcomer votes after it has been admitted, because it can't pay a share that hasn't been requested.
+/// A newcomer votes after it has been admitted, because it can't pay a share that hasn't been requested. A team votes
+/// after its oversight group.
 fn must_wait(plan: &Plan, chain: &Model, number: usize) -> bool {
-    let is_undecided = |joint: &Group| !outstanding(plan, INVITER, joint).is_empty();
+    if plan.side_of(number) == Some(OversightSide::Team) {
+        return Sides::of(plan, chain).is_none_or(|sides| !Step::Oversee.is_in_effect(sides));
+    }
+    let is_undecided = |joint: &Group| !outstanding(plan, chain, INVITER, joint).is_empty();
     let is_newcomer = plan.is_admission() && number == NEWCOMER;
     plan.unanswered() > 0 || (is_newcomer && plan.venture_in(chain).is_none_or(is_undecided))
 }
@@ -165,7 +207,7 @@ fn is_requested(plan: &Plan, chain: &Model, group: &Group, steps: &[Step]) -> bo
     actions.any(|action| {
         steps
             .iter()
-            .any(|step| step.is_passed_on_by(plan, group.address(), action))
+            .any(|step| step.is_passed_on_by(plan, chain, group.address(), action))
     })
 }
 
@@ -189,6 +231,7 @@ impl Progress {
         {
             Some(VentureStage::Running {} | VentureStage::Closed {}) => PlanStage::Started,
             Some(VentureStage::CalledOff {}) => PlanStage::CalledOff,
+            None if plan.oversight.is_some() && plan.cancelled_at.is_some() => PlanStage::CalledOff,
             None if count(PartnerState::Agreed) == partners.len() => PlanStage::Started,
             _ if is_refused || is_expired || plan.cancelled_at.is_some() => PlanStage::CalledOff,
             _ if plan.unanswered() > 0 => PlanStage::Inviting,
@@ -201,7 +244,7 @@ impl Progress {
         let ended_at = match stage {
             PlanStage::Inviting | PlanStage::Voting => None,
             PlanStage::Started => decided_at,
-            PlanStage::CalledOff if is_refused => decided_at,
+            PlanStage::CalledOff if is_refused && plan.cancelled_at.is_none() => decided_at,
             PlanStage::CalledOff => {
                 let seats = created
                     .into_iter()

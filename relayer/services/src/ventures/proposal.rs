@@ -14,6 +14,7 @@ use folkmoot_words::{Words, say};
 use super::access::{self, require_voter};
 use super::creation::{ensure_venture, lead_time, seat_for};
 use super::host::Host;
+use super::oversight::Sides;
 use super::plan::{INVITER, Plan};
 use super::progress::{NEWCOMER, Progress, Step, outstanding};
 use super::terms::proposal_text;
@@ -36,7 +37,7 @@ pub async fn proposal<H: Host>(
         .ok_or_else(|| Error::missing("plan-unknown"))?;
     check_turn(&Progress::of(&plan, cx.chain), number)?;
     let chain = ensure_venture(cx, host, &mut plan).await?;
-    let steps = outstanding(&plan, number, group);
+    let steps = outstanding(&plan, &chain, number, group);
     let actions = steps
         .iter()
         .map(|step| action(&plan, &chain, number, *step));
@@ -48,7 +49,21 @@ pub async fn proposal<H: Host>(
         isolates: false,
         ..cx.words.clone()
     };
-    let title = if plan.is_admission() && number == INVITER {
+    let title = if let Some(sides) = Sides::of(&plan, cx.chain) {
+        let has_funders = plan.oversight.is_some_and(|terms| terms.has_funders);
+        if has_funders && steps.contains(&Step::AppointOverseer) {
+            actions.extend(sides.admissions(cx).await?);
+        }
+        keep_one_decision(group, &mut actions);
+        match steps.contains(&Step::Oversee) {
+            true => say!(words, "oversight-title-oversee", group = sides.team.name()),
+            false => say!(
+                words,
+                "oversight-title-appoint",
+                group = sides.overseer.name()
+            ),
+        }
+    } else if plan.is_admission() && number == INVITER {
         let newcomer = plan
             .group_of(&chain, NEWCOMER)
             .ok_or_else(Error::try_later)?;
@@ -63,11 +78,7 @@ pub async fn proposal<H: Host>(
         if steps.contains(&Step::Join) {
             actions.extend(appointment(cx, group, representative)?);
         }
-        // Parts that the rules give to different voters, such as a board, need a decision each.
-        let charter = &group.state.about.charter.charter;
-        while actions.len() > 1 && matches!(charter.combined_procedure(&actions), Some(Err(_))) {
-            actions.pop();
-        }
+        keep_one_decision(group, &mut actions);
         let key = match steps.contains(&Step::Join) {
             true => "forming-title-join",
             false => "forming-title-pay",
@@ -82,6 +93,14 @@ pub async fn proposal<H: Host>(
     })
 }
 
+/// Parts that the rules give to different voters, such as a board, need a decision each.
+fn keep_one_decision(group: &Group, actions: &mut Vec<Action>) {
+    let charter = &group.state.about.charter.charter;
+    while actions.len() > 1 && matches!(charter.combined_procedure(actions), Some(Err(_))) {
+        actions.pop();
+    }
+}
+
 fn check_turn(progress: &Progress, number: usize) -> Result<(), Error> {
     match progress.state_of(number) {
         _ if progress.can_propose(number) => Ok(()),
@@ -94,19 +113,23 @@ fn check_turn(progress: &Progress, number: usize) -> Result<(), Error> {
 }
 
 fn action(plan: &Plan, chain: &Model, number: usize, step: Step) -> Option<Action> {
-    let venture = plan.venture_in(chain)?;
-    let group = venture.address().to_owned();
+    let venture = plan.venture_in(chain);
+    let sides = Sides::of(plan, chain);
     let newcomer = plan.partners.get(NEWCOMER)?;
     Some(match step {
+        Step::Oversee => sides?.offer(),
+        Step::AppointOverseer => sides?.appointment(),
+        Step::AddReviews => sides?.rule_change(plan.oversight?.review_period),
         Step::Join => {
-            let seat = venture.state.seats.last_of(plan.address_of(number)?)?;
+            let group = venture?.address().to_owned();
+            let seat = venture?.state.seats.last_of(plan.address_of(number)?)?;
             let Holder::Group { lead_time, .. } = seat.holder else {
                 return None;
             };
             Action::Join { group, lead_time }
         }
         Step::PayShare => Action::PayShare {
-            group,
+            group: venture?.address().to_owned(),
             amount: plan.share_of(number)?,
         },
         Step::Admit => Action::AdmitSeat {
@@ -114,7 +137,7 @@ fn action(plan: &Plan, chain: &Model, number: usize, step: Step) -> Option<Actio
         },
         Step::RequestShare => {
             // A request replaces the earlier ones, so repeat those that are still open.
-            let partners = venture.joint_books()?.partners.iter();
+            let partners = venture?.joint_books()?.partners.iter();
             let asked = partners.filter(|partner| !partner.requested.is_zero());
             let mut shares = Vec::from_iter(
                 asked.map(|partner| ShareRequest::new(&partner.group, partner.requested.u128())),

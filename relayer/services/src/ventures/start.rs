@@ -1,18 +1,23 @@
 //! Checks the terms of a new plan, and stores it.
 
+use std::ops::RangeInclusive;
+
 use cosmwasm_std::Uint128;
 use folkmoot_api::charter::Basis;
 use folkmoot_api::limits::{MAX_NAME, MAX_WEIGHT};
 use folkmoot_input::members::has_full_email;
 use folkmoot_journal::Group;
-use folkmoot_protocol::site_api::ventures::{NewPartner, NewVenture, VentureVotes};
+use folkmoot_protocol::site_api::ventures::{
+    NewOversight, NewPartner, NewVenture, OversightSide, VentureVotes,
+};
 use folkmoot_rules::{Seconds, visible};
 use folkmoot_words::{Words, say};
 
 use super::access::require_voter;
 use super::host::Host;
 use super::links::{check_ready, issue};
-use super::plan::{Issued, MAX_INVITED, Partner, Plan};
+use super::oversight::check_overseer;
+use super::plan::{INVITER, Issued, MAX_INVITED, Oversight, Partner, Plan};
 use super::store;
 use crate::books;
 use crate::context::Context;
@@ -23,11 +28,13 @@ use crate::secret::{id_of, random_token};
 
 pub const MAX_VOTING_DAYS: u32 = 90;
 const USUAL_VOTING_DAYS: u32 = 7;
+pub const REVIEW_DAYS: RangeInclusive<u32> = 7..=90;
+const USUAL_REVIEW_DAYS: u32 = 14;
 /// The host pays for each venture, so a group can make only this many plans within [`QUOTA_PERIOD`].
 const MAX_PLANS: usize = 20;
 const QUOTA_PERIOD: Seconds = Seconds::days(30);
 const TIME_TO_ANSWER: Seconds = Seconds::days(90);
-/// In an admission the groups vote one after the other, and the joint group may vote more than once.
+/// In an admission and in oversight, the groups vote one after the other. A joint group may vote more than once.
 const TIME_TO_ADMIT: Seconds = Seconds::days(180);
 
 /// Plans a venture of `group` and the invited partners. Repeating a call with the same `key` makes no second plan.
@@ -105,6 +112,42 @@ pub async fn invite(
     create(cx, host, joint, plan).await
 }
 
+/// Plans that `group` oversees another group, or is overseen by it.
+pub async fn start_oversight(
+    cx: Context<'_>,
+    host: &impl Host,
+    group: &Group,
+    terms: NewOversight,
+    key: Option<&str>,
+) -> Result<Issued, Error> {
+    require_voter(cx, group.address())?;
+    let days = terms.review_days.unwrap_or(USUAL_REVIEW_DAYS);
+    let (least, most) = REVIEW_DAYS.into_inner();
+    check_range("the number of days to review", days, least, most)?;
+    let team = match terms.side {
+        OversightSide::Team => INVITER,
+        OversightSide::Overseer => {
+            check_overseer(group)?;
+            INVITER + 1
+        }
+    };
+    let other = NewPartner {
+        name: terms.other,
+        share: Uint128::zero(),
+    };
+    let plan = Plan {
+        denom: None,
+        deadline: TIME_TO_ADMIT.after(cx.now()),
+        oversight: Some(Oversight {
+            team,
+            review_period: Seconds::days(days),
+            has_funders: terms.funders,
+        }),
+        ..new_plan(cx, group, Uint128::zero(), vec![other], key)?
+    };
+    create(cx, host, group, plan).await
+}
+
 fn new_plan(
     cx: Context<'_>,
     group: &Group,
@@ -154,6 +197,7 @@ fn new_plan(
         created_at: cx.now(),
         deadline: TIME_TO_ANSWER.after(cx.now()),
         cancelled_at: None,
+        oversight: None,
     })
 }
 

@@ -5,7 +5,8 @@ use folkmoot_journal::{Group, Model};
 use folkmoot_protocol::site_api::ventures::{PlanPartner, VenturePlan, VentureVotes};
 use folkmoot_words::{Words, say};
 
-use super::plan::Plan;
+use super::oversight::Sides;
+use super::plan::{INVITER, Oversight, Plan};
 use super::progress::{NEWCOMER, Progress};
 use crate::group_names;
 use crate::membership::group_in_seat;
@@ -18,7 +19,72 @@ pub enum Topic {
     Leaving,
 }
 
+/// Returns the venture's name, or says who will oversee whom.
+pub fn title(words: &Words, chain: &Model, plan: &Plan) -> String {
+    let Some(oversight) = plan.oversight else {
+        return words.foreign(&plan.name);
+    };
+    say!(
+        words,
+        "oversight-plan",
+        team = words.foreign(plan.name_of(chain, oversight.team)),
+        overseer = words.foreign(plan.name_of(chain, oversight.overseer()))
+    )
+}
+
+/// Returns the heading of a link's page, and the subject of its mail.
+pub fn invitation_line(words: &Words, chain: &Model, plan: &Plan, invited: &str) -> String {
+    let key = match plan.oversight {
+        None => "forming-invites",
+        Some(oversight) if oversight.is_asked_by_team() => "oversight-asks",
+        Some(_) => "oversight-offers",
+    };
+    say!(
+        words,
+        key,
+        inviter = words.foreign(plan.name_of(chain, INVITER)),
+        group = words.foreign(invited)
+    )
+}
+
+fn oversight_terms(
+    words: &Words,
+    chain: &Model,
+    plan: &Plan,
+    oversight: Oversight,
+) -> [(Topic, String); 4] {
+    let sides = Sides::of(plan, chain);
+    let period = oversight.review_period;
+    let period = sides.map_or(period, |sides| period.max(sides.response_time()));
+    let (money, privacy) = match oversight.has_funders {
+        false => ("oversight-terms-no-money", "oversight-terms-reading"),
+        true if sides.is_none_or(Sides::can_admit_funders) => {
+            ("oversight-terms-funders", "oversight-terms-observers")
+        }
+        true => ("oversight-terms-many-funders", "oversight-terms-reading"),
+    };
+    let sentences = [
+        (Topic::Votes, "oversight-terms-review"),
+        (Topic::Money, money),
+        (Topic::Privacy, privacy),
+        (Topic::Leaving, "oversight-terms-ending"),
+    ];
+    sentences.map(|(topic, key)| {
+        let sentence = say!(
+            words,
+            key,
+            team = words.foreign(plan.name_of(chain, oversight.team)),
+            overseer = words.foreign(plan.name_of(chain, oversight.overseer())),
+            time = words.time(period)
+        );
+        (topic, sentence)
+    })
+}
+
 pub fn terms(words: &Words, chain: &Model, plan: &Plan) -> [(Topic, String); 4] {
+    if let Some(oversight) = plan.oversight {
+        return oversight_terms(words, chain, plan, oversight);
+    }
     let privacy = match plan.is_public {
         true => "forming-terms-public",
         false => "forming-terms-private",
@@ -179,10 +245,14 @@ pub fn report(words: &Words, chain: &Model, plan: &Plan) -> VenturePlan {
             group: plan.address_of(number).map(str::to_owned),
             share: plan.share_of(number),
             state: partner.state,
+            side: plan.side_of(number),
         });
     VenturePlan {
         id: plan.id.clone(),
-        name: plan.name.clone(),
+        name: match plan.oversight {
+            Some(_) => title(words, chain, plan),
+            None => plan.name.clone(),
+        },
         stage: progress.stage,
         venture: plan.venture.clone(),
         terms: terms(words, chain, plan)

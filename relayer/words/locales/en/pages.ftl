@@ -215,6 +215,7 @@ relation-above = We are a member
 relation-below = Member of our group
 relation-house = Reviews our decisions
 relation-reviewed = We review its decisions
+relation-not-reviewing = Reviews haven't started
 relation-founder = Created our group
 relation-founded = Created by us
 link-linked = agreed

@@ -215,6 +215,7 @@ relation-above = Somos miembros
 relation-below = Es miembro de nuestro grupo
 relation-house = Revisa nuestras decisiones
 relation-reviewed = Revisamos sus decisiones
+relation-not-reviewing = Las revisiones no han empezado
 relation-founder = Creó nuestro grupo
 relation-founded = Creado por nuestro grupo
 link-linked = acordado

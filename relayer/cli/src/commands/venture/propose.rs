@@ -2,9 +2,9 @@
 
 use clap::Args;
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{ExecuteMsg, ProposalId, ProposalSpec, SeatId};
+use folkmoot_api::msg::{ExecuteMsg, ProposalId, ProposalSpec, SeatId, Standing};
 use folkmoot_protocol::site_api::ventures::{
-    self, VenturePlan, VentureProposal, VentureProposalRequest,
+    self, OversightSide, VenturePlan, VentureProposal, VentureProposalRequest,
 };
 use serde::Serialize;
 
@@ -20,13 +20,13 @@ use crate::{CliError, display, parse};
 /// Ask your group to join, pay in and name its representative, in one vote
 #[derive(Args, Debug)]
 #[command(
-    after_help = "In a joint group that has invited a partner, this proposes the admission.\n\nExample:\n  folkmoot venture propose Hikers Barbecue"
+    after_help = "In a joint group that has invited a partner, this proposes the admission. For oversight, it proposes your group's side of the plan.\n\nExample:\n  folkmoot venture propose Hikers Barbecue"
 )]
 pub struct ProposeArgs {
     /// Your group, by its address or name
     #[arg(value_parser = parse::address)]
     group: String,
-    /// The plan's ID, or the venture's name
+    /// The plan's ID, the venture's name, or the name of the other group in oversight
     plan: String,
     /// The member who will make proposals in the venture [default: you]
     #[arg(long, value_name = "SEAT")]
@@ -108,7 +108,13 @@ fn is_about(
             .find(|partner| partner.group.as_deref() == Some(group))
     };
     let share = partner(deciding).and_then(|own| own.share.as_ref());
+    let side = |group: &str| partner(group).and_then(|partner| partner.side);
+    let is_team = side(deciding) == Some(OversightSide::Team);
     let is_expected = |action: &Action| match action {
+        Action::BecomeHouse { group, .. } => side(group) == Some(OversightSide::Team),
+        Action::AppointHouse { group, .. } => side(group) == Some(OversightSide::Overseer),
+        Action::AmendCharter { .. } | Action::ChangeRules { .. } if is_team => true,
+        Action::AdmitSeat { seat } if is_team => seat.standing == Standing::Observer,
         Action::Join { group, .. } => is_venture(group),
         Action::PayShare { group, amount } => is_venture(group) && share == Some(amount),
         Action::Appoint {

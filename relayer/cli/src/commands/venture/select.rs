@@ -19,14 +19,21 @@ pub fn secret_of(link: &str) -> Result<PartnerSecret, CliError> {
     Ok(PartnerSecret { secret })
 }
 
-/// Returns the plan with this ID, or else the only unfinished plan with this name.
+/// Returns the plan with this ID, or else the only unfinished plan with this name. Oversight has the names of both its groups.
 pub async fn find_plan(app: &WebApp, wanted: &str) -> Result<VenturePlan, CliError> {
     let mut plans = app.call(&ventures::LIST, &[], &()).await?.plans;
     if let Some(index) = plans.iter().position(|plan| plan.id == wanted) {
         return Ok(plans.swap_remove(index));
     }
     plans.retain(|plan| matches!(plan.stage, PlanStage::Inviting | PlanStage::Voting));
-    plans.retain(|plan| plan.name.to_lowercase() == wanted.to_lowercase());
+    plans.retain(|plan| {
+        let sides = plan
+            .partners
+            .iter()
+            .filter(|partner| partner.side.is_some());
+        let mut names = sides.map(|partner| &partner.name).chain([&plan.name]);
+        names.any(|name| name.to_lowercase() == wanted.to_lowercase())
+    });
     let count = plans.len();
     plans.pop().filter(|_| count == 1).ok_or_else(|| {
         CliError::refused(format!("your groups have {count} unfinished plans called {wanted:?}: give an ID from `folkmoot venture list`"))

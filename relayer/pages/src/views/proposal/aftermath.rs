@@ -3,6 +3,7 @@
 use askama::Template;
 use folkmoot_api::charter::LaterStage;
 use folkmoot_journal::{Group, Proposal};
+use folkmoot_services::oversight::is_linked;
 use folkmoot_words::say;
 
 use super::tables;
@@ -49,9 +50,15 @@ impl<'a> Aftermath<'a> {
                     Some(Review::new(req, house, notice))
                 });
                 let name = req.group_link(&refer.house).text;
+                let is_skipped = review.is_none() && !is_linked(group, &refer.house);
+                let key = match &review {
+                    Some(_) => "reviewed-by",
+                    None if is_skipped => "oversight-skipped",
+                    None => "oversight-reviews-if-passed",
+                };
                 Stage {
-                    summary: say!(words, "reviewed-by", group = name),
-                    rule: Some(words.refer(refer).join(" ")),
+                    summary: say!(words, key, group = name),
+                    rule: (!is_skipped).then(|| words.refer(refer).join(" ")),
                     review,
                 }
             }

@@ -5,6 +5,7 @@ use folkmoot_api::charter::LaterStage;
 use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
+use folkmoot_services::oversight::is_linked;
 use folkmoot_words::say;
 
 use crate::elections::status;
@@ -39,6 +40,7 @@ pub(super) fn of(
     for stage in view.stages.iter().filter(|stage| stage.begun.is_none()) {
         match &stage.stage {
             LaterStage::Delay { duration } => later(req.t("later-delay"), words.time(*duration)),
+            LaterStage::Refer(refer) if !is_linked(group, &refer.house) => {}
             LaterStage::Refer(refer) => {
                 later(req.t("later-review"), req.group_link(&refer.house).text)
             }

@@ -1,0 +1,99 @@
+//! The screen on which a team asks for oversight, or a group offers it.
+
+use askama::Template;
+use axum::http::StatusCode;
+use folkmoot_journal::Group;
+use folkmoot_protocol::site_api::ventures::{NewOversight, OversightSide, PlanStage};
+use folkmoot_services::ventures::{self, Issued, PlanKind, REVIEW_DAYS};
+
+use super::components::steps;
+use super::new::{choose_group, deliver};
+use super::terms_form::{Input, typed};
+use crate::error::Refusal;
+use crate::request::{Reply, RequestContext};
+use crate::token::random_token;
+use crate::ui::{IDEMPOTENCY_KEY, Page, Timeline};
+
+#[derive(Template)]
+#[template(path = "screens/oversight_terms.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    group: &'a Group,
+    key: String,
+    side: OversightSide,
+    other: Input,
+    email: Input,
+    has_funders: bool,
+    days: Input,
+    steps: Timeline,
+}
+
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let mut page = Page::new(req, req.t("oversight-start"));
+    let Some(group) = choose_group(&mut page).await? else {
+        return page.finish();
+    };
+    let mut screen = Screen::new(req, group);
+    if req.form_value("form") == "terms" {
+        match screen.submit().await {
+            Ok(issued) => return deliver(req, &issued, &[screen.email.value.as_str()]).await,
+            Err(refusal) => page.refusal(&refusal),
+        }
+    }
+    page.screen(&screen);
+    page.finish()
+}
+
+/// Rules that have a procedure only for vetoes were made for an oversight group.
+fn likely_side(group: &Group) -> OversightSide {
+    let charter = &group.state.about.charter.charter;
+    match charter.veto_procedure() == charter.procedures.last() {
+        true => OversightSide::Team,
+        false => OversightSide::Overseer,
+    }
+}
+
+impl<'a> Screen<'a> {
+    fn new(req: &'a RequestContext, group: &'a Group) -> Self {
+        let key = typed(req, IDEMPOTENCY_KEY);
+        let is_blank = key.is_empty();
+        let side = OversightSide::parse(&typed(req, "side"))
+            .or_else(|| OversightSide::parse(req.query_param("side")));
+        let input = |name: &str, label, mode| Input::new(req, name.to_owned(), req.t(label), mode);
+        Self {
+            req,
+            group,
+            key: if is_blank { random_token() } else { key },
+            side: side.unwrap_or_else(|| likely_side(group)),
+            other: input("other", "oversight-other", "text"),
+            email: input("email", "forming-email", "email"),
+            has_funders: is_blank || !typed(req, "funders").is_empty(),
+            days: input("days", "oversight-days", "numeric"),
+            steps: steps(req, PlanKind::Oversight, PlanStage::Inviting),
+        }
+    }
+
+    async fn submit(&mut self) -> Result<Issued, Refusal> {
+        let req = self.req;
+        let other = self.other.read_name(req);
+        let email = self.email.check_email(req);
+        let days = self.days.read_days(req, REVIEW_DAYS);
+        let (Some(other), Some(()), Some(review_days)) = (other, email, days) else {
+            return Err(Refusal::new(StatusCode::UNPROCESSABLE_ENTITY, "form"));
+        };
+        let terms = NewOversight {
+            side: self.side,
+            other,
+            review_days,
+            funders: self.has_funders,
+        };
+        let key = Some(self.key.as_str());
+        Ok(ventures::start_oversight(req.services(), &*req.site, self.group, terms, key).await?)
+    }
+
+    /// Returns each side, and whether it is chosen.
+    fn sides(&self) -> Vec<(&'static str, bool)> {
+        let all = OversightSide::ALL.into_iter();
+        all.map(|side| (side.as_str(), side == self.side)).collect()
+    }
+}

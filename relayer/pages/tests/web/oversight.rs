@@ -1,0 +1,408 @@
+//! Two private groups start oversight with one link and one decision each, and then review payments together.
+
+use serde_json::json;
+
+use super::joint_updates::is_told;
+use super::plain_words::crawl;
+use super::venture::{Planned, Venture, at};
+use super::{Browser, DAY, between};
+
+const NOT_STARTED: &str = "Reviews haven&#39;t started";
+
+impl Venture {
+    pub(super) async fn plan_oversight(
+        &self,
+        member: &mut Browser,
+        group: &str,
+        terms: &[(&str, &str)],
+    ) -> Planned {
+        member.open(&format!("/oversight/new?group={group}")).await;
+        Planned::shown_to(member.send("terms", terms).await)
+    }
+
+    /// Decides the newest proposal of an association, if that changes its rules and so has a notice and a full vote.
+    pub(super) async fn decide_on_rules(
+        &self,
+        group: &str,
+        voters: &mut [Browser],
+        choice: &str,
+    ) -> String {
+        self.wait(7 * DAY).await;
+        let path = self.decide(group, voters, choice).await;
+        self.wait(14 * DAY).await;
+        self.wait(1).await;
+        path
+    }
+
+    /// Has the team approve a payment to a supplier, and returns the proposal's path.
+    pub(super) async fn pay_supplier(
+        &self,
+        group: &str,
+        team: &mut [Browser],
+        title: &str,
+        amount: &str,
+    ) -> String {
+        let fields = [
+            ("title", title),
+            ("amount", amount),
+            ("supplier", "Timber Yard"),
+        ];
+        let form = at(group, "payments/new?payee=supplier");
+        self.act(&mut team[0], &form, "review", &fields).await;
+        self.decide(group, team, "yes").await
+    }
+
+    /// The Swimmers oversee the Hikers, and have no seats among them.
+    async fn overseen() -> (Self, [Browser; 3], [Browser; 3]) {
+        let (site, mut team, mut overseers) = Self::clubs().await;
+        let terms = [("side", "overseer"), ("other", "Hikers")];
+        let plan = site
+            .plan_oversight(&mut overseers[0], &site.swimmers, &terms)
+            .await;
+        team[0]
+            .open(&plan.links[0])
+            .await
+            .shows(200, "Swimmers offers to review the payments of Hikers");
+        site.agree(&mut team[0], &plan.links[0]).await;
+        team[0].shows(200, NOT_STARTED).lacks("form-agree");
+        overseers[1]
+            .open("/")
+            .await
+            .shows(200, "vote on overseeing a team");
+        site.agree(&mut overseers[0], &plan.page).await;
+        site.decide(&site.swimmers, &mut overseers, "yes").await;
+        site.agree(&mut team[0], &plan.page).await;
+        site.decide_on_rules(&site.hikers, &mut team, "yes").await;
+        team[0]
+            .open(&plan.page)
+            .await
+            .shows(200, "Reviews have started");
+        (site, team, overseers)
+    }
+}
+
+#[tokio::test]
+async fn reviews_run_after_one_decision_in_each_group_and_no_page_says_so_earlier() {
+    let (site, mut team, mut funders) = Venture::clubs().await;
+    let terms = [
+        ("side", "team"),
+        ("other", "Swimmers"),
+        ("funders", "on"),
+        ("email", "sam@example.org"),
+    ];
+    team[0]
+        .open(&format!("/oversight/new?group={}", site.hikers))
+        .await
+        .send("terms", &[terms[0], terms[1], ("days", "3")])
+        .await
+        .shows(422, "7 to 90");
+    let plan = site
+        .plan_oversight(&mut team[0], &site.hikers, &terms)
+        .await;
+    let invitation = site.club.mail().await.concat();
+    assert!(
+        invitation.contains("Hikers asks Swimmers to review its payments"),
+        "{invitation}"
+    );
+
+    site.agree(&mut funders[0], &plan.links[0]).await;
+    let early = json!({});
+    let proposal = format!("/api/v1/groups/{}{}/proposal", site.hikers, plan.page);
+    let (status, problem) = team[0].api_post(&proposal, &early).await;
+    assert_eq!(
+        (status, &problem["type"]),
+        (409, &json!("/problems/plan-waiting"))
+    );
+    site.decide(&site.swimmers, &mut funders, "yes").await;
+    for page in [
+        format!("/groups/{}", site.swimmers),
+        at(&site.swimmers, "house"),
+        plan.page.clone(),
+    ] {
+        funders[1]
+            .open(&page)
+            .await
+            .shows(200, NOT_STARTED)
+            .lacks("We review its decisions");
+    }
+    funders[1]
+        .open(&format!("/groups/{}", site.hikers))
+        .await
+        .shows(403, "For members only");
+
+    team[1]
+        .open("/")
+        .await
+        .shows(200, "vote on accepting oversight")
+        .lacks("Offer to oversee");
+    site.agree(&mut team[0], &plan.page).await;
+    site.decide_on_rules(&site.hikers, &mut team, "yes").await;
+    funders[1]
+        .open("/")
+        .await
+        .shows(200, "Reviews have started");
+    funders[1]
+        .open(&format!("/groups/{}", site.swimmers))
+        .await
+        .shows(200, "We review its decisions");
+    funders[1]
+        .open(&at(&site.hikers, "seats"))
+        .await
+        .shows(200, "Sue");
+    for group in [&site.hikers, &site.swimmers] {
+        assert_eq!(site.view(group).await.proposals, 1);
+    }
+    assert_eq!(site.view(&site.hikers).await.core_seats, 3);
+    assert!(
+        !site
+            .club
+            .world
+            .raw_state(&site.hikers)
+            .await
+            .contains("\"Sue\"")
+    );
+
+    let beds = site
+        .pay_supplier(&site.hikers, &mut team, "Raised beds", "900")
+        .await;
+    funders[2]
+        .open("/")
+        .await
+        .shows(200, "Review a decision")
+        .shows(200, "Raised beds");
+    funders[2]
+        .open(&at(&site.swimmers, "house"))
+        .await
+        .shows(200, "Pay $900")
+        .shows(200, "Review ends")
+        .shows(200, "February")
+        .shows(200, "unless Swimmers votes to stop it");
+    let (_, problems) = crawl(&mut funders[2]).await;
+    assert_eq!(problems, [""; 0]);
+    site.wait(13 * DAY).await;
+    team[0].open("/").await.lacks("Make an approved payment");
+    site.wait(DAY).await;
+    site.wait(1).await;
+    team[0].open(&beds).await.shows(200, "Review ended");
+    team[0]
+        .open("/")
+        .await
+        .shows(200, "Make an approved payment");
+
+    let again = site
+        .plan_oversight(&mut team[0], &site.hikers, &terms[..2])
+        .await;
+    funders[0]
+        .open(&again.links[0])
+        .await
+        .shows(200, "already started")
+        .lacks("form-agree");
+}
+
+#[tokio::test]
+async fn a_refusal_changes_no_rules_and_a_second_plan_replaces_the_first() {
+    let (site, mut team, mut funders) = Venture::clubs().await;
+    let terms = [("side", "team"), ("other", "Swimmers")];
+    let first = site
+        .plan_oversight(&mut team[0], &site.hikers, &terms)
+        .await;
+    site.agree(&mut funders[0], &first.links[0]).await;
+    site.decide(&site.swimmers, &mut funders, "no").await;
+    team[1].open("/").await.shows(200, "was called off");
+
+    let second = site
+        .plan_oversight(&mut team[0], &site.hikers, &terms)
+        .await;
+    site.agree(&mut funders[0], &second.links[0]).await;
+    site.decide(&site.swimmers, &mut funders, "yes").await;
+    team[0]
+        .open(&first.page)
+        .await
+        .shows(200, "Called off")
+        .lacks("form-agree");
+    site.agree(&mut team[0], &second.page).await;
+    site.decide_on_rules(&site.hikers, &mut team, "no").await;
+    team[0]
+        .open(&second.page)
+        .await
+        .shows(200, "No decisions are being reviewed");
+    team[0].open("/").await.lacks("Offer to oversee");
+    assert_eq!(site.view(&site.hikers).await.charter_version, 1);
+}
+
+#[tokio::test]
+async fn both_groups_discuss_a_reviewed_payment_and_nothing_else() {
+    let (site, mut team, mut overseers) = Venture::overseen().await;
+    let own = site
+        .submit(
+            &mut team[0],
+            &site.hikers,
+            "statement",
+            &[("title", "Our rota")],
+        )
+        .await;
+    team[0]
+        .open(&own)
+        .await
+        .send("post", &[("words", "Between us")])
+        .await
+        .shows(200, "Only the members of Hikers");
+    overseers[0]
+        .open(&own)
+        .await
+        .shows(200, "Our rota")
+        .lacks("Between us");
+    overseers[0]
+        .send("post", &[("words", "May I?")])
+        .await
+        .shows(403, "");
+    let comments = format!("/api/v1{own}/comments");
+    assert_eq!(overseers[0].api_get(&comments).await.0, 403);
+    overseers[0]
+        .open(&at(&site.hikers, "talk"))
+        .await
+        .shows(403, "");
+
+    let tub = site
+        .pay_supplier(&site.hikers, &mut team, "A hot tub", "800")
+        .await;
+    overseers[0]
+        .open(&tub)
+        .await
+        .shows(200, "The members of Hikers and Swimmers can read this")
+        .send("post", &[("words", "How does it help?")])
+        .await;
+    team[0].open("/").await.shows(200, "Sam (Swimmers)");
+    let question = between(&team[0].open(&tub).await.html, "id=\"comment-", "\"").to_owned();
+    team[0]
+        .send(
+            "post",
+            &[("words", "It warms the seedlings"), ("reply-to", &question)],
+        )
+        .await;
+    overseers[0]
+        .open("/")
+        .await
+        .shows(200, "It warms the seedlings")
+        .lacks("Between us");
+    site.signed_in("Mallory")
+        .await
+        .open(&tub)
+        .await
+        .shows(403, "");
+
+    site.club.subscribe("Sol", "sol@example.org").await;
+    let notice = format!(
+        "{}-{}",
+        site.hikers,
+        site.view(&site.hikers).await.proposals
+    );
+    let concern = [
+        ("notice", notice.as_str()),
+        ("concern", "It is no garden tool"),
+    ];
+    site.act(
+        &mut overseers[0],
+        &at(&site.swimmers, "do/concern"),
+        "review",
+        &concern,
+    )
+    .await;
+    site.wait(1).await;
+    is_told(&site, &mut overseers[2], &["Sam raised a concern about"]).await;
+    team[1]
+        .open("/")
+        .await
+        .shows(200, "Swimmers raised a concern about");
+
+    let veto = [
+        ("title", "No tub"),
+        ("notice", &notice),
+        ("ground", "misaligned_with_purpose"),
+    ];
+    let veto = site
+        .submit(&mut overseers[0], &site.swimmers, "veto", &veto)
+        .await;
+    overseers[1]
+        .open(&veto)
+        .await
+        .shows(200, "Team and oversight group (2)")
+        .send("post", &[("words", "Let us be firm")])
+        .await;
+    team[0].open(&veto).await.lacks("Let us be firm");
+    site.decide(&site.swimmers, &mut overseers, "yes").await;
+    site.wait(30 * DAY).await;
+    team[0].open(&tub).await.shows(200, "vetoed");
+    team[0].open("/").await.lacks("Make an approved payment");
+
+    let end = [("title", "Enough"), ("group", site.hikers.as_str())];
+    site.submit(&mut overseers[0], &site.swimmers, "end-review", &end)
+        .await;
+    site.decide(&site.swimmers, &mut overseers, "yes").await;
+    overseers[0].open(&tub).await.shows(403, "");
+    team[0]
+        .open(&at(&site.hikers, "charter"))
+        .await
+        .shows(200, "its reviews are skipped");
+}
+
+#[tokio::test]
+async fn either_group_calls_a_joint_meeting_and_both_sign_its_minutes() {
+    let (site, [mut hana, ..], [mut sam, mut sue, _]) = Venture::overseen().await;
+    let meeting = |title| [("title", title), ("when", "2026-02-10T19:00")];
+    let talk = at(&site.hikers, "talk");
+    hana.open(&talk)
+        .await
+        .send("meeting", &meeting("Staff only"))
+        .await;
+    let private = at(
+        &site.hikers,
+        &format!("meetings/{}", between(&hana.html, "/meetings/", "\"")),
+    );
+    let invited = [&meeting("Open day")[..], &[("also-invite-oversight", "on")]].concat();
+    hana.open(&talk).await.send("meeting", &invited).await;
+    sam.open(&at(&site.swimmers, "house"))
+        .await
+        .shows(200, "Open day")
+        .lacks("Staff only")
+        .send(
+            &format!("meeting{}", site.hikers),
+            &meeting("Spring review"),
+        )
+        .await;
+    sue.open("/")
+        .await
+        .shows(200, "Open day")
+        .shows(200, "Spring review")
+        .lacks("Staff only");
+    sue.open(&private).await.shows(404, "");
+    hana.open("/").await.shows(200, "Spring review");
+
+    let (_, list) = sam
+        .api_get(&format!("/api/v1{}", at(&site.hikers, "meetings")))
+        .await;
+    let review = at(
+        &site.hikers,
+        &format!("meetings/{}", list["items"][0]["id"]),
+    );
+    site.wait(30 * DAY).await;
+    let chair = format!("{}-1", site.swimmers);
+    sam.open(&review)
+        .await
+        .shows(200, "A joint meeting of Hikers and Swimmers")
+        .send("minutes", &[("chair", &chair), ("secretary", "1")])
+        .await
+        .shows(200, "Sam (Swimmers)");
+    for signer in [&mut sam, &mut hana] {
+        signer.open("/").await.shows(200, "Sign the minutes");
+        signer
+            .open(&review)
+            .await
+            .send("sign-minutes", &[])
+            .await
+            .sign()
+            .await
+            .shows(200, "Spring review")
+            .lacks("form-sign-minutes");
+    }
+}

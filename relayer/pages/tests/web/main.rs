@@ -21,6 +21,7 @@ mod files;
 mod forming;
 mod founder_links;
 mod founding;
+mod host;
 mod inbox;
 mod input;
 mod inventory;

@@ -1,0 +1,234 @@
+//! Who becomes a site's host, and the host's commands.
+
+use folkmoot_chain::keystore::EthereumSigner;
+use folkmoot_rules::wallet_formats::eip191_digest;
+use serde_json::Value;
+
+use super::site::{Site, Voter, eventually};
+use super::{club, text};
+use crate::cli::harness::{CommandOutput, assert_has};
+use crate::cli::visitor::Visitor;
+
+fn run(site: &Site, line: &str) -> CommandOutput {
+    site.run(&Vec::from_iter(line.split(' ')))
+}
+
+fn base_url(site: &Site) -> String {
+    text(&site.started["rpc"])
+        .trim_end_matches("/rpc")
+        .to_owned()
+}
+
+fn path_of(link: &str) -> String {
+    format!("/{}", link.trim().splitn(4, '/').last().unwrap())
+}
+
+fn first_setup_path(site: &Site) -> String {
+    path_of(&std::fs::read_to_string(site.home().join("setup-link")).unwrap())
+}
+
+/// Signs in with the wallet of `Voter::new(number)`.
+fn signed_in(site: &Site, number: usize) -> Visitor {
+    let wallet = EthereumSigner::from_hex(&format!("{number:064x}").into()).unwrap();
+    let mut visitor = Visitor::at(&base_url(site));
+    let cookie = "folkmoot-wallet".to_owned();
+    visitor.cookies.insert(cookie, wallet.address());
+    visitor.send("/my-data", "sign-in", &[]);
+    let (_, shown) = visitor.html.split_once("<pre lang=\"en\">").unwrap();
+    let challenge = shown.split("</pre>").next().unwrap().replace("&#39;", "'");
+    let signature = hex::encode(wallet.sign_digest(&eip191_digest(&challenge)).unwrap());
+    let path = visitor.path.clone();
+    visitor.send(&path, "sign", &[("signature", &signature)]);
+    assert_eq!(visitor.path, "/my-data", "{}", visitor.html);
+    visitor
+}
+
+fn complete_setup(site: &Site, path: &str, number: usize) -> Visitor {
+    let mut visitor = signed_in(site, number);
+    visitor.send(&format!("{path}/founder"), "finish-setup", &[]);
+    assert_eq!(visitor.path, "/found/group", "{}", visitor.html);
+    visitor
+}
+
+fn site_with_address() -> Site {
+    Site::start_with(&[("FOLKMOOT_PUBLIC_URL", "http://localhost:1")])
+}
+
+/// Creates a members-only group whose secretary has the key `ann`.
+fn choir(site: &Site) -> String {
+    site.text(&["keys", "new", "ann"]);
+    let list = "Name;E-mail\nAnn Quill;ann@example.org\nBo Marsh;bo@example.org\n";
+    std::fs::write(site.folder.path().join("Choir.csv"), list).unwrap();
+    let create = "group create --members-file Choir.csv --key ann --me ann@example.org --json";
+    text(&run(site, create).json()["address"])
+}
+
+#[test]
+fn setup_suggests_the_address_that_a_proxy_reports() {
+    let site = Site::start();
+    let url = format!("{}{}", base_url(&site), first_setup_path(&site));
+    let runtime = tokio::runtime::Runtime::new().unwrap();
+    for (header, value, suggested) in [
+        ("host", "vote.example.coop", "https://vote.example.coop\""),
+        (
+            "x-forwarded-host",
+            "a.example:8443",
+            "https://a.example:8443\"",
+        ),
+        ("host", "127.0.0.1:8080", "http://localhost:"),
+    ] {
+        let request = reqwest::Client::new().get(&url).header(header, value);
+        let page = runtime.block_on(async { request.send().await?.text().await });
+        assert_has(&page.unwrap(), &[&format!("value=\"{suggested}")]);
+    }
+}
+
+#[test]
+fn only_the_first_setup_and_the_command_name_the_host() {
+    let mut site = site_with_address();
+    let mut first = complete_setup(&site, &first_setup_path(&site), 1);
+    assert_eq!(first.open("/host").status, 200);
+    let passed_on = text(&site.json(&["site", "setup-link"])["setup_link"]);
+    let mut founder = complete_setup(&site, &path_of(&passed_on), 2);
+    assert_eq!(founder.open("/host").status, 403);
+    assert_eq!(first.open("/host").status, 200);
+
+    let key = Voter::new(2).address();
+    assert_has(
+        &run(&site, "site founder list").text(),
+        &[&format!("{key}  active")],
+    );
+    site.text(&["site", "founder", "revoke", &key]);
+    assert_eq!(founder.open("/found/group").status, 403);
+    assert_has(
+        &run(&site, "site founder revoke nobody").error(),
+        &["isn't on the list"],
+    );
+
+    site.kill();
+    let link = path_of(&text(&site.json(&["site", "host-link"])["link"]));
+    let founder_link = text(&site.json(&["site", "founder-link", "new"])["link"]);
+    assert_eq!(
+        site.json(&["site", "founder", "restore", &key])["revoked"],
+        false
+    );
+    site.restart();
+    assert_eq!(signed_in(&site, 1).open("/host").status, 403);
+    assert_eq!(signed_in(&site, 2).open("/found/group").status, 200);
+    assert_eq!(site.get(&path_of(&founder_link)).0, 200);
+    let mut host = signed_in(&site, 3);
+    assert_eq!(host.send(&link, "become-host", &[]).path, "/host");
+    assert_eq!(host.status, 200);
+    assert_eq!(site.get(&link).0, 404);
+}
+
+#[test]
+fn a_suspended_group_is_refused_by_the_chain_and_its_data_can_be_handed_over() {
+    let mut site = site_with_address();
+    let north = club(&site, "North", &["nia"], &[Voter::new(1)]);
+    site.text(&["keys", "fund", "nia", "1ustake"]);
+    let choir = choir(&site);
+    // The site has groups, so its setup link may be in a founder's hands.
+    let mut founder = complete_setup(&site, &first_setup_path(&site), 2);
+    assert_eq!(founder.open("/host").status, 403);
+
+    let propose = format!("propose {north} --title Spam --key nia");
+    run(&site, &propose).text();
+    let page = format!("/groups/{north}/proposals/1");
+    eventually("it is shown", || (site.get(&page).0 == 200).then_some(()));
+    assert_eq!(
+        site.json(&["site", "group", "suspend", "North"])["state"],
+        "suspended"
+    );
+    assert_eq!(site.get(&page).0, 403);
+    assert!(!site.get("/search?search=Spam").1.contains(&page));
+    let refused_by_rpc = |site: &Site| {
+        let public = format!("{propose} --node {}", text(&site.started["rpc"]));
+        for line in [&propose, &public] {
+            assert_has(&run(site, line).error(), &["has suspended"]);
+        }
+    };
+    refused_by_rpc(&site);
+
+    run(
+        &site,
+        &format!("register archive {choir} own.json --key ann"),
+    )
+    .text();
+    site.kill();
+    run(&site, "site group export Choir handed.json").text();
+    let read = |name: &str| std::fs::read_to_string(site.folder.path().join(name)).unwrap();
+    let parse = |name: &str| serde_json::from_str::<Value>(&read(name)).unwrap();
+    assert_eq!(parse("handed.json"), parse("own.json"));
+    assert_has(&read("handed.json"), &["Ann Quill", "bo@example.org"]);
+    for (line, reason) in [
+        ("site group export Choir handed.json", "already exists"),
+        ("site group suspend Nobody", "matches 0"),
+        ("site group delete-data Choir", "add --yes"),
+        (
+            "site group delete-data Choir --yes",
+            "Suspend the group first",
+        ),
+    ] {
+        assert_has(&run(&site, line).error(), &[reason]);
+    }
+    assert!(site.json(&["site", "group", "suspend", &choir])["bytes"].as_u64() > Some(0));
+    assert_eq!(
+        site.json(&["site", "group", "delete-data", &choir, "--yes"])["bytes"],
+        0
+    );
+
+    site.restart();
+    refused_by_rpc(&site);
+    site.text(&["site", "group", "resume", "North"]);
+    run(&site, &propose).text();
+    let listed = run(&site, "site group list").text();
+    assert_has(
+        &listed,
+        &["Choir: suspended, 1 member, 0 kB", "North: active"],
+    );
+}
+
+/// Restarts the site with a group in `dropped_groups`.
+fn drop_group(site: &mut Site, group: &str) {
+    site.kill();
+    let setting = format!("dropped_groups = [\"{group}\"]\n");
+    std::fs::write(site.home().join("relay.toml"), setting).unwrap();
+    site.restart();
+}
+
+#[test]
+fn the_members_of_a_dropped_group_can_export_and_erase_their_data() {
+    let mut site = Site::start();
+    let group = choir(&site);
+    drop_group(&mut site, &group);
+    let own_data = || run(&site, "register my-data --key ann").text();
+    assert_has(&own_data(), &["Ann Quill"]);
+    assert_eq!(site.get(&format!("/groups/{group}")).0, 404);
+    run(
+        &site,
+        &format!("register archive {group} own.json --key ann"),
+    )
+    .text();
+    run(&site, &format!("register erase {group} --yes --key ann")).text();
+    assert!(!own_data().contains("Ann Quill"));
+    assert_has(
+        &run(&site, "site group resume Choir").error(),
+        &["dropped_groups"],
+    );
+    assert_eq!(
+        site.json(&["site", "group", "delete-data", "Choir", "--yes"])["state"],
+        "dropped"
+    );
+}
+
+#[test]
+fn the_chain_takes_no_transaction_for_a_dropped_group() {
+    let mut site = Site::start();
+    let group = club(&site, "North", &["nia"], &[]);
+    site.text(&["keys", "fund", "nia", "1ustake"]);
+    drop_group(&mut site, &group);
+    let rpc = text(&site.started["rpc"]);
+    let propose = format!("propose {group} --title Spam --key nia --node {rpc}");
+    assert_has(&run(&site, &propose).error(), &["has suspended"]);
+}

@@ -17,6 +17,7 @@ mod coop;
 mod discussions;
 mod elections;
 mod escaping;
+mod every_proposal;
 mod files;
 mod forming;
 mod founder_links;

@@ -9,7 +9,7 @@ use super::{Browser, between};
 const JARGON: [&str; 5] = ["wasm1", "ustake", "books~", "private:", "another site"];
 
 /// Returns the text and the filled-in values that a page shows, without the folds whose label starts with "Verify".
-fn visible_text(html: &str) -> String {
+pub(super) fn visible_text(html: &str) -> String {
     let mut text = String::new();
     let mut folds = Vec::new();
     for (tag, content) in html.split('<').filter_map(|part| part.split_once('>')) {
@@ -31,7 +31,7 @@ fn visible_text(html: &str) -> String {
     text
 }
 
-fn faults(html: &str) -> Vec<String> {
+pub(super) fn faults(html: &str) -> Vec<String> {
     let text = visible_text(html).to_lowercase();
     let words = Vec::from_iter(text.split_whitespace());
     let is_number = |word: &str| word.starts_with(|first: char| first.is_ascii_digit());

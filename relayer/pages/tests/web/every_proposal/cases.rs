@@ -1,0 +1,139 @@
+//! Every kind of proposal, with its answers and its effect, in an order in which each finds what it needs.
+//!
+//! A case runs only if its page links to it. In an answer, `{lead}` is the group's lead time in days, `{date}` is a
+//! month from now, `{key}` is a newcomer's wallet, and `{code}` is the short code of a new device.
+
+use Effect::{Fewer, More, Pays};
+
+/// A change in the answer to one of the contract's queries.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Effect {
+    /// The answer to the query has the text more often.
+    More(&'static str, &'static str),
+    Fewer(&'static str, &'static str),
+    /// The books' balance falls by this many cents.
+    Pays(u64),
+}
+
+/// What members have to do, besides sending the form and voting.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Extra {
+    Nothing,
+    /// A payment passes first, and fails for lack of money.
+    FailedPayment,
+    /// A candidate stands, and the members mark ballots.
+    Election,
+    /// The member whose account is being recovered contests that afterwards.
+    Contest,
+    /// The Divers open their link, and both sides ask their groups to vote.
+    PartnerLink,
+    /// A member of the Divers proposes it in that club.
+    ByTheDivers,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Case {
+    /// The form's path, as [`super::crawl::kind_of`] returns it.
+    pub(super) kind: &'static str,
+    /// The group's page that links to the form.
+    pub(super) from: &'static str,
+    pub(super) form: &'static str,
+    pub(super) answers: &'static [(&'static str, &'static str)],
+    pub(super) effect: Effect,
+    pub(super) extra: Extra,
+}
+
+const fn case(
+    kind: &'static str,
+    answers: &'static [(&'static str, &'static str)],
+    effect: Effect,
+) -> Case {
+    Case {
+        kind,
+        from: "propose",
+        form: "review",
+        answers,
+        effect,
+        extra: Extra::Nothing,
+    }
+}
+
+impl Case {
+    const fn on(self, from: &'static str) -> Self {
+        Self { from, ..self }
+    }
+
+    const fn in_form(self, form: &'static str) -> Self {
+        Self { form, ..self }
+    }
+
+    const fn with(self, extra: Extra) -> Self {
+        Self { extra, ..self }
+    }
+}
+
+pub(super) const PAYMENT: &[(&str, &str)] = &[
+    ("amount", "5"),
+    ("supplier", "Boats Ltd"),
+    ("group", "Divers"),
+];
+const NEWCOMER: (&str, &str) = ("seat", "Nia");
+const BOARD: (&str, &str) = ("role", "board");
+const HOLDERS: &str = "\"since\"";
+const ENDED_SEATS: Effect = Fewer("seats", "\"left_at\":null");
+
+#[rustfmt::skip]
+pub(super) const CASES: &[Case] = &[
+    case("propose/statement", &[], More("proposals", "\"executed\"")),
+    case("propose/spend", PAYMENT, Pays(500)),
+    case("payments/new", PAYMENT, Pays(500)).on("treasury"),
+    case("payments/new?payee=me", PAYMENT, Pays(500)).on("payments/new"),
+    case("payments/new?payee=member", PAYMENT, Pays(500)).on("payments/new"),
+    case("payments/new?payee=supplier", PAYMENT, Pays(500)).on("payments/new"),
+    case("payments/new?payee=group", PAYMENT, Pays(500)).on("payments/new"),
+    case("propose/rescind", &[], More("proposals", "\"rescinded\"")).with(Extra::FailedPayment),
+    case("propose/document", &[("document", "House rules"), ("text", "Be kind")], More("documents", "\"sha256\"")),
+
+    case("invitations", &[("members", "Ivy Lane\tivy@example.org")], More("invitations", "\"claimed\"")).in_form("invite"),
+    case("propose/cancel-invitations", &[], Fewer("invitations", "\"claimed\"")),
+    case("propose/admit", &[("name", "Nia"), ("wallet", "{key}"), ("standing", "observer")], More("seats", "\"observer\"")),
+    case("propose/change", &[NEWCOMER, ("standing", "contributor")], More("seats", "\"contributor\"")),
+    case("propose/role", &[("name", "board"), ("filling", "decision"), ("term", "366")], More("roles", "\"board\"")),
+    case("propose/apprentice", &[NEWCOMER, BOARD], Fewer("roles", "\"apprentices\":[]")),
+    case("propose/appoint", &[NEWCOMER, BOARD], More("roles", HOLDERS)),
+    case("propose/release", &[NEWCOMER, BOARD], Fewer("roles", HOLDERS)),
+    case("seats/N/restore", &[("short-code", "{code}")], More("keys", "\"initiator\""))
+        .on("seats/{newcomer}").in_form("propose-recovery").with(Extra::Contest),
+    case("propose/settle-recovery", &[], Fewer("keys", "\"initiator\"")),
+
+    case("propose/join", &[("group", "Divers"), ("lead-time", "{lead}")], More("uplinks", "\"offered\"")),
+    case("propose/representative", &[NEWCOMER], More("representatives", "\"standing\"")),
+    case("propose/leave-group", &[("group", "Divers")], Fewer("uplinks", "\"offered\"")),
+    case("propose/admit-group", &[("group", "Anglers"), ("lead-time", "3")], More("seats", "\"offered\"")),
+    case("propose/remove", &[("seat", "Anglers")], ENDED_SEATS),
+    case("propose/remove", &[NEWCOMER], ENDED_SEATS),
+    case("propose/subgroup", &[("name", "Party"), ("preset", "association"), ("members", "Nia;{key}")], More("subgroups", "\"group\"")),
+
+    case("propose/appoint-house", &[("group", "Anglers"), ("response-time", "14")], More("houses", "\"offered\"")),
+    case("propose/dismiss-house", &[("group", "Anglers")], Fewer("houses", "\"offered\"")),
+    case("propose/become-house", &[("group", "Anglers"), ("response-time", "30")], More("reviewed", "\"offered\"")),
+    case("propose/end-review", &[("group", "Anglers")], Fewer("reviewed", "\"offered\"")),
+
+    case("propose/rule", &[("period", "20")], More("charter", "1728000")),
+    case("propose/bylaws", &[("notice-days", "1")], More("bylaws", "\"ballot_box\"")).on("charter"),
+    case("propose/tellers", &[("tellers-1", "on"), ("tellers-2", "on"), ("tellers-3", "on")], More("bylaws", "\"threshold\"")).on("elections"),
+    case("propose/open-elections", &[], More("bylaws", "\"secret_elections\":false")).on("elections"),
+    case("propose/election", &[], More("roles", HOLDERS)).with(Extra::Election),
+
+    case("books/ask", &[("amount", "30")], Fewer("joint_books", "\"requested\":\"0\"")).on("treasury"),
+    case("/ventures/invite", &[("partner-1", "Divers")], More("seats", "\"linked\"")).on("").in_form("terms").with(Extra::PartnerLink),
+    case("books/leave", &[], ENDED_SEATS).on("treasury").with(Extra::ByTheDivers),
+    case("/ventures/new", &[("name", "Regatta"), ("partner-1", "Divers")], More("uplinks", "\"linked\"")).on("").in_form("terms").with(Extra::PartnerLink),
+    case("propose/charter", &[("preset", "consumer-cooperative")], More("charter", "\"budget\"")),
+];
+
+/// The cases after which the group's pages offer little. They run after those pages have been visited.
+#[rustfmt::skip]
+pub(super) const LAST_CASES: &[Case] = &[
+    case("books/close", &[], Fewer("joint_books", "\"running\"")).on("treasury"),
+];

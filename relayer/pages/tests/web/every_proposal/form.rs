@@ -1,0 +1,106 @@
+//! Fills in a form as a member would: it keeps what the page suggests, and chooses options by their labels.
+
+use crate::plain_words::visible_text;
+
+struct Field {
+    name: String,
+    value: String,
+    /// The value and label of each option of a choice.
+    options: Vec<(String, String)>,
+    is_required: bool,
+}
+
+pub(super) fn unescape(html: &str) -> String {
+    "\"'<>&".chars().fold(html.to_owned(), |text, character| {
+        text.replace(&format!("&#{};", character as u32), &character.to_string())
+    })
+}
+
+fn attribute(tag: &str, name: &str) -> Option<String> {
+    let (_, rest) = tag.split_once(&format!(" {name}=\""))?;
+    Some(unescape(rest.split('"').next()?))
+}
+
+fn text_until(html: &str, end: &str) -> String {
+    let content = html.split(end).next().unwrap();
+    unescape(visible_text(&format!("<p>{content}")).trim())
+}
+
+fn select_options(html: &str, field: &mut Field) {
+    let options = html.split("</select>").next().unwrap().split("<option");
+    for (tag, rest) in options.skip(1).filter_map(|option| option.split_once('>')) {
+        let value = attribute(tag, "value").unwrap_or_default();
+        if tag.contains(" selected") {
+            field.value.clone_from(&value);
+        }
+        field.options.push((value, text_until(rest, "</option>")));
+    }
+}
+
+fn parse(form: &str) -> Vec<Field> {
+    let mut fields: Vec<Field> = Vec::new();
+    for (start, _) in form.match_indices('<') {
+        let (tag, rest) = form[start + 1..].split_once('>').unwrap();
+        let element = tag.split(' ').next().unwrap();
+        let is_control = ["input", "select", "textarea"].contains(&element);
+        let Some(name) = attribute(tag, "name").filter(|_| is_control) else {
+            continue;
+        };
+        if fields.last().is_none_or(|last| last.name != name) {
+            fields.push(Field {
+                name,
+                value: String::new(),
+                options: Vec::new(),
+                is_required: tag.contains(" required"),
+            });
+        }
+        let field = fields.last_mut().unwrap();
+        let value = attribute(tag, "value");
+        match (element, attribute(tag, "type").as_deref()) {
+            ("select", _) => select_options(rest, field),
+            ("textarea", _) => field.value = text_until(rest, "</textarea>"),
+            (_, Some("radio" | "checkbox")) => {
+                let value = value.unwrap_or_else(|| "on".to_owned());
+                if tag.contains(" checked") {
+                    field.value.clone_from(&value);
+                }
+                field.options.push((value, text_until(rest, "</label>")));
+            }
+            _ => field.value = value.unwrap_or_default(),
+        }
+    }
+    fields
+}
+
+/// Returns the values to post. An answer to a field that the form lacks is left out. A required choice without an answer
+/// gets its first option.
+pub(super) fn fill_in(
+    html: &str,
+    id: &str,
+    answers: &[(&str, String)],
+) -> Result<Vec<(String, String)>, String> {
+    let (_, form) = html
+        .split_once(&format!("id=\"form-{id}\""))
+        .ok_or_else(|| format!("the page has no form {id:?}"))?;
+    let mut values = Vec::new();
+    for field in parse(form.split("</form>").next().unwrap()) {
+        let answer = answers.iter().rfind(|(name, _)| *name == field.name);
+        let mut options = field.options.iter().filter(|(value, _)| !value.is_empty());
+        let value = match answer {
+            Some((_, answer)) if field.options.is_empty() => answer.clone(),
+            Some((name, answer)) => options
+                .find(|(value, label)| value == answer || label.contains(answer.as_str()))
+                .map(|(value, _)| value.clone())
+                .ok_or_else(|| format!("{name} offers no {answer:?} in {:?}", field.options))?,
+            None if field.value.is_empty() && field.is_required => options
+                .next()
+                .map(|(value, _)| value.clone())
+                .unwrap_or_default(),
+            None => field.value.clone(),
+        };
+        if !value.is_empty() && !["form", "csrf"].contains(&field.name.as_str()) {
+            values.push((field.name, value));
+        }
+    }
+    Ok(values)
+}

@@ -1,0 +1,316 @@
+//! Runs the cases in one group, and collects everything that goes wrong.
+
+use std::collections::BTreeSet;
+
+use folkmoot_rules::Status;
+use serde_json::{Value, json};
+
+use super::cases::{CASES, Case, Effect, Extra, LAST_CASES, PAYMENT};
+use super::crawl::{Findings, kind_of, links};
+use super::form::fill_in;
+use super::votes::Voters;
+use crate::plain_words::visible_text;
+use crate::venture::{Planned, Venture, at};
+use crate::{Browser, DAY, between, ethereum};
+
+const DIVERS: [&str; 3] = ["Di", "Dan", "Dot"];
+const NEWCOMER: &str = "Nia";
+
+pub(super) struct Scene {
+    site: Venture,
+    group: String,
+    /// The name of the member who proposes.
+    proposer: &'static str,
+    voters: Voters,
+    findings: Findings,
+    covered: BTreeSet<String>,
+}
+
+/// Describes the page that a member got instead of the expected one.
+fn unexpected(member: &Browser) -> String {
+    let main = member.html.split("<main").last().unwrap();
+    let text = visible_text(&format!("<main{main}"));
+    let words = Vec::from_iter(text.split_whitespace().take(90));
+    format!(
+        "{} {}: {}",
+        member.status,
+        kind_of(&member.path),
+        words.join(" ")
+    )
+}
+
+impl Scene {
+    /// `groups` are all that take part in the decisions of `group`, each with its voting members.
+    pub(super) async fn new(
+        site: Venture,
+        group: &str,
+        proposer: &'static str,
+        groups: &[(&str, &[&'static str])],
+    ) -> Self {
+        let mut voters = Voters::default();
+        voters.add(&site, group, &[]).await;
+        for (address, members) in groups {
+            voters.add(&site, address, members).await;
+        }
+        for (name, members) in [("Divers", DIVERS), ("Anglers", ["Al", "Amy", "Ava"])] {
+            let (address, _) = site.found("/found/group", &[("name", name)], members).await;
+            voters.add(&site, &address, &members).await;
+        }
+        Self {
+            site,
+            group: group.to_owned(),
+            proposer,
+            voters,
+            findings: Findings::default(),
+            covered: BTreeSet::new(),
+        }
+    }
+
+    /// Fails with every problem at once. `expected` are kinds of proposal that this group must offer.
+    pub(super) async fn check(mut self, expected: &[&str]) {
+        let mut member = self.site.signed_in(self.proposer).await;
+        for cases in [CASES, LAST_CASES] {
+            self.findings.crawl(&mut member, &self.group).await;
+            for case in cases {
+                if let Err(problem) = Box::pin(self.run(&mut member, case)).await {
+                    self.covered.insert(case.kind.to_owned());
+                    let problem = format!("{}: {problem}", case.kind);
+                    self.findings.problems.insert(problem);
+                    self.voters.pass_all(&self.site).await;
+                }
+            }
+        }
+        let mut problems = Vec::from_iter(self.findings.problems);
+        for kind in self.findings.offered.difference(&self.covered) {
+            problems.push(format!("{kind} is offered, but no case has submitted it"));
+        }
+        for kind in expected
+            .iter()
+            .filter(|kind| !self.covered.contains(**kind))
+        {
+            problems.push(format!("{kind} isn't offered"));
+        }
+        println!("{} pages, and {:?}", self.findings.pages, self.covered);
+        assert!(problems.is_empty(), "\n{}", problems.join("\n"));
+    }
+
+    async fn run(&mut self, proposer: &mut Browser, case: &Case) -> Result<(), String> {
+        let mut diver = None;
+        let member = match case.extra {
+            Extra::ByTheDivers => diver.insert(self.site.signed_in(DIVERS[0]).await),
+            _ => proposer,
+        };
+        if case.extra == Extra::FailedPayment {
+            self.overspend(member).await?;
+        }
+        let Some(link) = self.find_link(member, case).await else {
+            return Ok(());
+        };
+        self.covered.insert(case.kind.to_owned());
+        let before = self.measure(case.effect).await;
+        member.open(&link).await;
+        self.send(member, case.form, case.answers).await?;
+        match case.extra {
+            Extra::PartnerLink => self.answer_link(member).await?,
+            _ => self.sign(member).await?,
+        }
+        if case.extra == Extra::Election {
+            self.elect(member).await?;
+        }
+        self.pass().await?;
+        let after = self.measure(case.effect).await;
+        let has_effect = match case.effect {
+            Effect::More(..) => after > before,
+            Effect::Fewer(..) => after < before,
+            Effect::Pays(cents) => after + cents == before,
+        };
+        if !has_effect {
+            return Err(format!("no {:?}: {before} became {after}", case.effect));
+        }
+        if case.extra == Extra::Contest {
+            let mut newcomer = self.site.signed_in(NEWCOMER).await;
+            newcomer.open(&at(&self.group, "do/contest-recovery")).await;
+            self.send(&mut newcomer, "review", &[]).await?;
+            self.sign(&mut newcomer).await?;
+        }
+        Ok(())
+    }
+
+    async fn find_link(&mut self, member: &mut Browser, case: &Case) -> Option<String> {
+        let mut from = case.from.to_owned();
+        if from.contains("{newcomer}") {
+            let seats = self.query("seats").await;
+            let newest = seats.as_array().unwrap().last().unwrap();
+            from = from.replace("{newcomer}", &newest["seat"].to_string());
+        }
+        member
+            .open(at(&self.group, &from).trim_end_matches('/'))
+            .await;
+        self.findings.inspect(member);
+        // The tabs above the content lead to pages, whether or not those offer a proposal.
+        let main = member.html.split("<main").last().unwrap();
+        links(main)
+            .into_iter()
+            .find(|link| kind_of(link) == case.kind)
+    }
+
+    async fn query(&self, name: &str) -> Value {
+        let query = match name {
+            "proposals" => json!({ name: { "limit": 100 } }),
+            _ => json!({ name: {} }),
+        };
+        let client = &self.site.club.world.client;
+        client.smart(&self.group, &query).await.unwrap()
+    }
+
+    async fn measure(&self, effect: Effect) -> u64 {
+        match effect {
+            Effect::More(query, text) | Effect::Fewer(query, text) => {
+                let answer = self.query(query).await.to_string();
+                answer.matches(text).count() as u64
+            }
+            Effect::Pays(_) => {
+                let sums = self.query("sums").await;
+                let cents = sums[0]["balance"]["amount"].as_str();
+                cents.map_or(0, |cents| cents.parse().unwrap())
+            }
+        }
+    }
+
+    async fn expand(&self, answer: &str) -> String {
+        match answer {
+            "{lead}" => {
+                let lead_time = self.site.view(&self.group).await.lead_time;
+                lead_time.0.div_ceil(DAY).to_string()
+            }
+            "{date}" => {
+                let at = self.site.club.world.now().await + 30 * DAY;
+                let at = jiff::Timestamp::from_second(at.cast_signed()).unwrap();
+                at.strftime("%Y-%m-%d").to_string()
+            }
+            "{code}" => {
+                let mut phone = self.site.signed_in("Nia's new phone").await;
+                phone
+                    .open("/recover")
+                    .await
+                    .send("ask-guardians", &[])
+                    .await;
+                between(&phone.html, "class=\"well secret center\">", "<").to_owned()
+            }
+            _ => answer.replace("{key}", &ethereum(NEWCOMER).address()),
+        }
+    }
+
+    /// Fills in a form on the current page, and sends it.
+    async fn send(
+        &mut self,
+        member: &mut Browser,
+        form: &str,
+        answers: &[(&str, &str)],
+    ) -> Result<(), String> {
+        self.findings.inspect(member);
+        let mut all = vec![("title", "A proposal".to_owned())];
+        for (name, answer) in answers {
+            all.push((*name, self.expand(answer).await));
+        }
+        let values = fill_in(&member.html, form, &all)
+            .map_err(|problem| format!("{problem} at {}", unexpected(member)))?;
+        let values = Vec::from_iter(values.iter().map(|(name, value)| (&**name, &**value)));
+        self.site
+            .club
+            .while_polling(member.send(form, &values))
+            .await;
+        match member.status {
+            200 => Ok(()),
+            _ => Err(unexpected(member)),
+        }
+    }
+
+    async fn sign(&mut self, member: &mut Browser) -> Result<(), String> {
+        if !member.path.starts_with("/sign/") {
+            return Err(unexpected(member));
+        }
+        self.findings.inspect(member);
+        let receipt = self
+            .site
+            .club
+            .while_polling(member.sign())
+            .await
+            .path
+            .clone();
+        member.open(&receipt).await;
+        self.findings.inspect(member);
+        match member.html.contains("data-state=\"counted\"") {
+            true => Ok(()),
+            false => Err(unexpected(member)),
+        }
+    }
+
+    async fn pass(&mut self) -> Result<(), String> {
+        let proposals = self.voters.pass_all(&self.site).await;
+        match proposals
+            .iter()
+            .find(|view| view.status != Status::Executed)
+        {
+            Some(view) => Err(format!("it is {:?}: {:?}", view.status, view.failure)),
+            None => Ok(()),
+        }
+    }
+
+    async fn overspend(&mut self, member: &mut Browser) -> Result<(), String> {
+        member.open(&at(&self.group, "payments/new")).await;
+        let answers = [PAYMENT, &[("amount", "1000000")]].concat();
+        self.send(member, "review", &answers).await?;
+        self.sign(member).await?;
+        self.voters.pass_all(&self.site).await;
+        Ok(())
+    }
+
+    /// Has the Divers and the proposer press the main button of a plan, for as long as it has one.
+    async fn answer_link(&mut self, member: &mut Browser) -> Result<(), String> {
+        if !member.html.contains("shown only once") {
+            return Err(unexpected(member));
+        }
+        let plan = Planned::shown_to(member);
+        let mut diver = self.site.signed_in(DIVERS[0]).await;
+        self.site.agree(&mut diver, &plan.links[0]).await;
+        // An admission may first need a longer voting period.
+        for _ in 0..2 {
+            for browser in [&mut *member, &mut diver] {
+                if browser.open(&plan.page).await.html.contains("form-agree") {
+                    self.findings.inspect(browser);
+                    self.site.agree(browser, &plan.page).await;
+                    self.pass().await?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Has the proposer stand in the newest election, and get every vote.
+    async fn elect(&mut self, member: &mut Browser) -> Result<(), String> {
+        let election = self.site.newest(&self.group).await;
+        member.open(&election).await.send("stand", &[]).await;
+        self.sign(member).await?;
+        self.site.wait(DAY).await;
+        for name in self.voters.of(&self.group) {
+            let mut voter = self.site.signed_in(name).await;
+            voter.open(&election).await;
+            self.findings.inspect(&voter);
+            voter.send("ballot", &[("candidate-1", "1")]).await;
+            self.sign(&mut voter).await?;
+        }
+        let view = self.site.view(&self.group).await;
+        let id = folkmoot_rules::ProposalId(view.proposals);
+        let deadline = self
+            .site
+            .club
+            .world
+            .proposal(&self.group, id)
+            .await
+            .deadline;
+        let now = self.site.club.world.now().await;
+        self.site.wait(deadline.saturating_sub(now)).await;
+        Ok(())
+    }
+}

@@ -1,0 +1,109 @@
+//! Has every member vote yes, and lets time pass until every proposal has ended.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use folkmoot_group::msg::{Origin, ProposalView};
+use folkmoot_rules::{Choice, Outcome, Status};
+use serde_json::json;
+
+use crate::DAY;
+use crate::venture::Venture;
+
+/// Enough for a notice period, votes on three levels, a review and a delay.
+const MAX_STEPS: u32 = 24;
+
+#[derive(Default)]
+pub(super) struct Voters {
+    /// The members who vote in each group. A group of groups has none.
+    members: BTreeMap<String, Vec<&'static str>>,
+    /// The number of each group's last proposal that has been dealt with.
+    handled: BTreeMap<String, u64>,
+}
+
+fn is_own(view: &ProposalView) -> bool {
+    matches!(view.origin, Origin::Own { .. })
+}
+
+fn has_ended(view: &ProposalView) -> bool {
+    view.status.is_final() || view.status == Status::ExecutionFailed
+}
+
+impl Voters {
+    pub(super) async fn add(&mut self, site: &Venture, group: &str, members: &[&'static str]) {
+        self.members.insert(group.to_owned(), members.to_vec());
+        self.handled
+            .insert(group.to_owned(), site.view(group).await.proposals);
+    }
+
+    pub(super) fn of(&self, group: &str) -> Vec<&'static str> {
+        self.members[group].clone()
+    }
+
+    /// Returns the new proposals, except for groups' votes on others' proposals.
+    pub(super) async fn pass_all(&mut self, site: &Venture) -> Vec<ProposalView> {
+        let mut tried = BTreeSet::new();
+        let mut proposals = Vec::new();
+        for revision in 1..=MAX_STEPS {
+            // The relayer collects ballots for a while before it sends them.
+            site.club.waits(Duration::from_secs(60)).await;
+            site.club.settles().await;
+            proposals = self.new_proposals(site).await;
+            if (proposals.iter()).all(|(_, view)| !is_own(view) || has_ended(view)) {
+                break;
+            }
+            let now = site.club.world.now().await;
+            let mut next = u64::MAX;
+            for (group, view) in &proposals {
+                let needs_votes = view.status == Status::Open
+                    && view.outcome != Outcome::Passed
+                    && !self.members[group].is_empty();
+                next = next.min(match view.status {
+                    _ if needs_votes => {
+                        self.vote(site, group, view, revision).await;
+                        // Ballots are refused during a notice period.
+                        let is_first = tried.insert((group.clone(), view.proposal));
+                        if is_first { now } else { now + DAY }
+                    }
+                    _ if has_ended(view) || !is_own(view) => u64::MAX,
+                    Status::Open => view.deadline,
+                    Status::Delayed { until } | Status::Referred { until } => until,
+                    _ => now + DAY,
+                });
+            }
+            site.club
+                .world
+                .advance(next.saturating_sub(now).max(1))
+                .await;
+        }
+        for (group, view) in &proposals {
+            self.handled.insert(group.clone(), view.proposal.0);
+        }
+        site.wait(1).await;
+        let views = proposals.into_iter().map(|(_, view)| view);
+        views.filter(is_own).collect()
+    }
+
+    async fn new_proposals(&self, site: &Venture) -> Vec<(String, ProposalView)> {
+        let mut all = Vec::new();
+        for (group, handled) in &self.handled {
+            let query = json!({ "proposals": { "start_after": handled } });
+            let client = &site.club.world.client;
+            let views: Vec<ProposalView> = client.smart(group, &query).await.unwrap();
+            all.extend(views.into_iter().map(|view| (group.clone(), view)));
+        }
+        all
+    }
+
+    /// A refused ballot is no fault in itself, because the vote may have ended early.
+    async fn vote(&self, site: &Venture, group: &str, view: &ProposalView, revision: u32) {
+        let world = &site.club.world;
+        for name in &self.members[group] {
+            let ballot = world.ballot_on(view, name, group, Choice::Yes, revision, view.deadline);
+            let body = serde_json::to_value(ballot).unwrap();
+            world
+                .submit(&site.club.relay, group, view.proposal, &body)
+                .await;
+        }
+    }
+}

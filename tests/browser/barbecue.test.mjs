@@ -2,9 +2,9 @@
 // Once the host has handed out the founders' links, everybody uses only what they see. The tests are one story.
 import assert from 'node:assert/strict';
 import { after } from 'node:test';
-import { linkFor, mail, setUp, step } from './lib/cooperative.mjs';
-import { VOTE } from './lib/person.mjs';
-import { folkmoot, hosted } from './lib/site.mjs';
+import { found, founderLink, linkIn, vote } from './lib/clubs.mjs';
+import { mail, setUp, step } from './lib/cooperative.mjs';
+import { hosted } from './lib/site.mjs';
 import { Visitor, log, noteJargon } from './lib/visitor.mjs';
 
 const OUTDOORS = 'Outdoor Enthusiasts';
@@ -25,38 +25,14 @@ const [maya] = outdoors;
 const [joe, kim] = swimmers;
 const [wren] = await visitors('Wren Adler');
 
-const linkIn = ({ text }, path) => text.match(new RegExp(`http\\S+${path}\\S*`))[0];
-
-async function found(name, [founder, ...others], link) {
-  await founder.opens(link);
-  await founder.follows(/^Sign in$/, 'Create a passkey');
-  await founder.types({ Name: name });
-  await founder.follows('Continue');
-  await founder.ticks('Association');
-  await founder.selects('Currency', 'USD');
-  await founder.follows('Continue');
-  await founder.types({ 'Your name': founder.name, 'Your email address': founder.email });
-  const rows = others.map((member) => `${member.name}\t${member.email}`);
-  if (rows.length > 0) await founder.types({ 'Other members': ['Name\tEmail', ...rows].join('\r\n') });
-  await founder.follows('Continue');
-  await founder.sees('Members only', 'USD');
-  await founder.follows('Create group');
-  if (rows.length === 0) return;
-
-  await founder.follows(`Email ${rows.length} invitations`, 'Sign with my passkey');
-  await Promise.all(
-    others.map(async (member) => {
-      await member.opens(await linkFor(member));
-      await member.presses('Join with a passkey', `You have joined ${name}`);
-    }),
-  );
-  await founder.opens(linkIn(await mail.mailTo(founder.email, /Confirm/), '/confirm'));
-  await founder.follows('Confirm');
+async function foundWithMoney(name, members, link) {
+  const [founder, second] = members;
+  await found(name, members, link);
   await founder.follows(name, /^Money$/, 'Bookkeeping');
   await founder.types({ Amount: '1000', 'What is it for?': 'Opening balance' });
   await founder.follows('Record income');
   await founder.signs();
-  await confirmEntry(others[0]);
+  await confirmEntry(second);
 }
 
 async function confirmEntry(member) {
@@ -73,19 +49,6 @@ async function markAsPaid(payee, amount) {
   await maya.sees('Marked as paid');
 }
 
-/** Casts ballots, which don't count as clicks. A vote ends once its result is certain, so name no more voters than that takes. */
-async function vote(title, choice, voters) {
-  const before = log.clicks.length;
-  await Promise.all(
-    voters.map(async (voter) => {
-      await voter.takesUp(title);
-      await voter.ticks(new RegExp(`^\\s*${choice}`, 'i'));
-      await voter.presses(VOTE, `You voted ${choice}`);
-    }),
-  );
-  log.clicks.length = before;
-}
-
 const majorities = [...outdoors.slice(0, 4), ...swimmers.slice(0, 3)];
 
 async function countVotes(member, club) {
@@ -96,8 +59,8 @@ async function countVotes(member, club) {
 step('the clubs are founded from spreadsheets', async () => {
   const administrator = await setUp(host);
   await administrator.context.close();
-  const links = [OUTDOORS, SWIMMERS, ROWERS].map((club) => JSON.parse(folkmoot('site', 'founder-link', 'new', '--for', club, '--json', '--home', host.folder)).link);
-  await Promise.all([found(OUTDOORS, outdoors, links[0]), found(SWIMMERS, swimmers, links[1]), found(ROWERS, [wren], links[2])]);
+  const links = [OUTDOORS, SWIMMERS, ROWERS].map((club) => founderLink(host, club));
+  await Promise.all([foundWithMoney(OUTDOORS, outdoors, links[0]), foundWithMoney(SWIMMERS, swimmers, links[1]), found(ROWERS, [wren], links[2])]);
   log.clicks.length = 0;
 });
 

@@ -1,0 +1,69 @@
+// The steps that the stories on the default site share: founding a club, and voting in it.
+import { linkFor, mail } from './cooperative.mjs';
+import { VOTE } from './person.mjs';
+import { folkmoot } from './site.mjs';
+import { log } from './visitor.mjs';
+
+/**
+ * Returns the first link in a mail that has a path.
+ * @param {{ text: string }} mail
+ * @param {string} path
+ */
+export const linkIn = ({ text }, path) => text.match(new RegExp(`http\\S+${path}\\S*`))[0];
+
+/**
+ * @param {{ folder: string }} host
+ * @param {string} club
+ */
+export const founderLink = (host, club) => JSON.parse(folkmoot('site', 'founder-link', 'new', '--for', club, '--json', '--home', host.folder)).link;
+
+/**
+ * Creates a private association with books in dollars. The first member is its founder, and invites the others by email.
+ * @param {string} name
+ * @param {import('./visitor.mjs').Visitor[]} members
+ * @param {string} link
+ */
+export async function found(name, [founder, ...others], link) {
+  await founder.opens(link);
+  await founder.follows(/^Sign in$/, 'Create a passkey');
+  await founder.types({ Name: name });
+  await founder.follows('Continue');
+  await founder.ticks('Association');
+  await founder.selects('Currency', 'USD');
+  await founder.follows('Continue');
+  await founder.types({ 'Your name': founder.name, 'Your email address': founder.email });
+  const rows = others.map((member) => `${member.name}\t${member.email}`);
+  if (rows.length > 0) await founder.types({ 'Other members': ['Name\tEmail', ...rows].join('\r\n') });
+  await founder.follows('Continue');
+  await founder.sees('Members only', 'USD');
+  await founder.follows('Create group');
+  if (rows.length === 0) return;
+
+  await founder.follows(`Email ${rows.length} invitations`, 'Sign with my passkey');
+  await Promise.all(
+    others.map(async (member) => {
+      await member.opens(await linkFor(member));
+      await member.presses('Join with a passkey', `You have joined ${name}`);
+    }),
+  );
+  await founder.opens(linkIn(await mail.mailTo(founder.email, /Confirm/), '/confirm'));
+  await founder.follows('Confirm');
+}
+
+/**
+ * Casts ballots, which don't count as clicks. A vote ends once its result is certain, so name no more voters than that takes.
+ * @param {string} title
+ * @param {string} choice
+ * @param {import('./visitor.mjs').Visitor[]} voters
+ */
+export async function vote(title, choice, voters) {
+  const before = log.clicks.length;
+  await Promise.all(
+    voters.map(async (voter) => {
+      await voter.takesUp(title);
+      await voter.ticks(new RegExp(`^\\s*${choice}`, 'i'));
+      await voter.presses(VOTE, `You voted ${choice}`);
+    }),
+  );
+  log.clicks.length = before;
+}

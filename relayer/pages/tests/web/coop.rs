@@ -32,7 +32,7 @@ impl Coop {
         let fields = [
             ("name", "Corner Shop"),
             ("preset", preset),
-            ("budget", "100"),
+            ("budget", if preset == "association" { "" } else { "100" }),
             ("currency", "EUR"),
             ("privacy", privacy),
             ("own-name", "Evelyn Oakes"),

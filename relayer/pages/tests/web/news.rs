@@ -1,5 +1,7 @@
 //! Members of a private group hear of drafts, sharing rounds and failed decisions.
 
+use std::time::Duration;
+
 use super::joint_updates::is_told;
 use super::venture::{Venture, at};
 
@@ -7,7 +9,8 @@ use super::venture::{Venture, at};
 async fn members_hear_of_a_draft_a_sharing_round_and_a_failed_decision() {
     let (site, mut hikers, _) = Venture::clubs().await;
     site.club.subscribe("Hedy", "hedy@example.org").await;
-    site.wait(1).await;
+    // Posts are dated by the relayer's clock, which is behind the chain's in tests.
+    site.club.waits(Duration::from_secs(3_600)).await;
     hikers[0]
         .open(&at(&site.hikers, "propose/statement"))
         .await

@@ -1,9 +1,12 @@
 //! A migrated database and its connections.
 
+use std::sync::Arc;
+
 use sqlx::AnyPool;
 
 use crate::dialect::Dialect;
 use crate::schema::Schema;
+use crate::scrubber::Scrubber;
 use crate::source::Source;
 use crate::transaction::Transaction;
 
@@ -21,6 +24,7 @@ pub struct Database {
     writer: AnyPool,
     readers: AnyPool,
     lock_table: &'static str,
+    scrubber: Arc<Scrubber>,
 }
 
 impl Database {
@@ -48,6 +52,7 @@ impl Database {
             source.pool(READERS, &format!("{setup}; {read_only}"))?
         };
         Ok(Self {
+            scrubber: Arc::new(Scrubber::new(writer.clone())),
             source,
             writer,
             readers,
@@ -104,6 +109,15 @@ impl Database {
     pub async fn begin_read(&self) -> Result<Transaction, sqlx::Error> {
         let begin = (self.dialect()).pick("BEGIN", "BEGIN ISOLATION LEVEL REPEATABLE READ");
         Transaction::begin(&self.readers, begin).await
+    }
+
+    /// Internal. Empties SQLite's write-ahead log, which retains deleted data. If a long reader such as a backup prevents
+    /// that, it returns anyway and finishes in the background.
+    #[doc(hidden)]
+    pub async fn scrub(&self) {
+        if let Source::File(path) = &self.source {
+            self.scrubber.scrub(path).await;
+        }
     }
 
     /// Waits for open transactions to end, then closes all connections.

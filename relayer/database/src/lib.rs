@@ -13,6 +13,7 @@ pub mod internal;
 mod lock;
 mod pooler_check;
 mod schema;
+mod scrubber;
 mod source;
 mod transaction;
 

@@ -25,6 +25,7 @@ pub async fn record_restore(
     let failed = DatabaseError::at(&source);
     let db = Database::open(source).await?;
     let recorded = restores::record(&db, lost, has_chain).await;
+    db.scrub().await;
     db.close().await;
     recorded.map_err(failed)
 }

@@ -49,8 +49,9 @@ pub fn schema() -> Schema {
                 "0011_hosting.sql"
             ]
         ),
-        // Deleted text is overwritten. A write-ahead log would retain it.
-        pragmas: "PRAGMA journal_mode = DELETE; PRAGMA secure_delete = ON",
+        // With a write-ahead log, a backup blocks nobody. `FULL`, because the chain may refer to a text as soon as it is
+        // stored. Deleted text is overwritten, but stays in the log until `Database::scrub`.
+        pragmas: "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON",
         lock_table: "restores",
     }
     .with_migrations_table("pages_migrations")

@@ -87,6 +87,10 @@ async fn run(
         result.map_err(|refusal| explain(&req, refusal))
     };
     let result = poll_on_blocking_threads(work, permits).await;
+    // Any change may have deleted personal data.
+    if !head.method.is_safe() {
+        site.db.scrub().await;
+    }
     result.unwrap_or_else(|| Err(Problem::new(Code::default(), "the request failed")))
 }
 

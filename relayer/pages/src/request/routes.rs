@@ -239,6 +239,10 @@ async fn around_limits(State(pages): State<Pages>, request: Request, next: Next)
         head.extensions.insert(upload);
     }
     let response = next.run(Request::from_parts(head.clone(), body)).await;
+    // Any form may have deleted personal data.
+    if !head.method.is_safe() {
+        pages.0.db.scrub().await;
+    }
     if response
         .headers()
         .get(header::CONTENT_TYPE)

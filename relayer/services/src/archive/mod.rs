@@ -17,13 +17,9 @@ use crate::discussion::{is_current, is_readable};
 use crate::error::Error;
 use crate::membership::memberships;
 use crate::permissions::Operation;
-use crate::register::{Privacy, Reference};
 
 /// The largest archive, in bytes. It is held in memory.
 pub const MAX_ARCHIVE: u64 = 300_000_000;
-
-/// A group is private from its founding, so its earliest seats show whether it is.
-const EARLIEST_SEATS: usize = 200;
 
 /// The settings of the site that exports or imports.
 pub struct Host<'a> {
@@ -76,9 +72,7 @@ pub fn require_importer(cx: Context<'_>, group: &Group, host: &Host<'_>) -> Resu
 
 /// Whether the chain shows that a group has a private register, which this site doesn't have.
 pub fn awaits_import(cx: Context<'_>, group: &Group) -> bool {
-    let mut seats = group.on_chain().state.seats.iter().take(EARLIEST_SEATS);
-    cx.profile(group).privacy == Privacy::Public
-        && seats.any(|seat| Reference::parse(&seat.name).is_some())
+    cx.registers.is_missing(group.address())
 }
 
 pub async fn status(

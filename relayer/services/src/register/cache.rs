@@ -7,17 +7,19 @@ use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use folkmoot_journal::{Group, Model};
-use folkmoot_words::Language;
+use folkmoot_words::{Language, Words, say};
 use hashlink::LinkedHashMap;
 
 use super::access::{Access, quoted_by};
 use super::author::Reader;
+use super::missing::Profiles;
 use super::privacy::Privacy;
 use super::publishing;
 use super::resolver::GrowingResolver;
 use super::snapshot::Register;
 use super::store::{self, Profile};
 use crate::database::Database;
+use crate::health::Check;
 use crate::membership::with_partners_at;
 use crate::restrictions::Restrictions;
 
@@ -82,7 +84,7 @@ impl Deref for Readable {
 pub struct Registers {
     /// A suspended group is hidden like a members-only one.
     pub restrictions: Restrictions,
-    profiles: Mutex<Arc<BTreeMap<String, Profile>>>,
+    profiles: Mutex<Profiles>,
     sum_of_versions: AtomicI64,
     refreshed_at: AtomicU64,
     /// Held while the profiles are read, so that an older result can't replace a newer one.
@@ -122,7 +124,35 @@ fn insert<K: Eq + Hash, V>(cache: &Mutex<LinkedHashMap<K, V>>, capacity: usize, 
 
 impl Registers {
     pub fn profiles(&self) -> Arc<BTreeMap<String, Profile>> {
-        Arc::clone(&lock(&self.profiles))
+        lock(&self.profiles).effective()
+    }
+
+    /// Makes the private groups that have no register here members-only. [`Self::view`] does this too.
+    pub fn find_missing(&self, chain: &Arc<Model>) {
+        lock(&self.profiles).examine(chain);
+    }
+
+    /// Whether the chain shows a group to be private, although this site has no settings that say so.
+    pub fn is_missing(&self, group: &str) -> bool {
+        lock(&self.profiles).missing().contains(group)
+    }
+
+    /// Returns the health check that names the private groups without a register.
+    pub fn check(&self, chain: &Arc<Model>) -> Check {
+        self.find_missing(chain);
+        let missing = lock(&self.profiles).missing().clone();
+        let groups = missing.iter().filter_map(|group| chain.group(group));
+        let names: Vec<String> = groups.map(|group| group.name().to_owned()).collect();
+        if names.is_empty() {
+            return Check::ok("registers", |words| say!(words, "registers-complete"));
+        }
+        let found = move |words: &Words| {
+            let groups = words.list(names.iter().map(|name| words.quoted(name)));
+            say!(words, "registers-missing", groups = groups)
+        };
+        Check::warning("registers", found, |words| {
+            say!(words, "registers-missing-remedy")
+        })
     }
 
     pub fn profile(&self, group: &str) -> Profile {
@@ -135,7 +165,7 @@ impl Registers {
             let all = store::profiles(db).await?;
             let sum = all.iter().map(|one| one.version).sum();
             let all = all.into_iter().map(|one| (one.group.clone(), one));
-            *lock(&self.profiles) = Arc::new(all.collect());
+            lock(&self.profiles).replace_stored(all.collect());
             self.sum_of_versions.store(sum, Ordering::SeqCst);
         }
         Ok(())
@@ -237,6 +267,7 @@ impl Registers {
 
     /// Returns the model without the groups that the reader may not see, and with references resolved.
     pub fn view(&self, chain: &Arc<Model>, readable: &Readable, language: Language) -> Arc<Model> {
+        self.find_missing(chain);
         let profiles = self.profiles();
         let privacy = |group: &str| {
             profiles

@@ -14,6 +14,7 @@ mod drafts;
 mod expiry;
 mod hidden;
 mod mentions;
+mod missing;
 mod privacy;
 mod private_text;
 mod publishing;

@@ -25,7 +25,7 @@ pub async fn inherit_privacy(
             continue;
         };
         for subgroup in &parent.state.about.subgroups {
-            if profiles.contains_key(&subgroup.group) {
+            if profiles.contains_key(&subgroup.group) && !registers.is_missing(&subgroup.group) {
                 continue;
             }
             let mut names = private_names(parent, subgroup);

@@ -36,10 +36,9 @@ fn hiding_names(model: &Model) -> Registers {
         .groups
         .keys()
         .map(|group| (group.clone(), profile.clone()));
-    Registers {
-        profiles: Mutex::new(Arc::new(profiles.collect())),
-        ..Registers::default()
-    }
+    let registers = Registers::default();
+    lock(&registers.profiles).replace_stored(profiles.collect());
+    registers
 }
 
 #[tokio::test]

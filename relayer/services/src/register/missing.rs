@@ -1,0 +1,112 @@
+//! Recognises private groups whose register this site doesn't have, because it was lost or awaits an import.
+//!
+//! Such a group counts as members-only, since the chain doesn't say how private it is.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, Weak};
+
+use folkmoot_journal::{Group, Model};
+use folkmoot_protocol::reference::Reference;
+use folkmoot_rules::ProposalId;
+
+use super::privacy::Privacy;
+use super::store::Profile;
+
+/// A group is private from its founding, so its earliest seats show whether it is.
+const EARLIEST_SEATS: usize = 200;
+
+/// Each group's settings, by address.
+#[derive(Default)]
+pub(super) struct Profiles {
+    stored: BTreeMap<String, Profile>,
+    missing: BTreeSet<String>,
+    /// The stored settings, with the groups in `missing` made members-only.
+    effective: Arc<BTreeMap<String, Profile>>,
+    /// The model that `missing` was derived from.
+    examined: Weak<Model>,
+}
+
+impl Profiles {
+    pub(super) fn effective(&self) -> Arc<BTreeMap<String, Profile>> {
+        Arc::clone(&self.effective)
+    }
+
+    pub(super) const fn missing(&self) -> &BTreeSet<String> {
+        &self.missing
+    }
+
+    pub(super) fn replace_stored(&mut self, stored: BTreeMap<String, Profile>) {
+        self.missing.retain(|group| !is_private(&stored, group));
+        self.stored = stored;
+        self.examined = Weak::new();
+        self.combine();
+    }
+
+    /// Does nothing if neither the chain nor the stored settings have changed since the last call.
+    pub(super) fn examine(&mut self, chain: &Arc<Model>) {
+        if std::ptr::eq(self.examined.as_ptr(), Arc::as_ptr(chain)) {
+            return;
+        }
+        self.examined = Arc::downgrade(chain);
+        // A request may hold an older model, which lacks a group.
+        let mut missing = self.missing.clone();
+        missing.retain(|group| chain.group(group).is_none());
+        for (address, group) in &chain.groups {
+            if !is_private(&self.stored, address) && self.looks_private(chain, group) {
+                missing.insert(address.clone());
+            }
+        }
+        if missing != self.missing {
+            self.missing = missing;
+            self.combine();
+        }
+    }
+
+    fn looks_private(&self, chain: &Model, group: &Group) -> bool {
+        if has_private_names(group) {
+            return true;
+        }
+        // The partners of a joint group have public names.
+        let mut partners = group.state.seats.of_groups().peekable();
+        if partners.peek().is_none() {
+            return false;
+        }
+        let first = group.proposal(ProposalId(1));
+        match first.filter(|first| first.mirrors().is_none()) {
+            Some(first) => Reference::parse(&first.view.title).is_some(),
+            None => partners
+                .flat_map(|seat| seat.holder.keys())
+                .filter(|partner| !is_private(&self.stored, partner))
+                .filter_map(|partner| chain.group(partner))
+                .any(has_private_names),
+        }
+    }
+
+    fn combine(&mut self) {
+        let mut all = self.stored.clone();
+        for group in &self.missing {
+            let profile = all.entry(group.clone()).or_default();
+            profile.group.clone_from(group);
+            profile.privacy = Privacy::Members;
+        }
+        self.effective = Arc::new(all);
+    }
+}
+
+fn is_private(profiles: &BTreeMap<String, Profile>, group: &str) -> bool {
+    profiles
+        .get(group)
+        .is_some_and(|profile| profile.privacy.hides_names())
+}
+
+/// Whether the founder or most early members have a reference for a name. One newcomer with such a name must not hide a
+/// public group.
+fn has_private_names(group: &Group) -> bool {
+    let earliest = group.state.seats.iter().take(EARLIEST_SEATS);
+    let are_references: Vec<bool> = earliest
+        .filter(|seat| !seat.holder.is_group())
+        .map(|seat| Reference::parse(&seat.name).is_some())
+        .collect();
+    let references = are_references.iter().filter(|is_reference| **is_reference);
+    are_references.first() == Some(&true) || 2 * references.count() > are_references.len()
+}

@@ -7,6 +7,7 @@ use std::path::Path;
 use flate2::Compression;
 use flate2::bufread::GzDecoder;
 use flate2::write::GzEncoder;
+use sha2::{Digest, Sha256};
 use tempfile::NamedTempFile;
 
 use crate::encryption::encrypt;
@@ -18,7 +19,8 @@ const GZIP_MAGIC: &[u8] = &[0x1f, 0x8b];
 /// Room for tens of thousands of keys.
 const MAX_MANIFEST_BYTES: u64 = 16_000_000;
 
-/// Packs the manifest's files from `folder`. `file` appears only once it is complete and on disk. Returns its size.
+/// Packs the manifest's files from `folder`. `file` appears only once it is complete and on disk, and has been read
+/// again unless it is encrypted. Returns its size.
 pub(crate) fn write(
     manifest: &Manifest,
     folder: &Path,
@@ -27,11 +29,15 @@ pub(crate) fn write(
 ) -> Result<u64, BackupError> {
     let (failed, work) = (BackupError::io(file), WorkFolder::new(files::parent(file))?);
     let mut partial = NamedTempFile::new_in(work.path()).map_err(failed)?;
+    let is_encrypted = encryptor.is_some();
     encrypt(encryptor, partial.as_file_mut(), |output| {
         pack(manifest, folder, output)
     })
     .map_err(failed)?;
     partial.as_file().sync_all().map_err(failed)?;
+    if !is_encrypted {
+        verify(partial.path())?;
+    }
     let complete = partial
         .persist_noclobber(file)
         .map_err(|error| match error.error.kind() {
@@ -69,6 +75,30 @@ pub(crate) fn read(
     decryption: &Decryption,
     folder: &Path,
 ) -> Result<Manifest, BackupError> {
+    read_entries(file, decryption, |name, content| {
+        extract(content, &folder.join(name))?;
+        Entry::measure(folder, name)
+    })
+}
+
+/// Checks an unencrypted backup as [`read`] does, without writing anything.
+pub(crate) fn verify(file: &Path) -> Result<Manifest, BackupError> {
+    read_entries(file, &Decryption::None, |name, content| {
+        let mut hash = Sha256::new();
+        Ok(Entry {
+            name: name.to_owned(),
+            bytes: io::copy(content, &mut hash).map_err(BackupError::damaged)?,
+            sha256: hex::encode(hash.finalize()),
+        })
+    })
+}
+
+/// `consume` takes each file's name and content, and measures it.
+fn read_entries(
+    file: &Path,
+    decryption: &Decryption,
+    consume: impl Fn(&str, &mut dyn Read) -> Result<Entry, BackupError>,
+) -> Result<Manifest, BackupError> {
     let mut input = File::open(file)
         .map(BufReader::new)
         .map_err(BackupError::io(file))?;
@@ -96,8 +126,7 @@ pub(crate) fn read(
         let name = &expected.name;
         let found = next()?.filter(|found| *found.path_bytes() == *name.as_bytes());
         let found = found.ok_or_else(|| BackupError::damaged(format!("{name} is missing")))?;
-        extract(found.take(expected.bytes), &folder.join(name))?;
-        if Entry::measure(folder, name)? != *expected {
+        if consume(name, &mut found.take(expected.bytes))? != *expected {
             return Err(BackupError::damaged(format!(
                 "{name} does not match its checksum"
             )));

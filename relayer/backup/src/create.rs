@@ -5,7 +5,8 @@ use std::path::{Path, PathBuf};
 use serde::Serialize;
 
 use crate::files::{self, WORK_PREFIX, WorkFolder};
-use crate::layout::{BACKUPS, PASSPHRASE, SITE_LOCK, moved_at_height};
+use crate::inspection::{Depth, inspect};
+use crate::layout::{BACKUPS, PASSPHRASE, RECORD, SITE_LOCK, moved_at_height};
 use crate::manifest::{
     CHAIN, COMMONS, CONFIG, FORMAT, FORMER_CONFIG, JOURNAL, KEYS, LOCKED_KEYS, NAMES, PAGES,
     RELAYER, SITE,
@@ -17,7 +18,7 @@ use crate::{
 /// Each database is copied before those that it refers to, so no copy is ahead of a later one. The chain follows them all.
 const DATABASES: [&str; 4] = [PAGES, COMMONS, JOURNAL, RELAYER];
 /// Files that every start creates again.
-const THROWAWAY: [&str; 3] = [SITE_LOCK, "running.json", "setup-link"];
+const THROWAWAY: [&str; 4] = [RECORD, SITE_LOCK, "running.json", "setup-link"];
 /// Part of the name of the journal's snapshot, which the server makes again from the journal.
 const JOURNAL_CACHE: &str = ".journal.snapshot";
 /// Suffixes of files beside a database. The snapshot includes their contents.
@@ -62,7 +63,8 @@ pub enum Reason {
 
 /// Writes a backup to `file`, which must not exist. `now` is the current time in Unix seconds.
 ///
-/// Unencrypted copies of the databases are kept in the home while this runs, and never beside `file`.
+/// Unencrypted copies of the databases are kept in the home while this runs. If its disk is full, they go beside an
+/// unencrypted `file`, or in the system's temporary folder.
 ///
 /// # Errors
 /// The home has no site or relayer, a database is unreadable or corrupt, or `file` can't be created.
@@ -73,9 +75,36 @@ pub async fn backup(
     now: u64,
 ) -> Result<Backup, BackupError> {
     check(layout, file)?;
+    if layout.path_of(SITE).exists() {
+        let mut problems = inspect(layout, Depth::Quick).await.problems.into_iter();
+        let loss = problems.find(|one| one.item.is_irreplaceable() && one.prevents_start());
+        if let Some(loss) = loss {
+            return Err(BackupError::Unfit(loss.to_string()));
+        }
+    }
+    match write(layout, file, encryption, now, layout.home.clone()).await {
+        Err(error) if error.is_disk_full() && !file.starts_with(&layout.home) => {
+            let elsewhere = match encryption {
+                Encryption::None => files::parent(file).to_owned(),
+                _ => std::env::temp_dir(),
+            };
+            write(layout, file, encryption, now, elsewhere).await
+        }
+        written => written,
+    }
+}
+
+/// Makes its work folder in `work_parent`.
+async fn write(
+    layout: &Layout,
+    file: &Path,
+    encryption: &Encryption,
+    now: u64,
+    work_parent: PathBuf,
+) -> Result<Backup, BackupError> {
     let (own, encryption) = (layout.clone(), encryption.clone());
     let (encryptor, work, mut names) = blocking(move || {
-        let (encryptor, work) = (encryption.encryptor()?, WorkFolder::new(&own.home)?);
+        let (encryptor, work) = (encryption.encryptor()?, WorkFolder::new(&work_parent)?);
         let names = snapshot(&own, work.path(), &DATABASES)?;
         Ok((encryptor, work, names))
     })

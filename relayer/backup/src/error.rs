@@ -90,6 +90,18 @@ pub enum BackupError {
     DestinationInUse(String),
     #[error("database {path}: {source}")]
     SqliteMigration { path: PathBuf, source: sqlx::Error },
+    #[error("the site's files are not fit to be backed up. {0}")]
+    Unfit(String),
+    #[error(
+        "a backup needs {needed} MB in {home}, and only {free} MB are free: free some space, or run `folkmoot backup` with a file on another disk"
+    )]
+    NoRoom {
+        home: PathBuf,
+        needed: u64,
+        free: u64,
+    },
+    #[error("{0}")]
+    NotRebuilt(String),
     #[error("the work was interrupted: {0}")]
     Interrupted(#[from] tokio::task::JoinError),
 }
@@ -99,6 +111,19 @@ impl BackupError {
         move |source| Self::Io {
             path: path.to_owned(),
             source,
+        }
+    }
+
+    pub(crate) fn is_disk_full(&self) -> bool {
+        match self {
+            Self::Io { source, .. } => matches!(
+                source.kind(),
+                io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded
+            ),
+            Self::Sqlite { source, .. } => {
+                source.sqlite_error_code() == Some(rusqlite::ErrorCode::DiskFull)
+            }
+            _ => false,
         }
     }
 

@@ -12,6 +12,8 @@ use crate::manifest::{COMMONS, CONFIG, JOURNAL, KEYS, PAGES, RELAYER, SITE};
 /// The keystore's passphrase in a site's home, and the name of its systemd credential.
 pub(crate) const PASSPHRASE: &str = "passphrase";
 pub(crate) const SITE_LOCK: &str = "site.lock";
+/// How a site last saw its files.
+pub(crate) const RECORD: &str = "last-seen.json";
 pub(crate) const BACKUPS: &str = "backups";
 
 /// The storage settings of a home. No other setting is read, so a backup needs neither a node nor a valid configuration.
@@ -75,6 +77,14 @@ impl Layout {
         })
     }
 
+    /// Internal. A site keeps its keys in its home, whatever the setting `keystore` says.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_own_keystore(mut self) -> Self {
+        self.keystore = self.home.join(KEYS);
+        self
+    }
+
     /// Maps a name in the archive to the file or folder that the site uses.
     pub(crate) fn path_of(&self, name: &str) -> PathBuf {
         match name {
@@ -86,6 +96,23 @@ impl Layout {
             COMMONS => self.database.with_extension("commons.sqlite"),
             _ => self.home.join(name),
         }
+    }
+
+    /// Whether the home's `relay.toml` names the PostgreSQL database that is in use.
+    pub(crate) fn is_postgres_saved(&self) -> bool {
+        let file = ConfigFile::read(&self.home.join(CONFIG));
+        let saved = file.and_then(|file| file.settings::<Settings>());
+        saved.is_ok_and(|saved| saved.postgres.map(Secret) == self.postgres)
+    }
+
+    /// Internal. Returns the free space on the home's disk in bytes, if the system reports it.
+    #[doc(hidden)]
+    pub fn free_bytes(&self) -> Option<u64> {
+        #[cfg(unix)]
+        if let Ok(disk) = rustix::fs::statvfs(&self.home) {
+            return Some(disk.f_bavail.saturating_mul(disk.f_frsize));
+        }
+        None
     }
 
     /// The file that a running relayer locks.

@@ -12,6 +12,8 @@ mod daily;
 mod encryption;
 mod error;
 mod files;
+#[doc(hidden)]
+pub mod inspection;
 mod keys;
 mod layout;
 mod manifest;
@@ -19,10 +21,15 @@ mod move_to_postgres;
 mod postgres;
 mod restore;
 mod sqlite;
+#[doc(hidden)]
+pub mod stored;
 
 #[doc(hidden)]
 pub use component::databases;
 pub use create::{Backup, LeftOut, Reason, backup};
+/// Internal.
+#[doc(hidden)]
+pub use daily::backup_on_request;
 pub use daily::{backup_if_due, keep_daily};
 pub use encryption::{Decryption, Encryption};
 pub use error::BackupError;

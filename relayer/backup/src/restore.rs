@@ -8,7 +8,8 @@ use secrecy::{ExposeSecret, SecretString};
 use serde::Serialize;
 
 use crate::files::{self, Lock, WORK_PREFIX, WorkFolder};
-use crate::layout::{BACKUPS, PASSPHRASE, SITE_LOCK, moved_at_height};
+use crate::inspection::{Depth, inspect};
+use crate::layout::{BACKUPS, PASSPHRASE, RECORD, SITE_LOCK, moved_at_height};
 use crate::manifest::{CHAIN, COMMONS, CONFIG, KEYS, PAGES, POSTGRES, SITE};
 use crate::{
     BackupError, Decryption, Keys, Layout, Manifest, Part, archive, blocking, keys, postgres,
@@ -45,6 +46,9 @@ pub struct Restored {
     /// Whether the home runs its own chain, so that votes and payments since the backup are lost. False for a relayer, and
     /// for a site that has moved to a network.
     pub chain_rolled_back: bool,
+    /// Whether the rows went into a PostgreSQL database that the restored `relay.toml` doesn't name.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub needs_postgres_setting: bool,
 }
 
 /// A checked backup in a work folder inside the home.
@@ -103,12 +107,22 @@ pub async fn restore(
         loaded = Some(rows);
     }
     let home = unpacked.layout.home.clone();
+    // The restored files are older than the site last saw them.
+    let record = home.join(RECORD);
+    if files::is_taken(&record) {
+        files::remove(&record).map_err(BackupError::io(&record))?;
+    }
     let mut placed = blocking(move || Placed::all(&moves, &home)).await?;
     if let Some(rows) = loaded {
         rows.commit().await?;
     }
     placed.0.clear();
+    let is_in_postgres = manifest.postgres.is_some();
+    if is_in_postgres && unpacked.runs_chain {
+        remember_database(&unpacked.layout).await;
+    }
     Ok(Restored {
+        needs_postgres_setting: is_in_postgres && !unpacked.layout.is_postgres_saved(),
         manifest: unpacked.manifest,
         restored_at: now,
         keys: unpacked.keys,
@@ -116,6 +130,13 @@ pub async fn restore(
         unlinked_accounts,
         chain_rolled_back: unpacked.runs_chain,
     })
+}
+
+/// Records the restored PostgreSQL database, so that the site refuses to start on the one that it used before.
+async fn remember_database(layout: &Layout) {
+    if let Err(error) = inspect(layout, Depth::Quick).await.save(layout).await {
+        tracing::warn!(%error, "can't record which database was restored");
+    }
 }
 
 fn unpack(file: &Path, home: &Home, options: &RestoreOptions) -> Result<Unpacked, BackupError> {
@@ -164,7 +185,7 @@ fn check_empty(layout: &Layout, backup: &Path, has_own_config: bool) -> Result<(
         .collect();
     let may_stay = |name: &String| {
         let path = layout.home.join(name);
-        [PASSPHRASE, BACKUPS, SITE_LOCK, "lost+found"].contains(&name.as_str())
+        [PASSPHRASE, BACKUPS, RECORD, SITE_LOCK, "lost+found"].contains(&name.as_str())
             || name.starts_with(WORK_PREFIX)
             || path == layout.relayer_lock()
             || path.canonicalize().is_ok_and(|path| given.contains(&path))

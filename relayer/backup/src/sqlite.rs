@@ -15,15 +15,31 @@ use crate::{BackupError, files};
 /// How long a writer may keep the database locked.
 const BUSY_TIMEOUT: Duration = Duration::from_secs(30);
 
+fn open(path: &Path, flags: OpenFlags) -> rusqlite::Result<Connection> {
+    let connect = |setup: &str| -> rusqlite::Result<Connection> {
+        let db = Connection::open_with_flags(path, flags)?;
+        db.busy_timeout(BUSY_TIMEOUT)?;
+        db.execute_batch(setup)?;
+        db.query_row("SELECT count(*) FROM sqlite_schema", [], |_| Ok(()))?;
+        Ok(db)
+    };
+    match connect("") {
+        // A full disk has no room for the index of the write-ahead log. A sole connection can keep that in memory.
+        Err(rusqlite::Error::SqliteFailure(error, _))
+            if error.extended_code == rusqlite::ffi::SQLITE_IOERR_SHMSIZE =>
+        {
+            connect("PRAGMA locking_mode = EXCLUSIVE")
+        }
+        connected => connected,
+    }
+}
+
 fn with<T>(
     path: &Path,
     flags: OpenFlags,
     work: impl FnOnce(&Connection) -> rusqlite::Result<T>,
 ) -> Result<T, BackupError> {
-    let done = Connection::open_with_flags(path, flags).and_then(|db| {
-        db.busy_timeout(BUSY_TIMEOUT)?;
-        work(&db)
-    });
+    let done = open(path, flags).and_then(|db| work(&db));
     done.map_err(|source| BackupError::Sqlite {
         path: path.to_owned(),
         source,

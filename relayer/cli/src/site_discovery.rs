@@ -17,7 +17,7 @@ use crate::args::{HomeArgs, SignArgs};
 
 /// The default node while the site is stopped. Nothing can listen there, so no command falls back
 /// on whichever chain has the usual port.
-const NO_NODE: &str = "http://127.0.0.1:0";
+pub const NO_NODE: &str = "http://127.0.0.1:0";
 /// These commands are about a development chain, also when the home folder holds a site.
 const NOT_FOR_SITES: [&str; 2] = ["demo", "localnet"];
 

@@ -10,6 +10,7 @@ use folkmoot_database::Source;
 use folkmoot_journal::Model;
 use folkmoot_rules::Seconds;
 use folkmoot_services::api_tokens;
+use folkmoot_services::backups::Backups;
 use folkmoot_services::health::Checks;
 use folkmoot_services::invitations::{InvitationCache, forget_unclaimed};
 use folkmoot_services::ledger_cache::LedgerCache;
@@ -119,6 +120,8 @@ pub(crate) struct Site {
     pub(crate) db: Database,
     /// Every health check of this process.
     pub(crate) checks: Checks,
+    /// Set if `folkmoot serve` runs the web app.
+    pub(crate) backups: OnceLock<Arc<dyn Backups>>,
     pub(crate) logos: Arc<LogoCache>,
     pub(crate) ledgers: LedgerCache,
     pub(crate) seat_summaries: SeatSummaries,
@@ -176,13 +179,22 @@ impl Pages {
         (registers.refresh(&db).await).map_err(DatabaseError::at(db.source()))?;
         let restrictions = registers.restrictions.refresh(&db).await;
         restrictions.map_err(DatabaseError::at(db.source()))?;
+        let checks = Checks::default();
+        checks.watch("registers", {
+            let (registers, model) = (Arc::clone(&registers), model.clone());
+            move || {
+                let chain = Arc::clone(&model.borrow());
+                registers.check(&chain)
+            }
+        });
         tokio::spawn(anchor_older_posts((*db).clone(), model.clone()));
         Ok(Self(Arc::new(Site {
             restores: restores.map_err(DatabaseError::at(db.source()))?,
             tokens: Tokens::new(&db),
             member_credentials: MemberCredentials::default(),
             db,
-            checks: Checks::default(),
+            checks,
+            backups: OnceLock::new(),
             logos,
             ledgers: LedgerCache::default(),
             seat_summaries: SeatSummaries::default(),
@@ -203,6 +215,12 @@ impl Pages {
             demo_visits: OnceLock::new(),
             endpoints: watch::Sender::new(None),
         })))
+    }
+
+    /// Internal. Gives the host's page access to the site's backups. Only the first call has an effect.
+    #[doc(hidden)]
+    pub fn set_backups(&self, backups: Arc<dyn Backups>) {
+        self.0.backups.get_or_init(|| backups);
     }
 
     /// Internal. Returns the list of health checks.
@@ -234,6 +252,7 @@ impl Pages {
         }
         drop(unsigned::delete_expired(&self.0.db, &self.0.registers, &model).await);
         drop(forget_unclaimed(&self.0.db, &model).await);
+        self.0.db.scrub().await;
     }
 
     /// Ends the event streams of open pages, and any that open later. A server that is stopping would otherwise wait for them.

@@ -8,6 +8,7 @@
 
 pub mod api_tokens;
 pub mod archive;
+pub mod backups;
 pub mod books;
 mod context;
 pub mod database;

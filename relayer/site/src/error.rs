@@ -24,7 +24,7 @@ pub enum SiteError {
     ChainMissing(PathBuf),
     #[error(
         "{keys} holds keys, but their passphrase is not in {file}: put it there, or name its file with \
-         FOLKMOOT_PASSPHRASE_FILE. If it is lost, move the keys elsewhere, and the site makes new ones"
+         FOLKMOOT_PASSPHRASE_FILE. If it is lost, run `folkmoot site rebuild keys`, and the site makes new keys"
     )]
     NoPassphrase { keys: PathBuf, file: PathBuf },
     #[error(
@@ -47,6 +47,8 @@ pub enum SiteError {
          \"Go back\" in the manual's page \"Move to a network\""
     )]
     Moved { height: u64, file: PathBuf },
+    #[error("the site was not started, so that nothing more is lost.\n{0}")]
+    DamagedFiles(String),
     #[error("the chain can't start: {0}")]
     Chain(#[from] folkmoot_localnet::Error),
     #[error(transparent)]

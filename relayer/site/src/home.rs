@@ -110,8 +110,12 @@ impl SiteHome {
     }
 }
 
-/// Replaces a file in one step with one that is on disk and readable by its owner alone.
+/// Replaces a file in one step with one that is on disk and readable by its owner alone. A file that already has the
+/// content is left as it is, so that a site can start on a full disk.
 pub(crate) fn write_private(path: &Path, content: &[u8]) -> Result<(), SiteError> {
+    if std::fs::read(path).is_ok_and(|present| present == content) {
+        return Ok(());
+    }
     private_files::replace(path, content).map_err(SiteError::file(path))
 }
 

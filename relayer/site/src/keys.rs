@@ -8,6 +8,7 @@ use folkmoot_chain::keystore::{
 };
 use folkmoot_chain::{LocalSigner, Signer};
 use folkmoot_daemon::config::Config;
+use folkmoot_words::{Words, say};
 use secrecy::SecretString;
 
 use crate::home::write_private;
@@ -29,6 +30,19 @@ pub(crate) struct Keys {
 impl Keys {
     /// Opens the keys, and makes those that are missing.
     pub fn open(home: &SiteHome, config: &Config) -> Result<Self, SiteError> {
+        Self::load(home, config).map_err(|error| match error {
+            SiteError::Keystore(error) => {
+                let remedy = say!(Words::default(), "stored-remedy-keys");
+                let folder = config.keystore.display();
+                SiteError::DamagedFiles(format!(
+                    "The keys in {folder} can't be opened: {error}\nCheck that the passphrase is this site's. {remedy}"
+                ))
+            }
+            other => other,
+        })
+    }
+
+    fn load(home: &SiteHome, config: &Config) -> Result<Self, SiteError> {
         let keystore = match home.passphrase(config.passphrase_file.as_deref())? {
             Some(passphrase) => Keystore::open(&config.keystore, passphrase)?,
             None => with_new_passphrase(home, &config.keystore)?,

@@ -3,8 +3,10 @@
 //! [`Site::start`] creates whatever the [`SiteHome`] lacks and starts everything. Other commands
 //! find the running site through [`SiteHome::running`].
 
+mod backups;
 mod contracts;
 mod error;
+mod file_checks;
 pub mod genesis;
 mod home;
 mod keys;

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 use std::fs::File;
 use std::net::{Ipv4Addr, SocketAddr};
-use std::num::NonZeroUsize;
 use std::pin::pin;
 use std::sync::{Arc, Mutex};
 
 use folkmoot_backup::Layout;
+use folkmoot_backup::inspection::Depth;
 use folkmoot_chain::Client;
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_daemon::config::{self, Config, MAX_GROUPS};
@@ -17,6 +17,8 @@ use folkmoot_pages::ChainEndpoints;
 use futures::StreamExt;
 use tokio::sync::Notify;
 
+use crate::backups::SiteBackups;
+use crate::file_checks::{FileChecks, check_before_start};
 use crate::keys::Keys;
 use crate::routes::routes;
 use crate::setup::SiteHost;
@@ -26,6 +28,7 @@ use crate::{Contracts, Running, Settings, SetupLink, SiteError, SiteHome};
 const RESERVE: u128 = 10_u128.pow(24);
 /// Stands in for the chain's address while the configuration is read, before the chain runs.
 const NO_NODE_YET: &str = "http://127.0.0.1:0";
+const LAST_INSPECTION_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(5);
 
 /// The flags of `folkmoot serve`. All but the listen addresses are remembered for later starts.
 #[derive(Debug, Clone, Default)]
@@ -64,6 +67,8 @@ impl ServeOptions {
 pub struct Site {
     relay: Relay,
     parts: Parts,
+    file_checks: FileChecks,
+    backups: SiteBackups,
     running: Running,
     setup_link: Option<SetupLink>,
 }
@@ -104,7 +109,10 @@ impl Site {
         clock: Option<Arc<dyn Clock>>,
     ) -> Result<Self, SiteError> {
         let lock = home.lock().await?;
+        let layout = Layout::read(home.home(), None)?.with_own_keystore();
+        Box::pin(check_before_start(&layout)).await?;
         let settings = options.settings(&home)?;
+        let daily_backups = settings.daily_backups;
         let config = settings.relayer_config(&home, NO_NODE_YET)?;
         let keys = Keys::open(&home, &config)?;
         let start_time = clock.as_ref().map(|clock| clock.now());
@@ -140,8 +148,15 @@ impl Site {
             node_password: crate::random_hex(24),
             _lock: lock,
         };
+        let checks = parts.hosting.checks().clone();
+        let backups = SiteBackups::new(layout.clone(), daily_backups, checks.clone());
+        parts.hosting.set_backups(Arc::new(backups.clone()));
         let (relay, running, setup_link) = parts.start_relayer().await?;
+        let file_checks = FileChecks::new(layout, checks);
+        Box::pin(file_checks.run(Depth::Quick)).await;
         Ok(Self {
+            file_checks,
+            backups,
             relay,
             parts,
             running,
@@ -169,12 +184,15 @@ impl Site {
         let Self {
             mut relay,
             mut parts,
+            file_checks,
+            backups,
             ..
         } = self;
         let host = Arc::clone(&parts.host);
         let created = parts.chain.caller().map(|chain| chain.new_contracts());
         let (mut stop, mut created) = (pin!(stop), pin!(futures::stream::iter(created).flatten()));
-        let mut backups = pin!(daily_backups(&host));
+        let mut daily_backups = Box::pin(backups.keep_daily());
+        let mut watching_files = Box::pin(file_checks.watch());
         loop {
             for group in parts.new_groups().await? {
                 let signer = Arc::clone(&parts.keys.relayer);
@@ -184,7 +202,8 @@ impl Site {
             tokio::select! {
                 () = &mut stop => break,
                 () = failed.cancelled() => break,
-                error = &mut backups => return Err(error),
+                never = &mut daily_backups => match never {},
+                never = &mut watching_files => match never {},
                 Some(()) = created.next() => {}
                 () = host.changed.notified() => {
                     relay.stop().await?;
@@ -192,8 +211,12 @@ impl Site {
                 }
             }
         }
+        drop((daily_backups, watching_files));
         let ended = relay.stop().await;
         parts.chain.shutdown().await?;
+        // A database that is down must not delay the stop.
+        let last_inspection = Box::pin(file_checks.run(Depth::Quick));
+        drop(tokio::time::timeout(LAST_INSPECTION_TIMEOUT, last_inspection).await);
         Ok(ended?)
     }
 }
@@ -256,18 +279,6 @@ impl Parts {
         }
         Ok(groups)
     }
-}
-
-/// Ends only if the files to back up can't be found. A backup that fails is logged and tried again.
-async fn daily_backups(host: &SiteHost) -> SiteError {
-    let keep = host.settings().daily_backups.and_then(NonZeroUsize::new);
-    if let Some(keep) = keep {
-        match Layout::read(host.home.home(), None) {
-            Ok(layout) => folkmoot_backup::keep_daily(&layout, keep, &SystemClock).await,
-            Err(error) => return SiteError::file(host.home.home().folder())(error),
-        };
-    }
-    std::future::pending().await
 }
 
 async fn start_chain(

@@ -1,8 +1,10 @@
 //! What a site remembers about itself, and the relayer configuration that follows from it.
 
+use folkmoot_backup::stored::DEFAULT_DAILY_BACKUPS;
 use folkmoot_daemon::config::Config;
 use folkmoot_input::document::{self, Format};
 use folkmoot_localnet::{ChainFile, FileError};
+use folkmoot_words::{Words, say};
 use reqwest::Url;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -56,7 +58,11 @@ impl Settings {
 
     /// Reads the settings of a site that still runs its own chain.
     fn read_unmoved(home: &SiteHome) -> Result<Self, SiteError> {
-        let (settings, file) = (Self::read(home)?, home.settings_file());
+        let file = home.settings_file();
+        let settings = Self::read(home).map_err(|error| {
+            let remedy = say!(Words::default(), "stored-remedy-settings");
+            SiteError::DamagedFiles(format!("{error}\n{remedy}"))
+        })?;
         match settings.moved_at_height {
             Some(height) => Err(SiteError::Moved { height, file }),
             None => Ok(settings),
@@ -82,6 +88,7 @@ impl Settings {
         };
         Ok(Self {
             chain_id,
+            daily_backups: Some(DEFAULT_DAILY_BACKUPS),
             ..Self::default()
         })
     }

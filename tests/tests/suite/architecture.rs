@@ -168,6 +168,8 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-backup",
         &[
+            "folkmoot-services",
+            "folkmoot-words",
             "folkmoot-database",
             "folkmoot-journal",
             "folkmoot-store",

@@ -2,11 +2,13 @@
 
 use std::fs;
 use std::num::NonZeroUsize;
+use std::time::Duration;
 
 use folkmoot_backup::{backup_if_due, keep_daily};
 use folkmoot_chain::clock::{Clock, ManualClock};
+use folkmoot_database::{Database, Source};
 
-use super::site::{NOW, PASSPHRASE, Site, names, with_passphrase};
+use super::site::{NOW, PASSPHRASE, Site, has, names, with_passphrase};
 
 const DAY: u64 = 86_400;
 const TWO: NonZeroUsize = NonZeroUsize::new(2).unwrap();
@@ -90,4 +92,70 @@ async fn the_task_goes_on_from_day_to_day() {
         "folkmoot-daily-2026-01-03.tar.gz",
     ];
     assert_eq!(names(&site.at("home/backups")), kept);
+}
+
+#[tokio::test]
+async fn neither_an_empty_database_nor_a_wrong_clock_rotates_good_backups_away() {
+    let site = Site::new().await;
+    let (layout, folder) = (site.layout("home"), site.at("home/backups"));
+    let three = NonZeroUsize::new(3).unwrap();
+    site.chain
+        .execute_batch("INSERT INTO txs VALUES (0)")
+        .unwrap();
+    for now in [NOW, NOW + 400 * DAY, NOW + 401 * DAY, NOW + DAY] {
+        backup_if_due(&layout, three, now).await.unwrap();
+    }
+    let good = names(&folder);
+    assert_eq!(good[0], "folkmoot-daily-2026-01-01.tar.gz");
+
+    fs::write(site.at("home/folkmoot.pages.sqlite"), "").unwrap();
+    let error = backup_if_due(&layout, NonZeroUsize::MIN, NOW + 2 * DAY)
+        .await
+        .unwrap_err();
+    has(
+        &error.to_string(),
+        "folkmoot.pages.sqlite is missing or empty",
+    );
+    assert_eq!(names(&folder), good);
+}
+
+#[tokio::test]
+async fn a_backup_delays_no_write_and_erased_text_leaves_the_disk_once_it_ends() {
+    let site = Site::new().await;
+    let file = site.at("home/folkmoot.pages.sqlite");
+    let source = Source::File(file.clone());
+    let db = Database::open(source, &folkmoot_pages::schema())
+        .await
+        .unwrap();
+    let write = async |sql: &'static str| {
+        sqlx::query(sql).execute(db.writer()).await.unwrap();
+        db.scrub().await;
+    };
+    let is_on_disk = || {
+        let files = [file.clone(), file.with_extension("sqlite-wal")];
+        let bytes = files
+            .map(|path| fs::read(path).unwrap_or_default())
+            .concat();
+        String::from_utf8_lossy(&bytes).contains("quixotic")
+    };
+    write("INSERT INTO calendars (token, wallet) VALUES ('quixotic', 'w')").await;
+    assert!(is_on_disk());
+
+    // A backup holds a read transaction for the whole copy.
+    let backup = rusqlite::Connection::open(&file).unwrap();
+    backup.execute_batch("BEGIN").unwrap();
+    backup
+        .query_row("SELECT count(*) FROM calendars", [], |_| Ok(()))
+        .unwrap();
+    write("DELETE FROM calendars").await;
+    assert!(is_on_disk());
+    drop(backup);
+    let scrubbed = async {
+        while is_on_disk() {
+            tokio::time::sleep(Duration::from_millis(50)).await;
+        }
+    };
+    tokio::time::timeout(Duration::from_secs(120), scrubbed)
+        .await
+        .unwrap();
 }

@@ -55,7 +55,9 @@ impl Site {
             .unwrap();
         let chain = Connection::open(home.join("chain.sqlite")).unwrap();
         let blocks = "PRAGMA journal_mode = WAL; PRAGMA user_version = 7; CREATE TABLE blocks (height INTEGER PRIMARY KEY); \
-                      INSERT INTO blocks VALUES (1), (2), (9)";
+                      INSERT INTO blocks VALUES (1), (2), (9); CREATE TABLE txs (position INTEGER PRIMARY KEY); \
+                      CREATE TABLE state (key); CREATE TABLE contract_events (topic); CREATE TABLE meta (key, value); \
+                      INSERT INTO meta VALUES ('identity', '{\"chain_id\":\"a-1\"}')";
         chain.execute_batch(blocks).unwrap();
         Self { root, chain }
     }

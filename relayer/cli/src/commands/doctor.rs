@@ -3,6 +3,7 @@
 mod args;
 pub mod checks;
 pub mod disk;
+mod files;
 pub mod report;
 mod server;
 

@@ -145,15 +145,19 @@ pub async fn run(args: RelayArgs, output: &mut Output) -> Result<(), CliError> {
         Command::Explain { key, config } => {
             explain::run(&config.read_with_site_groups().await?, &key, output).await
         }
-        Command::Skip { key, undo, config } => skip::run(&config.read()?, &key, undo, output).await,
+        Command::Skip { key, undo, config } => {
+            skip::run(&config.read_even_if_stopped()?, &key, undo, output).await
+        }
         Command::Status { config } => status::run(&config.read()?, output).await,
         Command::Duties {
             state,
             group,
             limit,
             config,
-        } => duties::run(&config.read()?, state, group, limit, output).await,
-        Command::Retry { key, config, .. } => retry::run(&config.read()?, key, output).await,
+        } => duties::run(&config.read_even_if_stopped()?, state, group, limit, output).await,
+        Command::Retry { key, config, .. } => {
+            retry::run(&config.read_even_if_stopped()?, key, output).await
+        }
         Command::MoveToPostgres { config } => move_to_postgres::run(&config, output).await,
         Command::Replay { from, config } => replay::run(&config.read()?, from, output).await,
     }

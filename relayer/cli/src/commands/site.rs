@@ -6,6 +6,7 @@ mod genesis;
 mod group;
 mod host_link;
 mod local_site;
+mod rebuild;
 
 use std::path::PathBuf;
 
@@ -63,6 +64,7 @@ enum Command {
         home: HomeArgs,
     },
     Genesis(genesis::GenesisArgs),
+    Rebuild(rebuild::RebuildArgs),
 }
 
 pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
@@ -91,6 +93,7 @@ pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
             output.print(&NewLink { setup_link })
         }
         Command::Export { file, home } => output.print(&export(&existing(&home)?, file)?),
+        Command::Rebuild(args) => rebuild::run(args, output).await,
         Command::Genesis(args) => genesis::run(args, output).await,
     }
 }

@@ -6,6 +6,7 @@ mod crashes;
 mod founders;
 mod host;
 pub mod in_process;
+mod lost_files;
 mod outages;
 mod separate_relayer;
 pub mod site;

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use folkmoot_pages::Host;
+use folkmoot_services::backups::Backups;
 use folkmoot_services::health::Checks;
 
 /// What a site that runs its own chain adds to its relayer. Such a relayer also signs receipts.
@@ -11,6 +12,7 @@ pub struct Hosting {
     pub(crate) host: Arc<dyn Host>,
     pub(crate) routes: axum::Router,
     checks: Checks,
+    pub(crate) backups: Option<Arc<dyn Backups>>,
 }
 
 impl Hosting {
@@ -20,7 +22,14 @@ impl Hosting {
             host,
             routes,
             checks: Checks::default(),
+            backups: None,
         }
+    }
+
+    /// Internal. Lets the host's page list and make backups.
+    #[doc(hidden)]
+    pub fn set_backups(&mut self, backups: Arc<dyn Backups>) {
+        self.backups = Some(backups);
     }
 
     /// Internal. Returns the site's own health checks, which outlive a restart of its relayer.

@@ -70,6 +70,9 @@ pub(super) async fn open(
     if let Some(hosting) = &state.hosting {
         pages.set_host(Arc::clone(&hosting.host));
         pages.checks().include(hosting.checks());
+        if let Some(backups) = &hosting.backups {
+            pages.set_backups(Arc::clone(backups));
+        }
     }
     state.checks = pages.checks().clone();
     Ok(Some((pages, indexer)))

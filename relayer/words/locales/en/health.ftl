@@ -10,8 +10,40 @@ checkup-mail = Mail
 
 ## Databases
 
-checkup-databases = Databases
+checkup-databases = Databases and disk
+stored-intact = No file is lost or damaged.
+stored-intact-with-room = No file is lost or damaged. Free space: { $free }.
+stored-missing = { $place } is missing or empty.
+stored-damaged = { $place } is damaged ({ $detail }).
+stored-foreign = { $place } is not the one that this site last used or was restored with.
+stored-older = { $place } is an older copy, and lacks data that this site has stored.
+stored-no-postgres = The data of { $place } is in PostgreSQL, but no setting names that database.
+stored-unreadable = { $place } can't be read ({ $detail }).
+stored-remedy-chain = Stop the site, and restore a backup with `folkmoot restore`. Nothing else can bring the chain back.
+stored-remedy-pages = Stop the site, and restore a backup with `folkmoot restore`. Only if you have none, run `folkmoot site rebuild pages`, which gives up the lost names, private texts and comments.
+stored-remedy-commons = Stop the site, and restore a backup with `folkmoot restore`. Only if you have none, run `folkmoot site rebuild commons`, which gives up the lost shared resources.
+stored-remedy-settings = Correct site.toml, or take it from a backup with `tar -xzf BACKUP site.toml`. If you have none, run `folkmoot site rebuild settings`.
+stored-remedy-keys = Take the keys from a backup with `tar -xzf BACKUP keys`. If they or their passphrase are lost, run `folkmoot site rebuild keys`.
+stored-remedy-relayer = Stop the site, and run `folkmoot site rebuild relayer`. You need no backup: only receipts and waiting votes are lost.
+stored-remedy-journal = Stop the site, and run `folkmoot site rebuild journal`. You need no backup, and nothing is lost.
+stored-remedy-postgres = Check that `postgres` in relay.toml, or FOLKMOOT_POSTGRES, names this site's current database.
+stored-remedy-unreadable = Check that the disk has room, that the site's user may write there, and that any database server is running.
+stored-remedy-disk = Free some space. Members can't vote or post while the disk is full.
+
+## Registers
+
+checkup-registers = Private groups
+registers-complete = No private group has lost its names and texts.
+registers-missing = This site doesn't have the names and private texts of { $groups }. Only members can see these groups.
+registers-missing-remedy = Restore a backup, or ask each group to import its archive.
 
 ## Backups
 
 checkup-backups = Backups
+backups-off = Daily backups are off.
+backups-off-remedy = Start the site once with `--daily-backups 14`. If you make backups in another way, use `--daily-backups 0`.
+backups-under-way = Today's backup is being made or checked.
+backups-last = Last backup: { $time }, { $megabytes } MB. It was read again to check it.
+backups-failed = Today's backup failed: { $detail }
+backups-failed-remedy = Fix the cause. The site tries again every hour, and keeps the older backups until then.
+problem-backup-not-made = No backup was made.

@@ -10,8 +10,40 @@ checkup-mail = Correo
 
 ## Databases
 
-checkup-databases = Bases de datos
+checkup-databases = Bases de datos y disco
+stored-intact = No hay archivos perdidos ni dañados.
+stored-intact-with-room = No hay archivos perdidos ni dañados. Espacio libre: { $free }.
+stored-missing = { $place } falta o está vacío.
+stored-damaged = { $place } está dañado ({ $detail }).
+stored-foreign = { $place } no es el que este sitio usó por última vez ni con el que se restauró.
+stored-older = { $place } es una copia anterior, y le faltan datos que este sitio ha guardado.
+stored-no-postgres = Los datos de { $place } están en PostgreSQL, pero ningún ajuste indica esa base de datos.
+stored-unreadable = No se puede leer { $place } ({ $detail }).
+stored-remedy-chain = Detén el sitio y restaura una copia de seguridad con `folkmoot restore`. No hay otra forma de recuperar la cadena.
+stored-remedy-pages = Detén el sitio y restaura una copia de seguridad con `folkmoot restore`. Solo si no tienes ninguna, ejecuta `folkmoot site rebuild pages`, que da por perdidos los nombres, los textos privados y los comentarios.
+stored-remedy-commons = Detén el sitio y restaura una copia de seguridad con `folkmoot restore`. Solo si no tienes ninguna, ejecuta `folkmoot site rebuild commons`, que da por perdidos los recursos compartidos.
+stored-remedy-settings = Corrige site.toml, o sácalo de una copia de seguridad con `tar -xzf COPIA site.toml`. Si no tienes ninguna, ejecuta `folkmoot site rebuild settings`.
+stored-remedy-keys = Saca las claves de una copia de seguridad con `tar -xzf COPIA keys`. Si se han perdido las claves o su contraseña, ejecuta `folkmoot site rebuild keys`.
+stored-remedy-relayer = Detén el sitio y ejecuta `folkmoot site rebuild relayer`. No necesitas una copia de seguridad: solo se pierden los recibos y los votos en espera.
+stored-remedy-journal = Detén el sitio y ejecuta `folkmoot site rebuild journal`. No necesitas una copia de seguridad, y no se pierde nada.
+stored-remedy-postgres = Comprueba que `postgres` en relay.toml, o FOLKMOOT_POSTGRES, indica la base de datos actual de este sitio.
+stored-remedy-unreadable = Comprueba que queda espacio en el disco, que el usuario del sitio puede escribir en él y que el servidor de bases de datos, si lo hay, está en marcha.
+stored-remedy-disk = Libera espacio. Nadie puede votar ni comentar mientras el disco esté lleno.
+
+## Registers
+
+checkup-registers = Grupos privados
+registers-complete = Ningún grupo privado ha perdido sus nombres y textos.
+registers-missing = Este sitio no tiene los nombres ni los textos privados de { $groups }. Solo sus miembros pueden ver estos grupos.
+registers-missing-remedy = Restaura una copia de seguridad, o pide a cada grupo que importe su archivo.
 
 ## Backups
 
 checkup-backups = Copias de seguridad
+backups-off = Las copias diarias están desactivadas.
+backups-off-remedy = Inicia el sitio una vez con `--daily-backups 14`. Si haces copias de otra forma, usa `--daily-backups 0`.
+backups-under-way = Se está haciendo o comprobando la copia de hoy.
+backups-last = Última copia: { $time }, { $megabytes } MB. Se volvió a leer para comprobarla.
+backups-failed = La copia de hoy ha fallado: { $detail }
+backups-failed-remedy = Corrige la causa. El sitio lo intenta de nuevo cada hora, y mientras tanto conserva las copias anteriores.
+problem-backup-not-made = No se ha hecho la copia de seguridad.

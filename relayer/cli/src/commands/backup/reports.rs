@@ -140,6 +140,11 @@ impl Report for RestoreReport {
         let revoked = revoked.into_iter().filter(|(count, _)| *count > 0);
         lines.extend(revoked.map(|(count, what)| format!("{what}: {count}.")));
         lines.extend(describe_keys(keys));
+        if self.restored.needs_postgres_setting {
+            lines.push(warn(
+                "First set `postgres` in relay.toml, or the service's FOLKMOOT_POSTGRES, to the database that you restored into.",
+            ));
+        }
         lines.push(match self.restored.chain_rolled_back {
             true => "Start the site with `folkmoot serve`.".to_owned(),
             false => "Run `folkmoot relay check`, then start the relayer.".to_owned(),

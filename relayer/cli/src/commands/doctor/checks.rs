@@ -6,11 +6,12 @@ use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_chain::keystore::{KeyInfo, KeyKind, Keystore};
 use folkmoot_chain::{Client, Node};
 use folkmoot_daemon::config::Config;
+use folkmoot_site::SiteHome;
 use folkmoot_store::{Source, SqlStore, Store, StoreError};
 
 use super::args::DoctorArgs;
 use super::report::Check;
-use super::{disk, server};
+use super::{disk, files, server};
 use crate::args::KeystoreArgs;
 use crate::chain::code::group_code;
 use crate::chain::reader::Reader;
@@ -42,17 +43,34 @@ pub async fn all(args: DoctorArgs, checks: &mut Vec<Check>) {
         checks.extend(server::checks(&admin_url).await.unwrap_or_default());
     } else if let Some(site) = args.keys.site() {
         checks.push(disk::check(&site.chain_file()));
-        if let Some(running) = site.running() {
-            match server::checks(&running.admin).await {
-                Ok(found) => checks.extend(found),
-                Err(error) => checks.push(Check::broken(
-                    "health checks",
-                    format!("the site doesn't report its health: {error}"),
-                    "read the site's log, and restart it",
-                )),
-            }
+        checks.extend(of_site(&site).await);
+    } else if let Ok(home) = args.keys.home.find() {
+        // The folder may hold a site that has lost its settings.
+        let site = SiteHome::new(home);
+        if site.chain_file().exists() {
+            checks.extend(files::checks(&site).await);
         }
     }
+}
+
+/// Checks a site's files, and adds the site's own checks if it is running.
+async fn of_site(site: &SiteHome) -> Vec<Check> {
+    let mut checks = files::checks(site).await;
+    let Some(running) = site.running() else {
+        return checks;
+    };
+    match server::checks(&running.admin).await {
+        Ok(mut reported) => {
+            reported.retain(|check| !checks.iter().any(|own| own.name() == check.name()));
+            checks.extend(reported);
+        }
+        Err(error) => checks.push(Check::broken(
+            "health checks",
+            format!("the site doesn't report its health: {error}"),
+            "read the site's log, and restart it",
+        )),
+    }
+    checks
 }
 
 /// Reports the configured groups that can't be read, and warns if there are none.

@@ -31,6 +31,10 @@ struct CheckReport {
 }
 
 impl Check {
+    pub fn name(&self) -> &str {
+        &self.name
+    }
+
     pub fn ok(name: &'static str, found: impl Into<String>) -> Self {
         Self {
             name: name.to_owned(),

@@ -9,6 +9,7 @@ use folkmoot_site::Settings;
 
 use crate::CliError;
 use crate::args::HomeArgs;
+use crate::site_discovery::{NO_NODE, has_moved, not_running};
 
 /// The relayer's configuration.
 #[derive(Args, Debug, Clone)]
@@ -38,13 +39,27 @@ impl ConfigArgs {
         }
         let home = self.home.find()?;
         let is_bare = self.config.is_none() && !home.config().exists();
-        Config::read(self.config.as_deref(), &home).map_err(|error| match error {
-            ConfigError::Shape(_) if is_bare => CliError::refused(format!(
+        let stopped_site = self
+            .home
+            .site()
+            .filter(|site| self.config.is_none() && !has_moved(site));
+        Config::read(self.config.as_deref(), &home).map_err(|error| match (error, stopped_site) {
+            (ConfigError::Shape(_), Some(site)) => not_running(&site),
+            (ConfigError::Shape(_), None) if is_bare => CliError::refused(format!(
                 "there is no configuration {}: make it with `folkmoot relay init`, or name another with --config",
                 home.config().display()
             )),
-            error => error.into(),
+            (error, _) => error.into(),
         })
+    }
+
+    /// Like [`ConfigArgs::read`], but also works on a stopped site, whose node can't be reached.
+    pub fn read_even_if_stopped(&self) -> Result<Config, CliError> {
+        let site = self.home.site().filter(|_| self.config.is_none());
+        match site.filter(|site| site.running().is_none() && !has_moved(site)) {
+            Some(site) => Ok(Settings::read(&site)?.relayer_config(&site, NO_NODE)?),
+            None => self.read(),
+        }
     }
 
     /// Like [`ConfigArgs::read`], but a site's groups are filled in. A site works for every group on its chain.

@@ -1,7 +1,8 @@
 //! A site as a child process, and members who vote through its REST API.
 
+use std::io::{BufRead, BufReader};
 use std::path::PathBuf;
-use std::process::Command;
+use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
 use folkmoot_chain::keystore::EthereumSigner;
@@ -111,6 +112,29 @@ impl Site {
             .stderr(log);
         let (process, started) = Daemon::start(command);
         (self.process, self.started) = (Some(process), started);
+    }
+
+    /// Sends SIGTERM, and waits until the site has stopped.
+    pub fn stop(&mut self) {
+        self.process.take().unwrap().stop();
+    }
+
+    /// Returns the error with which the site refuses to start. Panics if it starts.
+    #[track_caller]
+    pub fn refusal(&self, case: &str) -> String {
+        let mut command = self.command(&["serve", "--listen", "127.0.0.1:0"]);
+        command.envs(self.environment.clone());
+        let piped = command.stdout(Stdio::piped()).stderr(Stdio::piped());
+        let mut process = piped.spawn().unwrap();
+        let first_line = BufReader::new(process.stdout.take().unwrap())
+            .lines()
+            .next();
+        if first_line.is_some() {
+            process.kill().unwrap();
+        }
+        let output = CommandOutput::of(&process.wait_with_output().unwrap());
+        assert!(first_line.is_none(), "{case}: the site started");
+        output.stderr
     }
 
     /// Sends SIGKILL.

@@ -35,6 +35,9 @@ fn a_released_archive_imports_at_a_host_without_the_register() {
                 std::fs::remove_file(file).unwrap();
             }
         }
+        let report = site.attempt("doctor").unwrap_err();
+        assert!(report.contains("pages.sqlite is missing"), "{report}");
+        site.run("site rebuild pages");
         site.start();
         eventually(|| site.attempt("register import @grocery files/archive.json --key ann"));
         assert_private_data(&site);

@@ -2,10 +2,13 @@
 
 use std::fmt;
 use std::path::PathBuf;
+use std::sync::Arc;
 use std::time::Duration;
 
 use cosmwasm_std::{Decimal256, Empty, Storage};
 use cw_multi_test::Contract;
+
+use crate::supervisor::Supervisor;
 
 /// The settings for [`spawn`](crate::spawn).
 #[derive(Debug, Clone)]
@@ -74,9 +77,9 @@ pub struct Options {
     pub hosted: Option<Hosted>,
     /// Native contracts that aren't stored at genesis, but run once their wasm is uploaded. Adding one changes no code id.
     pub uploadable: Vec<NativeCode>,
-    /// Internal, for tests: shifts [`Clock::Wall`] so that it reads this Unix time when the chain starts.
+    /// Internal. Chooses block times in place of [`Config::clock`], and may refuse transactions.
     #[doc(hidden)]
-    pub start_time: Option<u64>,
+    pub supervisor: Option<Arc<dyn Supervisor>>,
 }
 
 impl Options {

@@ -24,6 +24,7 @@ mod chain;
 mod config;
 mod node;
 mod rpc;
+mod supervisor;
 
 pub use accounts::{DevAccount, WalletError, dev_accounts};
 pub use chain::{
@@ -31,3 +32,6 @@ pub use chain::{
 };
 pub use config::{BlockMode, Clock, Config, Hosted, NativeCode, Options, Upgrade};
 pub use node::{Caller, Code, Error, Handle, spawn, spawn_with};
+/// Internal.
+#[doc(hidden)]
+pub use supervisor::{BlockTime, Supervisor, Trial};

@@ -74,6 +74,15 @@ impl Caller {
         self.0.filter_calls(Box::new(filter));
     }
 
+    /// Internal. Produces an empty block now, if the supervisor allows it.
+    ///
+    /// # Errors
+    /// The block can't be stored, or the chain has stopped.
+    #[doc(hidden)]
+    pub async fn tick(&self) -> Result<(), String> {
+        self.0.tick().await.map_err(|error| error.to_string())
+    }
+
     /// Yields after each transaction that created a contract, and whenever one may have been missed.
     pub fn new_contracts(&self) -> impl Stream<Item = ()> + use<> {
         futures::stream::unfold(self.0.notifications(), async |mut notifications| {

@@ -25,7 +25,7 @@ record_site() {
 
 # The `faketime` command would run the site as a child, which `stop` couldn't signal.
 start_site() {
-  LD_PRELOAD=$(faketime -m now printenv LD_PRELOAD) FAKETIME=$offset FAKETIME_DONT_FAKE_MONOTONIC=1 FOLKMOOT_LOG=error \
+  LD_PRELOAD=$(faketime -m now printenv LD_PRELOAD) FAKETIME=$offset FAKETIME_DONT_FAKE_MONOTONIC=1 FOLKMOOT_TRUST_CLOCK=true FOLKMOOT_LOG=error \
     FOLKMOOT_MAX_REQUESTS_PER_MINUTE=10000 \
     "$binary" serve --json --listen "${api#http://}" --admin-listen "${admin#http://}" --public-url "$site" >"$work/relay.out" &
   relay_pid=$!

@@ -12,36 +12,17 @@ pub struct ChainClock {
     kind: Clock,
     /// How far the chain is ahead of the wall clock, in nanoseconds.
     offset: u64,
-    /// Nanoseconds to add to the system's time. Only tests set this.
-    shift: i64,
 }
 
 impl ChainClock {
     pub fn new(kind: Clock) -> Self {
-        Self {
-            kind,
-            offset: 0,
-            shift: 0,
-        }
-    }
-
-    /// Makes the wall clock read these Unix seconds now.
-    pub fn starting_at(self, start: Option<u64>) -> Self {
-        let shift = start.and_then(|start| start.saturating_mul(NANOS).checked_signed_diff(wall()));
-        Self {
-            shift: shift.unwrap_or_default(),
-            ..self
-        }
-    }
-
-    fn now(&self) -> u64 {
-        wall().saturating_add_signed(self.shift)
+        Self { kind, offset: 0 }
     }
 
     /// The time of the first block.
     pub fn first(&self) -> u64 {
         match self.kind {
-            Clock::Wall => self.now(),
+            Clock::Wall => wall(),
             Clock::Manual { start, .. } => start.saturating_mul(NANOS),
         }
     }
@@ -49,8 +30,7 @@ impl ChainClock {
     /// The time of the block that follows one at `last`. It is never earlier than `last`.
     pub fn next(&self, last: u64) -> u64 {
         match self.kind {
-            Clock::Wall => self
-                .now()
+            Clock::Wall => wall()
                 .saturating_add(self.offset)
                 .max(last.saturating_add(1)),
             Clock::Manual { step_millis, .. } => {
@@ -73,7 +53,7 @@ impl ChainClock {
     /// Continues from `last`, the time of the latest block in a loaded chain.
     pub fn resume(&mut self, last: u64) {
         if matches!(self.kind, Clock::Wall) {
-            self.offset = last.saturating_sub(self.now());
+            self.offset = last.saturating_sub(wall());
         }
     }
 }

@@ -25,6 +25,8 @@ mod sqlite;
 pub mod stored;
 
 #[doc(hidden)]
+pub use archive::read as unpack;
+#[doc(hidden)]
 pub use component::databases;
 pub use create::{Backup, LeftOut, Reason, backup};
 /// Internal.

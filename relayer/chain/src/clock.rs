@@ -1,6 +1,8 @@
 //! An injectable clock and exponential backoff. Production code uses the system clock, and tests use a manual one.
 
 use std::fmt;
+use std::ops::Range;
+use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use futures::future::BoxFuture;
@@ -17,6 +19,48 @@ pub trait Clock: fmt::Debug + Send + Sync {
 
     /// Resolves when `duration` has passed on this clock.
     fn sleep(&self, duration: Duration) -> BoxFuture<'_, ()>;
+
+    /// Internal. If the site's own chain runs by this clock, returns how it is running and when it wasn't.
+    #[doc(hidden)]
+    fn uptime(&self) -> Uptime {
+        Uptime::default()
+    }
+}
+
+/// Internal. How a site's chain follows its clock.
+#[doc(hidden)]
+#[derive(Debug, Clone, Default)]
+pub struct Uptime {
+    /// What the chain's time is doing now.
+    pub pace: Pace,
+    /// The periods without service, in Unix seconds, oldest first.
+    pub outages: Arc<[Range<u64>]>,
+}
+
+/// Internal. What a chain's time is doing.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum Pace {
+    /// It follows the clock.
+    #[default]
+    Running,
+    /// No block is made, because the clock may be wrong.
+    Paused,
+    /// It steps through the deadlines that fell in an outage.
+    CatchingUp,
+}
+
+impl Pace {
+    /// Returns the reason why members can't act, if they can't.
+    pub const fn refusal(self) -> Option<&'static str> {
+        match self {
+            Self::Running => None,
+            Self::Paused => Some(
+                "the site's clock may be wrong, so the site is paused until its host corrects or confirms the clock",
+            ),
+            Self::CatchingUp => Some("the site is catching up after it was down; try again soon"),
+        }
+    }
 }
 
 /// The operating system's wall clock, with Tokio's timer for sleeping.

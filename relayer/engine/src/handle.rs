@@ -33,6 +33,11 @@ pub(crate) enum Command {
     Settle(oneshot::Sender<()>),
     /// Answer when all blocks are read and every running task waits for the next block.
     Idle(oneshot::Sender<()>),
+    /// Answer with the first deadline after the last block and before `limit`.
+    NextDeadline {
+        limit: u64,
+        reply: oneshot::Sender<Option<u64>>,
+    },
 }
 
 /// Sends requests to an engine. Clones control the same engine.
@@ -154,6 +159,14 @@ impl Handle {
         let (waiter, idle) = oneshot::channel();
         self.send(Command::Idle(waiter)).await?;
         idle.await.map_err(|_| EngineError::Stopped)
+    }
+
+    /// Internal. Returns the first time after the last block, and before `limit`, at which a job may become due.
+    #[doc(hidden)]
+    pub async fn next_deadline(&self, limit: u64) -> Result<Option<u64>, EngineError> {
+        let (reply, answer) = oneshot::channel();
+        self.send(Command::NextDeadline { limit, reply }).await?;
+        answer.await.map_err(|_| EngineError::Stopped)
     }
 
     async fn send(&self, command: Command) -> Result<(), EngineError> {

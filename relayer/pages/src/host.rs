@@ -30,6 +30,10 @@ pub trait Host: Send + Sync {
     /// Saves the public address and the mail settings. The pages then restart with them.
     fn configure(&self, url: &str, mail: Option<MailSettings>) -> Result<(), String>;
 
+    /// Internal. Accepts the computer's clock as it is now, which ends a pause.
+    #[doc(hidden)]
+    fn confirm_clock(&self) {}
+
     /// Uses up the setup link, and lets this wallet create groups.
     fn finish_setup(&self, token: &str, founder: &str) -> Result<(), String>;
 }

@@ -7,6 +7,7 @@ use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::invitation::{BatchSpec, InvitationClaim};
 use folkmoot_api::joint_books::BooksTerms;
 use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_chain::clock::Uptime;
 use folkmoot_chain::{Client, Signer};
 use folkmoot_founding::{CodeInfo, Founding};
 use folkmoot_protocol::intake::{JsonTransport, Problem, Service};
@@ -134,6 +135,12 @@ pub trait Intake: Send + Sync {
 
     /// Returns the relayer's wall clock in Unix seconds.
     fn now(&self) -> u64;
+
+    /// Internal: how the site's own chain is running, and when it wasn't.
+    #[doc(hidden)]
+    fn uptime(&self) -> Uptime {
+        Uptime::default()
+    }
 
     /// The key of a group's account, for signing downloads. By default there is none, and downloads are unsigned.
     fn group_signer(&self, _group: &str) -> Option<Arc<dyn Signer>> {

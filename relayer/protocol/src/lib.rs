@@ -7,6 +7,8 @@ pub mod changes;
 pub mod election;
 pub mod intake;
 pub mod minutes;
+#[doc(hidden)]
+pub mod outages;
 pub mod procedure;
 pub mod reader;
 pub mod reference;

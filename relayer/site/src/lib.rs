@@ -4,6 +4,9 @@
 //! find the running site through [`SiteHome::running`].
 
 mod backups;
+/// Internal.
+#[doc(hidden)]
+pub mod clock;
 mod contracts;
 mod error;
 mod file_checks;

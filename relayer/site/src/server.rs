@@ -3,13 +3,14 @@
 use std::collections::BTreeSet;
 use std::fs::File;
 use std::net::{Ipv4Addr, SocketAddr};
+use std::panic::RefUnwindSafe;
 use std::pin::pin;
 use std::sync::{Arc, Mutex};
 
 use folkmoot_backup::Layout;
 use folkmoot_backup::inspection::Depth;
 use folkmoot_chain::Client;
-use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_chain::clock::Clock;
 use folkmoot_daemon::config::{self, Config, MAX_GROUPS};
 use folkmoot_daemon::relay::{self, Hosting, Relay, Signers};
 use folkmoot_localnet::{ChainFile, Handle, Hosted, Options};
@@ -18,6 +19,7 @@ use futures::StreamExt;
 use tokio::sync::Notify;
 
 use crate::backups::SiteBackups;
+use crate::clock::{ChainSupervisor, ClockFiles, SiteClock, Sources, catch_up};
 use crate::file_checks::{FileChecks, check_before_start};
 use crate::keys::Keys;
 use crate::routes::routes;
@@ -44,12 +46,24 @@ pub struct ServeOptions {
     pub commons: Option<String>,
     /// See [`Settings::daily_backups`].
     pub daily_backups: Option<usize>,
+    /// Internal. Believes the computer's clock even after a jump or a long gap. It isn't remembered.
+    #[doc(hidden)]
+    pub trust_clock: bool,
+    /// Internal, for tests: replaces the clock that counts the seconds since the computer started.
+    #[doc(hidden)]
+    pub since_boot: Option<Arc<dyn Clock + RefUnwindSafe>>,
 }
 
 impl ServeOptions {
     /// Checks everything that can be checked without changing the home folder.
     pub fn relayer_config(&self, home: &SiteHome) -> Result<Config, SiteError> {
         self.settings(home)?.relayer_config(home, NO_NODE_YET)
+    }
+
+    fn clock(&self, home: &SiteHome, wall: Option<Arc<dyn Clock>>) -> Arc<SiteClock> {
+        let since_boot = self.since_boot.clone();
+        let sources = Sources { wall, since_boot };
+        SiteClock::new(sources, ClockFiles::of(home), self.trust_clock)
     }
 
     fn settings(&self, home: &SiteHome) -> Result<Settings, SiteError> {
@@ -79,7 +93,6 @@ struct Parts {
     hosting: Hosting,
     keys: Keys,
     client: Client,
-    clock: Arc<dyn Clock>,
     listen: SocketAddr,
     admin_listen: SocketAddr,
     /// The groups that the running relayer works for or leaves alone.
@@ -100,7 +113,7 @@ impl Site {
         Self::start_with_clock(home, options, contracts, None).await
     }
 
-    /// Internal, for tests: runs the chain and the relayer by another clock, which must advance at normal speed.
+    /// Internal, for tests: runs the chain and the relayer by another wall clock.
     #[doc(hidden)]
     pub async fn start_with_clock(
         home: SiteHome,
@@ -115,8 +128,8 @@ impl Site {
         let daily_backups = settings.daily_backups;
         let config = settings.relayer_config(&home, NO_NODE_YET)?;
         let keys = Keys::open(&home, &config)?;
-        let start_time = clock.as_ref().map(|clock| clock.now());
-        let chain = start_chain(&home, &settings, &keys, contracts, start_time).await?;
+        let clock = options.clock(&home, clock);
+        let chain = start_chain(&home, &settings, &keys, contracts, &clock).await?;
         settings.write(&home)?;
 
         let chain_file = home.chain_file();
@@ -127,6 +140,7 @@ impl Site {
             settings: Mutex::new(settings),
             chain: chain.caller(),
             changed: Notify::new(),
+            clock: Arc::clone(&clock),
         });
         let routes = chain.caller().map(|chain| routes(&chain, chain_file));
         let listen = options.listen.unwrap_or(config.listen);
@@ -135,7 +149,6 @@ impl Site {
             host,
             keys,
             client: Client::connect(&chain.rpc_url()).await?,
-            clock: clock.unwrap_or_else(|| Arc::new(SystemClock)),
             listen,
             admin_listen: match options.admin_listen {
                 Some(address) => address,
@@ -151,9 +164,11 @@ impl Site {
         let checks = parts.hosting.checks().clone();
         let backups = SiteBackups::new(layout.clone(), daily_backups, checks.clone());
         parts.hosting.set_backups(Arc::new(backups.clone()));
+        clock.report_to(&checks);
         let (relay, running, setup_link) = parts.start_relayer().await?;
         let file_checks = FileChecks::new(layout, checks);
         Box::pin(file_checks.run(Depth::Quick)).await;
+        Box::pin(catch_up::run(&clock, &relay, parts.chain.caller().as_ref())).await;
         Ok(Self {
             file_checks,
             backups,
@@ -204,6 +219,7 @@ impl Site {
                 () = failed.cancelled() => break,
                 never = &mut daily_backups => match never {},
                 never = &mut watching_files => match never {},
+                never = catch_up::watch(&host.clock, &relay, parts.chain.caller()) => match never {},
                 Some(()) = created.next() => {}
                 () = host.changed.notified() => {
                     relay.stop().await?;
@@ -240,7 +256,8 @@ impl Parts {
         for group in self.new_groups().await? {
             signers = signers.with_group(&group, Arc::clone(&self.keys.relayer));
         }
-        let (clock, hosting) = (Arc::clone(&self.clock), self.hosting.clone());
+        let clock: Arc<dyn Clock> = self.host.clock.clone();
+        let hosting = self.hosting.clone();
         let options = config::Options::read(None, home.home())?;
         let relay = relay::start_hosted(&config, &options, signers, clock, hosting).await?;
         (self.listen, self.admin_listen) = relay.addresses();
@@ -286,15 +303,22 @@ async fn start_chain(
     settings: &Settings,
     keys: &Keys,
     contracts: &Contracts,
-    start_time: Option<u64>,
+    clock: &Arc<SiteClock>,
 ) -> Result<Handle, SiteError> {
     let operators = vec![
         (keys.operator_address.clone(), RESERVE),
         (keys.relayer_address.clone(), 0),
     ];
     let (config, mut options) = chain_setup(home, settings, contracts, operators);
-    options.start_time = start_time;
-    Ok(folkmoot_localnet::spawn_with(config, options).await?)
+    options.supervisor = Some(Arc::new(ChainSupervisor {
+        clock: Arc::clone(clock),
+        relayer: keys.relayer_address.clone(),
+    }));
+    let chain = folkmoot_localnet::spawn_with(config, options).await?;
+    let file = home.chain_file();
+    let outages = ChainFile::open(&file).and_then(|file| file.outages());
+    clock.remember(outages.map_err(SiteError::file(&file))?);
+    Ok(chain)
 }
 
 pub(crate) fn chain_setup(

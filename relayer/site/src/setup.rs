@@ -1,12 +1,13 @@
 //! The one-time link with which the first person sets a site up, and what that page changes.
 
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_pages::{Host, MailSettings};
 use sha2::{Digest, Sha256};
 use tokio::sync::Notify;
 
+use crate::clock::SiteClock;
 use crate::home::{remove_if_present, write_private};
 use crate::settings::public_url;
 use crate::{Settings, SiteError, SiteHome, random_hex};
@@ -68,6 +69,7 @@ pub(crate) struct SiteHost {
     pub chain: Option<folkmoot_localnet::Caller>,
     /// Signals that the relayer must restart with new settings.
     pub changed: Notify,
+    pub clock: Arc<SiteClock>,
 }
 
 impl SiteHost {
@@ -133,6 +135,10 @@ impl Host for SiteHost {
             self.changed.notify_one();
         }
         Ok(())
+    }
+
+    fn confirm_clock(&self) {
+        self.clock.confirm();
     }
 
     fn finish_setup(&self, token: &str, founder: &str) -> Result<(), String> {

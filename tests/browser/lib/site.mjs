@@ -57,7 +57,7 @@ export async function hosted() {
   async function skip(days) {
     await stop();
     ahead += days;
-    await serve(new URL(site).port, { LD_PRELOAD: FAKETIME, FAKETIME: `+${ahead}d`, FAKETIME_DONT_FAKE_MONOTONIC: '1' });
+    await serve(new URL(site).port, { LD_PRELOAD: FAKETIME, FAKETIME: `+${ahead}d`, FAKETIME_DONT_FAKE_MONOTONIC: '1', FOLKMOOT_TRUST_CLOCK: 'true' });
     const date = (await fetch(site)).headers.get('date');
     if (Date.parse(date) < Date.parse(inDays(ahead - 1))) throw new Error(`the site's clock says ${date}. Install libfaketime, or set LIBFAKETIME to its path`);
   }

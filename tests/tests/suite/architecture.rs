@@ -237,6 +237,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-site",
         &[
+            "folkmoot-protocol",
             "folkmoot-services",
             "folkmoot-words",
             "folkmoot-founding",

@@ -7,19 +7,26 @@ use cosmwasm_std::{BlockInfo, Timestamp};
 use super::Actor;
 use super::command::{PreparedTx, TxStatus};
 use crate::chain::block::{Block, Executed};
-use crate::chain::error::AbciError;
+use crate::chain::error::{AbciError, Kind};
 use crate::chain::machine::TxResult;
+use crate::chain::persistence::outages;
+use crate::chain::query;
 use crate::chain::tx::DecodedTx;
+use crate::supervisor::Trial;
 
 impl Actor {
     /// Executes a transaction in a block of its own.
     pub(super) fn include(&mut self, prepared: &PreparedTx) -> TxStatus {
-        let nanos = self.begin_block();
+        let nanos = match self.begin_block() {
+            Ok(nanos) => nanos,
+            Err(error) => return TxStatus::Rejected(error),
+        };
         let PreparedTx {
             tx,
             signature_checks,
         } = prepared;
-        match self.parts.machine.deliver(tx, signature_checks, 0) {
+        let delivered = self.parts.machine.deliver(tx, signature_checks, 0);
+        match delivered.and_then(|result| self.admit(tx, result)) {
             Ok(result) => {
                 self.parts.machine.charge(tx, &result);
                 let block = self.end_block(nanos, vec![executed(tx, result)]);
@@ -36,15 +43,35 @@ impl Actor {
         }
     }
 
-    /// Produces a block from the mempool.
+    /// Returns the result of a transaction, unless the supervisor refuses it.
+    fn admit(&mut self, tx: &DecodedTx, result: TxResult) -> Result<TxResult, AbciError> {
+        let Some(supervisor) = &self.parts.options.supervisor else {
+            return Ok(result);
+        };
+        // The last query may have come from a client with a lower limit.
+        self.parts.machine.params.gas_cap = u64::MAX;
+        let machine = &self.parts.machine;
+        let trial = Trial {
+            signers: &tx.signers,
+            events: &result.events,
+            query: &|address, message| query::contract(machine, address, message).ok(),
+        };
+        supervisor.admit(&trial).map_err(refused)?;
+        Ok(result)
+    }
+
+    /// Produces a block from the mempool. If the supervisor allows no block, time stands still in this one.
     pub(super) fn make_block(&mut self) {
         let nanos = self.begin_block();
+        let nanos = nanos.unwrap_or_else(|_| self.last_nanos().saturating_add(1));
         self.make_block_at(nanos);
     }
 
     /// Produces an empty block, so that time and height advance on a quiet chain.
     pub(super) fn make_idle_block(&mut self) {
-        let nanos = self.begin_block();
+        let Ok(nanos) = self.begin_block() else {
+            return;
+        };
         let block = self.ledger.append_idle(nanos);
         self.restore_latest_block();
         self.outbox.announce(block);
@@ -75,11 +102,29 @@ impl Actor {
     }
 
     /// Begins the next block, and returns its time.
-    fn begin_block(&mut self) -> u64 {
-        let last = self.ledger.last().map_or(0, |block| block.nanos);
-        let nanos = self.parts.clock.next(last);
+    fn begin_block(&mut self) -> Result<u64, AbciError> {
+        let last = self.last_nanos();
+        let supervised = self.supervised_time(last).transpose()?;
+        let nanos = supervised.unwrap_or_else(|| self.parts.clock.next(last));
         self.begin_block_at(nanos);
-        nanos
+        Ok(nanos)
+    }
+
+    fn last_nanos(&self) -> u64 {
+        self.ledger.last().map_or(0, |block| block.nanos)
+    }
+
+    /// Asks the supervisor, if there is one, for the time of the block after one at `last`.
+    pub(super) fn supervised_time(&self, last: u64) -> Option<Result<u64, AbciError>> {
+        let supervisor = self.parts.options.supervisor.as_ref()?;
+        let time = supervisor.block_time(last).and_then(|time| {
+            if let Some(outage) = time.outage {
+                let recorded = outages::record(&self.parts.database, outage);
+                recorded.map_err(|error| error.to_string())?;
+            }
+            Ok(time.nanos.max(last.saturating_add(1)))
+        });
+        Some(time.map_err(refused))
     }
 
     fn begin_block_at(&mut self, nanos: u64) {
@@ -113,6 +158,10 @@ impl Actor {
         self.outbox.announce(Arc::clone(&block));
         block
     }
+}
+
+fn refused(reason: String) -> AbciError {
+    AbciError::new(Kind::InvalidRequest, reason)
 }
 
 fn executed(tx: &DecodedTx, result: TxResult) -> Executed {

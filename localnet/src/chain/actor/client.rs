@@ -112,6 +112,11 @@ impl ChainClient {
         }
     }
 
+    /// Produces an empty block now, and returns once it is durable.
+    pub async fn tick(&self) -> Result<(), RpcError> {
+        self.request(|reply| Command::Tick { reply }).await?
+    }
+
     /// Stops the actor, and returns once its file is closed.
     pub async fn stop(&self) -> Result<(), RpcError> {
         self.request(|reply| Command::Stop { reply }).await?

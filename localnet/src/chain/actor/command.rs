@@ -59,6 +59,10 @@ pub enum Command {
         gas_cap: u64,
         reply: oneshot::Sender<Result<Value, RpcError>>,
     },
+    /// Produces an empty block now, if the supervisor allows it.
+    Tick {
+        reply: oneshot::Sender<Result<(), RpcError>>,
+    },
     /// Closes the database and stops the actor.
     Stop {
         reply: oneshot::Sender<Result<(), RpcError>>,

@@ -216,6 +216,10 @@ impl Actor {
                 let answer = self.call(method);
                 self.outbox.hold(reply, answer);
             }
+            Command::Tick { reply } => {
+                self.make_idle_block();
+                self.outbox.hold(reply, Ok(()));
+            }
             Command::Stop { .. } => {}
         }
     }

@@ -128,7 +128,7 @@ pub(crate) fn actor(
     let database = Rc::new(database);
     let parts = Parts {
         machine: genesis::machine(config, &options, Rc::clone(&database))?,
-        clock: ChainClock::new(config.clock).starting_at(options.start_time),
+        clock: ChainClock::new(config.clock),
         mode: config.block,
         options,
         database,
@@ -162,7 +162,9 @@ impl Actor {
         } else {
             identity.write(&database).map_err(failed)?;
             genesis::write(&mut self.parts.machine, config, accounts)?;
-            self.end_block(self.parts.clock.first(), Vec::new());
+            let supervised = self.supervised_time(0).and_then(Result::ok);
+            let nanos = supervised.unwrap_or_else(|| self.parts.clock.first());
+            self.end_block(nanos, Vec::new());
         }
         self.fund_new_operators(config)?;
         self.commit().map_err(failed)?;

@@ -1,15 +1,17 @@
 //! Reading a chain file from outside its chain, even while the chain runs.
 
+use std::ops::Range;
 use std::path::Path;
 use std::rc::Rc;
 
 use cosmos_sdk_proto::cosmos::auth::v1beta1::BaseAccount;
 use cosmos_sdk_proto::cosmwasm::wasm::v1::{CodeInfo, ContractCodeHistoryEntry, ContractInfo};
-use cosmwasm_std::{Coin, Order, Record, Storage};
+use cosmwasm_std::{Coin, Event, Order, Record, Storage};
 use serde::{Deserialize, Serialize};
 
 use super::database::{Database, FileError};
 use super::ledger::Ledger;
+use super::outages;
 use crate::chain::store::{Store, next_prefix};
 use crate::chain::tx::ChainParams;
 use crate::chain::{address, auth, bank, genesis, wasm};
@@ -113,6 +115,35 @@ impl ChainFile {
     /// The time of the last block, in nanoseconds since 1970.
     pub fn time_nanos(&self) -> u64 {
         self.ledger.last().map_or(0, |block| block.nanos)
+    }
+
+    /// Internal. Returns the periods without service, in Unix seconds, oldest first.
+    #[doc(hidden)]
+    pub fn outages(&self) -> Result<Vec<Range<u64>>, FileError> {
+        outages::read(&self.database)
+    }
+
+    /// Internal. Returns the height and time of the last block that isn't after `nanos`.
+    #[doc(hidden)]
+    pub fn last_block_until(&self, nanos: u64) -> Option<(u64, u64)> {
+        let (mut low, mut high) = (0, self.height());
+        while low < high {
+            let middle = high - (high - low) / 2;
+            match self.ledger.block(middle)?.nanos <= nanos {
+                true => low = middle,
+                false => high = middle - 1,
+            }
+        }
+        Some((low, self.ledger.block(low)?.nanos))
+    }
+
+    /// Internal. Returns the events of all transactions in the blocks after `height`, in order.
+    #[doc(hidden)]
+    pub fn events_after(&self, height: u64) -> impl Iterator<Item = Event> + '_ {
+        let heights = height.saturating_add(1)..=self.height();
+        let positions = self.ledger.positions(heights, usize::MAX).into_iter();
+        let transactions = positions.filter_map(|position| self.ledger.tx_at(position));
+        transactions.flat_map(|transaction| transaction.result.events.clone())
     }
 
     /// The Bech32 prefix of this chain's addresses.

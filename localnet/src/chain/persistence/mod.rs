@@ -6,4 +6,5 @@ pub mod database;
 mod export;
 pub mod json_file;
 pub mod ledger;
+pub mod outages;
 pub mod replay;

@@ -37,6 +37,11 @@ pub fn answer(
     answer.map_err(router_error)
 }
 
+/// Sends a JSON query to a contract, and returns its answer.
+pub fn contract(machine: &Machine, address: &str, message: &[u8]) -> Result<Vec<u8>, AbciError> {
+    machine.run_query(|machine| wasm::ask(machine, address, message))
+}
+
 /// Converts an error as the SDK's query router does: the text survives, but the codespace and code become one of a few
 /// generic ones. An error that is already a gRPC status keeps its kind.
 fn router_error(error: AbciError) -> AbciError {

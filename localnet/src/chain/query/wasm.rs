@@ -65,8 +65,13 @@ fn smart(machine: &Machine, req: &QuerySmartContractStateRequest) -> Result<Vec<
             "invalid query data",
         ));
     }
-    require_contract(machine, &req.address)?;
-    let contract = Addr::unchecked(&req.address);
+    let data = ask(machine, &req.address, &req.query_data)?;
+    Ok(QuerySmartContractStateResponse { data }.encode_to_vec())
+}
+
+pub fn ask(machine: &Machine, address: &str, message: &[u8]) -> Result<Vec<u8>, AbciError> {
+    require_contract(machine, address)?;
+    let contract = Addr::unchecked(address);
     let block = machine.app.block_info();
     let data = machine.app.read_module(|router, api, storage| {
         let querier = wasm::ContractQuerier {
@@ -75,13 +80,11 @@ fn smart(machine: &Machine, req: &QuerySmartContractStateRequest) -> Result<Vec<
             storage,
             block: &block,
         };
-        let message = &req.query_data;
         machine
             .keeper
             .smart(api, storage, &querier, &block, &contract, message)
     })?;
-    let data = data.into();
-    Ok(QuerySmartContractStateResponse { data }.encode_to_vec())
+    Ok(data.into())
 }
 
 fn raw(machine: &Machine, req: &QueryRawContractStateRequest) -> Result<Vec<u8>, AbciError> {

@@ -36,6 +36,9 @@ pub struct ServeArgs {
     /// Make a backup every day and keep this many; 0 turns daily backups off. A new site keeps 14. The setting is saved
     #[arg(long, value_name = "N")]
     daily_backups: Option<usize>,
+    /// Follow this computer's clock even after a large jump or 180 days off. For tests that shift the clock
+    #[arg(long, env = "FOLKMOOT_TRUST_CLOCK", value_parser = clap::builder::BoolishValueParser::new())]
+    trust_clock: bool,
 }
 
 #[derive(Serialize)]
@@ -73,6 +76,7 @@ pub async fn run(args: ServeArgs, output: &mut Output) -> Result<(), CliError> {
     options.public_url = args.public_url;
     options.commons = args.commons;
     options.daily_backups = args.daily_backups;
+    options.trust_clock = args.trust_clock;
     let config = options.relayer_config(&home)?;
     let contracts = contracts();
     let serve = async {

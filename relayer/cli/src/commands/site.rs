@@ -1,5 +1,6 @@
 //! `folkmoot site`: commands for a site's operator.
 
+mod clock;
 mod founder;
 pub(super) mod founder_link;
 mod genesis;
@@ -63,6 +64,8 @@ enum Command {
         #[command(flatten)]
         home: HomeArgs,
     },
+    Clock(clock::ClockArgs),
+    ConfirmClock(clock::ConfirmClockArgs),
     Genesis(genesis::GenesisArgs),
     Rebuild(rebuild::RebuildArgs),
 }
@@ -94,6 +97,8 @@ pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
         }
         Command::Export { file, home } => output.print(&export(&existing(&home)?, file)?),
         Command::Rebuild(args) => rebuild::run(args, output).await,
+        Command::Clock(args) => clock::compare(args, output).await,
+        Command::ConfirmClock(args) => clock::confirm(args, output).await,
         Command::Genesis(args) => genesis::run(args, output).await,
     }
 }

@@ -8,6 +8,7 @@ use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::invitation::{BatchSpec, InvitationClaim};
 use folkmoot_api::joint_books::BooksTerms;
 use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_chain::clock::Uptime;
 use folkmoot_chain::{Client, execute};
 use folkmoot_engine::intake::problems::{node_error, refused, starting};
 use folkmoot_founding::{Batch, CodeInfo, Founding, FoundingError};
@@ -192,6 +193,10 @@ impl Intake for LocalClient {
     async fn is_earlier_box(&self, address: &str) -> Result<bool, Refusal> {
         let client = &self.state.context.client;
         Ok(self.boxes.is_earlier(client, address).await?)
+    }
+
+    fn uptime(&self) -> Uptime {
+        self.state.context.clock.uptime()
     }
 
     fn chain(&self) -> Option<&Client> {

@@ -123,6 +123,15 @@ impl Relay {
         Ok(self.engine.idle().await?)
     }
 
+    /// Internal. Returns the first time after the last block, and before `limit`, at which a job may become due.
+    ///
+    /// # Errors
+    /// The relayer has stopped.
+    #[doc(hidden)]
+    pub async fn next_deadline(&self, limit: u64) -> Result<Option<u64>, RelayError> {
+        Ok(self.engine.next_deadline(limit).await?)
+    }
+
     /// Stops the relayer, giving running jobs a moment to finish.
     ///
     /// # Errors

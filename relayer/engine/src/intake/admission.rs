@@ -109,6 +109,9 @@ async fn check_gas(
     until: u64,
 ) -> Result<(), Problem> {
     let context = &intake.context;
+    if let Some(reason) = context.clock.uptime().pace.refusal() {
+        return Err(problems::paused(reason));
+    }
     let Ok(writer) = context.any_writer(group) else {
         let detail = format!(
             "this relayer follows group {group} but does not submit its ballots or orders; use the group's own relayer"

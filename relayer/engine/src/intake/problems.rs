@@ -12,6 +12,12 @@ pub fn starting() -> Problem {
     )
 }
 
+/// The site's own chain takes no transactions from members now.
+pub(super) fn paused(reason: &str) -> Problem {
+    let problem = Problem::from_parts("/problems/paused".to_owned(), 503, reason.to_owned());
+    problem.titled("The site is paused")
+}
+
 /// The chain refuses a transaction, or would refuse it.
 pub fn refused(detail: &str) -> Problem {
     Problem::new(Code::Refused, detail)

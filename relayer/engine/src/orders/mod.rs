@@ -10,6 +10,7 @@ use std::ops::Range;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use folkmoot_chain::clock::Pace;
 use folkmoot_store::{MAX_PAGE, ReceiptId, SignedOrder as StoredOrder, StoreError};
 use tokio::sync::{Notify, oneshot, watch};
 use tokio::task::{Id, JoinError, JoinSet};
@@ -87,8 +88,11 @@ impl OrderSubmitter {
             loop {
                 waiters.append(&mut self.waiters());
                 let scans = std::mem::take(&mut *self.scans());
+                let is_paused = context.clock.uptime().pace == Pace::Paused;
                 match waiting(&context).await {
-                    Ok(_) if !role.is_leader() => work.start_due(&context, Vec::new(), proposal_id),
+                    Ok(_) if is_paused || !role.is_leader() => {
+                        work.start_due(&context, Vec::new(), proposal_id)
+                    }
                     Ok(orders) => work.start_due(&context, orders, proposal_id),
                     Err(error) => warn!(%error, "can't read the pending orders"),
                 }

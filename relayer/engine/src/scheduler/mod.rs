@@ -5,6 +5,7 @@ mod backlog;
 mod idle;
 mod obsolete;
 mod operator;
+mod outages;
 mod pool;
 mod queue;
 mod recheck;
@@ -17,7 +18,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use folkmoot_chain::clock::Backoff;
+use folkmoot_chain::clock::{Backoff, Pace};
 use folkmoot_chain::{BlockReader, BlockView, ChainError, Client};
 use folkmoot_plan::{Duty, DutyTracker, Kind, Now, Progress, plan_with_timed_jobs};
 use folkmoot_rules::ProposalId;
@@ -184,6 +185,12 @@ impl Scheduler {
                 self.follower.look_now();
                 self.waiters.push(waiter);
             }
+            Command::NextDeadline { limit, reply } => {
+                let view = self.cache.view(&self.context);
+                let now = self.follower.last_time();
+                // The caller may have given up.
+                let _ = reply.send(outages::next_deadline(&view, now, limit));
+            }
             Command::Idle(waiter) => {
                 self.follower.look_now();
                 self.idle.push(waiter);
@@ -286,13 +293,19 @@ impl Scheduler {
             return Ok(0);
         }
         let clock = self.context.clock.now();
-        let (chain, is_guess) = self.follower.time(clock).await?;
+        let uptime = self.context.clock.uptime();
+        let (chain, is_guess) = match uptime.pace {
+            Pace::Running => self.follower.time(clock).await?,
+            Pace::Paused | Pace::CatchingUp => (self.follower.last_time(), false),
+        };
         let view = self.cache.view(&self.context);
         let now = Now { chain, clock };
         let timed = self.cache.timed_jobs();
         let mut duties = plan_with_timed_jobs(&view, &timed, &self.tracker, now);
         {
-            let is_skipped = |duty: &Duty| self.operator.skips(duty);
+            let is_skipped = |duty: &Duty| {
+                self.operator.skips(duty) || outages::holds_back(&uptime, &view, duty)
+            };
             duties.retain(|duty| !is_skipped(duty));
             self.backlog
                 .count(&self.context.metrics, &view, &timed, now, is_skipped);

@@ -163,6 +163,7 @@ fn debt_card<'a>(req: &'a RequestContext, debt: &Debt) -> Card<'a> {
     Card {
         heading: debt.heading.clone(),
         note: note.map(|key| say!(req.words, key, group = holder)),
+        warning: debt.warning.clone(),
         is_own: pays,
         form: debt.step.map(|_| form),
         ..Card::default()
@@ -174,6 +175,7 @@ fn handover_card<'a>(req: &'a RequestContext, handover: &AccountHandover) -> Car
     Card {
         heading: handover.heading.clone(),
         note: Some(req.t("books-handover-about")),
+        warning: handover.warning.clone(),
         is_own: handover.may_accept,
         form: handover.may_accept.then_some(form),
         ..Card::default()

@@ -4,6 +4,7 @@ use askama::Template;
 use axum::http::StatusCode;
 use folkmoot_api::charter::Delegating;
 use folkmoot_api::document::DocumentKind;
+use folkmoot_chain::clock::Pace;
 use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
 use folkmoot_services::membership::has_closed;
@@ -75,7 +76,10 @@ impl<'a> Layout<'a> {
                     ..Section::new(name.text, links.collect())
                 })
             }),
-            notices: restore_notices(req),
+            notices: pause_notice(req)
+                .into_iter()
+                .chain(restore_notices(req))
+                .collect(),
             as_of: say!(
                 words,
                 "as-of",
@@ -183,6 +187,14 @@ impl Page<'_> {
             true => Answer::HtmlWithWasm(self.status, html),
             false => Answer::Html(self.status, html),
         })
+    }
+}
+
+fn pause_notice(req: &RequestContext) -> Option<String> {
+    match req.site.intake.uptime().pace {
+        Pace::Running => None,
+        Pace::Paused => Some(req.t("site-paused")),
+        Pace::CatchingUp => Some(req.t("site-catching-up")),
     }
 }
 

@@ -64,6 +64,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             group = req.group_label(group)
         ));
     }
+    super::outages::on_overview(&mut page);
     crate::forms::offer_updates(&mut page, group).await;
     let open: Vec<_> = group
         .unfinished()

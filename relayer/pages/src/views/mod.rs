@@ -26,6 +26,7 @@ mod ledger;
 pub(crate) mod members;
 pub(crate) mod money;
 mod offers;
+mod outages;
 mod own_votes;
 pub(crate) mod playground;
 pub(crate) mod preferences;

@@ -6,12 +6,14 @@ use folkmoot_words::say;
 use super::access::{
     acts_for, is_running, not_the_treasurer, record_order, recorder, require_books,
 };
+use super::after_restore;
 use super::custody::is_same;
 use super::names::{named, quoted};
 use super::transfers::{self, Transfer};
 use super::types::{Debt, DebtStep, Order};
 use crate::context::Context;
 use crate::error::Error;
+use crate::restores::Restore;
 use crate::secret::id_of;
 
 /// Nothing is owed to a joint group until all its partners have agreed.
@@ -80,14 +82,20 @@ fn describe(cx: Context<'_>, viewed: &Group, transfer: &Transfer<'_>) -> Debt {
         needs_transfer: !transfer.is_internal(),
         is_recorded: transfer.recorded().is_some(),
         step: step(cx, viewed, transfer).map(|(step, _)| step),
+        warning: None,
     }
 }
 
-pub(super) fn list(cx: Context<'_>, group: &Group) -> Vec<Debt> {
-    let debts = open(cx, group).into_iter();
-    debts
-        .map(|transfer| describe(cx, group, &transfer))
-        .collect()
+pub(super) fn list(cx: Context<'_>, group: &Group, restores: &[Restore]) -> Vec<Debt> {
+    let debts = open(cx, group).into_iter().map(|transfer| {
+        let mut debt = describe(cx, group, &transfer);
+        if debt.needs_transfer && debt.step == Some(DebtStep::Pay) {
+            let due_at = after_restore::earliest_due(transfer.payer, transfer.payment);
+            debt.warning = after_restore::warning(cx, restores, due_at);
+        }
+        debt
+    });
+    debts.collect()
 }
 
 /// Returns the debts to a group that are waiting for the caller. A partner's share waits for that partner.

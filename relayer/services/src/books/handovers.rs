@@ -7,11 +7,13 @@ use folkmoot_journal::{Group, HolderChange, Model};
 use folkmoot_words::say;
 
 use super::access::{acts_for, joint_order, not_the_treasurer, require_books};
+use super::after_restore;
 use super::custody::{bank_at, holders, is_same, with_held};
 use super::names::{named, quoted};
 use super::types::{AccountHandover, Order};
 use crate::context::Context;
 use crate::error::Error;
+use crate::restores::Restore;
 use crate::secret::id_of;
 
 pub(super) struct Handover<'a> {
@@ -85,7 +87,7 @@ pub(super) fn concerning<'a>(chain: &'a Model, group: &'a Group) -> Vec<Handover
     all
 }
 
-pub(super) fn list(cx: Context<'_>, group: &Group) -> Vec<AccountHandover> {
+pub(super) fn list(cx: Context<'_>, group: &Group, restores: &[Restore]) -> Vec<AccountHandover> {
     let words = cx.words;
     let waiting = concerning(cx.chain, group)
         .into_iter()
@@ -105,6 +107,7 @@ pub(super) fn list(cx: Context<'_>, group: &Group) -> Vec<AccountHandover> {
                 from: named(handover.from_bank),
                 to: named(handover.to_bank),
                 may_accept: acts_for(cx, handover.successor),
+                warning: after_restore::warning(cx, restores, handover.at),
             })
         });
     waiting.collect()

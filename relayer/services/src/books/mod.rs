@@ -4,6 +4,7 @@
 //! the chain refers to by hash. `access` says who may do what, and `custody` whose bank account holds the money.
 
 mod access;
+mod after_restore;
 pub mod bank_details;
 mod custody;
 mod debts;

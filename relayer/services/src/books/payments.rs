@@ -11,7 +11,6 @@ use folkmoot_words::say;
 use tokio::sync::Mutex;
 
 use super::access::{belongs_to, is_running, keeper, not_the_treasurer, recorder, require_books};
-use super::bank_details;
 use super::custody::{bank_for, is_same, with_held};
 use super::input::check_line;
 use super::lines::{self, Source};
@@ -20,10 +19,12 @@ use super::records::Payment;
 use super::store::{self, Made};
 use super::transfers::{Transfer, all_payments, is_payment, key, positioned};
 use super::types::PaymentToMake;
+use super::{after_restore, bank_details};
 use crate::context::Context;
 use crate::error::Error;
 use crate::ledger_cache::PaymentPosition;
 use crate::permissions::Operation;
+use crate::restores::Restore;
 
 /// An approved payment that is waiting for its mark.
 pub(super) struct Due<'a> {
@@ -89,13 +90,22 @@ pub(super) async fn due<'a>(cx: Context<'a>, group: &'a Group) -> Result<Vec<Due
     Ok(all)
 }
 
-pub(super) async fn list(cx: Context<'_>, group: &Group) -> Result<Vec<PaymentToMake>, Error> {
+pub(super) async fn list(
+    cx: Context<'_>,
+    group: &Group,
+    restores: &[Restore],
+) -> Result<Vec<PaymentToMake>, Error> {
     // An account holder that has left must still make the payments that were approved before.
     let readable = &cx.readable.including_former();
     let cx = Context { readable, ..cx };
     let mut all = Vec::new();
     for payment in due(cx, group).await? {
-        all.push(describe(cx, &payment).await?);
+        let mut item = describe(cx, &payment).await?;
+        let due_at = after_restore::earliest_due(payment.payer, payment.movement);
+        let maybe_paid = after_restore::warning(cx, restores, due_at);
+        let warnings = maybe_paid.into_iter().chain(item.warning.take());
+        item.warning = warnings.reduce(|first, second| format!("{first} {second}"));
+        all.push(item);
     }
     Ok(all)
 }

@@ -13,10 +13,12 @@ use super::types::{HeldBalance, PaymentToMake, Status};
 use super::{debts, entries, handovers, payments, reconcile, shares};
 use crate::context::Context;
 use crate::error::Error;
+use crate::restores;
 
 pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
     let denom = require_books(cx, group)?;
-    let to_pay = payments::list(cx, group).await?;
+    let restores = restores::all(cx.db).await?;
+    let to_pay = payments::list(cx, group, &restores).await?;
     Ok(Status {
         currency: currency(&denom).unwrap_or_default().to_owned(),
         balance: group.common_fund(&denom),
@@ -24,9 +26,9 @@ pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
         to_confirm: entries::list(cx, group),
         held: held(cx, group, &denom, &to_pay),
         to_pay,
-        debts: debts::list(cx, group),
+        debts: debts::list(cx, group, &restores),
         share_requests: shares::requests(cx, group),
-        handovers: handovers::list(cx, group),
+        handovers: handovers::list(cx, group, &restores),
         bank: reconcile::report(cx, group, &denom).await?,
         joint: shares::joint_summary(cx, group),
     })
@@ -77,7 +79,10 @@ pub fn released_status(words: &Words, status: &Status) -> BooksStatus {
         debts: status
             .debts
             .iter()
-            .map(|debt| debt.heading.clone())
+            .map(|debt| match &debt.warning {
+                Some(warning) => format!("{} {warning}", debt.heading),
+                None => debt.heading.clone(),
+            })
             .collect(),
         bank: status.bank.clone().map(|bank| BankComparison {
             agrees: bank.agrees,

@@ -130,7 +130,7 @@ fn keepers_tasks<'a>(cx: Context<'a>, home: &'a Group) -> Vec<Task<'a>> {
             }
         }
     }
-    for handover in handovers::list(cx, home) {
+    for handover in handovers::list(cx, home, &[]) {
         let kind = match handover.to.address == home.address() {
             true => TaskKind::AcceptHandover,
             false => TaskKind::HandOver,

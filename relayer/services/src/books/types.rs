@@ -130,6 +130,9 @@ pub struct Debt {
     pub is_recorded: bool,
     /// Set if the caller may record it.
     pub step: Option<DebtStep>,
+    /// Set if the transfer may have been made before a restore.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub warning: Option<String>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -165,6 +168,9 @@ pub struct AccountHandover {
     pub from: NamedGroup,
     pub to: NamedGroup,
     pub may_accept: bool,
+    /// Set if the transfer may have been made before a restore.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub warning: Option<String>,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]

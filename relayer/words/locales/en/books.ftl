@@ -60,6 +60,7 @@ need-pay = Make an approved payment
 payment-transfer = Bank transfer
 payment-booked = Entered in the books
 awaiting-transfer = waiting for transfer
+maybe-paid = This transfer may already have been made. The site was restored from a backup of { $day }, and doesn't know what was paid after that. Check the bank account first, and don't pay twice.
 payee-is-frozen = This member's account is being recovered. Don't pay until that is settled.
 
 ## Bank details

@@ -49,6 +49,7 @@ to-what-needs-me = Back to my to-do list
 
 ## What went wrong, and what to do
 
+problem-paused = The site is paused, so this wasn't sent. Nothing was lost. Try again later.
 problem-try-later = We can't do this right now. Nothing was lost. Try again in a minute.
 problem-refused = This was refused, and nothing has changed.
 problem-would-be-refused = This can't be done, so you haven't been asked to sign.

@@ -3,7 +3,16 @@
 skip = Skip to content
 as-of = Last updated { $at } (block { $height } of { $chain }).
 may-be-old = We can't update this group right now, so this page may be out of date.
-restored-site = This site was restored from a backup. Everything done here between { $backup } and { $restore } was lost, including votes, payments, comments and changes to members. Please do it again, and delete again anything that you deleted. If you use a private calendar link, create a new one.
+site-paused = Voting and other changes are paused, because this site's clock may be wrong. Nothing is lost. Please tell the person who runs the site.
+site-catching-up = This site is catching up after it was down. You can vote and make changes again in a moment.
+site-was-down = This site was down from { $from } to { $to }.
+site-was-down-deadlines = Deadlines weren't extended. If a proposal failed because of this, open it to propose it again.
+site-was-down-failed = That may be why this proposal didn't go ahead.
+review-interrupted = That left the oversight group too little time for its review, so this decision won't be carried out.
+review-being-interrupted = That leaves the oversight group too little time. Unless its review is extended, this decision won't be carried out.
+submit-propose-again = Propose again
+proposed-again = See the new proposal
+restored-site = This site was restored from a backup. Everything done here between { $backup } and { $restore } was lost, including votes, payments, comments and changes to members. Please do it again, and delete again anything that you deleted. Bank transfers were not undone, so check the bank before repeating one. If you use a private calendar link, create a new one.
 restored-relayer = This site was restored from a backup. Comments, files, polls and votes not yet counted from between { $backup } and { $restore } were lost. Counted votes and payments are safe. Please check your votes, and delete again anything that you deleted. If you use a private calendar link, create a new one.
 rows = { $first } to { $last } of { $all }
 rows-range = { $first } to { $last }

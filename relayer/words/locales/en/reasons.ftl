@@ -698,6 +698,8 @@ why-this-relayers-code-id-no = this relayer's code_id is { $id }, and there is n
 ## HTTP errors
 
 why-relayers-database-does-not-answer = the relayer's database is not responding; try again soon, as resending a ballot returns the same receipt
+why-site-paused = the site's clock may be wrong, so the site is paused until its host corrects or confirms the clock
+why-site-catching-up = the site is catching up after it was down; try again soon
 why-relayer-still-reading-its-groups = the relayer is still reading its groups; try again soon
 why-this-relayer-cant-read-group = this relayer can't read group { $group } at the moment, so it might fail to submit a ballot; try again soon
 why-relayers-node-does-not-answer = the relayer's node is not responding; try again soon

@@ -60,6 +60,7 @@ need-pay = Haz un pago aprobado
 payment-transfer = Transferencia bancaria
 payment-booked = Anotado en las cuentas
 awaiting-transfer = pendiente de transferencia
+maybe-paid = Puede que esta transferencia ya se haya hecho. El sitio se restauró desde una copia de seguridad ({ $day }) y no sabe qué se pagó después. Consulta primero la cuenta bancaria y no pagues dos veces.
 payee-is-frozen = Se está recuperando la cuenta de este miembro. No pagues hasta que se resuelva.
 
 ## Bank details

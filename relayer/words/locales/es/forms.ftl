@@ -49,6 +49,7 @@ to-what-needs-me = Volver a mis tareas pendientes
 
 ## What went wrong, and what to do
 
+problem-paused = El sitio está en pausa, así que esto no se ha enviado. No se ha perdido nada: inténtalo de nuevo más tarde.
 problem-try-later = Ahora mismo no es posible. No se ha perdido nada: inténtalo de nuevo en un minuto.
 problem-refused = Se ha rechazado y nada ha cambiado.
 problem-would-be-refused = Esto no se puede hacer, así que no se te ha pedido firmar.

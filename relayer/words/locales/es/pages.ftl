@@ -3,7 +3,16 @@
 skip = Saltar al contenido
 as-of = Última actualización: { $at } (bloque { $height } de { $chain }).
 may-be-old = Ahora mismo no podemos actualizar este grupo, así que esta página puede estar desactualizada.
-restored-site = Este sitio se restauró desde una copia de seguridad. Se perdió todo lo que se hizo aquí entre el { $backup } y el { $restore }, incluidos votos, pagos, comentarios y cambios de miembros. Vuelve a hacerlo y borra de nuevo lo que hubieras borrado. Si usas un enlace privado de calendario, crea uno nuevo.
+site-paused = Las votaciones y los demás cambios están en pausa, porque puede que el reloj de este sitio esté mal. No se pierde nada. Avisa a quien administra el sitio.
+site-catching-up = Este sitio se está poniendo al día tras haber estado fuera de servicio. En un momento podrás volver a votar y a hacer cambios.
+site-was-down = Este sitio estuvo fuera de servicio entre { $from } y { $to }.
+site-was-down-deadlines = Los plazos no se ampliaron. Si una propuesta no salió adelante por eso, ábrela para proponerla de nuevo.
+site-was-down-failed = Puede que por eso esta propuesta no saliera adelante.
+review-interrupted = Al grupo de supervisión le quedó muy poco tiempo para revisarla, así que esta decisión no se llevará a cabo.
+review-being-interrupted = Al grupo de supervisión le queda muy poco tiempo. Si no se amplía su revisión, esta decisión no se llevará a cabo.
+submit-propose-again = Proponer de nuevo
+proposed-again = Ver la nueva propuesta
+restored-site = Este sitio se restauró desde una copia de seguridad. Se perdió todo lo que se hizo aquí entre el { $backup } y el { $restore }, incluidos votos, pagos, comentarios y cambios de miembros. Vuelve a hacerlo y borra de nuevo lo que hubieras borrado. Las transferencias bancarias no se deshicieron, así que consulta el banco antes de repetir una. Si usas un enlace privado de calendario, crea uno nuevo.
 restored-relayer = Este sitio se restauró desde una copia de seguridad. Se perdieron los comentarios, archivos, encuestas y votos aún sin contar enviados entre el { $backup } y el { $restore }. Los votos contados y los pagos están a salvo. Revisa tus votos y borra de nuevo lo que hubieras borrado. Si usas un enlace privado de calendario, crea uno nuevo.
 rows = { $first } a { $last } de { $all }
 rows-range = { $first } a { $last }

@@ -698,6 +698,8 @@ why-this-relayers-code-id-no = el code_id de este retransmisor es { $id }, y ese
 ## HTTP errors
 
 why-relayers-database-does-not-answer = la base de datos del retransmisor no responde; vuelve a intentarlo en un momento: el mismo voto tiene el mismo recibo
+why-site-paused = puede que el reloj del sitio esté mal, así que el sitio está en pausa hasta que quien lo administra lo corrija o lo confirme
+why-site-catching-up = el sitio se está poniendo al día tras haber estado fuera de servicio; vuelve a intentarlo en un momento
 why-relayer-still-reading-its-groups = el retransmisor aún está leyendo sus grupos; vuelve a intentarlo en un momento
 why-this-relayer-cant-read-group = este retransmisor no puede leer ahora el grupo { $group }, y sigue intentándolo; un voto podría quedar sin entregar
 why-relayers-node-does-not-answer = el nodo del retransmisor no responde; vuelve a intentarlo en un momento

@@ -7,7 +7,9 @@ use folkmoot_chain::keystore::{KeyInfo, KeyKind, Keystore};
 use folkmoot_chain::{Client, Node};
 use folkmoot_daemon::config::Config;
 use folkmoot_site::SiteHome;
+use folkmoot_site::clock::check_stopped_site;
 use folkmoot_store::{Source, SqlStore, Store, StoreError};
+use folkmoot_words::Words;
 
 use super::args::DoctorArgs;
 use super::report::Check;
@@ -30,7 +32,11 @@ pub async fn all(args: DoctorArgs, checks: &mut Vec<Check>) {
     let client = node(&args, checks).await;
     if let Some(client) = &client {
         checks.push(code(client, &args).await);
-        checks.push(clock(client).await);
+        // A running site checks its own clock.
+        let site = args.keys.site().filter(|_| config.is_none());
+        if site.and_then(|site| site.running()).is_none() {
+            checks.push(clock(client).await);
+        }
     }
     keys(client.as_ref(), &args, checks).await;
     if let Some(config) = config {
@@ -57,6 +63,8 @@ pub async fn all(args: DoctorArgs, checks: &mut Vec<Check>) {
 async fn of_site(site: &SiteHome) -> Vec<Check> {
     let mut checks = files::checks(site).await;
     let Some(running) = site.running() else {
+        let clock = check_stopped_site(site, SystemClock.now());
+        checks.extend(clock.map(|clock| Check::from(clock.report(&Words::default()))));
         return checks;
     };
     match server::checks(&running.admin).await {

@@ -95,6 +95,7 @@ async fn serve(
     };
     let mut options = ServeOptions::default();
     options.listen = Some(([127, 0, 0, 1], 0).into());
+    options.since_boot = Some(computer.since_boot);
     let site = Site::start_with_clock(home, &options, &contracts, Some(computer.wall));
     let site = site.await.unwrap();
     let running = site.running();

@@ -85,6 +85,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         return page.finish();
     }
     let vote = VotePanel::handle(&mut page, group, proposal).await;
+    super::outages::on_proposal(&mut page, group, proposal).await;
     warn_of_other_box(&mut page, group, proposal).await;
     crate::forms::warn_of_other_code(&mut page, group, proposal).await;
     let panel = vote.as_ref().and_then(|vote| vote.formal.as_ref());

@@ -189,6 +189,7 @@ async fn serve(
     };
     let mut options = ServeOptions::default();
     options.listen = Some(([127, 0, 0, 1], 0).into());
+    options.trust_clock = true;
     let site = Site::start_with_clock(home, &options, &contracts, Some(clock))
         .await
         .unwrap();

@@ -224,6 +224,10 @@ fn conclude(
             group,
             proposal: proposal_id,
         }),
+        Status::Open if is_lost_by_all(proposal, at) => Some(Duty::MoveOn {
+            group,
+            proposal: proposal_id,
+        }),
         Status::Open if !decided_early => None,
         Status::Open | Status::Passed | Status::ExecutionFailed => Some(Duty::Execute {
             group,
@@ -235,6 +239,13 @@ fn conclude(
         }),
         _ => None,
     }
+}
+
+/// Whether everybody has voted, and rejected the proposal. Otherwise a lost vote stays open, so that the rest can be heard.
+fn is_lost_by_all(proposal: &Proposal, at: &Assessment) -> bool {
+    proposal.early_finish
+        && at.outcome == Outcome::Rejected
+        && at.tally.has_all(&at.rounds.electorate)
 }
 
 /// A failed veto keeps the reviewed group's decision on hold until the failure is reported.

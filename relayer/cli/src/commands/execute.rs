@@ -270,7 +270,9 @@ fn check_executable(group: &str, view: &ProposalView, now: u64) -> Result<(), Cl
         return Err(needs_referral(number));
     }
     // Executing also moves on a proposal that was decided early. The contract refuses that while a stage is running.
-    if is_due(Kind::Execute) || is_due(Kind::MoveOn) && !may_resolve {
+    if is_due(Kind::Execute)
+        || is_due(Kind::MoveOn) && !may_resolve && view.outcome != Outcome::Rejected
+    {
         return Ok(());
     }
     if view.origin.is_mirror() {

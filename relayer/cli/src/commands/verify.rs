@@ -4,6 +4,7 @@ mod download;
 mod minutes;
 mod receipt;
 mod recount;
+mod repeated_fields;
 
 use std::path::PathBuf;
 

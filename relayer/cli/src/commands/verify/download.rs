@@ -9,6 +9,7 @@ use folkmoot_localnet::Replay;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
+use super::repeated_fields;
 use crate::display;
 
 const CONSISTENT: &str = "Content hash, tally and outcome follow from the rest of the file.";
@@ -30,7 +31,8 @@ pub struct Trusted<'a> {
 
 /// Returns what a download says and who signed it, or what is wrong with it. Returns `None` for any other file.
 pub fn check(path: &Path, trusted: Trusted<'_>) -> Option<Result<String, String>> {
-    let mut file: Value = serde_json::from_str(&folkmoot_input::read_file(path).ok()?.text).ok()?;
+    let text = folkmoot_input::read_file(path).ok()?.text;
+    let mut file: Value = serde_json::from_str(&text).ok()?;
     let marks = [
         ("/receipt", Download::Record),
         ("/voting_rules", Download::Results),
@@ -42,6 +44,7 @@ pub fn check(path: &Path, trusted: Trusted<'_>) -> Option<Result<String, String>
     let signature = DownloadSignature::take(&mut file);
     let signature = signature.map_err(|error| format!("its signature can't be read: {error}"));
     Some(signature.and_then(|signature| {
+        repeated_fields::check(&text)?;
         let summary = summarise(kind, &file)?;
         let origin = match signature {
             Some(signature) => check_signature(&signature, kind, &file, trusted)?,

@@ -2,6 +2,7 @@
 
 pub(crate) mod aggregates;
 mod eviction;
+mod holds;
 mod index_keys;
 
 use std::collections::{BTreeSet, HashMap, HashSet};
@@ -30,6 +31,8 @@ pub struct State {
     indexes: HashMap<IndexKey, BTreeSet<usize>>,
     /// The aggregates in memory that were [retired](Self::retire) and haven't changed since.
     retired: HashSet<Uuid>,
+    /// The proposed exchanges that don't hold their days.
+    released: HashSet<Uuid>,
     /// The kinds of which any aggregate has been evicted.
     evicted_kinds: BTreeSet<Kind>,
     pub(crate) search_index: Index,
@@ -141,7 +144,9 @@ impl State {
             let zone = resource.zone();
             let calendar = self.indexes.get(&IndexKey::Calendar(aggregate.head.id));
             let taken = (calendar.into_iter().flatten())
-                .filter_map(|place| reserved_period(*place, self.in_memory_at(*place)?, zone))
+                .filter_map(|place| Some((*place, self.in_memory_at(*place)?)))
+                .filter(|(_, one)| !self.is_released(one))
+                .filter_map(|(place, one)| reserved_period(place, one, zone))
                 .collect();
             self.search_index.insert(
                 place,
@@ -149,13 +154,17 @@ impl State {
                 resource,
                 taken,
             );
-        } else if let Some(listing) =
-            reserved_resource(aggregate).and_then(|id| self.listing_mut(id))
+        } else if !self.is_released(aggregate)
+            && let Some(listing) = reserved_resource(aggregate).and_then(|id| self.listing_mut(id))
         {
             listing
                 .taken
                 .extend(reserved_period(place, aggregate, listing.zone));
         }
+    }
+
+    fn is_released(&self, aggregate: &Aggregate) -> bool {
+        aggregate.head.status == Status::Proposed && self.released.contains(&aggregate.head.id)
     }
 
     fn listing(&self, resource: Uuid) -> Option<&Listing> {

@@ -5,14 +5,21 @@ use std::sync::Arc;
 use folkmoot_commons::wire::{Accepted, Request, Reservation};
 use folkmoot_commons::{
     Actor, Caller, Command, Complaint, Event, Fact, Head, Member, Motion, Permission, Refusal,
-    Registration, Rule, authorize, ensure,
+    Registration, Rule, Tender, authorize, ensure,
 };
+use tracing::Span;
+use tracing::field::Empty;
 use uuid::Uuid;
 
 use crate::chain::{ChainReader, GroupAccounts};
 use crate::event_store::{EventStore, check_batch_size, check_idempotency_key};
 use crate::federation::FederationClient;
 use crate::governance::Motions;
+
+/// Whether a tender is books in its own currency, which count in that currency's smallest unit.
+fn is_own_books(tender: &Tender) -> bool {
+    tender.units_per_cent == 1 && tender.denom == folkmoot_api::books::denom(tender.currency.into())
+}
 
 pub(crate) struct Commands {
     chain: Arc<ChainReader>,
@@ -84,8 +91,36 @@ impl Commands {
     }
 
     /// Records several facts atomically, each with its own idempotency key.
-    #[tracing::instrument(name = "command", skip_all, fields(facts = requests.len()))]
+    #[tracing::instrument(
+        name = "command",
+        skip_all,
+        fields(
+            facts = requests.len(),
+            event_type = requests.first().map(|(_, first)| first.fact.name()),
+            aggregate_id = Empty,
+            refusal = Empty,
+        )
+    )]
     pub async fn submit_all(
+        &self,
+        caller: &Caller,
+        requests: Vec<(String, Request)>,
+    ) -> Result<Vec<Event>, Refusal> {
+        let named = requests.first().and_then(|(_, first)| first.aggregate_id);
+        let written = self.write(caller, requests).await;
+        let first = written.iter().flatten().next();
+        let id = first.map(|event| event.aggregate_id).or(named);
+        let span = Span::current();
+        span.record("aggregate_id", id.map(tracing::field::display));
+        // The detail can quote what a member wrote, so only the rule is recorded.
+        span.record(
+            "refusal",
+            written.as_ref().err().map(|refusal| refusal.rule.as_str()),
+        );
+        written
+    }
+
+    async fn write(
         &self,
         caller: &Caller,
         requests: Vec<(String, Request)>,
@@ -107,6 +142,7 @@ impl Commands {
         }
         let referenced = commands.iter().flat_map(|one| one.fact.references());
         self.store.read(|state| state.prefetch(referenced));
+        self.check_audience(caller, &commands)?;
         let mut servers = commands
             .iter()
             .map(|command| {
@@ -137,6 +173,25 @@ impl Commands {
                 Box::pin(self.federation.forward(&server, commands)).await
             }
         }
+    }
+
+    /// Hides the records of cooperatives that aren't the caller's partners. The rules know only about participants.
+    fn check_audience(&self, caller: &Caller, commands: &[Command]) -> Result<(), Refusal> {
+        self.store.try_read(|state| {
+            let audience = std::cell::LazyCell::new(|| self.chain.audience(state, caller));
+            for command in commands {
+                let changed = Some(command.aggregate_id).filter(|id| *id != command.event_id);
+                for id in command.fact.references().chain(changed) {
+                    let shared = state.get(id).filter(|one| one.head.public);
+                    ensure!(
+                        shared.is_none_or(|one| audience.admits(one)),
+                        Unknown,
+                        "there is no aggregate {id}"
+                    );
+                }
+            }
+            Ok(())
+        })
     }
 
     /// Refuses to create aggregates at a cooperative that has left the network. Its own server can't be trusted to
@@ -254,7 +309,8 @@ impl Commands {
             self.chain.network
         );
         ensure!(
-            folkmoot_chain::is_denom(&registration.tender.denom),
+            folkmoot_chain::is_denom(&registration.tender.denom)
+                || is_own_books(&registration.tender),
             Invalid,
             "denom is {:?}, which is not a valid denomination",
             registration.tender.denom

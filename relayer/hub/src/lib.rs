@@ -23,6 +23,7 @@ mod hash;
 mod hub;
 mod identity;
 mod metrics;
+mod on_demand;
 mod permissions;
 mod projections;
 mod queries;
@@ -33,14 +34,20 @@ mod settings;
 mod time;
 
 pub use audit::{RefusalQuery, Refused};
+#[doc(hidden)]
+pub use chain::Audience;
 pub use database::{DatabaseError, migrate, schema};
 pub use downloads::{Download, DownloadSignature};
 pub use event_store::{Checkpoint, Entry, Filter, Verified, VerifyError, verify};
 pub use federation::{Feed, FeedEntry, FeedRequest, is_loopback};
 pub use folkmoot_journal::Location;
+#[doc(hidden)]
+pub use governance::{SettledCost, Settlement};
 pub use governance::{cited, proposal_id};
 pub use hub::{Hub, OpenError};
 pub use identity::Claims;
 pub use metrics::Metrics;
+#[doc(hidden)]
+pub use on_demand::{OnDemand, is_used};
 pub use relayer::Relayer;
 pub use settings::{Provider, ProviderOptions, Settings};

@@ -63,9 +63,11 @@ impl Queries {
 
     /// Searches the resources of the network's current cooperatives. Writes continue during the search.
     pub fn search(&self, caller: &Caller, search: &Search) -> Result<Found, Refusal> {
-        let scan = self
-            .store
-            .read(|state| search.prepare(state, caller, &self.chain.departed(state)))?;
+        let scan = self.store.read(|state| {
+            let mut absent = self.chain.departed(state);
+            absent.extend(self.chain.audience(state, caller).hidden);
+            search.prepare(state, caller, &absent)
+        })?;
         let scan = match search.free_from {
             Some(_) => scan.as_of(self.chain.now()?),
             None => scan,
@@ -112,16 +114,26 @@ impl Queries {
                 GovernanceEvent::TYPES.join(", ")
             );
         }
-        Ok(self
-            .store
-            .log()
-            .entries(
-                scope(caller, Permission::Read)?,
-                query,
-                query.aggregate_id.as_slice(),
-                limit,
-            )
-            .await?)
+        let reader = scope(caller, Permission::Read)?;
+        let audience = self.store.audience(caller);
+        let mut query = query.clone();
+        let mut found = Vec::new();
+        loop {
+            let log = self.store.log();
+            let page = log
+                .entries(reader, &query, query.aggregate_id.as_slice(), limit)
+                .await?;
+            let is_last = page.len() < limit;
+            query.after = page.last().map(|last| last.position);
+            found.extend(
+                page.into_iter()
+                    .filter(|entry| audience.admits_event(&entry.body)),
+            );
+            if is_last || found.len() >= limit {
+                found.truncate(limit);
+                return Ok(found);
+            }
+        }
     }
 
     /// Returns a page of the events that the caller may read.
@@ -163,8 +175,10 @@ impl Queries {
             Invalid,
             "the trails have more than {MAX_TRAIL_EVENTS} events; ask for them page by page"
         );
+        let audience = self.store.audience(caller);
         Ok(found
             .into_iter()
+            .filter(|entry| audience.admits_event(&entry.body))
             .map(Entry::logged)
             .collect::<Result<_, _>>()?)
     }

@@ -33,6 +33,7 @@ impl Reports {
     /// Only the first report after startup reads the whole log.
     pub async fn report(&self, caller: &Caller) -> Result<Report, Refusal> {
         let reader = scope(caller, Permission::Read)?;
+        let audience = self.store.audience(caller);
         loop {
             // Lock for one page at a time, so that cooperatives' reports take turns.
             let mut totals = self.totals.lock().await;
@@ -47,7 +48,10 @@ impl Reports {
                 .log()
                 .entries(reader, &query, &[], PAGE_SIZE)
                 .await?;
-            let events: Result<Vec<_>, _> = offload(|| page.iter().map(Entry::event).collect());
+            let visible = page
+                .iter()
+                .filter(|entry| audience.admits_event(&entry.body));
+            let events: Result<Vec<_>, _> = offload(|| visible.map(Entry::event).collect());
             events?.iter().for_each(|event| report.add(event));
             *position = page.last().map_or(*position, |last| last.position);
             if page.len() < PAGE_SIZE {

@@ -9,7 +9,8 @@ use secrecy::SecretString;
 /// The configuration of a commons server.
 #[derive(Clone, Debug)]
 pub struct Settings {
-    /// The address of the network's group, in which each cooperative has a seat.
+    /// The address of the network's group, in which each cooperative has a seat. If it is empty, each cooperative
+    /// shares with its partners in any joint group, and only the web app may use the hub.
     pub network: String,
     /// The server's public scheme, host and port.
     pub origin: String,

@@ -40,6 +40,24 @@ pub struct Registration {
     pub arrangements: Arrangements,
 }
 
+/// Reserved by RFC 2606, so no cooperative can own a domain that ends in it.
+const PLACEHOLDER_SUFFIX: &str = ".invalid";
+
+impl Registration {
+    /// Internal. Returns a unique domain for a group that wasn't asked for one.
+    #[doc(hidden)]
+    pub fn placeholder_domain(group: &str) -> String {
+        let id = uuid::Uuid::new_v5(&uuid::Uuid::NAMESPACE_URL, group.as_bytes());
+        format!("{}{PLACEHOLDER_SUFFIX}", id.simple())
+    }
+
+    /// Internal. Returns the domain, unless it is a placeholder.
+    #[doc(hidden)]
+    pub fn real_domain(&self) -> Option<&str> {
+        Some(self.domain.as_str()).filter(|domain| !domain.ends_with(PLACEHOLDER_SUFFIX))
+    }
+}
+
 /// The coin that a treasury accepts for its currency.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]

@@ -62,6 +62,16 @@ pub(super) fn check_exchanges(
                 None => Ok(()),
             }
         }
+        // The days may have been given away while the owner hadn't taken the exchange up.
+        (Fact::ExchangeApproved(_), Body::Exchange(exchange)) => match state.rival_of(after) {
+            Some(rival) => Err(reserved_error(
+                state,
+                exchange.proposal.resource_id,
+                rival,
+                None,
+            )),
+            None => Ok(()),
+        },
         _ => Ok(()),
     }
 }

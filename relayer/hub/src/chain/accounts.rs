@@ -9,6 +9,7 @@ use folkmoot_chain::Signer;
 use folkmoot_commons::{Command, Refusal, Rule, Seal, State, ensure};
 use uuid::Uuid;
 
+use super::partners::Tenure;
 use super::reader::ChainReader;
 use crate::relayer::Relayer;
 
@@ -96,17 +97,24 @@ impl GroupAccounts {
     }
 
     /// Returns the network's groups that this server signs for and in which the wallet controls a seat by itself.
-    pub fn groups_of(&self, wallet: &str) -> Vec<String> {
+    pub fn groups_of(&self, wallet: &str, tenure: Tenure) -> Vec<String> {
         let model = self.chain.model();
-        let seats = model
-            .group(&self.chain.network)
-            .into_iter()
-            .flat_map(|network| network.state.seats.held());
-        let groups = seats.flat_map(|seat| seat.holder.keys());
+        let networks = self.chain.networks(&model).into_iter();
+        let seats = networks.flat_map(|network| network.state.seats.of_groups());
+        let counted = seats.filter(|seat| {
+            let has_joined = seat.link == Some(LinkState::Linked);
+            match seat.left_at {
+                None => has_joined || self.chain.configured().is_some(),
+                Some(_) => has_joined && tenure == Tenure::CurrentOrFormer,
+            }
+        });
+        let mut groups: Vec<String> = Vec::new();
+        for group in counted.flat_map(|seat| seat.holder.keys()) {
+            if self.seat_of(group, wallet).is_some() && groups.iter().all(|own| own != group) {
+                groups.push(group.to_owned());
+            }
+        }
         groups
-            .filter(|group| self.seat_of(group, wallet).is_some())
-            .map(str::to_owned)
-            .collect()
     }
 
     /// Checks that the network's group has been read, and each member group that this server signs for.

@@ -19,9 +19,14 @@ fn node_unreachable(error: ChainError) -> Refusal {
     Rule::Unavailable.because("the server's node is not responding; try again soon")
 }
 
+/// Whether a group has accepted this seat and still holds it.
+pub(super) fn is_linked(seat: &SeatView) -> bool {
+    seat.left_at.is_none() && seat.link == Some(LinkState::Linked)
+}
+
 /// A read-only view of the chain, centred on the network's group.
 pub(crate) struct ChainReader {
-    /// The address of the network's group.
+    /// The address of the network's group. Empty if no network is configured.
     pub network: String,
     client: Client,
     model: watch::Receiver<Arc<Model>>,
@@ -34,6 +39,10 @@ impl ChainReader {
             client,
             model,
         }
+    }
+
+    pub fn configured(&self) -> Option<&str> {
+        Some(self.network.as_str()).filter(|network| !network.is_empty())
     }
 
     pub fn chain_id(&self) -> &str {
@@ -56,6 +65,7 @@ impl ChainReader {
         let (model, network) = (self.model(), &self.network);
         match model.group(network) {
             Some(_) => Ok(model),
+            None if network.is_empty() => Ok(model),
             None => Err(Rule::Unavailable.because(format!(
                 "the commons have not read the network's group {network} yet; try again soon"
             ))),
@@ -96,8 +106,12 @@ impl ChainReader {
 
     /// Returns true if a group has accepted a seat in the network and still holds it.
     pub async fn has_joined(&self, group: &str) -> Result<bool, Refusal> {
-        let is_linked =
-            |seat: &SeatView| seat.left_at.is_none() && seat.link == Some(LinkState::Linked);
+        if self.configured().is_none() {
+            return Ok(self
+                .model()
+                .seats_of(group)
+                .any(|(_, seat)| is_linked(seat)));
+        }
         if let Some(network) = self.model().group(&self.network) {
             return Ok(network.state.seats.of(group).is_some_and(is_linked));
         }
@@ -128,10 +142,11 @@ impl ChainReader {
     pub fn departed(&self, state: &State) -> Vec<Uuid> {
         let model = self.model();
         let network = model.group(&self.network);
-        let has_left = |group| {
-            network
+        let has_left = |group: &str| match self.configured() {
+            Some(_) => network
                 .and_then(|network| network.state.seats.last_of(group))
-                .is_some_and(|seat| seat.left_at.is_some())
+                .is_some_and(|seat| seat.left_at.is_some()),
+            None => !model.seats_of(group).any(|(_, seat)| is_linked(seat)),
         };
         state
             .cooperatives()

@@ -3,9 +3,13 @@
 //! They block new agreements. Existing ones can still be completed.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
+use folkmoot_api::books;
 use folkmoot_commons::{Aggregate, Kind, Proof, Refusal, State, ensure};
 use uuid::Uuid;
+
+use crate::chain::ChainReader;
 
 /// A snapshot of the chain state that a command is checked against.
 pub(crate) struct Eligibility {
@@ -13,6 +17,7 @@ pub(crate) struct Eligibility {
     pub(super) departed: Vec<Uuid>,
     /// Decisions that the chain has lost in a rollback.
     pub(super) lost: BTreeSet<Proof>,
+    pub(super) chain: Arc<ChainReader>,
 }
 
 impl Eligibility {
@@ -34,6 +39,31 @@ impl Eligibility {
                 state.cooperative(*id)?.registration.legal_name
             );
         }
+        for id in after.head.participants.iter().filter(is_new) {
+            self.check_partners(state, *id, &after.head.participants)?;
+            check_books(state, *id, after)?;
+        }
+        Ok(())
+    }
+
+    fn check_partners(
+        &self,
+        state: &State,
+        id: Uuid,
+        participants: &[Uuid],
+    ) -> Result<(), Refusal> {
+        self.chain.model_with_network()?;
+        let own = &state.cooperative(id)?.registration;
+        for other in participants.iter().filter(|other| **other != id) {
+            let other = &state.cooperative(*other)?.registration;
+            ensure!(
+                self.chain.are_partners(&own.group, &other.group),
+                Closed,
+                "{} and {} are not partners in a joint venture",
+                own.legal_name,
+                other.legal_name
+            );
+        }
         Ok(())
     }
 
@@ -47,4 +77,22 @@ impl Eligibility {
         );
         Ok(())
     }
+}
+
+/// A cooperative that is paid in its books can only be paid from books in the same currency.
+fn check_books(state: &State, payer: Uuid, dealing: &Aggregate) -> Result<(), Refusal> {
+    let deposit = dealing.booking().and_then(|booking| booking.deposit());
+    let mut sums = dealing.head.amount.into_iter().chain(deposit);
+    let payee = &state.cooperative(dealing.head.home)?.registration;
+    let payer = &state.cooperative(payer)?.registration;
+    if let Some(currency) = books::currency(&payee.tender.denom) {
+        ensure!(
+            payer.tender.denom == payee.tender.denom || sums.all(|sum| sum.cents == 0),
+            OtherCurrency,
+            "{} keeps no books in {currency}, so it can't pay {}",
+            payer.legal_name,
+            payee.legal_name
+        );
+    }
+    Ok(())
 }

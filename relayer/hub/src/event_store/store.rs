@@ -1,10 +1,10 @@
 //! The event store's interface to the rest of the server.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::sync::Arc;
 
 use folkmoot_commons::{
-    Aggregate, Caller, Command, Event, Kind, Permission, Proof, Refusal, Rule, State,
+    Aggregate, Caller, Command, Event, Kind, Permission, Proof, Refusal, Rule, State, ensure,
 };
 use folkmoot_journal::Location;
 use tokio::sync::watch;
@@ -16,7 +16,7 @@ use super::eligibility::Eligibility;
 use super::entry::Tip;
 use super::log::Log;
 use super::writer::Writer;
-use crate::chain::ChainReader;
+use crate::chain::{Audience, ChainReader};
 use crate::database::{Database, DatabaseError};
 
 /// Owns the log and its writer. Every event is appended through this type.
@@ -103,6 +103,15 @@ impl EventStore {
         }
     }
 
+    /// Frees the days of these proposed exchanges, and holds those of all others.
+    pub fn release(&self, exchanges: HashSet<Uuid>) {
+        self.writer.release(exchanges);
+    }
+
+    pub fn audience(&self, caller: &Caller) -> Audience {
+        self.read(|state| self.chain.audience(state, caller))
+    }
+
     /// Returns up to `limit` aggregates that the caller may read.
     pub fn list(
         &self,
@@ -111,6 +120,8 @@ impl EventStore {
         start: Start,
         limit: usize,
     ) -> Result<Vec<Aggregate>, Refusal> {
+        let audience = self.audience(caller);
+        let is_visible = |one: &Aggregate| caller.sees(one) && audience.admits(one);
         let in_memory = self.read(|state| {
             let all: Box<dyn Iterator<Item = &Aggregate>> = match (filter, start) {
                 (Filter::Kind(kind, _), _) if !state.has_all_in_memory(kind) => return None,
@@ -125,8 +136,13 @@ impl EventStore {
                 }
                 _ => return None,
             };
-            let found = all.filter(|one| filter.matches(one) && caller.sees(one));
-            Some(found.take(limit).cloned().collect())
+            let found = all.filter(|one| filter.matches(one) && is_visible(one));
+            Some(
+                found
+                    .take(limit)
+                    .map(|one| audience.redact(one.clone()))
+                    .collect(),
+            )
         });
         let reader = match (in_memory, caller.cooperative()) {
             (Some(found), _) => return Ok(found),
@@ -134,15 +150,25 @@ impl EventStore {
             (None, None) => return Ok(Vec::new()),
             (None, own) => own,
         };
-        let found = self
-            .snapshots
-            .list(filter, reader, (start, self.read(State::len)), limit)?
-            .into_iter();
-        // The `readers` column is only an index. Access is decided by the aggregate itself.
-        Ok(found
-            .map(|(_, one)| one)
-            .filter(|one| caller.sees(one))
-            .collect())
+        let mut range = (start, self.read(State::len));
+        let mut found = Vec::new();
+        loop {
+            let page = self.snapshots.list(filter, reader, range, limit)?;
+            let last = page
+                .last()
+                .map(|(place, _)| *place)
+                .filter(|_| page.len() == limit);
+            // The `readers` column is only an index. Access is decided by the aggregate itself.
+            let visible = page.into_iter().filter(|(_, one)| is_visible(one));
+            found.extend(visible.map(|(_, one)| audience.redact(one)));
+            match (last.filter(|_| found.len() < limit), start) {
+                (Some(last), Start::Newest) => range.1 = last,
+                (Some(last), Start::After(_)) => range.0 = Start::After(Some(last)),
+                (None, _) => break,
+            }
+        }
+        found.truncate(limit);
+        Ok(found)
     }
 
     pub fn set_cache_size(&self, size: usize) {
@@ -158,7 +184,19 @@ impl EventStore {
 
     /// Returns an aggregate's current state.
     pub fn aggregate(&self, caller: &Caller, id: Uuid) -> Result<Aggregate, Refusal> {
-        self.try_read(|state| caller.find(state, id).cloned())
+        self.try_read(|state| {
+            let found = caller.find(state, id)?;
+            if !found.head.public {
+                return Ok(found.clone());
+            }
+            let audience = self.chain.audience(state, caller);
+            ensure!(
+                audience.admits(found),
+                Unknown,
+                "there is no aggregate {id}"
+            );
+            Ok(audience.redact(found.clone()))
+        })
     }
 
     /// Returns the address of a cooperative's group.
@@ -239,6 +277,7 @@ impl EventStore {
         Eligibility {
             departed: self.read(|state| self.chain.departed(state)),
             lost: self.lost_decisions.borrow().clone(),
+            chain: Arc::clone(&self.chain),
         }
     }
 

@@ -87,6 +87,14 @@ impl Writer {
         }
     }
 
+    /// Frees the days of these proposed exchanges. It takes the write lock only if that changes anything.
+    pub fn release(&self, exchanges: HashSet<Uuid>) {
+        let is_changed = *self.memory().state.released() != exchanges;
+        if is_changed {
+            lock_for_writing(&self.memory).state.release(exchanges);
+        }
+    }
+
     pub async fn write(&self, items: Vec<Item>) -> Outcome {
         let cost = estimate_cost(&items.iter().map(Item::fact).collect::<Vec<_>>())?;
         let (reply, response) = oneshot::channel();

@@ -77,11 +77,14 @@ impl FederationServer {
         );
         let (readers, mut entries, mut bytes) =
             (self.store.cooperatives_of(&groups), Vec::new(), 0);
+        let outsiders = self.store.read(|state| self.chain.outsiders(state))?;
         for entry in page {
             let event: Audience = serde_json::from_str(&entry.body).map_err(DatabaseError::from)?;
             (tip, bytes) = (entry.tip(), bytes + entry.body.len());
+            let is_public =
+                event.public && !event.participants.iter().any(|id| outsiders.contains(id));
             entries.push(
-                match event.public || event.participants.iter().any(|id| readers.contains(id)) {
+                match is_public || event.participants.iter().any(|id| readers.contains(id)) {
                     true => FeedEntry::Event(entry.body),
                     false => FeedEntry::Withheld(digest(&entry.body)),
                 },

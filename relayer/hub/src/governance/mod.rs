@@ -6,6 +6,7 @@ mod motions;
 mod proofs;
 mod proposal_index;
 mod proposals;
+mod settlement;
 mod titles;
 mod voting;
 
@@ -22,9 +23,12 @@ use crate::relayer::Relayer;
 pub(crate) use content::adopted_motion;
 pub use content::cited;
 pub(crate) use motions::Motions;
+pub use motions::Settlement;
 pub(crate) use proofs::Proofs;
 pub(crate) use proposals::Proposals;
 pub use proposals::proposal_id;
+pub use settlement::SettledCost;
+pub(crate) use settlement::short_hash;
 
 /// The governance components, wired together.
 pub(crate) struct Governance {

@@ -1,5 +1,6 @@
 //! Turns an aggregate's motion into proposals, and finds the proposals that decide it.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use cosmwasm_std::{Coin, HexBinary};
@@ -7,7 +8,7 @@ use folkmoot_api::action::Action;
 use folkmoot_api::document::{DocumentKind, DocumentSpec};
 use folkmoot_api::msg::{ContentView, ExecuteMsg, ProposalSpec, ProposalView, Text};
 use folkmoot_commons::wire::{Decision, DecisionState, ToSign};
-use folkmoot_commons::{Head, Motion, Refusal, Rule, State};
+use folkmoot_commons::{Head, Motion, Payment, Refusal, Rule, State, ensure};
 use folkmoot_journal::{GroupCache, Proposal};
 use folkmoot_rules::{Outcome, Status};
 use uuid::Uuid;
@@ -15,9 +16,21 @@ use uuid::Uuid;
 use super::content::{adopted_motion, linked_hash};
 use super::proposal_index::ProposalIndex;
 use super::proposals::proposal_id;
+use super::settlement::{self, SettledCost, short_hash};
 use super::titles::proposal_title;
 use crate::chain::ChainReader;
 use crate::event_store::EventStore;
+
+/// Internal. One payment for several of a cooperative's costs.
+#[derive(Debug)]
+pub struct Settlement {
+    /// The total.
+    pub payment: Payment,
+    /// The number of costs. Those that don't fit in one proposal are left for the next.
+    pub costs: usize,
+    /// The proposal to open in the payer's group.
+    pub proposal: ProposalSpec,
+}
 
 pub(crate) struct Motions {
     origin: String,
@@ -73,9 +86,18 @@ impl Motions {
                 "proposal {proposal} already covers this, and is {status}"
             )));
         }
-        let title = self
-            .store
-            .read(|state| Some(proposal_title(state.get(head.id)?, motion, cooperative)));
+        let title = self.store.read(|state| {
+            let Some(about) = state.get(head.id) else {
+                return Ok(None);
+            };
+            ensure!(
+                !state.has_lost_days(about),
+                Taken,
+                "{} has been reserved for somebody else on these days; withdraw this exchange, and propose other days",
+                head.title
+            );
+            Ok::<_, Refusal>(Some(proposal_title(about, motion, cooperative)))
+        })?;
         let (title, uri, sha256) = (
             title.unwrap_or_else(|| motion.title.clone()),
             format!("{}/commons/{}", self.origin, head.id),
@@ -97,20 +119,74 @@ impl Motions {
             });
         }
         // Link the terms as the text, because a charter may have different procedures for documents and for spending.
-        let spends = self
-            .store
-            .read(|state| spends(state, motion, cooperative))?
-            .into_iter()
-            .map(|(to, amount)| Action::Spend {
-                to,
-                amount,
-                cycle: None,
-            });
+        let own = payments_of(motion, cooperative);
         Ok(ProposalSpec {
             title,
             text: Text::Linked { uri, sha256 },
-            actions: spends.collect(),
+            actions: self.spend_actions(&own)?,
             parties: Vec::new(),
+        })
+    }
+
+    fn spend_actions(&self, payments: &[Payment]) -> Result<Vec<Action>, Refusal> {
+        let all = self
+            .store
+            .read(|state| spends(state, payments))?
+            .into_iter();
+        let actions = all.map(|(to, amount)| Action::Spend {
+            to,
+            amount,
+            cycle: None,
+        });
+        Ok(actions.collect())
+    }
+
+    /// Returns a settlement for each payee to whom a cooperative owes several costs that are neither disputed nor
+    /// already put to a vote.
+    pub fn settlements(&self, payer: Uuid) -> Vec<Settlement> {
+        let owing: Vec<Head> = self.store.read(|state| {
+            let own = state.pending().filter(|one| {
+                one.head.owed().iter().any(|owed| owed.from == payer)
+                    && state.held_by(one).is_none()
+            });
+            own.map(|one| one.head.clone()).collect()
+        });
+        let mut by_payee: BTreeMap<Uuid, (Payment, Vec<SettledCost>)> = BTreeMap::new();
+        for head in &owing {
+            let is_unproposed = |motion: &&Motion| {
+                self.deciding(motion, payer)
+                    .is_none_or(|vote| !is_alive(&vote))
+            };
+            let Some(motion) = head.motion.as_deref().filter(is_unproposed) else {
+                continue;
+            };
+            for payment in payments_of(motion, payer) {
+                let (_, costs) = by_payee.entry(payment.to).or_insert((payment, Vec::new()));
+                costs.push(SettledCost {
+                    id: head.id,
+                    cents: payment.amount.cents,
+                    short_hash: short_hash(&motion.sha256).to_owned(),
+                });
+            }
+        }
+        let all = by_payee.into_values();
+        all.filter_map(|(first, costs)| self.settlement(first, costs))
+            .collect()
+    }
+
+    fn settlement(&self, first: Payment, mut costs: Vec<SettledCost>) -> Option<Settlement> {
+        let text = settlement::link(&self.origin, &mut costs);
+        let payment = total(first, &costs).filter(|_| costs.len() > 1)?;
+        let proposal = ProposalSpec {
+            title: format!("Pay {} for {} shared costs", payment.amount, costs.len()),
+            text,
+            actions: self.spend_actions(&[payment]).ok()?,
+            parties: Vec::new(),
+        };
+        Some(Settlement {
+            payment,
+            costs: costs.len(),
+            proposal,
         })
     }
 
@@ -191,12 +267,16 @@ impl Motions {
         let is_paid = |(payee, coins): &(String, Vec<Coin>)| {
             actions.iter().any(|action| matches!(action, Action::Spend { to, amount, .. } if to == payee && amount == coins))
         };
-        linked_hash(content).is_some_and(has_motion_hash)
-            && adopted.next().is_none()
-            && self
-                .store
-                .read(|state| spends(state, motion, cooperative))
-                .is_ok_and(|all| all.iter().all(is_paid))
+        let owed = payments_of(motion, cooperative);
+        let payments = match linked_hash(content).is_some_and(has_motion_hash) {
+            true => Some(owed),
+            false => settled_with_others(motion, &owed, content).map(|total| vec![total]),
+        };
+        adopted.next().is_none()
+            && payments.is_some_and(|payments| {
+                let due = self.store.read(|state| spends(state, &payments));
+                due.is_ok_and(|all| all.iter().all(is_paid))
+            })
     }
 
     /// Returns each decider's progress with the aggregate's current motion, or nothing if it has none.
@@ -223,26 +303,49 @@ impl Motions {
     }
 }
 
-/// Returns the payments that a motion requires of a cooperative, as each payee's group and coins.
-fn spends(
-    state: &State,
-    motion: &Motion,
-    payer: Uuid,
-) -> Result<Vec<(String, Vec<Coin>)>, Refusal> {
-    let own = motion
-        .payments
+fn payments_of(motion: &Motion, payer: Uuid) -> Vec<Payment> {
+    let all = motion.payments.iter().copied();
+    all.filter(|payment| payment.from == payer).collect()
+}
+
+/// Returns a payment between the same cooperatives as `like`, for the sum of the costs.
+fn total(mut like: Payment, costs: &[SettledCost]) -> Option<Payment> {
+    like.amount.cents = costs
         .iter()
-        .filter(|payment| payment.from == payer);
-    own.map(|payment| {
-        let payee = &state.cooperative(payment.to)?.registration;
-        let units = u128::from(payment.amount.cents.unsigned_abs())
-            * u128::from(payee.tender.units_per_cent);
-        Ok((
-            payee.group.clone(),
-            cosmwasm_std::coins(units, &payee.tender.denom),
-        ))
-    })
-    .collect()
+        .try_fold(0_i64, |sum, cost| sum.checked_add(cost.cents))?;
+    Some(like)
+}
+
+/// Returns the total that a proposal must pay, if it lists what is owed under a motion among its costs.
+fn settled_with_others(
+    motion: &Motion,
+    owed: &[Payment],
+    content: &ContentView,
+) -> Option<Payment> {
+    let &[owed] = owed else {
+        return None;
+    };
+    let costs = SettledCost::all_in(content);
+    let is_listed = costs
+        .iter()
+        .any(|cost| cost.cents == owed.amount.cents && cost.is_for(motion));
+    total(owed, &costs).filter(|_| is_listed)
+}
+
+/// Returns each payee's group, and the coins that it accepts for a payment.
+fn spends(state: &State, payments: &[Payment]) -> Result<Vec<(String, Vec<Coin>)>, Refusal> {
+    payments
+        .iter()
+        .map(|payment| {
+            let payee = &state.cooperative(payment.to)?.registration;
+            let units = u128::from(payment.amount.cents.unsigned_abs())
+                * u128::from(payee.tender.units_per_cent);
+            Ok((
+                payee.group.clone(),
+                cosmwasm_std::coins(units, &payee.tender.denom),
+            ))
+        })
+        .collect()
 }
 
 /// Returns true if a proposal was executed or still can be.

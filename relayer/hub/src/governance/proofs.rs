@@ -13,6 +13,7 @@ use uuid::Uuid;
 
 use super::content::linked_hash;
 use super::motions::Motions;
+use super::settlement::{SettledCost, short_hash};
 use crate::chain::ChainReader;
 use crate::event_store::EventStore;
 
@@ -49,11 +50,14 @@ impl Proofs {
                 .await?;
             return Ok(found
                 .filter(|(_, content)| self.motions.fulfils(motion, cooperative, content))
-                .map(|(proof, _)| proof));
+                .map(|(proof, content)| for_cost(proof, &content, &motion.sha256)));
         }
-        for group in [own, self.chain.network.clone()] {
+        for group in [Some(own.as_str()), self.chain.configured()]
+            .into_iter()
+            .flatten()
+        {
             if let Some((proof, content)) = self
-                .adoption_proof(cooperative, &group, &motion.document, None)
+                .adoption_proof(cooperative, group, &motion.document, None)
                 .await?
                 && self.motions.fulfils(motion, cooperative, &content)
             {
@@ -63,25 +67,27 @@ impl Proofs {
         Ok(None)
     }
 
-    /// Returns the hashes that each of the network's groups has adopted, according to the journal. This hint saves node
+    /// Returns the short hashes that each of the network's groups has adopted, according to the journal. This hint saves node
     /// queries.
     pub fn adopted_hashes(&self) -> HashMap<String, Arc<HashSet<String>>> {
         let hashes = |group: &Group| {
-            let executed = group
+            let documents = group.state.about.documents.iter();
+            let mut all = Vec::from_iter(documents.map(|one| one.sha256.to_hex()));
+            for proposal in group
                 .proposals()
-                .filter(|one| one.view.status == Status::Executed);
-            let documents = group.state.about.documents.iter().map(|one| &one.sha256);
-            executed
-                .filter_map(|one| linked_hash(&one.content))
-                .chain(documents)
-                .map(HexBinary::to_hex)
-                .collect()
+                .filter(|one| one.view.status == Status::Executed)
+            {
+                all.extend(linked_hash(&proposal.content).map(HexBinary::to_hex));
+                let costs = SettledCost::all_in(&proposal.content).into_iter();
+                all.extend(costs.map(|cost| cost.short_hash));
+            }
+            all.iter().map(|hash| short_hash(hash).to_owned()).collect()
         };
+        let registered = self.store.groups();
         let model = self.chain.model();
-        let groups = model
-            .groups
-            .values()
-            .filter(|group| self.chain.is_in_network(group.address()));
+        let groups = model.groups.values().filter(|group| {
+            registered.contains(group.address()) || self.chain.is_in_network(group.address())
+        });
         groups
             .map(|group| (group.address().to_owned(), self.adopted.get(group, hashes)))
             .collect()
@@ -104,7 +110,7 @@ impl Proofs {
             }
         };
         Ok(found.is_some_and(|(found, content)| {
-            found == *proof
+            for_cost(found, &content, &proof.sha256) == *proof
                 && motion
                     .is_none_or(|motion| self.motions.fulfils(motion, proof.cooperative, &content))
         }))
@@ -207,4 +213,16 @@ impl Proofs {
                 .then_some((proof, content)),
         )
     }
+}
+
+/// A proposal that pays several costs proves each one that it lists.
+fn for_cost(mut proof: Proof, content: &ContentView, sha256: &str) -> Proof {
+    let costs = SettledCost::all_in(content);
+    if costs
+        .iter()
+        .any(|cost| cost.short_hash == short_hash(sha256))
+    {
+        sha256.clone_into(&mut proof.sha256);
+    }
+    proof
 }

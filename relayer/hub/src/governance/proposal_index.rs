@@ -9,6 +9,7 @@ use folkmoot_rules::ProposalId;
 use uuid::Uuid;
 
 use super::content::{cited, linked_hash};
+use super::settlement::{SettledCost, short_hash};
 
 #[derive(Default)]
 pub(super) struct ProposalIndex {
@@ -32,7 +33,12 @@ impl ProposalIndex {
                     _ => None,
                 });
             for hash in documents.chain(linked_hash(&one.content)) {
-                index.by_hash.entry(hash.to_hex()).or_default().push(id);
+                let key = short_hash(&hash.to_hex()).to_owned();
+                index.by_hash.entry(key).or_default().push(id);
+            }
+            for cost in SettledCost::all_in(&one.content) {
+                index.by_aggregate.entry(cost.id).or_default().push(id);
+                index.by_hash.entry(cost.short_hash).or_default().push(id);
             }
             if let Some((about, _)) = cited(&one.content) {
                 index.by_aggregate.entry(about).or_default().push(id);
@@ -49,6 +55,8 @@ impl ProposalIndex {
 
     /// Returns the proposals that adopt or link to a motion's terms. They don't necessarily fulfil it.
     pub fn citing(&self, motion: &Motion) -> &[ProposalId] {
-        self.by_hash.get(&motion.sha256).map_or(&[], Vec::as_slice)
+        self.by_hash
+            .get(short_hash(&motion.sha256))
+            .map_or(&[], Vec::as_slice)
     }
 }

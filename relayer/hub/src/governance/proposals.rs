@@ -2,19 +2,20 @@
 
 use std::ops::Bound::{Excluded, Unbounded};
 use std::sync::Arc;
+use std::time::Duration;
 
 use folkmoot_api::charter::Delegating;
 use folkmoot_api::msg::{BallotView, Cast, ContentView, Origin, ProposalView, TextView};
 use folkmoot_commons::wire::{GovernanceRules, Results, Vote};
 use folkmoot_commons::{Caller, GovernanceModel, Member, Motion, Permission, Refusal, Rule};
-use folkmoot_journal::{Group, GroupCache, Proposal};
+use folkmoot_journal::{Group, GroupCache, Model, Proposal};
 use folkmoot_rules::{ProposalId, Ratio, SeatId, Silence};
 use serde_json::json;
 use uuid::Uuid;
 
 use super::content::{adopted_motion, cited};
 use super::proposal_index::ProposalIndex;
-use crate::chain::{ChainReader, GroupAccounts};
+use crate::chain::{ChainReader, GroupAccounts, Tenure};
 use crate::event_store::EventStore;
 use crate::time::utc;
 
@@ -22,6 +23,8 @@ use crate::time::utc;
 const NUMBER_MASK: u128 = (1 << 48) - 1;
 /// The most proposals of one group that are listed for an aggregate. Any member can open more.
 const MAX_LISTED: usize = 50;
+/// How long a request waits for the journal to read a new proposal.
+const JOURNAL_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Returns the UUID by which the commons API identifies a group's proposal.
 pub fn proposal_id(group: &str, proposal: u64) -> Uuid {
@@ -64,6 +67,44 @@ impl Proposals {
         let found = group
             .and_then(|group| Some(self.results_of(group, group.proposal(ProposalId(number))?)));
         found.ok_or_else(|| Rule::Unknown.because(format!("there is no proposal {id}")))
+    }
+
+    /// Like [`Self::results`], but waits for the journal if only the chain has the proposal yet.
+    pub async fn current_results(&self, caller: &Caller, id: Uuid) -> Result<Results, Refusal> {
+        let unknown = match self.results(caller, id) {
+            Err(refusal) if refusal.rule == Rule::Unknown => refusal,
+            other => return other,
+        };
+        let number = ProposalId((id.as_u128() & NUMBER_MASK) as u64);
+        let model = self.chain.model();
+        let Some(group) = model
+            .groups
+            .keys()
+            .find(|group| proposal_id(group, number.0) == id)
+        else {
+            return Err(unknown);
+        };
+        let contract = self.chain.contract(group);
+        if ChainReader::optional(contract.proposal(number))
+            .await?
+            .is_none()
+        {
+            return Err(unknown);
+        }
+        let mut models = self.chain.subscribe();
+        let is_read = |model: &Arc<Model>| {
+            model
+                .group(group)
+                .is_some_and(|group| group.proposal(number).is_some())
+        };
+        let waiting = async { models.wait_for(is_read).await.is_ok() };
+        match tokio::time::timeout(JOURNAL_TIMEOUT, waiting).await {
+            Ok(true) => self.results(caller, id),
+            _ => {
+                Err(Rule::Unavailable
+                    .because("the server is still reading the chain; try again soon"))
+            }
+        }
     }
 
     /// Lists the proposals of the caller's group after a proposal number, oldest first.
@@ -109,7 +150,11 @@ impl Proposals {
     pub fn own_group(&self, caller: &Caller) -> Result<String, Refusal> {
         match caller.acting() {
             Ok(actor) => self.store.group_of(actor.cooperative),
-            Err(refusal) => self.accounts.groups_of(&caller.wallet).pop().ok_or(refusal),
+            Err(refusal) => self
+                .accounts
+                .groups_of(&caller.wallet, Tenure::Current)
+                .pop()
+                .ok_or(refusal),
         }
     }
 

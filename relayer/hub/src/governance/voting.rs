@@ -102,7 +102,7 @@ impl Voting {
     pub async fn vote(&self, caller: &Caller, id: Uuid, new: NewVote) -> Result<Signing, Refusal> {
         let Results {
             group, proposal, ..
-        } = self.proposals.results(caller, id)?;
+        } = self.proposals.current_results(caller, id).await?;
         let proposal = ProposalId(proposal);
         let choice = serde_json::from_value(new.vote_type.into());
         let request = BallotRequest {

@@ -15,6 +15,7 @@ use uuid::Uuid;
 
 use super::Hub;
 use crate::downloads::Download;
+use crate::governance::Settlement;
 
 impl Hub {
     /// Builds the proposal by which a cooperative adopts an aggregate's motion or pays its share.
@@ -69,6 +70,18 @@ impl Hub {
         self.governance.proposals.results(caller, id)
     }
 
+    /// Internal. Like [`Hub::results`], but waits for the journal if only the chain has the proposal yet.
+    #[doc(hidden)]
+    pub async fn current_results(&self, caller: &Caller, id: Uuid) -> Result<Results, Refusal> {
+        self.governance.proposals.current_results(caller, id).await
+    }
+
+    /// Internal. Returns the proposals with which a cooperative can pay several costs at once, one for each payee.
+    #[doc(hidden)]
+    pub fn settlements(&self, payer: Uuid) -> Vec<Settlement> {
+        self.governance.motions.settlements(payer)
+    }
+
     /// Lists the proposals of the caller's group after a proposal number, oldest first.
     ///
     /// # Errors
@@ -95,7 +108,7 @@ impl Hub {
     /// # Errors
     /// See [`Hub::results`].
     pub async fn signed_results(&self, caller: &Caller, id: Uuid) -> Result<Value, Refusal> {
-        let results = self.results(caller, id)?;
+        let results = self.current_results(caller, id).await?;
         let (file, group) = (json!(results), Some(results.group));
         Ok(self
             .downloads

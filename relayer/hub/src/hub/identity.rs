@@ -1,11 +1,12 @@
 //! Sign-in, members and the audit log.
 
 use folkmoot_commons::wire::{Accepted, Challenge, Grant, Personal, Tokens};
-use folkmoot_commons::{Caller, Refusal};
+use folkmoot_commons::{Caller, Head, Refusal};
 use uuid::Uuid;
 
 use super::Hub;
 use crate::audit::{RefusalQuery, Refused};
+use crate::chain::Tenure;
 use crate::identity::Claims;
 use crate::settings::ProviderOptions;
 
@@ -18,6 +19,24 @@ impl Hub {
     /// The wallet has no seat in that cooperative, or no role on this server.
     pub fn caller(&self, wallet: &str, cooperative: Option<Uuid>) -> Result<Caller, Refusal> {
         self.authenticator.caller(wallet, cooperative)
+    }
+
+    /// Internal. Like [`Hub::caller`], but a group that has left can still read and complete its own agreements.
+    #[doc(hidden)]
+    pub fn caller_or_former(
+        &self,
+        wallet: &str,
+        cooperative: Option<Uuid>,
+    ) -> Result<Caller, Refusal> {
+        self.authenticator
+            .caller_of(wallet, cooperative, Tenure::CurrentOrFormer)
+    }
+
+    /// Internal. Returns the group and the seat of the member who started an aggregate, unless the seat has had another
+    /// holder since.
+    #[doc(hidden)]
+    pub fn seat_of_initiator(&self, head: &Head) -> Option<(String, u32)> {
+        self.members.seat_of_initiator(head)
     }
 
     /// Identifies the caller from a bearer token issued by this server or its identity provider.

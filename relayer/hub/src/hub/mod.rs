@@ -158,7 +158,7 @@ impl Hub {
             queries: Queries::new(&chain, &store),
             reports: Reports::new(&store),
             downloads: DownloadSigner::new(&chain, &accounts, &store),
-            reconciler: Reconciler::new(&metrics, &chain, &accounts, &store, proofs, &members),
+            reconciler: Reconciler::new(&metrics, &chain, &accounts, &store, &governance, &members),
             projector: Projector::new(
                 &metrics,
                 &chain,

@@ -1,10 +1,11 @@
 //! The state of the network, and the endpoints for peers.
 
 use chrono::{DateTime, Utc};
-use folkmoot_commons::{Command, Event, Refusal, State};
+use folkmoot_commons::{Caller, Command, Event, Refusal, State};
 use uuid::Uuid;
 
 use super::Hub;
+use crate::chain::{Audience, Tenure};
 use crate::event_store::Checkpoint;
 use crate::federation::{Feed, FeedRequest};
 
@@ -42,7 +43,31 @@ impl Hub {
 
     /// Returns the network's groups that this server signs for and in which the wallet controls a seat by itself.
     pub fn groups_of(&self, wallet: &str) -> Vec<String> {
-        self.accounts.groups_of(wallet)
+        self.accounts.groups_of(wallet, Tenure::Current)
+    }
+
+    /// Internal. Like [`Hub::groups_of`], including the groups that have left.
+    #[doc(hidden)]
+    pub fn groups_ever_of(&self, wallet: &str) -> Vec<String> {
+        self.accounts.groups_of(wallet, Tenure::CurrentOrFormer)
+    }
+
+    /// Internal. Returns the filter for aggregates that were found through [`Hub::read`].
+    #[doc(hidden)]
+    pub fn audience(&self, caller: &Caller) -> Audience {
+        self.store.audience(caller)
+    }
+
+    /// Internal. Returns the cooperatives with which the caller can start something new, including their own.
+    #[doc(hidden)]
+    pub fn partners(&self, caller: &Caller) -> Vec<Uuid> {
+        self.store.read(|state| {
+            let hidden = self.chain.audience(state, caller).hidden;
+            let departed = self.chain.departed(state);
+            let all = state.cooperatives().map(|(id, _)| id);
+            all.filter(|id| !hidden.contains(id) && !departed.contains(id))
+                .collect()
+        })
     }
 
     /// Returns the cooperative that a group is registered as.

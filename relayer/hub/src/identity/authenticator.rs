@@ -14,7 +14,7 @@ use uuid::Uuid;
 use super::oidc::{Claims, OidcClient, is_provider_token};
 use super::sessions::Sessions;
 use crate::audit::AuditLog;
-use crate::chain::{ChainReader, GroupAccounts};
+use crate::chain::{ChainReader, GroupAccounts, Tenure};
 use crate::database::{DatabaseError, Service};
 use crate::event_store::EventStore;
 use crate::settings::Settings;
@@ -82,8 +82,17 @@ impl Authenticator {
     ///
     /// Without a `cooperative`, it uses the first one in which the wallet is a member.
     pub fn caller(&self, wallet: &str, cooperative: Option<Uuid>) -> Result<Caller, Refusal> {
+        self.caller_of(wallet, cooperative, Tenure::Current)
+    }
+
+    pub fn caller_of(
+        &self,
+        wallet: &str,
+        cooperative: Option<Uuid>,
+        tenure: Tenure,
+    ) -> Result<Caller, Refusal> {
         self.chain.model_with_network()?;
-        let groups = self.accounts.groups_of(wallet);
+        let groups = self.accounts.groups_of(wallet, tenure);
         let found = self.store.read(|state| {
             let own = state.cooperatives().filter(|(id, one)| {
                 cooperative.is_none_or(|wanted| wanted == *id)
@@ -112,7 +121,11 @@ impl Authenticator {
                     roles,
                 ))
             });
-            memberships.min_by_key(|(_, roles)| !roles.contains(&Role::Member))
+            let departed = std::cell::LazyCell::new(|| self.chain.departed(state));
+            memberships.min_by_key(|(actor, roles)| {
+                let has_left = groups.len() > 1 && departed.contains(&actor.cooperative);
+                (has_left, !roles.contains(&Role::Member))
+            })
         });
         ensure!(
             found.is_some() || cooperative.is_none(),

@@ -20,6 +20,7 @@ use crate::database::{DatabaseError, Service};
 use crate::event_store::{EventStore, check_idempotency_key};
 use crate::hash::digest;
 use crate::settings::Settings;
+use crate::time::utc;
 
 /// How long a profile is kept after its member has left.
 const PROFILE_RETENTION: Seconds = Seconds::days(90);
@@ -72,6 +73,25 @@ impl Members {
             .seat_of(&self.store.group_of(home)?, &caller.wallet)
             .ok_or_else(|| Rule::Forbidden.because("the seat has ended"))?;
         Ok((home, seat))
+    }
+
+    pub fn seat_of_initiator(&self, head: &Head) -> Option<(String, u32)> {
+        let home = head.initiator.cooperative;
+        let member = head.initiator.member?;
+        let address = self.store.group_of(home).ok()?;
+        let model = self.chain.model();
+        let group = model.groups.get(&address)?;
+        let registered = self
+            .store
+            .read(|state| Some(state.get(member)?.member()?.seat));
+        // A steward, or a member who has only used the API or another server, may have no record here.
+        let mut seats = group.state.seats.iter().map(|seat| seat.seat.0);
+        let seat = registered.or_else(|| seats.find(|seat| Member::id(home, *seat) == member))?;
+        let successions = self.successions.get(group, Group::successions);
+        let transferred_at = successions.get(&SeatId(seat)).map(|since| utc(since.at));
+        transferred_at
+            .is_none_or(|at| at < head.created_at)
+            .then_some((address, seat))
     }
 
     /// Registers the caller as a member of their cooperative if necessary, and stores their profile.

@@ -5,6 +5,7 @@ use tracing::debug;
 use uuid::Uuid;
 
 use super::Reconciler;
+use crate::governance::short_hash;
 
 impl Reconciler {
     /// Records the events that are due because a group has decided or a deadline has passed.
@@ -13,6 +14,7 @@ impl Reconciler {
         self.store.retire(State::finished_disputes);
         self.update_metrics()?;
         self.members.reset_transferred_seats().await?;
+        self.review_held_days()?;
         // Record decisions before deadlines, so that nothing lapses that was decided while the server was down.
         for id in self.apparently_adopted() {
             while self.record_decisions(id).await? {}
@@ -40,11 +42,11 @@ impl Reconciler {
                 let has = |group: &str| {
                     adopted
                         .get(group)
-                        .is_none_or(|hashes| hashes.contains(&motion.sha256))
+                        .is_none_or(|hashes| hashes.contains(short_hash(&motion.sha256)))
                 };
                 let mut groups = motion.deciders.iter().filter_map(|id| state.group_of(*id));
                 match motion.payments.is_empty() {
-                    true => has(&self.chain.network) || groups.all(has),
+                    true => self.chain.configured().is_some_and(has) || groups.all(has),
                     false => groups.any(has),
                 }
             };

@@ -2,6 +2,7 @@
 
 mod citations;
 mod due_events;
+mod held_days;
 mod lost_decisions;
 mod unmatched_payments;
 
@@ -16,7 +17,7 @@ use self::citations::Citations;
 use crate::chain::{ChainReader, GroupAccounts};
 use crate::disputes::Disputes;
 use crate::event_store::EventStore;
-use crate::governance::Proofs;
+use crate::governance::{Governance, Motions, Proofs};
 use crate::identity::Members;
 use crate::metrics::Metrics;
 
@@ -32,6 +33,7 @@ pub(crate) struct Reconciler {
     chain: Arc<ChainReader>,
     accounts: Arc<GroupAccounts>,
     store: Arc<EventStore>,
+    motions: Arc<Motions>,
     proofs: Arc<Proofs>,
     members: Arc<Members>,
 }
@@ -42,7 +44,7 @@ impl Reconciler {
         chain: &Arc<ChainReader>,
         accounts: &Arc<GroupAccounts>,
         store: &Arc<EventStore>,
-        proofs: &Arc<Proofs>,
+        governance: &Governance,
         members: &Arc<Members>,
     ) -> Self {
         Self {
@@ -55,7 +57,8 @@ impl Reconciler {
             chain: Arc::clone(chain),
             accounts: Arc::clone(accounts),
             store: Arc::clone(store),
-            proofs: Arc::clone(proofs),
+            motions: Arc::clone(&governance.motions),
+            proofs: Arc::clone(&governance.proofs),
             members: Arc::clone(members),
         }
     }

@@ -1,6 +1,7 @@
 //! Detects payments that cite an agreement but weren't owed under it.
 
 use std::collections::HashSet;
+use std::hash::BuildHasher;
 
 use folkmoot_api::action::Action;
 use folkmoot_commons::{Head, Refusal};
@@ -10,7 +11,18 @@ use uuid::Uuid;
 
 use super::Reconciler;
 use super::citations::fingerprint;
-use crate::governance::{adopted_motion, cited};
+use crate::governance::{SettledCost, adopted_motion, cited};
+
+/// Returns the agreements that an executed proposal says it has paid for.
+fn paid_for(Proposal { view, content, .. }: &Proposal) -> Vec<Uuid> {
+    // A proposal that adopts a motion may also make unrelated payments.
+    let adopts = |action: &Action| adopted_motion(action).is_some();
+    if view.status != Status::Executed || content.actions.iter().any(adopts) {
+        return Vec::new();
+    }
+    let together = SettledCost::all_in(content).into_iter().map(|cost| cost.id);
+    together.chain(cited(content).map(|(id, _)| id)).collect()
+}
 
 impl Reconciler {
     /// Raises a dispute for each payment that wasn't owed: a duplicate, a wrong amount, or one for an agreement that
@@ -22,10 +34,12 @@ impl Reconciler {
             let Some(payer) = self.store.cooperative_of(group.address()) else {
                 continue;
             };
-            for one in group.proposals() {
-                if let Some(Head {
-                    id, participants, ..
-                }) = self.overpaid(payer, group, one, &mut recorded)
+            let paid = group
+                .proposals()
+                .flat_map(|one| paid_for(one).into_iter().map(move |id| (one, id)));
+            for (one, id) in Vec::from_iter(paid) {
+                if let Some(Head { participants, .. }) =
+                    self.overpaid(payer, group, one, id, &mut recorded)
                 {
                     let (group, proposal) = (group.address(), one.view.proposal);
                     let reason =
@@ -40,24 +54,19 @@ impl Reconciler {
         Ok(())
     }
 
-    /// Returns the agreement that a proposal has overpaid. Only the agreement's home server knows for certain what is
+    /// Returns the agreement `id` if a proposal has overpaid it. Only the agreement's home server knows for certain what is
     /// owed.
     fn overpaid(
         &self,
         payer: Uuid,
         group: &Group,
         proposal: &Proposal,
+        id: Uuid,
         recorded: &mut HashSet<u64>,
     ) -> Option<Head> {
         let Proposal { view, content, .. } = proposal;
-        // A proposal that adopts a motion may also make unrelated payments.
-        let is_paid = view.status == Status::Executed
-            && !content
-                .actions
-                .iter()
-                .any(|one| adopted_motion(one).is_some());
-        let (id, _) = is_paid.then(|| cited(content))??;
-        let payment = fingerprint(recorded.hasher(), group, proposal);
+        let key = recorded.hasher();
+        let payment = key.hash_one((fingerprint(key, group, proposal), id));
         if recorded.contains(&payment) {
             return None;
         }

@@ -1,9 +1,11 @@
 //! Limits that the GraphQL library lacks. It expands fragments before it measures a query, and its parser recurses.
 
+use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use async_graphql::parser::types::{ExecutableDocument, Selection, SelectionSet};
-use async_graphql::{Request, ServerError};
+use async_graphql::parser::types::{ExecutableDocument, Field, Selection, SelectionSet};
+use async_graphql::{Name, Request, Response, ServerError, Value};
+use folkmoot_commons::wire::page_size;
 use folkmoot_commons::{MAX_NAME, Refusal, ensure};
 
 /// The most fields in a response, assuming that every list is full.
@@ -11,7 +13,7 @@ pub(super) const MAX_COST: usize = 20_000;
 
 /// Levels of brackets, and of selections including fragments. The library has the same limit for selections.
 const MAX_NESTING: usize = 32;
-/// Megabytes of details and events in one response.
+/// Megabytes in one response.
 const MAX_MEGABYTES: usize = 16;
 
 /// Parses a request and counts its fields, in time proportional to its length and at most [`MAX_COST`] further steps.
@@ -21,20 +23,62 @@ pub(super) fn check(request: &mut Request) -> Result<(), ServerError> {
     check_nesting(deepest_bracket(&request.query)).map_err(located)?;
     let variables = serde_json::to_vec(&request.variables).map_or(0, |json| json.len());
     let kilobytes = (request.query.len() + variables) / 1_024;
+    let given = request.variables.clone();
     let document = request.parsed_query()?;
     let mut counter = Counter {
         document,
         kilobytes,
+        variables: None,
         fields: 0,
     };
-    let operations = document.operations.iter();
-    let operations = operations.map(|(_, one)| &one.node.selection_set.node);
     // Validation also visits unused fragments.
-    let fragments = document.fragments.values();
-    operations
-        .chain(fragments.map(|one| &one.node.selection_set.node))
-        .try_for_each(|selections| counter.count(selections, 1, 0))
-        .map_err(located)
+    for fragment in document.fragments.values() {
+        let selections = &fragment.node.selection_set.node;
+        counter.count(selections, 1, 0, true).map_err(located)?;
+    }
+    for (_, operation) in document.operations.iter() {
+        let declared = operation.node.variable_definitions.iter();
+        let values = declared.filter_map(|variable| {
+            let name = &variable.node.name.node;
+            let value = given.get(name).or(variable.node.default_value())?;
+            Some((name, as_size(value)))
+        });
+        counter.variables = Some(values.collect());
+        let selections = &operation.node.selection_set.node;
+        counter.count(selections, 1, 0, true).map_err(located)?;
+    }
+    Ok(())
+}
+
+fn as_size(value: &Value) -> Option<u32> {
+    match value {
+        Value::Number(number) => number.as_u64()?.try_into().ok(),
+        _ => None,
+    }
+}
+
+/// Replaces a response that is too large with an error. The resolvers stop early only for the largest fields.
+pub(super) fn check_response(response: Response) -> Response {
+    match ResponseSize::default().add(size_of_value(&response.data)) {
+        Ok(()) => response,
+        Err(refusal) => {
+            let error = async_graphql::Error::new_with_source(refusal);
+            Response::from_errors(vec![error.into_server_error(Default::default())])
+        }
+    }
+}
+
+/// Estimates the bytes of a value in JSON.
+fn size_of_value(value: &Value) -> usize {
+    match value {
+        Value::String(text) => text.len() + 2,
+        Value::List(items) => items.iter().map(|item| size_of_value(item) + 1).sum(),
+        Value::Object(fields) => fields
+            .iter()
+            .map(|(name, field)| name.len() + 4 + size_of_value(field))
+            .sum(),
+        _ => 4,
+    }
 }
 
 fn check_nesting(levels: usize) -> Result<(), Refusal> {
@@ -91,12 +135,20 @@ struct Counter<'d> {
     document: &'d ExecutableDocument,
     /// The size of the request. An argument can be that large, and is copied at each use.
     kilobytes: usize,
+    /// The operation's variables, as page sizes. `None` for a fragment by itself, which reads no records.
+    variables: Option<BTreeMap<&'d Name, Option<u32>>>,
     fields: usize,
 }
 
 impl Counter<'_> {
     /// Counts each selection `times` times.
-    fn count(&mut self, set: &SelectionSet, times: usize, depth: usize) -> Result<(), Refusal> {
+    fn count(
+        &mut self,
+        set: &SelectionSet,
+        times: usize,
+        depth: usize,
+        is_root: bool,
+    ) -> Result<(), Refusal> {
         check_nesting(depth)?;
         let document = self.document;
         for selection in &set.items {
@@ -110,7 +162,7 @@ impl Counter<'_> {
                         "a name or alias has {alias} bytes, at most {MAX_NAME} are allowed"
                     );
                     has_arguments |= !field.arguments.is_empty();
-                    (Some(&field.selection_set), list_length(&field.name.node))
+                    (Some(&field.selection_set), self.list_length(field, is_root))
                 }
                 Selection::InlineFragment(fragment) => (Some(&fragment.node.selection_set), 1),
                 Selection::FragmentSpread(spread) => {
@@ -125,19 +177,38 @@ impl Counter<'_> {
                 "the query has more than {MAX_COST} fields once its fragments and lists are expanded"
             );
             if let Some(inner) = inner.filter(|inner| !inner.node.items.is_empty()) {
-                self.count(&inner.node, times * repeats, depth + 1)?;
+                let stays_root = is_root && !matches!(selection.node, Selection::Field(_));
+                self.count(&inner.node, times * repeats, depth + 1, stays_root)?;
             }
         }
         Ok(())
     }
-}
 
-/// The library counts a list of the introspection schema as one field. These are their usual lengths.
-fn list_length(field: &str) -> usize {
-    match field {
-        "types" => 20,
-        "fields" => 5,
-        _ => 1,
+    /// Returns the most items of a page, and the usual length of any other list. The library's own count leaves out
+    /// `__typename` and the introspection schema.
+    fn list_length(&self, field: &Field, is_root: bool) -> usize {
+        let (name, variables) = match (field.name.node.as_str(), &self.variables) {
+            ("types", _) => return 20,
+            ("fields", _) => return 5,
+            (_, None) => return 1,
+            (name, Some(variables)) => (name, variables),
+        };
+        let first = field.get_argument("first").and_then(|first| {
+            let lookup = |name: Name| {
+                let size = variables.get(&name).copied().flatten();
+                size.map(Value::from).ok_or(())
+            };
+            as_size(&first.node.clone().into_const_with(lookup).ok()?)
+        });
+        match name {
+            "participants" => 5,
+            "decisions" => 20,
+            "events" if !is_root => 20,
+            "aggregates" | "resources" | "proposals" | "events" | "governanceEvents" => {
+                page_size(first)
+            }
+            _ => 1,
+        }
     }
 }
 

@@ -31,6 +31,8 @@ const OPERATION_COST: usize = 1_000;
 const TRAILS_BYTES: usize = 50_000;
 /// The bytes charged for each event of those trails, and for looking up an aggregate's pending decisions.
 const ITEM_BYTES: usize = 500;
+/// The bytes charged for one field of an event, apart from its alias.
+const FIELD_BYTES: usize = 50;
 
 pub(crate) static SCHEMA: LazyLock<Schema<Query, Mutation, EmptySubscription>> =
     LazyLock::new(|| {
@@ -49,7 +51,7 @@ pub(crate) async fn handle(
     let mut response = match limits::check(&mut request) {
         Ok(()) => {
             let request = request.data((Arc::clone(&hub), caller.clone()));
-            SCHEMA.execute(request.data(ResponseSize::default())).await
+            limits::check_response(SCHEMA.execute(request.data(ResponseSize::default())).await)
         }
         Err(error) => async_graphql::Response::from_errors(vec![error]),
     };
@@ -131,7 +133,7 @@ impl Query {
     #[graphql(complexity = "cost(Some(1), child_complexity)")]
     async fn proposal(&self, context: &Context<'_>, id: ID) -> Result<Proposal> {
         let (hub, caller) = hub_and_caller(context)?;
-        let results = hub.results(caller, arguments(json!(id))?);
+        let results = hub.current_results(caller, arguments(json!(id))?).await;
         Ok(results.map_err(to_error)?.into())
     }
 
@@ -340,7 +342,12 @@ impl Aggregate {
         let own: Vec<_> = (all.iter())
             .filter(|one| one.event.aggregate_id == self.head.id)
             .collect();
-        count_bytes(context, own.len() * ITEM_BYTES)?;
+        // A trail can be far longer than the query's cost assumes, so each of its fields counts too.
+        let fields = context.field().selection_set();
+        let each: usize = fields
+            .map(|field| FIELD_BYTES + field.alias().map_or(0, str::len))
+            .sum();
+        count_bytes(context, own.len() * each.max(ITEM_BYTES))?;
         Ok(own.into_iter().map(Event::from).collect())
     }
 }

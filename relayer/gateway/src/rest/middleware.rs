@@ -1,29 +1,60 @@
 //! Middleware for every HTTP endpoint: tracing, authentication, auditing and caching.
 
+use std::collections::HashMap;
+
 use axum::extract::{MatchedPath, Request, State};
-use axum::http::{HeaderValue, Method, StatusCode, header};
+use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use folkmoot_commons::Refusal;
 use folkmoot_http::ApiError;
+use opentelemetry::propagation::TextMapPropagator;
+use opentelemetry_sdk::propagation::TraceContextPropagator;
 use sha2::{Digest, Sha256};
 use tracing::Instrument;
+use tracing::field::Empty;
+use tracing_opentelemetry::OpenTelemetrySpanExt;
 
 use super::extract::HubState;
 use super::response::ChangesWithinVersion;
 use super::strict;
 use crate::parsing::bearer;
 
-/// Gives each request a span, named after its route so that it holds no ids or search terms.
+/// Gives each request a span that continues the caller's trace, with OpenTelemetry's attributes for HTTP servers. It has
+/// the route instead of the path, so that it holds no ids or search terms.
 pub(crate) async fn trace_request(route: MatchedPath, request: Request, next: Next) -> Response {
     let span = tracing::info_span!(
         "request",
         otel.name = %format_args!("{} {}", request.method(), route.as_str()),
-        status = tracing::field::Empty,
+        otel.kind = "server",
+        otel.status_code = Empty,
+        http.request.method = request.method().as_str(),
+        http.route = route.as_str(),
+        http.response.status_code = Empty,
+        status = Empty,
     );
+    // This fails if spans aren't being exported.
+    drop(span.set_parent(callers_trace(request.headers())));
     let response = next.run(request).instrument(span.clone()).await;
-    span.record("status", response.status().as_u16());
+    let status = response.status();
+    span.record("status", status.as_u16());
+    span.record("http.response.status_code", i64::from(status.as_u16()));
+    span.record(
+        "otel.status_code",
+        status.is_server_error().then_some("error"),
+    );
     response
+}
+
+/// Reads the headers of W3C Trace Context. If they are missing or invalid, a new trace starts.
+fn callers_trace(headers: &HeaderMap) -> opentelemetry::Context {
+    let mut carrier = HashMap::new();
+    for name in ["traceparent", "tracestate"] {
+        if let Some(value) = headers.get(name).and_then(|value| value.to_str().ok()) {
+            carrier.insert(name.to_owned(), value.to_owned());
+        }
+    }
+    TraceContextPropagator::new().extract_with_context(&opentelemetry::Context::new(), &carrier)
 }
 
 /// Authenticates the caller, audits refusals, records metrics and sets the caching headers.

@@ -7,6 +7,7 @@ use std::time::Duration;
 use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::Node;
 use folkmoot_database::Source;
+use folkmoot_hub::{Hub, OnDemand};
 use folkmoot_journal::Model;
 use folkmoot_rules::Seconds;
 use folkmoot_services::api_tokens;
@@ -111,8 +112,9 @@ pub(crate) struct Site {
     pub(crate) model: watch::Receiver<Arc<Model>>,
     /// Also has the groups in `dropped_groups`.
     pub(crate) model_with_dropped: OnceLock<watch::Receiver<Arc<Model>>>,
-    /// The commons, if this relayer serves them.
+    /// The commons of a configured network. [`Site::commons`] also finds those that joint ventures have switched on.
     pub(crate) hub: Option<Arc<folkmoot_hub::Hub>>,
+    pub(crate) on_demand: OnceLock<Arc<OnDemand>>,
     pub(crate) intake: Box<dyn Intake>,
     /// Sessions, signing requests and planned groups.
     pub(crate) tokens: Tokens,
@@ -208,6 +210,7 @@ impl Pages {
             settings,
             model,
             hub,
+            on_demand: OnceLock::new(),
             intake: Box::new(intake),
             model_with_dropped: OnceLock::new(),
             host: OnceLock::new(),
@@ -266,6 +269,18 @@ impl Pages {
         host.enforce_suspensions(self.suspension_check());
     }
 
+    /// Internal. Lets joint ventures switch on shared resources. Only the first call has an effect.
+    #[doc(hidden)]
+    pub fn set_on_demand(&self, commons: Arc<OnDemand>) {
+        self.0.on_demand.get_or_init(|| commons);
+    }
+
+    /// Internal. Returns what [`Pages::set_on_demand`] was given.
+    #[doc(hidden)]
+    pub fn on_demand(&self) -> Option<&Arc<OnDemand>> {
+        self.0.on_demand.get()
+    }
+
     /// Enables the playground, where anybody can ask for a seat and advance time on this node's chain. Only the first
     /// caller receives commands.
     pub fn open_playground(&self, node: &str) -> PlaygroundCommands {
@@ -293,6 +308,12 @@ impl Pages {
 }
 
 impl Site {
+    /// Returns the commons, once a network is configured or a group has begun to take part.
+    pub(crate) fn commons(&self) -> Option<&Hub> {
+        let hub = self.hub.as_ref().or_else(|| self.on_demand.get()?.get())?;
+        Some(hub)
+    }
+
     /// The wallets that may create groups, or [`ANYBODY`].
     pub(crate) fn founders(&self) -> Vec<String> {
         let mut founders = self.listed_founders();

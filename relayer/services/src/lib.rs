@@ -10,6 +10,7 @@ pub mod api_tokens;
 pub mod archive;
 pub mod backups;
 pub mod books;
+pub mod borrowers;
 mod context;
 pub mod database;
 pub mod deletion;

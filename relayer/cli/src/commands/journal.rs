@@ -255,8 +255,11 @@ async fn verify(
             path.display()
         )));
     }
-    if config.commons.is_some() || against.is_some() {
-        let verified = folkmoot_hub::verify(&config.commons_database()?, &*journal, kept).await;
+    let commons = config.commons_database()?;
+    let is_used = folkmoot_hub::is_used(&commons).await;
+    let is_used = is_used.map_err(|error| CliError::Failed(error.to_string()))?;
+    if is_used || config.commons.is_some() || against.is_some() {
+        let verified = folkmoot_hub::verify(&commons, &*journal, kept).await;
         verification.commons = Some(verified.map_err(|error| CliError::Failed(error.to_string()))?);
     }
     Ok(verification)

@@ -67,6 +67,12 @@ pub(super) async fn open(
     .await?;
     pages.set_dropped(config.dropped(), indexer.model_with_dropped());
     state.intake.enforce_suspensions(pages.suspension_check());
+    if state.hub.is_none() {
+        let client = LocalClient::new(state.clone(), None);
+        pages.set_on_demand(
+            commons::on_demand(config, context, &settings.origin, &indexer, client).await?,
+        );
+    }
     if let Some(hosting) = &state.hosting {
         pages.set_host(Arc::clone(&hosting.host));
         pages.checks().include(hosting.checks());
@@ -93,6 +99,12 @@ pub(super) fn spawn(
         tasks.spawn("subgroups", subgroups);
     }
     let stop = engine.stop_token();
+    if let Some(on_demand) = pages.on_demand() {
+        tasks.spawn(
+            "commons",
+            commons::run_on_demand(Arc::clone(on_demand), stop.clone()),
+        );
+    }
     tasks.spawn("journal", indexer.watch(stop.clone()));
     tasks.spawn(
         "suspensions",

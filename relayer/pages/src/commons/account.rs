@@ -21,8 +21,13 @@ pub(crate) const CALLBACK: &str = "/callback";
 /// Returns the caller who has signed in, with either a wallet or an account.
 pub(super) async fn caller(req: &RequestContext, hub: &Hub) -> Result<Option<Caller>, Refusal> {
     if let Some(wallet) = req.signed_in() {
-        let chosen = hub.caller(wallet, req.cookie("cooperative").parse().ok());
-        return Ok(Some(chosen.or_else(|_| hub.caller(wallet, None))?));
+        let chosen = hub.caller_or_former(wallet, req.cookie("cooperative").parse().ok());
+        return match chosen.or_else(|_| hub.caller_or_former(wallet, None)) {
+            Err(refusal) if refusal.rule == Rule::Forbidden => {
+                Err(Refusal::forbidden("sharing-no-partners"))
+            }
+            caller => Ok(Some(caller?)),
+        };
     }
     let claims = match &req.session {
         // The host may have removed or replaced the provider since the session began.

@@ -23,6 +23,7 @@ pub(super) struct Verify<'v> {
     is_open: bool,
     /// The exact terms that the cooperatives vote on, and their hash.
     terms: Option<(String, Facts)>,
+    /// A resource's photo checksums, or a dispute's evidence.
     photos: Facts,
     /// The events and the proofs, for a visitor who may read them.
     tables: Vec<Table>,
@@ -66,6 +67,12 @@ pub(super) async fn build<'v>(
     });
     let timeline = Timeline(steps.collect());
     let photos = one.resource().map(|it| it.photos.join(" "));
+    let mut attached = vec![("photos", Text::code(photos.unwrap_or_default()))];
+    let evidence = one
+        .dispute()
+        .into_iter()
+        .flat_map(|it| &it.complaint.evidence);
+    attached.extend(evidence.map(|said| ("evidence", Text::code(said))));
     let mut verify = Verify {
         req,
         is_open: is_checked || !req.query_param("trail").is_empty(),
@@ -73,7 +80,7 @@ pub(super) async fn build<'v>(
             let hash = req.facts([("hash", Text::code(&motion.sha256))]);
             (motion.text.clone(), hash)
         }),
-        photos: req.facts([("photos", Text::code(photos.unwrap_or_default()))]),
+        photos: req.facts(attached),
         tables: Vec::new(),
         check: (may_read && !head.proofs.is_empty()).then_some(check),
         download: None,

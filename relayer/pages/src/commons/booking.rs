@@ -157,7 +157,9 @@ fn read(form: &mut Form<'_>, booker: &Booker<'_>, resource: &Resource) -> Option
     let (req, own) = (form.req, booker.ctx.caller.cooperative()?);
     let (start, end) = (form.minute("begins"), form.minute("ends"));
     let weeks = form.optional(|form| form.number("weeks", 1..=MAX_LIST as u64));
-    let sharer = form.optional(|form| form.cooperative("sharer", |id| id != own));
+    let mut others = booker.ctx.hub.partners(&booker.ctx.caller);
+    others.retain(|id| *id != own);
+    let sharer = form.optional(|form| form.cooperative("sharer", others));
     let exchanges = booker.exchanges.iter().map(|one| {
         let label = match one.exchange() {
             Some(it) if it.proposal.requested_period.is_some() => req.exchange_days(&it.proposal),
@@ -306,6 +308,10 @@ fn notes(booker: &Booker<'_>, resource: &Resource, quote: &Quote) -> Vec<String>
         .total
         .map(|total| Share::of(total, &reservation.shares));
     let mut notes: Vec<_> = shares.into_iter().flatten().map(charge).collect();
+    if booker.ctx.caller.cooperative() != Some(owner) {
+        let name = req.aggregate_link(owner).text;
+        notes.push(say!(words, "share-owner-sees-name", name = name));
+    }
     if reservation.wait {
         notes.push(req.t("share-will-wait"));
     } else if reservation.hold {

@@ -121,7 +121,6 @@ impl<'v> PageContext<'v> {
 
 pub(super) fn require_hub(req: &RequestContext) -> Result<&Hub, Refusal> {
     req.site
-        .hub
-        .as_deref()
+        .commons()
         .ok_or_else(|| Refusal::missing("no-such-path"))
 }

@@ -6,14 +6,16 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
 use super::audit_trail::{self, Verify};
+use super::borrowers;
 use super::context::{PageContext, path};
 use super::lists;
+use super::payments::{Transfers, own_books};
 use super::steps::{self, Steps};
 use super::terms::terms;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::RequestContext;
-use crate::ui::{Avatar, Chip, Facts, Icon, Link, ProposalCard, Text, Timeline};
+use crate::ui::{Avatar, Chip, Facts, Icon, Link, ProposalCard, Text, Timeline, Tone};
 
 #[derive(Template)]
 #[template(path = "screens/agreement.html")]
@@ -23,6 +25,7 @@ struct Screen<'v> {
     title: String,
     status: Chip,
     confirmation: Option<Confirmation>,
+    transfer: Option<Transfer>,
     facts: Facts,
     deciders: Vec<ProposalCard>,
     disputes: Vec<ProposalCard>,
@@ -40,11 +43,17 @@ struct Confirmation {
     calendar: Option<Link>,
 }
 
+/// The approved payments whose bank transfers the payee hasn't confirmed.
+struct Transfer {
+    sentences: Vec<String>,
+    books: Option<Link>,
+}
+
 /// The other side of a booking. Members' email addresses are private, so this has the cooperative's public details.
 struct Contact {
     avatar: Avatar,
     name: Link,
-    domain: String,
+    domain: Option<String>,
     stewards: Vec<String>,
     /// Where the resource is.
     address: Option<String>,
@@ -55,8 +64,15 @@ pub(super) async fn show(ctx: &mut PageContext<'_>, one: &Aggregate) -> Result<(
     let kind = req.words.term("aggregate", one.kind().as_str());
     let title = req.aggregate_link(head.id).text;
     ctx.begin(format!("{kind}: {title}"));
+    if ctx.hub.read(|state| state.has_lost_days(one)) {
+        ctx.page.warning(req.t("share-days-lost"));
+    }
     let confirmation = Confirmation::of(req, one);
     let mut facts = facts(ctx, one);
+    if one.booking().is_some() {
+        facts.insert(0, ("booked-by", borrowers::booker(ctx, head).await?.into()));
+    }
+    let transfer = Transfer::of(ctx, head);
     let is_booked = confirmation.is_some() && head.status == Status::Confirmed;
     facts.retain(|(name, _)| match *name {
         "status" => false,
@@ -72,7 +88,11 @@ pub(super) async fn show(ctx: &mut PageContext<'_>, one: &Aggregate) -> Result<(
         req,
         kind,
         title,
-        status: req.status_of(head),
+        status: match transfer {
+            Some(_) => Chip::new(req.t("share-being-paid"), Tone::Warn),
+            None => req.status_of(head),
+        },
+        transfer,
         confirmation,
         facts: req.facts(facts),
         deciders: deciders.unwrap_or_default(),
@@ -109,9 +129,12 @@ pub(super) fn facts(ctx: &PageContext<'_>, one: &Aggregate) -> Vec<(&'static str
 }
 
 pub(super) fn disputes(ctx: &mut PageContext<'_>, head: &Head) -> Vec<ProposalCard> {
+    let audience = ctx.hub.audience(&ctx.caller);
     let disputes: Vec<_> = ctx.hub.read(|state| {
         let all = state.disputes(head.id);
-        all.filter(|one| ctx.caller.sees(one)).cloned().collect()
+        all.filter(|one| ctx.caller.sees(one) && audience.admits(one))
+            .cloned()
+            .collect()
     });
     lists::export(ctx, "disputed", &disputes);
     (disputes.iter().map(|one| ctx.req.aggregate_card(one))).collect()
@@ -135,6 +158,7 @@ fn deciders(ctx: &mut PageContext<'_>, motion: &Motion) -> Vec<ProposalCard> {
                 };
                 (link, Some(vote.view.status))
             }
+            None if payment.is_some() => (req.say("commons-payment-not-proposed"), None),
             None => (req.say("commons-not-proposed"), None),
         };
         let pays = req.money(payment.map(|payment| payment.amount));
@@ -160,7 +184,9 @@ fn deciders(ctx: &mut PageContext<'_>, motion: &Motion) -> Vec<ProposalCard> {
             avatar: Some(Avatar::group(&name.text)),
             title: Link {
                 label: name.text,
-                href: status.map_or(name.href, |_| link.href),
+                href: Some(link.href)
+                    .filter(|href| !href.is_empty())
+                    .unwrap_or(name.href),
             },
             details: pays.into_iter().chain([link.text]).collect(),
             bar: None,
@@ -169,6 +195,28 @@ fn deciders(ctx: &mut PageContext<'_>, motion: &Motion) -> Vec<ProposalCard> {
         }
     });
     cards.collect()
+}
+
+impl Transfer {
+    fn of(ctx: &PageContext<'_>, head: &Head) -> Option<Self> {
+        let req = ctx.req;
+        let mut sentences = Vec::new();
+        for (payment, has_arrived) in Transfers::new(req).of(head) {
+            if !has_arrived && ctx.caller.is_among(false, &[payment.from, payment.to]) {
+                sentences.push(say!(
+                    req.words,
+                    "share-transfer-awaited",
+                    amount = req.money(payment.amount).text,
+                    from = req.aggregate_link(payment.from).text,
+                    to = req.aggregate_link(payment.to).text
+                ));
+            }
+        }
+        (!sentences.is_empty()).then(|| Self {
+            sentences,
+            books: own_books(req, &ctx.caller),
+        })
+    }
 }
 
 impl Confirmation {
@@ -213,7 +261,7 @@ impl Contact {
                 label: name.text,
                 href: group.map_or(name.href, |group| paths::group(group.address())),
             },
-            domain: registration.domain.clone(),
+            domain: registration.real_domain().map(str::to_owned),
             stewards: stewards.map(|seat| req.words.foreign(&seat.name)).collect(),
             address: (place.filter(|place| !place.address.is_empty()))
                 .map(|place| req.words.foreign(&place.address)),

@@ -20,7 +20,7 @@ impl RequestContext {
         &self,
         look: impl FnOnce(&folkmoot_commons::State) -> Option<T>,
     ) -> Option<T> {
-        self.site.hub.as_ref()?.read(look)
+        self.site.commons()?.read(look)
     }
 
     /// Links to an aggregate by its title. This doesn't check permissions, so call it only for aggregates that the
@@ -35,17 +35,31 @@ impl RequestContext {
                     .seats
                     .get(folkmoot_rules::SeatId(one.member()?.seat))
             };
-            Some(
-                self.words
-                    .foreign(seat().map_or(&one.head.title, |seat| &seat.name)),
-            )
+            Some(seat().map_or_else(
+                || self.title_of(&one.head),
+                |seat| self.words.foreign(&seat.name),
+            ))
         });
         title.map_or_else(|| Text::code(id), |title| Text::link(title, path(id)))
     }
 
     /// Like [`Self::aggregate_link`], without looking the aggregate up again. Not for members, whose names are on the chain.
     pub(super) fn head_link(&self, head: &Head) -> Text {
-        Text::link(self.words.foreign(&head.title), path(head.id))
+        Text::link(self.title_of(head), path(head.id))
+    }
+
+    /// A dispute that a server has raised names a group by its address.
+    fn title_of(&self, head: &Head) -> String {
+        if head.initiator.member.is_some() {
+            return self.words.foreign(&head.title);
+        }
+        let words = head.title.split(' ');
+        let named = words.map(|word| self.chain.group(word).map_or(word, |group| group.name()));
+        self.words.foreign(&Vec::from_iter(named).join(" "))
+    }
+
+    pub(super) fn group_of_cooperative(&self, id: Uuid) -> Option<String> {
+        self.read_commons(|state| state.group_of(id).map(str::to_owned))
     }
 
     pub(super) fn cooperatives(&self, ids: &[Uuid]) -> Text {
@@ -222,7 +236,7 @@ impl RequestContext {
         ProposalCard {
             avatar: None,
             title: Link {
-                label: self.words.foreign(&one.head.title),
+                label: self.title_of(&one.head),
                 href: path(one.head.id),
             },
             details: details.filter(|detail| !detail.is_empty()).collect(),

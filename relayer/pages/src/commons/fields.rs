@@ -112,17 +112,13 @@ impl Form<'_> {
     pub(super) fn cooperative(
         &mut self,
         name: &'static str,
-        may_be: impl Fn(Uuid) -> bool,
+        among: impl IntoIterator<Item = Uuid>,
     ) -> Option<Uuid> {
         let req = self.req;
-        let all: Vec<Uuid> =
-            req.read_commons(|state| Some(state.cooperatives().map(|(id, _)| id).collect()))?;
-        self.choice(
-            name,
-            all.into_iter()
-                .filter(|id| may_be(*id))
-                .map(|id| (id, id.to_string(), req.aggregate_link(id).text)),
-        )
+        let options = among
+            .into_iter()
+            .map(|id| (id, id.to_string(), req.aggregate_link(id).text));
+        self.choice(name, options)
     }
 }
 

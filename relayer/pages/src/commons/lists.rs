@@ -10,6 +10,7 @@ use folkmoot_words::say;
 
 use super::context::{FormCommand, MAX_LISTED, PageContext, path};
 use super::fields::amount;
+use super::payments::{Transfers, own_books};
 use crate::notifications::{CalendarEvent, EventStatus, calendar_of};
 use crate::query::Query;
 use crate::request::RequestContext;
@@ -23,18 +24,20 @@ struct Screen<'v> {
     lead: String,
     action: Option<Link>,
     is_searchable: bool,
-    lists: Vec<List>,
+    lists: Vec<List<'v>>,
     /// The form that adds to the list, with its heading.
     form: Option<(String, Form<'v>)>,
 }
 
-struct List {
+struct List<'v> {
     id: &'static str,
     title: Option<String>,
     cards: Vec<ProposalCard>,
     pager: Pager,
     /// Shown if there are no cards. Without it, an empty list is left out.
     empty: Option<EmptyState>,
+    forms: Vec<Form<'v>>,
+    link: Option<Link>,
 }
 
 /// Exports everything that the caller's cooperative has yet to answer, whoever may do so.
@@ -42,11 +45,12 @@ pub(super) fn export_awaited(ctx: &mut PageContext<'_>) {
     let Some(own) = ctx.caller.cooperative() else {
         return;
     };
+    let audience = ctx.hub.audience(&ctx.caller);
     let waits = |one: &&Aggregate| {
         let mut deciders = one.head.motion.iter().flat_map(|motion| &motion.deciders);
         one.head.awaiting.contains(&own)
             || deciders.any(|decider| *decider == own)
-            || one.head.status == Status::Open && ctx.caller.sees(one)
+            || one.head.status == Status::Open && ctx.caller.sees(one) && audience.admits(one)
     };
     // One row is enough to offer the export.
     let is_asked_for = ctx.req.query_param("table") == "awaited";
@@ -119,6 +123,8 @@ pub(super) fn of_kind(ctx: &mut PageContext<'_>, name: &str, kind: Kind) {
             cards: cards.collect(),
             pager,
             empty: Some(empty),
+            forms: Vec::new(),
+            link: None,
         }],
         form,
     });
@@ -127,6 +133,7 @@ pub(super) fn of_kind(ctx: &mut PageContext<'_>, name: &str, kind: Kind) {
 /// Returns the form that starts an agreement of this kind, with its heading.
 fn form_for<'v>(ctx: &mut PageContext<'v>, kind: Kind) -> Option<(String, Form<'v>)> {
     let own = (ctx.caller.cooperative()).filter(|_| ctx.caller.may(Permission::TakePart))?;
+    let partners = ctx.hub.partners(&ctx.caller);
     let form = match kind {
         Kind::MutualAid => ctx.form("mutual_aid_requested", |form| {
             let (need, description) = (
@@ -142,7 +149,7 @@ fn form_for<'v>(ctx: &mut PageContext<'v>, kind: Kind) -> Option<(String, Form<'
             form.preset("beneficiary", own);
             let (work, beneficiary, date, minutes) = (
                 form.line("work", MAX_NAME),
-                form.cooperative("beneficiary", |_| true),
+                form.cooperative("beneficiary", partners.iter().copied()),
                 form.parsed("day", Control::Date),
                 form.parsed("minutes", Control::Number),
             );
@@ -154,7 +161,7 @@ fn form_for<'v>(ctx: &mut PageContext<'v>, kind: Kind) -> Option<(String, Form<'
             })))
         }),
         Kind::Investment => ctx.form("infrastructure_investment_proposed", |form| {
-            investment(form, own)
+            investment(form, own, &partners)
         }),
         _ => return None,
     };
@@ -162,28 +169,30 @@ fn form_for<'v>(ctx: &mut PageContext<'v>, kind: Kind) -> Option<(String, Form<'
     Some((ctx.req.words.term("share-new", kind.as_str()), form))
 }
 
-fn investment(form: &mut Form<'_>, recipient: Uuid) -> Option<FormCommand> {
+/// Returns a distinct name for each cooperative, by which a line of text can refer to it.
+fn distinct_names(req: &RequestContext, partners: &[Uuid]) -> Vec<(Uuid, String)> {
+    let mut names: Vec<(Uuid, String)> = Vec::new();
+    for &id in partners {
+        let name = req.read_commons(|state| Some(state.get(id)?.head.title.clone()));
+        let mut name = name.unwrap_or_default();
+        if names.iter().any(|(_, earlier)| *earlier == name) {
+            name = format!("{name} ({})", names.len() + 1);
+        }
+        names.push((id, name));
+    }
+    names
+}
+
+fn investment(form: &mut Form<'_>, recipient: Uuid, partners: &[Uuid]) -> Option<FormCommand> {
     let req = form.req;
-    let domains: Vec<_> = req.read_commons(|state| {
-        Some(
-            state
-                .cooperatives()
-                .map(|(id, one)| (id, one.registration.domain.clone()))
-                .collect(),
-        )
-    })?;
-    form.preset(
-        "shares",
-        domains
-            .iter()
-            .map(|(_, domain)| format!("{domain} 1\n"))
-            .collect::<String>(),
-    );
+    let names = distinct_names(req, partners);
+    let equal = Vec::from_iter(names.iter().map(|(_, name)| format!("{name} 1")));
+    form.preset("shares", equal.join("\n"));
     let share = |line: &str| {
-        let (domain, weight) = line.trim().split_once(' ')?;
+        let (name, weight) = line.trim().rsplit_once(' ')?;
         Some(Share {
-            cooperative: domains.iter().find(|one| one.1 == domain)?.0,
-            weight: weight.trim().parse().ok()?,
+            cooperative: names.iter().find(|(_, known)| known == name.trim())?.0,
+            weight: weight.parse().ok()?,
         })
     };
     let (title, description) = (
@@ -214,8 +223,18 @@ pub(super) fn costs(ctx: &mut PageContext<'_>) {
     let of = |head: &Head, payments: &[Payment]| {
         Vec::from_iter(payments.iter().map(|one| (ctx.req.head_link(head), *one)))
     };
-    let paid = (with_payments.iter().filter(is_own)).flat_map(|one| of(&one.head, &one.head.paid));
-    let paid: Vec<_> = paid.collect();
+    let mut transfers = Transfers::new(ctx.req);
+    let (mut paid, mut on_the_way) = (Vec::new(), Vec::new());
+    for head in with_payments.iter().filter(is_own).map(|one| &one.head) {
+        for (payment, has_arrived) in transfers.of(head) {
+            let list = if has_arrived {
+                &mut paid
+            } else {
+                &mut on_the_way
+            };
+            list.push((ctx.req.head_link(head), payment));
+        }
+    }
     let owed = ctx.hub.read(|state| {
         let own = state.in_memory().rev().filter(is_own);
         own.flat_map(|one| of(&one.head, one.head.owed())).collect()
@@ -226,8 +245,18 @@ pub(super) fn costs(ctx: &mut PageContext<'_>) {
         text: req.t("none-owed"),
         action: None,
     };
+    let nothing_owed = Some(nothing_owed).filter(|_| on_the_way.is_empty());
+    let books = own_books(req, &ctx.caller).filter(|_| !on_the_way.is_empty());
+    let settle = settlement_forms(ctx);
     let lists = vec![
-        payments(ctx, "owed", owed, Some(nothing_owed)),
+        List {
+            forms: settle,
+            ..payments(ctx, "owed", owed, nothing_owed)
+        },
+        List {
+            link: books,
+            ..payments(ctx, "being-paid", on_the_way, None)
+        },
         payments(ctx, "paid", paid, None),
     ];
     ctx.page.screen(&Screen {
@@ -241,12 +270,40 @@ pub(super) fn costs(ctx: &mut PageContext<'_>) {
     });
 }
 
-fn payments(
-    ctx: &mut PageContext<'_>,
+/// Returns a button for each payee to whom the caller's cooperative can pay several costs with one vote and one transfer.
+fn settlement_forms<'v>(ctx: &mut PageContext<'v>) -> Vec<Form<'v>> {
+    let req = ctx.req;
+    let own = ctx
+        .caller
+        .cooperative()
+        .filter(|_| ctx.caller.may(Permission::TakePart));
+    let Some((own, group)) = own.and_then(|own| Some((own, req.group_of_cooperative(own)?))) else {
+        return Vec::new();
+    };
+    let mut forms = Vec::new();
+    for settlement in ctx.hub.settlements(own) {
+        let payment = settlement.payment;
+        let mut form = Form::about(req, "put-to-vote", payment.to);
+        form.relabel(say!(
+            req.words,
+            "share-pay-together",
+            count = settlement.costs,
+            amount = req.money(payment.amount).text,
+            to = req.aggregate_link(payment.to).text
+        ));
+        let command = FormCommand::Propose(group.clone(), settlement.proposal);
+        ctx.command = form.submitted(Some(command)).or(ctx.command.take());
+        forms.push(form);
+    }
+    forms
+}
+
+fn payments<'v>(
+    ctx: &mut PageContext<'v>,
     id: &'static str,
     all: Vec<(Text, Payment)>,
     empty: Option<EmptyState>,
-) -> List {
+) -> List<'v> {
     let (req, columns) = (ctx.req, ["what", "payer", "payee", "amount"]);
     ctx.page.export(id, columns, &all, |(link, payment)| {
         let [from, to] = [payment.from, payment.to].map(|id| req.aggregate_link(id));
@@ -274,6 +331,8 @@ fn payments(
         cards: cards.collect(),
         pager,
         empty,
+        forms: Vec::new(),
+        link: None,
     }
 }
 
@@ -302,7 +361,7 @@ pub(super) fn calendar(ctx: &mut PageContext<'_>) {
 
 /// Returns the bookings of a group's cooperative, for a member's private calendar.
 pub(crate) fn bookings_of(req: &RequestContext, group: &str, wallet: &str) -> Vec<CalendarEvent> {
-    let Some(hub) = req.site.hub.as_deref() else {
+    let Some(hub) = req.site.commons() else {
         return Vec::new();
     };
     let caller = hub

@@ -4,6 +4,7 @@
 pub(crate) mod account;
 mod audit_trail;
 mod booking;
+mod borrowers;
 mod calendar;
 mod context;
 mod detail;
@@ -14,9 +15,11 @@ mod find;
 mod lists;
 pub(crate) mod motion;
 mod network;
+mod payments;
 mod quote;
 mod resource;
 mod resources;
+pub(crate) mod start;
 mod steps;
 mod terms;
 pub(crate) mod title;
@@ -36,20 +39,31 @@ pub(crate) use self::todo::Task;
 
 /// Returns the requests that the signed-in member can answer, and their upcoming bookings.
 pub(crate) async fn todo(req: &RequestContext) -> Vec<Task> {
-    let Some(hub) = req.site.hub.as_deref() else {
+    let Some(hub) = req.site.commons() else {
         return Vec::new();
     };
-    match account::caller(req, hub).await {
-        Ok(Some(caller)) => {
-            hub.run_heavy(async { todo::tasks(req, hub, &caller) })
-                .await
-        }
-        _ => Vec::new(),
-    }
+    let Ok(Some(caller)) = account::caller(req, hub).await else {
+        return Vec::new();
+    };
+    let mut all = start::tasks(req);
+    all.extend(
+        hub.run_heavy(async { todo::tasks(req, hub, &caller) })
+            .await,
+    );
+    all
 }
 
 /// Handles every page under `/commons`.
 pub(crate) async fn show(req: &RequestContext) -> Reply {
+    // Another process may have switched them on. The background task reports any error.
+    if let Some(commons) = req
+        .site
+        .on_demand
+        .get()
+        .filter(|_| req.signed_in().is_some())
+    {
+        drop(commons.open_if_used().await);
+    }
     let (hub, mut page) = (require_hub(req)?, Page::named(req, "commons"));
     let Some(caller) = account::member(req, hub).await? else {
         require_sign_in(&mut page).await;
@@ -96,7 +110,8 @@ async fn build_page(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
         ("labour", "") => lists::of_kind(ctx, "labour", Kind::Labour),
         ("investments", "") => lists::of_kind(ctx, "investments", Kind::Investment),
         ("disputes", "") => lists::of_kind(ctx, "disputes", Kind::Dispute),
-        ("costs", "") => lists::costs(ctx),
+        // The link of a proposal that pays several costs has their list as its last part.
+        ("costs", _) => lists::costs(ctx),
         ("network", "") => network::show(ctx).await?,
         ("profile", "") => network::profile(ctx).await?,
         (_, part) => {

@@ -1,6 +1,8 @@
 //! The section of a proposal's page with the commons terms that it adopts or pays. The chain stores only their hash.
 
 use askama::Template;
+use folkmoot_commons::Caller;
+use folkmoot_hub::{Hub, SettledCost};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 
@@ -30,11 +32,18 @@ impl Terms {
         group: &Group,
         proposal: &Proposal,
     ) -> Option<Self> {
-        let (hub, (_, content)) = req
-            .site
-            .hub
-            .as_deref()
-            .zip(req.model.content(group, proposal))?;
+        let (hub, (_, content)) = req.site.commons().zip(req.model.content(group, proposal))?;
+        let costs = SettledCost::all_in(content);
+        if !costs.is_empty() {
+            let caller = account::caller(req, hub).await.ok().flatten();
+            return Some(Self::of_settlement(
+                req,
+                caller.map(|caller| (hub, caller)),
+                group,
+                proposal,
+                &costs,
+            ));
+        }
         let (id, hash) = folkmoot_hub::cited(content)?;
         let mut terms = Self {
             heading: req.t("commons-what-it-is-about"),
@@ -75,5 +84,55 @@ impl Terms {
         }
         terms.link = req.aggregate_link(id);
         Some(terms)
+    }
+
+    /// Lists the costs that a proposal pays together, and warns unless each of them is owed.
+    fn of_settlement(
+        req: &RequestContext,
+        reader: Option<(&Hub, Caller)>,
+        group: &Group,
+        proposal: &Proposal,
+        costs: &[SettledCost],
+    ) -> Self {
+        let mut terms = Self {
+            heading: req.t("commons-what-it-is-about"),
+            facts: Facts::default(),
+            warning: None,
+            link: req.link("page-costs", path("costs")),
+        };
+        let Some((hub, caller)) = reader else {
+            return terms;
+        };
+        let payer = hub.cooperative_of(group.address());
+        let mut rows = Vec::new();
+        for cost in costs {
+            let Ok(one) = hub.aggregate(&caller, cost.id) else {
+                continue;
+            };
+            let awaited = one.head.motion.as_deref().zip(payer);
+            let is_owed = awaited
+                .is_some_and(|(motion, payer)| hub.fulfils(motion, payer, &proposal.content));
+            if !is_owed && proposal.view.status == Status::Open {
+                terms.warning = Some(req.t("commons-not-awaited"));
+            }
+            let amount = req.money(
+                req.currency_of(one.head.home)
+                    .map(|currency| currency.cents(cost.cents)),
+            );
+            let (when, _) = req.time_and_amount(&one);
+            rows.push((
+                "what",
+                req.head_link(&one.head)
+                    .noted(format!("{} · {}", when.text, amount.text)),
+            ));
+        }
+        if rows.len() < costs.len()
+            && caller.cooperative() == payer
+            && proposal.view.status == Status::Open
+        {
+            terms.warning = Some(req.t("commons-not-awaited"));
+        }
+        terms.facts = req.facts(rows);
+        terms
     }
 }

@@ -2,19 +2,18 @@
 
 use askama::Template;
 use folkmoot_api::charter::Covers;
+use folkmoot_api::msg::SeatView;
 use folkmoot_commons::wire::Personal;
-use folkmoot_commons::{
-    Arrangements, Currency, Fact, GovernanceModel, Kind, MAX_NAME, Permission, Registration, Role,
-    Tender,
-};
+use folkmoot_commons::{Arrangements, Kind, MAX_NAME, Permission, Registration, Role};
 use folkmoot_hub::Filter;
+use folkmoot_rules::SeatId;
 
 use super::account::provider_links;
 use super::context::{FormCommand, PageContext};
-use super::fields::line;
 use crate::error::Refusal;
+use crate::paths;
 use crate::request::{Answer, RequestContext};
-use crate::ui::{Buttons, Control, Facts, Form, Table, Text};
+use crate::ui::{Buttons, Facts, Form, Link, Table, Text};
 
 #[derive(Template)]
 #[template(path = "screens/network.html")]
@@ -24,8 +23,8 @@ struct Screen<'v> {
     members: Table,
     /// Requests that were refused, for an auditor.
     refusals: Table,
-    /// The form with which a group applies to join.
-    application: Option<Form<'v>>,
+    /// For a member of a group that doesn't take part yet.
+    application: Option<Link>,
 }
 
 #[derive(Template)]
@@ -50,14 +49,21 @@ pub(super) async fn show(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
     let registered = cooperatives
         .iter()
         .rev()
-        .filter_map(|one| Some((&one.head, &one.cooperative()?.registration)));
+        .filter_map(|one| Some((&one.head, &one.cooperative()?.registration)))
+        .filter(|(head, one)| {
+            ctx.hub
+                .cooperative_of(&one.group)
+                .is_none_or(|active| active == head.id)
+        });
+    let registered = Vec::from_iter(registered);
     let cooperatives = ctx.page.table(
         "cooperatives",
         ["cooperative", "rule", "mandate", "status"],
         registered,
         |(head, one)| {
             [
-                req.aggregate_link(head.id).noted(one.domain.clone()),
+                req.aggregate_link(head.id)
+                    .noted(one.real_domain().unwrap_or_default().to_owned()),
                 ordinary_rule(req, one).into(),
                 req.money(one.arrangements.mandate),
                 req.aggregate_status(head),
@@ -80,17 +86,14 @@ pub(super) async fn show(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
         },
     );
     let refusals = refusals(ctx).await?;
-    let mut groups = ctx.hub.groups_of(&ctx.caller.wallet);
-    ctx.hub.read(|state| {
-        groups.retain(|group| {
-            state
-                .cooperatives()
-                .all(|(_, one)| one.registration.group != *group)
-        })
+    let mut ventures = req.ventures();
+    ventures.retain(|member| ctx.hub.cooperative_of(member.home.address()).is_none());
+    let application = ventures.first().map(|member| {
+        req.nav_link(
+            "page-sharing",
+            paths::below(member.group().address(), "sharing"),
+        )
     });
-    let application = (!groups.is_empty())
-        .then(|| ctx.form("cooperative_proposed", |form| registration(form, &groups)));
-    application.iter().for_each(|form| ctx.page.check(form));
     ctx.page.screen(&Screen {
         req,
         cooperatives,
@@ -106,11 +109,24 @@ async fn refusals(ctx: &mut PageContext<'_>) -> Result<Table, Refusal> {
         return Ok(Table::default());
     }
     let (req, all) = (ctx.req, ctx.hub.refusals(&ctx.caller).await?);
+    let address = ctx
+        .caller
+        .cooperative()
+        .and_then(|own| req.group_of_cooperative(own));
+    let group = address.and_then(|address| req.model.group(&address));
     Ok(ctx
         .page
         .table("refusals", ["when", "wallet", "why"], all, |one| {
             let why = req.words.term("problem-commons", &one.rule.to_string());
-            [req.time(one.at), Text::code(one.wallet), why.into()]
+            let member = group.and_then(|group| {
+                Some(req.member_cell(group, group.state.seats.last_of(&one.wallet)?.seat))
+            });
+            let who = member.map(|name| name.valued(one.wallet.clone()));
+            [
+                req.time(one.at),
+                who.unwrap_or_else(|| Text::code(one.wallet)),
+                why.into(),
+            ]
         }))
 }
 
@@ -123,50 +139,28 @@ pub(super) fn roles<'r>(req: &RequestContext, roles: impl IntoIterator<Item = &'
         .into()
 }
 
-fn registration(form: &mut Form<'_>, groups: &[String]) -> Option<FormCommand> {
-    form.preset("coin", &form.req.site.settings.denom);
-    let (group, legal_name, domain) = (
-        form.group_among(groups.iter()),
-        form.line("legal-name", MAX_NAME),
-        form.line("domain", MAX_NAME),
-    );
-    let model = form.term("model", GovernanceModel::ALL, GovernanceModel::as_str);
-    let (currency, denom, units) = (
-        form.parsed("currency", line()),
-        form.line("coin", MAX_NAME),
-        form.parsed("units", Control::Number),
-    );
-    let arrangements = arrangements(form, currency)?;
-    let tender = Tender {
-        currency: currency?,
-        denom: denom?,
-        units_per_cent: units?,
-    };
-    Some(FormCommand::record(Fact::CooperativeProposed(
-        Registration {
-            legal_name: legal_name?,
-            domain: domain?,
-            governance_model: model?,
-            group: group?,
-            tender,
-            arrangements,
-        },
-    )))
-}
-
+/// Reads new stewards and a new spending limit.
 pub(super) fn arrangements(
     form: &mut Form<'_>,
-    currency: Option<Currency>,
+    registration: &Registration,
 ) -> Option<Arrangements> {
-    let stewards = form.read_by("stewards", line(), |text| {
-        text.split(',')
-            .map(|seat| seat.trim().parse().ok())
-            .collect()
-    });
-    let mandate = form.optional(|form| form.money("mandate", currency));
+    let group = form.req.model.group(&registration.group)?;
+    let current = Vec::from_iter(
+        registration
+            .arrangements
+            .stewards
+            .iter()
+            .copied()
+            .map(SeatId),
+    );
+    let mut stewards = form.seats("stewards", group, &current, &current);
+    let is_new = |seat: &SeatView| seat.link.is_none() && !current.contains(&seat.seat);
+    stewards.extend(form.any_seats("new-stewards", group, is_new));
+    form.preset_money("mandate", registration.arrangements.mandate);
+    let mandate = form.optional(|form| form.money("mandate", Some(registration.tender.currency)));
     Some(Arrangements {
         server: form.req.site.settings.origin.clone(),
-        stewards: stewards?,
+        stewards: stewards.into_iter().map(|seat| seat.0).collect(),
         mandate,
     })
 }
@@ -204,7 +198,7 @@ pub(super) async fn profile(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
     };
     if req.signed_in().is_some() {
         screen.link_account = provider_links(req, hub, Some(actor.cooperative)).await;
-        screen.act_for = (hub.groups_of(&ctx.caller.wallet).len() > 1).then(|| act_for(ctx));
+        screen.act_for = (hub.groups_ever_of(&ctx.caller.wallet).len() > 1).then(|| act_for(ctx));
     }
     ctx.page.screen(&screen);
     Ok(())
@@ -212,8 +206,11 @@ pub(super) async fn profile(ctx: &mut PageContext<'_>) -> Result<(), Refusal> {
 
 fn act_for<'v>(ctx: &mut PageContext<'v>) -> Form<'v> {
     let mut form = Form::new(ctx.req, "act-for");
-    let may_act_for = |id| ctx.hub.caller(&ctx.caller.wallet, Some(id)).is_ok();
-    let chosen = form.cooperative("act-for", may_act_for);
+    let groups = ctx.hub.groups_ever_of(&ctx.caller.wallet);
+    let own = groups
+        .iter()
+        .filter_map(|group| ctx.hub.cooperative_of(group));
+    let chosen = form.cooperative("act-for", own);
     if let Some(id) = form.submitted(chosen) {
         let cookie = vec![("cooperative", id.to_string())];
         (ctx.page).attempt(Ok(Answer::Redirect("/commons".to_owned(), cookie)));
@@ -225,7 +222,7 @@ fn act_for<'v>(ctx: &mut PageContext<'v>) -> Form<'v> {
 /// Describes the rule in the group's charter. The registration's model is only the applicant's claim, and the charter
 /// may have changed.
 fn ordinary_rule(req: &RequestContext, registration: &Registration) -> String {
-    let rule = req.model.group(&registration.group).and_then(|group| {
+    let rule = req.any_group(&registration.group).and_then(|group| {
         let mut procedures = group.state.about.charter.charter.procedures.iter();
         let ordinary = procedures.find(|one| matches!(one.covers, Covers::Everything {}))?;
         Some(req.words.rule(&ordinary.round()?.rule))

@@ -9,7 +9,7 @@ use super::calendar::{self, Calendar};
 use super::context::{PageContext, path};
 use super::steps::{self, Steps};
 use super::terms::terms;
-use super::{detail, find};
+use super::{borrowers, detail, find};
 use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::ui::{Chip, Facts, Link, ProposalCard, Text};
@@ -29,6 +29,7 @@ struct Screen<'v> {
     is_elsewhere: bool,
     facts: Facts,
     action: Option<Link>,
+    bookings: Vec<ProposalCard>,
     disputes: Vec<ProposalCard>,
     steps: Steps<'v>,
     verify: Verify<'v>,
@@ -63,6 +64,7 @@ pub(super) async fn show(ctx: &mut PageContext<'_>, one: &Aggregate) -> Result<(
         req.words.foreign(&resource.resource_type),
         req.rate(resource).text,
     ];
+    let bookings = borrowers::bookings(ctx, head).await?;
     let screen = Screen {
         req,
         title,
@@ -73,6 +75,7 @@ pub(super) async fn show(ctx: &mut PageContext<'_>, one: &Aggregate) -> Result<(
         is_elsewhere: ctx.hub.read(|state| !ctx.hub.serves(state, head.home)),
         facts: req.facts(facts),
         action,
+        bookings,
         disputes: detail::disputes(ctx, head),
         steps: steps::build(ctx, one),
         verify: audit_trail::build(ctx, one).await?.1,

@@ -49,10 +49,11 @@ pub(super) fn offer(ctx: &mut PageContext<'_>, revised: Option<&Aggregate>) -> R
     );
     let form = ctx.form("resource_registered", |form| {
         old.into_iter().for_each(|old| fill(form, old));
+        form.preset("access", Access::Open);
         let expected_version = revised.and_then(|old| form.seen_version(old));
         let (name, resource_type, description) = (
             form.line("name", MAX_NAME),
-            form.line("resource-type", MAX_NAME),
+            form.optional(|form| form.line("resource-type", MAX_NAME)),
             form.optional_text("description"),
         );
         let (access_model, cost_model, requirements) = (
@@ -69,7 +70,7 @@ pub(super) fn offer(ctx: &mut PageContext<'_>, revised: Option<&Aggregate>) -> R
         let schedule = schedule(form, old, today)?;
         let resource = Resource {
             name: name?,
-            resource_type: resource_type?,
+            resource_type: resource_type.unwrap_or_else(|| form.req.t("share-other-type")),
             description,
             location: place.map(|(north, east)| Location {
                 address: address.unwrap_or_default(),

@@ -85,7 +85,7 @@ impl<'v> Builder<'_, 'v> {
 }
 
 pub(super) fn build<'v>(ctx: &mut PageContext<'v>, one: &Aggregate) -> Steps<'v> {
-    let (hub, groups) = (ctx.hub, ctx.hub.groups_of(&ctx.caller.wallet));
+    let (hub, groups) = (ctx.hub, ctx.hub.groups_ever_of(&ctx.caller.wallet));
     let steps = Steps {
         title: ctx.req.t("share-next-step"),
         ..Steps::default()
@@ -196,18 +196,10 @@ fn of_its_kind(steps: &mut Builder<'_, '_>, one: &Aggregate) {
             },
         ),
         Body::Cooperative(cooperative) if one.head.status == Status::Active => {
-            let now = &cooperative.registration.arrangements;
-            steps.step(one, &Fact::ArrangementsProposed(now.clone()), |form| {
-                form.preset(
-                    "stewards",
-                    now.stewards
-                        .iter()
-                        .map(u32::to_string)
-                        .collect::<Vec<_>>()
-                        .join(", "),
-                );
-                form.preset_money("mandate", now.mandate);
-                arrangements(form, currency).map(Fact::ArrangementsProposed)
+            let registration = &cooperative.registration;
+            let like = Fact::ArrangementsProposed(registration.arrangements.clone());
+            steps.step(one, &like, |form| {
+                arrangements(form, registration).map(Fact::ArrangementsProposed)
             });
         }
         Body::Member(member) if steps.ctx.caller.may(Permission::AssignRoles) => {
@@ -247,7 +239,7 @@ fn of_aid(
             |form| {
                 form.preset("helper", cooperative);
                 Some(Fact::AidAccepted(AidAcceptance {
-                    cooperative: form.cooperative("helper", |id| aid.offers.contains_key(&id))?,
+                    cooperative: form.cooperative("helper", aid.offers.keys().copied())?,
                 }))
             },
         );

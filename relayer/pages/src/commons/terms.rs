@@ -1,7 +1,7 @@
 //! Describes the terms of each kind of aggregate.
 
 use folkmoot_commons::{
-    Aggregate, Body, Cooperative, CostModel, Dispute, Exchange, MutualAid, Resource, Share,
+    Aggregate, Body, Cooperative, CostModel, Dispute, Exchange, MutualAid, Resource, Share, Uuid,
 };
 use folkmoot_words::say;
 
@@ -44,7 +44,7 @@ pub(super) fn terms(ctx: &PageContext<'_>, one: &Aggregate) -> Facts {
         Body::Resource(it) => of_resource(req, it),
         Body::Booking(it) => [
             vec![
-                ("what", req.aggregate_link(it.request.resource_id)),
+                ("what", resource_link(ctx, it.request.resource_id)),
                 ("when", req.period(it.request.period)),
                 ("purpose", Text::quote(&it.request.purpose)),
                 ("cost-shares", shares(&it.request.shares)),
@@ -53,7 +53,7 @@ pub(super) fn terms(ctx: &PageContext<'_>, one: &Aggregate) -> Facts {
             conditions(req, it.cost_model),
         ]
         .concat(),
-        Body::Exchange(exchange) => of_exchange(req, exchange),
+        Body::Exchange(exchange) => of_exchange(ctx, exchange),
         Body::MutualAid(aid) => of_aid(req, one, aid),
         Body::Labour(it) => vec![(
             "when",
@@ -80,6 +80,14 @@ pub(super) fn terms(ctx: &PageContext<'_>, one: &Aggregate) -> Facts {
         }
         Body::Dispute(it) => of_dispute(ctx, it),
     }
+}
+
+/// A former partner can no longer open the resource. The agreement's title still has its name.
+fn resource_link(ctx: &PageContext<'_>, id: Uuid) -> Text {
+    let resource = ctx.hub.aggregate(&ctx.caller, id);
+    resource
+        .map(|one| ctx.req.head_link(&one.head))
+        .unwrap_or_default()
 }
 
 fn ticked(all: impl IntoIterator<Item = String>, done: usize) -> Text {
@@ -113,47 +121,57 @@ fn of_cooperative(
         ..
     }: &Cooperative,
 ) -> Facts {
-    let said = |it: &folkmoot_commons::Arrangements| {
-        let seat = |seat: &u32| {
-            req.model.group(&registration.group).map_or_else(
-                || seat.to_string(),
-                |group| req.seat_link(group, folkmoot_rules::SeatId(*seat)).text,
-            )
-        };
+    let said = |it: &folkmoot_commons::Arrangements| -> Text {
         let mandate = it
             .mandate
             .map_or_else(|| req.say("commons-no-mandate"), |most| req.money(most));
-        Text::from(say!(
+        let Some(group) = req.model.group(&registration.group) else {
+            return say!(req.words, "commons-limit-only", mandate = mandate.text).into();
+        };
+        let stewards = it
+            .stewards
+            .iter()
+            .map(|seat| req.member_name(group, folkmoot_rules::SeatId(*seat)));
+        let text = Text::from(say!(
             req.words,
             "commons-arrangements",
-            stewards = it.stewards.iter().map(seat).collect::<Vec<_>>().join(", "),
+            stewards = Vec::from_iter(stewards).join(", "),
             mandate = mandate.text
-        ))
-        .noted(it.server.clone())
+        ));
+        match it.server == req.site.settings.origin {
+            true => text,
+            false => text.noted(it.server.clone()),
+        }
     };
+    let group = req.group_link(&registration.group);
+    let audience = say!(req.words, "sharing-who-sees", group = group.text.as_str());
     let tender = &registration.tender;
+    let cent = cosmwasm_std::Coin::new(tender.units_per_cent, &tender.denom);
+    // A coin without a display name is spelled out in the exact terms.
+    let is_named = req.words.denomination(&tender.denom) != req.words.foreign(&tender.denom);
+    let currency = match folkmoot_api::books::is_booked(&cent) {
+        true => say!(
+            req.words,
+            "commons-paid-in-books",
+            currency = tender.currency.to_string()
+        ),
+        false if is_named => format!("{} = {}", tender.currency.cents(1), req.words.money(&cent)),
+        false => tender.currency.to_string(),
+    };
     vec![
         (
             "group",
-            req.group_link(&registration.group)
-                .noted(registration.domain.clone()),
+            group.noted(registration.real_domain().unwrap_or_default().to_owned()),
         ),
-        (
-            "denomination",
-            Text::code(format!(
-                "{} = {} {}",
-                tender.currency.cents(1),
-                tender.units_per_cent,
-                tender.denom
-            )),
-        ),
+        ("about", audience.into()),
+        ("paid-in", currency.into()),
         ("arrangements", said(&registration.arrangements)),
         ("proposal", proposed.as_ref().map(said).unwrap_or_default()),
     ]
 }
 
 fn of_exchange(
-    req: &RequestContext,
+    ctx @ PageContext { req, .. }: &PageContext<'_>,
     Exchange {
         proposal,
         deposit,
@@ -162,7 +180,7 @@ fn of_exchange(
 ) -> Facts {
     let terms = &proposal.exchange_terms;
     vec![
-        ("what", req.aggregate_link(proposal.resource_id)),
+        ("what", resource_link(ctx, proposal.resource_id)),
         (
             "asked-by",
             req.aggregate_link(proposal.requesting_cooperative),
@@ -233,11 +251,5 @@ fn of_dispute(ctx @ PageContext { req, .. }: &PageContext<'_>, it: &Dispute) -> 
     [("about", about.unwrap_or_default())]
         .into_iter()
         .chain(way_out)
-        .chain(
-            it.complaint
-                .evidence
-                .iter()
-                .map(|said| ("evidence", Text::code(said))),
-        )
         .collect()
 }

@@ -1,5 +1,6 @@
 //! Titles for proposals about shared resources. The stored titles are in English, and most end in a reference.
 
+use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
 use folkmoot_api::msg::{ContentView, NoticeView, ProposalSpec, Text, TextView};
 use folkmoot_commons::Kind;
@@ -12,7 +13,7 @@ use crate::request::RequestContext;
 impl RequestContext {
     /// Returns the title to show for any proposal. Exports keep the stored title.
     pub(crate) fn proposal_title(&self, group: &Group, proposal: &Proposal) -> String {
-        let hub = (self.site.hub.as_deref()).filter(|_| self.query_param("table").is_empty());
+        let hub = (self.site.commons()).filter(|_| self.query_param("table").is_empty());
         (self.words).foreign(&title_of(hub, &self.model, &self.words, group, proposal))
     }
 
@@ -37,7 +38,7 @@ impl RequestContext {
             text,
             actions: spec.actions.clone(),
         };
-        localised(self.site.hub.as_deref(), &self.words, &spec.title, &content)
+        localised(self.site.commons(), &self.words, &spec.title, &content)
     }
 }
 
@@ -62,6 +63,12 @@ fn localised(hub: Option<&Hub>, words: &Words, stored: &str, content: &ContentVi
 }
 
 fn describe(hub: &Hub, words: &Words, stored: &str, content: &ContentView) -> Option<String> {
+    let coins = Vec::from_iter(content.actions.iter().flat_map(Action::coins));
+    let together = folkmoot_hub::SettledCost::all_in(content).len();
+    if together > 0 && stored.ends_with(" shared costs") {
+        let subject = say!(words, "motion-several-costs", count = together);
+        return Some(payment_title(words, &coins, subject));
+    }
     let (id, _) = folkmoot_hub::cited(content)?;
     if !stored.ends_with(&format!(" {:.8})", id.to_string())) {
         // Only the title records whether the cooperative had already joined.
@@ -81,16 +88,19 @@ fn describe(hub: &Hub, words: &Words, stored: &str, content: &ContentView) -> Op
         Kind::Cooperative | Kind::Member | Kind::Resource => "agreement",
     };
     let subject = words.term("motion-about", subject);
-    let coins = Vec::from_iter(content.actions.iter().flat_map(Action::coins));
-    Some(match coins[..] {
+    Some(payment_title(words, &coins, subject))
+}
+
+fn payment_title(words: &Words, coins: &[&Coin], subject: String) -> String {
+    match *coins {
         [] => say!(words, "motion-approve", subject = subject),
         // An amount in an unknown denomination would be in its smallest unit.
-        [coin] if words.denomination(&coin.denom) != coin.denom => say!(
+        [coin] if words.denomination(&coin.denom) != words.foreign(&coin.denom) => say!(
             words,
             "motion-pay-amount",
             amount = words.money(coin),
             subject = subject
         ),
         _ => say!(words, "motion-pay", subject = subject),
-    })
+    }
 }

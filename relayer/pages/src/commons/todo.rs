@@ -86,7 +86,11 @@ fn next_step(hub: &Hub, caller: &Caller, own: Uuid, one: &Aggregate) -> Option<&
         };
     }
     if hub.to_sign(head).iter().any(|it| it.cooperative == own) {
-        return Some("vote");
+        return Some(if head.owed().is_empty() {
+            "vote"
+        } else {
+            "pay"
+        });
     }
     if one.dispute().is_some() {
         return (head.status == Status::Open).then_some("dispute");

@@ -70,7 +70,7 @@ fn horizon(group: &Group, now: u64) -> u64 {
 fn feed(req: &RequestContext, title: String, mut news: Vec<News<'_>>, inbox: Vec<Item>) -> Answer {
     news.sort_by_key(|one| one.at);
     let entries = news.iter().rev().take(MAX_ENTRIES).map(|one| {
-        let (title, path) = super::headline(req.site.hub.as_deref(), &req.model, &req.words, one);
+        let (title, path) = super::headline(req.site.commons(), &req.model, &req.words, one);
         Entry {
             key: one.key(),
             title,

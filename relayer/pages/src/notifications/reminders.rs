@@ -63,7 +63,7 @@ fn due(
         .map(|news| {
             (
                 news.key(),
-                super::headline(site.hub.as_deref(), model, words, &news),
+                super::headline(site.commons(), model, words, &news),
             )
         })
         .chain(tasks.map(|item| (item.key.clone(), line(item))))

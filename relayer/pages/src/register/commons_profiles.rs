@@ -10,7 +10,7 @@ use crate::site::Site;
 
 impl Site {
     pub(crate) fn commons_profiles(&self) -> Option<&dyn Commons> {
-        self.hub.as_ref()?;
+        self.commons()?;
         Some(self)
     }
 }
@@ -18,7 +18,7 @@ impl Site {
 #[async_trait]
 impl Commons for Site {
     async fn profile(&self, group: &str, seat: SeatId) -> Result<Option<CommonsProfile>, Error> {
-        let Some(hub) = &self.hub else {
+        let Some(hub) = self.commons() else {
             return Ok(None);
         };
         let found = hub.profile_of_seat(group, seat.0).await;
@@ -32,7 +32,7 @@ impl Commons for Site {
     }
 
     async fn erase(&self, group: &str, seat: SeatId) -> Result<(), Error> {
-        match &self.hub {
+        match self.commons() {
             Some(hub) => hub.erase_seat(group, seat.0).await.map_err(unavailable),
             None => Ok(()),
         }

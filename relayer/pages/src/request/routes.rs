@@ -148,6 +148,7 @@ fn group_routes() -> Router<Pages> {
         .route("/meetings/{id}", page!(discussion::meeting::show, await))
         .route("/house", page!(house::show, await))
         .route("/treasury", page!(money::show, await))
+        .route("/sharing", page!(crate::commons::start::show, await))
         .route("/dues", page!(dues::show))
         .route("/delegations", page!(delegations::show))
         .route("/health", page!(health::show))

@@ -10,6 +10,7 @@ use folkmoot_words::say;
 use super::federation::{self, MapNode};
 use super::{cards, proposals};
 use crate::books::Unpaid;
+use crate::commons::start::Invitation;
 use crate::elections::status;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
@@ -42,6 +43,7 @@ struct Screen<'a> {
     documents: Vec<Text>,
     feeds: [Link; 2],
     collaboration: Collaboration,
+    sharing: Option<Invitation>,
     has_closed: bool,
 }
 
@@ -88,6 +90,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     page.screen(&Screen {
         req,
         collaboration,
+        sharing: Invitation::of(req, group),
         has_closed: has_closed(group),
         path: paths::group(group.address()),
         address: group.address(),

@@ -70,6 +70,7 @@ mod rules;
 mod secret_ballots;
 mod sessions;
 mod shared_address;
+mod shared_resources;
 mod sign_in;
 mod transfer;
 mod turns;

@@ -1,6 +1,7 @@
 //! Payments between groups, including shares and refunds. Each is a debt until the payee has confirmed an entry for it.
 
 use folkmoot_journal::Group;
+use folkmoot_rules::ProposalId;
 use folkmoot_words::say;
 
 use super::access::{
@@ -84,6 +85,19 @@ fn describe(cx: Context<'_>, viewed: &Group, transfer: &Transfer<'_>) -> Debt {
         step: step(cx, viewed, transfer).map(|(step, _)| step),
         warning: None,
     }
+}
+
+/// Returns the payer's proposals whose payments the payee has yet to confirm. It reveals only what the chain has.
+pub fn unconfirmed_payments(cx: Context<'_>, payer: &str, payee: &str) -> Vec<ProposalId> {
+    let Some((payer, payee)) = cx.chain.group(payer).zip(cx.chain.group(payee)) else {
+        return Vec::new();
+    };
+    let debts = transfers::between(cx, payer, payee)
+        .into_iter()
+        .filter(is_debt);
+    debts
+        .filter_map(|transfer| transfer.payment.proposal)
+        .collect()
 }
 
 pub(super) fn list(cx: Context<'_>, group: &Group, restores: &[Restore]) -> Vec<Debt> {

@@ -33,7 +33,7 @@ mod transfers;
 mod types;
 
 pub use access::{denom, require_recorder, require_running, require_statement};
-pub use debts::record_debt;
+pub use debts::{record_debt, unconfirmed_payments};
 pub use decisions::{decision, partners_denom, propose};
 pub use dues::dues;
 pub use entries::{confirm_entry, discard_entry};

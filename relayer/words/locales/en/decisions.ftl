@@ -256,6 +256,7 @@ motion-change = Change our arrangements for shared resources
 motion-approve = Approve { $subject }
 motion-pay = Pay for { $subject }
 motion-pay-amount = Pay { $amount } for { $subject }
+motion-several-costs = { $count } shared costs
 motion-about-booking = a booking
 motion-about-exchange = an exchange
 motion-about-aid = mutual aid

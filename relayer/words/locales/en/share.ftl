@@ -1,8 +1,26 @@
+## Switching on shared resources
+
+page-sharing = Share resources
+submit-start-sharing = Put to a vote
+sharing-ask-to-vote = Ask { $group } to vote
+sharing-off = { $group } can lend and borrow vans, rooms and tools. It takes one vote.
+sharing-voting = { $group } is voting on whether to take part.
+sharing-on = { $group } lends and borrows with its partners.
+sharing-what = Lend and borrow vans, rooms and tools, and ask each other for help. { $group } pays a cost only after its own vote.
+sharing-who-sees = Only the partners in its joint ventures see what { $group } offers, and only if they take part too. An owner sees the name of the member who books.
+sharing-steward = You will be the steward of { $group }, who offers resources and confirms hand-overs. The group can name others later.
+sharing-ask-your-group = Ask your group to share resources
+sharing-partner-started = { $group } wants to lend and borrow with you
+problem-sharing-not-here = Your group can't share resources here. It must be a partner itself, in a joint venture for which this site keeps shared resources.
+problem-sharing-no-currency = Shared resources have prices in a currency. Your group keeps no books, and this site's coins don't stand for a currency.
+problem-sharing-no-partners = Shared resources are for the partners in a joint venture, and none of your groups is one.
+
 ## Finding a shared resource
 
 share-search = What do you need?
 share-categories = Categories
 share-all-categories = All
+share-other-type = Other
 share-more-filters = More filters
 share-clear-search = Clear search
 share-no-resources = Nobody has offered anything yet.
@@ -20,6 +38,7 @@ share-todo-open = Open
 share-todo-accept-help = Help has been offered
 share-todo-offer-help = Can you help?
 share-todo-vote = Start your cooperative's vote
+share-todo-pay = Put the payment to a vote
 share-todo-dispute = Resolve a dispute
 share-todo-booking = Confirm the booking
 share-todo-hand-over = Confirm the handover
@@ -51,6 +70,7 @@ share-series = { $count } × { $length }
 share-covered = Covered by your exchange
 share-requirements = By booking, you confirm that you meet these requirements:
 share-charged = { $name } pays { $amount }.
+share-owner-sees-name = { $name } will see your name.
 share-owner-pays-nothing = { $name } is the owner, and pays nothing.
 share-will-wait = You will join the waiting list.
 share-will-hold = The time is held for up to a day, until you confirm.
@@ -76,6 +96,11 @@ share-history = History
 share-next-step = Next step
 share-pays = Pays { $amount }
 share-payment = { $amount } from { $from } to { $to }
+share-pay-together = Put { $count } costs to one vote: { $amount } to { $to }
+share-being-paid = being paid
+share-transfer-awaited = { $from } has approved { $amount }. It is paid once { $to } has confirmed the bank transfer.
+share-open-books = Open the books
+share-days-lost = These days have been reserved for somebody else. Withdraw this exchange, and propose other days.
 share-verify = Verify: hashes and proofs
 share-search-list = Search by name
 share-no-match = Nothing matches your search.

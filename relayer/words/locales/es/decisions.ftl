@@ -256,6 +256,7 @@ motion-change = Cambiar nuestras condiciones para compartir recursos
 motion-approve = Aprobar { $subject }
 motion-pay = Pagar por { $subject }
 motion-pay-amount = Pagar { $amount } por { $subject }
+motion-several-costs = { $count } costes compartidos
 motion-about-booking = una reserva
 motion-about-exchange = un intercambio
 motion-about-aid = una ayuda mutua

@@ -1,8 +1,26 @@
+## Switching on shared resources
+
+page-sharing = Compartir recursos
+submit-start-sharing = Someter a votación
+sharing-ask-to-vote = Pedir a { $group } que vote
+sharing-off = { $group } puede prestar y pedir prestadas furgonetas, salas y herramientas. Basta una votación.
+sharing-voting = { $group } está votando si participa.
+sharing-on = { $group } presta y pide prestado a sus socios.
+sharing-what = Prestad y pedid prestadas furgonetas, salas y herramientas, y pedíos ayuda. { $group } solo paga un coste después de su propia votación.
+sharing-who-sees = Solo los socios de sus proyectos conjuntos ven lo que ofrece { $group }, y solo si también participan. El grupo propietario ve el nombre de quien reserva.
+sharing-steward = Serás la persona responsable en { $group }: ofrecerás recursos y confirmarás las entregas. El grupo puede nombrar a otras más adelante.
+sharing-ask-your-group = Pide a tu grupo que comparta recursos
+sharing-partner-started = { $group } quiere compartir recursos con tu grupo
+problem-sharing-not-here = Tu grupo no puede compartir recursos aquí. Debe ser socio directo de un proyecto conjunto cuyos recursos compartidos gestione este sitio.
+problem-sharing-no-currency = Los recursos compartidos tienen precios en una moneda. Tu grupo no lleva libros de cuentas, y las monedas digitales de este sitio no equivalen a ninguna.
+problem-sharing-no-partners = Los recursos compartidos son para los socios de un proyecto conjunto, y ninguno de tus grupos lo es.
+
 ## Finding a shared resource
 
 share-search = ¿Qué necesitas?
 share-categories = Categorías
 share-all-categories = Todo
+share-other-type = Otros
 share-more-filters = Más filtros
 share-clear-search = Borrar la búsqueda
 share-no-resources = Nadie ha ofrecido nada todavía.
@@ -20,6 +38,7 @@ share-todo-open = Abrir
 share-todo-accept-help = Os han ofrecido ayuda
 share-todo-offer-help = ¿Puedes ayudar?
 share-todo-vote = Abre la votación de tu cooperativa
+share-todo-pay = Somete el pago a votación
 share-todo-dispute = Resuelve una disputa
 share-todo-booking = Confirma la reserva
 share-todo-hand-over = Confirma la entrega
@@ -51,6 +70,7 @@ share-series = { $count } × { $length }
 share-covered = Incluido en vuestro intercambio
 share-requirements = Al reservar, confirmas que cumples estos requisitos:
 share-charged = { $name } paga { $amount }.
+share-owner-sees-name = { $name } verá tu nombre.
 share-owner-pays-nothing = { $name } es la propietaria y no paga nada.
 share-will-wait = Entrarás en la lista de espera.
 share-will-hold = El horario se guarda hasta un día, a la espera de que confirmes.
@@ -76,6 +96,11 @@ share-history = Historial
 share-next-step = Siguiente paso
 share-pays = Paga { $amount }
 share-payment = { $amount } de { $from } a { $to }
+share-pay-together = Someter { $count } costes a una sola votación: { $amount } para { $to }
+share-being-paid = en proceso de pago
+share-transfer-awaited = { $from } ha aprobado { $amount }. Estará pagado cuando { $to } confirme la transferencia.
+share-open-books = Abrir los libros
+share-days-lost = Estos días se han reservado para otra persona. Retira este intercambio y propón otros días.
 share-verify = Verificar: hashes y pruebas
 share-search-list = Buscar por nombre
 share-no-match = Nada coincide con tu búsqueda.

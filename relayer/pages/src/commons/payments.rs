@@ -1,0 +1,50 @@
+//! Follows a cost after its vote. In the books, it is paid only once the payee has confirmed the bank transfer.
+
+use std::collections::HashMap;
+
+use folkmoot_commons::{Caller, Head, Payment, Uuid};
+use folkmoot_rules::ProposalId;
+use folkmoot_services::books;
+
+use crate::paths;
+use crate::request::RequestContext;
+use crate::ui::Link;
+
+pub(super) struct Transfers<'r> {
+    req: &'r RequestContext,
+    /// The proposals whose transfers are unconfirmed, by payer and payee.
+    unconfirmed: HashMap<(Uuid, Uuid), Vec<ProposalId>>,
+}
+
+impl<'r> Transfers<'r> {
+    pub fn new(req: &'r RequestContext) -> Self {
+        let unconfirmed = HashMap::new();
+        Self { req, unconfirmed }
+    }
+
+    /// Returns an agreement's approved payments, each with whether the money has arrived.
+    pub fn of(&mut self, head: &Head) -> Vec<(Payment, bool)> {
+        let req = self.req;
+        let proofs = head
+            .proofs
+            .iter()
+            .filter(|proof| proof.document_version.is_none());
+        let payments = head.paid.iter().zip(proofs).map(|(payment, proof)| {
+            let unconfirmed = self
+                .unconfirmed
+                .entry((payment.from, payment.to))
+                .or_insert_with(|| {
+                    let payee = req.group_of_cooperative(payment.to).unwrap_or_default();
+                    books::unconfirmed_payments(req.services(), &proof.group, &payee)
+                });
+            (*payment, !unconfirmed.contains(&ProposalId(proof.proposal)))
+        });
+        payments.collect()
+    }
+}
+
+/// Links to the books of the caller's cooperative, where both sides record a transfer.
+pub(super) fn own_books(req: &RequestContext, caller: &Caller) -> Option<Link> {
+    let group = req.group_of_cooperative(caller.cooperative()?)?;
+    Some(req.nav_link("share-open-books", paths::below(&group, "books")))
+}

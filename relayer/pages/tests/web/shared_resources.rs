@@ -1,0 +1,294 @@
+//! Partners in joint ventures share resources, on a site that wasn't configured for it.
+
+use folkmoot_commons::Kind;
+use folkmoot_hub::Hub;
+use folkmoot_services::secret::random_token;
+
+use super::books::form;
+use super::joint_steps::{assert_balance, assert_plain, follow, pay};
+use super::venture::{Venture, at};
+use super::{Browser, between};
+
+const PUT_TO_VOTE: &str = "Put the payment to a vote";
+
+/// Sends a form of the shared resources, and returns the path of the record that it leads to.
+async fn record(member: &mut Browser, path: &str, form: &str, fields: &[(&str, &str)]) -> String {
+    let key = random_token();
+    let fields = [&[("key", key.as_str())], fields].concat();
+    member.open(path).await.send(form, &fields).await;
+    assert_plain(member.shows(200, "Saved."));
+    between(&member.path, "", "?").to_owned()
+}
+
+async fn offer(steward: &mut Browser, name: &str) -> String {
+    let fields = [
+        ("name", name),
+        ("access", "open"),
+        ("rate", "12.50"),
+        ("per", "hour"),
+        ("late-hours", "24"),
+        ("late-fee", "0"),
+        ("opens", "09:00"),
+        ("closes", "17:00"),
+    ];
+    record(steward, "/commons/offer", "resource_registered", &fields).await
+}
+
+impl Venture {
+    fn hub(&self) -> Option<&Hub> {
+        let commons = self.club.relay.pages().unwrap().on_demand().unwrap();
+        commons.get().map(AsRef::as_ref)
+    }
+
+    /// The relayer's clock is stopped, so the background jobs don't run by themselves.
+    async fn conclude(&self) {
+        self.wait(1).await;
+        self.hub().unwrap().settle().await.unwrap();
+    }
+
+    async fn adopt(&self, club: &str, members: &mut [Browser; 3]) {
+        self.decide(club, members, "yes").await;
+        assert_plain(&members[0]);
+        self.conclude().await;
+    }
+
+    async fn start_sharing(&self, venture: &str, club: &str, members: &mut [Browser; 3]) {
+        let before = self.view(club).await.proposals;
+        let page = at(venture, "sharing");
+        assert_plain(members[0].open(&page).await.shows(200, "without a vote"));
+        self.act(
+            &mut members[0],
+            &page,
+            "start-sharing",
+            &[("mandate", "200")],
+        )
+        .await;
+        self.adopt(club, members).await;
+        assert_eq!(self.view(club).await.proposals, before + 1);
+    }
+
+    /// Books the first free hours, and has both sides confirm the hand-over and the return.
+    async fn borrow(
+        &self,
+        van: &str,
+        hours: i64,
+        driver: &mut Browser,
+        owner: &mut Browser,
+    ) -> String {
+        let start = self.hub().unwrap().now().unwrap() + chrono::TimeDelta::hours(1);
+        let end = start + chrono::TimeDelta::hours(hours);
+        let [begins, ends] = [start, end].map(|at| at.format("%FT%R").to_string());
+        let period = [("begins", begins.as_str()), ("ends", ends.as_str())];
+        let booking = record(driver, van, "booking_requested", &period).await;
+        owner.open(van).await.shows(200, "Sue").shows(200, &booking);
+        for step in ["booking_handed_over", "booking_returned"] {
+            record(driver, &booking, step, &[]).await;
+            record(owner, &booking, step, &[]).await;
+        }
+        booking
+    }
+}
+
+#[tokio::test]
+async fn partners_share_a_van_and_settle_it_in_their_books_even_after_leaving() {
+    let (site, mut hikers, mut swimmers) = Box::pin(Venture::running()).await;
+    let overview = format!("/groups/{}", site.venture);
+    hikers[0]
+        .open(&overview)
+        .await
+        .shows(200, &at(&site.venture, "sharing"));
+    hikers[0].open("/commons").await.shows(404, "");
+    let database = site.club.config.commons_database().unwrap();
+    assert!(!folkmoot_hub::is_used(&database).await.unwrap());
+
+    Box::pin(site.start_sharing(&site.venture, &site.hikers, &mut hikers)).await;
+    follow(&mut swimmers[0], "Ask your group to share resources").await;
+    assert_eq!(swimmers[0].path, at(&site.venture, "sharing"));
+    Box::pin(site.start_sharing(&site.venture, &site.swimmers, &mut swimmers)).await;
+    swimmers[0].open("/").await.lacks("to share resources");
+
+    let van = offer(&mut hikers[0], "Van").await;
+    let booking = Box::pin(site.borrow(&van, 2, &mut swimmers[1], &mut hikers[0])).await;
+    hikers[1]
+        .open(&booking)
+        .await
+        .shows(200, "Sue")
+        .shows(200, "$25");
+    swimmers[1].open("/").await.shows(200, PUT_TO_VOTE);
+    site.act(&mut swimmers[1], &booking, "put-to-vote", &[])
+        .await;
+    site.adopt(&site.swimmers, &mut swimmers).await;
+    swimmers[1].open("/").await.lacks(PUT_TO_VOTE);
+    hikers[0]
+        .open(&booking)
+        .await
+        .shows(200, "being paid")
+        .lacks("No vote yet");
+    pay(&mut swimmers[0], "$25").await;
+    site.receive(&mut hikers).await;
+    hikers[0]
+        .open(&booking)
+        .await
+        .shows(200, "settled")
+        .lacks("being paid");
+    swimmers[1]
+        .open("/commons/costs")
+        .await
+        .shows(200, "id=\"paid\"")
+        .shows(200, "Nothing is owed");
+    assert_balance(&mut swimmers[0], &site.swimmers, "$775").await;
+    assert_balance(&mut hikers[0], &site.hikers, "$625").await;
+
+    let second = Box::pin(site.borrow(&van, 1, &mut swimmers[1], &mut hikers[0])).await;
+    Box::pin(site.borrow(&van, 3, &mut swimmers[1], &mut hikers[0])).await;
+    Box::pin(site.swimmers_leave(&mut swimmers)).await;
+    swimmers[0].open(&van).await.shows(404, "");
+    swimmers[0].open(&second).await.shows(200, "$12.50");
+    let costs = swimmers[0]
+        .open("/commons/costs")
+        .await
+        .shows(200, "Put 2 costs to one vote");
+    let together = form(costs, "put-to-vote");
+    site.act(&mut swimmers[0], "/commons/costs", &together, &[])
+        .await;
+    let proposal = site.newest(&site.swimmers).await;
+    swimmers[2]
+        .open(&proposal)
+        .await
+        .shows(200, "2 shared costs")
+        .shows(200, "$37.50")
+        .lacks("needed:");
+    site.adopt(&site.swimmers, &mut swimmers).await;
+    hikers[0].open(&second).await.shows(200, "being paid");
+    hikers[0].open("/commons/costs").await.lacks("id=\"owed\"");
+    swimmers[0]
+        .open(&at(&site.swimmers, "books"))
+        .await
+        .shows(200, "Pay $50 to");
+    let disputes = site
+        .hub()
+        .unwrap()
+        .read(|state| state.of(Kind::Dispute).count());
+    assert_eq!(disputes, 0);
+
+    for page in [
+        "",
+        "/bookings",
+        "/costs",
+        "/network",
+        "/investments",
+        "/profile",
+    ] {
+        for member in [&mut hikers[0], &mut swimmers[0]] {
+            assert_plain(member.open(&format!("/commons{page}")).await.shows(200, ""));
+            member.lacks(".invalid");
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_partners_other_partners_see_nothing_and_aid_is_paid_from_the_books() {
+    let (site, mut hikers, mut swimmers) = Box::pin(Venture::running()).await;
+    let (club, mut rowers) = Box::pin(site.add_club("Rowers", ["Ria", "Rob", "Roy"])).await;
+    let terms = [("name", "Boat Shed"), ("partner-1", "Hikers")];
+    let plan = site.plan(&mut rowers[0], &club, &terms).await;
+    Box::pin(site.start_sharing(&site.venture, &site.hikers, &mut hikers)).await;
+    Box::pin(site.start_sharing(&site.venture, &site.swimmers, &mut swimmers)).await;
+    rowers[0]
+        .open("/commons")
+        .await
+        .shows(403, "none of your groups");
+    site.agree(&mut hikers[0], &plan.links[0]).await;
+    site.agree(&mut rowers[0], &plan.page).await;
+    site.decide(&site.hikers, &mut hikers, "yes").await;
+    site.decide(&club, &mut rowers, "yes").await;
+    let shed = Venture::started(&mut rowers[0], &plan).await;
+    Box::pin(site.start_sharing(&shed, &club, &mut rowers)).await;
+
+    let boat = offer(&mut rowers[0], "Dinghy").await;
+    hikers[1].open("/commons").await.shows(200, "Dinghy");
+    let oars = record(
+        &mut rowers[0],
+        "/commons/aid",
+        "mutual_aid_requested",
+        &[("need", "Oars")],
+    )
+    .await;
+    let roof = record(
+        &mut hikers[0],
+        "/commons/aid",
+        "mutual_aid_requested",
+        &[("need", "A roof")],
+    )
+    .await;
+    record(
+        &mut rowers[0],
+        &roof,
+        "mutual_aid_offered",
+        &[("help", "Tarpaulin")],
+    )
+    .await;
+    let gift = [("help", "Tiles"), ("money", "40")];
+    record(&mut swimmers[0], &roof, "mutual_aid_offered", &gift).await;
+
+    let sam = &mut swimmers[0];
+    for path in [
+        &boat,
+        &oars,
+        &format!("{boat}/trail.json"),
+        &format!("{boat}/exchange"),
+    ] {
+        sam.open(path).await.shows(404, "");
+    }
+    let trail = format!("{roof}/trail.json");
+    let lists = [
+        "/commons",
+        "/commons/aid",
+        "/commons/network",
+        "/commons/labour",
+        "/commons/investments",
+    ];
+    for path in lists
+        .into_iter()
+        .chain(["/", &roof, &trail, "/commons?table=awaited&format=csv"])
+    {
+        sam.open(path).await.shows(200, "");
+        for secret in ["Dinghy", "Oars", "Tarpaulin", "Rowers"] {
+            sam.lacks(secret);
+        }
+    }
+    let hub = site.hub().unwrap();
+    let caller = hub.caller(&super::ethereum("Sam").address(), None).unwrap();
+    let resource = boat.rsplit('/').next().unwrap().parse().unwrap();
+    let start = hub.now().unwrap();
+    let end = start + chrono::TimeDelta::hours(1);
+    let wanted = folkmoot_commons::wire::Reservation::of(folkmoot_commons::Period { start, end });
+    let refused = hub
+        .reserve(&caller, "key", resource, &wanted)
+        .await
+        .unwrap_err();
+    assert_eq!(refused.rule, folkmoot_commons::Rule::Unknown);
+
+    let helper = hub.cooperative_of(&site.swimmers).unwrap().to_string();
+    record(
+        &mut hikers[0],
+        &roof,
+        "mutual_aid_accepted",
+        &[("helper", &helper)],
+    )
+    .await;
+    rowers[0].open(&roof).await.shows(404, "");
+    site.act(&mut hikers[0], &roof, "put-to-vote", &[]).await;
+    site.adopt(&site.hikers, &mut hikers).await;
+    swimmers[0].open(&roof).await.lacks("private:");
+    for _ in ["the offer", "the payment"] {
+        site.act(&mut swimmers[0], &roof, "put-to-vote", &[]).await;
+        site.adopt(&site.swimmers, &mut swimmers).await;
+        assert_plain(hikers[0].open(&roof).await.lacks("No vote yet"));
+    }
+    pay(&mut swimmers[0], "$40").await;
+    site.receive(&mut hikers).await;
+    record(&mut hikers[0], &roof, "mutual_aid_fulfilled", &[]).await;
+    assert_balance(&mut swimmers[0], &site.swimmers, "$760").await;
+    assert_balance(&mut hikers[0], &site.hikers, "$640").await;
+}

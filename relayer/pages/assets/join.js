@@ -22,9 +22,22 @@ if (!signature) {
   card.hidden = true;
   // The notes about joining follow the card.
   card.nextElementSibling?.remove();
+  askForCode();
 } else if (claim) {
   /** @type {HTMLInputElement} */ (claim.elements.namedItem('signature')).value = signature;
   if (setup.isAutomatic) claim.requestSubmit();
 }
+
+/** Takes the secret as a code from the same mail, or a whole link. The field has no name, so the secret is never sent. */
+function askForCode() {
+  const form = /** @type {HTMLFormElement} */ (document.getElementById('form-code'));
+  const field = /** @type {HTMLInputElement} */ (document.getElementById('invitation-code'));
+  form.hidden = false;
+  form.addEventListener('submit', (event) => {
+    event.preventDefault();
+    location.hash = field.value.replace(/\s/g, '').split(/#|%23/).pop() ?? '';
+  });
+}
+
 // Opening a newer link to the same invitation changes only the fragment.
 addEventListener('hashchange', () => location.reload());

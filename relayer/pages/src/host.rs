@@ -34,6 +34,12 @@ pub trait Host: Send + Sync {
     #[doc(hidden)]
     fn confirm_clock(&self) {}
 
+    /// Internal. Saves the mail settings, or removes them. The caller applies them, without a restart.
+    #[doc(hidden)]
+    fn save_mail(&self, _mail: Option<MailSettings>) -> Result<(), String> {
+        Err("this server can't save mail settings".to_owned())
+    }
+
     /// Uses up the setup link, and lets this wallet create groups.
     fn finish_setup(&self, token: &str, founder: &str) -> Result<(), String>;
 }

@@ -7,7 +7,7 @@ use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::invitation::{BatchSpec, InvitationClaim};
 use folkmoot_api::joint_books::BooksTerms;
 use folkmoot_api::msg::ExecuteMsg;
-use folkmoot_chain::clock::Uptime;
+use folkmoot_chain::clock::{Clock, SystemClock, Uptime};
 use folkmoot_chain::{Client, Signer};
 use folkmoot_founding::{CodeInfo, Founding};
 use folkmoot_protocol::intake::{JsonTransport, Problem, Service};
@@ -140,6 +140,12 @@ pub trait Intake: Send + Sync {
     #[doc(hidden)]
     fn uptime(&self) -> Uptime {
         Uptime::default()
+    }
+
+    /// Internal. Returns the clock by which mail waits.
+    #[doc(hidden)]
+    fn clock(&self) -> Arc<dyn Clock> {
+        Arc::new(SystemClock)
     }
 
     /// The key of a group's account, for signing downloads. By default there is none, and downloads are unsigned.

@@ -22,6 +22,7 @@ mod host;
 mod host_page;
 mod intake;
 mod invitations;
+mod mail;
 mod notifications;
 mod paths;
 mod recovery;
@@ -60,7 +61,10 @@ pub use folkmoot_services::founding::links::PARTNERS;
 use folkmoot_services::query;
 pub use host::{Host, MailSettings};
 pub use intake::Intake;
-pub use notifications::{Mail, MailError};
+pub use mail::{Mail, MailError};
+/// Internal.
+#[doc(hidden)]
+pub use mail::{MailSecurity, MailServer};
 /// Internal.
 #[doc(hidden)]
 pub use request::KnownMember;

@@ -7,14 +7,11 @@ use folkmoot_services::hosting;
 use folkmoot_words::say;
 
 use crate::error::Refusal;
-use crate::host::{Host, MailSettings};
-use crate::notifications::{Mail, MailError};
+use crate::host::Host;
+use crate::mail;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
 use crate::ui::{Buttons, Control, Form, FormScreen, Notice, Page};
-
-/// The longest mail setting, in bytes.
-const MAX_SETTING: usize = 500;
 
 fn host(req: &RequestContext) -> Result<&Arc<dyn Host>, Refusal> {
     let host = req.site.host.get();
@@ -29,7 +26,7 @@ fn refused(reason: String) -> Refusal {
     Refusal::new(StatusCode::CONFLICT, "refused").because(reason)
 }
 
-pub(crate) fn address(req: &RequestContext) -> Reply {
+pub(crate) async fn address(req: &RequestContext) -> Reply {
     let (host, words) = (host(req)?, &req.words);
     let mut page = Page::named(req, "setup");
     let mut form = Form::new(req, "setup");
@@ -44,7 +41,7 @@ pub(crate) fn address(req: &RequestContext) -> Reply {
         let url = host.read_address(typed);
         url.ok_or_else(|| say!(words, "fault-public-url"))
     });
-    let mail = form.optional(mail);
+    let mail = mail::settings::read(&mut form).await;
     if let Some(url) = form.submitted(url) {
         match host.configure(&url, mail) {
             Ok(()) => {
@@ -79,22 +76,6 @@ fn browser_address(req: &RequestContext) -> Option<String> {
     // Passkeys need HTTPS everywhere but on localhost.
     let scheme = first("x-forwarded-proto").unwrap_or("https");
     Some(format!("{scheme}://{authority}"))
-}
-
-fn mail(form: &mut Form<'_>) -> Option<MailSettings> {
-    let words = &form.req.words;
-    let server = form.line("mail-server", MAX_SETTING);
-    let from = form.line("mail-from", MAX_SETTING);
-    if server.is_none() && from.is_none() {
-        return None;
-    }
-    let (server, from) = (server.unwrap_or_default(), from.unwrap_or_default());
-    match Mail::new(&server, &from) {
-        Ok(_) => return Some(MailSettings { server, from }),
-        Err(MailError::Server) => form.add_error("mail-server", say!(words, "fault-mail-server")),
-        Err(MailError::Sender) => form.add_error("mail-from", say!(words, "fault-mail-from")),
-    }
-    None
 }
 
 pub(crate) async fn founder(req: &RequestContext) -> Reply {

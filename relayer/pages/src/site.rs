@@ -25,7 +25,8 @@ use crate::database::{Database, DatabaseError};
 use crate::discussion::{LogoCache, anchor_older_posts};
 use crate::host::Host;
 use crate::intake::Intake;
-use crate::notifications::{Mail, Retries, StreamLimits};
+use crate::mail::{self, Mail, Outbox};
+use crate::notifications::StreamLimits;
 use crate::register::Registers;
 use crate::request::Renderer;
 use crate::seat_summary::SeatSummaries;
@@ -136,8 +137,10 @@ pub(crate) struct Site {
     /// Set when the server is stopping, to end the event streams.
     pub(crate) is_stopping: watch::Sender<bool>,
     pub(crate) renderer: Renderer,
-    /// Locked for a whole round of mail, so that rounds never overlap.
-    pub(crate) mail_retries: Mutex<Retries>,
+    /// Has the current mail settings. Those in `settings` are only the first.
+    pub(crate) outbox: Arc<Outbox>,
+    /// Locked for a whole round of notices, so that rounds never overlap.
+    pub(crate) mail_round: Mutex<()>,
     pub(crate) playground: OnceLock<mpsc::Sender<PlaygroundRequest>>,
     pub(crate) demo_visits: OnceLock<mpsc::Sender<DemoVisit>>,
     /// Set if wallets are asked to add the chain.
@@ -190,6 +193,10 @@ impl Pages {
             }
         });
         tokio::spawn(anchor_older_posts((*db).clone(), model.clone()));
+        let outbox = Outbox::new(settings.mail.clone(), &settings.origin, intake.clock());
+        let outbox = Arc::new(outbox);
+        let watched = Arc::clone(&outbox);
+        checks.watch(mail::health::NAME, move || mail::health::check(&watched));
         Ok(Self(Arc::new(Site {
             restores: restores.map_err(DatabaseError::at(db.source()))?,
             tokens: Tokens::new(&db),
@@ -206,7 +213,8 @@ impl Pages {
             streams: StreamLimits::new(settings.max_streams),
             is_stopping: watch::Sender::new(false),
             renderer: Renderer::new(),
-            mail_retries: Mutex::default(),
+            outbox,
+            mail_round: Mutex::default(),
             settings,
             model,
             hub,
@@ -261,6 +269,19 @@ impl Pages {
     /// Ends the event streams of open pages, and any that open later. A server that is stopping would otherwise wait for them.
     pub fn close_streams(&self) {
         self.0.is_stopping.send_replace(true);
+        self.0.outbox.stop();
+    }
+
+    /// Internal. Uses other mail settings from the next message on.
+    #[doc(hidden)]
+    pub fn set_mail(&self, mail: Option<Mail>) {
+        self.0.outbox.configure(mail);
+    }
+
+    /// Internal. Logs in to the mail server if its settings are untried or have been failing, for the health check.
+    #[doc(hidden)]
+    pub async fn check_mail(&self) {
+        self.0.outbox.check().await;
     }
 
     /// Connects the web app to a site that runs its own chain. Only the first call has an effect.

@@ -24,6 +24,7 @@ pub mod health;
 pub mod hosting;
 pub mod invitations;
 pub mod ledger_cache;
+pub mod mail;
 pub mod meetings;
 pub mod member_names;
 pub mod membership;

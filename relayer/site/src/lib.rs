@@ -13,6 +13,8 @@ mod file_checks;
 pub mod genesis;
 mod home;
 mod keys;
+#[doc(hidden)]
+pub mod mail;
 mod routes;
 mod server;
 mod settings;

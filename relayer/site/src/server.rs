@@ -22,6 +22,7 @@ use crate::backups::SiteBackups;
 use crate::clock::{ChainSupervisor, ClockFiles, SiteClock, Sources, catch_up};
 use crate::file_checks::{FileChecks, check_before_start};
 use crate::keys::Keys;
+use crate::mail;
 use crate::routes::routes;
 use crate::setup::SiteHost;
 use crate::{Contracts, Running, Settings, SetupLink, SiteError, SiteHome};
@@ -214,12 +215,14 @@ impl Site {
                 relay.operate(&group, signer).await?;
             }
             let failed = relay.stopper();
+            let pages = relay.pages().cloned();
             tokio::select! {
                 () = &mut stop => break,
                 () = failed.cancelled() => break,
                 never = &mut daily_backups => match never {},
                 never = &mut watching_files => match never {},
                 never = catch_up::watch(&host.clock, &relay, parts.chain.caller()) => match never {},
+                never = mail::follow(&host.home, &host.settings, pages) => match never {},
                 Some(()) = created.next() => {}
                 () = host.changed.notified() => {
                     relay.stop().await?;

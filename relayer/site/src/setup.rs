@@ -141,6 +141,11 @@ impl Host for SiteHost {
         self.clock.confirm();
     }
 
+    fn save_mail(&self, mail: Option<MailSettings>) -> Result<(), String> {
+        let saved = crate::mail::save(&mut self.settings(), &self.home, mail);
+        saved.map_err(|error| error.to_string())
+    }
+
     fn finish_setup(&self, token: &str, founder: &str) -> Result<(), String> {
         let mut current = self.settings();
         if !self.is_setup_token(token) {

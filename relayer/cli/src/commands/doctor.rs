@@ -5,7 +5,7 @@ pub mod checks;
 pub mod disk;
 mod files;
 pub mod report;
-mod server;
+pub mod server;
 
 use self::report::print_checks;
 use crate::{CliError, Output};

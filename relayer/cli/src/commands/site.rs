@@ -7,6 +7,7 @@ mod genesis;
 mod group;
 mod host_link;
 mod local_site;
+mod mail;
 mod rebuild;
 
 use std::path::PathBuf;
@@ -39,6 +40,7 @@ enum Command {
     FounderLink(founder_link::FounderLinkArgs),
     Founder(founder::FounderArgs),
     Group(group::GroupArgs),
+    Mail(mail::MailArgs),
     /// Issue coins to a group's treasury. Members can see that they came from the operator
     #[command(after_help = "Example:\n  folkmoot site issue wasm1… 500000ustake")]
     Issue {
@@ -76,6 +78,7 @@ pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
         Command::FounderLink(args) => founder_link::run(args, output).await,
         Command::Founder(args) => founder::run(args, output).await,
         Command::Group(args) => group::run(args, output).await,
+        Command::Mail(args) => mail::run(args, output).await,
         Command::Issue {
             group,
             amount,

@@ -8,7 +8,7 @@ use folkmoot_api::bylaws::Bylaws;
 use folkmoot_api::invitation::{BatchSpec, InvitationClaim};
 use folkmoot_api::joint_books::BooksTerms;
 use folkmoot_api::msg::ExecuteMsg;
-use folkmoot_chain::clock::Uptime;
+use folkmoot_chain::clock::{Clock, Uptime};
 use folkmoot_chain::{Client, execute};
 use folkmoot_engine::intake::problems::{node_error, refused, starting};
 use folkmoot_founding::{Batch, CodeInfo, Founding, FoundingError};
@@ -215,6 +215,10 @@ impl Intake for LocalClient {
 
     fn now(&self) -> u64 {
         self.state.context.clock.now()
+    }
+
+    fn clock(&self) -> Arc<dyn Clock> {
+        Arc::clone(&self.state.context.clock)
     }
 
     fn group_signer(&self, group: &str) -> Option<Arc<dyn folkmoot_chain::Signer>> {

@@ -76,9 +76,10 @@ const MOVED_ELSEWHERE: &[(&str, &str)] = &[
     ),
     ("folkmoot_journal::reading", "folkmoot_journal::reader"),
     ("folkmoot_pages::talk::store", "folkmoot_pages::database"),
+    ("folkmoot_pages::told::mail", "folkmoot_pages::mail::outbox"),
     (
-        "folkmoot_pages::told::mail",
         "folkmoot_pages::notifications::smtp",
+        "folkmoot_pages::mail::outbox",
     ),
 ];
 
@@ -131,7 +132,7 @@ mod tests {
             ("folkmoot_daemon::peers=off", "folkmoot_engine::peers=off,"),
             (
                 "folkmoot_pages::told=off",
-                "folkmoot_pages::notifications::smtp=off,",
+                "folkmoot_pages::mail::outbox=off,",
             ),
             ("warn,folkmoot=info,folkmoot_hub=debug", ""),
             ("", ""),

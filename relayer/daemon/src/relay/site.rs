@@ -128,12 +128,14 @@ async fn close_streams(pages: Pages, stop: CancellationToken) -> Result<(), Infa
 /// Sends the web app's queued email and deletes its expired sessions, until `stop` is cancelled.
 async fn mail(engine: Handle, pages: Pages, stop: CancellationToken) -> Result<(), Infallible> {
     let sending = async {
+        pages.check_mail().await;
         loop {
             engine.context().clock.sleep(MAIL_INTERVAL).await;
             if engine.is_leader() {
                 pages.send_mail().await;
                 pages.prune_sessions().await;
             }
+            pages.check_mail().await;
         }
     };
     stop.run_until_cancelled(sending).await;

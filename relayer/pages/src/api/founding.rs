@@ -11,7 +11,7 @@ use folkmoot_services::founding::{NewGroup, Person, links};
 use super::operation::{Operation, operation};
 use crate::error::Refusal;
 use crate::founding;
-use crate::notifications::public_address;
+use crate::mail::public_address;
 use crate::register::{Privacy, Profile};
 use crate::request::RequestContext;
 
@@ -100,7 +100,7 @@ async fn create(req: &RequestContext, input: GroupRequest) -> Result<CreatedGrou
         resumed: req.chain.group(&address).is_some(),
         address,
         code_id: sealed.planned.founding.code.id,
-        can_mail: req.site.settings.mail.is_some(),
+        can_mail: req.site.outbox.is_enabled(),
         confirmation_sent,
     })
 }

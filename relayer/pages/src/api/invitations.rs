@@ -75,7 +75,8 @@ async fn details(req: &RequestContext, (): ()) -> Result<BatchDetails, Refusal> 
         summary: view.summary(),
         counts: view.counts(),
         may_send: view.may_send,
-        can_mail: req.site.settings.mail.is_some(),
+        can_mail: req.site.outbox.is_enabled(),
+        mail_waits_because: view.pause().map(|pause| pause.cause.sentence(&req.words)),
         order_may_reveal_names: is_revealing,
     })
 }

@@ -3,8 +3,10 @@
 mod access;
 mod founders;
 mod groups;
+mod mail;
 mod overview;
 
 pub(crate) use access::{admit, use_link};
 pub(crate) use groups::manage as manage_group;
+pub(crate) use mail::show as mail_settings;
 pub(crate) use overview::show;

@@ -26,6 +26,8 @@ struct CheckRow {
     found: String,
     remedy: Option<String>,
     level: Chip,
+    /// The page with the settings that the check is about.
+    settings: Option<&'static str>,
 }
 
 impl CheckRow {
@@ -35,6 +37,7 @@ impl CheckRow {
             title: check.title(&req.words),
             found: report.found,
             remedy: report.remedy,
+            settings: (check.name == crate::mail::health::NAME).then_some(super::mail::PATH),
             level: match check.level {
                 Level::Ok => Chip::new(req.t("host-level-ok"), Tone::Good),
                 Level::Warning => Chip::new(req.t("host-level-warning"), Tone::Warn),

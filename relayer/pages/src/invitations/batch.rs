@@ -5,6 +5,7 @@ use folkmoot_api::invitation::Batch;
 use folkmoot_journal::Group;
 use folkmoot_services::invitations::BatchView;
 use folkmoot_services::invitations::routes::{InvitationStatus, InvitedPerson};
+use folkmoot_services::mail::Pause;
 use folkmoot_words::say;
 
 use super::{former_json, issue};
@@ -28,6 +29,10 @@ struct Screen<'a> {
     mailable: usize,
     /// The number of links that this browser can print.
     printable: usize,
+    /// The number of people whose mail a failure holds up, and an explanation.
+    waiting: Option<(usize, String)>,
+    /// Whether another attempt may help at once.
+    may_retry: bool,
     rows: Vec<Row>,
     pager: Pager,
     cancel: Option<Text>,
@@ -54,6 +59,7 @@ impl Row {
             InvitationStatus::Joined => ("joined", Tone::Good),
             InvitationStatus::NotSent => ("not-sent", Tone::Warn),
             InvitationStatus::Sending => ("sending", Tone::Info),
+            InvitationStatus::Waiting => ("waiting", Tone::Warn),
             InvitationStatus::Sent => ("sent", Tone::Info),
             InvitationStatus::Printed => ("printed", Tone::Info),
             InvitationStatus::Failed => ("failed", Tone::Bad),
@@ -108,14 +114,16 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     super::founded::add_next_steps(&mut page, group);
     super::order::warn(&mut page, group).await?;
     let counts = view.counts();
+    let pause = view.pause();
     if view.may_send && counts.sending > 0 {
-        page.success(req.t("invitations-on-their-way"));
+        page.success(on_their_way(req, counts.sending, pause));
     }
+    let fault = pause.filter(|pause| pause.cause.is_fault());
     let found = view.search(req.query_param("search")).await?;
     let (places, pager) = page.paginate("invitees", found);
     let people = view.people(&places).await?.into_iter();
     let (printable, unopened) = issue::seed(req).map_or((0, 0), |seed| view.count_printable(&seed));
-    let can_mail = req.site.settings.mail.is_some();
+    let can_mail = req.site.outbox.is_enabled();
     let cancel = [
         ("batch", &*batch.batch.to_string()),
         ("title", &req.t("propose-cancel-invitations")),
@@ -131,11 +139,34 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         unsent: if unopened > 0 { 0 } else { counts.need_link },
         mailable: counts.need_link_with_email * usize::from(can_mail),
         printable,
+        waiting: (view.may_send && counts.waiting > 0)
+            .then(|| (counts.waiting, held_up(req, fault))),
+        may_retry: fault.is_some(),
         rows: people.map(|person| Row::new(req, &view, person)).collect(),
         pager,
         cancel: (view.is_open).then(|| req.propose_link(group, "cancel-invitations", &cancel)),
     });
     page.finish()
+}
+
+fn on_their_way(req: &RequestContext, count: usize, pause: Option<Pause>) -> String {
+    let sending = req.t("invitations-on-their-way");
+    let Some(pause) = pause else {
+        return sending;
+    };
+    let cause = pause.cause.sentence(&req.words);
+    let left = say!(req.words, "invitations-left", count = count);
+    format!("{sending} {cause} {left}")
+}
+
+fn held_up(req: &RequestContext, fault: Option<Pause>) -> String {
+    match fault {
+        Some(pause) => {
+            let cause = pause.cause.sentence(&req.words);
+            format!("{cause} {}", req.t("invitations-wait-for-host"))
+        }
+        None => req.t("invitations-deferred"),
+    }
 }
 
 fn about(req: &RequestContext, view: &BatchView<'_>) -> String {

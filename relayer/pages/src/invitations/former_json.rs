@@ -20,7 +20,7 @@ pub(super) async fn unclaimed(req: &RequestContext, view: &BatchView<'_>) -> Rep
         needs_link: person.status.needs_link(),
     });
     Ok(Answer::json(Unclaimed {
-        can_mail: req.site.settings.mail.is_some(),
+        can_mail: req.site.outbox.is_enabled(),
         invitees: invitees.collect(),
     }))
 }

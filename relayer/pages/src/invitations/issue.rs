@@ -5,9 +5,9 @@ use folkmoot_services::invitations::routes::{LinkAction, LinkRequest};
 use folkmoot_services::invitations::{self, BatchView, Draft, Invitee, Medium, Seed};
 use folkmoot_words::say;
 
-use super::mail::Mailing;
+use super::mail::send_once_issued;
 use crate::error::Refusal;
-use crate::notifications::public_address;
+use crate::mail::public_address;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing;
 
@@ -35,8 +35,12 @@ impl Selection {
         let people = invitations::choose(view, request.action, request.place).await?;
         let mut corrected_email = None;
         if request.action == LinkAction::Mail {
-            if req.site.settings.mail.is_none() {
+            if !req.site.outbox.is_enabled() {
                 return Err(Refusal::conflict("site-sends-no-mail"));
+            }
+            if !request.dry_run {
+                // Links that a fault holds up need no replacing, only another attempt.
+                req.site.outbox.retry_now();
             }
             if let (Some(_), [invitee]) = (request.place, people.as_slice()) {
                 let typed = request.email.as_ref().unwrap_or(&invitee.email);
@@ -82,8 +86,7 @@ impl Selection {
         };
         let draft = invitations::issue(view, self.people, medium).await?;
         if medium == Some(Medium::Mail) {
-            let mailing = Mailing::new(req, view, &draft, self.corrected_email);
-            mailing.send_once_issued(&req.site, view, draft.root.clone());
+            send_once_issued(req, view, &draft, self.corrected_email);
         }
         Ok(draft)
     }

@@ -6,7 +6,7 @@ use folkmoot_services::invitations::{self, Opened, Usability};
 use folkmoot_words::say;
 use serde_json::json;
 
-use super::mail::confirm_claim;
+use super::joined;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
@@ -38,7 +38,20 @@ struct Offer<'a> {
     sign_in: Option<NewPasskey<'a>>,
 }
 
+/// Returns the link as it was mailed, if a mail filter has encoded its `#`, once or twice.
+fn restored_link(segment: &str) -> Option<String> {
+    let (token, secret) = segment.split_once('#').or(segment.split_once("%23"))?;
+    let plain = |text: &str| {
+        let is_plain = |sign: &char| sign.is_ascii_alphanumeric() || matches!(sign, '-' | '_');
+        String::from_iter(text.chars().take_while(is_plain))
+    };
+    Some(format!("/join/{}#{}", plain(token), plain(secret)))
+}
+
 pub(crate) async fn show(req: &RequestContext) -> Reply {
+    if let Some(link) = restored_link(req.segment("token")) {
+        return Ok(Answer::redirect(link));
+    }
     let opened = invitations::open(req.services(), req.segment("token")).await?;
     let group = opened.group;
     let words = &req.words;
@@ -136,7 +149,7 @@ pub(crate) async fn claim(
     let claim = opened.claim(&site.settings.chain_id, wallet, signature)?;
     let height = site.intake.claim_invitation(group, claim).await?;
     site.model_at(height).await;
-    confirm_claim(req, &opened.invitee, opened.group.name(), &opened.inviter);
+    joined::notify(req, opened).await;
     opened.finish().await?;
     if opened.was_mailed() {
         let email = &opened.invitee.email;

@@ -1,120 +1,196 @@
-//! Mails invitations once the chain has their root.
+//! Mails invitations once the chain has their root. Their secrets are only in memory, so a restart loses the unsent ones.
 
+use std::collections::VecDeque;
+use std::convert::Infallible;
 use std::sync::Arc;
-use std::time::Duration;
 
 use cosmwasm_std::HexBinary;
 use folkmoot_journal::Model;
+use folkmoot_rules::Seconds;
 use folkmoot_services::invitations::{
-    BatchView, Draft, Invitee, Outcome, SIGNING_TIMEOUT, Seed, record_delivery,
+    BatchView, Draft, Invitee, Outcome, Registration, SIGNING_TIMEOUT, Seed, is_usable,
+    record_delivery,
 };
 use folkmoot_words::{Words, say};
 
-use crate::error::Refusal;
-use crate::notifications::Failure;
+use crate::mail::{Failure, Letter, Priority};
 use crate::request::RequestContext;
 use crate::site::Site;
+use crate::token::random_token;
 
-/// The waits before further attempts, if the mail server is down or busy.
-const RETRIES: [Duration; 3] = [
-    Duration::from_secs(5),
-    Duration::from_secs(60),
-    Duration::from_secs(600),
-];
+/// An invitation counts as failed once the server has put off its recipient for this long.
+const LONGEST_DEFERRAL: Seconds = Seconds::days(1);
+/// The wait while the database can't be read.
+const DATABASE_WAIT: Seconds = Seconds(10);
 
-pub(super) struct Mailing {
+struct Mailing {
     words: Words,
     group_name: String,
     inviter: String,
-    /// Each invitee with their readable name.
-    recipients: Vec<(Invitee, String)>,
     /// A new address for the only recipient.
     corrected_email: Option<String>,
     seed: Seed,
     /// When the links expire, in Unix seconds.
     expires: u64,
+    registration: Registration,
+}
+
+struct Recipient {
+    invitee: Invitee,
+    /// The readable name.
+    name: String,
+    message_id: String,
+    /// When the server first put this recipient off, in Unix seconds.
+    deferred_since: Option<u64>,
+}
+
+/// Sends the mails in the background, as soon as a batch of the group has the draft's root.
+pub(super) fn send_once_issued(
+    req: &RequestContext,
+    view: &BatchView<'_>,
+    draft: &Draft,
+    corrected_email: Option<String>,
+) {
+    let resolver = req.resolver();
+    let mut recipients = Vec::from_iter(draft.people.iter().map(|invitee| Recipient {
+        invitee: invitee.clone(),
+        name: resolver.shown(&invitee.name),
+        message_id: random_token(),
+        deferred_since: None,
+    }));
+    // People tend to join in the order of their mails, and that order is public. Places are random.
+    recipients.sort_by_key(|recipient| recipient.invitee.place);
+    let inviter = view.group.state.seats.get(view.batch.spec.inviter);
+    let mailing = Mailing {
+        words: Words {
+            names: None,
+            isolates: false,
+            ..req.words.clone()
+        },
+        group_name: view.group.name().to_owned(),
+        inviter: inviter.map(|seat| seat.name.clone()).unwrap_or_default(),
+        corrected_email,
+        seed: draft.seed.clone(),
+        expires: draft.expires,
+        registration: req.site.invitations.mailings.register(&draft.seed),
+    };
+    let site = Arc::clone(&req.site);
+    let group = view.group.address().to_owned();
+    let root = draft.root.clone();
+    tokio::spawn(async move {
+        let sending = async {
+            if is_signed_in_time(&site, &group, &root).await {
+                mailing.send_all(&site, recipients.into()).await;
+            }
+        };
+        let mut is_stopping = site.is_stopping.subscribe();
+        tokio::select! {
+            () = sending => {}
+            _ = mailing.announce_regularly(&site) => {}
+            _ = async { is_stopping.wait_for(|is_stopping| *is_stopping).await.is_ok() } => {}
+        }
+    });
+}
+
+async fn is_signed_in_time(site: &Site, group: &str, root: &HexBinary) -> bool {
+    let mut model = site.model.clone();
+    let is_issued = |model: &Arc<Model>| {
+        (model.group(group))
+            .is_some_and(|group| group.batches().iter().any(|batch| batch.root == *root))
+    };
+    let issued = async { model.wait_for(is_issued).await.is_ok() };
+    tokio::time::timeout(SIGNING_TIMEOUT, issued).await == Ok(true)
 }
 
 impl Mailing {
-    pub(super) fn new(
-        req: &RequestContext,
-        view: &BatchView<'_>,
-        draft: &Draft,
-        corrected_email: Option<String>,
-    ) -> Self {
-        let resolver = req.resolver();
-        let inviter = view.group.state.seats.get(view.batch.spec.inviter);
-        let named = |invitee: &Invitee| (invitee.clone(), resolver.shown(&invitee.name));
-        let mut recipients = Vec::from_iter(draft.people.iter().map(named));
-        // People tend to join in the order of their mails, and that order is public. Places are random.
-        recipients.sort_by_key(|(invitee, _)| invitee.place);
-        Self {
-            words: Words {
-                names: None,
-                isolates: false,
-                ..req.words.clone()
-            },
-            group_name: view.group.name().to_owned(),
-            inviter: inviter.map(|seat| seat.name.clone()).unwrap_or_default(),
-            recipients,
-            corrected_email,
-            seed: draft.seed.clone(),
-            expires: draft.expires,
+    async fn announce_regularly(&self, site: &Site) -> Infallible {
+        loop {
+            // The error has been logged.
+            drop((self.registration.announce(&site.db, site.intake.now())).await);
+            tokio::time::sleep(Registration::ANNOUNCE_EVERY).await;
         }
     }
 
-    /// Sends the mails in the background, as soon as a batch of the group has this root. If the process stops before that,
-    /// the secrets are lost, and the inviter's page offers to send new ones.
-    pub(super) fn send_once_issued(self, site: &Arc<Site>, view: &BatchView<'_>, root: HexBinary) {
-        let mut model = site.model.clone();
-        let site = Arc::downgrade(site);
-        let group = view.group.address().to_owned();
-        let is_issued = move |model: &Arc<Model>| {
-            (model.group(&group))
-                .is_some_and(|group| group.batches().iter().any(|batch| batch.root == root))
-        };
-        tokio::spawn(async move {
-            let issued = async { model.wait_for(is_issued).await.is_ok() };
-            if tokio::time::timeout(SIGNING_TIMEOUT, issued).await == Ok(true)
-                && let Some(site) = site.upgrade()
-            {
-                // A failure has been logged, and the invitations that it affects appear as not sent.
-                drop(self.send(&site).await);
-            }
-        });
-    }
-
-    async fn send(&self, site: &Site) -> Result<(), Refusal> {
-        let mut waits = RETRIES.into_iter();
-        let mut is_down = false;
-        let corrected_email = self.corrected_email.as_deref();
-        for (invitee, name) in &self.recipients {
-            let address = corrected_email.unwrap_or(&invitee.email);
-            let mut outcome = Outcome::Failed;
-            while !is_down {
-                let (subject, body) = self.letter(&site.settings.origin, invitee, name);
-                match (
-                    site.send_letter(address, subject, body).await,
-                    waits.as_slice(),
-                ) {
-                    (Ok(()), _) => outcome = Outcome::Sent,
-                    (Err(Failure::Server), []) => is_down = true,
-                    (Err(Failure::Server | Failure::Deferred), [wait, ..]) => {
-                        tokio::time::sleep(*wait).await;
-                        waits.next();
+    /// Passes over the list until nobody is left. A recipient who must wait is left for the next pass.
+    async fn send_all(&self, site: &Site, mut queue: VecDeque<Recipient>) {
+        let mut backlog = site.outbox.backlog(queue.len());
+        while !queue.is_empty() {
+            let mut deferred = VecDeque::new();
+            let mut next_pass = u64::MAX;
+            while let Some(mut recipient) = queue.pop_front() {
+                match self.attempt(site, &mut recipient).await {
+                    Err(Failure::Paused(pause)) => {
+                        // Another recipient goes next, in case this one is the cause.
+                        queue.push_back(recipient);
+                        self.registration.set_pause(Some(pause));
+                        backlog.wait_until(pause.until).await;
                         continue;
                     }
-                    (Err(_), _) => {}
+                    Err(Failure::Deferred { until }) => {
+                        deferred.push_back(recipient);
+                        next_pass = next_pass.min(until);
+                    }
+                    Ok(()) | Err(Failure::Rejected | Failure::NeedsUtf8) => backlog.remove_one(),
                 }
-                break;
+                self.registration.set_pause(None);
             }
-            let key = self.seed.public_key(invitee.place);
-            record_delivery(&site.db, invitee, &key, outcome, corrected_email).await?;
+            queue = deferred;
+            if !queue.is_empty() {
+                backlog.wait_until(next_pass).await;
+            }
         }
-        Ok(())
     }
 
-    fn letter(&self, origin: &str, invitee: &Invitee, name: &str) -> (String, String) {
+    /// Tries one invitation, and records what became of it.
+    async fn attempt(&self, site: &Site, recipient: &mut Recipient) -> Result<(), Failure> {
+        let corrected_email = self.corrected_email.as_deref();
+        let invitee = &recipient.invitee;
+        let address = corrected_email.unwrap_or(&invitee.email);
+        let mut sent = site.outbox.admit(address, Priority::Invitation);
+        let was_deferred = recipient.deferred_since.is_some();
+        match sent {
+            Err(Failure::Paused(_)) => return sent,
+            Err(Failure::Deferred { .. }) if was_deferred => return sent,
+            _ => {}
+        }
+        let key = self.seed.public_key(invitee.place);
+        let chain = Arc::clone(&site.model.borrow());
+        let now = site.outbox.now();
+        match is_usable(&site.db, &site.invitations, &chain, invitee, &key).await {
+            Ok(true) => {}
+            Ok(false) => return Ok(()),
+            Err(_) => {
+                let until = DATABASE_WAIT.after(now);
+                return Err(Failure::Deferred { until });
+            }
+        }
+        if sent.is_ok() {
+            let letter = self.letter(&site.settings.origin, recipient, address);
+            sent = site.outbox.send(&letter, Priority::Invitation).await;
+        }
+        let outcome = match sent {
+            Ok(()) => Outcome::Sent,
+            Err(Failure::Paused(_)) => return sent,
+            Err(Failure::Deferred { .. }) => {
+                let since = *recipient.deferred_since.get_or_insert(now);
+                if now < LONGEST_DEFERRAL.after(since) {
+                    Outcome::Deferred
+                } else {
+                    sent = Err(Failure::Rejected);
+                    Outcome::Failed
+                }
+            }
+            Err(Failure::Rejected | Failure::NeedsUtf8) => Outcome::Failed,
+        };
+        if let Err(error) = record_delivery(&site.db, invitee, &key, outcome, corrected_email).await
+        {
+            // The invitation will appear as not sent.
+            tracing::warn!(%error, "can't record that an invitation was mailed");
+        }
+        sent
+    }
+
+    fn letter(&self, origin: &str, recipient: &Recipient, address: &str) -> Letter {
         let words = &self.words;
         let inviter = words.foreign(&self.inviter);
         let group = words.foreign(&self.group_name);
@@ -124,10 +200,19 @@ impl Mailing {
             inviter = inviter,
             group = group
         );
+        let link = self.seed.link(origin, &recipient.invitee);
+        // Some mail filters remove the fragment of a link.
+        let code = link.rsplit('#').next().unwrap_or_default();
+        let code = format!("{}\n{code}", say!(words, "mail-invitation-code"));
         let paragraphs = [
-            say!(words, "mail-greeting", name = words.foreign(name)),
+            say!(
+                words,
+                "mail-greeting",
+                name = words.foreign(&recipient.name)
+            ),
             say!(words, "mail-invitation", inviter = inviter, group = group),
-            self.seed.link(origin, invitee),
+            link,
+            code,
             say!(
                 words,
                 "invitation-is-personal",
@@ -135,26 +220,6 @@ impl Mailing {
             ),
             say!(words, "mail-invitation-unknown"),
         ];
-        (subject, paragraphs.join("\n\n"))
-    }
-}
-
-/// Tells the invited address that its invitation has been used, so that its owner notices if somebody else used it.
-pub(super) fn confirm_claim(req: &RequestContext, invitee: &Invitee, group: &str, inviter: &str) {
-    if invitee.email.is_empty() {
-        return;
-    }
-    let site = Arc::clone(&req.site);
-    let words = &req.words;
-    let to = invitee.email.clone();
-    let subject = say!(words, "joined-group", group = words.foreign(group));
-    let warning = say!(
-        words,
-        "invitation-used-by-another",
-        inviter = words.foreign(inviter)
-    );
-    let body = format!("{subject}\n{}/\n\n{warning}\n", site.settings.origin);
-    if site.settings.mail.is_some() {
-        tokio::spawn(async move { site.send_letter(&to, subject, body).await });
+        Letter::new(address, subject, paragraphs.join("\n\n")).with_id(&recipient.message_id)
     }
 }

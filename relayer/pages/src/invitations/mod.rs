@@ -6,6 +6,7 @@ mod former_json;
 pub(crate) mod founded;
 pub(crate) mod issue;
 pub(crate) mod join;
+pub(crate) mod joined;
 mod mail;
 pub(crate) mod names;
 pub(crate) mod order;

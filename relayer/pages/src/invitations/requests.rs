@@ -8,7 +8,7 @@ use folkmoot_words::say;
 use serde::{Deserialize, Serialize};
 
 use crate::error::Refusal;
-use crate::notifications::public_address;
+use crate::mail::public_address;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::token::Expiring;
 use crate::ui::{Avatar, Control, Form, Page};

@@ -4,14 +4,10 @@ use axum::http::StatusCode;
 use folkmoot_services::founding::extend_subscription;
 use folkmoot_services::subscriptions::mail::{Subscription, reserve_confirmation};
 use folkmoot_words::{Words, say};
-use lettre::Message;
-use lettre::message::header::{HeaderName, HeaderValue};
-use lettre::message::{MessageBuilder, SinglePart};
 
-use super::smtp::{Failure, public_address};
 use crate::error::Refusal;
+use crate::mail::{Failure, Letter};
 use crate::site::Site;
-use crate::token::random_token;
 
 impl Site {
     /// Sends the confirmation link, and then replaces the wallet's earlier subscription. If sending fails, that one stays.
@@ -23,18 +19,13 @@ impl Site {
             say!(words, "mail-please-confirm"),
             format!("/mail/{}/confirm", new.token),
         );
-        self.send(
-            new,
-            &words,
-            &random_token(),
-            say!(words, "submit-confirm-mail"),
-            &[line],
-        )
-        .await
-        .map_err(|failure| match failure {
+        let subject = say!(words, "submit-confirm-mail");
+        let letter = self.letter_to(new, &words, subject, &[line]);
+        let sent = self.outbox.send_or_queue(letter).await;
+        sent.map_err(|failure| match failure {
             Failure::Rejected => Refusal::new(StatusCode::CONFLICT, "mail-rejected"),
             Failure::NeedsUtf8 => Refusal::new(StatusCode::CONFLICT, "mail-needs-utf8"),
-            Failure::Server | Failure::Deferred => {
+            Failure::Paused(_) | Failure::Deferred { .. } => {
                 Refusal::new(StatusCode::SERVICE_UNAVAILABLE, "mail-not-sent")
             }
         })?;
@@ -64,37 +55,21 @@ impl Site {
         group: &str,
         words: &Words,
     ) -> Result<bool, Refusal> {
-        if self.settings.mail.is_none() || extend_subscription(&self.db, wallet, group).await? {
+        if !self.outbox.is_enabled() || extend_subscription(&self.db, wallet, group).await? {
             return Ok(false);
         }
         let subscription = Subscription::new(wallet, address, group.to_owned().into(), words);
         self.subscribe(&subscription).await.map(|()| true)
     }
 
-    /// Sends a single mail that belongs to no subscription.
-    pub(crate) async fn send_letter(
-        &self,
-        to: &str,
-        subject: String,
-        body: String,
-    ) -> Result<(), Failure> {
-        self.post(
-            to,
-            &random_token(),
-            Message::builder().subject(subject),
-            body,
-        )
-        .await
-    }
-
-    pub(super) async fn send(
+    /// Composes a mail to a subscriber. Each line is a sentence and the path of its page.
+    pub(super) fn letter_to(
         &self,
         to: &Subscription,
         words: &Words,
-        id: &str,
         subject: String,
         lines: &[(String, String)],
-    ) -> Result<(), Failure> {
+    ) -> Letter {
         let origin = &self.settings.origin;
         let stop = (
             say!(words, "submit-stop-mail"),
@@ -102,37 +77,7 @@ impl Site {
         );
         let paragraphs = lines.iter().chain([&stop]);
         let paragraphs = paragraphs.map(|(said, path)| format!("{said}\n{origin}{path}\n\n"));
-        let header = |name, value| HeaderValue::new(HeaderName::new_from_ascii_str(name), value);
-        let message = Message::builder()
-            .subject(subject)
-            .raw_header(header(
-                "List-Unsubscribe",
-                format!("<{origin}/mail/{}>", to.token),
-            ))
-            .raw_header(header(
-                "List-Unsubscribe-Post",
-                "List-Unsubscribe=One-Click".to_owned(),
-            ));
-        self.post(&to.address, id, message, paragraphs.collect())
-            .await
-    }
-
-    async fn post(
-        &self,
-        to: &str,
-        id: &str,
-        message: MessageBuilder,
-        body: String,
-    ) -> Result<(), Failure> {
-        let origin = self.settings.origin.clone();
-        let mail = self.settings.mail.clone().ok_or(Failure::Rejected)?;
-        let message = message
-            .message_id(Some(format!("<{id}@{}>", mail.from.email.domain())))
-            .from(mail.from.clone())
-            .to(public_address(to).ok_or(Failure::Rejected)?.into())
-            .singlepart(SinglePart::plain(body))
-            .map_err(|_| Failure::Rejected)?;
-        let sending = tokio::task::spawn_blocking(move || mail.send(&origin, &message));
-        sending.await.unwrap_or(Err(Failure::Deferred))
+        Letter::new(&to.address, subject, paragraphs.collect())
+            .with_unsubscribe_url(format!("{origin}/mail/{}", to.token))
     }
 }

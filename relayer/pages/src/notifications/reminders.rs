@@ -3,6 +3,7 @@
 //! A mail is retried until a server accepts it, always with the same Message-ID so that mail clients can detect duplicates.
 
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use folkmoot_journal::{Model, NewsKind};
 use folkmoot_rules::Seconds;
@@ -10,8 +11,8 @@ use folkmoot_services::subscriptions::mail::{self, Subscription};
 use folkmoot_services::subscriptions::mailed::{self, Mailed};
 use folkmoot_words::{Words, say};
 
-use super::Retries;
 use crate::error::Refusal;
+use crate::mail::Round;
 use crate::request::RequestContext;
 use crate::site::{Pages, Site};
 use crate::token::random_token;
@@ -20,6 +21,8 @@ use crate::views::inbox::{self, Item, Kind};
 const DAY: u64 = Seconds::days(1).0;
 /// Older news is not mailed.
 const MAX_NEWS_AGE: Seconds = Seconds::days(14);
+/// A long round looks for new recoveries this often.
+const RECOVERY_INTERVAL: Duration = Duration::from_secs(60);
 
 /// Returns the key, sentence and path of each notification that is due. `is_new` receives the key and the time of
 /// the event.
@@ -73,7 +76,7 @@ fn due(
 impl Pages {
     /// Sends all mail that is due. Mail that fails is tried again by a later call, after a wait that doubles each time.
     pub async fn send_mail(&self) {
-        if self.0.settings.mail.is_some() {
+        if self.0.outbox.is_enabled() {
             // Errors have already been logged.
             drop(self.0.send_all().await);
         }
@@ -82,20 +85,27 @@ impl Pages {
 
 impl Site {
     async fn send_all(self: &Arc<Self>) -> Result<(), Refusal> {
-        let retries = &mut *self.mail_retries.lock().await;
+        let _only_round = self.mail_round.lock().await;
         let model = Arc::clone(&self.model.borrow());
         // Until the journal is loaded nothing appears to be due, so a pending mail would be marked as sent.
         if model.now.at == 0 || model.groups.is_empty() {
             return Ok(());
         }
-        crate::recovery::warn_by_mail(self, &model).await?;
+        let mut round = Round::new(&self.outbox);
+        crate::recovery::warn_by_mail(self, &mut round).await?;
+        let mut warned_at = Instant::now();
+        crate::invitations::joined::send_unsent(self, &mut round).await?;
         for to in mail::confirmed(&self.db).await? {
-            if to.has_left(&model) {
-                mail::unsubscribe(&self.db, &to.token).await?;
-            } else if retries.is_due(&to.wallet, self.intake.now()) {
-                self.send_due(&to, retries).await?;
+            if warned_at.elapsed() > RECOVERY_INTERVAL {
+                crate::recovery::warn_by_mail(self, &mut round).await?;
+                warned_at = Instant::now();
+            }
+            match to.has_left(&model) {
+                true => mail::unsubscribe(&self.db, &to.token).await?,
+                false => self.send_due(&to, &mut round).await?,
             }
         }
+        round.finish();
         let before = model.now.at.saturating_sub(2 * MAX_NEWS_AGE.0);
         Ok(mailed::prune(&self.db, before).await?)
     }
@@ -103,7 +113,7 @@ impl Site {
     async fn send_due(
         self: &Arc<Self>,
         to: &Subscription,
-        retries: &mut Retries,
+        round: &mut Round<'_>,
     ) -> Result<(), Refusal> {
         let reader = RequestContext::on_behalf_of(self, &to.wallet, &to.words()).await?;
         let model = &reader.model;
@@ -113,7 +123,7 @@ impl Site {
         if let Some(id) = earlier.pending_id() {
             let is_included = |key: &str, _| earlier.is_pending_in(key, id);
             if !self
-                .deliver(to, model, &inbox, id, is_included, retries)
+                .deliver(to, model, &inbox, id, is_included, round)
                 .await?
             {
                 return Ok(());
@@ -121,7 +131,7 @@ impl Site {
             mailed::mark_sent(&self.db, &to.wallet, id).await?;
         }
         let is_new = |key: &str, happened_at| earlier.is_new(key, happened_at);
-        self.deliver(to, model, &inbox, &random_token(), is_new, retries)
+        self.deliver(to, model, &inbox, &random_token(), is_new, round)
             .await?;
         Ok(())
     }
@@ -134,7 +144,7 @@ impl Site {
         inbox: &[Item],
         id: &str,
         is_included: impl Fn(&str, u64) -> bool,
-        retries: &mut Retries,
+        round: &mut Round<'_>,
     ) -> Result<bool, Refusal> {
         let words = to.words();
         let (keys, lines): (Vec<_>, Vec<_>) = due(to, self, &words, model, inbox, is_included)
@@ -146,11 +156,14 @@ impl Site {
             [(only, _)] => only.clone(),
             several => say!(words, "mail-several", count = several.len()),
         };
+        if !round.admits(&to.address) {
+            return Ok(false);
+        }
         // Record the mail before each attempt. Otherwise a database that can't be written would cause a duplicate every
         // minute.
         mailed::mark_pending(&self.db, &to.wallet, id, &keys, model.now.at).await?;
-        let sent = self.send(to, &words, id, subject, &lines).await;
-        if retries.record(&to.wallet, sent, self.intake.now()) {
+        let letter = self.letter_to(to, &words, subject, &lines).with_id(id);
+        if !round.send(&letter).await {
             return Ok(false);
         }
         mailed::mark_sent(&self.db, &to.wallet, id).await?;

@@ -7,8 +7,8 @@ use folkmoot_services::subscriptions::mail::{self, Subscription};
 use folkmoot_services::subscriptions::{self, links};
 use folkmoot_words::say;
 
-use super::smtp::public_address;
 use crate::error::Refusal;
+use crate::mail::public_address;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
@@ -60,9 +60,9 @@ pub(crate) async fn settings(req: &RequestContext) -> Reply {
     if require_sign_in(&mut page).await.is_some() {
         let later_groups = later_groups(&mut page).await?;
         let (private_links, new_links) = private_links(&mut page).await?;
-        let mail = match req.site.settings.mail {
-            Some(_) => Some(by_mail(&mut page).await?),
-            None => None,
+        let mail = match req.site.outbox.is_enabled() {
+            true => Some(by_mail(&mut page).await?),
+            false => None,
         };
         settings = Some(Settings {
             later_groups,
@@ -128,7 +128,11 @@ async fn by_mail<'a>(page: &mut Page<'a>) -> Result<MailForms<'a>, Refusal> {
             Some(_) => "mail-goes-to",
             None => "mail-unconfirmed",
         };
-        let status = say!(words, key, address = stored.address);
+        let mut status = say!(words, key, address = stored.address);
+        if let Some(pause) = req.site.outbox.pause() {
+            let cause = pause.cause.sentence(words);
+            status = format!("{status} {} {cause}", say!(words, "outbox-delayed"));
+        }
         // Never reveal the token here: the member could use it to confirm somebody else's address.
         let stop = Form::new(req, "stop-mail");
         if stop.is_sent() {

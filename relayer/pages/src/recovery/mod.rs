@@ -10,21 +10,24 @@ pub(crate) mod restore;
 pub(crate) mod settlement;
 mod short_code;
 
-use folkmoot_journal::Model;
-use folkmoot_services::subscriptions::mailed;
+use std::sync::Arc;
+
+use folkmoot_services::subscriptions::mailed::{self, Mailed};
 use folkmoot_words::{Words, say};
 
 pub(crate) use short_code::{has_code_of, short_code};
 
 use crate::error::Refusal;
 use crate::invitations::Invitee;
-use crate::notifications::Failure;
+use crate::mail::{Letter, Round};
 use crate::paths;
 use crate::site::Site;
+use crate::token::random_token;
 
 /// Mails each member whose seat somebody is recovering, at the address in the register. This reaches a member who has no
 /// subscription, or whose subscription a thief has stopped.
-pub(crate) async fn warn_by_mail(site: &Site, chain: &Model) -> Result<(), Refusal> {
+pub(crate) async fn warn_by_mail(site: &Site, round: &mut Round<'_>) -> Result<(), Refusal> {
+    let chain = Arc::clone(&site.model.borrow());
     for group in chain.groups.values() {
         for keys in Vec::from_iter(group.state.seats.recovering()) {
             let announced = keys.recovery.iter().map(|one| ("announced", &one.wallet));
@@ -36,15 +39,21 @@ pub(crate) async fn warn_by_mail(site: &Site, chain: &Model) -> Result<(), Refus
                 let Some(to) = invitee.filter(|one| !one.email.is_empty()) else {
                     continue;
                 };
-                if !mailed::record_once(&site.db, &member, &key, chain.now.at).await? {
+                let earlier = Mailed::load(&site.db, &member).await?;
+                let id = match earlier.pending_id_of(&key) {
+                    Some(id) => id.to_owned(),
+                    None if earlier.is_new(&key, 0) => random_token(),
+                    None => continue,
+                };
+                if !round.admits(&to.email) {
                     continue;
                 }
+                mailed::mark_pending(&site.db, &member, &id, &[key], chain.now.at).await?;
                 let page = site.settings.origin.clone() + &paths::seat(group.address(), keys.seat);
                 let (subject, body) = warning(group.name(), &short_code(wallet), &page);
-                if let Err(Failure::Server | Failure::Deferred) =
-                    site.send_letter(&to.email, subject, body).await
-                {
-                    mailed::forget(&site.db, &member, &key).await?;
+                let letter = Letter::new(&to.email, subject, body).with_id(&id);
+                if round.send(&letter).await {
+                    mailed::mark_sent(&site.db, &member, &id).await?;
                 }
             }
         }

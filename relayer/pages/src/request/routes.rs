@@ -74,7 +74,7 @@ fn site_routes() -> Router<Pages> {
         .route("/preferences", page!(preferences::show))
         .route("/playground", page!(playground::show, await))
         .route("/demo", page!(crate::demo::enter, await))
-        .route("/setup/{token}", page!(setup::address))
+        .route("/setup/{token}", page!(setup::address, await))
         .route("/setup/{token}/founder", page!(setup::founder, await))
         .route("/start/{secret}", page!(wizards::group, await))
         .route("/found", page!(wizards::menu))
@@ -188,6 +188,7 @@ fn host_routes() -> Router<Pages> {
     use crate::host_page;
     Router::new()
         .route(paths::HOST, page!(host_page::show, await))
+        .route("/host/mail", page!(host_page::mail_settings, await))
         .route("/host/link/{secret}", page!(host_page::use_link, await))
         .route(
             "/host/groups/{address}",

@@ -26,10 +26,10 @@ impl Expiring for Unsent {
 }
 
 impl RequestContext {
-    /// Stores the posted form without its file, and returns the URL at which this page shows it again.
+    /// Stores the posted form without its file and passwords, and returns the URL at which this page shows it again.
     pub(crate) async fn keep_unsent(&self) -> Result<String, Refusal> {
         let (browser, mut values) = (self.browser_id(), self.posted.clone());
-        values.remove(FILE);
+        values.retain(|name, _| name != FILE && !name.ends_with("password"));
         let (tokens, unsent) = (&self.site.tokens, Unsent { browser, values });
         let token = tokens.put(&unsent, self.from, self.clock()).await?;
         Ok(paths::with(self.local_url(), &[(PARAMETER, &token)]))

@@ -20,6 +20,8 @@ pub(crate) enum Control {
     /// A text input, with suggested values and their labels.
     Line(Vec<(String, String)>),
     Number,
+    /// Its value is never shown again.
+    Password,
     Date,
     Minute,
     Area,

@@ -25,6 +25,13 @@ impl Form<'_> {
         self.written(name, Control::Line(Vec::new()), limit)
     }
 
+    /// A password, exactly as it was typed. Its name must end in `password`, so that an unsent form is stored without it.
+    pub(crate) fn password(&mut self, name: &'static str) -> Option<String> {
+        self.field(name, Control::Password, |_| Ok(()));
+        let typed = self.values().get(name).cloned();
+        typed.filter(|password| !password.is_empty())
+    }
+
     /// A member's name, which anyone can read on the chain.
     pub(crate) fn member_name(&mut self) -> Option<String> {
         self.public_name(has_email)

@@ -12,7 +12,7 @@ use sha2::{Digest, Sha256};
 
 use super::{Form, Page};
 use crate::invitations::Person;
-use crate::notifications::public_address;
+use crate::mail::public_address;
 use crate::request::{RequestContext, Submission};
 
 const FIELD: &str = "members";

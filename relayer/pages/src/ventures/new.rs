@@ -11,6 +11,7 @@ use super::components::{self, group_choice, steps};
 use super::status;
 use super::terms_form::{TermsForm, typed};
 use crate::error::Refusal;
+use crate::mail::{Handover, Letter};
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing::require_sign_in;
 use crate::token::random_token;
@@ -130,12 +131,13 @@ async fn mail(page: &mut Page<'_>, plan: &Plan, link: &PartnerLink, email: &str)
         "forming-expires",
         day = words.full_date(link.expires)
     ));
-    match req
-        .site
-        .send_letter(email, subject, paragraphs.join("\n\n"))
-        .await
-    {
-        Ok(()) => page.success(say!(words, "forming-mailed", address = email)),
+    let letter = Letter::new(email, subject, paragraphs.join("\n\n"));
+    match req.site.outbox.send_or_queue(letter).await {
+        Ok(Handover::Sent) => page.success(say!(words, "forming-mailed", address = email)),
+        Ok(Handover::Queued(pause)) => {
+            let queued = say!(words, "forming-mail-queued", address = email);
+            page.warning(format!("{} {queued}", pause.cause.sentence(words)));
+        }
         Err(_) => page.warning(say!(words, "forming-not-mailed", address = email)),
     }
 }

@@ -9,7 +9,7 @@ use folkmoot_protocol::site_api::ventures::{NewPartner, NewVenture, VentureVotes
 use folkmoot_services::ventures::{INVITER, MAX_INVITED, MAX_VOTING_DAYS, name_fault};
 use folkmoot_words::say;
 
-use crate::notifications::public_address;
+use crate::mail::public_address;
 use crate::request::{RequestContext, value};
 
 #[derive(Template)]

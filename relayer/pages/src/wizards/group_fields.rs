@@ -12,7 +12,7 @@ use folkmoot_services::founding::{NewGroup, Person};
 use folkmoot_words::{Language, Words, say};
 
 use crate::forms::{JOINT_PRESETS, JointRule, preset};
-use crate::notifications::public_address;
+use crate::mail::public_address;
 use crate::register::{Privacy, Profile};
 use crate::ui::{Control, Form, People};
 

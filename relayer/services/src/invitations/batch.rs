@@ -11,10 +11,12 @@ use folkmoot_words::say;
 
 use super::invitee::{Invitee, Outcome, raise_version};
 use super::keys::Seed;
+use super::mailings::Running;
 use super::roster::{Delivery, Entry, Progress};
 use super::routes::{BatchCounts, BatchSummary, InvitationStatus, InvitedPerson, PeopleQuery};
 use crate::context::Context;
 use crate::error::Error;
+use crate::mail::Pause;
 use crate::paging::{PageQuery, PageRequest, Paged};
 use crate::permissions::Operation;
 use crate::query::{Query, simplified};
@@ -28,6 +30,7 @@ pub struct BatchView<'a> {
     /// Whether the caller may send the links, and see the addresses.
     pub may_send: bool,
     pub(super) progress: Arc<Progress>,
+    running: Running,
 }
 
 /// Returns a page of a group's batches, oldest first.
@@ -80,6 +83,8 @@ impl<'a> BatchView<'a> {
         let batch = find(group, number)?;
         let on_chain = cx.chain.groups.get(group.address());
         let on_chain = on_chain.ok_or_else(Error::try_later)?;
+        // Read first, or a mailing that ends in between would leave its last links as not sent.
+        let running = cx.invitations.mailings.running(cx.db, cx.clock).await?;
         let resolver = cx.resolver();
         let sort_key = |invitee: &Invitee| simplified(&resolver.shown(&invitee.name));
         let progress = cx.invitations.progress(cx.db, on_chain, batch, sort_key);
@@ -90,6 +95,7 @@ impl<'a> BatchView<'a> {
             is_open: group.is_open(batch, cx.now()),
             may_send: false,
             progress: progress.await?,
+            running,
         };
         view.may_send = view.require_inviter().is_ok();
         Ok(view)
@@ -112,7 +118,9 @@ impl<'a> BatchView<'a> {
     pub fn counts(&self) -> BatchCounts {
         let mut counts = BatchCounts::default();
         for (entry, count) in &self.progress.unclaimed {
-            let status = entry.link.status(self.is_open, self.cx.now());
+            let status = entry
+                .link
+                .status(self.is_open, self.cx.now(), &self.running);
             if status.needs_link() {
                 counts.need_link += count;
                 counts.need_link_with_email += if entry.has_email { *count } else { 0 };
@@ -120,10 +128,21 @@ impl<'a> BatchView<'a> {
             match status {
                 InvitationStatus::NotSent | InvitationStatus::Failed => counts.undelivered += count,
                 InvitationStatus::Sending => counts.sending += count,
+                InvitationStatus::Waiting => {
+                    counts.undelivered += count;
+                    counts.waiting += count;
+                }
                 _ => {}
             }
         }
         counts
+    }
+
+    /// Returns why the batch's mail is waiting. Only the inviter is told.
+    pub fn pause(&self) -> Option<Pause> {
+        let mut entries = self.progress.unclaimed.keys();
+        let found = entries.find_map(|entry| entry.link.pause(&self.running));
+        found.filter(|_| self.may_send)
     }
 
     /// Returns the entry of somebody who hasn't joined.
@@ -135,7 +154,9 @@ impl<'a> BatchView<'a> {
     pub(super) fn status(&self, place: u32) -> InvitationStatus {
         self.unclaimed(place)
             .map_or(InvitationStatus::Joined, |entry| {
-                entry.link.status(self.is_open, self.cx.now())
+                entry
+                    .link
+                    .status(self.is_open, self.cx.now(), &self.running)
             })
     }
 

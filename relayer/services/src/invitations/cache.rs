@@ -8,6 +8,7 @@ use hashlink::LinkedHashMap;
 
 use super::invitee::{Invitee, version};
 use super::keys::{Leaves, Proofs};
+use super::mailings::Mailings;
 use super::roster::{Claims, Progress, Roster, Stamp};
 use crate::database::Database;
 
@@ -17,6 +18,7 @@ const CAPACITY: usize = 32;
 /// Has no email address, and no private name.
 #[derive(Default)]
 pub struct InvitationCache {
+    pub mailings: Mailings,
     proofs: PerBatch<Arc<Proofs>>,
     /// Each with the state of the group that it was read from.
     claims: PerBatch<(Weak<Group>, Arc<Claims>)>,

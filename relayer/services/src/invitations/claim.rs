@@ -3,12 +3,14 @@
 use cosmwasm_std::HexBinary;
 use folkmoot_api::invitation::{Batch, Invitation, InvitationClaim, claim_text};
 use folkmoot_api::wallet::Wallet;
-use folkmoot_journal::Group;
+use folkmoot_journal::{Group, Model};
 use p256::ecdsa::signature::Verifier;
 use p256::ecdsa::{Signature, VerifyingKey};
 
+use super::cache::InvitationCache;
 use super::invitee::{Invitee, Outcome};
 use crate::context::Context;
+use crate::database::Database;
 use crate::error::Error;
 
 /// What the holder of a link may know.
@@ -72,6 +74,34 @@ pub async fn open<'a>(cx: Context<'a>, token: &str) -> Result<Opened<'a>, Error>
         invitee,
         usability,
     })
+}
+
+/// Whether the link with this public key is still worth mailing. While it waited, it may have expired, or been replaced or
+/// revoked, and its invitee may have been erased.
+pub async fn is_usable(
+    db: &Database,
+    cache: &InvitationCache,
+    chain: &Model,
+    invitee: &Invitee,
+    key: &HexBinary,
+) -> Result<bool, Error> {
+    let now = chain.now.at;
+    let Some(group) = chain.group(&invitee.group) else {
+        return Ok(false);
+    };
+    let Some(batch) = invitee
+        .batch(group)
+        .filter(|batch| group.is_open(batch, now))
+    else {
+        return Ok(false);
+    };
+    let stored = Invitee::of_token(db, &invitee.token).await?;
+    if stored.is_none_or(|stored| stored.email.is_empty() && !invitee.email.is_empty()) {
+        return Ok(false);
+    }
+    let proofs = cache.proofs(db, group, batch).await?;
+    let found = proofs.and_then(|proofs| proofs.of_place(invitee.place));
+    Ok(found.is_some_and(|(invitation, _)| invitation.key == *key && now < invitation.expires))
 }
 
 impl Opened<'_> {

@@ -41,17 +41,20 @@ from_row!(Invitee {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Outcome {
     Sent,
+    /// The mail server asked to try again later.
+    Deferred,
     Failed,
     Printed,
 }
 
 impl Outcome {
-    const ALL: [Self; 3] = [Self::Sent, Self::Failed, Self::Printed];
+    const ALL: [Self; 4] = [Self::Sent, Self::Deferred, Self::Failed, Self::Printed];
 
     /// Returns the value of the column `delivery`.
     const fn as_str(self) -> &'static str {
         match self {
             Self::Sent => "sent",
+            Self::Deferred => "deferred",
             Self::Failed => "failed",
             Self::Printed => "printed",
         }

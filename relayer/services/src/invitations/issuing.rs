@@ -6,7 +6,7 @@ use folkmoot_api::msg::ExecuteMsg;
 use super::batch::BatchView;
 use super::invitee::Invitee;
 use super::keys::{LINK_LIFETIME, Leaf, Leaves, Seed};
-use super::routes::{LinkAction, PersonalLink};
+use super::routes::{InvitationStatus, LinkAction, PersonalLink};
 use crate::error::Error;
 
 /// How the links of a [`Draft`] reach their people.
@@ -62,8 +62,13 @@ pub async fn choose(
         Some(place) => vec![place],
         None if action == LinkAction::Revoke => return Err(Error::invalid("revoke-needs-person")),
         None => {
+            // Printing replaces the links that are stuck in the outbox only if that is all it can mean.
+            let replaces_waiting = action == LinkAction::Print && view.counts().need_link == 0;
             let mut places = roster.by_name.clone();
-            places.retain(|place| view.status(*place).needs_link());
+            places.retain(|place| match view.status(*place) {
+                InvitationStatus::Waiting => replaces_waiting,
+                status => status.needs_link(),
+            });
             places
         }
     };
@@ -88,13 +93,13 @@ pub async fn issue(
     let mut leaves = Leaves::current(cx.db, group, batch, &all).await?;
     let seed = Seed::random();
     let expires = LINK_LIFETIME.after(cx.now());
-    let sheet = (medium == Some(Medium::Sheet)).then(|| seed.sheet());
+    let sheet = matches!(medium, Some(Medium::Sheet | Medium::Mail)).then(|| seed.sheet());
     for invitee in &people {
         let leaf = medium.map_or(Leaf::Revoked, |medium| Leaf::Issued {
             key: seed.public_key(invitee.place),
             expires,
             is_printed: medium != Medium::Mail,
-            awaits_printing: sheet.is_some(),
+            awaits_printing: medium == Medium::Sheet,
             sheet,
         });
         leaves.0.insert(invitee.place, leaf);

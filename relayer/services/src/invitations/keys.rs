@@ -42,7 +42,7 @@ impl Seed {
         InvitationKey::derive(&self.0, invitee.place).link(origin, &invitee.token)
     }
 
-    /// Identifies the sheet of links that this seed prints, without the cost of deriving their keys.
+    /// Identifies the links that this seed prints or mails, without the cost of deriving their keys.
     pub(super) fn sheet(&self) -> u64 {
         let hash = Sha256::new().chain_update("sheet").chain_update(self.0);
         let start = hash.finalize().first_chunk().copied();

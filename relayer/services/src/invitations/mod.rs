@@ -11,6 +11,7 @@ mod invitee;
 mod issuing;
 mod keys;
 mod lists;
+mod mailings;
 mod members;
 pub mod requests;
 mod retention;
@@ -19,7 +20,7 @@ pub mod routes;
 
 pub use batch::{BatchView, batches, cancel};
 pub use cache::InvitationCache;
-pub use claim::{Opened, Usability, open};
+pub use claim::{Opened, Usability, is_usable, open};
 pub(crate) use invitee::raise_version;
 pub use invitee::{Invitee, Outcome, record_delivery};
 pub use issuing::{Draft, Medium, choose, issue};
@@ -28,5 +29,6 @@ pub use lists::{
     ProposedList, hands_over_register, is_membership_officer, leave_out_invited, names_on_list,
     order_may_reveal_names, own_list, propose_list,
 };
+pub use mailings::{Mailings, Registration};
 pub use retention::forget_unclaimed;
 pub use roster::SIGNING_TIMEOUT;

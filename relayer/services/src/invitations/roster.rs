@@ -8,8 +8,10 @@ use cosmwasm_std::HexBinary;
 use folkmoot_rules::SeatId;
 
 use super::invitee::{Invitee, Outcome};
-use super::keys::{LINK_LIFETIME, Leaf, Leaves};
+use super::keys::{Leaf, Leaves};
+use super::mailings::Running;
 use super::routes::InvitationStatus;
+use crate::mail::Pause;
 
 /// How long the secrets of links that are to be mailed are held in memory for the inviter to sign.
 pub const SIGNING_TIMEOUT: Duration = Duration::from_secs(60 * 60);
@@ -34,6 +36,7 @@ pub(super) enum Delivery {
     AwaitsPrinting,
     Printed,
     AwaitsMailing,
+    Deferred,
     Sent,
     Failed,
 }
@@ -54,6 +57,7 @@ impl Link {
                 sheet: *sheet,
                 delivery: match invitee.outcome_of(key) {
                     Some(Outcome::Sent) => Delivery::Sent,
+                    Some(Outcome::Deferred) => Delivery::Deferred,
                     Some(Outcome::Failed) => Delivery::Failed,
                     Some(Outcome::Printed) => Delivery::Printed,
                     None if *awaits_printing => Delivery::AwaitsPrinting,
@@ -65,24 +69,43 @@ impl Link {
     }
 
     /// Returns the status of somebody who has this link, and hasn't joined.
-    pub(super) fn status(self, is_batch_open: bool, now: u64) -> InvitationStatus {
+    pub(super) fn status(
+        self,
+        is_batch_open: bool,
+        now: u64,
+        running: &Running,
+    ) -> InvitationStatus {
         match self {
             Self::Revoked => InvitationStatus::Revoked,
             _ if !is_batch_open => InvitationStatus::Expired,
             Self::Missing => InvitationStatus::NotSent,
             Self::Issued {
-                expires, delivery, ..
+                expires,
+                delivery,
+                sheet,
             } => match delivery {
                 Delivery::AwaitsPrinting => InvitationStatus::NotSent,
                 _ if expires <= now => InvitationStatus::Expired,
                 Delivery::Printed => InvitationStatus::Printed,
                 Delivery::Sent => InvitationStatus::Sent,
                 Delivery::Failed => InvitationStatus::Failed,
-                Delivery::AwaitsMailing if was_just_issued(expires, now) => {
-                    InvitationStatus::Sending
+                Delivery::AwaitsMailing | Delivery::Deferred => {
+                    match sheet.and_then(|tag| running.get(&tag)) {
+                        None => InvitationStatus::NotSent,
+                        Some(Some(pause)) if pause.cause.is_fault() => InvitationStatus::Waiting,
+                        Some(_) if delivery == Delivery::Deferred => InvitationStatus::Waiting,
+                        Some(_) => InvitationStatus::Sending,
+                    }
                 }
-                Delivery::AwaitsMailing => InvitationStatus::NotSent,
             },
+        }
+    }
+
+    /// Returns why the mailing that has this link is waiting.
+    pub(super) fn pause(self, running: &Running) -> Option<Pause> {
+        match self {
+            Self::Issued { sheet, .. } => *running.get(&sheet?)?,
+            Self::Missing | Self::Revoked => None,
         }
     }
 
@@ -97,10 +120,6 @@ impl Link {
             _ => None,
         }
     }
-}
-
-fn was_just_issued(expires: u64, now: u64) -> bool {
-    now + LINK_LIFETIME.0 < expires + SIGNING_TIMEOUT.as_secs()
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]

@@ -142,6 +142,9 @@ pub struct BatchDetails {
     pub may_send: bool,
     /// Whether the site has a mail server.
     pub can_mail: bool,
+    /// Why the batch's mail is waiting, in words.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub mail_waits_because: Option<String>,
     /// Whether any of this private group's lists was made before places were shuffled. A stranger who can guess that
     /// list's order can then tell who is who on the chain.
     pub order_may_reveal_names: bool,
@@ -154,10 +157,13 @@ pub struct BatchCounts {
     pub need_link: usize,
     /// How many of them have an email address.
     pub need_link_with_email: usize,
-    /// People whose status is `not-sent` or `failed`.
+    /// People whose status is `not-sent`, `waiting` or `failed`.
     pub undelivered: usize,
     /// People whose mail is on its way.
     pub sending: usize,
+    /// People whose mail the server hasn't accepted yet, because of a failure. The site keeps trying.
+    #[serde(default)]
+    pub waiting: usize,
 }
 
 #[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]
@@ -193,6 +199,7 @@ pub enum InvitationStatus {
     Joined,
     NotSent,
     Sending,
+    Waiting,
     Sent,
     Printed,
     Failed,

@@ -41,6 +41,11 @@ impl Mailed {
             .find_map(|entry| entry.pending_id.as_deref())
     }
 
+    /// Like [`Self::pending_id`], for the mail with one key.
+    pub fn pending_id_of(&self, key: &str) -> Option<&str> {
+        self.0.get(key)?.pending_id.as_deref()
+    }
+
     pub fn is_pending_in(&self, key: &str, id: &str) -> bool {
         self.0
             .get(key)
@@ -69,16 +74,6 @@ pub async fn record_once(
     .execute(db.writer())
     .await?;
     Ok(inserted.rows_affected() > 0)
-}
-
-/// Undoes [`record_once`], so that the mail is tried again.
-pub async fn forget(db: &Database, recipient: &str, key: &str) -> Result<(), Error> {
-    sqlx::query("DELETE FROM mailed WHERE wallet = $1 AND what = $2")
-        .bind(recipient)
-        .bind(key)
-        .execute(db.writer())
-        .await?;
-    Ok(())
 }
 
 /// Records the keys in the mail with the Message-ID `id`, which is about to be sent.

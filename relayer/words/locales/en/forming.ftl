@@ -105,6 +105,7 @@ forming-open = Open { $group }
 forming-link-for = The link for { $group }
 forming-link-once = Copy it now if you need it, because it is shown only once. It works until { $day }.
 forming-mailed = We sent the link to { $address }.
+forming-mail-queued = We'll send the link to { $address } as soon as we can. You can also copy it, and send it yourself.
 forming-not-mailed = We couldn't send the email to { $address }. Copy the link, and send it yourself.
 forming-change-link = Replace or revoke the link
 forming-cancel = Wrong partner, or wrong terms?

@@ -15,6 +15,38 @@ clock-catching-up-remedy = Wait a minute. If it takes longer, read the site's lo
 ## Mail
 
 checkup-mail = Mail
+outbox-off = This site sends no mail.
+outbox-nothing-sent = Nothing has been sent since the site started.
+outbox-last-sent = Working. Last message sent: { $at }.
+outbox-unreachable = The mail server can't be reached.
+outbox-no-encryption = The mail server offers no encryption, or its certificate isn't valid.
+outbox-password = The mail server refused the password or the user name.
+outbox-sender = The mail server refused the sender's address.
+outbox-rate-limit = The mail server limits how fast this site may send.
+outbox-daily-quota = The mail account has reached its daily limit.
+outbox-pace = The site has reached the sending limit that the host has set.
+outbox-notices-first = Reminders and security warnings go first.
+outbox-message-refused = The mail server refused this message.
+outbox-delayed = Email is delayed at the moment.
+outbox-detail = Details: { $detail }.
+outbox-since = It began: { $since }. Details: { $detail }.
+outbox-refusing = The mail server refused the last { $count } messages. Details: { $detail }.
+outbox-waiting = { $count ->
+        [one] { $count } message is waiting.
+       *[other] { $count } messages are waiting.
+    }
+outbox-remedy-fault = Check the mail settings, on the host's page or with: folkmoot site mail set. Waiting mail then goes out by itself.
+outbox-remedy-limit = Waiting mail goes out by itself once the limit has passed. To send more, ask your mail provider to raise the limit.
+outbox-remedy-refusing = Send a test message, and ask your mail provider whether this account may send from the site's address.
+page-host-mail = Mail
+host-mail-settings = Settings
+submit-mail-settings = Check and save
+mail-settings-saved = The mail server accepted these settings. They are saved and in use.
+mail-test-heading = Send a test message
+submit-test-mail = Send
+mail-test-sent = The mail server accepted a message for { $address }. Check that it arrives, and isn't marked as spam.
+mail-test-subject = A test message from Folkmoot
+mail-test-body = The mail settings of this site work:
 
 ## Databases
 

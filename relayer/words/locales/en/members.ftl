@@ -161,6 +161,7 @@ problem-already-joined = This person has already joined.
 invitation-joined = Joined
 invitation-not-sent = Not sent
 invitation-sending = Sending
+invitation-waiting = Not sent yet
 invitation-sent = Sent
 invitation-printed = Link created
 invitation-failed = Mail failed
@@ -182,6 +183,7 @@ page-join = Join
 invitation-heading = { $inviter } invites you to join { $group }
 mail-greeting = Hello { $name },
 mail-invitation = { $inviter } invites you to join { $group } on Folkmoot, where its members discuss and vote. Open this link on the phone or computer that you want to use:
+mail-invitation-code = If the page asks for an invitation code, paste this:
 invitation-is-personal = This link is for you alone, so don't pass it on. It works once, until { $day }.
 mail-invitation-unknown = If you don't want to join, ignore this mail.
 join-as = You will join as { $name }.
@@ -197,7 +199,10 @@ invitation-used = This invitation has been used. If that was you, sign in.
 invitation-used-by-another = If it wasn't you, tell { $inviter } and another member now. The group can remove whoever used it, and invite you again.
 invitation-closed = This invitation has expired or was withdrawn. Ask { $inviter } for a new one.
 invitation-for-another = You are signed in as a member of this group already. If this invitation is for somebody else, sign out first, or open it on their own device.
-invitation-link-incomplete = This link is incomplete. Open it again from your mail, or copy all of it, including the part after #.
+invitation-link-incomplete = This link is incomplete. Some mail programs shorten links.
+field-invitation-code = Invitation code
+hint-invitation-code = Copy it from your invitation email, below the link. You can also paste the whole link.
+use-invitation-code = Continue
 invitation-link-replaced = This link has been replaced. Use the newest invitation that you received. If you got no other, tell the person who invited you and another member.
 problem-invitation-signature = This link is incomplete or has been replaced. Open the newest invitation that you received.
 problem-invitation-unknown = This link doesn't work. Ask the person who gave it to you for a new one.
@@ -323,6 +328,18 @@ recovery-how-to-call-off = You can cancel this recovery without a vote. Sign in 
 ## The progress of invitations
 
 invitations-on-their-way = The invitations are being sent. You can leave this page.
+invitations-left = { $count ->
+        [one] The last one goes out by itself.
+       *[other] The remaining { $count } go out by themselves.
+    }
+invitations-held-up = { $count ->
+        [one] { $count } invitation hasn't been sent yet
+       *[other] { $count } invitations haven't been sent yet
+    }
+invitations-wait-for-host = We keep trying. If this lasts, tell the person who runs this site.
+invitations-deferred = The mail server didn't accept mail for these people. We keep trying for a day.
+retry-invitations = Try again now
+print-instead = Print them instead
 send-or-revoke = Send or revoke
 
 ## Receipts in a recovery

@@ -105,6 +105,7 @@ forming-open = Abrir { $group }
 forming-link-for = El enlace para { $group }
 forming-link-once = Cópialo ahora si lo necesitas, porque solo se muestra una vez. Sirve hasta el { $day }.
 forming-mailed = Hemos enviado el enlace a { $address }.
+forming-mail-queued = Enviaremos el enlace a { $address } en cuanto podamos. También puedes copiarlo y enviarlo tú.
 forming-not-mailed = No hemos podido enviar el correo a { $address }. Copia el enlace y envíalo tú.
 forming-change-link = Sustituir o revocar el enlace
 forming-cancel = ¿Socio o condiciones equivocados?

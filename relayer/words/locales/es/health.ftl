@@ -15,6 +15,38 @@ clock-catching-up-remedy = Espera un minuto. Si tarda más, lee el registro del 
 ## Mail
 
 checkup-mail = Correo
+outbox-off = Este sitio no envía correo.
+outbox-nothing-sent = No se ha enviado nada desde que arrancó el sitio.
+outbox-last-sent = Funciona. Último mensaje enviado: { $at }.
+outbox-unreachable = No se puede conectar con el servidor de correo.
+outbox-no-encryption = El servidor de correo no ofrece cifrado, o su certificado no es válido.
+outbox-password = El servidor de correo ha rechazado la contraseña o el nombre de usuario.
+outbox-sender = El servidor de correo ha rechazado la dirección del remitente.
+outbox-rate-limit = El servidor de correo limita la velocidad de envío de este sitio.
+outbox-daily-quota = La cuenta de correo ha alcanzado su límite diario.
+outbox-pace = El sitio ha alcanzado el límite de envío que ha fijado quien lo aloja.
+outbox-notices-first = Los recordatorios y los avisos de seguridad salen primero.
+outbox-message-refused = El servidor de correo ha rechazado este mensaje.
+outbox-delayed = En este momento el correo va con retraso.
+outbox-detail = Detalles: { $detail }.
+outbox-since = Empezó: { $since }. Detalles: { $detail }.
+outbox-refusing = El servidor de correo ha rechazado los últimos { $count } mensajes. Detalles: { $detail }.
+outbox-waiting = { $count ->
+        [one] Hay { $count } mensaje en espera.
+       *[other] Hay { $count } mensajes en espera.
+    }
+outbox-remedy-fault = Revisa los ajustes de correo, en la página del sitio o con: folkmoot site mail set. Después, el correo en espera saldrá solo.
+outbox-remedy-limit = El correo en espera saldrá solo cuando pase el límite. Para enviar más, pide a tu proveedor de correo que lo aumente.
+outbox-remedy-refusing = Envía un mensaje de prueba y pregunta a tu proveedor de correo si esta cuenta puede enviar desde la dirección del sitio.
+page-host-mail = Correo
+host-mail-settings = Ajustes
+submit-mail-settings = Comprobar y guardar
+mail-settings-saved = El servidor de correo ha aceptado estos ajustes. Están guardados y en uso.
+mail-test-heading = Enviar un mensaje de prueba
+submit-test-mail = Enviar
+mail-test-sent = El servidor de correo ha aceptado un mensaje para { $address }. Comprueba que llega y que no se marca como spam.
+mail-test-subject = Un mensaje de prueba de Folkmoot
+mail-test-body = Los ajustes de correo de este sitio funcionan:
 
 ## Databases
 

@@ -161,6 +161,7 @@ problem-already-joined = Esta persona ya se ha unido.
 invitation-joined = Se ha unido
 invitation-not-sent = Sin enviar
 invitation-sending = Enviando
+invitation-waiting = Aún sin enviar
 invitation-sent = Enviada
 invitation-printed = Enlace creado
 invitation-failed = El envío falló
@@ -182,6 +183,7 @@ page-join = Unirme
 invitation-heading = { $inviter } te invita a unirte a { $group }
 mail-greeting = Hola, { $name }:
 mail-invitation = { $inviter } te invita a unirte a { $group } en Folkmoot, donde sus miembros debaten y votan. Abre este enlace en el móvil o el ordenador que quieras usar:
+mail-invitation-code = Si la página pide un código de invitación, pega este:
 invitation-is-personal = Este enlace es solo para ti, así que no lo compartas. Sirve una vez, hasta el { $day }.
 mail-invitation-unknown = Si no quieres unirte, ignora este correo.
 join-as = Te unirás como { $name }.
@@ -197,7 +199,10 @@ invitation-used = Esta invitación ya se ha usado. Si fuiste tú, inicia sesión
 invitation-used-by-another = Si no fuiste tú, avisa ya a { $inviter } y a otro miembro. El grupo puede dar de baja a quien la usó e invitarte de nuevo.
 invitation-closed = Esta invitación ha caducado o se ha retirado. Pide otra a { $inviter }.
 invitation-for-another = Ya has iniciado sesión como miembro de este grupo. Si esta invitación es para otra persona, cierra la sesión o ábrela en su dispositivo.
-invitation-link-incomplete = Este enlace está incompleto. Ábrelo de nuevo desde tu correo, o cópialo entero, incluida la parte que sigue a #.
+invitation-link-incomplete = Este enlace está incompleto. Algunos programas de correo recortan los enlaces.
+field-invitation-code = Código de invitación
+hint-invitation-code = Cópialo del correo de invitación, debajo del enlace. También puedes pegar el enlace entero.
+use-invitation-code = Continuar
 invitation-link-replaced = Este enlace se ha sustituido. Usa la invitación más reciente que hayas recibido. Si no has recibido otra, avisa a quien te invitó y a otro miembro.
 problem-invitation-signature = Este enlace está incompleto o se ha sustituido. Abre la invitación más reciente que hayas recibido.
 problem-invitation-unknown = Este enlace no funciona. Pide otro a quien te lo dio.
@@ -323,6 +328,18 @@ recovery-how-to-call-off = Puedes cancelar esta recuperación sin votación. Ini
 ## The progress of invitations
 
 invitations-on-their-way = Se están enviando las invitaciones. Puedes salir de esta página.
+invitations-left = { $count ->
+        [one] La última saldrá sola.
+       *[other] Las { $count } restantes saldrán solas.
+    }
+invitations-held-up = { $count ->
+        [one] { $count } invitación aún no se ha enviado
+       *[other] { $count } invitaciones aún no se han enviado
+    }
+invitations-wait-for-host = Seguimos intentándolo. Si esto continúa, avisa a quien gestiona este sitio.
+invitations-deferred = El servidor de correo no ha aceptado el correo para estas personas. Lo seguiremos intentando durante un día.
+retry-invitations = Reintentar ahora
+print-instead = Imprimirlas en su lugar
 send-or-revoke = Enviar o revocar
 
 ## Receipts in a recovery

@@ -17,8 +17,14 @@ struct Readiness {
 
 /// Returns the checks in `/readyz` at the operator's address.
 pub async fn checks(admin_url: &str) -> Result<Vec<Check>, reqwest::Error> {
+    let reports = reports(admin_url).await?;
+    Ok(reports.into_iter().map(Check::from).collect())
+}
+
+/// Like [`checks`], as the server words them.
+pub async fn reports(admin_url: &str) -> Result<Vec<Report>, reqwest::Error> {
     let client = reqwest::Client::builder().no_proxy().timeout(TIMEOUT);
     let request = client.build()?.get(format!("{admin_url}/readyz"));
     let readiness: Readiness = request.send().await?.json().await?;
-    Ok(readiness.checks.into_iter().map(Check::from).collect())
+    Ok(readiness.checks)
 }

@@ -1,0 +1,26 @@
+//! The host's page for mail.
+
+use askama::Template;
+
+use super::access::admit;
+use crate::mail::settings::{self, Section};
+use crate::request::{Reply, RequestContext};
+use crate::ui::Page;
+
+pub(super) const PATH: &str = "/host/mail";
+
+#[derive(Template)]
+#[template(path = "screens/host_mail.html")]
+struct Screen<'v> {
+    req: &'v RequestContext,
+    mail: Section<'v>,
+}
+
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let mut page = Page::named(req, "host-mail");
+    if admit(&mut page).await? {
+        let mail = settings::section(&mut page).await;
+        page.screen(&Screen { req, mail });
+    }
+    page.finish()
+}

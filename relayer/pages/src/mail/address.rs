@@ -1,0 +1,63 @@
+//! The addresses that the site sends mail to.
+
+use lettre::Address;
+use url::Host;
+
+/// Top-level domains of private networks.
+const PRIVATE: [&str; 10] = [
+    "local",
+    "localhost",
+    "localdomain",
+    "internal",
+    "intranet",
+    "lan",
+    "home",
+    "corp",
+    "private",
+    "arpa",
+];
+
+/// Most servers take an international domain only in its ASCII form. Returns `None` for an IP address.
+pub(super) fn with_ascii_domain(address: &Address) -> Option<Address> {
+    match Host::parse(address.domain()).ok()? {
+        Host::Domain(domain) => Address::new(address.user(), domain).ok(),
+        Host::Ipv4(_) | Host::Ipv6(_) => None,
+    }
+}
+
+/// Parses a recipient into the form that is sent. Refuses IP addresses and names in private networks.
+pub(crate) fn public_address(text: &str) -> Option<Address> {
+    let address = with_ascii_domain(&text.parse().ok()?)?;
+    let (_, top) = address.domain().rsplit_once('.')?;
+    let is_a_name = top.starts_with(|first: char| first.is_ascii_alphabetic());
+    // These characters would make a server forward the mail to another host.
+    let is_routed = address.user().contains(['%', '!', '@', '"']);
+    (is_a_name && !is_routed && !PRIVATE.contains(&top)).then_some(address)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_mail_goes_into_a_private_network() {
+        assert!(public_address("ann+coop@mail.example.org").is_some());
+        assert!(public_address("ann@пример.рф").is_some());
+        let private = [
+            "a@localhost",
+            "a@printer.LOCAL",
+            "a@db.internal",
+            "a@db.ｉｎｔｅｒｎａｌ",
+            "a@router.home.arpa",
+            "a@10.0.0.1",
+            "a@[192.168.1.1]",
+            "a@[IPv6:::1]",
+            "a%db.internal@example.org",
+            "a@example.org\r\nBcc: b@example.org",
+            "a@db.internal.",
+        ];
+        for address in private {
+            assert_eq!(public_address(address), None, "{address}");
+        }
+    }
+}

@@ -1,0 +1,73 @@
+//! The health check of mail. Mail never makes a site unready.
+
+use folkmoot_services::health::Check;
+use folkmoot_services::mail::Cause;
+use folkmoot_words::{Words, say};
+
+use super::outbox::Outbox;
+
+pub(crate) const NAME: &str = "mail";
+/// A few refusals in a row are typing errors. More suggest a problem with the account.
+const MAX_REFUSED_IN_A_ROW: usize = 5;
+/// A rate limit that lets nothing through for longer than this many seconds needs a look.
+const MAX_LIMITED: u64 = 2 * 60 * 60;
+
+pub(crate) fn check(outbox: &Outbox) -> Check {
+    if !outbox.is_enabled() {
+        return Check::ok(NAME, |words| say!(words, "outbox-off"));
+    }
+    let now = outbox.now();
+    let waiting = outbox.waiting();
+    let pause = outbox.pause();
+    let schedule = outbox.schedule();
+    let detail = schedule.detail.clone();
+    // A limit that has run out while nothing was waiting is no longer news.
+    let is_current = |cause: Cause| cause.is_fault() || pause.is_some() || waiting > 0;
+    let outage = schedule.outage.as_ref();
+    if let Some(outage) = outage.filter(|outage| is_current(outage.cause)) {
+        let cause = outage.cause;
+        let since = outage.since;
+        let found = move |words: &Words| {
+            let since = words.moment(since, now);
+            let detail = words.foreign(&detail);
+            let when = say!(words, "outbox-since", since = since, detail = detail);
+            with_waiting(words, format!("{} {when}", cause.sentence(words)), waiting)
+        };
+        return match cause.is_fault() || cause == Cause::DailyQuota || now > since + MAX_LIMITED {
+            true => Check::warning(NAME, found, move |words| remedy(words, cause)),
+            false => Check::ok(NAME, found),
+        };
+    }
+    let refused = schedule.refused_in_a_row;
+    if refused > MAX_REFUSED_IN_A_ROW {
+        let found = move |words: &Words| {
+            let detail = words.foreign(&detail);
+            let found = say!(words, "outbox-refusing", count = refused, detail = detail);
+            with_waiting(words, found, waiting)
+        };
+        return Check::warning(NAME, found, |words| say!(words, "outbox-remedy-refusing"));
+    }
+    let last_sent = schedule.sent.back().copied();
+    Check::ok(NAME, move |words| {
+        let found = match (pause, last_sent) {
+            (Some(pause), _) => pause.cause.sentence(words),
+            (None, Some(at)) => say!(words, "outbox-last-sent", at = words.moment(at, now)),
+            (None, None) => say!(words, "outbox-nothing-sent"),
+        };
+        with_waiting(words, found, waiting)
+    })
+}
+
+fn with_waiting(words: &Words, found: String, waiting: usize) -> String {
+    match waiting {
+        0 => found,
+        count => format!("{found} {}", say!(words, "outbox-waiting", count = count)),
+    }
+}
+
+fn remedy(words: &Words, cause: Cause) -> String {
+    match cause.is_fault() {
+        true => say!(words, "outbox-remedy-fault"),
+        false => say!(words, "outbox-remedy-limit"),
+    }
+}

@@ -1,0 +1,169 @@
+//! Decides from a mail server's reply whether all mail must wait, one recipient's must, or a message is refused permanently.
+
+use folkmoot_services::mail::Cause;
+use lettre::transport::smtp::Error as SmtpError;
+
+/// Enhanced status codes (RFC 3463) for a bad sender or a policy, such as a refusal to relay. The host can fix these.
+const HOST_FAULTS: [&str; 3] = ["5.1.7", "5.1.8", "5.7."];
+/// How providers word a limit on the sender, where the code doesn't tell.
+const LIMIT_WORDS: [&str; 6] = [
+    "throttl",
+    "rate limit",
+    "ratelimit",
+    "sending rate",
+    "too many",
+    "too much",
+];
+
+/// The steps of sending, in order.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Step {
+    Connect,
+    Encrypt,
+    Login,
+    Sender,
+    Recipient,
+    Content,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Problem {
+    /// Any other message would fail too.
+    Server(Cause),
+    /// This recipient's mail may be accepted later.
+    Deferred,
+    /// The recipient has non-ASCII characters before the `@`, and the server lacks SMTPUTF8 (RFC 6531).
+    NeedsUtf8,
+    /// This recipient's mail will never be accepted.
+    Rejected,
+}
+
+#[derive(Debug, Clone)]
+pub(super) struct SendError {
+    pub(super) step: Step,
+    pub(super) problem: Problem,
+    pub(super) code: Option<u16>,
+    /// For the host and the log. It never has a member's address.
+    pub(super) detail: String,
+}
+
+impl SendError {
+    /// An error that didn't come from the server.
+    pub(super) fn local(step: Step, problem: Problem, detail: &str) -> Self {
+        Self {
+            step,
+            problem,
+            code: None,
+            detail: detail.to_owned(),
+        }
+    }
+
+    /// For `map_err`.
+    pub(super) fn at(step: Step) -> impl Fn(SmtpError) -> Self {
+        move |error| {
+            let whole = error.to_string();
+            let text = whole.split_once(": ").map_or(&*whole, |(_, text)| text);
+            let Some(code) = error.status().map(u16::from) else {
+                return Self::local(step, without_reply(step, &error, text), text);
+            };
+            let reply = Reply::new(code, text);
+            Self {
+                step,
+                problem: reply.problem(step),
+                code: Some(code),
+                detail: match step < Step::Recipient {
+                    true => format!("{code} {text}"),
+                    false => format!("{code} {}", reply.status).trim_end().to_owned(),
+                },
+            }
+        }
+    }
+}
+
+fn without_reply(step: Step, error: &SmtpError, text: &str) -> Problem {
+    // A failed handshake is reported as a network error.
+    let is_tls = error.is_tls() || text.contains("certificate");
+    match step {
+        // One message may be what made the server hang up. If the server is down, the next connection shows it.
+        Step::Recipient | Step::Content => Problem::Deferred,
+        Step::Login if error.is_client() => Problem::Server(Cause::Password),
+        _ if is_tls || step == Step::Encrypt => Problem::Server(Cause::NoEncryption),
+        _ => Problem::Server(Cause::Unreachable),
+    }
+}
+
+struct Reply {
+    code: u16,
+    /// The enhanced status code, such as `5.4.5`, or nothing.
+    status: String,
+    /// In lower case, and without addresses, which can contain any word.
+    text: String,
+}
+
+impl Reply {
+    fn new(code: u16, text: &str) -> Self {
+        let first = text.split_whitespace().next().unwrap_or_default();
+        let is_status = first.split('.').all(|part| part.parse::<u16>().is_ok());
+        let words = text.split_whitespace().filter(|word| !word.contains('@'));
+        Self {
+            code,
+            status: if is_status { first } else { "" }.to_owned(),
+            text: Vec::from_iter(words).join(" ").to_lowercase(),
+        }
+    }
+
+    fn problem(&self, step: Step) -> Problem {
+        if let Some(cause) = self.cause(step) {
+            return Problem::Server(cause);
+        }
+        let is_fixable = HOST_FAULTS.iter().any(|code| self.status.starts_with(code));
+        match step == Step::Recipient && self.code >= 500 && !is_fixable {
+            true => Problem::Rejected,
+            false => Problem::Deferred,
+        }
+    }
+
+    /// Returns `None` if the reply concerns only one message.
+    fn cause(&self, step: Step) -> Option<Cause> {
+        let is_temporary = self.code < 500;
+        if self.is_daily_quota() {
+            return Some(Cause::DailyQuota);
+        }
+        match step {
+            // This code also closes the connection.
+            _ if self.code == 421 => Some(Cause::Busy),
+            Step::Connect | Step::Login if is_temporary => Some(Cause::Busy),
+            Step::Connect => Some(Cause::Unreachable),
+            Step::Encrypt => Some(Cause::NoEncryption),
+            _ if self.code >= 530 && self.text.contains("starttls") => Some(Cause::NoEncryption),
+            Step::Login => Some(Cause::Password),
+            _ if (530..=538).contains(&self.code) => Some(Cause::Password),
+            Step::Sender if is_temporary || self.is_rate_limit() => Some(Cause::RateLimit),
+            Step::Sender => Some(Cause::Sender),
+            Step::Recipient | Step::Content => self.is_rate_limit().then_some(Cause::RateLimit),
+        }
+    }
+
+    /// Gmail answers `550 5.4.5`, Microsoft 365 `554 5.2.0`, and Amazon SES `454` with "Daily message quota exceeded".
+    fn is_daily_quota(&self) -> bool {
+        let has = |word: &str| self.text.contains(word);
+        // Microsoft gives the same code to a bad recipient, and to a sender that the account may not use.
+        let is_microsoft = self.code == 554
+            && self.status == "5.2.0"
+            && (has("quota") || !(has("recipient") || has("sendasdenied")));
+        let is_worded = has("daily") && (has("quota") || has("limit")) && !self.is_about_mailbox();
+        self.status == "5.4.5" || is_microsoft || is_worded
+    }
+
+    fn is_rate_limit(&self) -> bool {
+        // Postfix also answers 454 when it won't relay to a recipient.
+        let has_code = matches!(self.code, 432 | 454) && !self.text.contains("relay");
+        let has_words = LIMIT_WORDS.iter().any(|word| self.text.contains(word));
+        (has_code || has_words) && !self.is_about_mailbox()
+    }
+
+    /// Whether the status is in the class for the recipient's address, or for their mailbox.
+    fn is_about_mailbox(&self) -> bool {
+        matches!(self.status.split('.').nth(1), Some("1" | "2"))
+    }
+}

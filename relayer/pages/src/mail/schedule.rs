@@ -1,0 +1,268 @@
+//! Decides when the outbox may send. This is kept in memory, so a restart or new settings end every wait.
+//!
+//! Times are the wall clock, in Unix seconds.
+
+use std::collections::{HashMap, VecDeque};
+use std::num::NonZeroU32;
+use std::ops::RangeInclusive;
+
+use folkmoot_services::mail::{Cause, Pause};
+
+use super::replies::{Problem, SendError, Step};
+use super::server::MailServer;
+
+const MINUTE: u64 = 60;
+const HOUR: u64 = 60 * MINUTE;
+pub(super) const DAY: u64 = 24 * HOUR;
+/// Below the default rate of Amazon SES, which is 14 a second.
+const DEFAULT_PER_MINUTE: u32 = 600;
+/// Short enough that a reminder still arrives before its deadline.
+const USUAL_WAITS: RangeInclusive<u64> = 5 * MINUTE..=2 * HOUR;
+/// Invitations wait this long for the next round of notices, which normally comes within a minute.
+const NOTICES_FIRST_FOR: u64 = 15 * MINUTE;
+/// A limit that the same recipient meets more often in a row is taken to be about that recipient.
+const MAX_LIMITS_IN_A_ROW: u32 = 2;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Priority {
+    /// Somebody is waiting for the answer, so it is tried even if the last attempt failed.
+    Requested,
+    Notice,
+    /// Waits for notices, and leaves a tenth of each configured limit to them.
+    Invitation,
+}
+
+/// Why a message was not sent.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Failure {
+    /// All mail is waiting.
+    Paused(Pause),
+    /// This recipient's mail is waiting.
+    Deferred { until: u64 },
+    /// The recipient has non-ASCII characters before the `@`, and the server lacks SMTPUTF8 (RFC 6531).
+    NeedsUtf8,
+    /// This message will never be accepted.
+    Rejected,
+}
+
+#[derive(Clone, Copy, Default)]
+struct Backoff {
+    tried_at: u64,
+    seconds: u64,
+}
+
+impl Backoff {
+    /// Returns the end of a wait that is still running. Setting the clock back ends it.
+    fn until(self, now: u64) -> Option<u64> {
+        let until = self.tried_at + self.seconds;
+        (self.tried_at..until).contains(&now).then_some(until)
+    }
+
+    /// Starts a wait of twice the last one, unless that one is still running. Returns its end.
+    fn extend(&mut self, waits: &RangeInclusive<u64>, now: u64) -> u64 {
+        self.until(now).unwrap_or_else(|| {
+            self.tried_at = now;
+            self.seconds = (2 * self.seconds).clamp(*waits.start(), *waits.end());
+            now + self.seconds
+        })
+    }
+}
+
+/// The first and the longest wait.
+const fn waits(cause: Cause) -> RangeInclusive<u64> {
+    match cause {
+        Cause::RateLimit | Cause::Pace | Cause::NoticesFirst => 1..=5 * MINUTE,
+        Cause::Busy => 30..=15 * MINUTE,
+        Cause::Unreachable => 5..=15 * MINUTE,
+        Cause::DailyQuota => 10 * MINUTE..=HOUR,
+        Cause::NoEncryption | Cause::Password | Cause::Sender => USUAL_WAITS,
+    }
+}
+
+/// A reason for which the server last took no mail.
+#[derive(Clone)]
+pub(super) struct Outage {
+    pub(super) cause: Cause,
+    pub(super) since: u64,
+    backoff: Backoff,
+}
+
+#[derive(Default)]
+struct Recipient {
+    backoff: Backoff,
+    limits_in_a_row: u32,
+    needs_utf8: bool,
+}
+
+#[derive(Default)]
+pub(super) struct Schedule {
+    pub(super) outage: Option<Outage>,
+    /// The [detail](SendError::detail) of the last error.
+    pub(super) detail: String,
+    /// How many messages the server has refused one by one, since it last accepted any.
+    pub(super) refused_in_a_row: usize,
+    /// How many notices the last round couldn't send during a pause.
+    pub(super) held_notices: usize,
+    held_at: u64,
+    is_checked: bool,
+    /// The addresses whose last mail failed.
+    recipients: HashMap<String, Recipient>,
+    /// When each message of the last day was accepted, oldest first.
+    pub(super) sent: VecDeque<u64>,
+}
+
+impl Schedule {
+    /// Says whether a message may be tried now.
+    pub(super) fn admit(
+        &self,
+        server: &MailServer,
+        to: &str,
+        priority: Priority,
+        now: u64,
+    ) -> Result<(), Failure> {
+        let is_requested = priority == Priority::Requested;
+        if let Some(recipient) = self.recipients.get(to).filter(|_| !is_requested)
+            && let Some(until) = recipient.backoff.until(now)
+        {
+            return Err(match recipient.needs_utf8 {
+                true => Failure::NeedsUtf8,
+                false => Failure::Deferred { until },
+            });
+        }
+        match self.pause(server, priority, now) {
+            Some(pause) => Err(Failure::Paused(pause)),
+            None => Ok(()),
+        }
+    }
+
+    pub(super) fn pause(&self, server: &MailServer, priority: Priority, now: u64) -> Option<Pause> {
+        if let Some(outage) = &self.outage
+            && let Some(until) = outage.backoff.until(now)
+            && !(outage.cause.is_fault() && priority == Priority::Requested)
+        {
+            let cause = outage.cause;
+            return Some(Pause { cause, until });
+        }
+        let per_minute = server
+            .per_minute
+            .map_or(DEFAULT_PER_MINUTE, NonZeroU32::get);
+        let per_day = server.per_day.map_or(u32::MAX, NonZeroU32::get);
+        let in_minute = self.full_until(per_minute, MINUTE, priority, now);
+        if let Some(until) = in_minute.max(self.full_until(per_day, DAY, priority, now)) {
+            let cause = Cause::Pace;
+            return Some(Pause { cause, until });
+        }
+        let until = self.held_at + NOTICES_FIRST_FOR;
+        let must_yield = priority == Priority::Invitation
+            && self.held_notices > 0
+            && (self.held_at..until).contains(&now);
+        // The inviter should see a fault, and not the notices that it holds up.
+        let last_cause = self.outage.as_ref().map(|outage| outage.cause);
+        let cause = last_cause.unwrap_or(Cause::NoticesFirst);
+        must_yield.then_some(Pause { cause, until })
+    }
+
+    /// Returns when a limit of `limit` messages in any `period` has room again, if it has none now.
+    fn full_until(&self, limit: u32, period: u64, priority: Priority, now: u64) -> Option<u64> {
+        let limit = match priority {
+            Priority::Invitation => (limit - limit.div_ceil(10)).max(1),
+            Priority::Requested | Priority::Notice => limit,
+        };
+        let oldest = self.sent.len().checked_sub(limit as usize)?;
+        let sent_at = *self.sent.get(oldest)?;
+        let until = sent_at + period;
+        (sent_at..until).contains(&now).then_some(until)
+    }
+
+    pub(super) fn record_sent(&mut self, to: &str, now: u64) {
+        self.is_checked = true;
+        self.outage = None;
+        self.refused_in_a_row = 0;
+        self.recipients.remove(to);
+        self.sent.push_back(now);
+        while self.sent.front().is_some_and(|at| at + DAY <= now) {
+            self.sent.pop_front();
+        }
+    }
+
+    pub(super) fn record_error(&mut self, to: &str, error: &SendError, now: u64) -> Failure {
+        self.detail.clone_from(&error.detail);
+        let mut problem = error.problem;
+        if error.step >= Step::Recipient
+            && matches!(problem, Problem::Server(Cause::RateLimit | Cause::Busy))
+        {
+            let recipient = self.recipients.entry(to.to_owned()).or_default();
+            recipient.limits_in_a_row += 1;
+            if recipient.limits_in_a_row > MAX_LIMITS_IN_A_ROW {
+                problem = Problem::Deferred;
+            }
+        }
+        if let Problem::Server(cause) = problem {
+            return Failure::Paused(self.begin_pause(cause, now));
+        }
+        self.record_working();
+        self.refused_in_a_row += 1;
+        if problem == Problem::Rejected {
+            self.recipients.remove(to);
+            return Failure::Rejected;
+        }
+        let recipient = self.recipients.entry(to.to_owned()).or_default();
+        let until = recipient.backoff.extend(&USUAL_WAITS, now);
+        recipient.needs_utf8 = problem == Problem::NeedsUtf8;
+        match recipient.needs_utf8 {
+            true => Failure::NeedsUtf8,
+            false => Failure::Deferred { until },
+        }
+    }
+
+    pub(super) fn begin_pause(&mut self, cause: Cause, now: u64) -> Pause {
+        self.is_checked = true;
+        let same = self.outage.take().filter(|outage| outage.cause == cause);
+        let outage = self.outage.insert(same.unwrap_or(Outage {
+            cause,
+            since: now,
+            backoff: Backoff::default(),
+        }));
+        let until = outage.backoff.extend(&waits(cause), now);
+        Pause { cause, until }
+    }
+
+    /// Records that the server accepted the login and the sender. That doesn't show that a limit has passed.
+    pub(super) fn record_working(&mut self) {
+        self.is_checked = true;
+        self.outage.take_if(|outage| outage.cause.is_fault());
+    }
+
+    /// Whether the settings are untried, or a fault is due for another attempt.
+    pub(super) fn needs_check(&self, now: u64) -> bool {
+        let is_due =
+            |outage: &Outage| outage.cause.is_fault() && outage.backoff.until(now).is_none();
+        !self.is_checked || self.outage.as_ref().is_some_and(is_due)
+    }
+
+    /// Ends the waits after faults, but not those for limits.
+    pub(super) fn retry_now(&mut self) {
+        if let Some(outage) = &mut self.outage
+            && outage.cause.is_fault()
+        {
+            outage.backoff = Backoff::default();
+            self.held_at = 0;
+        }
+    }
+
+    /// Keeps only what counts towards the configured limits.
+    pub(super) fn reset(&mut self) {
+        *self = Self {
+            sent: std::mem::take(&mut self.sent),
+            ..Self::default()
+        };
+    }
+
+    pub(super) fn finish_round(&mut self, held_notices: usize, now: u64) {
+        self.held_notices = held_notices;
+        self.held_at = now;
+        self.recipients.retain(|_, recipient| {
+            recipient.backoff.seconds == 0 || now < recipient.backoff.tried_at + DAY
+        });
+    }
+}

@@ -1,0 +1,63 @@
+//! Tries settings over a connection of their own, before they are saved or from a command.
+
+use folkmoot_services::mail::Cause;
+use folkmoot_words::{Words, say};
+
+use super::config::Mail;
+use super::letter::Letter;
+use super::replies::{Problem, SendError};
+use super::smtp::Client;
+
+impl Mail {
+    /// Internal. Logs in and names the sender, without sending anything. Blocks until the server has answered.
+    ///
+    /// # Errors
+    /// A sentence that says what is wrong.
+    #[doc(hidden)]
+    pub fn try_out(&self, words: &Words, origin: &str) -> Result<(), String> {
+        self.trial(origin).map_err(|error| explain(words, &error))
+    }
+
+    /// Internal. Sends a test message. Blocks until the server has answered.
+    ///
+    /// # Errors
+    /// A sentence that says what is wrong.
+    #[doc(hidden)]
+    pub fn send_test(&self, words: &Words, origin: &str, to: &str) -> Result<(), String> {
+        let encoded = Letter::test(words, origin, to).encode(&self.from);
+        let (to, message) = encoded.ok_or_else(|| say!(words, "fault-mail"))?;
+        let mut client = Client::new(self.clone(), origin);
+        let sent = client.send(&to, &message);
+        client.close();
+        sent.map_err(|error| explain(words, &error))
+    }
+
+    pub(super) fn trial(&self, origin: &str) -> Result<(), SendError> {
+        let mut client = Client::new(self.clone(), origin);
+        let checked = client.check();
+        client.close();
+        match checked.as_ref().map_err(|error| error.problem) {
+            // The settings are right, and the outbox will wait.
+            Err(Problem::Server(Cause::RateLimit | Cause::DailyQuota)) => Ok(()),
+            _ => checked,
+        }
+    }
+}
+
+pub(super) fn explain(words: &Words, error: &SendError) -> String {
+    let cause = match error.problem {
+        Problem::Server(cause) => Some(cause),
+        Problem::Deferred | Problem::NeedsUtf8 | Problem::Rejected => None,
+    };
+    with_detail(words, cause, &error.detail)
+}
+
+/// Without a cause, the server refused just one message.
+pub(super) fn with_detail(words: &Words, cause: Option<Cause>, detail: &str) -> String {
+    let sentence = match cause {
+        Some(cause) => cause.sentence(words),
+        None => say!(words, "outbox-message-refused"),
+    };
+    let detail = say!(words, "outbox-detail", detail = words.foreign(detail));
+    format!("{sentence} {detail}")
+}

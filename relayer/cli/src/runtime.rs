@@ -57,7 +57,9 @@ fn allow_more_open_files() {
         maximum,
     };
     if let Err(error) = setrlimit(Resource::Nofile, raised) {
-        tracing::warn!(%error, "the limit on open files can't be raised to {wanted}");
+        let warning =
+            format!("warning: the limit on open files can't be raised to {wanted}: {error}");
+        crate::output::print_stderr(&warning);
     }
 }
 

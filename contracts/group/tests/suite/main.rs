@@ -19,6 +19,7 @@ mod consent;
 mod cost;
 mod delegation;
 mod failures;
+mod funding;
 mod governance;
 mod houses;
 mod invitations;

@@ -1,6 +1,6 @@
 //! A group becomes another's house only when both agree, and only the house can end the link.
 
-use folkmoot_group::msg::{ExecuteMsg, LinkSide, LinkState};
+use folkmoot_group::msg::{ExecuteMsg, LinkSide, LinkState, Standing};
 
 use super::*;
 use crate::world::houses::{dismiss_house, end_review};
@@ -229,4 +229,37 @@ fn a_house_comes_back_only_with_a_time_that_the_charter_leaves_it() {
     shg.decides(&partners.stakeholders(), "As before", agree);
     partners.cell_decides(vec![appoint_house(shg, WEEK)]);
     assert_eq!(tlc.houses()[0].state, LinkState::Linked);
+}
+
+#[test]
+fn one_decision_appoints_a_house_names_it_in_the_rules_and_seats_its_members() {
+    let world = World::new();
+    let [member, funder] = ["Member", "Funder"].map(|name| world.cosmos(name));
+    let seats = Covers::Kinds(vec![ActionKind::Seats]);
+    let rules = charter().procedure("seats", seats, Rule::three_quarters(), WEEK);
+    let team = world
+        .group("Team")
+        .people([&member])
+        .charter(&rules)
+        .found();
+    let house = world
+        .group("Funders")
+        .people([&funder])
+        .charter(&shg_charter())
+        .found();
+    house.decides(&[&funder], "Oversee", vec![become_house(&team, WEEK)]);
+    let reviewed = rules.then("ordinary", refer(&house, ReviewMode::Optimistic, FORTNIGHT));
+    let amend = actions::amend(1, reviewed.spec());
+    let starting = |standing| {
+        vec![
+            appoint_house(&house, WEEK),
+            amend.clone(),
+            actions::admit(funder.seat_as(standing)),
+        ]
+    };
+    team.can_not_do(&[&member], vec![amend.clone()], house.address.as_str());
+    team.can_not_do(&[&member], starting(Standing::Core), "seats");
+    team.decides(&[&member], "Start", starting(Standing::Observer));
+    assert_eq!(team.charter().version, 2);
+    assert_eq!(team.houses()[0].state, LinkState::Linked);
 }

@@ -53,6 +53,7 @@ pub(super) fn to_be_done() -> BTreeSet<String> {
         .chain(NAMED_CHANGES)
         .chain(ABOUT_JOINING)
         .chain(crate::ventures::PLAYED_IN_HISTORIES)
+        .chain(crate::funding::PLAYED_IN_HISTORIES)
         .chain(ABOUT_ELECTIONS)
     {
         assert!(names.remove(played), "there is no action {played}");

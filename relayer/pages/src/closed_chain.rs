@@ -29,6 +29,9 @@ impl Pages {
         }
         let mut req = self.identify(head).await?;
         if req.signed_in().is_some() && !req.is_site_member() {
+            if req.services().is_host().await.map_err(Refusal::from)? {
+                return Ok(());
+            }
             // The key may have joined in a block that the model doesn't have yet.
             self.0.catch_up().await;
             req = self.identify(head).await?;

@@ -17,6 +17,12 @@ pub trait Host: Send + Sync {
         false
     }
 
+    /// Internal. Closes the chain to strangers. The pages then restart.
+    #[doc(hidden)]
+    fn close_chain(&self) -> Result<(), String> {
+        Err("this server has no chain of its own".to_owned())
+    }
+
     /// Internal. Makes the chain refuse members' transactions to every group that `_is_suspended` accepts.
     #[doc(hidden)]
     fn enforce_suspensions(&self, _is_suspended: Box<dyn Fn(&str) -> bool + Send + Sync>) {}

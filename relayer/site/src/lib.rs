@@ -7,6 +7,7 @@ mod backups;
 /// Internal.
 #[doc(hidden)]
 pub mod clock;
+mod closed_chain;
 mod contracts;
 mod error;
 mod file_checks;

@@ -223,6 +223,7 @@ impl Site {
                 never = &mut watching_files => match never {},
                 never = catch_up::watch(&host.clock, &relay, parts.chain.caller()) => match never {},
                 never = mail::follow(&host.home, &host.settings, pages) => match never {},
+                never = crate::closed_chain::follow(&host) => match never {},
                 Some(()) = created.next() => {}
                 () = host.changed.notified() => {
                     relay.stop().await?;

@@ -95,6 +95,21 @@ impl Host for SiteHost {
         self.settings().closed_chain
     }
 
+    /// The public interfaces close at once. The relayer then restarts, with a password for the loopback node.
+    fn close_chain(&self) -> Result<(), String> {
+        let mut current = self.settings();
+        if current.closed_chain {
+            return Ok(());
+        }
+        let mut settings = current.clone();
+        settings.closed_chain = true;
+        let written = settings.write(&self.home);
+        written.map_err(|error| error.to_string())?;
+        *current = settings;
+        self.changed.notify_one();
+        Ok(())
+    }
+
     fn enforce_suspensions(&self, is_suspended: Box<dyn Fn(&str) -> bool + Send + Sync>) {
         let Some(chain) = &self.chain else {
             return;

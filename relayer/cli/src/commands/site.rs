@@ -1,6 +1,7 @@
 //! `folkmoot site`: commands for a site's operator.
 
 mod clock;
+mod close_chain;
 mod founder;
 pub(super) mod founder_link;
 mod genesis;
@@ -41,6 +42,9 @@ enum Command {
     Founder(founder::FounderArgs),
     Group(group::GroupArgs),
     Mail(mail::MailArgs),
+    /// Let only members and the host read the chain, on every interface. Public groups are then hidden from strangers too
+    #[command(after_help = "Example:\n  folkmoot site close-chain")]
+    CloseChain(HomeArgs),
     /// Issue coins to a group's treasury. Members can see that they came from the operator
     #[command(after_help = "Example:\n  folkmoot site issue wasm1… 500000ustake")]
     Issue {
@@ -78,6 +82,7 @@ pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
         Command::FounderLink(args) => founder_link::run(args, output).await,
         Command::Founder(args) => founder::run(args, output).await,
         Command::Group(args) => group::run(args, output).await,
+        Command::CloseChain(home) => close_chain::run(&home, output).await,
         Command::Mail(args) => mail::run(args, output).await,
         Command::Issue {
             group,

@@ -188,6 +188,7 @@ fn host_routes() -> Router<Pages> {
     use crate::host_page;
     Router::new()
         .route(paths::HOST, page!(host_page::show, await))
+        .route("/host/close-chain", page!(host_page::close_chain, await))
         .route("/host/mail", page!(host_page::mail_settings, await))
         .route("/host/link/{secret}", page!(host_page::use_link, await))
         .route(

@@ -2,21 +2,11 @@
 
 use serde_json::{Value, json};
 
-use super::site::{Site, Voter};
+use super::site::{Site, Voter, eventually};
 use super::{club, text};
 use crate::cli::barbecue::clubs::{Club, Terminal};
 use crate::cli::harness::assert_has;
 use crate::cli::visitor::Visitor;
-
-fn closed_site() -> Site {
-    let mut site = Site::start();
-    site.kill();
-    let file = site.home().join("site.toml");
-    let settings = std::fs::read_to_string(&file).unwrap();
-    std::fs::write(file, format!("closed_chain = true\n{settings}")).unwrap();
-    site.restart();
-    site
-}
 
 fn running(site: &Site, field: &str) -> String {
     let running = std::fs::read(site.home().join("running.json")).unwrap();
@@ -37,10 +27,12 @@ fn status_of(url: &str) -> u16 {
 
 #[test]
 fn strangers_get_no_chain_data_on_any_interface() {
-    let site = closed_site();
+    let site = Site::start();
     let members = [Voter::new(1)];
-    // The host's commands work, and this group is public.
     let group = club(&site, "North", &["ann"], &members);
+    assert_eq!(site.get("/chain/export").0, 200);
+    site.text(&["site", "close-chain"]);
+    // The host's commands still work, and this group is public.
     site.json(&["propose", &group, "--title", "Seeds", "--key", "ann"]);
     site.json(&["vote", &group, "1", "yes", "--key", "ann"]);
 
@@ -121,7 +113,22 @@ fn strangers_get_no_chain_data_on_any_interface() {
 
 #[test]
 fn members_join_vote_and_read_from_their_own_computers() {
-    let site = closed_site();
+    let site = Site::start();
+    let setup_link = std::fs::read_to_string(site.home().join("setup-link")).unwrap();
+    let url = running(&site, "url");
+    let setup = setup_link.trim().strip_prefix(&url).unwrap();
+    let mut host = Visitor::at(&running(&site, "api"));
+    assert_has(&host.open(setup).html, &["Close the chain to strangers"]);
+    host.send(
+        setup,
+        "setup",
+        &[("public-url", &url), ("chain-close", "on")],
+    );
+    assert_has(&host.html, &["Saved"]);
+    eventually("the site has restarted", || {
+        running(&site, "node").contains('@').then_some(())
+    });
+    assert_eq!(site.get("/rpc/status").0, 401);
     let link = text(&site.json(&["site", "founder-link", "new"])["link"]);
     let terminal = terminal(&site);
     let club = Club::found(&terminal, &link, "Hikers", &["hana", "hugo"]);

@@ -343,7 +343,8 @@ impl Aggregate {
             .filter(|one| one.event.aggregate_id == self.head.id)
             .collect();
         // A trail can be far longer than the query's cost assumes, so each of its fields counts too.
-        let fields = context.field().selection_set();
+        let field = context.field();
+        let fields = field.selection_set();
         let each: usize = fields
             .map(|field| FIELD_BYTES + field.alias().map_or(0, str::len))
             .sum();

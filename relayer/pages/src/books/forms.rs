@@ -6,10 +6,10 @@ use folkmoot_journal::Group;
 use folkmoot_services::books::{self, Debt, DebtStep, EntryToConfirm, NewIncome};
 use folkmoot_words::say;
 
-use crate::discussion::files::MAX_FILE;
 use crate::request::RequestContext;
 use crate::token::id_of;
 use crate::ui::{Control, Form};
+use folkmoot_services::discussion::files::MAX_FILE;
 
 pub(super) const RECORD_INCOME: &str = "record-income";
 pub(super) const REVERSE: &str = "reverse";

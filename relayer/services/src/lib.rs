@@ -11,6 +11,7 @@ pub mod archive;
 pub mod backups;
 pub mod books;
 pub mod borrowers;
+pub mod committees;
 mod context;
 pub mod database;
 pub mod deletion;

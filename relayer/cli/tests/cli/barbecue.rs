@@ -1,6 +1,7 @@
 //! Two private clubs run a joint venture from the command line, with their money in a bank. No member sends a transaction.
 
 pub mod clubs;
+mod oversight;
 
 use serde_json::{Value, json};
 
@@ -18,11 +19,25 @@ on_both_chains! {
 #[test]
 fn two_clubs_hold_a_barbecue_on_the_default_site() {
     let site = Site::start();
-    // The story is quicker than people are, and could exceed the rate limit of the public RPC.
+    let terminal = terminal_for(&site);
+    play(&terminal, || text(&site.run(&NEW_LINK).json()["link"]));
+}
+
+#[test]
+fn funders_start_oversight_on_the_default_site() {
+    let site = Site::start();
+    let terminal = terminal_for(&site);
+    let link = || text(&site.run(&NEW_LINK).json()["link"]);
+    let funders = Club::found(&terminal, &link(), "Funders", &["fay"]);
+    let team = Club::found(&terminal, &link(), "Gardeners", &["gus"]);
+    oversight::start(&funders, &team);
+}
+
+fn terminal_for(site: &Site) -> Terminal {
+    // A story is quicker than people are, and could exceed the rate limit of the public RPC.
     let running = std::fs::read(site.home().join("running.json")).unwrap();
     let running: Value = serde_json::from_slice(&running).unwrap();
-    let terminal = Terminal::new(text(&running["node"]), text(&running["url"]));
-    play(&terminal, || text(&site.run(&NEW_LINK).json()["link"]));
+    Terminal::new(text(&running["node"]), text(&running["url"]))
 }
 
 fn through_a_relayer(net: Net) {

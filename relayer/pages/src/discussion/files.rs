@@ -8,7 +8,7 @@ use folkmoot_journal::Group;
 use folkmoot_rules::ProposalId;
 use folkmoot_services::archive::MAX_ARCHIVE;
 use folkmoot_services::discussion::Post;
-pub(crate) use folkmoot_services::discussion::attendee;
+use folkmoot_services::discussion::attendee;
 use folkmoot_services::discussion::files::MAX_FILE;
 use folkmoot_services::discussion::files::{self, FileDetails, MAX_IN_THREAD, MEGABYTE, NewFile};
 use folkmoot_services::permissions::Operation;

@@ -49,6 +49,9 @@ pub(super) const KINDS: [(&str, &[Kind]); 6] = [
     ("topic-groups", &[
         ("join", |form, own| form.other_group(own).zip(form.days("lead-time")).map(|(group, lead_time)| Action::Join { group, lead_time })),
         ("admit-group", admit_group),
+        ("committee", |_, _| None),
+        ("top-up", |_, _| None),
+        ("end-committee", |_, _| None),
         ("subgroup", charter::found_subgroup),
         ("give", give),
         ("stake", |form, own| above(form, own).zip(form.coin(own)).map(|(group, coin)| Action::Stake { group, amount: vec![coin] })),

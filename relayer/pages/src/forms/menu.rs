@@ -4,6 +4,7 @@ use askama::Template;
 use folkmoot_api::msg::LinkState;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::OversightSide;
+use folkmoot_services::committees;
 use folkmoot_services::oversight::{ReviewState, state_as_team};
 use folkmoot_services::ventures::check_ready;
 
@@ -123,7 +124,14 @@ fn can_work(req: &RequestContext, kind: &str, group: &Group) -> bool {
         "spend-several" | "cycle" | "give" | "stake" | "pledge" | "take-stake" => {
             req.uses_coins(group)
         }
-        "election" | "representative" => {
+        "subgroup" => req.uses_coins(group),
+        "top-up" => {
+            let mut all = committees::of(&req.chain, group);
+            group.joint_books().is_none()
+                && all.any(|committee| committees::can_be_topped_up(committee, req.now()))
+        }
+        "end-committee" => committees::parent_of(&req.chain, group).is_some(),
+        "election" | "representative" | "committee" => {
             group.state.seats.held().any(|seat| !seat.holder.is_group())
         }
         _ => true,

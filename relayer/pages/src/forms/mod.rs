@@ -2,6 +2,7 @@
 
 mod actions;
 mod charter;
+mod committee;
 mod direct;
 mod document;
 mod joint_rule;
@@ -12,7 +13,7 @@ mod payments;
 mod rule;
 mod updates;
 
-use folkmoot_api::action::Bill;
+use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::books::is_booked;
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text as Written, TextView};
@@ -222,7 +223,23 @@ fn request_form(req: &RequestContext, group: &Group) -> Option<Answer> {
     )))
 }
 
+/// Completes a form that words its own title.
+fn with_description(form: &mut Form<'_>, titled: Option<(String, Action)>) -> Option<ProposalSpec> {
+    let text = form.optional(|form| form.lines("text", MAX_TEXT));
+    let (title, action) = titled?;
+    Some(ProposalSpec {
+        title,
+        text: text.map_or(Written::None, Written::Stored),
+        actions: vec![action],
+        parties: Vec::new(),
+    })
+}
+
 fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<ProposalSpec>, Refusal> {
+    if let Some(read) = committee::reader(kind) {
+        let titled = read(form, group);
+        return Ok(with_description(form, titled));
+    }
     let old = form.req.amended(group);
     if let Some(old) = old {
         form.preset("title", &old.view.title);

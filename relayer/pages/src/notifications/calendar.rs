@@ -24,7 +24,7 @@ pub(crate) async fn of_member(req: &RequestContext) -> Reply {
     let mut all = Vec::new();
     for membership in req.memberships() {
         let group = membership.group();
-        if !groups.includes(membership.home.address()) {
+        if !groups.covers(&req.model, membership.home.address()) {
             continue;
         }
         // A joint decision's deadline is that of the member's own group.

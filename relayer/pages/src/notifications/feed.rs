@@ -55,8 +55,8 @@ pub(crate) async fn of_member(req: &RequestContext) -> Reply {
     // The news already has the votes.
     items.retain(|item| item.kind != Kind::Vote);
     if let Some(Owner { groups, .. }) = &private {
-        news.retain(|entry| groups.includes(entry.group.address()));
-        items.retain(|item| super::covers(groups, item));
+        news.retain(|entry| groups.covers(&reader.model, entry.group.address()));
+        items.retain(|item| super::covers(&reader.model, groups, item));
     }
     Ok(feed(req, "Folkmoot".to_owned(), news, items))
 }

@@ -27,10 +27,10 @@ pub(crate) use stream_limits::StreamLimits;
 pub(crate) use subscriptions::{confirm, settings, stop, stop_at_one_click};
 
 /// Whether an inbox item belongs to one of the groups that a member subscribed to, or to none.
-fn covers(groups: &Coverage, item: &Item) -> bool {
+fn covers(model: &Model, groups: &Coverage, item: &Item) -> bool {
     item.group
         .as_ref()
-        .is_none_or(|group| groups.includes(group))
+        .is_none_or(|group| groups.covers(model, group))
 }
 
 fn news_for<'a>(model: &'a Model, wallet: &str, since: impl Fn(&Group) -> u64) -> Vec<News<'a>> {

@@ -36,7 +36,7 @@ fn due(
 ) -> Vec<(String, (String, String))> {
     let now = model.now.at;
     let inbox = inbox.iter().filter(|item| item.kind != Kind::Booking);
-    let inbox = inbox.filter(|item| super::covers(&to.groups, item));
+    let inbox = inbox.filter(|item| super::covers(model, &to.groups, item));
     let line = |item: &Item| (item.headline.clone(), item.card.title.href.clone());
     if to.is_digest {
         let key = format!("digest/{}", now / DAY);
@@ -62,7 +62,9 @@ fn due(
         news.at > since || matches!(news.what, NewsKind::Closing(_) | NewsKind::OfficeEnding(..))
     });
     fresh
-        .filter(|news| is_new(&news.key(), news.at) && to.groups.includes(news.group.address()))
+        .filter(|news| {
+            is_new(&news.key(), news.at) && to.groups.covers(model, news.group.address())
+        })
         .map(|news| {
             (
                 news.key(),

@@ -54,6 +54,12 @@ impl Sentence {
         let exact = (text != exact).then(|| (say!(words, "verify-sentence"), exact));
         Self { text, exact }
     }
+
+    /// Shows `text`, with the exact sentence in a fold.
+    pub(crate) fn shortened(words: &Words, text: String, exact: String) -> Self {
+        let exact = Some((say!(words, "verify-sentence"), exact));
+        Self { text, exact }
+    }
 }
 
 /// Rewords the sentence about a review's minimum number of blocks, wherever a text has it.

@@ -176,6 +176,10 @@ impl<'a> Effect<'a> {
             }
             Action::FoundSubgroup(subgroup) => {
                 effect.members = founding_members(req, &subgroup.seats);
+                if let Some(end) = subgroup.charter.sunset {
+                    let note = say!(words, "committee-ends", day = words.full_date(end));
+                    effect.details.push(note.into());
+                }
                 effect.rules = Some(Rules::new(&req.words, &subgroup.charter));
             }
             Action::AdoptDocument(document) => effect.describe_document(req, group, document),
@@ -428,7 +432,11 @@ fn founding_members(req: &RequestContext, seats: &[SeatSpec]) -> Vec<Sentence> {
     let resolver = req.resolver();
     let lines = seats.iter().cloned().map(|mut seat| {
         seat.name = resolver.shown(&seat.name);
-        Sentence::folded(&req.words, req.words.new_seat(&seat))
+        let exact = req.words.new_seat(&seat);
+        match is_ordinary(&seat) {
+            true => Sentence::shortened(&req.words, req.words.foreign(&seat.name), exact),
+            false => Sentence::folded(&req.words, exact),
+        }
     });
     lines.collect()
 }

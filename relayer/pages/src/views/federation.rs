@@ -103,7 +103,7 @@ fn links<'g>(req: &'g RequestContext, group: &'g Group) -> Vec<(&'static str, &'
     links.chain(founded).chain(founder).collect()
 }
 
-/// Returns the linked groups that the map doesn't show, and exports all links.
+/// Returns the linked groups that neither the map nor the list of committees shows, and exports all links.
 pub(super) fn related(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
     let (req, links) = (page.req, links(page.req, group));
     let status = |state| {
@@ -125,9 +125,11 @@ pub(super) fn related(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
             ]
         },
     );
+    let is_committee =
+        |relation: &str, other: &str| relation == "founded" && req.chain.group(other).is_some();
     let others = links
         .into_iter()
-        .filter(|(relation, ..)| *relation != "below");
+        .filter(|(relation, other, _)| *relation != "below" && !is_committee(relation, other));
     let card = |(relation, other, state): (&str, &str, LinkState)| {
         let name = req.group_link(other).text;
         let pending = (state != LinkState::Linked).then(|| status(state).text);

@@ -7,6 +7,7 @@ use folkmoot_services::membership::has_closed;
 use folkmoot_services::{group_names, texts};
 use folkmoot_words::say;
 
+use super::committees::Committees;
 use super::federation::{self, MapNode};
 use super::{cards, proposals};
 use crate::books::Unpaid;
@@ -44,6 +45,7 @@ struct Screen<'a> {
     feeds: [Link; 2],
     collaboration: Collaboration,
     sharing: Option<Invitation>,
+    committees: Committees,
     has_closed: bool,
 }
 
@@ -91,6 +93,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         req,
         collaboration,
         sharing: Invitation::of(req, group),
+        committees: Committees::of(req, group),
         has_closed: has_closed(group),
         path: paths::group(group.address()),
         address: group.address(),

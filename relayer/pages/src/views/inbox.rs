@@ -1,5 +1,6 @@
 //! Everything that concerns a member now. The home page, mail and feeds all show this list.
 
+mod committees;
 mod item;
 mod oversight;
 mod terms;
@@ -38,6 +39,7 @@ pub(crate) async fn all(req: &RequestContext) -> Result<Vec<Item>, Refusal> {
             all.extend(terms::items(req, group, seat));
             all.extend(admissions(req, group, seat).await?);
             all.extend(oversight::items(req, group, seat));
+            all.extend(committees::items(req, group, seat));
             if recovery::reminder::is_due(req, group, seat.seat).await? {
                 let link = req.nav_link(
                     "backup-was-cleared",

@@ -5,6 +5,7 @@ pub(crate) mod api_tokens;
 mod budgets;
 pub(crate) mod cards;
 pub(crate) mod charter;
+mod committees;
 mod conflicts;
 pub(crate) mod delegations;
 mod description;

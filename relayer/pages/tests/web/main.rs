@@ -13,6 +13,7 @@ mod books_api;
 mod books_permissions;
 mod calendars;
 mod charters;
+mod committees;
 mod coop;
 mod discussions;
 mod elections;

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use folkmoot_api::msg::{LinkState, SeatView};
 use folkmoot_journal::{Group, Model};
 
+use crate::committees;
 use crate::membership::{all_memberships, has_joined, joint_groups_of, stayed_to_the_end};
 
 #[derive(Default)]
@@ -22,6 +23,10 @@ impl<'m> Access<'m> {
             let group = membership.group();
             if membership.is_direct() {
                 access.current.extend(quoted_by(chain, group));
+                // A committee spends the group's money, and its treasurer makes the payments.
+                let funded =
+                    committees::of(chain, group).filter(|committee| committee.budget().is_some());
+                access.current.extend(funded.map(Group::address));
             }
             for (joint, seat) in chain.seats_of(group.address()) {
                 if is_invited_to_form(joint, seat) || stayed_to_the_end(joint, seat) {

@@ -1,4 +1,4 @@
-//! Gives a new subgroup the privacy of the group that founded it.
+//! Gives a new subgroup the privacy and the currency of the group that founded it.
 //!
 //! The proposal has references in place of the members' names, which wait in the founding group's register. Once the
 //! subgroup exists, the names move to its own register. No copy stays behind, so a member can erase theirs.
@@ -73,6 +73,7 @@ async fn create_register(
     let profile = Profile {
         group: subgroup.group.clone(),
         privacy: parent.privacy,
+        currency: parent.currency.clone(),
         ..Profile::default()
     };
     let mut transaction = db.begin_write().await?;

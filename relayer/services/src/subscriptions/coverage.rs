@@ -5,6 +5,7 @@ use folkmoot_journal::{Group, Model};
 
 use crate::context::Context;
 use crate::error::Error;
+use crate::oversight::overseers;
 
 /// The addresses of groups, separated by spaces. It starts with the groups that a member had when subscribing, and grows
 /// only at their request, because a founder can add a stranger to a group.
@@ -26,6 +27,17 @@ impl Coverage {
 
     pub fn includes(&self, group: &str) -> bool {
         self.addresses().any(|address| address == group)
+    }
+
+    /// Like [`Self::includes`], but also covers the committees of these groups and the teams that they oversee. A member
+    /// gets a seat there by a decision of their own group.
+    pub fn covers(&self, model: &Model, address: &str) -> bool {
+        self.includes(address)
+            || model.group(address).is_some_and(|group| {
+                let mut overseers = overseers(model, group).into_iter();
+                self.includes(&group.state.about.group.founder)
+                    || overseers.any(|overseer| self.includes(overseer.address()))
+            })
     }
 
     pub(super) fn addresses(&self) -> impl Iterator<Item = &str> {
@@ -66,7 +78,7 @@ pub async fn uncovered(cx: Context<'_>) -> Result<Vec<&Group>, Error> {
     groups.retain(|group| {
         stored
             .iter()
-            .any(|coverage| !coverage.includes(group.address()))
+            .any(|coverage| !coverage.covers(cx.model, group.address()))
     });
     Ok(groups)
 }

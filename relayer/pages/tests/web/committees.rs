@@ -1,0 +1,121 @@
+//! A private club creates a committee from its own members, funds it, and gets the rest back.
+
+use folkmoot_group::msg::SubgroupView;
+
+use super::joint_updates::is_told;
+use super::plain_words::crawl;
+use super::venture::{Venture, at};
+use super::{Browser, DAY};
+
+impl Venture {
+    /// Waits until the site serves a group's newest committee, and returns its address.
+    pub(super) async fn committee_of(&self, parent: &str, member: &Browser) -> String {
+        let query = serde_json::json!({ "subgroups": {} });
+        let client = &self.club.world.client;
+        let found: Vec<SubgroupView> = client.smart(parent, &query).await.unwrap();
+        let address = found.last().unwrap().group.clone();
+        let path = format!("/api/v1/groups/{address}/meetings");
+        let is_served = async || member.api_get(&path).await.0 == 200;
+        self.club
+            .while_polling(self.club.world.until("it is served", is_served))
+            .await;
+        address
+    }
+}
+
+#[tokio::test]
+async fn a_committee_of_ticked_members_spends_a_budget_and_returns_the_rest() {
+    let (site, mut hikers, [mut sam, ..]) = Venture::clubs().await;
+    let club = format!("/groups/{}", site.hikers);
+    site.club.subscribe("Hedy", "hedy@example.org").await;
+    hikers[0]
+        .open(&at(&site.hikers, "propose/committee"))
+        .await
+        .shows(200, "Hedy")
+        .send("review", &[("name", "Trails"), ("denom", "books~USD")])
+        .await
+        .shows(422, "Choose at least one member");
+    let fields = [
+        ("name", "Trails"),
+        ("committee-2", "on"),
+        ("committee-3", "on"),
+        ("committee-budget", "300"),
+        ("denom", "books~USD"),
+    ];
+    site.submit(&mut hikers[0], &site.hikers, "committee", &fields)
+        .await;
+    site.decide(&site.hikers, &mut hikers, "yes").await;
+    let trails = site.committee_of(&site.hikers, &hikers[1]).await;
+    is_told(&site, &mut hikers[2], &["You are on the committee Trails"]).await;
+    assert!(!site.club.world.raw_state(&trails).await.contains("Hedy"));
+    sam.open(&at(&trails, "seats"))
+        .await
+        .shows(403, "For members only");
+    hikers[0]
+        .open(&at(&trails, "seats"))
+        .await
+        .shows(200, "Hugo")
+        .shows(200, "Hedy");
+    hikers[0]
+        .open(&club)
+        .await
+        .shows(200, ">$700<")
+        .shows(200, "$300 left of $300");
+
+    let payment = [
+        ("title", "Signposts"),
+        ("amount", "120"),
+        ("supplier", "Timber Yard"),
+    ];
+    site.act(
+        &mut hikers[1],
+        &at(&trails, "payments/new?payee=supplier"),
+        "review",
+        &payment,
+    )
+    .await;
+    site.wait(1).await;
+    assert!(site.club.mail().await.concat().contains("Signposts"));
+    site.decide(&trails, &mut hikers[1..], "yes").await;
+    let more = [
+        ("group", trails.as_str()),
+        ("amount", "50"),
+        ("denom", "books~USD"),
+    ];
+    site.submit(&mut hikers[0], &site.hikers, "top-up", &more)
+        .await;
+    site.decide(&site.hikers, &mut hikers, "yes").await;
+    hikers[0]
+        .open(&club)
+        .await
+        .shows(200, ">$650<")
+        .shows(200, "$230 left of $350");
+    for member in &mut hikers[..2] {
+        assert_eq!(crawl(member).await.1, [""; 0]);
+    }
+
+    site.submit(
+        &mut hikers[1],
+        &trails,
+        "end-committee",
+        &[("committee-ends", "2026-01-20")],
+    )
+    .await;
+    site.decide(&trails, &mut hikers[1..], "yes").await;
+    site.wait(20 * DAY).await;
+    site.wait(60).await;
+    hikers[0]
+        .open(&club)
+        .await
+        .shows(200, ">$880<")
+        .shows(200, "Spent $120")
+        .lacks("propose/top-up");
+    hikers[0]
+        .open("/")
+        .await
+        .shows(200, "The committee Trails has ended");
+    hikers[0]
+        .open(&at(&site.hikers, "books"))
+        .await
+        .shows(200, "Timber Yard");
+}

@@ -1,0 +1,29 @@
+//! A group's committees: the subgroups that it has founded, whose budgets stay in its bank account.
+
+use folkmoot_api::books::is_booked;
+use folkmoot_journal::{Group, Model};
+
+/// Returns a group's committees that the model has, newest first.
+pub fn of<'m>(model: &'m Model, parent: &'m Group) -> impl Iterator<Item = &'m Group> {
+    let subgroups = parent.state.about.subgroups.iter().rev();
+    subgroups.filter_map(|subgroup| model.group(&subgroup.group))
+}
+
+/// Returns the group that founded a committee.
+pub fn parent_of<'m>(model: &'m Model, committee: &Group) -> Option<&'m Group> {
+    model.group(&committee.state.about.group.founder)
+}
+
+/// Whether the end date has passed, or the last member with a vote has left.
+pub fn has_ended(committee: &Group, now: u64) -> bool {
+    let about = &committee.state.about;
+    about.charter.charter.sunset.is_some_and(|end| end <= now) || about.group.core_seats == 0
+}
+
+/// A subgroup that keeps books of its own is paid like any other group instead.
+pub fn can_be_topped_up(committee: &Group, now: u64) -> bool {
+    let mut sums = committee.state.treasury.sums.iter();
+    let has_own_books = committee.budget().is_none()
+        && (committee.joint_books().is_some() || sums.any(|sum| is_booked(&sum.balance)));
+    !has_ended(committee, now) && !has_own_books
+}

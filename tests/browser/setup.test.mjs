@@ -57,4 +57,27 @@ test('the first person fixes the address, makes a passkey, creates a group and v
 
   await ann.open(link);
   await ann.sees('has expired or was already used');
+
+  // The same passkey opens the host's page.
+  await ann.signsOut();
+  await ann.open('/host');
+  await ann.press('Sign in', 'Sign in with a passkey');
+  await ann.sees('Databases and disk', 'Corner Food Co-op');
+  await ann.fill({ 'link-for': 'Swim Buddies' });
+  await ann.press("Create a founder's link");
+  await ann.sees('Send this link to the founder');
+  await ann.press('Back up now');
+  await ann.sees('was made and checked');
+  await audit(ann, { host: '/host' });
+  await ann.press('Manage', 'Suspend this group');
+  await audit(ann, { 'host-group': ann.path, 'suspended-group': group });
+  await ann.press('Lift the suspension');
+
+  const { link: hostLink } = JSON.parse(folkmoot('site', 'host-link', '--json'));
+  await ann.open('/host');
+  await ann.sees('for the person who runs the site');
+  await ann.open(hostLink.slice(site.length));
+  await audit(ann, { 'become-host': ann.path });
+  await ann.press('Become the host');
+  await ann.sees('Swim Buddies');
 });

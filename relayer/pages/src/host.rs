@@ -36,6 +36,12 @@ pub trait Host: Send + Sync {
     /// Saves the public address and the mail settings. The pages then restart with them.
     fn configure(&self, url: &str, mail: Option<MailSettings>) -> Result<(), String>;
 
+    /// Internal. Whether the site makes no block until [`Self::confirm_clock`] is called or the clock is corrected.
+    #[doc(hidden)]
+    fn is_clock_paused(&self) -> bool {
+        false
+    }
+
     /// Internal. Accepts the computer's clock as it is now, which ends a pause.
     #[doc(hidden)]
     fn confirm_clock(&self) {}

@@ -152,6 +152,10 @@ impl Host for SiteHost {
         Ok(())
     }
 
+    fn is_clock_paused(&self) -> bool {
+        crate::clock::ClockFiles::of(&self.home).is_paused()
+    }
+
     fn confirm_clock(&self) {
         self.clock.confirm();
     }

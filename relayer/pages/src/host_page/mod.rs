@@ -1,13 +1,14 @@
 //! The pages for the person who runs the site.
 
 mod access;
+mod backups;
 mod chain;
 mod founders;
 mod groups;
 mod mail;
 mod overview;
 
-pub(crate) use access::{admit, use_link};
+pub(crate) use access::use_link;
 pub(crate) use chain::close as close_chain;
 pub(crate) use groups::manage as manage_group;
 pub(crate) use mail::show as mail_settings;

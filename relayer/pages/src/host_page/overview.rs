@@ -6,10 +6,12 @@ use folkmoot_services::hosting::Admin;
 use folkmoot_words::say;
 
 use super::access::admit;
+use super::backups::{self, Backups};
 use super::founders::{self, Founders};
 use super::groups::GroupRow;
-use crate::request::{Reply, RequestContext};
-use crate::ui::{Chip, Page, Tone};
+use crate::paths;
+use crate::request::{Answer, Reply, RequestContext};
+use crate::ui::{Chip, Form, Page, Tone};
 
 #[derive(Template)]
 #[template(path = "screens/host.html")]
@@ -17,7 +19,10 @@ struct Screen<'v> {
     req: &'v RequestContext,
     summary: String,
     checks: Vec<CheckRow>,
+    /// Set while the site is paused, because it doubts its clock.
+    confirm_clock: Option<Form<'v>>,
     groups: Vec<GroupRow>,
+    backups: Option<Backups<'v>>,
     founders: Founders<'v>,
 }
 
@@ -56,6 +61,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     let admin = Admin::signed_in(req.services()).await?;
     let founders = founders::section(&mut page, admin).await?;
+    let confirm_clock = clock_form(&mut page);
+    let backups = backups::section(&mut page).await;
     let groups = admin.groups().await?;
     let checks = req.site.checks.list();
     let problems = checks.iter().filter(|one| one.level != Level::Ok).count();
@@ -67,7 +74,20 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         },
         checks: checks.iter().map(|one| CheckRow::new(req, one)).collect(),
         groups: groups.iter().map(|one| GroupRow::new(req, one)).collect(),
+        confirm_clock,
+        backups,
         founders,
     });
     page.finish()
+}
+
+fn clock_form<'v>(page: &mut Page<'v>) -> Option<Form<'v>> {
+    let req = page.req;
+    let host = req.site.host.get().filter(|host| host.is_clock_paused())?;
+    let form = Form::new(req, "confirm-clock");
+    if form.is_sent() {
+        host.confirm_clock();
+        page.attempt(Ok(Answer::redirect(paths::HOST)));
+    }
+    Some(form)
 }

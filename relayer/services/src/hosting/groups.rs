@@ -110,6 +110,7 @@ impl Admin<'_> {
         // Raises the register's version, so that cached copies are dropped.
         add_texts(db, address, &[], self.chain.now.at).await?;
         transaction.commit().await?;
+        self.db.scrub().await;
         self.refresh().await
     }
 

@@ -29,6 +29,19 @@ host-problems = { $count ->
 host-level-ok = OK
 host-level-warning = Warning
 host-level-failing = Failing
+host-clock-question = Is the date above right?
+host-clock-effect = If you confirm it, every vote and invitation that is due by then ends. Only restoring a backup can undo that.
+submit-confirm-clock = Confirm the date and continue
+
+## Backups
+
+host-no-backups = There are no backups yet.
+host-older-backups = Older backups
+host-backup-checked = Checked
+host-backup-damaged = Damaged
+host-backup-made = The backup was made and checked.
+host-backups-about = Backups are in the folder “backups” on the server. Copy them to another computer regularly.
+submit-back-up-now = Back up now
 
 ## Groups
 

@@ -29,6 +29,19 @@ host-problems = { $count ->
 host-level-ok = Bien
 host-level-warning = Aviso
 host-level-failing = Fallo
+host-clock-question = ¿Es correcta la fecha de arriba?
+host-clock-effect = Si la confirmas, terminan todas las votaciones e invitaciones que venzan antes. Solo se puede deshacer restaurando una copia de seguridad.
+submit-confirm-clock = Confirmar la fecha y continuar
+
+## Backups
+
+host-no-backups = Todavía no hay copias de seguridad.
+host-older-backups = Copias anteriores
+host-backup-checked = Comprobada
+host-backup-damaged = Dañada
+host-backup-made = La copia de seguridad se ha creado y comprobado.
+host-backups-about = Las copias están en la carpeta «backups» del servidor. Cópialas a otro equipo con regularidad.
+submit-back-up-now = Hacer una copia ahora
 
 ## Groups
 

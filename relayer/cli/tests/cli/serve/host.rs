@@ -118,7 +118,9 @@ fn only_the_first_setup_and_the_command_name_the_host() {
     assert_eq!(site.get(&path_of(&founder_link)).0, 200);
     let mut host = signed_in(&site, 3);
     assert_eq!(host.send(&link, "become-host", &[]).path, "/host");
-    assert_eq!(host.status, 200);
+    assert_has(&host.html, &["Clock", "Mail", "Databases and disk"]);
+    host.send("/host", "back-up-now", &[]);
+    assert_has(&host.html, &["was made and checked", ">Checked<"]);
     assert_eq!(site.get(&link).0, 404);
 }
 

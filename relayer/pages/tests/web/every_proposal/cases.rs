@@ -1,18 +1,23 @@
 //! Every kind of proposal, with its answers and its effect, in an order in which each finds what it needs.
 //!
 //! A case runs only if its page links to it. In an answer, `{lead}` is the group's lead time in days, `{date}` is a
-//! month from now, `{key}` is a newcomer's wallet, and `{code}` is the short code of a new device.
+//! month from now, `{key}` is a newcomer's wallet, and `{code}` is the short code of a new device. In a page or a
+//! field's name, `{newest}` is the number of the newest member.
 
-use Effect::{Fewer, More, Pays};
+use Effect::{Fewer, More, Pays, Shows, Vetoes};
 
-/// A change in the answer to one of the contract's queries.
+/// What must differ once a proposal has passed.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Effect {
-    /// The answer to the query has the text more often.
+    /// The answer to one of the contract's queries has the text more often.
     More(&'static str, &'static str),
     Fewer(&'static str, &'static str),
     /// The books' balance falls by this many cents.
     Pays(u64),
+    /// One of the group's pages has the text more often.
+    Shows(&'static str, &'static str),
+    /// One more decision of the overseen group is vetoed.
+    Vetoes,
 }
 
 /// What members have to do, besides sending the form and voting.
@@ -25,8 +30,12 @@ pub(super) enum Extra {
     Election,
     /// The member whose account is being recovered contests that afterwards.
     Contest,
-    /// The Divers open their link, and both sides ask their groups to vote.
-    PartnerLink,
+    /// This member of another club opens the link, and both sides ask their groups to vote.
+    Link(&'static str),
+    /// The group first makes a proposal in a joint group above it.
+    JointProposal,
+    /// The site starts to serve the new committee.
+    Committee,
     /// A member of the Divers proposes it in that club.
     ByTheDivers,
 }
@@ -84,6 +93,8 @@ const ENDED_SEATS: Effect = Fewer("seats", "\"left_at\":null");
 
 #[rustfmt::skip]
 pub(super) const CASES: &[Case] = &[
+    case("propose/answer", &[("answer", "It is for the seedlings")], Shows("house", "for the seedlings")),
+    case("propose/veto", &[], Vetoes),
     case("propose/statement", &[], More("proposals", "\"executed\"")),
     case("propose/spend", PAYMENT, Pays(500)),
     case("payments/new", PAYMENT, Pays(500)).on("treasury"),
@@ -103,8 +114,11 @@ pub(super) const CASES: &[Case] = &[
     case("propose/appoint", &[NEWCOMER, BOARD], More("roles", HOLDERS)),
     case("propose/release", &[NEWCOMER, BOARD], Fewer("roles", HOLDERS)),
     case("seats/N/restore", &[("short-code", "{code}")], More("keys", "\"initiator\""))
-        .on("seats/{newcomer}").in_form("propose-recovery").with(Extra::Contest),
+        .on("seats/{newest}").in_form("propose-recovery").with(Extra::Contest),
     case("propose/settle-recovery", &[], Fewer("keys", "\"initiator\"")),
+
+    case("propose/committee", &[("name", "Party"), ("committee-{newest}", "on"), ("committee-budget", "20")], More("subgroups", "\"group\"")).with(Extra::Committee),
+    case("propose/top-up", &[("amount", "5")], Pays(500)),
 
     case("propose/join", &[("group", "Divers"), ("lead-time", "{lead}")], More("uplinks", "\"offered\"")),
     case("propose/representative", &[NEWCOMER], More("representatives", "\"standing\"")),
@@ -112,12 +126,6 @@ pub(super) const CASES: &[Case] = &[
     case("propose/admit-group", &[("group", "Anglers"), ("lead-time", "3")], More("seats", "\"offered\"")),
     case("propose/remove", &[("seat", "Anglers")], ENDED_SEATS),
     case("propose/remove", &[NEWCOMER], ENDED_SEATS),
-    case("propose/subgroup", &[("name", "Party"), ("preset", "association"), ("members", "Nia;{key}")], More("subgroups", "\"group\"")),
-
-    case("propose/appoint-house", &[("group", "Anglers"), ("response-time", "14")], More("houses", "\"offered\"")),
-    case("propose/dismiss-house", &[("group", "Anglers")], Fewer("houses", "\"offered\"")),
-    case("propose/become-house", &[("group", "Anglers"), ("response-time", "30")], More("reviewed", "\"offered\"")),
-    case("propose/end-review", &[("group", "Anglers")], Fewer("reviewed", "\"offered\"")),
 
     case("propose/rule", &[("period", "20")], More("charter", "1728000")),
     case("propose/bylaws", &[("notice-days", "1")], More("bylaws", "\"ballot_box\"")).on("charter"),
@@ -126,14 +134,23 @@ pub(super) const CASES: &[Case] = &[
     case("propose/election", &[], More("roles", HOLDERS)).with(Extra::Election),
 
     case("books/ask", &[("amount", "30")], Fewer("joint_books", "\"requested\":\"0\"")).on("treasury"),
-    case("/ventures/invite", &[("partner-1", "Divers")], More("seats", "\"linked\"")).on("").in_form("terms").with(Extra::PartnerLink),
+    case("books/pay-in", &[], More("joint_books", "\"entry\"")).on("treasury"),
+    case("/ventures/invite", &[("partner-1", "Divers")], More("seats", "\"linked\"")).on("").in_form("terms").with(Extra::Link("Di")),
     case("books/leave", &[], ENDED_SEATS).on("treasury").with(Extra::ByTheDivers),
-    case("/ventures/new", &[("name", "Regatta"), ("partner-1", "Divers")], More("uplinks", "\"linked\"")).on("").in_form("terms").with(Extra::PartnerLink),
+    case("/ventures/new", &[("name", "Regatta"), ("partner-1", "Divers")], More("uplinks", "\"linked\"")).on("").in_form("terms").with(Extra::Link("Di")),
+    case("propose/withdraw-upstream", &[], More("proposals", "\"superseded\"")).with(Extra::JointProposal),
+
+    case("/oversight/new?side=team", &[("other", "Anglers")], More("houses", "\"linked\"")).in_form("terms").with(Extra::Link("Al")),
+    case("propose/dismiss-house", &[("group", "Anglers")], Fewer("houses", "\"linked\"")),
+    case("/oversight/new?side=overseer", &[("other", "Anglers")], More("reviewed", "\"linked\"")).in_form("terms").with(Extra::Link("Al")),
+    case("propose/end-review", &[("group", "Anglers")], Fewer("reviewed", "\"linked\"")),
+
     case("propose/charter", &[("preset", "consumer-cooperative")], More("charter", "\"budget\"")),
 ];
 
 /// The cases after which the group's pages offer little. They run after those pages have been visited.
 #[rustfmt::skip]
 pub(super) const LAST_CASES: &[Case] = &[
+    case("propose/end-committee", &[], More("charter", "\"sunset\":1")),
     case("books/close", &[], Fewer("joint_books", "\"running\"")).on("treasury"),
 ];

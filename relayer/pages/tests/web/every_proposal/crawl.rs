@@ -7,7 +7,13 @@ use crate::Browser;
 use crate::plain_words::faults;
 
 /// The starts of the paths that lead to a proposal, whatever their pages contain.
-const PROPOSAL_PATHS: [&str; 4] = ["propose/", "books/", "/ventures/new", "/ventures/invite"];
+const PROPOSAL_PATHS: [&str; 5] = [
+    "propose/",
+    "books/",
+    "/ventures/new",
+    "/ventures/invite",
+    "/oversight/new?",
+];
 /// The starts of the IDs of forms that make a proposal. Under `do/`, the same forms act without a vote.
 const PROPOSAL_FORMS: [&str; 3] = ["review", "invite", "propose"];
 
@@ -42,8 +48,9 @@ pub(super) fn kind_of(link: &str) -> String {
             Err(_) => segment,
         });
     let kind = Vec::from_iter(segments).join("/");
-    match query.split('&').find(|pair| pair.starts_with("payee=")) {
-        Some(payee) => format!("{kind}?{payee}"),
+    let picks_a_form = |pair: &&str| pair.starts_with("payee=") || pair.starts_with("side=");
+    match query.split('&').find(picks_a_form) {
+        Some(pair) => format!("{kind}?{pair}"),
         None => kind,
     }
 }

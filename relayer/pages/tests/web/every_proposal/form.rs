@@ -77,7 +77,7 @@ fn parse(form: &str) -> Vec<Field> {
 pub(super) fn fill_in(
     html: &str,
     id: &str,
-    answers: &[(&str, String)],
+    answers: &[(String, String)],
 ) -> Result<Vec<(String, String)>, String> {
     let (_, form) = html
         .split_once(&format!("id=\"form-{id}\""))

@@ -9,7 +9,7 @@ mod scene;
 mod votes;
 
 use self::scene::Scene;
-use crate::venture::Venture;
+use crate::venture::{Venture, at};
 
 const HIKERS: &[&str] = &["Hana", "Hugo", "Hedy"];
 const SWIMMERS: &[&str] = &["Sam", "Sue", "Sol"];
@@ -51,4 +51,65 @@ async fn in_a_federation() {
     ];
     let scene = Scene::new(site, &league, "Ria", &groups).await;
     Box::pin(scene.check(&["propose/spend", "/ventures/invite"])).await;
+}
+
+/// The Swimmers fund and oversee the Hikers, and have a concern about a payment that they are reviewing.
+async fn under_review() -> Venture {
+    let (site, mut team, mut funders) = Venture::clubs().await;
+    let terms = [("side", "team"), ("other", "Swimmers"), ("funders", "on")];
+    let plan = site
+        .plan_oversight(&mut team[0], &site.hikers, &terms)
+        .await;
+    site.agree(&mut funders[0], &plan.links[0]).await;
+    site.decide(&site.swimmers, &mut funders, "yes").await;
+    site.agree(&mut team[0], &plan.page).await;
+    site.decide_on_rules(&site.hikers, &mut team, "yes").await;
+    site.pay_supplier(&site.hikers, &mut team, "A tub", "90")
+        .await;
+    let page = at(&site.swimmers, "do/concern");
+    let answers = [("concern".to_owned(), "Why a tub?".to_owned())];
+    let values = form::fill_in(&funders[0].open(&page).await.html, "review", &answers).unwrap();
+    let values = Vec::from_iter(values.iter().map(|(name, value)| (&**name, &**value)));
+    site.act(&mut funders[0], &page, "review", &values).await;
+    site.wait(1).await;
+    site
+}
+
+#[tokio::test]
+async fn in_an_overseen_team() {
+    let site = Box::pin(under_review()).await;
+    let [team, funders] = [&site.hikers, &site.swimmers].map(String::clone);
+    let groups = [(team.as_str(), HIKERS), (funders.as_str(), SWIMMERS)];
+    let scene = Scene::new(site, &team, "Hana", &groups).await;
+    Box::pin(scene.check(&["propose/spend", "propose/answer"])).await;
+}
+
+#[tokio::test]
+async fn among_funders() {
+    let site = Box::pin(under_review()).await;
+    let [team, funders] = [&site.hikers, &site.swimmers].map(String::clone);
+    let groups = [(team.as_str(), HIKERS), (funders.as_str(), SWIMMERS)];
+    let scene = Scene::new(site, &funders, "Sam", &groups).await;
+    Box::pin(scene.check(&["propose/spend", "propose/veto"])).await;
+}
+
+#[tokio::test]
+async fn in_a_committee() {
+    let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+    let (club, mut members) = site.add_club("Hikers", ["Hana", "Hugo", "Hedy"]).await;
+    let fields = [
+        ("name", "Trails"),
+        ("committee-1", "on"),
+        ("committee-2", "on"),
+        ("committee-3", "on"),
+        ("committee-budget", "300"),
+        ("denom", "books~USD"),
+    ];
+    site.submit(&mut members[0], &club, "committee", &fields)
+        .await;
+    site.decide(&club, &mut members, "yes").await;
+    let committee = site.committee_of(&club, &members[0]).await;
+    let groups = [(club.as_str(), HIKERS), (committee.as_str(), HIKERS)];
+    let scene = Scene::new(site, &committee, "Hana", &groups).await;
+    Box::pin(scene.check(&["propose/spend", "propose/end-committee"])).await;
 }

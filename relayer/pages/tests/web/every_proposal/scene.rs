@@ -103,29 +103,48 @@ impl Scene {
         if case.extra == Extra::FailedPayment {
             self.overspend(member).await?;
         }
+        if case.extra == Extra::JointProposal {
+            self.propose_jointly(member).await?;
+        }
         let Some(link) = self.find_link(member, case).await else {
             return Ok(());
         };
+        if matches!(case.effect, Effect::Pays(_)) && !self.covered.contains("propose/spend") {
+            // A payment that was under review from the start must not count towards this one.
+            self.site.wait(30 * DAY).await;
+        }
         self.covered.insert(case.kind.to_owned());
-        let before = self.measure(case.effect).await;
+        let before = self.measure(member, case.effect).await;
         member.open(&link).await;
         self.send(member, case.form, case.answers).await?;
         match case.extra {
-            Extra::PartnerLink => self.answer_link(member).await?,
+            Extra::Link(recipient) => self.answer_link(member, recipient).await?,
             _ => self.sign(member).await?,
         }
         if case.extra == Extra::Election {
             self.elect(member).await?;
         }
         self.pass().await?;
-        let after = self.measure(case.effect).await;
+        let after = self.measure(member, case.effect).await;
         let has_effect = match case.effect {
-            Effect::More(..) => after > before,
+            Effect::More(..) | Effect::Shows(..) | Effect::Vetoes => after > before,
             Effect::Fewer(..) => after < before,
             Effect::Pays(cents) => after + cents == before,
         };
         if !has_effect {
             return Err(format!("no {:?}: {before} became {after}", case.effect));
+        }
+        if case.extra == Extra::Committee {
+            let committees = self.query("subgroups").await;
+            let newest = committees.as_array().unwrap().last().unwrap();
+            let path = format!(
+                "/api/v1/groups/{}/meetings",
+                newest["group"].as_str().unwrap()
+            );
+            let is_served = async || member.api_get(&path).await.0 != 404;
+            let club = &self.site.club;
+            club.while_polling(club.world.until("it is served", is_served))
+                .await;
         }
         if case.extra == Extra::Contest {
             let mut newcomer = self.site.signed_in(NEWCOMER).await;
@@ -137,12 +156,7 @@ impl Scene {
     }
 
     async fn find_link(&mut self, member: &mut Browser, case: &Case) -> Option<String> {
-        let mut from = case.from.to_owned();
-        if from.contains("{newcomer}") {
-            let seats = self.query("seats").await;
-            let newest = seats.as_array().unwrap().last().unwrap();
-            from = from.replace("{newcomer}", &newest["seat"].to_string());
-        }
+        let from = self.expand(case.from).await;
         member
             .open(at(&self.group, &from).trim_end_matches('/'))
             .await;
@@ -163,11 +177,23 @@ impl Scene {
         client.smart(&self.group, &query).await.unwrap()
     }
 
-    async fn measure(&self, effect: Effect) -> u64 {
+    async fn measure(&self, member: &mut Browser, effect: Effect) -> u64 {
         match effect {
             Effect::More(query, text) | Effect::Fewer(query, text) => {
                 let answer = self.query(query).await.to_string();
                 answer.matches(text).count() as u64
+            }
+            Effect::Shows(page, text) => {
+                let html = &member.open(&at(&self.group, page)).await.html;
+                html.matches(text).count() as u64
+            }
+            Effect::Vetoes => {
+                let overseen = self.query("reviewed").await;
+                let team = overseen[0]["group"].as_str().unwrap();
+                let query = json!({ "proposals": {} });
+                let client = &self.site.club.world.client;
+                let proposals: Value = client.smart(team, &query).await.unwrap();
+                proposals.to_string().matches("\"vetoed\"").count() as u64
             }
             Effect::Pays(_) => {
                 let sums = self.query("sums").await;
@@ -197,6 +223,11 @@ impl Scene {
                     .await;
                 between(&phone.html, "class=\"well secret center\">", "<").to_owned()
             }
+            _ if answer.contains("{newest}") => {
+                let seats = self.query("seats").await;
+                let newest = seats.as_array().unwrap().last().unwrap();
+                answer.replace("{newest}", &newest["seat"].to_string())
+            }
             _ => answer.replace("{key}", &ethereum(NEWCOMER).address()),
         }
     }
@@ -209,9 +240,9 @@ impl Scene {
         answers: &[(&str, &str)],
     ) -> Result<(), String> {
         self.findings.inspect(member);
-        let mut all = vec![("title", "A proposal".to_owned())];
+        let mut all = vec![("title".to_owned(), "A proposal".to_owned())];
         for (name, answer) in answers {
-            all.push((*name, self.expand(answer).await));
+            all.push((self.expand(name).await, self.expand(answer).await));
         }
         let values = fill_in(&member.html, form, &all)
             .map_err(|problem| format!("{problem} at {}", unexpected(member)))?;
@@ -266,17 +297,33 @@ impl Scene {
         Ok(())
     }
 
-    /// Has the Divers and the proposer press the main button of a plan, for as long as it has one.
-    async fn answer_link(&mut self, member: &mut Browser) -> Result<(), String> {
+    async fn propose_jointly(&mut self, member: &mut Browser) -> Result<(), String> {
+        let uplinks = self.query("uplinks").await;
+        let Some(joint) = uplinks[0]["group"].as_str() else {
+            return Ok(());
+        };
+        member.open(&at(joint, "propose/statement")).await;
+        self.send(member, "review", &[]).await?;
+        self.sign(member).await?;
+        self.pass().await
+    }
+
+    /// Has the link's recipient and the proposer press the main button of a plan, for as long as it has one.
+    async fn answer_link(
+        &mut self,
+        member: &mut Browser,
+        recipient: &'static str,
+    ) -> Result<(), String> {
         if !member.html.contains("shown only once") {
             return Err(unexpected(member));
         }
         let plan = Planned::shown_to(member);
-        let mut diver = self.site.signed_in(DIVERS[0]).await;
-        self.site.agree(&mut diver, &plan.links[0]).await;
+        let mut other = self.site.signed_in(recipient).await;
+        self.site.agree(&mut other, &plan.links[0]).await;
+        self.pass().await?;
         // An admission may first need a longer voting period.
         for _ in 0..2 {
-            for browser in [&mut *member, &mut diver] {
+            for browser in [&mut *member, &mut other] {
                 if browser.open(&plan.page).await.html.contains("form-agree") {
                     self.findings.inspect(browser);
                     self.site.agree(browser, &plan.page).await;

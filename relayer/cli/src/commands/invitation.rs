@@ -17,6 +17,7 @@ use folkmoot_api::action::Action;
 use folkmoot_api::invitation::{Batch, InvitationClaim, claim_text};
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_api::wallet::Wallet;
+use folkmoot_chain::ChainError;
 use folkmoot_chain::Client;
 use folkmoot_wallets::InvitationKey;
 use serde::Serialize;
@@ -31,6 +32,7 @@ use crate::chain::transaction::{Sent, Transaction};
 use crate::commands::propose;
 use crate::names::NameCache;
 use crate::output::Report;
+use crate::signing::text_signer::TextSigner;
 use crate::signing::web_app::{OnSite, WebApp};
 use crate::{CliError, Output, display, input, parse};
 
@@ -275,7 +277,21 @@ async fn claim(
     }
     let on_site = ActingArgs::through(page.to_owned(), sign);
     let session = match from.is_none() && wallet.is_none() {
-        true => Session::acting(&on_site).await?,
+        true => match Session::acting(&on_site).await {
+            // A closed chain answers only once the key has joined.
+            Err(CliError::Chain(ChainError::TurnedAway { .. })) if !sign.dry_run => {
+                let address = TextSigner::load(&sign.signer, &sign.chain.prefix)?.address()?;
+                let wallet = parse::wallet(&address)?;
+                let text = claim_text(&chain, &group, batch, invitation.index, wallet.key());
+                hosted::claim(page, &key.sign(&text).into(), &on_site).await?;
+                return Ok(Joined {
+                    group,
+                    wallet,
+                    transaction: None,
+                });
+            }
+            session => session?,
+        },
         false => Session::open(sign).await?,
     };
     if chain != session.client.chain_id() {

@@ -30,7 +30,7 @@ fn strangers_get_no_chain_data_on_any_interface() {
     let site = Site::start();
     let members = [Voter::new(1)];
     let group = club(&site, "North", &["ann"], &members);
-    assert_eq!(site.get("/chain/export").0, 200);
+    assert_eq!(site.get("/rpc/status").0, 200);
     site.text(&["site", "close-chain"]);
     // The host's commands still work, and this group is public.
     site.json(&["propose", &group, "--title", "Seeds", "--key", "ann"]);

@@ -84,6 +84,7 @@ pub(crate) fn sync_folder(folder: &Path) -> Result<(), BackupError> {
 }
 
 /// Gives a file or folder to the owner of `model`, so that root can restore for a service's user.
+#[cfg_attr(not(unix), expect(unused_variables, reason = "only Unix has owners"))]
 pub(crate) fn match_owner(path: &Path, model: &Path) -> Result<(), BackupError> {
     #[cfg(unix)]
     {

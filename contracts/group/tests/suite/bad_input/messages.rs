@@ -308,7 +308,7 @@ fn invitations_books_and_bylaws(world: &World, seat: SeatId) -> [ExecuteMsg; 21]
             SeatId(1),
             entry().amount,
             0_u128.into(),
-            folkmoot_rules::Height(1),
+            Height(1),
         )),
         ExecuteMsg::ContestStake { seat: SeatId(1) },
         ExecuteMsg::DiscardStake { seat: SeatId(1) },

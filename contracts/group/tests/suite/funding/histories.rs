@@ -245,7 +245,7 @@ impl History {
         };
     }
 
-    fn wait(&mut self, days: u64) {
+    fn wait(&mut self, days: u32) {
         for seat in PLOTTERS.map(SeatId) {
             self.send("contest_stake", 3, &ExecuteMsg::ContestStake { seat });
         }

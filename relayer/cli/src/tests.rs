@@ -207,6 +207,7 @@ fn every_action_has_a_command() {
         ("request_shares", "books ask GROUP 300 USD"),
         ("confirm_entry", "books confirm GROUP Tickets"),
         ("close_venture", "books close GROUP"),
+        ("accept_stake", "books stake accept GROUP 2"),
         (
             "answer_concern",
             "concern answer GROUP 3 --house GROUP --seat 2 --text T",
@@ -319,6 +320,11 @@ fn every_message_has_a_command() {
         ("record_entry", "books record GROUP 5 EUR Dues"),
         ("confirm_entry", "books confirm GROUP Dues"),
         ("discard_entry", "books discard GROUP Dues"),
+        ("record_stake", "books stake pay-in GROUP 2 5 EUR"),
+        ("confirm_stake", "books stake confirm GROUP 2"),
+        ("contest_stake", "books stake contest GROUP 2"),
+        ("discard_stake", "books stake discard GROUP 2"),
+        ("count_stake", "books stake count GROUP 2"),
     ];
     let between_contracts = [
         "perform_order",
@@ -336,6 +342,7 @@ fn every_message_has_a_command() {
         "partner_entry",
         "promise_share",
         "return_share",
+        "receive_budget",
     ];
     parse(commands.map(|(_, line)| line));
     let schema = include_str!("../../../schema/group/execute.json");

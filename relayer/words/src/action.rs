@@ -2,6 +2,7 @@
 
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
+use folkmoot_api::books::is_booked;
 use folkmoot_api::document::{Answer, DocumentKind};
 use folkmoot_api::joint_books::{BooksTerms, ShareRequest};
 use folkmoot_api::msg::{Cast, PendingChange, Recovery, RecoveryPlan, RecoveryState, SeatSpec};
@@ -147,8 +148,10 @@ impl Words {
     /// Warns voters where a seat's money goes if the seat is removed or handed to another person.
     pub fn departure(&self, seat: SeatId, coins: &[Coin], address: Option<&str>) -> String {
         let seat = self.seat(seat);
+        let is_in_books = coins.iter().all(is_booked);
         let coins = self.list(coins.iter().map(|coin| self.rule_amount(coin)));
         match address.map(|address| self.foreign(address)) {
+            _ if is_in_books => say!(self, "stake-repaid", seat = seat, coins = coins),
             Some(to) => say!(self, "stake-leaves", seat = seat, coins = coins, to = to),
             None => say!(self, "stake-locked", seat = seat, coins = coins),
         }

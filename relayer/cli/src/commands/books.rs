@@ -8,6 +8,7 @@ mod income;
 mod joint;
 mod prepared;
 mod request;
+mod stakes;
 mod status;
 
 use std::path::PathBuf;
@@ -103,6 +104,7 @@ enum Command {
     },
     RecordTransfer(Box<entries::TransferArgs>),
     Reverse(Box<entries::ReverseArgs>),
+    Stake(Box<stakes::StakeArgs>),
     #[command(flatten)]
     Joint(joint::Command),
 }
@@ -164,6 +166,7 @@ pub async fn run(args: BooksArgs, output: &mut Output) -> Result<(), CliError> {
             return output.print(&entries::record_transfer(&args).await?);
         }
         Command::Reverse(args) => return entries::reverse(&args, output).await,
+        Command::Stake(args) => return stakes::run(*args, output).await,
         Command::Joint(command) => return joint::run(command, output).await,
         Command::Request(args) => {
             let amount = read_amount(&args.amount, &args.currency)?;

@@ -1,9 +1,11 @@
 //! The books of a group or a joint venture.
 
 use folkmoot_protocol::site_api::Done;
+use folkmoot_services::books::funding::{self, FundingSummary, OwnMoney};
 use folkmoot_services::books::routes::{
     self, BankDetailsForm, BankDetailsSignature, BooksItemId, BooksProposal, BooksStep,
     FileContent, MissingSignatures, NewBankDetails, OwnBankDetails, PaymentMade,
+    StakeStepToPrepare,
 };
 use folkmoot_services::books::{
     self, LedgerRow, NewIncome, Order, PaymentRequest, ReversibleIncome, Status, bank_details,
@@ -37,6 +39,9 @@ pub(super) fn operations() -> Vec<Operation> {
         operation!(routes::MARK_PAID, mark_paid),
         operation!(routes::IMPORT_STATEMENT, import_statement),
         operation!(routes::PROPOSE, propose),
+        operation!(routes::FUNDING, funding_summary),
+        operation!(routes::OWN_MONEY, own_money),
+        operation!(routes::STAKE_STEP, stake_step),
         operation!(routes::BANK_DETAILS, own_bank_details),
         operation!(routes::BANK_DETAILS_FORM, bank_details_form),
         operation!(routes::SIGN_BANK_DETAILS, sign_bank_details),
@@ -130,6 +135,19 @@ async fn propose(req: &RequestContext, input: BooksProposal) -> Prepared {
     let group = req.group()?;
     let spec = books::decision(req.services(), group, input.decision)?;
     let order = books::propose(req.services(), group, spec)?;
+    prepare(req, order, mode(input.dry_run)).await
+}
+
+async fn funding_summary(req: &RequestContext, (): ()) -> Result<FundingSummary, Refusal> {
+    Ok(funding::summary(req.services(), req.group()?)?)
+}
+
+async fn own_money(req: &RequestContext, (): ()) -> Result<OwnMoney, Refusal> {
+    Ok(funding::own_money(req.services(), req.segment("group")).await?)
+}
+
+async fn stake_step(req: &RequestContext, input: StakeStepToPrepare) -> Prepared {
+    let order = funding::take_step(req.services(), req.group()?, &input.step)?;
     prepare(req, order, mode(input.dry_run)).await
 }
 

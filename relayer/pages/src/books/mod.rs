@@ -4,6 +4,7 @@ pub(crate) mod actions;
 pub(crate) mod bank_details;
 pub(crate) mod decisions;
 mod forms;
+pub(crate) mod funding;
 mod links;
 mod orders;
 pub(crate) mod request;

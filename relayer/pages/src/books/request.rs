@@ -3,6 +3,7 @@
 use cosmwasm_std::Coin;
 use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
 use folkmoot_journal::Group;
+use folkmoot_services::books::funding::running_round;
 use folkmoot_services::books::{
     self, MAX_DETAILS, MAX_RECEIPT, MAX_TEXT, NewReceipt, Payee, PaymentRequest, bank_details,
 };
@@ -80,12 +81,23 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         ));
     }
     let about = match kind {
+        _ if group.budget().is_some() => "request-about-committee",
         _ if own.is_direct() => "request-about",
         PayeeKind::Me | PayeeKind::Member => "request-about-joint-member",
         PayeeKind::Supplier | PayeeKind::Group => "request-about-joint",
     };
+    let round = running_round(req.services(), group).map(|round| {
+        let left = req.words.money(&round.pool);
+        say!(
+            req.words,
+            "request-from-round",
+            round = round.cycle,
+            left = left
+        )
+    });
     let mut screen = FormScreen::new(form)
         .intro([req.t(about)])
+        .intro(round)
         .intro(req.proposing_note(group));
     for tab in PayeeKind::ALL {
         let href = page.url_with(&[("payee", tab.as_str())]);
@@ -117,7 +129,9 @@ fn read(
     };
     let text = form.optional(|form| form.lines("text", MAX_TEXT));
     let role = read_allowance(form, own.group(), &Coin::new(amount.unwrap_or(0), denom));
+    let from_round = read_from_round(form, own.group(), denom) && role.is_none();
     Some(PaymentRequest {
+        from_round,
         payee: payee?,
         amount: amount?,
         description: description?,
@@ -125,6 +139,22 @@ fn read(
         receipt,
         role,
     })
+}
+
+/// A running round pays, unless the member chooses the group's own money.
+fn read_from_round(form: &mut Form<'_>, group: &Group, denom: &str) -> bool {
+    let req = form.req;
+    if running_round(req.services(), group).is_none() {
+        return false;
+    }
+    let own = Coin::new(group.common_fund(denom), denom);
+    if own.amount.is_zero() {
+        return true;
+    }
+    let label = say!(req.words, "from-own-money", left = req.words.money(&own));
+    let options = [((), "own".to_owned(), label)];
+    form.optional(|form| form.choice("other-fund", options))
+        .is_none()
 }
 
 fn read_supplier(form: &mut Form<'_>) -> Option<Payee> {

@@ -106,15 +106,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let screen = Screen {
         req,
         work: Work::new(&mut page, group, &status),
-        lead: match &status.joint {
-            Some(joint) => say!(
-                req.words,
-                "books-lead-joint",
-                group = req.words.quoted(&joint.account_holder.name)
-            ),
-            None => req.t("books-lead"),
-        },
-        has_account: status.joint.is_none(),
+        lead: lead(req, group, &status),
+        has_account: status.joint.is_none() && group.budget().is_none(),
         held: held(req, &status),
         forms: status
             .may_record
@@ -125,12 +118,37 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     page.finish()
 }
 
+/// Says whose bank account holds the money.
+fn lead(req: &RequestContext, group: &Group, status: &Status) -> String {
+    let words = &req.words;
+    let parent = group
+        .budget()
+        .and_then(|budget| req.chain.group(&budget.parent));
+    match (&status.joint, parent) {
+        (Some(joint), _) => say!(
+            words,
+            "books-lead-joint",
+            group = words.quoted(&joint.account_holder.name)
+        ),
+        (None, Some(parent)) => say!(
+            words,
+            "books-lead-committee",
+            group = words.quoted(parent.name())
+        ),
+        (None, None) => req.t("books-lead"),
+    }
+}
+
 fn held(req: &RequestContext, status: &Status) -> Vec<String> {
     let words = &req.words;
     let sentences = status.held.iter().map(|held| {
+        let budget = req
+            .chain
+            .group(&held.venture.address)
+            .and_then(Group::budget);
         say!(
             words,
-            "books-held",
+            budget.map_or("books-held", |_| "books-held-budget"),
             amount = words.money(&held.money.coin()),
             venture = words.quoted(&held.venture.name)
         )

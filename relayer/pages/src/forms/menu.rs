@@ -4,6 +4,7 @@ use askama::Template;
 use folkmoot_api::msg::LinkState;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::OversightSide;
+use folkmoot_services::books::funding::can_start_round;
 use folkmoot_services::committees;
 use folkmoot_services::oversight::{ReviewState, state_as_team};
 use folkmoot_services::ventures::check_ready;
@@ -121,9 +122,8 @@ fn oversight_screen(group: &Group, kind: &str) -> Option<String> {
 /// Whether a kind of proposal suits a group's money and members.
 fn can_work(req: &RequestContext, kind: &str, group: &Group) -> bool {
     match kind {
-        "spend-several" | "cycle" | "give" | "stake" | "pledge" | "take-stake" => {
-            req.uses_coins(group)
-        }
+        "cycle" => req.uses_coins(group) || can_start_round(req.services(), group),
+        "spend-several" | "give" | "stake" | "pledge" | "take-stake" => req.uses_coins(group),
         "subgroup" => req.uses_coins(group),
         "top-up" => {
             let mut all = committees::of(&req.chain, group);

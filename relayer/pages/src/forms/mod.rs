@@ -55,7 +55,7 @@ impl RequestContext {
             .is_some_and(|own| group.is_frozen(own.seat, self.now()))
     }
 
-    /// False if all of a group's money is in its books, where it can't be staked, pooled or sent to an address.
+    /// False if all of a group's money is in its books, where it can't be sent to an address or staked in another group.
     pub(crate) fn uses_coins(&self, group: &Group) -> bool {
         let mut sums = group.state.treasury.sums.iter();
         self.books_denom(group).is_none() || sums.any(|sum| !is_booked(&sum.balance))
@@ -198,12 +198,17 @@ async fn detour(
 /// Returns a redirect if the group must use another form, or has to set something up first.
 fn other_form(req: &RequestContext, group: &Group, kind: &str) -> Option<Answer> {
     match kind {
+        "cycle" if !req.uses_coins(group) => Some(funding_form(group, "round")),
         "spend" => request_form(req, group),
         _ if elections::forms::is_unavailable(req, group, kind) => {
             Some(Answer::redirect(paths::below(group.address(), "elections")))
         }
         _ => None,
     }
+}
+
+fn funding_form(group: &Group, step: &str) -> Answer {
+    Answer::redirect(paths::below(group.address(), &format!("funding/{step}")))
 }
 
 /// Sends a member of a group that keeps books to the form that pays by name. A link that names an address keeps its form.
@@ -304,6 +309,17 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
     if let Some(form) = request_form(req, group).filter(|_| kind == "spend-allowance") {
         return Ok(form);
     }
+    let in_books = [
+        ("stake", "pay-in"),
+        ("pledge", "commit"),
+        ("take-stake", "take-back"),
+    ];
+    if let Some((_, step)) = in_books
+        .into_iter()
+        .find(|(name, _)| *name == kind && !req.uses_coins(group))
+    {
+        return Ok(funding_form(group, step));
+    }
     if matches!(kind, "contribute" | "stake") {
         return pay_in::show(req, group, kind).await;
     }
@@ -355,6 +371,9 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
             .await,
         ),
         (None, _) => {}
+    }
+    if kind == "leave" {
+        crate::books::funding::warn_before_leaving(&mut page, group).await;
     }
     let mut screen = FormScreen::new(form).intro(about(req, kind));
     if kind == "delegate" {

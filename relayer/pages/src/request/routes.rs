@@ -159,6 +159,8 @@ fn group_routes() -> Router<Pages> {
         .route("/books", page!(books::screen::show, await))
         .route("/books/{kind}", page!(books::decisions::show, await))
         .route("/bank-details", page!(books::bank_details::show, await))
+        .route("/funding/{kind}", page!(books::funding::steps::show, await))
+        .route("/own-money", page!(books::funding::show, await))
         .route("/payments/new", page!(books::request::show, await))
         .route(
             "/payments/receipts/{id}",

@@ -1,6 +1,7 @@
 //! The receipt page, which shows the status of a submitted ballot or order.
 
 use folkmoot_api::ballot_box::Request;
+use folkmoot_api::books::is_booked;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::{Group, Model, Step};
 use folkmoot_protocol::intake::{Receipt, ReceiptState};
@@ -215,6 +216,13 @@ fn next_step(req: &RequestContext, request: &SigningRequest, state: State) -> Op
         ExecuteMsg::IssueInvitations { batch, .. } => format!("invitations/{batch}"),
         ExecuteMsg::RecordEntry(_) | ExecuteMsg::ConfirmEntry(_) | ExecuteMsg::DiscardEntry(_) => {
             "books".to_owned()
+        }
+        ExecuteMsg::RecordStake { .. }
+        | ExecuteMsg::ConfirmStake(_)
+        | ExecuteMsg::ContestStake { .. }
+        | ExecuteMsg::DiscardStake { .. } => "treasury".to_owned(),
+        ExecuteMsg::Pledge { amount } | ExecuteMsg::TakeStake { amount } if is_booked(amount) => {
+            "treasury".to_owned()
         }
         ExecuteMsg::SetRecoveryPlan { .. } => "backup".to_owned(),
         ExecuteMsg::AddWallet { .. } => format!("seats/{}", order.seat),

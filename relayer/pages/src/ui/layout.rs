@@ -101,7 +101,9 @@ impl<'a> Layout<'a> {
     fn is_parent(&self, tab: &Link) -> bool {
         let parent = match self.req.section() {
             "seats" | "invitations" | "backup" => "/seats",
-            "books" | "payments" | "bank-details" | "ledger" | "dues" => "/treasury",
+            "books" | "funding" | "own-money" | "payments" | "bank-details" | "ledger" | "dues" => {
+                "/treasury"
+            }
             "meetings" => "/talk",
             _ => return false,
         };

@@ -1,6 +1,7 @@
 //! The current budgets and their remainders: the allowances of roles and the pools of funding rounds.
 
 use cosmwasm_std::{Coin, Uint256};
+use folkmoot_api::books::is_booked;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
@@ -31,7 +32,9 @@ pub(super) fn current(page: &mut Page<'_>, group: &Group) -> Vec<Budget> {
         let name = Text::link(name, paths::below(group.address(), "roles"));
         Some((name, &whole.amount, &left.left, left.until))
     });
-    let cycles = group.state.treasury.cycles.iter().filter(|one| !one.ended);
+    let cycles = group.state.treasury.cycles.iter();
+    // A round in the books has its own section.
+    let cycles = cycles.filter(|one| !one.ended && !is_booked(&one.pool));
     let pools = cycles.map(|one| {
         let name = say!(words, "budget-of-cycle", cycle = one.cycle);
         (name.into(), &one.pledges, &one.pool, Some(one.ends_at))

@@ -1,6 +1,7 @@
 //! Everything that concerns a member now. The home page, mail and feeds all show this list.
 
 mod committees;
+mod funding;
 mod item;
 mod oversight;
 mod terms;
@@ -37,6 +38,7 @@ pub(crate) async fn all(req: &RequestContext) -> Result<Vec<Item>, Refusal> {
         all.extend(open_nominations(req, group, seat));
         if req.signed_in().is_some() {
             all.extend(terms::items(req, group, seat));
+            all.extend(funding::items(req, group, seat));
             all.extend(admissions(req, group, seat).await?);
             all.extend(oversight::items(req, group, seat));
             all.extend(committees::items(req, group, seat));
@@ -53,6 +55,7 @@ pub(crate) async fn all(req: &RequestContext) -> Result<Vec<Item>, Refusal> {
             }
         }
     }
+    all.extend(funding::after_leaving(req).await);
     let plans = match req.signed_in() {
         Some(_) => current_plans(req.services()).await?,
         None => Vec::new(),

@@ -2,14 +2,18 @@
 
 use askama::Template;
 use cosmwasm_std::Coin;
+use folkmoot_api::books::{currency, is_booked};
 use folkmoot_api::msg::{Claimant, TreasurySum};
 use folkmoot_journal::Group;
+use folkmoot_services::books::funding::take_back_limit;
 use folkmoot_services::books::{joint_summary, partners_denom};
+use folkmoot_services::permissions::Operation;
 
 use super::budgets::{self, Budget};
 use super::ledger::{self, Ledger};
 use super::spending::spending;
 use super::{cards, joint_money, treasury};
+use crate::books::funding::Funding;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Avatar, Link, Page, Pager, Progress, ProposalCard, StepChart, Text, Timeline};
@@ -25,6 +29,9 @@ struct Screen<'a> {
     req: &'a RequestContext,
     request: Link,
     add: Link,
+    /// Set for a member who can put their own money into the books.
+    pay_in: Option<Link>,
+    funding: Option<Funding<'a>>,
     /// Set for a joint group that could keep books.
     start_books: Option<String>,
     other_actions: Vec<Text>,
@@ -63,6 +70,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     {
         return joint_money::show(page, joint, pending(req, group)).await;
     }
+    let funding = Funding::new(&mut page, group).await;
     let (mut sums, own) = (treasury::sums(group), &req.usual_denom(group));
     sums.retain(|sum| sum.balance.denom == *own || !sum.balance.amount.is_zero());
     sums.sort_by_key(|sum| (sum.balance.amount.is_zero(), sum.balance.denom != *own));
@@ -88,6 +96,13 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         req,
         request: req.nav_link("money-request", paths::below(group.address(), request)),
         add: req.nav_link(add_label, paths::below(group.address(), add)),
+        pay_in: take_back_limit(req.services(), group).is_ok().then(|| {
+            req.nav_link(
+                "page-funding-pay-in",
+                paths::below(group.address(), "funding/pay-in"),
+            )
+        }),
+        funding,
         start_books: partners_denom(req.services(), group)
             .is_ok()
             .then(|| paths::below(group.address(), "books/start")),
@@ -112,10 +127,15 @@ impl Balance {
         let (words, denom) = (&req.words, &sum.balance.denom);
         let promised = treasury::promised(group, denom);
         let free = treasury::available(group, sum);
+        let stakes = if is_booked(&sum.balance) {
+            "members-money"
+        } else {
+            "free-stakes"
+        };
         let committed = [
             ("promised", &promised),
             ("pools", &sum.pools),
-            ("free-stakes", &sum.free_stakes),
+            (stakes, &sum.free_stakes),
             ("claims", &sum.claims),
             ("deposits", &sum.deposits),
         ];
@@ -142,8 +162,15 @@ fn other_actions(req: &RequestContext, group: &Group) -> Vec<Text> {
             paths::below(group.address(), name),
         )
     };
-    if req.books_denom(group).is_some() && stakes.is_empty() {
-        return vec![page("bank-details"), page("dues")];
+    if !req.uses_coins(group) || req.books_denom(group).is_some() && stakes.is_empty() {
+        let cx = req.services();
+        let may_record = take_back_limit(cx, group).is_ok() && cx.may(group, Operation::KeepBooks);
+        let href = paths::below(group.address(), "funding/record");
+        let record = may_record.then(|| req.link("page-funding-record", href));
+        return [page("bank-details"), page("dues")]
+            .into_iter()
+            .chain(record)
+            .collect();
     }
     let has_stake = (req.seat_in(group)).is_some_and(|own| stakes.contains_key(&own.seat));
     let own = ["pledge", "take-stake"].into_iter().filter(|_| has_stake);
@@ -176,8 +203,12 @@ fn pending(req: &RequestContext, group: &Group) -> Vec<ProposalCard> {
 
 fn stakes(page: &Page<'_>, group: &Group) -> Holdings {
     let (req, words) = (page.req, &page.req.words);
+    let has_coins = req.uses_coins(group);
+    // Money in the books has its own section.
     let stakes = (group.state.treasury.stakes.iter())
-        .flat_map(|(seat, stakes)| stakes.iter().map(move |stake| (*seat, stake)));
+        .take_while(|_| has_coins)
+        .flat_map(|(seat, stakes)| stakes.iter().map(move |stake| (*seat, stake)))
+        .filter(|(_, stake)| currency(&stake.denom).is_none());
     let has_ended = (stakes
         .clone()
         .filter_map(|(_, stake)| stake.committed.as_ref()))
@@ -208,7 +239,9 @@ fn stakes(page: &Page<'_>, group: &Group) -> Holdings {
 
 fn claims(page: &Page<'_>, group: &Group) -> Holdings {
     let (req, claims) = (page.req, &group.state.treasury.claims);
-    let can_pay = (claims.iter()).any(|claim| treasury::is_payable(req, group, claim));
+    // The site itself passes a claim in the books on to the treasurer.
+    let can_pay = (claims.iter())
+        .any(|claim| !is_booked(&claim.amount) && treasury::is_payable(req, group, claim));
     let lacks_address = claims.iter().any(|claim| claim.pay_to.is_none());
     let actions = [("pay-claim", can_pay), ("pay-out", lacks_address)].into_iter();
     let actions = actions.filter(|(_, applies)| *applies);

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use cosmwasm_std::Coin;
+use folkmoot_api::books::is_booked;
 use folkmoot_api::msg::{ClaimView, Claimant, TreasurySum};
 use folkmoot_journal::{Group, Treasury};
 use folkmoot_words::say;
@@ -237,10 +238,11 @@ fn export_claims(page: &mut Page<'_>, group: &Group) {
         ["member", "amount", "denomination", "address"],
         &treasury.claims,
         |claim| {
-            let to = claim
-                .pay_to
-                .as_ref()
-                .map_or_else(|| req.action_link(group, "pay-out", &[]), Text::code);
+            let to = match &claim.pay_to {
+                _ if is_booked(&claim.amount) => Text::default(),
+                Some(address) => Text::code(address),
+                None => req.action_link(group, "pay-out", &[]),
+            };
             [
                 claimant(req, group, &claim.claimant),
                 req.amount(&claim.amount),

@@ -23,6 +23,7 @@ mod files;
 mod forming;
 mod founder_links;
 mod founding;
+mod funding;
 mod host;
 mod inbox;
 mod input;

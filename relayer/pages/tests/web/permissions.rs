@@ -24,6 +24,9 @@ const TABLE: &str = "
     MarkPaid                 .       .       .       .       x       .      .      .
     ConfirmEntry             .       .       .       x       x       .      .      .
     ManageOwnBankDetails     .       .       x       x       x       .      .      .
+    ManageOwnStake           .       .       x       x       x       .      .      .
+    ContestStake             .       .       x       x       x       .      x      .
+    ReadOwnMoney             .       .       x       x       x       .      x      x
     ReadInvitations          .       .       x       x       x       .      x      .
     ProposeInvitations       .       .       .       x       x       .      .      .
     SendInvitations          .       .       .       .       x       .      .      .
@@ -316,6 +319,13 @@ impl Site {
                 "<pre lang",
             ),
             Operation::ManageOwnBankDetails => Probe(self.page("bank-details"), 200, "form-review"),
+            Operation::ManageOwnStake => Probe(self.page("funding/pay-in"), 200, "form-review"),
+            Operation::ContestStake => Probe(
+                self.form("funding/waiting", "contest-stake1-1", &[]),
+                404,
+                "",
+            ),
+            Operation::ReadOwnMoney => Probe(self.page("own-money"), 200, "Your money"),
             Operation::ReadInvitations => Probe(self.page("invitations/1"), 200, "Zoe Lind"),
             Operation::ProposeInvitations => {
                 Probe(self.form("invitations", "invite", &[]), 422, "")
@@ -353,6 +363,8 @@ impl Site {
         let income = json!({ "amount": 1, "description": "Tea" });
         let paid = json!({ "id": self.payment, "reference": "x".repeat(500) });
         let entry = json!({ "id": self.entry });
+        let pay_in = json!({ "step": { "pay_in": { "amount": 1 } } });
+        let contest = json!({ "step": { "contest": { "member": 1 } } });
         let people = json!({ "people": [{ "name": "Uma Stone" }] });
         let links = json!({ "action": "print", "dry_run": true });
         let comment = json!({ "text": "I agree" });
@@ -374,6 +386,13 @@ impl Site {
                 Probe(self.post("books/confirm", entry), 200, "confirm_entry")
             }
             Operation::ManageOwnBankDetails => Probe(self.get("books/bank-details"), 200, ""),
+            Operation::ManageOwnStake => {
+                Probe(self.post("books/stakes", pay_in), 200, "record_stake")
+            }
+            Operation::ContestStake => {
+                Probe(self.post("books/stakes", contest), 404, "not-waiting")
+            }
+            Operation::ReadOwnMoney => Probe(self.get("books/own-money"), 200, "owed"),
             Operation::ReadInvitations => Probe(self.get("invitations/1/people"), 200, "Zoe Lind"),
             Operation::ProposeInvitations => Probe(self.post("invitation-lists", people), 200, ""),
             Operation::SendInvitations => Probe(self.post("invitations/1/links", links), 200, ""),

@@ -2,7 +2,7 @@
 
 use folkmoot_api::books::{self, Entry};
 use folkmoot_api::joint_books::{EntryStep, VentureStage};
-use folkmoot_api::msg::{ExecuteMsg, SeatView};
+use folkmoot_api::msg::{ExecuteMsg, LinkState, SeatView};
 use folkmoot_journal::Group;
 
 use super::custody::{self, NOW};
@@ -17,12 +17,33 @@ pub fn denom(cx: Context<'_>, group: &Group) -> Option<String> {
     if let Some(joint) = group.joint_books() {
         return Some(joint.denom.clone());
     }
+    if let Some(budget) = group.budget() {
+        return Some(budget.received.denom.clone());
+    }
     let chosen = cx.profile(group).currency;
     if !chosen.is_empty() {
         return Some(books::denom(&chosen));
     }
     let mut held = group.state.treasury.sums.iter().map(|sum| &sum.balance);
     Some(held.find(|coin| books::is_booked(coin))?.denom.clone())
+}
+
+/// False for a joint group and for a committee, whose money is in another group's bank account.
+pub(super) fn has_own_account(group: &Group) -> bool {
+    group.joint_books().is_none() && group.budget().is_none()
+}
+
+/// Whether the caller reads a group as a member of its parent, or of a group that oversees it.
+fn is_accountable_to_caller(cx: Context<'_>, group: &Group) -> bool {
+    let houses = group.state.about.houses.iter();
+    let linked = houses.filter(|house| house.state == LinkState::Linked);
+    let parent = group.budget().map(|budget| &budget.parent);
+    let mut above = linked.map(|house| &house.group).chain(parent);
+    cx.readable.contains_key(group.address())
+        && above.any(|address| {
+            let other = cx.chain.group(address);
+            other.is_some_and(|other| cx.may(other, Operation::ReadBooks))
+        })
 }
 
 /// Whether the caller belongs to a group, directly or through its partners.
@@ -35,7 +56,7 @@ pub(super) fn belongs_to(cx: Context<'_>, group: &Group) -> bool {
 pub(super) fn require_books(cx: Context<'_>, group: &Group) -> Result<String, Error> {
     // The last partners of a closed venture go on reading it.
     let reads_joint = group.joint_books().is_some() && cx.readable.contains_key(group.address());
-    if !reads_joint {
+    if !reads_joint && !is_accountable_to_caller(cx, group) {
         cx.require(group, Operation::ReadBooks)?;
     }
     denom(cx, group).ok_or_else(|| Error::missing("no-books"))
@@ -64,7 +85,7 @@ pub(super) fn keeper<'g>(
     operation: Operation,
 ) -> Option<&'g SeatView> {
     let seat = cx.member_of(group).ok()?;
-    (group.joint_books().is_none() && cx.may(group, operation)).then_some(seat)
+    (has_own_account(group) && cx.may(group, operation)).then_some(seat)
 }
 
 /// Whether the caller's account is frozen in the group, or in a partner through which they belong to it.
@@ -117,6 +138,9 @@ pub(super) fn recorder<'a>(cx: Context<'a>, group: &'a Group) -> Option<&'a Grou
 /// Returns the group in whose name the caller records entries, or the reason why they can't.
 pub fn require_recorder<'a>(cx: Context<'a>, group: &'a Group) -> Result<&'a Group, Error> {
     require_running(cx, group)?;
+    if group.budget().is_some() {
+        return Err(Error::conflict("committee-income"));
+    }
     recorder(cx, group).ok_or_else(|| not_the_treasurer(cx, group))
 }
 
@@ -125,6 +149,8 @@ pub fn require_statement(cx: Context<'_>, group: &Group) -> Result<String, Error
     let denom = require_books(cx, group)?;
     if group.joint_books().is_some() {
         require_recorder(cx, group)?;
+    }
+    if !has_own_account(group) {
         return Err(Error::conflict("no-bank-account"));
     }
     cx.require(group, Operation::KeepBooks)?;

@@ -36,6 +36,25 @@ pub(super) async fn load(
     Ok(saved)
 }
 
+/// Returns the seat whose details apply. A committee's member who has given it none is repaid as a member of its parent.
+pub(super) async fn seat_to_repay<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+    seat: &'a SeatView,
+) -> Result<(&'a Group, &'a SeatView), Error> {
+    let parent = group
+        .budget()
+        .and_then(|budget| cx.chain.group(&budget.parent));
+    let in_parent = parent.and_then(|parent| {
+        let mut keys = seat.holder.keys().into_iter();
+        Some((parent, keys.find_map(|key| parent.state.seats.of(key))?))
+    });
+    match in_parent {
+        Some(found) if load(cx, group, seat).await?.current.is_none() => Ok(found),
+        _ => Ok((group, seat)),
+    }
+}
+
 /// Stores signed details. A member's first details hold at once, and later ones replace any that are only announced.
 /// The signatures must have been verified.
 pub async fn save(

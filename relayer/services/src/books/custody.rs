@@ -1,12 +1,27 @@
 //! Whose bank account holds a group's money.
 //!
 //! An ordinary group has its own account. A joint group uses its account holder's, and that partner may be a joint group too.
+//! A committee uses its parent's.
 
 use folkmoot_api::limits::MAX_DEPTH;
 use folkmoot_journal::{Group, Model};
 
 /// A height after every block, which selects the present account holder.
 pub(super) const NOW: u64 = u64::MAX;
+
+fn current_holder(group: &Group) -> Option<&String> {
+    let partner = group.joint_books().map(|books| &books.account_holder);
+    partner.or(group.budget().map(|budget| &budget.parent))
+}
+
+/// Whether one group is the other's committee.
+pub(super) fn share_budget(group: &Group, other: &Group) -> bool {
+    let is_parent = |parent: &Group, committee: &Group| {
+        let budget = committee.budget();
+        budget.is_some_and(|budget| budget.parent == parent.address())
+    };
+    is_parent(group, other) || is_parent(other, group)
+}
 
 /// Returns a group, its account holder at a height, and so on down to the group that has the bank account.
 pub(super) fn holders<'m>(
@@ -15,7 +30,7 @@ pub(super) fn holders<'m>(
     height: u64,
 ) -> impl Iterator<Item = &'m Group> {
     let holder_of = move |joint: &&'m Group| {
-        let current = &joint.joint_books()?.account_holder;
+        let current = current_holder(joint)?;
         let mut changes = joint.history.holder_changes().iter();
         let next = changes.find(|change| change.height >= height);
         chain.group(next.map_or(current, |change| &change.from))
@@ -34,12 +49,12 @@ pub(super) fn bank_of<'m>(chain: &'m Model, group: &'m Group) -> &'m Group {
 
 /// Returns the group whose bank account a movement belongs to. A payment stays with the account holder of its time.
 pub(super) fn bank_for<'m>(chain: &'m Model, group: &'m Group, index: usize) -> &'m Group {
-    let Some(books) = group.joint_books() else {
+    let Some(current) = current_holder(group) else {
         return group;
     };
     let mut changes = group.history.holder_changes().iter();
     let next = changes.find(|change| change.movements_before > index);
-    let holder = chain.group(next.map_or(&books.account_holder, |change| &change.from));
+    let holder = chain.group(next.map_or(current, |change| &change.from));
     let height = group.history.movements[index].height;
     holder.map_or(group, |holder| bank_at(chain, holder, height))
 }
@@ -49,12 +64,13 @@ pub(super) fn joint_groups(chain: &Model) -> impl Iterator<Item = &Group> {
     groups.filter(|group: &&Group| group.joint_books().is_some())
 }
 
-/// Returns a group, followed by the joint groups whose money it holds or has held, at any depth.
+/// Returns a group, followed by the joint groups and committees whose money it holds or has held, at any depth.
 pub(super) fn with_held<'m>(chain: &'m Model, group: &'m Group) -> Vec<&'m Group> {
     let mut found = vec![group];
     let mut next = 0;
     while let Some(holder) = found.get(next).copied() {
-        for joint in joint_groups(chain).filter(|joint| has_held(holder, joint)) {
+        let groups = chain.groups.values().map(AsRef::as_ref);
+        for joint in groups.filter(|joint: &&Group| has_held(holder, joint)) {
             if !found.iter().any(|known| is_same(known, joint)) {
                 found.push(joint);
             }
@@ -65,7 +81,7 @@ pub(super) fn with_held<'m>(chain: &'m Model, group: &'m Group) -> Vec<&'m Group
 }
 
 fn has_held(holder: &Group, joint: &Group) -> bool {
-    let current = joint.joint_books().map(|books| &books.account_holder);
+    let current = current_holder(joint);
     let changes = joint.history.holder_changes().iter();
     let mut all = changes.map(|change| &change.from).chain(current);
     all.any(|address| address == holder.address())

@@ -1,4 +1,4 @@
-//! Drafts the proposals that start, fund and end joint books.
+//! Drafts the proposals that start, fund and end joint books, or that concern stakes.
 
 use folkmoot_api::action::Action;
 use folkmoot_api::joint_books::{BooksTerms, ShareRequest};
@@ -9,6 +9,7 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use super::access::{belongs_to, denom, own_order, require_running};
+use super::funding::proposals;
 use super::input::{check_amount, invalid};
 use super::shares::{self, partners, with_all_partners};
 use super::types::{Decision, Order};
@@ -25,13 +26,17 @@ pub fn propose(cx: Context<'_>, group: &Group, spec: ProposalSpec) -> Result<Ord
 
 /// Builds a proposal from a translated title, whose formatting marks the contract would refuse.
 pub(super) fn proposal_of(title: &str, action: Action) -> ProposalSpec {
-    let title = clean(title).replace(['\u{2068}', '\u{2069}'], "");
+    titled((title.to_owned(), vec![action]))
+}
+
+fn titled((title, actions): (String, Vec<Action>)) -> ProposalSpec {
+    let title = clean(&title).replace(['\u{2068}', '\u{2069}'], "");
     let mut title = title.replace(char::is_whitespace, " ");
     title.truncate(title.floor_char_boundary(MAX_TITLE));
     ProposalSpec {
         title,
         text: Text::None,
-        actions: vec![action],
+        actions,
         parties: Vec::new(),
     }
 }
@@ -60,6 +65,8 @@ pub fn decision(cx: Context<'_>, group: &Group, decision: Decision) -> Result<Pr
         } => start(cx, group, account_holder, shares),
         Decision::RequestShares { amount } => request_shares(cx, group, amount),
         Decision::PayShare { venture } => pay_share(cx, group, venture),
+        Decision::StartRound { ends_at } => proposals::start_round(cx, group, ends_at).map(titled),
+        Decision::AcceptStake { member } => proposals::accept_stake(cx, group, member).map(titled),
         Decision::Close {} => {
             require_running(cx, group)?;
             group

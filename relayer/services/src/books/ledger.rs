@@ -56,6 +56,8 @@ fn row(cx: Context<'_>, group: &Group, marks: &HashMap<String, Made>, line: Line
         date: date_of(cx, movement.at).to_string(),
         kind: match (movement.is_incoming, movement.cause.as_str()) {
             (true, Movement::SHARE_RETURNED) | (false, ENTRY) => LedgerKind::Reversal,
+            (_, Movement::STAKE_RECEIVED) => LedgerKind::Stake,
+            (_, Movement::STAKE_RETURNED | Movement::CLAIM_PAID) => LedgerKind::Repayment,
             (true, _) => LedgerKind::Income,
             (false, _) => LedgerKind::Payment,
         },

@@ -6,9 +6,11 @@ use std::ops::Range;
 
 use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::is_booked;
+use folkmoot_api::funding::payee_seat;
 use folkmoot_journal::{Group, Movement};
 use folkmoot_words::say;
 
+use super::custody::share_budget;
 use super::names::quoted;
 use super::records::{Income, IncomeItem, ItemId, Party, Payment, describe, payer_of};
 use super::transfers::{Transfer, is_payment, positioned};
@@ -108,6 +110,8 @@ fn lines_of<'a>(cx: Context<'_>, group: &'a Group, blocks: Range<usize>) -> Vec<
             lines.push(Line::plain(group, position));
         } else if is_payment(movement) {
             lines.push(payment(cx, group, position));
+        } else if let Some(line) = funding(cx, group, position) {
+            lines.push(line);
         } else if let Some(items) = items(cx, group, position) {
             lines.extend(items);
         } else {
@@ -123,7 +127,9 @@ pub(super) fn payment<'a>(
     position: PaymentPosition,
 ) -> Line<'a> {
     let mut line = Line::plain(group, position);
-    if let Some(payment) = Payment::find(cx, group, &line.movement.other) {
+    let record =
+        repayment(cx, &line.movement).or_else(|| Payment::find(cx, group, &line.movement.other));
+    if let Some(payment) = record {
         line.party = Some(payment.payee.name(cx, group));
         line.description = Some(payment.description.clone());
         line.source = Source::Payment(payment);
@@ -132,10 +138,53 @@ pub(super) fn payment<'a>(
         line.party = Some(quoted(cx, payee));
         line.description = match line.movement.cause.as_str() {
             Movement::PARTNER_SETTLED => Some(say!(cx.words, "books-refund")),
+            _ if proposal.is_none() && share_budget(group, payee) && group.budget().is_some() => {
+                Some(say!(cx.words, "books-budget-returned"))
+            }
             _ => proposal.map(|proposal| cx.resolver().shown(&proposal.view.title)),
         };
     }
     line
+}
+
+/// Describes the return of a member's own money like any other payment to them. It has no stored record.
+fn repayment(cx: Context<'_>, movement: &Movement) -> Option<Payment> {
+    let seat = payee_seat(&movement.other)?;
+    let key = match movement.cause.as_str() {
+        Movement::STAKE_RETURNED => "books-taken-back",
+        _ => "books-given-back",
+    };
+    Some(Payment {
+        payee: Party::Member(seat),
+        description: say!(cx.words, key),
+        bank_details: String::new(),
+        receipt: None,
+    })
+}
+
+/// Describes a member's stake, or money between a committee and its parent.
+fn funding<'a>(cx: Context<'_>, group: &'a Group, position: PaymentPosition) -> Option<Line<'a>> {
+    let mut line = Line::plain(group, position);
+    let other = line.movement.other.as_str();
+    let (party, key) = match line.movement.cause.as_str() {
+        Movement::STAKE_RECEIVED => (
+            Party::Member(payee_seat(other)?).name(cx, group),
+            "books-stake",
+        ),
+        Movement::BUDGET_RECEIVED => {
+            let is_from_parent = group.budget().is_some_and(|budget| budget.parent == other);
+            let key = if is_from_parent {
+                "books-budget"
+            } else {
+                "books-budget-returned"
+            };
+            (quoted(cx, cx.chain.group(other)?), key)
+        }
+        _ => return None,
+    };
+    line.party = Some(party);
+    line.description = Some(say!(cx.words, key));
+    Some(line)
 }
 
 /// Describes money from another group, or an entry whose record is public or can't be read.

@@ -11,6 +11,8 @@ use super::statement::Row;
 pub(super) const TOLERANCE: i32 = 5;
 /// How many days after a transfer a treasurer may still mark it as made.
 pub(super) const MAX_DELAY: i32 = 60;
+/// How many days usually pass at most between a stake's arrival and the end of its notice or vote.
+const STAKE_DELAY: i32 = 30;
 
 /// Something in the books that the bank should show.
 pub(super) struct Expected {
@@ -22,6 +24,8 @@ pub(super) struct Expected {
     pub(super) item: Option<IncomeItem>,
     /// Until then it explains a row, but isn't part of the balance.
     pub(super) is_confirmed: bool,
+    /// Within this many days of a statement's start, it may be on the previous statement.
+    pub(super) usual_delay: i32,
 }
 
 impl Expected {
@@ -33,6 +37,7 @@ impl Expected {
             amount,
             item: None,
             is_confirmed: true,
+            usual_delay: TOLERANCE,
         }
     }
 
@@ -43,6 +48,16 @@ impl Expected {
             item: Some(item),
             is_confirmed,
             ..Self::new(date, amount)
+        }
+    }
+
+    /// A stake counts long after it has arrived, and its owner may record it before the transfer.
+    pub(super) fn of_stake(item: IncomeItem, is_confirmed: bool) -> Self {
+        let after = if is_confirmed { TOLERANCE } else { MAX_DELAY };
+        Self {
+            window: -(MAX_DELAY + STAKE_DELAY)..=after,
+            usual_delay: STAKE_DELAY,
+            ..Self::of_item(item, is_confirmed)
         }
     }
 

@@ -11,6 +11,7 @@ mod debts;
 mod decisions;
 mod dues;
 mod entries;
+pub mod funding;
 mod handovers;
 mod income;
 mod input;

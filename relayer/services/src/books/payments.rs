@@ -2,15 +2,19 @@
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use cosmwasm_std::Uint256;
 use folkmoot_api::action::Action;
 use folkmoot_api::books::is_booked;
+use folkmoot_api::funding::payee_seat;
 use folkmoot_api::limits::MAX_NAME;
 use folkmoot_journal::{Group, Movement, Proposal};
 use folkmoot_rules::{SeatId, Status};
 use folkmoot_words::say;
 use tokio::sync::Mutex;
 
-use super::access::{belongs_to, is_running, keeper, not_the_treasurer, recorder, require_books};
+use super::access::{
+    belongs_to, has_own_account, is_running, keeper, not_the_treasurer, recorder, require_books,
+};
 use super::custody::{bank_for, is_same, with_held};
 use super::input::check_line;
 use super::lines::{self, Source};
@@ -24,6 +28,7 @@ use crate::context::Context;
 use crate::error::Error;
 use crate::ledger_cache::PaymentPosition;
 use crate::permissions::Operation;
+use crate::register::Reference;
 use crate::restores::Restore;
 
 /// An approved payment that is waiting for its mark.
@@ -36,11 +41,11 @@ pub(super) struct Due<'a> {
 }
 
 impl Due<'_> {
-    /// One list can have the payments of several groups, so a joint group's ID includes its address.
+    /// One list can have the payments of several groups, so a joint group's or a committee's ID includes its address.
     pub(super) fn id(&self) -> String {
-        match self.payer.joint_books() {
-            Some(_) => format!("{}-{}", self.key, self.payer.address()),
-            None => self.key.clone(),
+        match has_own_account(self.payer) {
+            true => self.key.clone(),
+            false => format!("{}-{}", self.key, self.payer.address()),
         }
     }
 }
@@ -66,7 +71,7 @@ async fn unmarked(cx: Context<'_>, group: &Group) -> Result<Vec<(String, Payment
     Ok(payments)
 }
 
-/// Returns a group's payments, and those that it makes for joint groups.
+/// Returns a group's payments, and those that it makes for joint groups and committees.
 pub(super) async fn due<'a>(cx: Context<'a>, group: &'a Group) -> Result<Vec<Due<'a>>, Error> {
     let mut all = Vec::new();
     for payer in with_held(cx.chain, group) {
@@ -88,6 +93,31 @@ pub(super) async fn due<'a>(cx: Context<'a>, group: &'a Group) -> Result<Vec<Due
         }
     }
     Ok(all)
+}
+
+/// Returns the total that the treasurer has yet to transfer to one member: repayments, and approved expenses.
+pub(super) async fn owed_to(
+    cx: Context<'_>,
+    group: &Group,
+    seat: SeatId,
+    denom: &str,
+) -> Result<Uint256, Error> {
+    let unpaid = unmarked(cx, group).await?;
+    if unpaid.is_empty() {
+        return Ok(Uint256::zero());
+    }
+    let requests = store::requests_for(cx.db, group.address(), seat).await?;
+    let is_own = |to: &str| {
+        payee_seat(to) == Some(seat)
+            || Reference::from_address(to).is_some_and(|record| requests.contains(&record.hex()))
+    };
+    let movements = unpaid
+        .iter()
+        .map(|(_, position)| &group.history.movements[position.index]);
+    let own = movements.filter(|payment| payment.coin.denom == denom && is_own(&payment.other));
+    Ok(own.fold(Uint256::zero(), |sum, payment| {
+        sum.saturating_add(payment.coin.amount)
+    }))
 }
 
 pub(super) async fn list(
@@ -143,6 +173,7 @@ async fn describe(cx: Context<'_>, due: &Due<'_>) -> Result<PaymentToMake, Error
     item.payee = payment.payee.plain_name(cx, due.payer);
     let mut details = payment.bank_details;
     if let Some((home, member)) = payment.payee.member(cx, due.payer) {
+        let (home, member) = bank_details::seat_to_repay(cx, home, member).await?;
         let saved = bank_details::load(cx, home, member).await?;
         details = saved.current.unwrap_or_default();
         item.warning = match saved.changes_at {

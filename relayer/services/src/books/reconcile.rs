@@ -3,7 +3,9 @@
 use std::collections::{HashMap, HashSet};
 
 use cosmwasm_std::{Coin, Uint128};
-use folkmoot_journal::Group;
+use folkmoot_api::funding::payee_seat;
+use folkmoot_journal::{Group, Movement};
+use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 use jiff::civil::Date;
 
@@ -128,6 +130,13 @@ impl Account<'_> {
                 .filter_map(|entry| Income::find(cx, group, &entry.reference, &entry.amount))
                 .flat_map(|income| income.items);
             all.extend(items.map(|item| Expected::of_item(item, false)));
+            // Otherwise its row would be offered as income, and be counted twice.
+            let stakes = group.pending_stakes().iter();
+            for pending in stakes.filter(|pending| pending.stake.amount.denom == self.denom) {
+                let stake = &pending.stake;
+                let item = self.stake(Some(stake.seat), &stake.amount, pending.recorded_at);
+                all.push(Expected::of_stake(item, false));
+            }
         }
         if !is_same(group, self.bank) {
             // A seat's number means somebody else in the account holder's group.
@@ -136,6 +145,16 @@ impl Account<'_> {
             }
         }
         all
+    }
+
+    fn stake(&self, payer: Option<SeatId>, amount: &Coin, at: u64) -> IncomeItem {
+        IncomeItem {
+            date: date_of(self.cx, at).to_string(),
+            amount: units(amount).cast_unsigned(),
+            payer,
+            description: say!(self.cx.words, "books-stake"),
+            is_imported: false,
+        }
     }
 
     /// Returns `None` for a payment whose money is still in the account.
@@ -151,6 +170,11 @@ impl Account<'_> {
             Source::Item { item, .. } if movement.is_incoming => {
                 return Some(Expected::of_item(item, true));
             }
+            _ if movement.cause == Movement::STAKE_RECEIVED => {
+                let item = self.stake(payee_seat(&movement.other), &movement.coin, movement.at);
+                return Some(Expected::of_stake(item, true));
+            }
+            _ if movement.cause == Movement::BUDGET_RECEIVED => return None,
             _ if transfer.as_ref().is_some_and(Transfer::is_internal) => return None,
             _ if is_payment(movement) => match made.get(&key(movement, line.position)) {
                 Some(mark) => mark.at,
@@ -240,8 +264,9 @@ impl Account<'_> {
             }
             balance = balance.saturating_add(transaction.amount);
             // Near either end, the transaction may be on the neighbouring statement.
-            let margin = (date - start).get_days().min((end - date).get_days());
-            if !is_matched && margin > TOLERANCE {
+            let is_inside = (date - start).get_days() > transaction.usual_delay
+                && (end - date).get_days() > TOLERANCE;
+            if !is_matched && is_inside {
                 let item = transaction.item.as_ref().map(|item| self.describe(item));
                 absent.push(item.unwrap_or_else(|| self.money(transaction.amount)));
             }

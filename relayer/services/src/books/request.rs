@@ -9,8 +9,9 @@ use folkmoot_rules::SeatId;
 use sqlx::AnyConnection;
 
 use super::access::{denom, is_running, own_order, require_running};
-use super::custody::is_same;
+use super::custody::{is_same, share_budget};
 use super::decisions::propose;
+use super::funding::running_round;
 use super::input::{
     MAX_DETAILS, MAX_RECEIPT, MAX_TEXT, check_amount, check_line, check_text, invalid,
 };
@@ -26,11 +27,15 @@ use crate::register::{PrivateText, TextKind, add_texts};
 /// The most that a group's receipts can take together, in bytes of base64.
 const MAX_RECEIPTS: i64 = 500_000_000;
 
-/// Whether a payment to another group would appear in that group's books as a debt.
+/// Whether a payment to another group would appear in that group's books as a debt, or as its budget.
 pub fn can_pay_group(cx: Context<'_>, payer: &Group, address: &str) -> bool {
     let payee = cx.chain.group(address);
     payee.is_some_and(|payee| {
-        !is_same(payer, payee) && is_running(payee) && denom(cx, payee) == denom(cx, payer)
+        let can_receive = payee.budget().is_none() || share_budget(payer, payee);
+        !is_same(payer, payee)
+            && can_receive
+            && is_running(payee)
+            && denom(cx, payee) == denom(cx, payer)
     })
 }
 
@@ -61,6 +66,9 @@ pub async fn request_payment(
         require_proposer(cx, group)?;
         return propose(cx, group, payment_proposal(cx, group, request).await?);
     };
+    if request.from_round {
+        return Err(Error::conflict("allowance-from-round"));
+    }
     let amount = Coin::new(request.amount, require_running(cx, group)?);
     let is_covered = allowances(cx, group)
         .iter()
@@ -95,16 +103,17 @@ pub async fn payment_proposal(
     if request.receipt.is_some() {
         require_proposer(cx, group)?;
     }
+    let round = running_round(cx, group).filter(|_| request.from_round);
+    let cycle = round.map(|round| round.cycle);
+    if request.from_round && cycle.is_none() {
+        return Err(Error::conflict("no-round"));
+    }
     let to = store_request(cx, group, &request).await?;
     let text = request.text.filter(|text| !text.is_empty());
     Ok(ProposalSpec {
         title: request.description,
         text: text.map_or(Text::None, Text::Stored),
-        actions: vec![Action::Spend {
-            to,
-            amount,
-            cycle: None,
-        }],
+        actions: vec![Action::Spend { to, amount, cycle }],
         parties: Vec::new(),
     })
 }

@@ -7,6 +7,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use super::funding::{FundingSummary, OwnMoney, StakeStep};
 use super::types::{Decision, LedgerRow, NewIncome, PaymentRequest, ReversibleIncome, Status};
 use crate::paging::{PageQuery, Paged};
 use crate::preflight::routes::PreparedAct;
@@ -94,7 +95,25 @@ pub const IMPORT_STATEMENT: Route<FileContent, Done> = Route::post(
 pub const PROPOSE: Route<BooksProposal, PreparedAct> = Route::post(
     "/api/v1/groups/{group}/books/decisions",
     "proposeBooksDecision",
-    "Prepare a proposal about joint books",
+    "Prepare a proposal about joint books, a stake or a funding round",
+);
+
+pub const FUNDING: Route<(), FundingSummary> = Route::get(
+    "/api/v1/groups/{group}/books/funding",
+    "booksFunding",
+    "Get the funding round, and the stakes that are waiting",
+);
+
+pub const OWN_MONEY: Route<(), OwnMoney> = Route::get(
+    "/api/v1/groups/{group}/books/own-money",
+    "ownMoney",
+    "Get the money that the group holds for you or owes you, even after you have left",
+);
+
+pub const STAKE_STEP: Route<StakeStepToPrepare, PreparedAct> = Route::post(
+    "/api/v1/groups/{group}/books/stakes",
+    "stakeStep",
+    "Prepare to pay in, confirm, contest, discard, commit or take back a stake",
 );
 
 pub const BANK_DETAILS: Route<(), OwnBankDetails> = Route::get(
@@ -194,6 +213,15 @@ pub struct BooksStep {
 #[serde(deny_unknown_fields)]
 pub struct BooksProposal {
     pub decision: Decision,
+    /// Only check it. The result must not be signed.
+    #[serde(default)]
+    pub dry_run: bool,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct StakeStepToPrepare {
+    pub step: StakeStep,
     /// Only check it. The result must not be signed.
     #[serde(default)]
     pub dry_run: bool,

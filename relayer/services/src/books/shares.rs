@@ -9,6 +9,7 @@ use folkmoot_words::say;
 
 use super::access::{belongs_to, is_running};
 use super::custody::{is_same, joint_groups};
+use super::funding::proposals;
 use super::names::{named, partner_named};
 use super::records::Income;
 use super::types::{JointSummary, NamedGroup, PartnerSummary, RequestToPayIn};
@@ -160,7 +161,7 @@ fn answer(joint: &Group, partner: &Group) -> Option<(ProposalId, Status)> {
     }
 }
 
-/// Says what an action of a group would do to joint books today: the refunds of a departure, or the income to confirm.
+/// Says what an action of a group would do to the books today: the refunds of a departure, or the income to confirm.
 pub fn consequences(cx: Context<'_>, group: &Group, action: &Action) -> Vec<String> {
     let sentences = match action {
         Action::Leave { group: joint } => cx
@@ -171,6 +172,8 @@ pub fn consequences(cx: Context<'_>, group: &Group, action: &Action) -> Vec<Stri
             let seat = group.state.seats.get(*seat);
             seat.and_then(|seat| refunds(cx, group, Some(seat.holder.keys().first()?)))
         }
+        Action::AcceptStake(stake) => Some(Vec::from_iter(proposals::doubts(cx, group, stake))),
+        Action::OpenCycle { denom, .. } => Some(Vec::from_iter(proposals::round_terms(cx, denom))),
         Action::CloseVenture {} => refunds(cx, group, None),
         Action::ConfirmEntry(entry) => Income::find(cx, group, &entry.reference, &entry.amount)
             .map(|income| income.in_words(cx, group, &entry.amount.denom)),

@@ -107,6 +107,22 @@ pub(super) async fn records_naming(
         .await
 }
 
+/// Returns the hashes of the requests to pay one of a group's own members.
+pub(super) async fn requests_for(
+    db: &Database,
+    group: &str,
+    seat: SeatId,
+) -> sqlx::Result<Vec<String>> {
+    let query = sqlx::query_scalar(
+        "SELECT hash FROM private_texts WHERE grp = $1 AND kind = 'record' AND body LIKE $2",
+    );
+    query
+        .bind(group)
+        .bind(format!("%\"payee\":{{\"member\":{seat}}}%"))
+        .fetch_all(db.readers())
+        .await
+}
+
 pub(super) async fn delete_name(
     db: &mut AnyConnection,
     group: &str,

@@ -8,7 +8,7 @@ use folkmoot_api::joint_books::payment_reference;
 use folkmoot_journal::{Group, Movement, RecordedEntry};
 
 use super::access::denom;
-use super::custody::{bank_for, bank_of, is_same};
+use super::custody::{bank_for, bank_of, is_same, share_budget};
 use crate::context::Context;
 use crate::ledger_cache::PaymentPosition;
 
@@ -81,7 +81,12 @@ impl<'a> Transfer<'a> {
             0 => first,
             repeat => format!("{first}/{repeat}"),
         };
-        let confirmation = find_incoming(payee, payment, &reference);
+        // A budget reaches the payee's books without an entry.
+        let source = match share_budget(payer, payee) {
+            true => payer.address(),
+            false => reference.as_str(),
+        };
+        let confirmation = find_incoming(payee, payment, source);
         Some(Self {
             payer,
             payee,

@@ -56,12 +56,12 @@ pub struct Status {
     /// Whether the caller may record income.
     pub may_record: bool,
     pub to_confirm: Vec<EntryToConfirm>,
-    /// Includes the payments of the joint groups whose money this group holds.
+    /// Includes the payments of the joint groups and committees whose money this group holds.
     pub to_pay: Vec<PaymentToMake>,
     pub debts: Vec<Debt>,
     pub share_requests: Vec<RequestToPayIn>,
     pub handovers: Vec<AccountHandover>,
-    /// The joint groups whose money is in this group's bank account.
+    /// The joint groups and committees whose money is in this group's bank account.
     pub held: Vec<HeldBalance>,
     /// Set once a bank statement has been imported.
     pub bank: Option<Reconciliation>,
@@ -239,6 +239,10 @@ pub enum LedgerKind {
     Income,
     Reversal,
     Payment,
+    /// A member's own money arrived, which isn't income.
+    Stake,
+    /// A member's own money went back, which isn't spending.
+    Repayment,
 }
 
 impl LedgerKind {
@@ -247,6 +251,8 @@ impl LedgerKind {
             Self::Income => "income",
             Self::Reversal => "reversal",
             Self::Payment => "payment",
+            Self::Stake => "stake",
+            Self::Repayment => "repayment",
         }
     }
 }
@@ -308,6 +314,9 @@ pub struct PaymentRequest {
     pub receipt: Option<NewReceipt>,
     /// The role whose allowance pays, instead of a vote.
     pub role: Option<String>,
+    /// Pay from the funding round that is running, and not from the group's own money.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub from_round: bool,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
@@ -332,7 +341,7 @@ pub struct NewReceipt {
     pub content: cosmwasm_std::Binary,
 }
 
-/// A matter of joint books that takes a vote.
+/// A matter of the books that takes a vote.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Decision {
@@ -350,4 +359,8 @@ pub enum Decision {
     PayShare { venture: String },
     /// In a partner: leaves the joint group.
     Leave { venture: String },
+    /// Starts a funding round that ends at a Unix time, and accepts the waiting stakes that are committed to it.
+    StartRound { ends_at: u64 },
+    /// Accepts a member's waiting stake.
+    AcceptStake { member: SeatId },
 }

@@ -12,6 +12,7 @@ impl Operation {
             self,
             Self::ReadPrivateTexts
                 | Self::ReadBooks
+                | Self::ReadOwnMoney
                 | Self::ReadInvitations
                 | Self::ReadDiscussion
                 | Self::DownloadRegister

@@ -69,6 +69,12 @@ table! {
     ConfirmEntry => anyone_of(&[Member, Officer]),
     /// Read or change the account to which the caller is repaid.
     ManageOwnBankDetails => anyone_of(&[Observer, Member, Officer]),
+    /// Pay in, commit to a funding round, and take money back.
+    ManageOwnStake => anyone_of(&[Observer, Member, Officer]),
+    /// Make another member's waiting stake depend on a decision.
+    ContestStake => OWN_MEMBERS,
+    /// Read the money that the group holds for the caller, or owes them.
+    ReadOwnMoney => anyone_of(&[Observer, Member, Officer, Frozen, Former]),
 
     // Invitations
     ReadInvitations => OWN_MEMBERS,

@@ -205,6 +205,7 @@ impl<'h> FoodCoop<'h> {
             text: Some(motion.text.to_owned()),
             receipt: None,
             role: None,
+            from_round: false,
         }))
     }
 

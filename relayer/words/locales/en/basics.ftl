@@ -163,6 +163,7 @@ do-recover = restore access for member { $seat } with the new passkey or wallet 
 do-uphold-recovery = settle the contested recovery for member { $seat }: passkey or wallet { $wallet } gets the account and all its money
 do-end-recovery = cancel the recovery for member { $seat }: the current passkeys and wallets keep the account and all its money
 stake-leaves = Member { $seat } owns { $coins }, which will be paid to { $to }. That address belongs to the member who is leaving, not to anyone who replaces them. If the member has only lost a passkey or wallet, recover their account instead.
+stake-repaid = Member { $seat } owns { $coins } in the books. The treasurer repays it, and the part in a funding round when that ends.
 stake-locked = Member { $seat } owns { $coins } and has no payment details, so that money will be locked. If the member has only lost a passkey or wallet, recover their account instead.
 pending-offer = Passkey or wallet { $wallet } can be added to this account until { $at }.
 pending-pay-out = From { $at }, payments to this member go to { $to }.

@@ -163,6 +163,7 @@ do-recover = restablecer el acceso del miembro { $seat } con la nueva llave de a
 do-uphold-recovery = resolver la recuperación impugnada del miembro { $seat }: la llave de acceso o cartera { $wallet } recibe la cuenta y todo su dinero
 do-end-recovery = cancelar la recuperación del miembro { $seat }: sus llaves de acceso y carteras actuales conservan la cuenta y todo su dinero
 stake-leaves = El miembro { $seat } tiene { $coins }, que se pagarán a { $to }. Esa dirección es del miembro que se va, no de quien lo sustituya. Si solo ha perdido una llave de acceso o cartera, es mejor recuperar su cuenta.
+stake-repaid = El miembro { $seat } tiene { $coins } en las cuentas. La tesorería se lo devuelve, y la parte que esté en una ronda de financiación cuando esta termine.
 stake-locked = El miembro { $seat } tiene { $coins } y no tiene datos de cobro, así que ese dinero quedará bloqueado. Si solo ha perdido una llave de acceso o cartera, es mejor recuperar su cuenta.
 pending-offer = La llave de acceso o cartera { $wallet } puede añadirse a esta cuenta hasta el { $at }.
 pending-pay-out = A partir del { $at }, este miembro cobra en { $to }.

@@ -55,6 +55,9 @@ pub struct RequestArgs {
     /// Pay from the allowance of a role that you hold, without a vote
     #[arg(long)]
     role: Option<String>,
+    /// Pay from the funding round that is running
+    #[arg(long, conflicts_with = "role")]
+    from_round: bool,
     #[command(flatten)]
     sign: ActingArgs,
 }
@@ -85,6 +88,10 @@ pub async fn run(args: &RequestArgs, amount: Coin) -> Result<Requested, CliError
     })
 }
 
+fn no_round() -> CliError {
+    CliError::refused("no funding round is running: leave out --from-round")
+}
+
 /// Like [`store`], for a dry run. It stores nothing, and needs the site only for a joint venture.
 async fn placeholder(
     session: &Session,
@@ -95,7 +102,17 @@ async fn placeholder(
     let to = blank
         .address(&args.sign.sign.chain.prefix)
         .unwrap_or_default();
-    let act = message(args, amount, to, blank.to_string());
+    let mut act = message(args, amount, to, blank.to_string());
+    if args.from_round
+        && let ExecuteMsg::Propose { proposal } = &mut act
+        && let [Action::Spend { cycle, .. }] = proposal.actions.as_mut_slice()
+    {
+        let cycles = Reader::new(&session.client, &args.group)
+            .cycles(&amount.denom)
+            .await?;
+        let running = cycles.last().filter(|round| !round.ended);
+        *cycle = Some(running.ok_or_else(no_round)?.cycle);
+    }
     if !is_joint(&Reader::new(&session.client, &args.group)).await? {
         return Ok((args.group.clone(), act));
     }
@@ -120,6 +137,9 @@ async fn store(
         (None, None) => Payee::Me,
     };
     let Some(status) = app.call_if_supported(&STATUS, &[&args.group], &()).await? else {
+        if args.from_round {
+            return Err(no_round());
+        }
         let act = store_by_form(app, args, &payee, coin).await?;
         return Ok((args.group.clone(), act));
     };
@@ -130,6 +150,7 @@ async fn store(
         text: None,
         receipt: args.receipt.as_deref().map(read_receipt).transpose()?,
         role: args.role.clone(),
+        from_round: args.from_round,
     };
     let prepared = app.call(&REQUEST_PAYMENT, &[&args.group], &request).await?;
     match (&prepared.act, action_for(&prepared, &args.group)) {
@@ -137,14 +158,9 @@ async fn store(
             args.group.clone(),
             message(args, coin, to.clone(), reason.clone()),
         )),
-        (
-            _,
-            Some(Action::Spend {
-                amount,
-                cycle: None,
-                ..
-            }),
-        ) if args.role.is_none() => {
+        (_, Some(Action::Spend { amount, cycle, .. }))
+            if args.role.is_none() && cycle.is_some() == args.from_round =>
+        {
             check_amount(coin, amount)?;
             Ok((prepared.group, prepared.act))
         }

@@ -1,0 +1,17 @@
+//! Members' own money in the books: stakes, shares, funding rounds and repayments.
+//!
+//! The contract holds all of it, so there are no private records here. [`summary`] and [`own`] read it, [`orders`] prepares
+//! the members' steps, and [`proposals`] the decisions.
+
+mod orders;
+mod own;
+pub(super) mod proposals;
+mod rounds;
+mod summary;
+mod types;
+
+pub use orders::{take_back_limit, take_step};
+pub use own::own_money;
+pub use rounds::{can_start_round, running_round, stakes_denom};
+pub use summary::{summary, waiting_stakes};
+pub use types::*;

@@ -114,7 +114,7 @@ pub(crate) struct Site {
     /// Also has the groups in `dropped_groups`.
     pub(crate) model_with_dropped: OnceLock<watch::Receiver<Arc<Model>>>,
     /// The commons of a configured network. [`Site::commons`] also finds those that joint ventures have switched on.
-    pub(crate) hub: Option<Arc<folkmoot_hub::Hub>>,
+    pub(crate) hub: Option<Arc<Hub>>,
     pub(crate) on_demand: OnceLock<Arc<OnDemand>>,
     pub(crate) intake: Box<dyn Intake>,
     /// Sessions, signing requests and planned groups.
@@ -156,7 +156,7 @@ impl Pages {
     pub async fn open(
         settings: Settings,
         model: watch::Receiver<Arc<Model>>,
-        hub: Option<Arc<folkmoot_hub::Hub>>,
+        hub: Option<Arc<Hub>>,
         intake: impl Intake + 'static,
     ) -> Result<Self, DatabaseError> {
         let database = Source::File(settings.talk.clone());
@@ -171,7 +171,7 @@ impl Pages {
         database: Source,
         settings: Settings,
         model: watch::Receiver<Arc<Model>>,
-        hub: Option<Arc<folkmoot_hub::Hub>>,
+        hub: Option<Arc<Hub>>,
         intake: impl Intake + 'static,
     ) -> Result<Self, DatabaseError> {
         let db = Database::open(database).await?;

@@ -1,7 +1,7 @@
 //! Sign-in, members and the audit log.
 
 use folkmoot_commons::wire::{Accepted, Challenge, Grant, Personal, Tokens};
-use folkmoot_commons::{Caller, Head, Refusal};
+use folkmoot_commons::{BookingRequest, Caller, Head, Refusal};
 use uuid::Uuid;
 
 use super::Hub;
@@ -166,6 +166,21 @@ impl Hub {
         };
         let found = self.members.profile_of_seat(home, seat).await?;
         Ok(Some(found).filter(|found| *found != Default::default()))
+    }
+
+    /// Internal. Returns the bookings that a seat's holder has asked for since a Unix time. The caller must check who is
+    /// asking.
+    #[doc(hidden)]
+    pub async fn bookings_of_seat(
+        &self,
+        group: &str,
+        seat: u32,
+        since: i64,
+    ) -> Result<Vec<BookingRequest>, Refusal> {
+        match self.store.cooperative_of(group) {
+            Some(home) => self.members.bookings_of_seat(home, seat, since).await,
+            None => Ok(Vec::new()),
+        }
     }
 
     /// Internal. Like [`Hub::erase`] for a seat's holder, who may have left. The caller must check who is asking.

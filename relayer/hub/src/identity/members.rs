@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
-use folkmoot_commons::wire::Personal;
+use folkmoot_commons::wire::{EventQuery, Personal};
 use folkmoot_commons::{
-    Actor, Aggregate, Caller, Command, Enrolment, Event, Fact, Head, Kind, Member, Nothing,
-    Permission, Profile, Refusal, Role, Roles, Rule, State, ensure,
+    Actor, Aggregate, BookingRequest, Caller, Command, Enrolment, Event, Fact, Head, Kind, Member,
+    Nothing, Permission, Profile, Refusal, Role, Roles, Rule, State, ensure,
 };
 use folkmoot_journal::{Group, GroupCache, Model, Succession};
 use folkmoot_rules::{SeatId, Seconds};
@@ -17,7 +17,7 @@ use uuid::Uuid;
 use super::member_keys::MemberKeys;
 use crate::chain::{ChainReader, GroupAccounts};
 use crate::database::{DatabaseError, Service};
-use crate::event_store::{EventStore, check_idempotency_key};
+use crate::event_store::{EventStore, PAGE_SIZE, check_idempotency_key};
 use crate::hash::digest;
 use crate::settings::Settings;
 use crate::time::utc;
@@ -196,6 +196,40 @@ impl Members {
             None => Personal::default(),
         };
         Ok((personal, accounts))
+    }
+
+    /// Returns the bookings that a seat's holder has asked for since a Unix time. It reads all of the cooperative's.
+    pub async fn bookings_of_seat(
+        &self,
+        home: Uuid,
+        seat: u32,
+        since: i64,
+    ) -> Result<Vec<BookingRequest>, Refusal> {
+        let member = Some(Member::id(home, seat));
+        let log = self.store.log();
+        let mut own = Vec::new();
+        for event_type in ["booking_requested", "booking_queued"] {
+            let mut query = EventQuery {
+                event_type: Some(event_type.to_owned()),
+                ..EventQuery::default()
+            };
+            loop {
+                let page = log.entries(Some(home), &query, &[], PAGE_SIZE).await?;
+                let Some(last) = page.last() else { break };
+                query.after = Some(last.position);
+                for entry in page {
+                    let event = entry.event()?;
+                    if let Fact::BookingRequested(request) | Fact::BookingQueued(request) =
+                        event.fact
+                        && event.initiator.member == member
+                        && event.timestamp.timestamp() >= since
+                    {
+                        own.push(request);
+                    }
+                }
+            }
+        }
+        Ok(own)
     }
 
     /// Like [`Self::erase`] for a seat's holder, whoever is asking.

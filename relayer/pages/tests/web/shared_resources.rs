@@ -9,6 +9,7 @@ use super::joint_steps::{assert_balance, assert_plain, follow, pay};
 use super::venture::{Venture, at};
 use super::{Browser, between};
 
+const DOWNLOAD: &str = "/my-data?format=json";
 const PUT_TO_VOTE: &str = "Put the payment to a vote";
 
 /// Sends a form of the shared resources, and returns the path of the record that it leads to.
@@ -32,6 +33,28 @@ async fn offer(steward: &mut Browser, name: &str) -> String {
         ("closes", "17:00"),
     ];
     record(steward, "/commons/offer", "resource_registered", &fields).await
+}
+
+/// Only the driver's download has the bookings, and the owner loses the name when the driver erases it.
+async fn export_and_erase(swimmers: &mut [Browser; 3], owner: &mut Browser, booking: &str) {
+    let [other, driver, _] = swimmers;
+    other
+        .open(DOWNLOAD)
+        .await
+        .shows(200, "Swimmers")
+        .lacks("\"bookings\"");
+    driver
+        .open(DOWNLOAD)
+        .await
+        .shows(200, "\"bookings\"")
+        .shows(200, "\"Van\"");
+    let erase = form(driver.open("/my-data").await, "erase-data");
+    driver.send(&erase, &[]).await.shows(200, "has been erased");
+    owner
+        .open(booking)
+        .await
+        .shows(200, "Swimmers")
+        .lacks("Sue");
 }
 
 impl Venture {
@@ -184,6 +207,7 @@ async fn partners_share_a_van_and_settle_it_in_their_books_even_after_leaving() 
             member.lacks(".invalid");
         }
     }
+    Box::pin(export_and_erase(&mut swimmers, &mut hikers[0], &booking)).await;
 }
 
 #[tokio::test]
@@ -291,4 +315,69 @@ async fn a_partners_other_partners_see_nothing_and_aid_is_paid_from_the_books() 
     record(&mut hikers[0], &roof, "mutual_aid_fulfilled", &[]).await;
     assert_balance(&mut swimmers[0], &site.swimmers, "$760").await;
     assert_balance(&mut hikers[0], &site.hikers, "$640").await;
+}
+
+#[tokio::test]
+async fn an_exchange_and_an_investment_are_paid_from_the_books() {
+    let (site, mut hikers, mut swimmers) = Box::pin(Venture::running()).await;
+    Box::pin(site.start_sharing(&site.venture, &site.hikers, &mut hikers)).await;
+    Box::pin(site.start_sharing(&site.venture, &site.swimmers, &mut swimmers)).await;
+    let van = offer(&mut hikers[0], "Van").await;
+    let day = site.hub().unwrap().now().unwrap() + chrono::TimeDelta::days(2);
+    let day = day.format("%F").to_string();
+    let terms = [
+        ("first-day", day.as_str()),
+        ("last-day", day.as_str()),
+        ("money", "30"),
+    ];
+    let page = format!("{van}/exchange");
+    let exchange = record(
+        &mut swimmers[0],
+        &page,
+        "resource_exchange_proposed",
+        &terms,
+    )
+    .await;
+    let terms = [
+        ("name", "Trailer"),
+        ("shares", "Hikers 1\nSwimmers 1"),
+        ("tranches", "100"),
+    ];
+    let (page, form) = ("/commons/investments", "infrastructure_investment_proposed");
+    let investment = record(&mut hikers[0], page, form, &terms).await;
+
+    for agreement in [&exchange, &investment] {
+        for (club, members) in [(&site.hikers, &mut hikers), (&site.swimmers, &mut swimmers)] {
+            site.act(&mut members[0], agreement, "put-to-vote", &[])
+                .await;
+            site.adopt(club, members).await;
+        }
+    }
+    for steward in [&mut hikers[0], &mut swimmers[0]] {
+        record(steward, &exchange, "resource_exchange_step_confirmed", &[]).await;
+    }
+    record(
+        &mut hikers[0],
+        &investment,
+        "infrastructure_tranche_called",
+        &[],
+    )
+    .await;
+
+    for (agreement, amount) in [(&exchange, "$30"), (&investment, "$50")] {
+        site.act(&mut swimmers[0], agreement, "put-to-vote", &[])
+            .await;
+        site.adopt(&site.swimmers, &mut swimmers).await;
+        pay(&mut swimmers[0], amount).await;
+        site.receive(&mut hikers).await;
+        assert_plain(
+            hikers[0]
+                .open(agreement)
+                .await
+                .shows(200, "settled")
+                .lacks("being paid"),
+        );
+    }
+    assert_balance(&mut swimmers[0], &site.swimmers, "$720").await;
+    assert_balance(&mut hikers[0], &site.hikers, "$680").await;
 }

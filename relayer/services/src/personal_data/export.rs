@@ -68,6 +68,9 @@ pub async fn export(
             data.commons = commons
                 .profile(subject.address(), subject.seat.seat)
                 .await?;
+            data.bookings = commons
+                .bookings(subject.address(), subject.seat.seat, subject.since())
+                .await?;
         }
         // The key may be on a stolen phone. A signing request can hold bank details too.
         if is_frozen(cx, subject.group, wallet) {
@@ -133,6 +136,7 @@ async fn membership(
         unsigned: unsigned::of_member(db, subject.address(), subject.seat.seat, subject.since())
             .await?,
         commons: None,
+        bookings: Vec::new(),
     })
 }
 

@@ -66,6 +66,18 @@ pub struct MembershipData {
     pub unsigned: Vec<UnsignedText>,
     /// The member's profile for shared resources.
     pub commons: Option<CommonsProfile>,
+    /// The shared resources that the member has asked to book. It is left out if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub bookings: Vec<OwnBooking>,
+}
+
+#[derive(Serialize, Deserialize, JsonSchema)]
+pub struct OwnBooking {
+    /// The resource's current name.
+    pub resource: String,
+    pub start: String,
+    pub end: String,
+    pub purpose: String,
 }
 
 #[derive(Serialize, Deserialize, JsonSchema)]

@@ -16,7 +16,7 @@ use crate::args::SignerArgs;
 use crate::signing::text_signer::TextSigner;
 use crate::{CliError, Output, display, relayer_api};
 
-const COMMONS_ARE_OFF: &str = "this server doesn't offer shared resources; its host can turn them on with `folkmoot serve --commons GROUP`";
+const COMMONS_ARE_OFF: &str = "this server offers shared resources only in its web app, if at all; its host can turn on their commands with `folkmoot serve --commons GROUP`";
 
 #[derive(Debug, Args)]
 pub(super) struct ServerArgs {

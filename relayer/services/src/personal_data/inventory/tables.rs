@@ -155,7 +155,9 @@ pub const COMMONS: &[Class<&str>] = &[
     (
         &["log", "snapshots"],
         Treatment {
-            export: Partly(NETWORKS_RECORD),
+            export: Partly(
+                "the profile and the member's bookings are exported, and the rest is the record of several cooperatives",
+            ),
             erasure: Partly(
                 "a profile is encrypted with the key that erasure destroys, and the rest stays",
             ),

@@ -6,10 +6,13 @@ import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { after, test } from 'node:test';
 import { audit } from './lib/audit.mjs';
+import { mailServer } from './lib/mail.mjs';
 import { Person, browser, watched } from './lib/person.mjs';
 import { folkmoot, home } from './lib/site.mjs';
 import { passkey } from './lib/wallets.mjs';
 
+const mail = await mailServer();
+after(mail.close);
 const server = spawn(process.env.FOLKMOOT, ['serve', '--json', '--listen', '127.0.0.1:0', '--home', home], {
   env: { FOLKMOOT_LOG: 'warn' },
   stdio: ['ignore', 'pipe', 'inherit'],
@@ -31,10 +34,13 @@ test('the first person fixes the address, makes a passkey, creates a group and v
 
   await audit(ann, { setup: link });
   await ann.open(link);
-  await ann.fill({ 'public-url': 'example.coop/vote', 'mail-server': 'smtp://localhost:1' });
+  await ann.fill({ 'public-url': 'example.coop/vote', 'mail-server': 'mail example' });
   await ann.press('Save');
-  await ann.sees('Enter an address without a path', 'Enter an email address');
-  await ann.fill({ 'public-url': site, 'mail-from': 'vote@example.coop' });
+  await ann.sees('Enter an address without a path', 'Enter a mail server');
+  await ann.fill({ 'public-url': site, 'mail-server': mail.url });
+  await ann.press('Save');
+  await ann.sees('Enter an email address');
+  await ann.fill({ 'mail-from': 'vote@example.coop' });
   await ann.press('Save', 'Continue to step 2');
   await audit(ann, { 'setup-founder': ann.path });
   await ann.press('Sign in', 'Create a passkey', 'Finish setup');

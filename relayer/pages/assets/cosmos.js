@@ -5,11 +5,12 @@ import { requestChallenge } from './challenge.js';
 const TROUBLES = [[/reject|declin/i, 'refused'], [/chain/i, 'chain'], [/locked/i, 'locked']];
 
 /** Describes a chain that the wallet may not know. */
-function described(chainId, { rpc, rest, prefix, denom }) {
+function described(chainId, { rpc, rest, prefix, denom, isFree }) {
   const currencies = [{ coinDenom: denom, coinMinimalDenom: denom, coinDecimals: 0 }];
   const kinds = { AccAddr: '', AccPub: 'pub', ValAddr: 'valoper', ValPub: 'valoperpub', ConsAddr: 'valcons', ConsPub: 'valconspub' };
   const bech32Config = Object.fromEntries(Object.entries(kinds).map(([kind, end]) => [`bech32Prefix${kind}`, prefix + end]));
-  return { chainId, chainName: chainId, rpc, rest, bip44: { coinType: 118 }, bech32Config, currencies, feeCurrencies: currencies };
+  const feeCurrencies = isFree ? [{ ...currencies[0], gasPriceStep: { low: 0, average: 0, high: 0 } }] : currencies;
+  return { chainId, chainName: chainId, rpc, rest, bip44: { coinType: 118 }, bech32Config, currencies, feeCurrencies };
 }
 
 export default function ({ task, wallets, text, transaction, chain, suggest }, offer) {
@@ -36,7 +37,7 @@ export default function ({ task, wallets, text, transaction, chain, suggest }, o
     if (task === 'connect') return signIn(provider, wallet);
     if (task === 'pay') return { 'paying-account': wallet };
     if (!wallets.includes(wallet)) throw new Error('account', { cause: wallets.join(', ') });
-    if (transaction) return { signed: JSON.stringify(await provider.signAmino(chain, wallet, transaction).catch(trouble)) };
+    if (transaction) return { signed: JSON.stringify(await provider.signAmino(chain, wallet, transaction, { preferNoSetFee: true }).catch(trouble)) };
     return { signature: JSON.stringify(await provider.signArbitrary(chain, wallet, text).catch(trouble)) };
   }
 

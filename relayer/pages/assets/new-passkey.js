@@ -1,6 +1,6 @@
 // Creates a passkey and has it sign once, so that no group admits a key that can't vote. As in wallets.js, an error's message is
 // the key of a sentence.
-import { hashOf, requestChallenge } from './challenge.js';
+import { answerChallenge } from './challenge.js';
 import { ES256, contractAccepts, fieldsOf, hex, readAttestation } from './webauthn.js';
 
 const random = () => crypto.getRandomValues(new Uint8Array(32));
@@ -11,17 +11,27 @@ const random = () => crypto.getRandomValues(new Uint8Array(32));
  */
 let untested;
 
-async function create() {
-  const name = `Folkmoot ${new Date().toLocaleString()}`;
+/**
+ * @typedef {object} Details
+ * @property {string} [owner] The member's name, if the site knows it.
+ * @property {number[]} [existingPasskey] The ID of a passkey whose device must not get this one too.
+ */
+
+/** @param {Details} details */
+async function create({ owner = 'Folkmoot', existingPasskey }) {
+  const name = `${owner} (${new Date().toLocaleString()})`;
   /** @type {PublicKeyCredentialCreationOptions} */
   const publicKey = {
     rp: { name: 'Folkmoot' },
+    // A device replaces a passkey that has the same user ID.
     user: { id: random(), name, displayName: name },
+    excludeCredentials: existingPasskey ? [{ type: 'public-key', id: new Uint8Array(existingPasskey) }] : [],
     challenge: random(),
     pubKeyCredParams: [{ type: 'public-key', alg: ES256 }],
     authenticatorSelection: { residentKey: 'required', requireResidentKey: true, userVerification: 'required' },
   };
   const credential = await navigator.credentials.create({ publicKey }).catch((error) => {
+    if (existingPasskey && error.name === 'InvalidStateError') throw new Error('same-device');
     // browsers report a device that has only RSA keys, such as an older Windows PC, as if the member had cancelled
     throw new Error(error.name === 'SecurityError' ? 'address' : 'not-created');
   });
@@ -31,25 +41,36 @@ async function create() {
 }
 
 /**
- * Returns the form's fields for a new passkey. Its wallet is its compressed public key.
- * @param {boolean} signsIn Whether the test signature also signs this browser in.
- * @returns {Promise<Record<string, string>>}
+ * Has the new passkey sign once.
+ * @param {Uint8Array<ArrayBuffer>} id
+ * @param {Uint8Array<ArrayBuffer>} challenge
  */
-export async function createPasskey(signsIn) {
-  untested ??= await create();
-  if (!untested) throw new Error('unusable');
-  const { id, point } = untested;
-  const wallet = hex([2 + (point[64] & 1), ...point.slice(1, 33)]);
-  const issued = signsIn ? await requestChallenge(wallet) : undefined;
-  const challenge = issued ? await hashOf(issued.text) : random();
+async function test(id, challenge) {
   /** @type {PublicKeyCredentialRequestOptions} */
   const publicKey = { challenge, allowCredentials: [{ type: 'public-key', id }], userVerification: 'required' };
   const credential = await navigator.credentials.get({ publicKey }).catch(() => null);
   if (!credential) throw new Error('untested');
+  return /** @type {AuthenticatorAssertionResponse} */ (/** @type {PublicKeyCredential} */ (credential).response);
+}
+
+/**
+ * Returns the form's fields for a new passkey. Its wallet is its compressed public key.
+ * @param {boolean} signsIn Whether the test signature also signs this browser in.
+ * @param {Details} details
+ * @returns {Promise<Record<string, string>>}
+ */
+export async function createPasskey(signsIn, details) {
+  untested ??= await create(details);
+  if (!untested) throw new Error('unusable');
+  const { id, point } = untested;
+  const wallet = hex([2 + (point[64] & 1), ...point.slice(1, 33)]);
+  const challenge = random();
+  const { token, hash, answer } = signsIn
+    ? await answerChallenge(wallet, (issued) => test(id, issued))
+    : { token: '', hash: challenge, answer: await test(id, challenge) };
   untested = undefined;
 
-  const assertion = /** @type {AuthenticatorAssertionResponse} */ (/** @type {PublicKeyCredential} */ (credential).response);
-  if (!(await contractAccepts(assertion, challenge, point).catch(() => false))) throw new Error('unusable');
-  const { signature, unsynced } = fieldsOf(assertion);
-  return issued ? { form: 'connect', challenge: issued.challenge, signature, unsynced } : { wallet, unsynced };
+  if (!(await contractAccepts(answer, hash, point).catch(() => false))) throw new Error('unusable');
+  const { signature, unsynced } = fieldsOf(answer);
+  return signsIn ? { form: 'connect', challenge: token, 'passkey-id': hex([...id]), signature, unsynced } : { wallet, unsynced };
 }

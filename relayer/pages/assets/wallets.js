@@ -4,6 +4,7 @@
 // buttons; a button's action gives the values of fields, or throws an error whose message is the key of a sentence.
 import cosmos from './cosmos.js';
 import ethereum from './ethereum.js';
+import { otherBrowser } from './other-browser.js';
 import passkey from './passkey.js';
 
 const island = document.getElementById('wallets');
@@ -13,11 +14,14 @@ const form = document.getElementById(`form-${setup.form}`);
 // A fragment, such as an invitation's secret, survives signing in.
 if (setup.task === 'connect' && !form.action.includes('#')) form.action += location.hash;
 
+const elsewhere = island.appendChild(otherBrowser(setup.say));
+
 const sentence = (key, name = '') => (setup.say[key] ?? setup.say.failed).replace('%', () => name);
 
 function tell(key, name) {
   status.textContent = key ? sentence(key, name) : '';
   status.className = key ? 'warning' : '';
+  elsewhere.hidden = !['no-passkeys', 'not-created', 'not-signed-in'].includes(key);
 }
 
 function fill(values) {
@@ -54,7 +58,8 @@ function offer(key, name, act) {
   tell();
 }
 
-tell('none');
+const wantsPasskey = ['connect', 'create'].includes(setup.task) || setup.wallets.some((wallet) => wallet.passkey);
+tell(wantsPasskey && !window.PublicKeyCredential ? 'no-passkeys' : 'none');
 for (const [kind, offers] of Object.entries({ ethereum, cosmos, passkey })) {
   const wallets = setup.wallets.flatMap((wallet) => wallet[kind] ?? []);
   const isWanted = { connect: true, create: kind === 'passkey', pay: kind === 'cosmos', sign: wallets.length > 0 };

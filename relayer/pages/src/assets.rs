@@ -89,6 +89,7 @@ const ASSETS: &[Asset] = &[
     asset!("cosmos.js", SCRIPT),
     asset!("passkey.js", SCRIPT),
     asset!("new-passkey.js", SCRIPT),
+    asset!("other-browser.js", SCRIPT),
     asset!("webauthn.js", SCRIPT),
     asset!("private-key.js", SCRIPT),
     asset!("join.js", SCRIPT),

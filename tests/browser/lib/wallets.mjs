@@ -44,15 +44,21 @@ export async function cosmos(name, label = 'Keplr') {
   };
   const wallet = { name, label, address, sign: async (text) => JSON.stringify(await arbitrary(text)) };
   const methods = {
-    experimentalSuggestChain: async ({ rest, chainId }) => {
+    experimentalSuggestChain: async ({ rest, chainId, feeCurrencies }) => {
+      [wallet.feeCurrency] = feeCurrencies;
       const node = await (await fetch(`${rest}/cosmos/base/tendermint/v1beta1/node_info`)).json();
       if (node.default_node_info.network !== chainId) throw new Error('The REST endpoint has another chain id');
     },
     enable: () => {},
     getKey: () => ({ bech32Address: address }),
     signArbitrary: (_chain, _signer, text) => arbitrary(text),
-    // as Keplr lets its owner do
-    signAmino: (_chain, _signer, document) => signer.signAmino(address, { ...document, memo: 'mine' }),
+    // Keplr lets its owner change the memo and the price of gas. Unless the page says otherwise, it sets a price itself.
+    signAmino: (_chain, _signer, document, options) => {
+      const { coinMinimalDenom: denom = 'ustake', gasPriceStep } = wallet.feeCurrency ?? {};
+      const price = wallet.gasPrice ?? (options?.preferNoSetFee ? undefined : (gasPriceStep?.average ?? 0.025));
+      const amount = price === undefined ? document.fee.amount : [{ denom, amount: String(Math.ceil(document.fee.gas * price)) }];
+      return signer.signAmino(address, { ...document, fee: { ...document.fee, amount }, memo: 'mine' });
+    },
   };
   wallet.install = async (context) => {
     await bind(context, wallet, methods);
@@ -74,6 +80,11 @@ export function passkey(name) {
     const id = await devtools.send('WebAuthn.addVirtualAuthenticator', { options });
     devtools.on('WebAuthn.credentialAsserted', () => (wallet.prompts += 1));
     devtools.on('WebAuthn.credentialAdded', () => (wallet.created += 1));
+    wallet.credentials = async () => (await devtools.send('WebAuthn.getCredentials', id)).credentials;
+    wallet.switchToSecurityKey = async () => {
+      await devtools.send('WebAuthn.removeVirtualAuthenticator', id);
+      await devtools.send('WebAuthn.addVirtualAuthenticator', { options: { ...options, transport: 'usb' } });
+    };
     // Browsers report a failed verification and a cancelled prompt with the same error.
     wallet.confirms = (isUserVerified) => devtools.send('WebAuthn.setUserVerified', { ...id, isUserVerified });
   };

@@ -12,8 +12,8 @@ use tokio::sync::{broadcast, oneshot};
 
 use super::command::{BroadcastMode, Command, PreparedTx, TxStatus};
 use crate::chain::error::{AbciError, Kind};
-use crate::chain::render;
 use crate::chain::tx::{self, DecodedTx, Msg, SignatureCheck, SignerAccount};
+use crate::chain::{coins, render};
 use crate::rpc::{Backend, Bytes, Method, Notification, RpcError};
 
 /// A native contract that loops forever can't be stopped, but its callers can be given an error.
@@ -77,6 +77,21 @@ impl ChainClient {
     pub fn filter_calls(&self, filter: CallFilter) {
         let current = self.shared.call_filter.write();
         *current.unwrap_or_else(PoisonError::into_inner) = Some(filter);
+    }
+
+    /// Refuses a fee that a wallet added on a hosted chain, where gas is free and the coins stand for money. A program's fee
+    /// is its own choice, and `relay init` has configured relayers with one. A replay doesn't come through here, so earlier
+    /// blocks stay valid.
+    fn check_fee(&self, tx: DecodedTx) -> Result<DecodedTx, AbciError> {
+        let is_hosted = !self.shared.allows_dev_methods;
+        if is_hosted && !tx.fee_coins.is_empty() && tx::is_amino(&tx) {
+            let fee = coins::text(&tx.fee_coins);
+            let detail = format!(
+                "this site charges no fees, but your wallet added {fee}: nothing was paid; set the fee to 0 in the wallet, and sign again"
+            );
+            return Err(AbciError::new(Kind::Unauthorized, detail));
+        }
+        Ok(tx)
     }
 
     fn check_calls(&self, tx: DecodedTx) -> Result<DecodedTx, AbciError> {
@@ -180,6 +195,7 @@ impl ChainClient {
     async fn send(&self, bytes: Vec<u8>, mode: BroadcastMode) -> Result<Value, RpcError> {
         let hash = Sha256::digest(&bytes);
         let decoded = tx::decode(bytes, &self.shared.prefix);
+        let decoded = decoded.and_then(|decoded| self.check_fee(decoded));
         let decoded = match decoded.and_then(|decoded| self.check_calls(decoded)) {
             Ok(decoded) => decoded,
             Err(error) => {

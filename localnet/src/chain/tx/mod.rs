@@ -11,4 +11,4 @@ pub use admission::Admission;
 pub use ante::{Ante, ChainParams, Mode, signer_account};
 pub use decode::{DecodedTx, MAX_TX_BYTES, decode};
 pub use message::Msg;
-pub use verify::{SignatureCheck, SignerAccount, verify};
+pub use verify::{SignatureCheck, SignerAccount, is_amino, verify};

@@ -70,6 +70,12 @@ pub fn verify(
     }
 }
 
+/// Whether a transaction was signed as browser wallets and Ledgers sign.
+pub fn is_amino(tx: &DecodedTx) -> bool {
+    let mut modes = tx.signer_infos.iter().map(mode);
+    modes.any(|mode| mode == Some(SignMode::LegacyAminoJson))
+}
+
 fn check(
     tx: &DecodedTx,
     index: usize,

@@ -132,7 +132,7 @@ fn offer<'r>(req: &'r RequestContext, opened: &Opened<'_>, invitation: &Invitati
         setup: setup.to_string(),
         sign_in: wallet
             .is_none()
-            .then(|| NewPasskey::new(req, "join-with-passkey", &back)),
+            .then(|| NewPasskey::new(req, "join-with-passkey", &back, Some(&opened.name))),
     }
 }
 

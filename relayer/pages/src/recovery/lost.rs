@@ -54,7 +54,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         req,
         sign_in: wallet
             .is_none()
-            .then(|| NewPasskey::new(req, "create-new-passkey", PATH)),
+            .then(|| NewPasskey::new(req, "create-new-passkey", PATH, None)),
         offers_ways: found.is_empty() || found.iter().any(|(.., one)| one.is_contested()),
         recoveries,
         short_code: shown.as_ref().map(short_code),

@@ -3,11 +3,12 @@
 use folkmoot_words::say;
 use serde_json::{Value, json};
 
+use super::session::{PASSKEY_ID, passkey_id};
 use crate::request::RequestContext;
 use crate::ui::WalletButtons;
 
 /// The messages `wallet-{key}` that the scripts can show.
-const SENTENCES: [&str; 21] = [
+const SENTENCES: [&str; 27] = [
     "connect",
     "sign",
     "sign-text",
@@ -16,6 +17,12 @@ const SENTENCES: [&str; 21] = [
     "passkey-sign",
     "created",
     "not-created",
+    "not-signed-in",
+    "same-device",
+    "no-passkeys",
+    "own-link",
+    "copy",
+    "copied",
     "untested",
     "unusable",
     "none",
@@ -52,6 +59,15 @@ pub(crate) fn wallet_buttons(
     }
     if let Some(endpoints) = &*req.site.endpoints.borrow() {
         setup["suggest"] = json!({ "rpc": endpoints.rpc, "rest": endpoints.rest, "prefix": req.site.settings.prefix, "denom": req.site.settings.denom });
+        setup["suggest"]["isFree"] = req.site.host.get().is_some().into();
+    }
+    if task == "create" {
+        if let Some((_, seat)) = req.seats().first() {
+            setup["owner"] = seat.name.as_str().into();
+        }
+        if let Some(id) = passkey_id(req.cookie(PASSKEY_ID)) {
+            setup["existingPasskey"] = id.into();
+        }
     }
     let has_no_address = (req.site.host.get()).is_some_and(|host| host.public_url().is_none());
     if has_no_address {

@@ -12,6 +12,17 @@ use crate::user_agent::UserAgent;
 /// The form field and the cookie that mark a passkey without a backup. Only the browser can tell.
 pub(super) const UNSYNCED: &str = "unsynced";
 
+/// The form field and the cookie with the credential ID of the passkey that signed in, in hexadecimal. A device that has this
+/// passkey is refused a second one, which would be no backup.
+pub(super) const PASSKEY_ID: &str = "passkey-id";
+/// The longest credential ID that WebAuthn allows, in bytes.
+const MAX_PASSKEY_ID: usize = 1_023;
+
+pub(super) fn passkey_id(text: &str) -> Option<Vec<u8>> {
+    let id = hex::decode(text).ok();
+    id.filter(|id| (1..=MAX_PASSKEY_ID).contains(&id.len()))
+}
+
 /// The names and values of cookies, for [`Answer::Redirect`].
 type Cookies = Vec<(&'static str, String)>;
 
@@ -70,6 +81,13 @@ async fn switch(
     }
     if (is_other || ends_session) && !req.cookie(SEED_COOKIE).is_empty() {
         cookies.push((SEED_COOKIE, String::new()));
+    }
+    match passkey_id(req.form_value(PASSKEY_ID)) {
+        Some(id) => cookies.push((PASSKEY_ID, hex::encode(id))),
+        None if is_other && !req.cookie(PASSKEY_ID).is_empty() => {
+            cookies.push((PASSKEY_ID, String::new()));
+        }
+        None => {}
     }
     match req.posted.get(UNSYNCED) {
         Some(flag) if !flag.is_empty() => cookies.push((UNSYNCED, "yes".to_owned())),

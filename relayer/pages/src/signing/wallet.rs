@@ -45,10 +45,19 @@ impl askama::filters::HtmlSafe for NewPasskey<'_> {}
 
 impl<'v> NewPasskey<'v> {
     /// `label` is the key of the main button's text, and `back` is where the visitor arrives afterwards.
-    pub(crate) fn new(req: &'v RequestContext, label: &str, back: &str) -> Self {
+    /// The passkey is named after `owner`.
+    pub(crate) fn new(
+        req: &'v RequestContext,
+        label: &str,
+        back: &str,
+        owner: Option<&str>,
+    ) -> Self {
         let say =
             json!({ "passkey-create": req.t(label), "passkey-use": req.t("use-existing-passkey") });
-        let setup = json!({ "wallets": [], "isNewcomer": true, "say": say });
+        let mut setup = json!({ "wallets": [], "isNewcomer": true, "say": say });
+        if let Some(owner) = owner {
+            setup["owner"] = owner.into();
+        }
         Self {
             req,
             buttons: wallet_buttons(req, "connect", "connect", setup),

@@ -7,6 +7,7 @@ mod founders;
 mod host;
 pub mod in_process;
 mod lost_files;
+mod mail;
 mod outages;
 mod separate_relayer;
 pub mod site;

@@ -39,6 +39,7 @@ mod joint_steps;
 mod joint_updates;
 mod landing;
 mod large_groups;
+mod large_mailing;
 mod logos;
 mod lost_devices;
 mod mail;

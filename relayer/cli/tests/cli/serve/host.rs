@@ -23,12 +23,12 @@ fn path_of(link: &str) -> String {
     format!("/{}", link.trim().splitn(4, '/').last().unwrap())
 }
 
-fn first_setup_path(site: &Site) -> String {
+pub(super) fn first_setup_path(site: &Site) -> String {
     path_of(&std::fs::read_to_string(site.home().join("setup-link")).unwrap())
 }
 
 /// Signs in with the wallet of `Voter::new(number)`.
-fn signed_in(site: &Site, number: usize) -> Visitor {
+pub(super) fn signed_in(site: &Site, number: usize) -> Visitor {
     let wallet = EthereumSigner::from_hex(&format!("{number:064x}").into()).unwrap();
     let mut visitor = Visitor::at(&base_url(site));
     let cookie = "folkmoot-wallet".to_owned();
@@ -43,7 +43,7 @@ fn signed_in(site: &Site, number: usize) -> Visitor {
     visitor
 }
 
-fn complete_setup(site: &Site, path: &str, number: usize) -> Visitor {
+pub(super) fn complete_setup(site: &Site, path: &str, number: usize) -> Visitor {
     let mut visitor = signed_in(site, number);
     visitor.send(&format!("{path}/founder"), "finish-setup", &[]);
     assert_eq!(visitor.path, "/found/group", "{}", visitor.html);

@@ -1,0 +1,119 @@
+//! Mail settings, in set-up, on the host's page and with commands.
+
+use ::harness::mailbox::Mailbox;
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+
+use super::host::{complete_setup, first_setup_path, signed_in};
+use super::site::{Site, eventually};
+use super::text;
+use crate::cli::harness::{CommandOutput, assert_has};
+
+const PASSWORD: &str = " p#ss/w?rd@:%41 ñ&+ ";
+
+fn require_password(mailbox: &Mailbox, password: &str) {
+    let login = BASE64_STANDARD.encode(format!("\0club@example.org\0{password}"));
+    mailbox.apply(move |line| {
+        (line.starts_with("AUTH") && !line.ends_with(&login)).then_some("535 5.7.8 Bad credentials")
+    });
+}
+
+fn set(site: &Site, server: &str, password: &str) -> CommandOutput {
+    std::fs::write(site.folder.path().join("password"), format!("{password}\n")).unwrap();
+    let line = format!(
+        "site mail set --server {server} --user club@example.org --password-file password --from club@example.org"
+    );
+    site.run(&Vec::from_iter(line.split(' ')))
+}
+
+fn wait_for_level(site: &Site, level: u8) {
+    let metric = format!("folkmoot_health_check_level{{check=\"mail\"}} {level}");
+    eventually(&metric, || {
+        site.admin("/metrics").1.contains(&metric).then_some(())
+    });
+}
+
+#[test]
+fn commands_try_save_and_test_the_settings_of_a_running_site() {
+    let mailbox = Mailbox::open();
+    let server = format!("127.0.0.1:{}", mailbox.port());
+    require_password(&mailbox, PASSWORD);
+    let mut site = Site::start();
+    let refused = set(&site, &server, "wrong").error();
+    assert_has(
+        &refused,
+        &["refused the password", "535", "Nothing was saved"],
+    );
+    assert_has(&site.text(&["site", "mail", "show"]), &["sends no mail"]);
+
+    assert_has(&set(&site, &server, PASSWORD).text(), &["are saved"]);
+    site.text(&["site", "mail", "test", "ann@example.org"]);
+    assert_has(&mailbox.new_mail().concat(), &["To: ann@example.org"]);
+
+    // The provider changes the password. The site notices without any mail to send, and stays in service.
+    require_password(&mailbox, "new");
+    site.restart();
+    wait_for_level(&site, 1);
+    site.wait_until_ready();
+    let doctor = site.run(&["doctor"]);
+    assert_has(&doctor.stdout, &["refused the password", "site mail set"]);
+    let shown = site.text(&["site", "mail", "show"]);
+    assert_has(&shown, &[&server, "refused the password"]);
+    assert!(!shown.contains("p#ss") && !site.log().contains("p#ss"));
+    set(&site, &server, "new").text();
+    wait_for_level(&site, 0);
+
+    let overriding = format!("mail_server = \"{}\"", mailbox.url);
+    std::fs::write(site.home().join("relay.toml"), overriding).unwrap();
+    assert_has(&set(&site, &server, "new").error(), &["relay.toml"]);
+    std::fs::remove_file(site.home().join("relay.toml")).unwrap();
+    assert_has(&site.text(&["site", "mail", "off"]), &["sends no mail"]);
+}
+
+#[test]
+fn setup_and_the_hosts_page_try_the_settings_before_saving_them() {
+    let mailbox = Mailbox::open();
+    require_password(&mailbox, PASSWORD);
+    let mut site = Site::start();
+    let setup = first_setup_path(&site);
+    let url = text(&site.started["url"]);
+    let fields = |server, password| {
+        [
+            ("public-url", url.as_str()),
+            ("mail-server", server),
+            ("mail-port", mailbox.port()),
+            ("mail-user", "club@example.org"),
+            ("mail-password", password),
+            ("mail-from", "Club <club@example.org>"),
+        ]
+    };
+    let mut visitor = signed_in(&site, 1);
+    visitor.send(&setup, "setup", &fields("127.0.0.1", "not-the-password"));
+    assert_has(&visitor.html, &["refused the password"]);
+    assert!(!visitor.html.contains("not-the-password"));
+    visitor.send(&setup, "setup", &fields("127.0.0.1", PASSWORD));
+    assert_has(&visitor.html, &["Saved"]);
+    site.restart();
+
+    let mut host = complete_setup(&site, &setup, 1);
+    let page = "/host/mail";
+    host.send(page, "test-mail", &[("mail", "ann@example.org")]);
+    assert_has(&host.html, &["accepted a message"]);
+    assert!(!host.html.contains("p#ss"));
+    // A saved password is kept for its own server, and never sent to another.
+    host.send(page, "mail-settings", &fields("localhost", ""));
+    assert_has(&host.html, &["Enter the password"]);
+    host.send(page, "mail-settings", &fields("127.0.0.1", ""));
+    assert_has(&host.html, &["saved and in use"]);
+
+    require_password(&mailbox, "new");
+    host.send(page, "test-mail", &[("mail", "ann@example.org")]);
+    assert_has(&host.html, &["refused the password"]);
+    host.send(page, "mail-settings", &fields("127.0.0.1", "new"));
+    host.send(page, "test-mail", &[("mail", "bo@example.org")]);
+    assert_has(&mailbox.new_mail().concat(), &["To: ann@", "To: bo@"]);
+
+    let mut stranger = signed_in(&site, 2);
+    stranger.send(page, "test-mail", &[("mail", "cy@example.org")]);
+    assert_eq!((stranger.status, mailbox.new_mail().len()), (403, 0));
+}

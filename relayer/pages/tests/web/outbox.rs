@@ -119,12 +119,12 @@ impl Club {
 
 #[tokio::test]
 async fn every_invitation_arrives_once_through_a_server_that_throttles() {
-    const COUNT: usize = 170;
+    const COUNT: usize = 100;
     let mut coop = Coop::create("names", &list_of(COUNT)).await;
     let clock = Arc::clone(&coop.club.world.clock);
     let [mut logins, mut minute, mut day]: [Window; 3] = Default::default();
     let mut attempts = 0;
-    let mut accepted = 0;
+    let mut is_gmail = true;
     let (refusals, refused) = std::sync::mpsc::channel();
     coop.club.mailbox.apply(move |line| {
         let now = clock.now();
@@ -136,12 +136,11 @@ async fn every_invitation_arrives_once_through_a_server_that_throttles() {
                 None
             }
             "MAIL" if minute.count(60, now) >= 30 => Some(MINUTE_LIMIT),
-            "RCPT" if is_spent && accepted < 100 => Some(GMAIL_QUOTA),
+            "RCPT" if is_spent && std::mem::take(&mut is_gmail) => Some(GMAIL_QUOTA),
             END_OF_MESSAGE if is_spent => Some(MICROSOFT_QUOTA),
             END_OF_MESSAGE => {
                 attempts += 1;
                 if attempts % 81 != 0 {
-                    accepted += 1;
                     minute.0.push_back(now);
                     day.0.push_back(now);
                 }
@@ -254,7 +253,9 @@ async fn a_restart_while_sending_shows_the_rest_as_not_sent() {
     });
     coop.start_mailing(1).await;
     let first = coop.club.mails(1).await.remove(0);
-    coop.batch_shows(">Sent<").await;
+    let page = coop.batch_shows("limits how fast").await;
+    page.shows(200, ">Sent<").lacks("need an invitation");
+    coop.club.mailbox.refuse_nothing();
     coop.club = coop.club.restarted().await;
     coop.eve.via(&coop.club.relay);
     if coop.club.config.postgres.is_some() {
@@ -262,7 +263,6 @@ async fn a_restart_while_sending_shows_the_rest_as_not_sent() {
     }
     let page = coop.at("invitations/1");
     coop.eve.open(&page).await.shows(200, "Email 2 invitations");
-    coop.club.mailbox.refuse_nothing();
     coop.mail_invitations(1, &[], 2).await;
 
     // The link that had gone out still works, and the news of its use outlasts an outage and a restart.

@@ -3,6 +3,7 @@
 use folkmoot_chain::clock::{Clock, SystemClock};
 use serde_json::json;
 
+use super::host::{path_of, signed_in};
 use super::in_process::Computer;
 use super::site::{Site, Voter, eventually};
 use super::{club, text};
@@ -87,6 +88,24 @@ fn a_start_after_more_than_180_days_waits_for_the_host() {
     assert_eq!(day_of_chain(&site), -421);
     let confirmed = site.json(&["site", "confirm-clock"]);
     assert_eq!(confirmed["was_paused"], json!(true));
+    site.wait_until_ready();
+    assert_eq!(day_of_chain(&site), 0);
+}
+
+#[test]
+fn only_the_host_confirms_the_clock_in_the_web_app() {
+    let mut site = Site::start_on(&Computer::on_day(-200));
+    site.kill();
+    site.restart_with(&["--public-url", "http://localhost:1"]);
+    let link = path_of(&text(&site.json(&["site", "host-link"])["link"]));
+    let mut host = signed_in(&site, 1);
+    host.send(&link, "become-host", &[]);
+    assert_has(&host.html, &["180 days", "form-confirm-clock"]);
+
+    let mut other = signed_in(&site, 2);
+    assert_eq!(other.send("/host", "confirm-clock", &[]).status, 403);
+    assert_eq!(day_of_chain(&site), -200);
+    host.send("/host", "confirm-clock", &[]);
     site.wait_until_ready();
     assert_eq!(day_of_chain(&site), 0);
 }

@@ -19,7 +19,7 @@ fn base_url(site: &Site) -> String {
         .to_owned()
 }
 
-fn path_of(link: &str) -> String {
+pub(super) fn path_of(link: &str) -> String {
     format!("/{}", link.trim().splitn(4, '/').last().unwrap())
 }
 

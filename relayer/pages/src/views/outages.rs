@@ -99,8 +99,8 @@ fn outages_in(req: &RequestContext, period: &Range<u64>, shortest: Seconds) -> V
         say!(
             words,
             "site-was-down",
-            from = words.moment(outage.start, req.now()),
-            to = words.moment(outage.end, req.now())
+            from = words.full_moment(outage.start),
+            to = words.full_moment(outage.end)
         )
     });
     latest.collect()

@@ -1,10 +1,14 @@
 //! Warns of transfers that may have been made in the period that a restore lost.
 
 use folkmoot_journal::{Group, Movement};
+use folkmoot_rules::Status;
 use folkmoot_words::say;
 
 use crate::context::Context;
 use crate::restores::Restore;
+
+/// How many of a group's newest proposals are searched for an earlier attempt at a payment.
+const MAX_SEARCHED: usize = 100;
 
 /// Returns a warning if a transfer that has been due since `due_at` may have been made before a restore.
 pub(super) fn warning(cx: Context<'_>, restores: &[Restore], due_at: u64) -> Option<String> {
@@ -15,8 +19,15 @@ pub(super) fn warning(cx: Context<'_>, restores: &[Restore], due_at: u64) -> Opt
 }
 
 /// Returns the earliest time at which a payment could have been due. A proposal that was still open in the backup may
-/// have been approved and paid in the lost period, and then approved again.
+/// have been approved and paid in the lost period. After the restore it is approved again, or fails and is repeated.
 pub(super) fn earliest_due(payer: &Group, payment: &Movement) -> u64 {
-    let proposal = payment.proposal.and_then(|id| payer.proposal(id));
-    proposal.map_or(payment.at, |proposal| proposal.view.opened_at)
+    let Some(approved) = payment.proposal.and_then(|id| payer.proposal(id)) else {
+        return payment.at;
+    };
+    let newest = payer.proposals().rev().take(MAX_SEARCHED);
+    let failed_attempts = newest.filter(|other| {
+        other.view.status != Status::Executed && other.content.actions == approved.content.actions
+    });
+    let times = failed_attempts.map(|attempt| attempt.view.opened_at);
+    times.fold(approved.view.opened_at, u64::min)
 }

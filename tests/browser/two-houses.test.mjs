@@ -137,7 +137,8 @@ test("a house's year in twenty steps", async (t) => {
     const names = [...(await (await fetch(url, { headers })).text()).matchAll(/ name="([\w-]+)"/g)].map(([, name]) => [name, '\u202e<']);
     const body = new URLSearchParams({ ...Object.fromEntries(names), csrf: 'token', form: 'review' });
     const answer = await fetch(url, { method: 'POST', headers: { ...headers, 'accept-language': 'es' }, body });
-    assert.equal(answer.status, /undelegate|keep-pay-out/.test(url) ? 200 : 422, url);
+    // These two have no fields, and the check before signing finds nothing to undo.
+    assert.equal(answer.status, /undelegate|keep-pay-out/.test(url) ? 409 : 422, url);
   }
 
   // No page lists all that a seat can do, so the kinds are read from their table.

@@ -10,7 +10,7 @@ use folkmoot_protocol::changes::bylaws_action;
 use folkmoot_rules::{Ratio, Seconds};
 use folkmoot_words::say;
 
-use super::setup;
+use super::setup::{self, MIN_TELLERS};
 use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::ui::{Form, Text};
@@ -25,7 +25,6 @@ pub(crate) const ALL: [(&str, Reader); 4] = [
     ("open-elections", open_elections),
 ];
 
-const MIN_TELLERS: usize = 3;
 /// The longest notice or counting period that the contract accepts.
 const MAX_DAYS: u64 = 90;
 /// The kinds of decision that the bylaws form offers, besides any that the bylaws already name.
@@ -69,6 +68,11 @@ pub(crate) fn tabs(req: &RequestContext, group: &Group) -> Vec<(Text, bool)> {
         (Text::link(name, href), role(req, group) == Some(one))
     });
     tabs.collect()
+}
+
+/// Member groups can't vote in an election.
+pub(crate) fn has_only_people_as_voters(group: &Group) -> bool {
+    group.state.about.group.group_electorate.seats == 0
 }
 
 /// Whether this kind of form can't lead to a proposal, given how the group is set up for elections.

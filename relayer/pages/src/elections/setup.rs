@@ -9,6 +9,7 @@ use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::Text;
 
+pub(super) const MIN_TELLERS: usize = 3;
 const VERSIONS_WITHOUT_BYLAWS: [&str; 3] = ["0.1.", "0.2.", "0.3."];
 
 pub(super) struct Step {
@@ -99,6 +100,12 @@ pub(super) fn steps(req: &RequestContext, group: &Group) -> [Step; 4] {
     if has_bylaws(group) {
         propose_bylaws.text = req.t("bylaws-change");
     }
+    let mut people = group
+        .state
+        .seats
+        .held()
+        .filter(|seat| !seat.holder.is_group());
+    let has_enough_people = people.nth(MIN_TELLERS - 1).is_some();
     let step = |name, is_done, action| Step {
         name,
         is_done,
@@ -110,7 +117,7 @@ pub(super) fn steps(req: &RequestContext, group: &Group) -> [Step; 4] {
         step(
             "tellers",
             group.has_tellers(),
-            tellers.or_else(|| Some(form("tellers"))),
+            tellers.or_else(|| has_enough_people.then(|| form("tellers"))),
         ),
         step(
             "key",

@@ -296,7 +296,8 @@ fn change(form: &mut Form<'_>, group: &Group) -> Option<Action> {
 }
 
 fn appoint(form: &mut Form<'_>, group: &Group, apprentice: bool) -> Option<Action> {
-    let (seat, role) = form.seat(group, |_| true).zip(form.role(group))?;
+    let seat = form.seat(group, |seat| !seat.holder.is_group());
+    let (seat, role) = seat.zip(form.role(group))?;
     Some(Action::Appoint {
         seat,
         role: Some(role),

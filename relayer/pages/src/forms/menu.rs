@@ -10,9 +10,9 @@ use folkmoot_services::oversight::{ReviewState, state_as_team};
 use folkmoot_services::ventures::check_ready;
 
 use super::actions::KINDS;
-use crate::paths;
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Icon, Page, Text};
+use crate::ui::{Form, Icon, Page, Text};
+use crate::{elections, paths};
 
 /// The kinds that are shown first. A poll is not a proposal, but members look for it here.
 const USUAL: [(&str, Icon); 7] = [
@@ -32,6 +32,17 @@ const TEMPLATES: [(&str, &str); 4] = [
     ("minutes", "document"),
 ];
 
+/// The kinds that are of no use on a chain that runs only Folkmoot's own contracts.
+const NEED_OTHER_CODE: [&str; 2] = ["upgrade", "call"];
+/// The kinds whose forms choose among things that come and go.
+const NEED_CHOICES: [&str; 5] = [
+    "answer",
+    "cancel-invitations",
+    "rescind",
+    "veto",
+    "withdraw-upstream",
+];
+
 #[derive(Template)]
 #[template(path = "screens/new_proposal.html")]
 struct Screen<'a> {
@@ -45,7 +56,8 @@ struct Screen<'a> {
     more: Vec<(String, Vec<Text>)>,
 }
 
-pub(crate) fn show(req: &RequestContext) -> Reply {
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let runs_other_code = super::updates::runs_other_code(req).await;
     let (group, words) = (req.group()?, &req.words);
     let amends = req
         .amended(group)
@@ -66,6 +78,12 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
                 paths::below(group.address(), "propose/election"),
             ),
             "poll" => req.link("menu-start-poll", paths::below(group.address(), "polls")),
+            // A partner's member has no seat from which to send invitations.
+            "admit"
+                if amends.is_none() && req.seat_in(group).is_none() && req.belongs_to(group) =>
+            {
+                return None;
+            }
             "admit" if amends.is_none() => {
                 req.link("for-people", paths::below(group.address(), "invitations"))
             }
@@ -91,6 +109,8 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
             (*kind == "admit" || USUAL.iter().all(|(usual, _)| usual != kind))
                 && can_work(req, kind, group)
                 && applies(kind, group)
+                && has_choices(req, kind, group)
+                && (runs_other_code || !NEED_OTHER_CODE.contains(kind))
         });
         more.push((req.t(topic), kinds.map(link).collect()));
     }
@@ -131,11 +151,32 @@ fn can_work(req: &RequestContext, kind: &str, group: &Group) -> bool {
                 && all.any(|committee| committees::can_be_topped_up(committee, req.now()))
         }
         "end-committee" => committees::parent_of(&req.chain, group).is_some(),
-        "election" | "representative" | "committee" => {
-            group.state.seats.held().any(|seat| !seat.holder.is_group())
+        "election" => elections::forms::has_only_people_as_voters(group) && has_people(group),
+        "representative" | "committee" | "appoint" | "apprentice" | "become-house" => {
+            has_people(group)
+        }
+        // A member group needs time to vote within each of this group's votes.
+        "admit-group" => {
+            let charter = &group.state.about.charter.charter;
+            charter.upstream.round.period > charter.relay_buffer
         }
         _ => true,
     }
+}
+
+fn has_people(group: &Group) -> bool {
+    group.state.seats.held().any(|seat| !seat.holder.is_group())
+}
+
+/// Whether a form would have something to choose.
+fn has_choices(req: &RequestContext, kind: &str, group: &Group) -> bool {
+    let mut forms = KINDS.iter().flat_map(|(_, kinds)| *kinds);
+    let found = forms.find(|(name, _)| *name == kind && NEED_CHOICES.contains(name));
+    found.is_none_or(|(_, read)| {
+        let mut form = Form::new(req, "review");
+        read(&mut form, group);
+        !form.has_empty_choice()
+    })
 }
 
 /// Whether a kind of proposal has anything to act on. The forms of the others still open at their addresses.

@@ -126,6 +126,12 @@ fn bylaws(group: &Group) -> Option<&Bylaws> {
     group.bylaws()?.bylaws.as_ref()
 }
 
+/// Whether the chain can run other contracts than this release's. False too if its node doesn't answer in time.
+pub(super) async fn runs_other_code(req: &RequestContext) -> bool {
+    let answer = tokio::time::timeout(NODE_TIMEOUT, req.site.intake.upgrades_by_vote()).await;
+    matches!(answer, Ok(Ok(true)))
+}
+
 /// Shows each update that the group lacks, with a link to its form or to the proposal that is under way.
 pub(super) async fn offer(page: &mut Page<'_>, group: &Group) {
     let req = page.req;

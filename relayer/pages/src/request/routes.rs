@@ -181,7 +181,7 @@ fn group_routes() -> Router<Pages> {
         .route("/talk/{id}", page!(discussion::topic, await))
         .route("/polls", page!(discussion::polls::index, await))
         .route("/polls/{id}", page!(discussion::polls::show, await))
-        .route("/propose", page!(forms::menu))
+        .route("/propose", page!(forms::menu, await))
         .route("/propose/{kind}", page!(forms::propose, await))
         .route("/do/{kind}", page!(forms::act, await))
 }

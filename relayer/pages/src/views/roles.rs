@@ -8,6 +8,7 @@ use folkmoot_rules::SeatId;
 use folkmoot_services::turns;
 use folkmoot_words::say;
 
+use crate::elections::forms::has_only_people_as_voters;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Avatar, Chip, EmptyState, Icon, Link, Page, Text, Tone};
@@ -194,7 +195,7 @@ fn actions(req: &RequestContext, group: &Group, view: &RoleView) -> Vec<Text> {
             Filling::Rotation => req.action_link(group, "rotate", &named),
         }),
         is_next.then(|| req.action_link(group, "pass-turn", &named)),
-        (view.role.filling == Filling::Decision)
+        (view.role.filling == Filling::Decision && has_only_people_as_voters(group))
             .then(|| req.propose_link(group, "election", &named)),
         (holds_it && view.allowance.is_some())
             .then(|| req.action_link(group, "spend-allowance", &named)),

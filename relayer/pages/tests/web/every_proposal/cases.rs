@@ -4,7 +4,7 @@
 //! month from now, `{key}` is a newcomer's wallet, and `{code}` is the short code of a new device. In a page or a
 //! field's name, `{newest}` is the number of the newest member.
 
-use Effect::{Fewer, More, Pays, Shows, Vetoes};
+use Effect::{Adds, Fewer, More, Pays, Shows, Vetoes};
 
 /// What must differ once a proposal has passed.
 #[derive(Clone, Copy, Debug)]
@@ -14,6 +14,7 @@ pub(super) enum Effect {
     Fewer(&'static str, &'static str),
     /// The books' balance falls by this many cents.
     Pays(u64),
+    Adds(u64),
     /// One of the group's pages has the text more often.
     Shows(&'static str, &'static str),
     /// One more decision of the overseen group is vetoed.
@@ -26,6 +27,10 @@ pub(super) enum Extra {
     Nothing,
     /// A payment passes first, and fails for lack of money.
     FailedPayment,
+    /// The proposer first pays in $10 for the next funding round.
+    Stake,
+    /// Like `Stake`, and another member contests it.
+    ContestedStake,
     /// A candidate stands, and the members mark ballots.
     Election,
     /// The member whose account is being recovered contests that afterwards.
@@ -89,6 +94,7 @@ pub(super) const PAYMENT: &[(&str, &str)] = &[
 const NEWCOMER: (&str, &str) = ("seat", "Nia");
 const BOARD: (&str, &str) = ("role", "board");
 const HOLDERS: &str = "\"since\"";
+const ROUNDS: Effect = More("cycles", "\"ends_at\"");
 const ENDED_SEATS: Effect = Fewer("seats", "\"left_at\":null");
 
 #[rustfmt::skip]
@@ -103,10 +109,12 @@ pub(super) const CASES: &[Case] = &[
     case("payments/new?payee=supplier", PAYMENT, Pays(500)).on("payments/new"),
     case("payments/new?payee=group", PAYMENT, Pays(500)).on("payments/new"),
     case("propose/rescind", &[], More("proposals", "\"rescinded\"")).with(Extra::FailedPayment),
+    case("funding/accept", &[], Adds(1_000)).on("treasury").with(Extra::ContestedStake),
+    case("propose/cycle", &[("ends-on", "{date}")], ROUNDS).with(Extra::Stake),
     case("propose/document", &[("document", "House rules"), ("text", "Be kind")], More("documents", "\"sha256\"")),
 
     case("invitations", &[("members", "Ivy Lane\tivy@example.org")], More("invitations", "\"claimed\"")).in_form("invite"),
-    case("propose/cancel-invitations", &[], Fewer("invitations", "\"claimed\"")),
+    case("propose/cancel-invitations", &[], Shows("invitations", "xpired")),
     case("propose/admit", &[("name", "Nia"), ("wallet", "{key}"), ("standing", "observer")], More("seats", "\"observer\"")),
     case("propose/change", &[NEWCOMER, ("standing", "contributor")], More("seats", "\"contributor\"")),
     case("propose/role", &[("name", "board"), ("filling", "decision"), ("term", "366")], More("roles", "\"board\"")),
@@ -123,16 +131,16 @@ pub(super) const CASES: &[Case] = &[
     case("propose/join", &[("group", "Divers"), ("lead-time", "{lead}")], More("uplinks", "\"offered\"")),
     case("propose/representative", &[NEWCOMER], More("representatives", "\"standing\"")),
     case("propose/leave-group", &[("group", "Divers")], Fewer("uplinks", "\"offered\"")),
-    case("propose/admit-group", &[("group", "Anglers"), ("lead-time", "3")], More("seats", "\"offered\"")),
-    case("propose/remove", &[("seat", "Anglers")], ENDED_SEATS),
     case("propose/remove", &[NEWCOMER], ENDED_SEATS),
+    case("propose/admit-group", &[("group", "Anglers"), ("lead-time", "3")], More("seats", "\"offered\"")),
 
     case("propose/rule", &[("period", "20")], More("charter", "1728000")),
-    case("propose/bylaws", &[("notice-days", "1")], More("bylaws", "\"ballot_box\"")).on("charter"),
+    case("propose/bylaws", &[("notice-days", "1")], More("bylaws", "\"notice\":86400")).on("charter"),
     case("propose/tellers", &[("tellers-1", "on"), ("tellers-2", "on"), ("tellers-3", "on")], More("bylaws", "\"threshold\"")).on("elections"),
-    case("propose/open-elections", &[], More("bylaws", "\"secret_elections\":false")).on("elections"),
+    case("elections", &[], More("bylaws", "\"secret_elections\":false")).on("elections"),
     case("propose/election", &[], More("roles", HOLDERS)).with(Extra::Election),
 
+    case("funding/round", &[("ends-on", "{date}")], ROUNDS).on("treasury").with(Extra::Stake),
     case("books/ask", &[("amount", "30")], Fewer("joint_books", "\"requested\":\"0\"")).on("treasury"),
     case("books/pay-in", &[], More("joint_books", "\"entry\"")).on("treasury"),
     case("/ventures/invite", &[("partner-1", "Divers")], More("seats", "\"linked\"")).on("").in_form("terms").with(Extra::Link("Di")),

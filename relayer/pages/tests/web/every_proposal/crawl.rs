@@ -14,8 +14,17 @@ const PROPOSAL_PATHS: [&str; 5] = [
     "/ventures/invite",
     "/oversight/new?",
 ];
-/// The starts of the IDs of forms that make a proposal. Under `do/`, the same forms act without a vote.
+/// The starts of the IDs of forms that make a proposal.
 const PROPOSAL_FORMS: [&str; 3] = ["review", "invite", "propose"];
+/// The starts of the paths whose forms have those IDs, but act without a vote.
+const DIRECT_ACTIONS: [&str; 6] = [
+    "do/",
+    "bank-details",
+    "funding/pay-in",
+    "funding/record",
+    "funding/commit",
+    "funding/take-back",
+];
 
 #[derive(Default)]
 pub(super) struct Findings {
@@ -98,7 +107,8 @@ impl Findings {
             }
             self.inspect(member);
             let has_form = |id: &&str| member.html.contains(&format!("id=\"form-{id}"));
-            if !kind.starts_with("do/") && PROPOSAL_FORMS.iter().any(has_form) {
+            let is_direct = DIRECT_ACTIONS.iter().any(|start| kind.starts_with(start));
+            if !is_direct && PROPOSAL_FORMS.iter().any(has_form) {
                 self.offered.insert(kind.clone());
             }
             for next in links(&member.html) {

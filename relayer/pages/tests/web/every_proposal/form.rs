@@ -72,6 +72,12 @@ fn parse(form: &str) -> Vec<Field> {
     fields
 }
 
+/// Returns the path that a form posts to.
+pub(super) fn action(html: &str, id: &str) -> Option<String> {
+    let (_, form) = html.split_once(&format!("id=\"form-{id}\""))?;
+    attribute(form.split('>').next()?, "action")
+}
+
 /// Returns the values to post. An answer to a field that the form lacks is left out. A required choice without an answer
 /// gets its first option.
 pub(super) fn fill_in(

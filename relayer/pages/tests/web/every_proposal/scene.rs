@@ -1,19 +1,22 @@
 //! Runs the cases in one group, and collects everything that goes wrong.
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use folkmoot_rules::Status;
 use serde_json::{Value, json};
+use tokio::time::timeout;
 
 use super::cases::{CASES, Case, Effect, Extra, LAST_CASES, PAYMENT};
 use super::crawl::{Findings, kind_of, links};
-use super::form::fill_in;
+use super::form::{action, fill_in};
 use super::votes::Voters;
 use crate::plain_words::visible_text;
 use crate::venture::{Planned, Venture, at};
 use crate::{Browser, DAY, between, ethereum};
 
 const DIVERS: [&str; 3] = ["Di", "Dan", "Dot"];
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 const NEWCOMER: &str = "Nia";
 
 pub(super) struct Scene {
@@ -100,11 +103,11 @@ impl Scene {
             Extra::ByTheDivers => diver.insert(self.site.signed_in(DIVERS[0]).await),
             _ => proposer,
         };
-        if case.extra == Extra::FailedPayment {
-            self.overspend(member).await?;
-        }
-        if case.extra == Extra::JointProposal {
-            self.propose_jointly(member).await?;
+        match case.extra {
+            Extra::FailedPayment => self.overspend(member).await?,
+            Extra::JointProposal => self.propose_jointly(member).await?,
+            Extra::Stake | Extra::ContestedStake => self.stake(member, case.extra).await?,
+            _ => {}
         }
         let Some(link) = self.find_link(member, case).await else {
             return Ok(());
@@ -130,6 +133,7 @@ impl Scene {
             Effect::More(..) | Effect::Shows(..) | Effect::Vetoes => after > before,
             Effect::Fewer(..) => after < before,
             Effect::Pays(cents) => after + cents == before,
+            Effect::Adds(cents) => after == before + cents,
         };
         if !has_effect {
             return Err(format!("no {:?}: {before} became {after}", case.effect));
@@ -161,6 +165,9 @@ impl Scene {
             .open(at(&self.group, &from).trim_end_matches('/'))
             .await;
         self.findings.inspect(member);
+        if case.kind == case.from {
+            return action(&member.html, case.form).map(|_| member.path.clone());
+        }
         // The tabs above the content lead to pages, whether or not those offer a proposal.
         let main = member.html.split("<main").last().unwrap();
         links(main)
@@ -195,7 +202,7 @@ impl Scene {
                 let proposals: Value = client.smart(team, &query).await.unwrap();
                 proposals.to_string().matches("\"vetoed\"").count() as u64
             }
-            Effect::Pays(_) => {
+            Effect::Pays(_) | Effect::Adds(_) => {
                 let sums = self.query("sums").await;
                 let cents = sums[0]["balance"]["amount"].as_str();
                 cents.map_or(0, |cents| cents.parse().unwrap())
@@ -247,10 +254,8 @@ impl Scene {
         let values = fill_in(&member.html, form, &all)
             .map_err(|problem| format!("{problem} at {}", unexpected(member)))?;
         let values = Vec::from_iter(values.iter().map(|(name, value)| (&**name, &**value)));
-        self.site
-            .club
-            .while_polling(member.send(form, &values))
-            .await;
+        member.path = action(&member.html, form).unwrap();
+        self.while_polling(member.send(form, &values)).await;
         match member.status {
             200 => Ok(()),
             _ => Err(unexpected(member)),
@@ -262,19 +267,27 @@ impl Scene {
             return Err(unexpected(member));
         }
         self.findings.inspect(member);
-        let receipt = self
-            .site
-            .club
-            .while_polling(member.sign())
-            .await
-            .path
-            .clone();
+        let receipt = self.while_polling(member.sign()).await.path.clone();
+        self.site.club.settles().await;
         member.open(&receipt).await;
         self.findings.inspect(member);
         match member.html.contains("data-state=\"counted\"") {
             true => Ok(()),
             false => Err(unexpected(member)),
         }
+    }
+
+    /// Keeps the relayer working while a request waits for it. Most requests don't, so it starts after a pause.
+    async fn while_polling<T>(&self, request: impl Future<Output = T>) -> T {
+        let (done, mut is_done) = tokio::sync::oneshot::channel();
+        let polling = async {
+            while timeout(POLL_INTERVAL, &mut is_done).await.is_err() {
+                self.site.club.settles().await;
+            }
+        };
+        let requesting = async { (request.await, done.send(())) };
+        let ((answer, _), ()) = tokio::join!(requesting, polling);
+        answer
     }
 
     async fn pass(&mut self) -> Result<(), String> {
@@ -295,6 +308,27 @@ impl Scene {
         self.sign(member).await?;
         self.voters.pass_all(&self.site).await;
         Ok(())
+    }
+
+    async fn stake(&mut self, member: &mut Browser, extra: Extra) -> Result<(), String> {
+        let money = at(&self.group, "treasury");
+        let form = at(&self.group, "funding/pay-in");
+        if !member.open(&money).await.html.contains(&form) {
+            return Ok(());
+        }
+        member.open(&form).await;
+        self.send(member, "review", &[("amount", "10"), ("for-round", "10")])
+            .await?;
+        self.sign(member).await?;
+        if extra == Extra::Stake {
+            return Ok(());
+        }
+        let mut other = self.site.signed_in(self.voters.of(&self.group)[1]).await;
+        let html = &other.open(&money).await.html;
+        let stake = between(between(html, "id=\"form-con", " "), "-stake", "\"").to_owned();
+        other.path = at(&self.group, "funding/waiting");
+        other.send(&format!("contest-stake{stake}"), &[]).await;
+        self.sign(&mut other).await
     }
 
     async fn propose_jointly(&mut self, member: &mut Browser) -> Result<(), String> {

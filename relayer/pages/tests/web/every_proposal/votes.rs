@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use folkmoot_group::msg::{Origin, ProposalView};
-use folkmoot_rules::{Choice, Outcome, Status};
-use serde_json::json;
+use folkmoot_rules::{Choice, Status};
+use serde_json::{Value, json};
 
 use crate::DAY;
 use crate::venture::Venture;
@@ -29,6 +29,13 @@ fn has_ended(view: &ProposalView) -> bool {
     view.status.is_final() || view.status == Status::ExecutionFailed
 }
 
+/// Returns when a proposal's notice period ends, in Unix seconds, or 0 if it has none.
+async fn opens_at(site: &Venture, group: &str, view: &ProposalView) -> u64 {
+    let query = json!({ "formalities": { "proposal": view.proposal } });
+    let formalities: Value = site.club.world.client.smart(group, &query).await.unwrap();
+    formalities["opens_at"].as_u64().unwrap_or_default()
+}
+
 impl Voters {
     pub(super) async fn add(&mut self, site: &Venture, group: &str, members: &[&'static str]) {
         self.members.insert(group.to_owned(), members.to_vec());
@@ -42,12 +49,12 @@ impl Voters {
 
     /// Returns the new proposals, except for groups' votes on others' proposals.
     pub(super) async fn pass_all(&mut self, site: &Venture) -> Vec<ProposalView> {
-        let mut tried = BTreeSet::new();
+        let mut voted = BTreeSet::new();
         let mut proposals = Vec::new();
-        for revision in 1..=MAX_STEPS {
+        for _ in 0..MAX_STEPS {
             // The relayer collects ballots for a while before it sends them.
             site.club.waits(Duration::from_secs(60)).await;
-            site.club.settles().await;
+            site.club.relay.settle().await.unwrap();
             proposals = self.new_proposals(site).await;
             if (proposals.iter()).all(|(_, view)| !is_own(view) || has_ended(view)) {
                 break;
@@ -55,15 +62,18 @@ impl Voters {
             let now = site.club.world.now().await;
             let mut next = u64::MAX;
             for (group, view) in &proposals {
+                let key = (group.clone(), view.proposal);
                 let needs_votes = view.status == Status::Open
-                    && view.outcome != Outcome::Passed
-                    && !self.members[group].is_empty();
+                    && !self.members[group].is_empty()
+                    && !voted.contains(&key);
                 next = next.min(match view.status {
                     _ if needs_votes => {
-                        self.vote(site, group, view, revision).await;
-                        // Ballots are refused during a notice period.
-                        let is_first = tried.insert((group.clone(), view.proposal));
-                        if is_first { now } else { now + DAY }
+                        let opens_at = opens_at(site, group, view).await;
+                        if opens_at <= now {
+                            self.vote(site, group, view).await;
+                            voted.insert(key);
+                        }
+                        opens_at
                     }
                     _ if has_ended(view) || !is_own(view) => u64::MAX,
                     Status::Open => view.deadline,
@@ -96,10 +106,10 @@ impl Voters {
     }
 
     /// A refused ballot is no fault in itself, because the vote may have ended early.
-    async fn vote(&self, site: &Venture, group: &str, view: &ProposalView, revision: u32) {
+    async fn vote(&self, site: &Venture, group: &str, view: &ProposalView) {
         let world = &site.club.world;
         for name in &self.members[group] {
-            let ballot = world.ballot_on(view, name, group, Choice::Yes, revision, view.deadline);
+            let ballot = world.ballot_on(view, name, group, Choice::Yes, 1, view.deadline);
             let body = serde_json::to_value(ballot).unwrap();
             world
                 .submit(&site.club.relay, group, view.proposal, &body)

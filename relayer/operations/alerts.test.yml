@@ -71,3 +71,22 @@ tests:
       exp_annotations:
         summary: "wasm1a has 495000 ustake left for fees"
         runbook: docs/hosting/monitoring.md#folkmootlowbalance
+
+- name: a failing check pages, and a warning opens a ticket
+  interval: 1m
+  input_series:
+  - {series: 'folkmoot_health_check_level{instance="a:8080", check="clock"}', values: '0x60'}
+  - {series: 'folkmoot_health_check_level{instance="a:8080", check="databases"}', values: '2x60'}
+  - {series: 'folkmoot_health_check_level{instance="a:8080", check="backups"}', values: '1x60'}
+  alert_rule_test:
+  - eval_time: 3m
+    alertname: FolkmootCheckFailing
+    exp_alerts:
+    - exp_labels: {severity: page, instance: "a:8080", check: databases}
+      exp_annotations: {summary: "The databases check of a:8080 is failing", runbook: docs/hosting/monitoring.md#folkmootcheckfailing}
+  - {eval_time: 29m, alertname: FolkmootCheckWarning, exp_alerts: []}
+  - eval_time: 31m
+    alertname: FolkmootCheckWarning
+    exp_alerts:
+    - exp_labels: {severity: ticket, instance: "a:8080", check: backups}
+      exp_annotations: {summary: "The backups check of a:8080 has a warning", runbook: docs/hosting/monitoring.md#folkmootcheckwarning}

@@ -16,7 +16,7 @@ use crate::{CliError, Output, parse};
 /// Host your cooperative's site: chain, relayer and web app in one process and one folder
 #[derive(Args, Debug)]
 #[command(
-    after_help = "The first start creates the site and gives you a link to set it up.\n\nExample:\n  folkmoot serve\n  folkmoot serve --home /var/lib/folkmoot --public-url https://vote.example.coop --daily-backups 14"
+    after_help = "The first start creates the site and gives you a link to set it up.\n\nExample:\n  folkmoot serve\n  folkmoot serve --home /var/lib/folkmoot --public-url https://vote.example.coop --daily-backups 30"
 )]
 pub struct ServeArgs {
     #[command(flatten)]

@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use crate::files::{self, WORK_PREFIX, WorkFolder};
 use crate::inspection::{Depth, inspect};
-use crate::layout::{BACKUPS, PASSPHRASE, RECORD, SITE_LOCK, moved_at_height};
+use crate::layout::{BACKUPS, PASSPHRASE, RECORD, RESERVE, SITE_LOCK, moved_at_height};
 use crate::manifest::{
     CHAIN, COMMONS, CONFIG, FORMAT, FORMER_CONFIG, JOURNAL, KEYS, LOCKED_KEYS, NAMES, PAGES,
     RELAYER, SITE,
@@ -18,7 +18,7 @@ use crate::{
 /// Each database is copied before those that it refers to, so no copy is ahead of a later one. The chain follows them all.
 const DATABASES: [&str; 4] = [PAGES, COMMONS, JOURNAL, RELAYER];
 /// Files that every start creates again.
-const THROWAWAY: [&str; 4] = [RECORD, SITE_LOCK, "running.json", "setup-link"];
+const THROWAWAY: [&str; 5] = [RESERVE, RECORD, SITE_LOCK, "running.json", "setup-link"];
 /// Part of the name of the journal's snapshot, which the server makes again from the journal.
 const JOURNAL_CACHE: &str = ".journal.snapshot";
 /// Suffixes of files beside a database. The snapshot includes their contents.

@@ -14,6 +14,8 @@ pub(crate) const PASSPHRASE: &str = "passphrase";
 pub(crate) const SITE_LOCK: &str = "site.lock";
 /// How a site last saw its files.
 pub(crate) const RECORD: &str = "last-seen.json";
+/// Disk space that a site frees when it must start on a full disk.
+pub(crate) const RESERVE: &str = "reserved-space";
 pub(crate) const BACKUPS: &str = "backups";
 
 /// The storage settings of a home. No other setting is read, so a backup needs neither a node nor a valid configuration.
@@ -113,6 +115,12 @@ impl Layout {
             return Some(disk.f_bavail.saturating_mul(disk.f_frsize));
         }
         None
+    }
+
+    /// Internal. Returns the file that holds disk space for a start on a full disk.
+    #[doc(hidden)]
+    pub fn reserve_file(&self) -> PathBuf {
+        self.home.join(RESERVE)
     }
 
     /// The file that a running relayer locks.

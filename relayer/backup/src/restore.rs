@@ -9,7 +9,7 @@ use serde::Serialize;
 
 use crate::files::{self, Lock, WORK_PREFIX, WorkFolder};
 use crate::inspection::{Depth, inspect};
-use crate::layout::{BACKUPS, PASSPHRASE, RECORD, SITE_LOCK, moved_at_height};
+use crate::layout::{BACKUPS, PASSPHRASE, RECORD, RESERVE, SITE_LOCK, moved_at_height};
 use crate::manifest::{CHAIN, COMMONS, CONFIG, KEYS, PAGES, POSTGRES, SITE};
 use crate::{
     BackupError, Decryption, Keys, Layout, Manifest, Part, archive, blocking, keys, postgres,
@@ -185,7 +185,15 @@ fn check_empty(layout: &Layout, backup: &Path, has_own_config: bool) -> Result<(
         .collect();
     let may_stay = |name: &String| {
         let path = layout.home.join(name);
-        [PASSPHRASE, BACKUPS, RECORD, SITE_LOCK, "lost+found"].contains(&name.as_str())
+        [
+            PASSPHRASE,
+            BACKUPS,
+            RECORD,
+            RESERVE,
+            SITE_LOCK,
+            "lost+found",
+        ]
+        .contains(&name.as_str())
             || name.starts_with(WORK_PREFIX)
             || path == layout.relayer_lock()
             || path.canonicalize().is_ok_and(|path| given.contains(&path))

@@ -16,6 +16,7 @@ mod home;
 mod keys;
 #[doc(hidden)]
 pub mod mail;
+mod reserve;
 mod routes;
 mod server;
 mod settings;

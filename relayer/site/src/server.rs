@@ -124,6 +124,7 @@ impl Site {
     ) -> Result<Self, SiteError> {
         let lock = home.lock().await?;
         let layout = Layout::read(home.home(), None)?.with_own_keystore();
+        crate::reserve::adjust(&layout);
         Box::pin(check_before_start(&layout)).await?;
         let settings = options.settings(&home)?;
         let daily_backups = settings.daily_backups;

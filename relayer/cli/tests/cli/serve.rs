@@ -363,6 +363,9 @@ fn the_commons_and_daily_backups_stay_on_once_asked_for() {
         let mut names = backups.map(|entry| entry.unwrap().file_name());
         names.find(|name| name.to_string_lossy().starts_with("folkmoot-daily-"))
     });
+    site.stop();
+    std::fs::remove_file(site.home().join("folkmoot.commons.sqlite")).unwrap();
+    assert_has(&site.refusal("no commons"), &["commons.sqlite is missing"]);
 }
 
 #[test]

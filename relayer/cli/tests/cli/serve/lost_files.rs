@@ -87,30 +87,9 @@ fn wait_for_backup(site: &Site) {
     });
 }
 
-#[test]
-fn a_site_names_each_lost_or_damaged_file_and_its_remedy() {
+/// Damages one file at a time, in a fresh copy of the home `intact`.
+fn refuses_each_damage(site: &Site, intact: &Path, older: &Path, foreign: &Path) {
     use Damage::{Deleted, Emptied, Foreign, Halved, Older, PageZeroed};
-    let mut other = Site::start();
-    eventually("the other site is ready", || {
-        (other.get("/readyz").0 == 200).then_some(())
-    });
-    club(&other, "Others", &["olga"], &[]);
-    other.stop();
-    let mut site = Site::start();
-    site.stop();
-    let [older, intact] = ["older", "intact"].map(|name| site.folder.path().join(name));
-    copy_folder(&site.home(), &older);
-    site.restart();
-    let (terminal, address) = private_club(&site);
-    as_founder(
-        &site,
-        &terminal,
-        &format!("propose {address} --title Boots --private"),
-    )
-    .text();
-    site.stop();
-    copy_folder(&site.home(), &intact);
-
     let all = [Deleted, Emptied, Halved, PageZeroed, Older, Foreign];
     let cases: [(&str, &[Damage], &str); 7] = [
         ("chain.sqlite", &all, "folkmoot restore"),
@@ -139,7 +118,7 @@ fn a_site_names_each_lost_or_damaged_file_and_its_remedy() {
     ];
     for (name, damages, remedy) in cases {
         for damage in damages {
-            copy_folder(&intact, &site.home());
+            copy_folder(intact, &site.home());
             let file = site.home().join(name);
             let bytes = fs::read(&file).unwrap();
             match damage {
@@ -148,7 +127,7 @@ fn a_site_names_each_lost_or_damaged_file_and_its_remedy() {
                 Halved => fs::write(&file, &bytes[..bytes.len() / 2]).unwrap(),
                 PageZeroed => zero_page(&file, 2),
                 Older => drop(fs::copy(older.join(name), &file).unwrap()),
-                Foreign => drop(fs::copy(other.home().join(name), &file).unwrap()),
+                Foreign => drop(fs::copy(foreign.join(name), &file).unwrap()),
             }
             let case = format!("{name} {damage:?}");
             let refusal = site.refusal(&case);
@@ -159,6 +138,32 @@ fn a_site_names_each_lost_or_damaged_file_and_its_remedy() {
             );
         }
     }
+}
+
+#[test]
+fn a_site_names_each_lost_or_damaged_file_and_its_remedy() {
+    let mut other = Site::start();
+    eventually("the other site is ready", || {
+        (other.get("/readyz").0 == 200).then_some(())
+    });
+    club(&other, "Others", &["olga"], &[]);
+    other.stop();
+    let mut site = Site::start();
+    site.stop();
+    let [older, intact] = ["older", "intact"].map(|name| site.folder.path().join(name));
+    copy_folder(&site.home(), &older);
+    site.restart();
+    let (terminal, address) = private_club(&site);
+    as_founder(
+        &site,
+        &terminal,
+        &format!("propose {address} --title Boots --private"),
+    )
+    .text();
+    site.stop();
+    copy_folder(&site.home(), &intact);
+
+    refuses_each_damage(&site, &intact, &older, &other.home());
 
     // The home of an earlier release has no record of its files.
     for replacement in [None, Some(other.home().join(PAGES))] {
@@ -302,13 +307,15 @@ fn a_site_on_a_full_disk_restarts_and_is_backed_up_to_another_disk() {
     site.restart();
     disk.fill().unwrap();
     site.text(&["backup", "running.backup"]);
-    site.kill();
-    site.restart();
-    assert_has(&site.text(&["group", "list"]), &["Bread"]);
     site.stop();
     disk.free().unwrap();
     disk.fill().unwrap();
     site.text(&["backup", "stopped.backup"]);
+    disk.free().unwrap();
+    disk.fill().unwrap();
+    site.restart();
+    assert_has(&site.text(&["group", "list"]), &["Bread"]);
+    site.kill();
     drop(disk);
     fs::remove_dir_all(site.home()).unwrap();
     site.text(&["restore", "stopped.backup"]);

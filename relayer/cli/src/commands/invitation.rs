@@ -279,7 +279,7 @@ async fn claim(
     let session = match from.is_none() && wallet.is_none() {
         true => match Session::acting(&on_site).await {
             // A closed chain answers only once the key has joined.
-            Err(CliError::Chain(ChainError::TurnedAway { .. })) if !sign.dry_run => {
+            Err(CliError::Chain(ChainError::NoNode { .. })) if !sign.dry_run => {
                 let address = TextSigner::load(&sign.signer, &sign.chain.prefix)?.address()?;
                 let wallet = parse::wallet(&address)?;
                 let text = claim_text(&chain, &group, batch, invitation.index, wallet.key());

@@ -167,7 +167,7 @@ async fn node(args: &DoctorArgs, checks: &mut Vec<Check>) -> Option<Client> {
             return None;
         }
     };
-    checks.push(Check::ok("node", format!("{url} answers")));
+    checks.push(Check::ok("node", format!("{} answers", client.node_host())));
     let id = client.chain_id().to_owned();
     match &args.chain_id {
         Some(expected) if *expected != id => {

@@ -2,7 +2,7 @@
 // Once the host has handed out the founders' links, everybody uses only what they see. The tests are one story.
 import assert from 'node:assert/strict';
 import { after } from 'node:test';
-import { found, founderLink, linkIn, vote } from './lib/clubs.mjs';
+import { confirmEntry, countVotes, found, foundWithMoney, founderLink, linkIn, vote } from './lib/clubs.mjs';
 import { mail, setUp, step } from './lib/cooperative.mjs';
 import { hosted } from './lib/site.mjs';
 import { Visitor, log, noteJargon } from './lib/visitor.mjs';
@@ -25,22 +25,6 @@ const [maya] = outdoors;
 const [joe, kim] = swimmers;
 const [wren] = await visitors('Wren Adler');
 
-async function foundWithMoney(name, members, link) {
-  const [founder, second] = members;
-  await found(name, members, link);
-  await founder.follows(name, /^Money$/, 'Bookkeeping');
-  await founder.types({ Amount: '1000', 'What is it for?': 'Opening balance' });
-  await founder.follows('Record income');
-  await founder.signs();
-  await confirmEntry(second);
-}
-
-async function confirmEntry(member) {
-  await member.takesUp('Confirm an entry in the books');
-  await member.follows('Confirm entry');
-  await member.signs();
-}
-
 async function markAsPaid(payee, amount) {
   await maya.takesUp('Make an approved payment');
   await maya.sees(payee, amount);
@@ -50,11 +34,6 @@ async function markAsPaid(payee, amount) {
 }
 
 const majorities = [...outdoors.slice(0, 4), ...swimmers.slice(0, 3)];
-
-async function countVotes(member, club) {
-  await member.follows(club, /^Decisions/);
-  return member.page.locator('main .proposal-card').count();
-}
 
 step('the clubs are founded from spreadsheets', async () => {
   const administrator = await setUp(host);

@@ -39,7 +39,7 @@ export async function found(name, [founder, ...others], link) {
   await founder.follows('Create group');
   if (rows.length === 0) return;
 
-  await founder.follows(`Email ${rows.length} invitations`, 'Sign with my passkey');
+  await founder.follows(`Email ${rows.length} invitation`, 'Sign with my passkey');
   await Promise.all(
     others.map(async (member) => {
       await member.opens(await linkFor(member));
@@ -66,4 +66,36 @@ export async function vote(title, choice, voters) {
     }),
   );
   log.clicks.length = before;
+}
+
+/**
+ * Founds a club whose books start with $1,000.
+ * @param {string} name
+ * @param {import('./visitor.mjs').Visitor[]} members
+ * @param {string} link
+ */
+export async function foundWithMoney(name, members, link) {
+  const [founder, second] = members;
+  await found(name, members, link);
+  await founder.follows(name, /^Money$/, 'Bookkeeping');
+  await founder.types({ Amount: '1000', 'What is it for?': 'Opening balance' });
+  await founder.follows('Record income');
+  await founder.signs();
+  await confirmEntry(second);
+}
+
+/** @param {import('./visitor.mjs').Visitor} member */
+export async function confirmEntry(member) {
+  await member.takesUp('Confirm an entry in the books');
+  await member.follows('Confirm entry');
+  await member.signs();
+}
+
+/**
+ * @param {import('./visitor.mjs').Visitor} member
+ * @param {string} club
+ */
+export async function countVotes(member, club) {
+  await member.follows(club, /^Decisions/);
+  return member.page.locator('main .proposal-card').count();
 }

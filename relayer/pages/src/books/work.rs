@@ -119,10 +119,15 @@ fn payment_card<'a>(page: &mut Page<'a>, payment: &PaymentToMake) -> Card<'a> {
         .proposal
         .filter(|_| req.model.group(payer).is_some());
     let href = proposal.map(|id| paths::proposal(payer, id));
-    let mut lines = vec![Text::link(
-        words.foreign(&payment.description),
-        href.unwrap_or_default(),
-    )];
+    let description = proposal
+        .and_then(|id| {
+            let group = req.model.group(payer)?;
+            let decision = group.proposal(id)?;
+            (decision.view.title == payment.description)
+                .then(|| req.proposal_title(group, decision))
+        })
+        .unwrap_or_else(|| words.foreign(&payment.description));
+    let mut lines = vec![Text::link(description, href.unwrap_or_default())];
     lines.extend(
         payment
             .receipt

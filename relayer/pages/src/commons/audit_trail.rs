@@ -61,7 +61,11 @@ pub(super) async fn build<'v>(
         if let Fact::Corrected(it) = &event.fact {
             what = format!("{what} ({}): {}", it.version, req.words.foreign(&it.reason));
         }
-        let who = req.aggregate_link(event.initiator.cooperative).text;
+        let actor = match (&event.fact, event.governance_approval.last()) {
+            (Fact::PaymentMade(_), Some(payers_decision)) => payers_decision.cooperative,
+            _ => event.initiator.cooperative,
+        };
+        let who = req.aggregate_link(actor).text;
         let detail = format!("{who} · {}", req.time(event.timestamp).text);
         (Progress::Done, what, detail)
     });

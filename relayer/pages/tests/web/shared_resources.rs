@@ -146,7 +146,12 @@ async fn partners_share_a_van_and_settle_it_in_their_books_even_after_leaving() 
         .open(&booking)
         .await
         .shows(200, "being paid")
+        .shows(200, "Payment approved")
         .lacks("No vote yet");
+    swimmers[0]
+        .open(&at(&site.swimmers, "books"))
+        .await
+        .shows(200, "Pay $25 for a booking");
     pay(&mut swimmers[0], "$25").await;
     site.receive(&mut hikers).await;
     hikers[0]

@@ -10,7 +10,7 @@ import { PHONE } from './lib/screen.mjs';
 import { folkmoot, home, hosted } from './lib/site.mjs';
 import { cosmos, passkey } from './lib/wallets.mjs';
 
-const ROWS = ['Ada Quill', 'Bo Marsh', 'Cy Dunn'].map((name, row) => ({ name, email: `member${row}@example.org` }));
+const ROWS = ['Ada Quill', 'Bo Marsh', 'Cy Dunn', 'Di Vance'].map((name, row) => ({ name, email: `member${row}@example.org` }));
 const host = await hosted();
 const { site } = host;
 const secretary = await setUp(host);
@@ -145,6 +145,20 @@ test('Keplr adds no fee on a site, and a fee that its owner sets is refused', as
   await leo.press('Sign with Keplr');
   await leo.sees('charges no fees');
   assert.equal(await balance(), '19000');
+});
+
+test('an inviter sees why an invitation has not left, and sends it without signing again', async () => {
+  const batch = `${group}/invitations/1`;
+  mail.faults.refusesSender = true;
+  await secretary.open(`${batch}?search=Vance`);
+  await secretary.fill({ email: 'di@example.org' });
+  await secretary.press('Email a new link');
+  await secretary.signs();
+  await secretary.finds(batch, 'refused the sender');
+  await check(secretary.page, 'invitations-waiting', 'en');
+  mail.faults.refusesSender = false;
+  await secretary.press('Try again now');
+  await mail.mailTo('di@example.org', /invites you/);
 });
 
 test('the host sends a test message from the mail settings', async () => {

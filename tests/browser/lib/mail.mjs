@@ -8,9 +8,12 @@ import { PATIENCE } from './person.mjs';
 
 export async function mailServer() {
   const [received, arrivals] = [[], new EventEmitter().setMaxListeners(0)];
+  /** Set `refusesSender` to make every mail fail. */
+  const faults = { refusesSender: false };
   const server = new SMTPServer({
     disabledCommands: ['AUTH', 'STARTTLS'],
     disableReverseLookup: true,
+    onMailFrom: (_address, _session, done) => done(faults.refusesSender ? new Error('Sender address rejected') : undefined),
     async onData(stream, { envelope }, done) {
       const { subject, text } = await PostalMime.parse(await buffer(stream));
       received.push(...envelope.rcptTo.map(({ address }) => ({ to: address, subject, text })));
@@ -31,5 +34,5 @@ export async function mailServer() {
       await once(arrivals, 'mail', { signal }).catch(() => assert.fail(`no mail to ${address} about ${subject}`));
     }
   }
-  return { url: `smtp://127.0.0.1:${server.server.address().port}`, received, mailTo, close: () => server.close() };
+  return { url: `smtp://127.0.0.1:${server.server.address().port}`, received, faults, mailTo, close: () => server.close() };
 }

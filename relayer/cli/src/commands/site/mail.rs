@@ -34,7 +34,7 @@ enum Command {
     #[command(after_help = "Example:\n  folkmoot site mail test ann@example.org")]
     Test {
         /// The recipient
-        address: String,
+        email: String,
         #[command(flatten)]
         home: HomeArgs,
     },
@@ -66,7 +66,7 @@ struct SetArgs {
     #[arg(long, value_name = "FILE", requires = "user")]
     password_file: Option<PathBuf>,
     /// The sender, such as 'Folkmoot <club@example.org>'
-    #[arg(long, value_name = "ADDRESS")]
+    #[arg(long, value_name = "EMAIL")]
     from: String,
     /// The most messages to send in any minute [default: 600]
     #[arg(long, value_name = "NUMBER")]
@@ -88,7 +88,7 @@ pub async fn run(args: MailArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
         Command::Show(home) => output.print(&show(&existing(&home)?).await?),
         Command::Set(args) => output.print(&set(&args).await?),
-        Command::Test { address, home } => {
+        Command::Test { email, home } => {
             let home = existing(&home)?;
             let settings = Settings::read(&home)?;
             let mail = mail::effective(&settings, &home)?.ok_or_else(|| {
@@ -97,10 +97,10 @@ pub async fn run(args: MailArgs, output: &mut Output) -> Result<(), CliError> {
                 )
             })?;
             let origin = settings.public_url.unwrap_or_default();
-            let to = address.clone();
+            let to = email.clone();
             talk_to_server(move || mail.send_test(&Words::default(), &origin, &to)).await?;
             output.print(&Tested {
-                accepted_for: address,
+                accepted_for: email,
             })
         }
         Command::Off(home) => {

@@ -52,6 +52,7 @@ fn commands_try_save_and_test_the_settings_of_a_running_site() {
 
     // The provider changes the password. The site notices without any mail to send, and stays in service.
     require_password(&mailbox, "new");
+    site.kill();
     site.restart();
     wait_for_level(&site, 1);
     site.wait_until_ready();
@@ -93,6 +94,7 @@ fn setup_and_the_hosts_page_try_the_settings_before_saving_them() {
     assert!(!visitor.html.contains("not-the-password"));
     visitor.send(&setup, "setup", &fields("127.0.0.1", PASSWORD));
     assert_has(&visitor.html, &["Saved"]);
+    site.kill();
     site.restart();
 
     let mut host = complete_setup(&site, &setup, 1);

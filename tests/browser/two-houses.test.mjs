@@ -46,10 +46,10 @@ test("a house's year in twenty steps", async (t) => {
     checklist = hana.path;
     [house, cell] = checklist.match(/wasm1\w+/g).map((address) => `/groups/${address}`);
   });
-  await step('the team asks for a house', () => decides(ada, [checklist, 'to oversee us']));
-  await step('the stakeholders agree', () => decides(hana, [checklist, 'Oversee another group']));
-  await step('the team puts its decisions before them', async () => {
-    const path = await decides(ada, [checklist, 'Let our stakeholders review'], {}, '');
+  await step('the stakeholders offer their reviews', () => decides(hana, [checklist, 'Oversee another group']));
+  await step('nothing is reviewed yet', () => hana.finds(`${house}/house`, "Reviews haven't started"));
+  await step('the team accepts, and puts its decisions before them', async () => {
+    const path = await decides(ada, [checklist, 'to oversee us'], {}, '');
     await ada.sees('After: The oversight group “Neighbours”');
     await ada.forward(15);
     await ada.finds(path, 'Done');

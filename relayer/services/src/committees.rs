@@ -3,6 +3,9 @@
 use folkmoot_api::books::is_booked;
 use folkmoot_journal::{Group, Model};
 
+/// The most subgroups under one group that a site serves by itself, so that it can't use up the capacity for all others.
+pub const MAX_SERVED: usize = 20;
+
 /// Returns a group's committees that the model has, newest first.
 pub fn of<'m>(model: &'m Model, parent: &'m Group) -> impl Iterator<Item = &'m Group> {
     let subgroups = parent.state.about.subgroups.iter().rev();

@@ -14,6 +14,7 @@ use folkmoot_words::say;
 use super::actions::pool;
 use super::charter::amended;
 use super::joint_rule::{JointRule, ordinary_rule};
+use crate::request::RequestContext;
 use crate::ui::{Form, rfc3339};
 
 const MEMBERS: &str = "committee";
@@ -28,6 +29,13 @@ pub(super) fn reader(kind: &str) -> Option<Reader> {
         "end-committee" => Some(end),
         _ => None,
     }
+}
+
+/// Warns that the site wouldn't serve another committee by itself.
+pub(super) fn caution(req: &RequestContext, parent: &Group, kind: &str) -> Option<String> {
+    let limit = committees::MAX_SERVED;
+    let is_full = kind == "committee" && parent.state.about.subgroups.len() >= limit;
+    is_full.then(|| say!(req.words, "committee-too-many", limit = limit))
 }
 
 fn create(form: &mut Form<'_>, parent: &Group) -> Option<(String, Action)> {

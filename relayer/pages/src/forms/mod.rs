@@ -145,6 +145,7 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
 
 fn introduction(req: &RequestContext, group: &Group, kind: &str) -> Vec<String> {
     let caution = Update::of_kind(kind).and_then(|update| update.caution(req, group));
+    let caution = caution.or_else(|| committee::caution(req, group, kind));
     about(req, kind).into_iter().chain(caution).collect()
 }
 

@@ -397,6 +397,7 @@ committee-own-budget = { $budget }. The money belongs to { $group }, whose treas
 committee-left = { $left } left of { $total }
 committee-spent = Spent { $total }
 committee-ended = Ended
+committee-too-many = This site shows only a group's first { $limit } committees by itself. Ask its host to add this one, or nobody will be able to use it.
 committee-ends = It ends on { $day }, and its unspent money then returns.
 committee-joined = You are on the committee { $group }
 committee-has-ended = The committee { $group } has ended

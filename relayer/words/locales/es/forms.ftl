@@ -397,6 +397,7 @@ committee-own-budget = { $budget }. El dinero es de { $group }, cuya tesorería 
 committee-left = Quedan { $left } de { $total }
 committee-spent = Ha gastado { $total }
 committee-ended = Terminado
+committee-too-many = Este sitio solo muestra por sí mismo los primeros { $limit } comités de un grupo. Pide a quien lo aloja que añada este, o nadie podrá usarlo.
 committee-ends = Termina el { $day }, y entonces vuelve el dinero que no haya gastado.
 committee-joined = Formas parte del comité { $group }
 committee-has-ended = El comité { $group } ha terminado

@@ -11,6 +11,7 @@ use folkmoot_chain::clock::Backoff;
 use folkmoot_engine::Handle;
 use folkmoot_founding::is_ballot_box;
 use folkmoot_journal::{Group, Model};
+use folkmoot_services::committees;
 use tokio::sync::watch;
 use tracing::warn;
 
@@ -21,8 +22,6 @@ use crate::config::MAX_HOSTED;
 const INTERVAL: Duration = Duration::from_secs(600);
 /// The same interval while another process may create groups.
 const SHARED_INTERVAL: Duration = Duration::from_secs(2);
-/// The most subgroups served under one group, so that it can't use up the capacity for all others.
-const MAX_SUBGROUPS: usize = 20;
 
 /// Serves every group that the carrier created, until the engine stops.
 pub(super) async fn watch(engine: Handle) -> Result<(), Infallible> {
@@ -119,6 +118,6 @@ fn descendants<'m>(model: &'m Model, root: &'m Group, carrier: &str) -> Vec<&'m 
             }
         }
     }
-    found.truncate(MAX_SUBGROUPS);
+    found.truncate(committees::MAX_SERVED);
     found
 }

@@ -18,7 +18,7 @@ use folkmoot_words::{Language, TimeZone, Words};
 use super::client_addr::{ClientAddr, KnownMember};
 use super::values::{Values, value};
 use crate::error::Refusal;
-use crate::register::Readable;
+use crate::register::{Privacy, Readable};
 use crate::sessions::Session;
 use crate::site::{Pages, Site};
 use crate::token::{id_of, random_token};
@@ -363,6 +363,13 @@ impl RequestContext {
         let is_of_group =
             |membership: &Membership<'_>| membership.group().address() == group.address();
         self.seat_in(group).is_some() || self.memberships().iter().any(is_of_group)
+    }
+
+    /// Whether the visitor reads a members-only group from another one, such as its parent or its oversight group. They
+    /// can't act in it, so pages offer them no forms.
+    pub(crate) fn only_reads(&self, group: &Group) -> bool {
+        self.site.registers.profile(group.address()).privacy == Privacy::Members
+            && !self.belongs_to(group)
     }
 
     /// Returns the seats that the visitor's wallet holds now, by the names of their groups.

@@ -161,7 +161,8 @@ impl Section {
         let action = link("propose");
         let is_active =
             !has_closed(group) && req.services().require_active(group.address()).is_ok();
-        let is_offered = is_active && !req.uri.path().starts_with(&action.href);
+        let is_offered =
+            is_active && !req.only_reads(group) && !req.uri.path().starts_with(&action.href);
         Self {
             avatar: Some(req.group_avatar(group).large()),
             purpose: purpose.map(|purpose| words.foreign(&req.resolver().shown(&purpose.title))),

@@ -56,14 +56,14 @@ fn likely_side(group: &Group) -> OversightSide {
 impl<'a> Screen<'a> {
     fn new(req: &'a RequestContext, group: &'a Group) -> Self {
         let key = typed(req, IDEMPOTENCY_KEY);
-        let is_blank = key.is_empty();
+        let is_blank = typed(req, "form").is_empty();
         let side = OversightSide::parse(&typed(req, "side"))
             .or_else(|| OversightSide::parse(req.query_param("side")));
         let input = |name: &str, label, mode| Input::new(req, name.to_owned(), req.t(label), mode);
         Self {
             req,
             group,
-            key: if is_blank { random_token() } else { key },
+            key: if key.is_empty() { random_token() } else { key },
             side: side.unwrap_or_else(|| likely_side(group)),
             other: input("other", "oversight-other", "text"),
             email: input("email", "forming-email", "email"),

@@ -47,6 +47,7 @@ struct Screen<'a> {
     sharing: Option<Invitation>,
     committees: Committees,
     has_closed: bool,
+    only_reads: bool,
 }
 
 /// A headline figure, which links to its page.
@@ -95,6 +96,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         sharing: Invitation::of(req, group),
         committees: Committees::of(req, group),
         has_closed: has_closed(group),
+        only_reads: req.only_reads(group),
         path: paths::group(group.address()),
         address: group.address(),
         identity: group_names::full_label(words, group),

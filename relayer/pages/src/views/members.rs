@@ -19,6 +19,7 @@ struct Screen<'a> {
     req: &'a RequestContext,
     path: String,
     keeps_register: bool,
+    only_reads: bool,
     heading: String,
     members: Vec<ProposalCard>,
     pager: Pager,
@@ -54,6 +55,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     page.screen(&Screen {
         req,
         path: paths::group(group.address()),
+        only_reads: req.only_reads(group),
         keeps_register: req.services().may(group, Operation::DownloadRegister),
         heading,
         members: cards(current),

@@ -27,7 +27,7 @@ const MAX_UPCOMING: usize = 10;
 #[template(path = "screens/money.html")]
 struct Screen<'a> {
     req: &'a RequestContext,
-    request: Link,
+    request: Option<Link>,
     add: Link,
     /// Set for a member who can put their own money into the books.
     pay_in: Option<Link>,
@@ -94,7 +94,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     };
     let screen = Screen {
         req,
-        request: req.nav_link("money-request", paths::below(group.address(), request)),
+        request: (!req.only_reads(group))
+            .then(|| req.nav_link("money-request", paths::below(group.address(), request))),
         add: req.nav_link(add_label, paths::below(group.address(), add)),
         pay_in: take_back_limit(req.services(), group).is_ok().then(|| {
             req.nav_link(
@@ -162,6 +163,9 @@ fn other_actions(req: &RequestContext, group: &Group) -> Vec<Text> {
             paths::below(group.address(), name),
         )
     };
+    if req.only_reads(group) {
+        return Vec::new();
+    }
     if !req.uses_coins(group) || req.books_denom(group).is_some() && stakes.is_empty() {
         let cx = req.services();
         let may_record = take_back_limit(cx, group).is_ok() && cx.may(group, Operation::KeepBooks);

@@ -21,7 +21,7 @@ const COLUMNS: [&str; 4] = ["proposal", "status", "turnout", "until"];
 #[template(path = "screens/proposals.html")]
 struct Screen<'a> {
     req: &'a RequestContext,
-    propose: String,
+    propose: Option<String>,
     filter: Form<'a>,
     proposals: Vec<ProposalCard>,
     pager: Pager,
@@ -57,7 +57,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let unpaid = Unpaid::in_group(req, group, &shown).await?;
     page.screen(&Screen {
         req,
-        propose: paths::below(group.address(), "propose"),
+        propose: (!req.only_reads(group)).then(|| paths::below(group.address(), "propose")),
         filter: form,
         proposals: shown
             .into_iter()

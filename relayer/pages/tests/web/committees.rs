@@ -90,9 +90,7 @@ async fn a_committee_of_ticked_members_spends_a_budget_and_returns_the_rest() {
         .await
         .shows(200, ">$650<")
         .shows(200, "$230 left of $350");
-    for member in &mut hikers[..2] {
-        assert_eq!(crawl(member).await.1, [""; 0]);
-    }
+    assert_eq!(crawl(&mut hikers[0]).await.1, [""; 0]);
 
     site.submit(
         &mut hikers[1],

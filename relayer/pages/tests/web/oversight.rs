@@ -162,6 +162,16 @@ async fn reviews_run_after_one_decision_in_each_group_and_no_page_says_so_earlie
             .contains("\"Sue\"")
     );
 
+    let pay_in = at(&site.hikers, "funding/pay-in");
+    let partly = [("amount", "6000"), ("for-round", "4000")];
+    site.act(&mut funders[0], &pay_in, "review", &partly).await;
+    site.act(&mut funders[1], &pay_in, "review", &[("amount", "3000")])
+        .await;
+    let round = at(&site.hikers, "funding/round");
+    site.act(&mut team[0], &round, "review", &[("ends-on", "2026-06-30")])
+        .await;
+    site.decide(&site.hikers, &mut team, "yes").await;
+
     let beds = site
         .pay_supplier(&site.hikers, &mut team, "Raised beds", "900")
         .await;
@@ -177,8 +187,6 @@ async fn reviews_run_after_one_decision_in_each_group_and_no_page_says_so_earlie
         .shows(200, "Review ends")
         .shows(200, "February")
         .shows(200, "unless Swimmers votes to stop it");
-    let (_, problems) = crawl(&mut funders[2]).await;
-    assert_eq!(problems, [""; 0]);
     site.wait(13 * DAY).await;
     team[0].open("/").await.lacks("Make an approved payment");
     site.wait(DAY).await;
@@ -188,6 +196,21 @@ async fn reviews_run_after_one_decision_in_each_group_and_no_page_says_so_earlie
         .open("/")
         .await
         .shows(200, "Make an approved payment");
+
+    site.act(
+        &mut funders[0],
+        &at(&site.hikers, "do/leave"),
+        "review",
+        &[],
+    )
+    .await;
+    site.wait(1).await;
+    // She gets her $2,000 back, and four sevenths of the unspent $6,100.
+    funders[0]
+        .open("/")
+        .await
+        .shows(200, "You are still owed $5,485.71");
+    assert_eq!(crawl(&mut funders[0]).await.1, [""; 0]);
 
     let again = site
         .plan_oversight(&mut team[0], &site.hikers, &terms[..2])

@@ -8,7 +8,7 @@ use folkmoot_words::say;
 
 use super::tables;
 use crate::request::RequestContext;
-use crate::ui::{Page, Table};
+use crate::ui::{Page, Sentence, Table};
 use crate::views::diff::{self, Version};
 use crate::views::house::Review;
 
@@ -24,7 +24,7 @@ pub(super) struct Aftermath<'a> {
 /// A waiting period or a review.
 struct Stage {
     summary: String,
-    /// The exact rule of a review, which has the oversight group's address.
+    /// The rule of a review. The group's rules have its exact wording.
     rule: Option<String>,
     /// The review, once it has begun.
     review: Option<Review>,
@@ -58,7 +58,8 @@ impl<'a> Aftermath<'a> {
                 };
                 Stage {
                     summary: say!(words, key, group = name),
-                    rule: (!is_skipped).then(|| words.refer(refer).join(" ")),
+                    rule: (!is_skipped)
+                        .then(|| Sentence::folded(words, words.refer(refer).join(" ")).text),
                     review,
                 }
             }

@@ -91,7 +91,7 @@ pub(crate) fn receive(
         None if is_return || has_books(deps.storage)? => return Err(BooksError::NoBudget.into()),
         None => {
             // The founder could be a person, who has no books to pay from.
-            check_trusted(deps.as_ref(), env, group)?;
+            check_trusted(deps.as_ref(), env, group).map_err(|_| BooksError::NoBudget)?;
             Coin::new(Uint256::zero(), amount.denom.as_str())
         }
     };

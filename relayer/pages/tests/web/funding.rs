@@ -1,16 +1,11 @@
 //! Members' own money in the books: shares, funding rounds, leaving, and a committee's budget.
 
-use folkmoot_group::action::Action;
-use folkmoot_group::msg::{
-    ExecuteMsg, ProposalSpec, QueryMsg, SeatSpec, SeatView, SubgroupSpec, SubgroupView, Text,
-};
-use folkmoot_rules::{SeatId, Seconds};
+use folkmoot_group::msg::SubgroupView;
 use serde_json::json;
 
 use super::books::{DUES, confirm, form, upload};
-use super::books_api::submit;
 use super::coop::Coop;
-use super::{Browser, DAY, between, charter};
+use super::{Browser, DAY, between};
 
 const IMPORT: [(&str, &str); 1] = [("form", "import-statement")];
 
@@ -213,50 +208,27 @@ async fn every_member_is_told_of_a_share_and_a_contested_one_needs_a_vote() {
         .shows(200, "€400 is committed to the next funding round");
 }
 
-/// Has the members found a committee of Ada and Bo with €200, which ends after 60 days.
+/// Has the members found a committee of Ada and Bo with €200, and returns its address once the site serves it.
 async fn found_committee(coop: &Coop, members: &mut [Browser]) -> String {
-    let client = &coop.club.world.client;
-    let mut rules = charter(3);
-    rules.sunset = Some(Seconds::days(60).after(coop.club.world.now().await));
-    rules.heir = Some(coop.group.clone());
-    let mut seats = Vec::new();
-    for seat in [SeatId(2), SeatId(3)] {
-        let view: SeatView = client
-            .smart(&coop.group, &QueryMsg::Seat { seat })
-            .await
-            .unwrap();
-        seats.push(SeatSpec {
-            name: format!("Member {seat}"),
-            holder: view.holder,
-            standing: view.standing,
-            weight: None,
-        });
-    }
-    let funds = vec![cosmwasm_std::coin(20_000, "books~EUR")];
-    let subgroup = SubgroupSpec {
-        name: "Fair".into(),
-        charter: rules,
-        seats,
-        funds,
-    };
-    let actions = vec![Action::FoundSubgroup(subgroup.into())];
-    let proposal = ProposalSpec {
-        title: "A committee".into(),
-        text: Text::None,
-        actions,
-        parties: Vec::new(),
-    };
-    let act = json!({ "act": ExecuteMsg::Propose { proposal } });
-    let (status, prepared) = members[0].api_post(&coop.api("prepare"), &act).await;
-    assert_eq!(status, 200, "{prepared}");
-    submit(&coop.club, &members[0], "Ada", &prepared).await;
+    let fields = [
+        ("name", "Fair"),
+        ("committee-2", "on"),
+        ("committee-3", "on"),
+        ("committee-budget", "200"),
+        ("committee-ends", "2026-03-01"),
+        ("denom", "books~EUR"),
+    ];
+    coop.act(&mut members[0], "propose/committee", "review", &fields)
+        .await;
     coop.passes(members, "").await;
-    settle(coop).await;
-    let query = QueryMsg::Subgroups {
-        start_after: None,
-        limit: None,
-    };
-    let all: Vec<SubgroupView> = client.smart(&coop.group, &query).await.unwrap();
+    let world = &coop.club.world;
+    let query = json!({ "subgroups": {} });
+    let all: Vec<SubgroupView> = world.client.smart(&coop.group, &query).await.unwrap();
+    let path = format!("/api/v1/groups/{}/books", all[0].group);
+    let is_served = async || members[0].api_get(&path).await.0 == 200;
+    coop.club
+        .while_polling(world.until("it is served", is_served))
+        .await;
     all[0].group.clone()
 }
 

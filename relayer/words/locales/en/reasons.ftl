@@ -655,6 +655,7 @@ why-may-make-requests-minute = { $address } may make { $most } requests a minute
 why-this-relayer-takes-ballots-orders = this relayer accepts at most { $most } ballots and orders a day from seat { $seat }; try again later, or use another relayer
 why-group-suspended = the site's host has suspended this group
 why-site-charges-no-fees = this site charges no fees, but your wallet added { $fee }: nothing was paid; set the fee to 0 in the wallet, and sign again
+why-mail-overridden = the mail settings are in relay.toml or in FOLKMOOT_MAIL_ variables: change them there, or remove them and restart the site
 why-file-too-large = the file is about { $size } MB, and the limit is { $limit } MB
 why-body-has-more-than-bytes = the body has more than { $max_body } bytes
 why-body-was-not-after-s = the body was not there after { $patience } s

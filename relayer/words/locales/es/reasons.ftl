@@ -655,6 +655,7 @@ why-may-make-requests-minute = { $address } puede hacer { $most } peticiones por
 why-this-relayer-takes-ballots-orders = este retransmisor acepta al día { $most } votos y órdenes del puesto { $seat }; otros pueden entregar más
 why-group-suspended = quien administra el sitio ha suspendido este grupo
 why-site-charges-no-fees = este sitio no cobra comisiones, pero tu cartera ha añadido { $fee }: no se ha pagado nada; pon la comisión a 0 en la cartera y vuelve a firmar
+why-mail-overridden = los ajustes de correo están en relay.toml o en variables FOLKMOOT_MAIL_: cámbialos allí, o elimínalos y reinicia el sitio
 why-file-too-large = el archivo ocupa unos { $size } MB, y el límite es de { $limit } MB
 why-body-has-more-than-bytes = la petición ocupa más de { $max_body } bytes
 why-body-was-not-after-s = el contenido de la petición no había llegado tras { $patience } s

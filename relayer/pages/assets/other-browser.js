@@ -13,7 +13,7 @@ export function otherBrowser(say) {
     const isCopied = await navigator.clipboard?.writeText(link.value).then(() => true, () => false);
     if (isCopied || document.execCommand('copy')) button.textContent = say.copied;
   });
-  const panel = Object.assign(document.createElement('div'), { className: 'stack tight', hidden: true });
+  const panel = Object.assign(document.createElement('div'), { className: 'field stack tight', hidden: true });
   panel.append(link, button);
   return panel;
 }

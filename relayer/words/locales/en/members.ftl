@@ -339,7 +339,7 @@ invitations-held-up = { $count ->
 invitations-wait-for-host = We keep trying. If this lasts, tell the person who runs this site.
 invitations-deferred = The mail server didn't accept mail for these people. We keep trying for a day.
 retry-invitations = Try again now
-print-instead = Print them instead
+print-instead = Print instead
 send-or-revoke = Send or revoke
 
 ## Receipts in a recovery

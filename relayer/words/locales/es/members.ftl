@@ -339,7 +339,7 @@ invitations-held-up = { $count ->
 invitations-wait-for-host = Seguimos intentándolo. Si esto continúa, avisa a quien gestiona este sitio.
 invitations-deferred = El servidor de correo no ha aceptado el correo para estas personas. Lo seguiremos intentando durante un día.
 retry-invitations = Reintentar ahora
-print-instead = Imprimirlas en su lugar
+print-instead = Mejor imprimir
 send-or-revoke = Enviar o revocar
 
 ## Receipts in a recovery

@@ -115,7 +115,10 @@ impl Modules {
                 } else {
                     base.join("mod.rs")
                 };
-                queue.push((submodule, path));
+                // A module with `#[path]` is another crate's file, so it imports nothing from this one.
+                if path.exists() {
+                    queue.push((submodule, path));
+                }
             }
             modules.imports.insert(module, outline.imports);
         }

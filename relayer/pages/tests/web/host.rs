@@ -124,7 +124,7 @@ async fn a_suspended_group_takes_no_action_and_its_partner_goes_on() {
         (format!("{mirror}/ballot-form"), ballot),
         (format!("{mirror}/comments"), json!({ "text": "Hello" })),
         (format!("{joint}/comments"), json!({ "text": "Hello" })),
-        (at(group, "private-texts"), json!({})),
+        (at(group, "tokens"), json!({})),
         ("/founder-check".to_owned(), json!({})),
     ] {
         let (status, problem) = hana.api_post(&format!("/api/v1{path}"), &body).await;

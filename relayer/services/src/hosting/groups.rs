@@ -12,6 +12,7 @@ use crate::context::{Caller, Context};
 use crate::error::Error;
 use crate::invitations::InvitationCache;
 use crate::ledger_cache::LedgerCache;
+use crate::personal_data::tokens;
 use crate::register::{Readable, add_texts};
 
 /// Both databases know a value's length in bytes without reading the value.
@@ -101,12 +102,14 @@ impl Admin<'_> {
         if self.state_of(self.group(address)?) == GroupState::Active {
             return Err(Error::conflict("group-not-suspended"));
         }
+        let short_lived = tokens::of_group(self.db, address).await?;
         let mut transaction = self.db.begin_write().await?;
         let db = transaction.connection();
         for statement in DELETIONS {
             let delete = sqlx::query(*statement).bind(address);
             delete.execute(&mut *db).await?;
         }
+        tokens::erase(db, &short_lived).await?;
         // Raises the register's version, so that cached copies are dropped.
         add_texts(db, address, &[], self.chain.now.at).await?;
         transaction.commit().await?;

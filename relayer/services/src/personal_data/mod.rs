@@ -15,7 +15,7 @@ pub mod register;
 pub mod routes;
 mod subject;
 mod texts;
-mod tokens;
+pub(crate) mod tokens;
 mod types;
 
 pub use commons::Commons;

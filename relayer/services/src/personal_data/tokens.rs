@@ -66,12 +66,12 @@ async fn values(
 /// Returns the signing requests of all the group's members, with their IDs.
 async fn signing_requests(
     db: &Database,
-    subject: Subject<'_>,
+    group: &str,
 ) -> sqlx::Result<Vec<(String, SigningRequest)>> {
     let mut requests = Vec::new();
-    for (id, body) in values(db, "signing", subject.address()).await? {
+    for (id, body) in values(db, "signing", group).await? {
         if let Ok(request) = serde_json::from_str::<SigningRequest>(&body)
-            && request.group == subject.address()
+            && request.group == group
         {
             requests.push((id, request));
         }
@@ -81,14 +81,14 @@ async fn signing_requests(
 
 /// Returns what the member typed for their own signing requests.
 pub(super) async fn signed_forms(db: &Database, subject: Subject<'_>) -> sqlx::Result<Vec<Fields>> {
-    let requests = signing_requests(db, subject).await?.into_iter();
+    let requests = signing_requests(db, subject.address()).await?.into_iter();
     let own = requests.filter(|(_, request)| request.is_of(subject));
     Ok(own.map(|(_, request)| request.submission.values).collect())
 }
 
 /// Returns the IDs of the member's own signing requests.
 pub(super) async fn own_requests(db: &Database, subject: Subject<'_>) -> sqlx::Result<Vec<String>> {
-    let requests = signing_requests(db, subject).await?.into_iter();
+    let requests = signing_requests(db, subject.address()).await?.into_iter();
     let own = requests.filter(|(_, request)| request.is_of(subject));
     Ok(own.map(|(id, _)| id).collect())
 }
@@ -118,7 +118,7 @@ pub(super) async fn to_erase(
     browser: Option<&str>,
 ) -> sqlx::Result<Vec<String>> {
     let mut ids = Vec::new();
-    for (id, request) in signing_requests(db, subject).await? {
+    for (id, request) in signing_requests(db, subject.address()).await? {
         let is_named = names.iter().any(|name| request.mentions(name));
         if request.is_of(subject) || is_named || request.mentions(email) {
             ids.push(id);
@@ -132,15 +132,30 @@ pub(super) async fn to_erase(
             ids.push(id);
         }
     }
+    ids.extend(plans(db, subject.address()).await?);
+    Ok(ids)
+}
+
+/// Returns the IDs of the plans from which a group was created.
+async fn plans(db: &Database, group: &str) -> sqlx::Result<Vec<String>> {
+    let mut ids = Vec::new();
     for (id, body) in values(db, "planned-group", "").await? {
         if let Ok(planned) = serde_json::from_str::<Planned>(&body)
-            && planned
-                .address()
-                .is_ok_and(|address| address == subject.address())
+            && planned.address().is_ok_and(|address| address == group)
         {
             ids.push(id);
         }
     }
+    Ok(ids)
+}
+
+/// Returns the IDs of all values that can have a group's names or texts.
+pub(crate) async fn of_group(db: &Database, group: &str) -> sqlx::Result<Vec<String>> {
+    let mut ids = plans(db, group).await?;
+    let requests = signing_requests(db, group).await?;
+    ids.extend(requests.into_iter().map(|(id, _)| id));
+    let unsent = values(db, "unsent", group).await?;
+    ids.extend(unsent.into_iter().map(|(id, _)| id));
     Ok(ids)
 }
 
@@ -170,7 +185,7 @@ fn has_words(text: &str, words: &str) -> bool {
         })
 }
 
-pub(super) async fn erase(db: &mut AnyConnection, ids: &[String]) -> sqlx::Result<()> {
+pub(crate) async fn erase(db: &mut AnyConnection, ids: &[String]) -> sqlx::Result<()> {
     for id in ids {
         let delete = sqlx::query("DELETE FROM tokens WHERE id = $1").bind(id);
         delete.execute(&mut *db).await?;

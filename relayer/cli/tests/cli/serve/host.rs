@@ -4,6 +4,7 @@ use folkmoot_chain::keystore::EthereumSigner;
 use folkmoot_rules::wallet_formats::eip191_digest;
 use serde_json::Value;
 
+use super::in_process::Computer;
 use super::site::{Site, Voter, eventually};
 use super::{club, text};
 use crate::cli::harness::{CommandOutput, assert_has};
@@ -189,6 +190,20 @@ fn a_suspended_group_is_refused_by_the_chain_and_its_data_can_be_handed_over() {
         &listed,
         &["Choir: suspended, 1 member, 0 kB", "North: active"],
     );
+}
+
+#[test]
+fn the_host_confirms_the_clock_on_her_page() {
+    let mut site = Site::start_on(&Computer::on_day(-200));
+    site.kill();
+    site.restart();
+    let link = path_of(&text(&site.json(&["site", "host-link"])["link"]));
+    let mut host = signed_in(&site, 1);
+    host.send(&link, "become-host", &[]);
+    assert_has(&host.html, &["180 days", "Is the date above right?"]);
+    host.send("/host", "confirm-clock", &[]);
+    site.wait_until_ready();
+    assert!(!host.open("/host").html.contains("Is the date above right?"));
 }
 
 /// Restarts the site with a group in `dropped_groups`.

@@ -15,7 +15,7 @@ use folkmoot_daemon::config::{self, Config, MAX_GROUPS};
 use folkmoot_daemon::relay::{self, Hosting, Relay, Signers};
 use folkmoot_localnet::{ChainFile, Handle, Hosted, Options};
 use folkmoot_pages::ChainEndpoints;
-use futures::StreamExt;
+use futures::{FutureExt, StreamExt};
 use tokio::sync::Notify;
 
 use crate::backups::SiteBackups;
@@ -228,6 +228,8 @@ impl Site {
                 Some(()) = created.next() => {}
                 () = host.changed.notified() => {
                     relay.stop().await?;
+                    // The start reads the latest settings, so a change during the stop needs no second restart.
+                    host.changed.notified().now_or_never();
                     (relay, ..) = parts.start_relayer().await?;
                 }
             }

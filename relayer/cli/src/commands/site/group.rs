@@ -53,7 +53,7 @@ enum Command {
 #[derive(Args, Debug)]
 struct Target {
     /// The group's address or name, as the list shows it
-    #[arg(value_name = "GROUP")]
+    #[arg(value_name = "NAME_OR_ADDRESS")]
     hosted_group: String,
     #[command(flatten)]
     site: ConfigArgs,

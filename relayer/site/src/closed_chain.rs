@@ -11,10 +11,10 @@ const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Closes the chain once `site.toml` says so. Opening it takes a restart.
 pub(crate) async fn follow(host: &SiteHost) -> Infallible {
-    while !host.settings().closed_chain {
+    while !host.settings().is_chain_closed() {
         tokio::time::sleep(POLL_INTERVAL).await;
-        if Settings::read(&host.home).is_ok_and(|saved| saved.closed_chain) {
-            host.settings().closed_chain = true;
+        if Settings::read(&host.home).is_ok_and(|saved| saved.is_chain_closed()) {
+            host.settings().closed_chain = Some(true);
             host.changed.notify_one();
         }
     }

@@ -247,7 +247,7 @@ impl Site {
 impl Parts {
     async fn start_relayer(&mut self) -> Result<(Relay, Running, Option<SetupLink>), SiteError> {
         let (home, settings) = (self.host.home.clone(), self.host.settings().clone());
-        if settings.closed_chain {
+        if settings.is_chain_closed() {
             // Other users of this computer, and pages in its browsers, can reach the loopback port too.
             self.chain.require_password(&self.node_password);
             self.client = Client::connect(&self.chain.rpc_url()).await?;

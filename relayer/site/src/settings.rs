@@ -39,9 +39,9 @@ pub struct Settings {
     pub commons: Option<String>,
     /// How many daily backups to keep.
     pub daily_backups: Option<usize>,
-    /// Whether the chain's data needs a member's or the host's credential.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub closed_chain: bool,
+    /// Whether the chain's data needs a member's or the host's credential. Only `Some(false)` opens a closed chain, so that
+    /// an older copy of the file doesn't.
+    pub closed_chain: Option<bool>,
     /// The first block of the network that the site has moved to. While it is set, the site does not start.
     pub moved_at_height: Option<u64>,
 }
@@ -54,6 +54,10 @@ impl Settings {
             .map_err(SiteError::file(&path))?
             .text;
         parse_toml(&text).map_err(SiteError::file(&path))
+    }
+
+    pub(crate) fn is_chain_closed(&self) -> bool {
+        self.closed_chain == Some(true)
     }
 
     /// Reads the settings of a site that still runs its own chain.

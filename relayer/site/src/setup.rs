@@ -92,17 +92,17 @@ impl Host for SiteHost {
     }
 
     fn is_chain_closed(&self) -> bool {
-        self.settings().closed_chain
+        self.settings().is_chain_closed()
     }
 
     /// The public interfaces close at once. The relayer then restarts, with a password for the loopback node.
     fn close_chain(&self) -> Result<(), String> {
         let mut current = self.settings();
-        if current.closed_chain {
+        if current.is_chain_closed() {
             return Ok(());
         }
         let mut settings = current.clone();
-        settings.closed_chain = true;
+        settings.closed_chain = Some(true);
         let written = settings.write(&self.home);
         written.map_err(|error| error.to_string())?;
         *current = settings;

@@ -62,6 +62,7 @@ impl Inspection {
 struct Settings {
     chain_id: String,
     commons: Option<String>,
+    closed_chain: Option<bool>,
 }
 
 fn read_settings(layout: &Layout) -> Result<Settings, Fault> {
@@ -136,13 +137,27 @@ async fn examine(
     depth: Depth,
 ) -> Result<Seen, Failure> {
     match item {
-        Item::Settings => Ok(Seen {
-            chain_id: Some(read_settings(layout).map_err(Failure::Fault)?.chain_id),
-            ..Seen::default()
-        }),
+        Item::Settings => examine_settings(layout, earlier).map_err(Failure::Fault),
         Item::Keys => examine_keys(layout, earlier).map_err(Failure::Fault),
         _ => databases::examine(layout, item, earlier, depth).await,
     }
+}
+
+/// A copy from before the chain was closed must not open it again.
+fn examine_settings(layout: &Layout, earlier: Option<&Seen>) -> Result<Seen, Fault> {
+    let settings = read_settings(layout)?;
+    let was_closed = earlier.is_some_and(|earlier| {
+        earlier.is_chain_closed && earlier.chain_id.as_ref() == Some(&settings.chain_id)
+    });
+    if was_closed && settings.closed_chain.is_none() {
+        let detail = "the chain was closed to strangers: add `closed_chain = true`, or `closed_chain = false` to open it";
+        return Err(Fault::Damaged(detail.to_owned()));
+    }
+    Ok(Seen {
+        chain_id: Some(settings.chain_id),
+        is_chain_closed: settings.closed_chain == Some(true),
+        ..Seen::default()
+    })
 }
 
 /// Only a start can decrypt the keys. This notices a file that is lost or cut short while the site runs.

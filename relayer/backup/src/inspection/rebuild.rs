@@ -66,9 +66,13 @@ pub async fn rebuild(layout: &Layout, item: Item, now: u64) -> Result<Rebuilt, B
     };
     let set_aside = match is_kept {
         true => Vec::new(),
-        false => clear(layout, item, &chain_id, now).await?,
+        false => clear(layout, item, now).await?,
     };
-    inspection.record.items.remove(&item);
+    let earlier = inspection.record.items.remove(&item);
+    if item == Item::Settings && !is_kept {
+        let is_chain_closed = earlier.is_some_and(|earlier| earlier.is_chain_closed);
+        write_settings(layout, &chain_id, is_chain_closed)?;
+    }
     inspection.save(layout).await?;
     Ok(Rebuilt {
         item,
@@ -79,12 +83,7 @@ pub async fn rebuild(layout: &Layout, item: Item, now: u64) -> Result<Rebuilt, B
 }
 
 /// Makes room for a new item, and returns the paths that the old files have now.
-async fn clear(
-    layout: &Layout,
-    item: Item,
-    chain_id: &str,
-    now: u64,
-) -> Result<Vec<PathBuf>, BackupError> {
+async fn clear(layout: &Layout, item: Item, now: u64) -> Result<Vec<PathBuf>, BackupError> {
     let path = databases::path(layout, item);
     let mut moved = Vec::new();
     if item == Item::Keys {
@@ -106,16 +105,25 @@ async fn clear(
         )?);
     }
     moved.extend(set_aside(&path, now)?);
-    if item == Item::Settings {
-        let mut file = files::create(&path)?;
-        let keep = stored::DEFAULT_DAILY_BACKUPS;
-        let written = writeln!(file, "chain_id = {chain_id:?}\ndaily_backups = {keep}");
-        written
-            .and_then(|()| file.sync_all())
-            .map_err(BackupError::io(&path))?;
-        files::match_owner(&path, &layout.home)?;
-    }
     Ok(moved)
+}
+
+fn write_settings(
+    layout: &Layout,
+    chain_id: &str,
+    is_chain_closed: bool,
+) -> Result<(), BackupError> {
+    let path = databases::path(layout, Item::Settings);
+    let keep = stored::DEFAULT_DAILY_BACKUPS;
+    let mut text = format!("chain_id = {chain_id:?}\ndaily_backups = {keep}\n");
+    if is_chain_closed {
+        text.push_str("closed_chain = true\n");
+    }
+    let mut file = files::create(&path)?;
+    file.write_all(text.as_bytes())
+        .and_then(|()| file.sync_all())
+        .map_err(BackupError::io(&path))?;
+    files::match_owner(&path, &layout.home)
 }
 
 /// Renames a file along with SQLite's files beside it, and returns its new path if it existed.

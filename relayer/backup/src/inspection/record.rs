@@ -30,6 +30,9 @@ pub(super) struct Seen {
     pub is_in_postgres: bool,
     /// Whether damage was found, which a quick inspection might miss.
     pub is_suspect: bool,
+    /// Whether the settings close the chain to strangers.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_chain_closed: bool,
 }
 
 impl Seen {

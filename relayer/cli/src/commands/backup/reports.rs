@@ -139,6 +139,16 @@ impl Report for RestoreReport {
         ];
         let revoked = revoked.into_iter().filter(|(count, _)| *count > 0);
         lines.extend(revoked.map(|(count, what)| format!("{what}: {count}.")));
+        if manifest.has(Part::Pages) || self.restored.chain_rolled_back {
+            lines.push(format!(
+                "To open the host's page again, run `folkmoot site host-link`. Suspensions, founders and their links are as of {from}."
+            ));
+        }
+        if self.restored.chain_rolled_back {
+            lines.push(warn(
+                "If you have closed the chain to strangers since then, run `folkmoot site close-chain` before you start the site.",
+            ));
+        }
         lines.extend(describe_keys(keys));
         if self.restored.needs_postgres_setting {
             lines.push(warn(

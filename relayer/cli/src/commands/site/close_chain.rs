@@ -24,7 +24,7 @@ pub async fn run(home: &HomeArgs, output: &mut Output) -> Result<(), CliError> {
         return Err(not_running(&home));
     }
     let mut settings = Settings::read(&home)?;
-    settings.closed_chain = true;
+    settings.closed_chain = Some(true);
     settings.write(&home)?;
     tokio::time::timeout(TIMEOUT, wait_until_applied(&home))
         .await

@@ -52,7 +52,7 @@ impl Report for Rebuilt {
             Item::Commons => "The site will start without its shared resources.",
             Item::Pages => {
                 "The site will start without names, private texts, receipts and comments. Private groups stay members-only, \
-                 and each can import its archive."
+                 and each can import its archive. Run `folkmoot site host-link`, and suspend groups and revoke founders again."
             }
         };
         let mut lines = vec![good(outcome)];

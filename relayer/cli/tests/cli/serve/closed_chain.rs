@@ -112,6 +112,34 @@ fn strangers_get_no_chain_data_on_any_interface() {
 }
 
 #[test]
+fn only_an_explicit_setting_opens_the_chain_again() {
+    let mut site = Site::start();
+    let file = site.home().join("site.toml");
+    let older = std::fs::read_to_string(&file).unwrap();
+    site.text(&["backup", "open.backup"]);
+    site.text(&["site", "close-chain"]);
+    site.stop();
+
+    std::fs::write(&file, &older).unwrap();
+    assert_has(&site.refusal("older settings"), &["closed_chain = true"]);
+    std::fs::remove_file(&file).unwrap();
+    site.text(&["site", "rebuild", "settings"]);
+    site.restart();
+    assert_eq!(site.get("/rpc/status").0, 401);
+    site.stop();
+
+    std::fs::write(&file, format!("{older}closed_chain = false\n")).unwrap();
+    site.restart();
+    site.wait_until_ready();
+    assert_eq!(site.get("/rpc/status").0, 200);
+    site.stop();
+
+    std::fs::remove_dir_all(site.home()).unwrap();
+    let restored = site.text(&["restore", "open.backup"]);
+    assert_has(&restored, &["site close-chain", "site host-link"]);
+}
+
+#[test]
 fn members_join_vote_and_read_from_their_own_computers() {
     let site = Site::start();
     let setup_link = std::fs::read_to_string(site.home().join("setup-link")).unwrap();

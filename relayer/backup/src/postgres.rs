@@ -229,6 +229,10 @@ impl Loaded {
         if tables.iter().any(|name| name == "api_tokens") {
             execute(&mut self.0, "DELETE FROM api_tokens".to_owned()).await?;
         }
+        if tables.iter().any(|name| name == "site_host") {
+            let revoke = folkmoot_services::restores::REVOKE_HOST;
+            execute(&mut self.0, revoke.to_owned()).await?;
+        }
         Ok(links.cast_unsigned())
     }
 

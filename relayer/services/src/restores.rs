@@ -7,6 +7,9 @@ use folkmoot_database::internal::from_row;
 
 use crate::database::{Database, Flag};
 
+/// The host may have replaced a stolen passkey after the backup. The row stays, so that no setup link names a new host.
+pub const REVOKE_HOST: &str = "UPDATE site_host SET wallet = '', link_hash = ''";
+
 /// Times are in Unix seconds.
 pub struct Restore {
     pub backup_at: u64,
@@ -26,11 +29,7 @@ pub async fn record(db: &Database, lost: Range<u64>, has_chain: bool) -> sqlx::R
     execute(transaction.connection(), &statements(lost, has_chain)).await?;
     // `statements` must also work on the tables of an earlier release.
     execute(transaction.connection(), "DELETE FROM api_tokens").await?;
-    execute(
-        transaction.connection(),
-        "UPDATE site_host SET link_hash = ''",
-    )
-    .await?;
+    execute(transaction.connection(), REVOKE_HOST).await?;
     transaction.commit().await?;
     Ok(links.cast_unsigned())
 }

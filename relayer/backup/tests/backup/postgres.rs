@@ -176,11 +176,12 @@ async fn every_row_of_every_table_comes_back() {
             "tokens",
         ]
         .contains(&table);
-        assert_eq!(
-            new.rows(table).await,
-            if is_revoked { "" } else { &rows },
-            "{table}"
-        );
+        let expected = match table {
+            "site_host" => r#"(1,"","",0)"#,
+            _ if is_revoked => "",
+            _ => rows.as_str(),
+        };
+        assert_eq!(new.rows(table).await, expected, "{table}");
     }
     assert_eq!(new.text("SELECT count(*)::text FROM restores").await, "1");
     let next = "INSERT INTO groups (address, knowledge) VALUES ('new', '') RETURNING id::text";

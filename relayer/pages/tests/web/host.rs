@@ -95,6 +95,18 @@ async fn only_the_latest_link_names_the_host_who_manages_founders() {
 }
 
 #[tokio::test]
+async fn a_restore_brings_back_no_host() {
+    let club = Club::on_files().await;
+    become_host(&club, "Hal").await;
+    let file = club.config.database.with_extension("pages.sqlite");
+    let recorded = folkmoot_pages::record_restore(&file, 1..2, true);
+    recorded.await.unwrap();
+    let mut former = Browser::of(&club.relay, "Hal").await;
+    former.sign_in("/notifications").await;
+    former.open("/host").await.shows(403, NOT_THE_HOST);
+}
+
+#[tokio::test]
 async fn a_suspended_group_takes_no_action_and_its_partner_goes_on() {
     let (site, mut hikers, mut swimmers) = Venture::running().await;
     let (club, group) = (&site.club, &site.hikers);

@@ -145,6 +145,10 @@ impl Mailing {
     async fn attempt(&self, site: &Site, recipient: &mut Recipient) -> Result<(), Failure> {
         let corrected_email = self.corrected_email.as_deref();
         let invitee = &recipient.invitee;
+        if site.registers.restrictions.is_suspended(&invitee.group) {
+            // The mailing may be the abuse. The invitation will appear as not sent.
+            return Ok(());
+        }
         let address = corrected_email.unwrap_or(&invitee.email);
         let mut sent = site.outbox.admit(address, Priority::Invitation);
         let was_deferred = recipient.deferred_since.is_some();

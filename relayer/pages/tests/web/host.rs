@@ -7,6 +7,7 @@ use folkmoot_services::hosting;
 use serde_json::json;
 
 use super::coop::Coop;
+use super::outbox::{eventually, list_of};
 use super::partners::BARBECUE;
 use super::venture::{Venture, at};
 use super::{Browser, Club, DAY, between, ethereum};
@@ -104,6 +105,31 @@ async fn a_restore_brings_back_no_host() {
     let mut former = Browser::of(&club.relay, "Hal").await;
     former.sign_in("/notifications").await;
     former.open("/host").await.shows(403, NOT_THE_HOST);
+}
+
+#[tokio::test]
+async fn a_suspension_stops_a_mailing() {
+    let mut coop = Coop::create("names", &list_of(3)).await;
+    let mut host = become_host(&coop.club, "Hal").await;
+    let quota = "550 5.4.5 Daily user sending limit exceeded.";
+    coop.club.mailbox.refuse("RCPT", quota);
+    coop.club.mailbox.new_commands("");
+    coop.start_mailing(1).await;
+    eventually("the first attempt", async || {
+        !coop.club.mailbox.new_commands("RCPT").is_empty()
+    })
+    .await;
+    manage(&mut host, &coop.group, "suspend-group").await;
+    coop.club.mailbox.refuse_nothing();
+    let batch = coop.api("invitations/1");
+    eventually("the mailing to end", async || {
+        coop.club.waits(std::time::Duration::from_secs(600)).await;
+        coop.eve.api_get(&batch).await.1["counts"]["sending"] == 0
+    })
+    .await;
+    let mails = coop.club.mailbox.new_mail();
+    let has_invitation = mails.iter().any(|mail| mail.contains("To: person"));
+    assert!(!has_invitation, "{mails:?}");
 }
 
 #[tokio::test]

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use folkmoot_api::msg::ProposalId;
 use folkmoot_chain::clock::{Clock, SystemClock};
-use folkmoot_chain::{no_connection, no_scheme};
+use folkmoot_chain::{no_connection, no_scheme, token_for};
 use folkmoot_protocol::intake::{
     self, Problem, ReceiptProof, ReceiptState, Submission, Submitted, paths,
 };
@@ -15,7 +15,6 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::CliError;
-use crate::signing::closed_chain;
 
 /// The interval at which a receipt is polled.
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
@@ -195,8 +194,13 @@ impl RelayerApi {
             };
             let response = request.send().await.map_err(failed)?;
             let status = response.status();
-            if status == StatusCode::UNAUTHORIZED && token.is_none() {
-                token = Some(closed_chain::token_for_site(&self.url)?);
+            // A site with a closed chain takes the same token for its forms as for its node.
+            if status == StatusCode::UNAUTHORIZED
+                && token.is_none()
+                && let Some(found) = token_for(&format!("{}/rpc", self.url)).await
+            {
+                let refused = |reason| CliError::refused(format!("relayer {}: {reason}", self.url));
+                token = Some(found.map_err(refused)?);
                 continue;
             }
             let pause = response.headers().get(RETRY_AFTER);

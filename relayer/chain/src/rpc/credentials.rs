@@ -14,7 +14,9 @@ pub fn set_token_source(source: Source) {
     SOURCE.get_or_init(|| source);
 }
 
-pub(super) async fn token_for(url: &str) -> Option<Result<String, String>> {
+/// Internal. Asks the program's source for a node's token.
+#[doc(hidden)]
+pub async fn token_for(url: &str) -> Option<Result<String, String>> {
     let source = *SOURCE.get()?;
     let url = url.to_owned();
     tokio::task::spawn_blocking(move || source(&url))

@@ -13,7 +13,7 @@ mod rate_limit;
 pub(crate) mod websocket;
 
 pub use client::Client;
-pub use credentials::set_token_source;
+pub use credentials::{set_token_source, token_for};
 pub use http::http;
 pub use lenient_json::from_value_lenient;
 pub use pagination::Page;

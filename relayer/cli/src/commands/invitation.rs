@@ -263,14 +263,8 @@ async fn claim(
     let (page, key) = InvitationKey::from_link(link).ok_or_else(|| {
         CliError::refused("the link is incomplete: copy all of it, including the part after #")
     })?;
-    let Published {
-        chain,
-        group,
-        batch,
-        invitation,
-        proof,
-    } = Published::read(page, from).await?;
-    if invitation.key != key.public_key() {
+    let published = Published::read(page, from).await?;
+    if published.invitation.key != key.public_key() {
         return Err(CliError::refused(
             "this link doesn't match its invitation: it was replaced, or the inviter hasn't published the latest files",
         ));
@@ -280,20 +274,19 @@ async fn claim(
         true => match Session::acting(&on_site).await {
             // A closed chain answers only once the key has joined.
             Err(CliError::Chain(ChainError::NoNode { .. })) if !sign.dry_run => {
-                let address = TextSigner::load(&sign.signer, &sign.chain.prefix)?.address()?;
-                let wallet = parse::wallet(&address)?;
-                let text = claim_text(&chain, &group, batch, invitation.index, wallet.key());
-                hosted::claim(page, &key.sign(&text).into(), &on_site).await?;
-                return Ok(Joined {
-                    group,
-                    wallet,
-                    transaction: None,
-                });
+                return claim_without_node(page, &key, published, &on_site).await;
             }
             session => session?,
         },
         false => Session::open(sign).await?,
     };
+    let Published {
+        chain,
+        group,
+        batch,
+        invitation,
+        proof,
+    } = published;
     if chain != session.client.chain_id() {
         return Err(CliError::refused(format!(
             "the invitation is for chain {chain:?}, but the node is on {}",
@@ -322,6 +315,30 @@ async fn claim(
         group,
         wallet,
         transaction,
+    })
+}
+
+async fn claim_without_node(
+    page: &str,
+    key: &InvitationKey,
+    published: Published,
+    on_site: &ActingArgs,
+) -> Result<Joined, CliError> {
+    let signer = TextSigner::load(&on_site.sign.signer, &on_site.sign.chain.prefix)?;
+    let wallet = parse::wallet(&signer.address()?)?;
+    let Published {
+        chain,
+        group,
+        batch,
+        invitation,
+        ..
+    } = published;
+    let text = claim_text(&chain, &group, batch, invitation.index, wallet.key());
+    hosted::claim(page, &key.sign(&text).into(), on_site).await?;
+    Ok(Joined {
+        group,
+        wallet,
+        transaction: None,
     })
 }
 

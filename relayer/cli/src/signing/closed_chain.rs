@@ -37,7 +37,7 @@ fn token_for_node(node: &str) -> Option<Result<String, String>> {
 }
 
 /// Returns a token for the site that the command line names. No other site gets it.
-pub fn token_for_site(site: &str) -> Result<String, CliError> {
+fn token_for_site(site: &str) -> Result<String, CliError> {
     let mut state = state();
     let is_named = |state: &&mut State| {
         let named = state.login.address.as_deref();

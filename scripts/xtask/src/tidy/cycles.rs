@@ -118,6 +118,8 @@ impl Modules {
                 // A module with `#[path]` is another crate's file, so it imports nothing from this one.
                 if path.exists() {
                     queue.push((submodule, path));
+                } else {
+                    modules.imports.insert(submodule, Vec::new());
                 }
             }
             modules.imports.insert(module, outline.imports);

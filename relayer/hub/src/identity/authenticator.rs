@@ -134,18 +134,15 @@ impl Authenticator {
             cooperative.unwrap_or_default()
         );
         let (actor, roles) = found.unzip();
-        let (mut roles, is_in) = (roles.unwrap_or_default(), |list: &[String]| {
-            list.iter().any(|one| one == wallet)
-        });
-        let more = [
-            (Role::Guest, !groups.is_empty()),
-            (Role::Auditor, is_in(&self.auditors)),
-            (Role::NetworkAdmin, is_in(&self.admins)),
+        let mut roles = roles.unwrap_or_default();
+        roles.extend((!groups.is_empty()).then_some(Role::Guest));
+        let appointed = [
+            (Role::Auditor, &self.auditors),
+            (Role::NetworkAdmin, &self.admins),
         ];
-        roles.extend(
-            more.into_iter()
-                .filter_map(|(role, has_it)| has_it.then_some(role)),
-        );
+        for (role, holders) in appointed {
+            roles.extend(holders.iter().any(|one| one == wallet).then_some(role));
+        }
         ensure!(
             !roles.is_empty(),
             Forbidden,

@@ -307,19 +307,8 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
 /// message.
 pub(crate) async fn act(req: &RequestContext) -> Reply {
     let (group, kind) = (group_to_act_in(req)?, req.segment("kind"));
-    if let Some(form) = request_form(req, group).filter(|_| kind == "spend-allowance") {
+    if let Some(form) = form_in_books(req, group, kind) {
         return Ok(form);
-    }
-    let in_books = [
-        ("stake", "pay-in"),
-        ("pledge", "commit"),
-        ("take-stake", "take-back"),
-    ];
-    if let Some((_, step)) = in_books
-        .into_iter()
-        .find(|(name, _)| *name == kind && !req.uses_coins(group))
-    {
-        return Ok(funding_form(group, step));
     }
     if matches!(kind, "contribute" | "stake") {
         return pay_in::show(req, group, kind).await;
@@ -385,6 +374,18 @@ pub(crate) async fn act(req: &RequestContext) -> Reply {
     }
     screen.show_on(&mut page);
     page.finish()
+}
+
+/// Returns the way to the books' own form for an action, if the group has one.
+fn form_in_books(req: &RequestContext, group: &Group, kind: &str) -> Option<Answer> {
+    let step = match kind {
+        "spend-allowance" => return request_form(req, group),
+        "stake" => "pay-in",
+        "pledge" => "commit",
+        "take-stake" => "take-back",
+        _ => return None,
+    };
+    (!req.uses_coins(group)).then(|| funding_form(group, step))
 }
 
 /// A former member or a new device can't read a private group, but their forms need only what the chain shows anybody.

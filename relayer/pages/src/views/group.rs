@@ -63,11 +63,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let collaboration = Collaboration::of(req, group).await?;
     proposals::unreadable(&mut page, group);
     if has_closed(group) {
-        page.warning(say!(
-            words,
-            "joint-group-ended",
-            group = req.group_label(group)
-        ));
+        let name = req.group_label(group);
+        page.warning(say!(words, "joint-group-ended", group = name));
     }
     super::outages::on_overview(&mut page);
     crate::forms::offer_updates(&mut page, group).await;

@@ -334,6 +334,7 @@ async fn an_exchange_and_an_investment_are_paid_from_the_books() {
         ("first-day", day.as_str()),
         ("last-day", day.as_str()),
         ("money", "30"),
+        ("insured", "yes"),
     ];
     let page = format!("{van}/exchange");
     let exchange = record(

@@ -253,3 +253,39 @@ fn partners_pay_in_more_correct_their_books_and_close_the_venture() {
         &["Rowers"],
     );
 }
+
+#[test]
+fn a_member_funds_a_round_and_takes_the_rest_back() {
+    let site = Site::start();
+    let terminal = terminal(&site);
+    let club = Club::found(&terminal, &link(&site), "Garden", &["gia", "maya"]);
+    let paid_in = club.json_as(1, "books stake pay-in CLUB 2 6000 USD --commit 4000");
+    assert_eq!(paid_in["waiting"][0]["stake"]["pledge"], "400000");
+    let confirmed = club.json("books stake confirm CLUB 2");
+    assert!(
+        confirmed["waiting"][0]["stage"]["confirmed"].is_object(),
+        "{confirmed}"
+    );
+    let early = format!("books stake count {} 2", club.address);
+    assert_has(
+        &terminal.run("gia", &early).error(),
+        &["uncontested for a week"],
+    );
+
+    let ends_on = jiff::Timestamp::now() + jiff::SignedDuration::from_hours(90 * 24);
+    let ends_on = ends_on.strftime("%Y-%m-%d");
+    club.json(&format!("books stake start-round CLUB {ends_on}"));
+    for member in [0, 1] {
+        club.json_as(member, "vote CLUB 1 yes");
+    }
+    club.executed(&club.address, &json!(1));
+    club.json_as(1, "books stake take-back CLUB 500 USD");
+    club.wait_for("books status CLUB", |status| status["to_pay"].get(0));
+    let mine = club.json_as(1, "books stake mine CLUB");
+    assert_eq!(
+        [&mine["free"], &mine["owed"], &mine["in_round"]["unspent"]],
+        ["150000", "50000", "400000"]
+    );
+    let request = club.json("books request CLUB 900 USD Beds --from-round");
+    assert!(request["warnings"].is_null(), "{request}");
+}

@@ -1,5 +1,8 @@
 //! Private texts and joint books from the command line, apart from the steps in the barbecue story.
 
+use std::time::{SystemTime, UNIX_EPOCH};
+
+use folkmoot_services::personal_data::rfc3339;
 use serde_json::{Value, json};
 
 use super::barbecue::clubs::{Club, Terminal, text};
@@ -272,8 +275,8 @@ fn a_member_funds_a_round_and_takes_the_rest_back() {
         &["uncontested for a week"],
     );
 
-    let ends_on = jiff::Timestamp::now() + jiff::SignedDuration::from_hours(90 * 24);
-    let ends_on = ends_on.strftime("%Y-%m-%d");
+    let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap();
+    let ends_on = rfc3339(now.as_secs() + 90 * 24 * 60 * 60);
     club.json(&format!("books stake start-round CLUB {ends_on}"));
     for member in [0, 1] {
         club.json_as(member, "vote CLUB 1 yes");

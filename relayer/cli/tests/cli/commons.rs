@@ -219,9 +219,14 @@ fn checks_downloads(home: &Path, site: &str, exchange: &str, says: impl Fn(&str,
             "file.json: valid",
         );
         verify(&file, &format!(" --signed-by {group}"), "not by wasm1");
-        let twice = file.to_string().replacen('{', r#"{"a":1,"a":2,"#, 1);
+        let name = field.rsplit('/').next().unwrap();
+        let forged = format!(r#"{{"{name}":"rejected","#);
+        let twice = file.to_string().replacen('{', &forged, 1);
         std::fs::write(home.join("twice.json"), twice).unwrap();
-        says("verify twice.json", "has the field \"a\" twice");
+        says(
+            "verify twice.json",
+            &format!("has the field \"{name}\" twice"),
+        );
         *file.pointer_mut(field).unwrap() = json!("rejected");
         verify(&file, "", "was changed after it was signed");
         folkmoot_hub::DownloadSignature::take(&mut file).unwrap();

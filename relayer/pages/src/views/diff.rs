@@ -54,7 +54,7 @@ impl Changes {
             if let Some(before) = group.and_then(|group| group.state.about.charter_of(*version))
                 && let Ok(after) = apply_rules(before, changes)
             {
-                lines = words.charter_changes(before, &after);
+                lines = without_renumbering(words.charter_changes(before, &after));
             }
             if lines.is_empty() {
                 lines.extend(words.rule_changes(changes).into_iter().map(Change::Added));
@@ -72,6 +72,32 @@ impl Changes {
     pub(super) fn of_charter(words: &Words, before: &CharterSpec, after: &CharterSpec) -> Self {
         Self::new(words, words.charter_changes(before, after))
     }
+}
+
+/// Leaves out a procedure that only gets another number, because a new one is inserted before it.
+fn without_renumbering(changes: Vec<Change>) -> Vec<Change> {
+    let is_within = |change: &Change| matches!(change, Change::Within(_));
+    let sections = Vec::from_iter(changes.chunk_by(|_, next| !is_within(next)));
+    let is_renumbered = |section: &[Change]| {
+        sections
+            .iter()
+            .any(|other| is_moved(section, other) || is_moved(other, section))
+    };
+    let kept = sections.iter().filter(|section| !is_renumbered(section));
+    kept.flat_map(|section| section.iter().cloned()).collect()
+}
+
+/// Whether one section removes exactly the lines that another adds, under the same title apart from its number.
+fn is_moved(old: &[Change], new: &[Change]) -> bool {
+    fn name(title: &str) -> &str {
+        title.trim_start_matches(char::is_numeric)
+    }
+    old.len() == new.len()
+        && old.iter().zip(new).all(|pair| match pair {
+            (Change::Within(old), Change::Within(new)) => name(old) == name(new),
+            (Change::Removed(old), Change::Added(new)) => old == new,
+            _ => false,
+        })
 }
 
 /// What one amendment of a proposal changed.

@@ -5,17 +5,17 @@ use folkmoot_api::action::Action;
 use folkmoot_api::books::is_booked;
 use folkmoot_api::document::{DocumentKind, DocumentSpec};
 use folkmoot_api::invitation::BatchSpec;
-use folkmoot_api::msg::{SeatSpec, Standing};
-use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_commons::Motion;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 use folkmoot_services::group_names;
 use folkmoot_services::invitations::hands_over_register;
-use folkmoot_words::say;
+use folkmoot_words::{Words, say};
 
 use super::description::Description;
 use super::diff::Changes;
+use super::new_members::{admission, founding_members};
+use super::review_state;
 use super::spending::what_is_left;
 use crate::elections::status;
 use crate::request::RequestContext;
@@ -153,11 +153,6 @@ impl<'a> Effect<'a> {
                 summary: words.action_summary(action),
                 ..Self::default()
             });
-        let name_of = |seat| {
-            model
-                .group(group)
-                .map_or_else(|| words.seat(seat), |group| req.member_name(group, seat))
-        };
         match action {
             Action::AmendCharter { version, charter } => {
                 let about = model.group(group).map(|group| &group.state.about);
@@ -183,41 +178,19 @@ impl<'a> Effect<'a> {
                 effect.rules = Some(Rules::new(&req.words, &subgroup.charter));
             }
             Action::AdoptDocument(document) => effect.describe_document(req, group, document),
-            Action::AdmitSeat { seat } if is_ordinary(seat) => {
-                effect.shorten(say!(words, "admit-member", name = words.quoted(&seat.name)));
+            Action::AdmitSeat { seat } => {
+                if let Some(summary) = admission(&words, seat) {
+                    effect.shorten(summary);
+                }
             }
-            Action::AdmitSeat { seat } if is_plain_observer(seat) => {
-                effect.shorten(say!(
-                    words,
-                    "admit-observer",
-                    name = words.quoted(&seat.name)
-                ));
+            Action::BecomeHouse { .. } | Action::AppointHouse { .. } => {
+                if let Some((summary, details)) = review_state::describe(&words, action) {
+                    effect.shorten(summary);
+                    effect.details = details;
+                }
             }
-            Action::BecomeHouse { .. } => effect.details.push(req.say("oversight-needs-team")),
             Action::Join { group: joint, .. } => {
                 effect.details.extend(rules_link(req, group, joint))
-            }
-            Action::Invite(spec) => effect.describe_batch(req, group, spec, &name_of(spec.inviter)),
-            Action::RecoverSeat { seat, .. } => {
-                effect.shorten(say!(words, "recover-summary", name = name_of(*seat)))
-            }
-            Action::SettleRecovery { seat, wallet } => effect.shorten(
-                recovery::settlement::describe(&words, &name_of(*seat), wallet.as_ref()),
-            ),
-            Action::RemoveSeat { seat } => {
-                effect.shorten(say!(words, "remove-summary", name = name_of(*seat)))
-            }
-            Action::Appoint {
-                seat,
-                role: Some(role),
-                apprentice: false,
-            } => {
-                effect.shorten(say!(
-                    words,
-                    "appoint-summary",
-                    name = name_of(*seat),
-                    role = words.quoted_name(role)
-                ));
             }
             Action::Veto {
                 group, proposal, ..
@@ -225,13 +198,53 @@ impl<'a> Effect<'a> {
                 let link = |group| Some(req.proposal_link(group, group.proposal(*proposal)?));
                 effect.details.extend(model.group(group).and_then(link));
             }
-            _ => {}
+            _ => effect.describe_members(req, &words, group, action),
         }
         effect.name_groups(req, group);
         if effect.proposes.is_some() {
             effect.fold_summary(req);
         }
         effect
+    }
+
+    /// Names the members that an action is about.
+    fn describe_members(
+        &mut self,
+        req: &RequestContext,
+        words: &Words,
+        group: &str,
+        action: &Action,
+    ) {
+        let name_of = |seat| {
+            req.model
+                .group(group)
+                .map_or_else(|| words.seat(seat), |group| req.member_name(group, seat))
+        };
+        match action {
+            Action::Invite(spec) => self.describe_batch(req, group, spec, &name_of(spec.inviter)),
+            Action::RecoverSeat { seat, .. } => {
+                self.shorten(say!(words, "recover-summary", name = name_of(*seat)))
+            }
+            Action::SettleRecovery { seat, wallet } => self.shorten(
+                recovery::settlement::describe(words, &name_of(*seat), wallet.as_ref()),
+            ),
+            Action::RemoveSeat { seat } => {
+                self.shorten(say!(words, "remove-summary", name = name_of(*seat)))
+            }
+            Action::Appoint {
+                seat,
+                role: Some(role),
+                apprentice: false,
+            } => {
+                self.shorten(say!(
+                    words,
+                    "appoint-summary",
+                    name = name_of(*seat),
+                    role = words.quoted_name(role)
+                ));
+            }
+            _ => {}
+        }
     }
 
     fn describe_document(&mut self, req: &RequestContext, group: &str, document: &DocumentSpec) {
@@ -426,32 +439,6 @@ fn rules_link(req: &RequestContext, invited: &str, joint: &str) -> Option<Text> 
         group = req.words.foreign(joint.name())
     );
     Some(Text::link(label, paths::below(joint.address(), "charter")))
-}
-
-fn founding_members(req: &RequestContext, seats: &[SeatSpec]) -> Vec<Sentence> {
-    let resolver = req.resolver();
-    let lines = seats.iter().cloned().map(|mut seat| {
-        seat.name = resolver.shown(&seat.name);
-        let exact = req.words.new_seat(&seat);
-        match is_ordinary(&seat) {
-            true => Sentence::shortened(&req.words, req.words.foreign(&seat.name), exact),
-            false => Sentence::folded(&req.words, exact),
-        }
-    });
-    lines.collect()
-}
-
-/// Whether a new seat is that of a voting member with one passkey and the usual weight.
-fn is_ordinary(seat: &SeatSpec) -> bool {
-    let has_one_passkey = matches!(&seat.holder, Holder::Keys { wallets, .. } if matches!(wallets[..], [Wallet::Passkey(_)]));
-    has_one_passkey && seat.standing.is_core() && seat.weight.is_none()
-}
-
-/// Whether a new seat is that of an observer who has only passkeys.
-fn is_plain_observer(seat: &SeatSpec) -> bool {
-    let is_passkey = |wallet: &Wallet| matches!(wallet, Wallet::Passkey(_));
-    seat.standing == Standing::Observer
-        && matches!(&seat.holder, Holder::Keys { wallets, .. } if wallets.iter().all(is_passkey))
 }
 
 fn warning(text: String) -> Text {

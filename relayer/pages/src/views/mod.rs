@@ -26,6 +26,7 @@ mod landing;
 mod ledger;
 pub(crate) mod members;
 pub(crate) mod money;
+mod new_members;
 mod offers;
 mod outages;
 mod own_votes;

@@ -1,13 +1,14 @@
 //! Says whether each of a group's oversight links really leads to reviews.
 
+use folkmoot_api::action::Action;
 use folkmoot_api::charter::Procedure;
 use folkmoot_journal::Group;
 use folkmoot_services::oversight::{ReviewState, is_linked, state_as_overseer, state_as_team};
-use folkmoot_words::say;
+use folkmoot_words::{Words, say};
 
 use crate::paths;
 use crate::request::RequestContext;
-use crate::ui::{Avatar, Link, ProposalCard};
+use crate::ui::{Avatar, Link, ProposalCard, Text};
 
 /// A group's oversight of another, or another's of it.
 pub(super) struct OversightLink<'g> {
@@ -94,4 +95,30 @@ pub(super) fn skipped_reviews(req: &RequestContext, team: &Group) -> Vec<String>
         )
     });
     warnings.collect()
+}
+
+/// Returns the summary and the details of an action that starts oversight. The response time isn't the length of a review,
+/// which the team's rules set, so it is only a detail.
+pub(super) fn describe(words: &Words, action: &Action) -> Option<(String, Vec<Text>)> {
+    let (message, other, response_time) = match action {
+        Action::BecomeHouse {
+            group,
+            response_time,
+        } => ("oversight-summary-oversee", group, response_time),
+        Action::AppointHouse {
+            group,
+            response_time,
+        } => ("oversight-summary-appoint", group, response_time),
+        _ => return None,
+    };
+    let promise = say!(
+        words,
+        "oversight-response-time",
+        time = words.time(*response_time)
+    );
+    let mut details = vec![Text::from(promise)];
+    if matches!(action, Action::BecomeHouse { .. }) {
+        details.push(say!(words, "oversight-needs-team").into());
+    }
+    Some((say!(words, message, group = words.address(other)), details))
 }

@@ -360,8 +360,10 @@ async fn an_exchange_and_an_investment_are_paid_from_the_books() {
         }
     }
     for steward in [&mut hikers[0], &mut swimmers[0]] {
-        record(steward, &exchange, "resource_exchange_step_confirmed", &[]).await;
+        let form = "resource_exchange_step_confirmed";
+        record(steward, &exchange, form, &[("step", "1")]).await;
     }
+    site.conclude().await;
     record(
         &mut hikers[0],
         &investment,

@@ -6,6 +6,7 @@ use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use folkmoot_http::ApiError;
 use folkmoot_pages::Pages;
+use folkmoot_protocol::intake::Problem;
 
 pub(super) async fn admit(
     State(pages): State<Option<Pages>>,
@@ -27,15 +28,28 @@ pub(super) async fn admit(
     }
 }
 
-/// Like [`admit`], but only for the forms to sign, which show what a seat has done. A signed message is its own credential,
-/// and so is its receipt's id.
-pub(super) async fn admit_to_forms(
+/// Why the caller may not read the chain. The handler for receipts finds it in the request's extensions.
+#[derive(Clone)]
+pub(super) struct Stranger(pub(super) Problem);
+
+/// Like [`admit`], for the forms to sign and the receipts, which show what a seat has done. A signed message is its own
+/// credential.
+pub(super) async fn admit_to_intake(
     pages: State<Option<Pages>>,
     request: Request,
     next: Next,
 ) -> Response {
-    match request.uri().path().ends_with("-form") {
-        true => admit(pages, request, next).await,
-        false => next.run(request).await,
+    let path = request.uri().path();
+    if path.ends_with("-form") {
+        return admit(pages, request, next).await;
     }
+    let is_receipt = path.starts_with("/api/v1/receipts/");
+    let (mut head, body) = request.into_parts();
+    if is_receipt
+        && let Some(pages) = &pages.0
+        && let Err(problem) = pages.admit_to_chain(&head).await
+    {
+        head.extensions.insert(Stranger(problem));
+    }
+    next.run(Request::from_parts(head, body)).await
 }

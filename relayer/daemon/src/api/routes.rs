@@ -100,7 +100,7 @@ fn member_router(state: AppState, pages: Option<Pages>) -> Router {
     let api = Router::from(member_api())
         .route_layer(from_fn_with_state(
             pages.clone(),
-            closed_chain::admit_to_forms,
+            closed_chain::admit_to_intake,
         ))
         .merge(probes::public())
         .route("/api/{*rest}", any(problem::no_such_path))

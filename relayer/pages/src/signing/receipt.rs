@@ -40,7 +40,12 @@ async fn signing_request(req: &RequestContext, token: &str) -> Option<SigningReq
 pub(crate) async fn receipt(req: &RequestContext) -> Reply {
     let (words, id) = (&req.words, req.segment("id"));
     hex::decode(id).map_err(|_| Refusal::missing("receipt-unknown"))?;
-    let receipt = req.site.intake.service().receipt(id).await?;
+    let receipt = req.site.intake.service().receipt(id).await;
+    // Somebody who knows a proposal can compute a ballot's id for each choice.
+    if req.is_shut_out() && !receipt.as_ref().is_ok_and(|one| one.proposal.is_none()) {
+        return Err(Refusal::members_only());
+    }
+    let receipt = receipt?;
     let chain = req.site.model_at(receipt.height.unwrap_or_default()).await;
     let model = req.view_of(&chain);
     let group = chain.group(&receipt.group);

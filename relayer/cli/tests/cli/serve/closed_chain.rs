@@ -31,15 +31,20 @@ fn strangers_get_no_chain_data_on_any_interface() {
     let members = [Voter::new(1)];
     let group = club(&site, "North", &["ann"], &members);
     assert_eq!(site.get("/rpc/status").0, 200);
+    site.json(&["propose", &group, "--title", "Tools", "--key", "ann"]);
+    let receipt = site.vote(&group, 1, &members[0]).unwrap();
+    site.counted(&receipt);
     site.text(&["site", "close-chain"]);
     // The host's commands still work, and this group is public.
     site.json(&["propose", &group, "--title", "Seeds", "--key", "ann"]);
-    site.json(&["vote", &group, "1", "yes", "--key", "ann"]);
+    site.json(&["vote", &group, "2", "yes", "--key", "ann"]);
 
     let api = format!("/api/v1/groups/{group}");
     let wallet = members[0].address();
     for path in [
         "/chain/export".to_owned(),
+        format!("/api/v1/receipts/{receipt}"),
+        format!("/api/v1/receipts/{}", "0".repeat(64)),
         "/rpc/status".to_owned(),
         "/rpc/block?height=2".to_owned(),
         format!("/rpc/cosmos/bank/v1beta1/balances/{group}"),
@@ -86,10 +91,14 @@ fn strangers_get_no_chain_data_on_any_interface() {
     ] {
         pages.push(format!("/groups/{group}{below}"));
     }
+    assert_has(
+        &visitor.open(&format!("/receipts/{receipt}")).html,
+        &["Sign in to continue"],
+    );
     for page in pages {
         let html = &visitor.open(&page).html;
         assert!(
-            !html.contains(">Seeds") && !html.contains("North"),
+            !html.contains(">Seeds") && !html.contains(">Tools") && !html.contains("North"),
             "{page}: {html}"
         );
     }

@@ -25,6 +25,7 @@ async fn in_a_single_group() {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/full proposals` runs it"]
 async fn in_a_venture() {
     let (site, ..) = Box::pin(Venture::funded()).await;
     let [venture, hikers, swimmers] =
@@ -35,6 +36,7 @@ async fn in_a_venture() {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/full proposals` runs it"]
 async fn in_a_federation() {
     let (site, mut hikers, mut swimmers) = Box::pin(Venture::running()).await;
     let (league, rowers, mut members) = Box::pin(site.federate(&mut hikers, &mut swimmers)).await;
@@ -76,6 +78,7 @@ async fn under_review() -> Venture {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/full proposals` runs it"]
 async fn in_an_overseen_team() {
     let site = Box::pin(under_review()).await;
     let [team, funders] = [&site.hikers, &site.swimmers].map(String::clone);
@@ -85,6 +88,7 @@ async fn in_an_overseen_team() {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/full proposals` runs it"]
 async fn among_funders() {
     let site = Box::pin(under_review()).await;
     let [team, funders] = [&site.hikers, &site.swimmers].map(String::clone);
@@ -94,6 +98,7 @@ async fn among_funders() {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/full proposals` runs it"]
 async fn in_a_committee() {
     let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
     let (club, mut members) = site.add_club("Hikers", ["Hana", "Hugo", "Hedy"]).await;

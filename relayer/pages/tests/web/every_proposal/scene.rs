@@ -178,6 +178,7 @@ impl Scene {
     async fn query(&self, name: &str) -> Value {
         let query = match name {
             "proposals" => json!({ name: { "limit": 100 } }),
+            "cycles" => json!({ name: { "denom": "books~USD" } }),
             _ => json!({ name: {} }),
         };
         let client = &self.site.club.world.client;

@@ -1,6 +1,7 @@
 //! What a proposal does if it passes, and what it costs.
 
 use askama::Template;
+use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
 use folkmoot_api::books::is_booked;
 use folkmoot_api::document::{DocumentKind, DocumentSpec};
@@ -222,6 +223,21 @@ impl<'a> Effect<'a> {
         };
         match action {
             Action::Invite(spec) => self.describe_batch(req, group, spec, &name_of(spec.inviter)),
+            Action::AcceptStake(stake) => {
+                let key = match stake.pledge.is_zero() {
+                    true => "do-accept-stake",
+                    false => "do-accept-pledged-stake",
+                };
+                let pledge = words.money(&Coin::new(stake.pledge, &stake.amount.denom));
+                let coins = words.money(&stake.amount);
+                self.summary = say!(
+                    words,
+                    key,
+                    seat = name_of(stake.seat),
+                    coins = coins,
+                    pledge = pledge
+                );
+            }
             Action::RecoverSeat { seat, .. } => {
                 self.shorten(say!(words, "recover-summary", name = name_of(*seat)))
             }

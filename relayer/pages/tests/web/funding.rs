@@ -85,7 +85,11 @@ async fn a_round_pays_a_supplier_and_a_funder_leaves_with_what_is_hers() {
     let ends_on = between(between(&bo.html, "name=\"ends-on\"", ">"), "value=\"", "\"").to_owned();
     coop.act(bo, "funding/round", "review", &[("ends-on", &ends_on)])
         .await;
-    coop.passes(&mut members, "").await;
+    let proposal = coop.passes(&mut members, "").await;
+    coop.eve
+        .open(&proposal)
+        .await
+        .shows(200, "that Ada Quill has paid in €6,000");
     let request = [
         ("title", "Raised beds"),
         ("amount", "3500"),

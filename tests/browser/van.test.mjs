@@ -123,6 +123,15 @@ step('both books are right, the cost shows as paid, and nothing is left to do', 
   assert.deepEqual([await countVotes(maya, OUTDOORS), await countVotes(joe, SWIMMERS)], [2, 3]);
 });
 
+step('the van, its driver and the payment come back from a backup', async () => {
+  await host.restore();
+  await maya.opens(host.site);
+  await maya.follows('Sign in to see', 'Sign in with a passkey', 'Shared resources', /^Costs$/);
+  await maya.waitsFor(VAN, '#paid');
+  await maya.follows(VAN);
+  await maya.sees(`${kim.name} (${SWIMMERS})`, 'Settled');
+});
+
 step('nobody met an address, a denomination or a block', async (t) => {
   for (const { subject, text } of mail.received) noteJargon('a mail', `${subject}\n${text.replace(/http\S+/g, '')}`);
   t.diagnostic(`${log.screens} screens and ${mail.received.length} mails`);

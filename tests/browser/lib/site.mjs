@@ -1,7 +1,7 @@
 // The real binary: a demo, or a relayer as an operator runs it.
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -61,12 +61,23 @@ export async function hosted() {
     const date = (await fetch(site)).headers.get('date');
     if (Date.parse(date) < Date.parse(inDays(ahead - 1))) throw new Error(`the site's clock says ${date}. Install libfaketime, or set LIBFAKETIME to its path`);
   }
+  /** Backs the site up, deletes its folder, and starts it again from the backup. */
+  async function restore() {
+    const [archive, passphrase] = [`${folder}.tar.gz`, `${folder}.passphrase`];
+    const run = (...args) => execFileSync(process.env.FOLKMOOT, [...args, '--home', folder], { env: {} });
+    run('backup', archive);
+    await stop();
+    renameSync(join(folder, 'passphrase'), passphrase);
+    rmSync(folder, { recursive: true });
+    run('restore', archive, '--passphrase-file', passphrase);
+    await serve(new URL(site).port);
+  }
   /** Changes the site's address as the manual says. It applies from the next `skip`. */
   function rename(url) {
     const file = join(folder, 'site.toml');
     writeFileSync(file, readFileSync(file, 'utf8').replace(/^public_url = .*/m, `public_url = "${url}"`));
   }
-  return { site, folder, setupLink: readFileSync(linkFile, 'utf8').trim(), skip, stop, rename };
+  return { site, folder, setupLink: readFileSync(linkFile, 'utf8').trim(), skip, stop, rename, restore };
 }
 
 /** A relayer on whose pages anybody may found, on wasmd if a network is named. */

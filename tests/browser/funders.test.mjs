@@ -61,7 +61,7 @@ async function submit(member) {
  * @param {string} amount
  */
 async function requestPayment(member, title, amount) {
-  await member.follows('Request a payment');
+  await member.follows('Request a payment', 'Pay a supplier');
   await member.types({ 'What is it for?': title, Amount: amount, "Supplier's name": 'Timber Yard' });
   await submit(member);
 }

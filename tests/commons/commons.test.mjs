@@ -16,6 +16,7 @@ import { bookAny } from '../../relayer/client/typescript/dist/example.js';
 import { connect, ok, signIn } from '../../relayer/client/typescript/dist/index.js';
 import { demo, folkmoot, home } from '../browser/lib/site.mjs';
 import { addUser, issuer, logIn, tokens } from './keycloak.mjs';
+import { realIds } from './real-ids.mjs';
 
 const { TEST_POSTGRES, TEST_NATS, TEST_PROMETHEUS, SERVICES, SCHEMATHESIS } = process.env;
 const site = await demo('commons', '--postgres', TEST_POSTGRES, '--broker', TEST_NATS, '--oidc-issuer', issuer);
@@ -115,9 +116,16 @@ test('the Prometheus of `make setup` has the alerts of the commons', async () =>
   assert.ok(data.groups.flatMap(({ rules }) => rules).some(({ name }) => name === 'FolkmootTopicLag'));
 });
 
-test('schemathesis finds nothing', async () => {
-  const { access_token } = await logIn('bakery.example', 'ana');
+test('schemathesis finds nothing, with random ids and with real ones', async () => {
   // a stream has no end; and what fits the schema may still break a rule
   const without = ['--exclude-path-regex', '/stream$', '--exclude-checks', 'positive_data_acceptance'];
-  await run(`${SCHEMATHESIS}/bin/schemathesis`, 'run', `${site}/api/v1/openapi.json`, '-H', `Authorization: Bearer ${access_token}`, '--phases', 'examples,coverage,fuzzing,stateful', '--max-examples', '15', '--generation-deterministic', '--suppress-health-check', 'all', ...without);
+  const search = ['--phases', 'examples,coverage,fuzzing,stateful', '--max-examples', '15', '--generation-deterministic', '--suppress-health-check', 'all'];
+  async function fuzz(config, ...more) {
+    const { access_token } = await logIn('bakery.example', 'ana');
+    writeFileSync(`${home}/schemathesis.toml`, await config(connect(site, access_token)));
+    await run(`${SCHEMATHESIS}/bin/schemathesis`, 'run', `${site}/api/v1/openapi.json`, '-H', `Authorization: Bearer ${access_token}`, ...search, ...without, ...more);
+  }
+  await fuzz(() => '');
+  // erasing the real profile would end the session
+  await fuzz(realIds, '--include-path-regex', '[{]id[}]', '--exclude-method', 'DELETE');
 });

@@ -119,10 +119,7 @@ pub(super) fn check_keeps_books(
 /// Fails if another group's bank account holds the money. Members here could otherwise invent money that it would pay out.
 pub(crate) fn check_own_account(storage: &dyn Storage) -> Result<(), ContractError> {
     check_own_books(storage)?;
-    match budgets::own(storage)? {
-        Some(_) => Err(BooksError::Committee.into()),
-        None => Ok(()),
-    }
+    budgets::check_no_committee(storage)
 }
 
 /// Fails in a joint group with books, where a person's seat could otherwise bypass the partners.

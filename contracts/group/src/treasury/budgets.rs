@@ -12,17 +12,28 @@ use crate::events::FundingEvent;
 use crate::joint::trust::check_trusted;
 use crate::msg::ExecuteMsg;
 use crate::table::Table;
-use crate::treasury::ledger;
+use crate::treasury::clock::clock;
+use crate::treasury::{ledger, stakes};
 use crate::ventures::state;
 
 /// The amount that a parent has given minus the amount returned, by the other group's address. Both groups keep it.
 const BUDGETS: Table<&str, Coin> = Table::new("-");
+/// The part of a committee's budget that came from a cycle's pool and hasn't returned, by cycle and committee.
+const FROM_POOLS: Table<(u32, &str), u128> = Table::new("*");
 
 /// Returns this group's budget, if it is a committee.
 pub(crate) fn own(storage: &dyn Storage) -> StdResult<Option<Budget>> {
     let parent = Group::load(storage)?.founder.into_string();
     let received = BUDGETS.may_load(storage, &parent)?;
     Ok(received.map(|received| Budget::new(parent, received)))
+}
+
+/// Fails in a committee. Its members don't see the bank account, so they can't vouch for income, in joint books either.
+pub(crate) fn check_no_committee(storage: &dyn Storage) -> Result<(), ContractError> {
+    match own(storage)? {
+        Some(_) => Err(BooksError::Committee.into()),
+        None => Ok(()),
+    }
 }
 
 /// Makes a subgroup a committee, if some of the coins are in the books. The subgroup refuses the payment that follows if it
@@ -42,11 +53,17 @@ pub(super) fn pass_on(
     mut response: Response,
     payee: &str,
     coins: &[Coin],
+    cycle: Option<u32>,
 ) -> Result<Response, ContractError> {
     for coin in coins.iter().filter(|coin| is_booked(coin)) {
         if let Some(budget) = BUDGETS.may_load(storage, payee)? {
             let is_return = Group::load(storage)?.founder.as_str() == payee;
             change(storage, payee, budget, coin, is_return)?;
+            if let Some(cycle) = cycle {
+                let earlier = FROM_POOLS.may_load(storage, (cycle, payee))?;
+                let total = ledger::amount_of(coin)?.saturating_add(earlier.unwrap_or_default());
+                FROM_POOLS.save(storage, (cycle, payee), &total);
+            }
             let amount = coin.clone();
             let receive = ExecuteMsg::ReceiveBudget { amount };
             response = response.add_message(GroupClient::new(payee).execute(&receive, vec![])?);
@@ -73,7 +90,7 @@ fn change(
     Ok(())
 }
 
-/// Message from a parent or a committee: adds its payment to this group's common fund.
+/// Message from a parent or a committee: adds its payment to this group's books.
 #[inline(never)]
 pub(crate) fn receive(
     mut deps: DepsMut,
@@ -97,7 +114,27 @@ pub(crate) fn receive(
     };
     change(deps.storage, group, budget, amount, is_return)?;
     ledger::record_gift(deps.storage, amount, false)?;
+    refill_pool(deps.storage, env, group, amount)?;
     Ok(Response::new().add_event(FundingEvent::BudgetReceived { group, amount }))
+}
+
+/// Moves a committee's unspent money back to the running cycle that it came from, because it still belongs to the funders.
+/// The common fund gets only what exceeds the cycle's part.
+fn refill_pool(
+    storage: &mut dyn Storage,
+    env: &Env,
+    committee: &str,
+    returned: &Coin,
+) -> Result<(), ContractError> {
+    let cycle = ledger::reserved(storage, &returned.denom)?.cycles;
+    let Some(drawn) = FROM_POOLS.may_load(storage, (cycle, committee))? else {
+        return Ok(());
+    };
+    let amount = ledger::amount_of(returned)?.min(drawn);
+    FROM_POOLS.save(storage, (cycle, committee), &drawn.saturating_sub(amount));
+    let now = clock(storage, env)?.at;
+    stakes::refill(storage, now, &returned.denom, cycle, amount)?;
+    Ok(())
 }
 
 fn has_books(storage: &dyn Storage) -> StdResult<bool> {

@@ -207,7 +207,7 @@ pub(crate) fn spend(
         to: to.as_str(),
         coins: &amount,
     });
-    let response = budgets::pass_on(deps.storage, response, to.as_str(), &amount)?;
+    let response = budgets::pass_on(deps.storage, response, to.as_str(), &amount, cycle)?;
     // The treasurer makes a payment from the books, outside the chain.
     amount.retain(|coin| !is_booked(coin));
     if amount.is_empty() {
@@ -273,7 +273,7 @@ pub(crate) fn fund_group(
         coins: &amount,
     });
     budgets::open(deps.storage, group, &amount)?;
-    let response = budgets::pass_on(deps.storage, response, group, &amount)?;
+    let response = budgets::pass_on(deps.storage, response, group, &amount, cycle)?;
     amount.retain(|coin| !is_booked(coin));
     if amount.is_empty() {
         return Ok(response);

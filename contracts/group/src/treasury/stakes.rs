@@ -388,6 +388,24 @@ pub(crate) fn spend(
     shift(storage, denom, Some(Fund::Pools), None, amount)
 }
 
+/// Moves an amount from the common fund back into a cycle's pool. Does nothing once the cycle has ended, because its shares
+/// are then fixed.
+pub(crate) fn refill(
+    storage: &mut dyn Storage,
+    now: u64,
+    denom: &str,
+    number: u32,
+    amount: u128,
+) -> Result<(), TreasuryError> {
+    let mut cycle = cycle(storage, denom, number)?;
+    if now >= cycle.ends_at {
+        return Ok(());
+    }
+    cycle.pool = cycle.pool.saturating_add(amount);
+    CYCLES.save(storage, (denom, number), &cycle);
+    shift(storage, denom, None, Some(Fund::Pools), amount)
+}
+
 /// Loads a cycle, and fails if it doesn't exist.
 pub(crate) fn cycle(
     storage: &dyn Storage,

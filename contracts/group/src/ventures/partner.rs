@@ -12,7 +12,7 @@ use crate::msg::{ExecuteMsg, ProposalId};
 use crate::permission::Caller;
 use crate::querier;
 use crate::table::Table;
-use crate::treasury::{books, funds, ledger};
+use crate::treasury::{books, budgets, funds, ledger};
 use crate::ventures::state;
 
 /// The shares that this group has paid, by joint group and reference. A joint group can return only these, each once.
@@ -40,6 +40,7 @@ pub(crate) fn pay_share(
     group: &str,
     amount: Coin,
 ) -> Result<Response, ContractError> {
+    budgets::check_no_committee(deps.storage)?;
     let own = env.contract.address.as_str();
     let reference = payment_reference(own, env.block.height, Some(proposal));
     PAID_SHARES.save(deps.storage, (group, &reference), &amount);
@@ -83,6 +84,7 @@ pub(crate) fn joint_entry(
     entry: Entry,
 ) -> Result<Response, ContractError> {
     books::check_treasurer(deps.storage, env, info, caller)?;
+    budgets::check_no_committee(deps.storage)?;
     send_up(deps.as_ref(), env, path, step, entry)
 }
 

@@ -6,11 +6,13 @@ use crate::action::Action;
 use crate::error::{Refusal, VentureError};
 use crate::msg::Hindrance;
 use crate::proposals::foresight::{Outlook, Seen, never, today};
+use crate::treasury::budgets;
 use crate::ventures::{entries, partner, settling, shares};
 
 impl Outlook<'_> {
     /// Checks a share that this group would pay into a joint group.
     pub(crate) fn share(&self, place: usize, group: &str, amount: &Coin) -> Seen {
+        budgets::check_no_committee(self.deps.storage).map_err(never)?;
         let mut joins = false;
         for action in self.earlier(place) {
             match action {

@@ -1,6 +1,7 @@
 //! A committee's budget stays in its parent's bank account, so both books always add up to the same money.
 
 use folkmoot_api::funding::Budget;
+use folkmoot_api::joint_books::EntryStep;
 use folkmoot_group::msg::{SubgroupSpec, SubgroupView};
 
 use super::*;
@@ -82,6 +83,31 @@ fn a_committee_can_get_its_first_budget_later_and_returns_it_when_everybody_leav
 }
 
 #[test]
+fn a_budget_from_a_round_returns_to_the_funders_while_the_round_runs() {
+    let team = Team::new(&rules()).with_income(1_000);
+    let committee = found(&team, 1_000);
+    let members = [&team.people[0], &team.people[1]];
+    team.records(FAY, FAY, 5_000, 5_000).ok();
+    team.decides(vec![team.accepting(FAY), team.round()]);
+    let from_round = |cents| Action::Contribute {
+        group: committee.address.to_string(),
+        amount: vec![usd(cents)],
+        cycle: Some(1),
+    };
+    team.decides(vec![from_round(2_000)]);
+    committee.decides(&members, "A part", vec![pay(&team.group, 1_500)]);
+    assert_eq!(parts(&team.group), [4_500, 0, 0, 4_500, 0]);
+    committee.decides(&members, "More", vec![pay(&team.group, 600)]);
+    assert_eq!(parts(&team.group), [5_100, 100, 0, 5_000, 0]);
+
+    team.decides(vec![from_round(300)]);
+    team.world.advance(Seconds::days(100));
+    assert_eq!(relay(&team.group), [("seat~6".into(), 4_700)]);
+    relay(&committee);
+    assert_eq!(parts(&team.group), [1_300, 1_300, 0, 0, 0]);
+}
+
+#[test]
 fn nobody_invents_money_that_the_parent_would_pay_out() {
     let team = Team::new(&rules()).with_income(10_000);
     let committee = found(&team, 3_000);
@@ -91,12 +117,17 @@ fn nobody_invents_money_that_the_parent_would_pay_out() {
         reference: "Sales".into(),
         reversal: false,
     };
+    let joint_entry = ExecuteMsg::JointEntry {
+        path: vec![team.group.address.to_string()],
+        step: EntryStep::Record,
+        entry: entry.clone(),
+    };
     let stake = ExecuteMsg::RecordStake {
         seat: SeatId(1),
         amount: usd(1),
         pledge: 0_u128.into(),
     };
-    for message in [ExecuteMsg::RecordEntry(entry), stake] {
+    for message in [ExecuteMsg::RecordEntry(entry), joint_entry, stake] {
         members[0]
             .sends(&committee, &message)
             .refused("comes only from the group that founded it");

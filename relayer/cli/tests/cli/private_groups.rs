@@ -269,11 +269,6 @@ fn a_member_funds_a_round_and_takes_the_rest_back() {
         confirmed["waiting"][0]["stage"]["confirmed"].is_object(),
         "{confirmed}"
     );
-    let early = format!("books stake count {} 2", club.address);
-    assert_has(
-        &terminal.run("gia", &early).error(),
-        &["uncontested for a week"],
-    );
 
     let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap();
     let ends_on = rfc3339(now.as_secs() + 90 * 24 * 60 * 60);

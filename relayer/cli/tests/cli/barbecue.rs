@@ -28,8 +28,8 @@ fn funders_start_oversight_on_the_default_site() {
     let site = Site::start();
     let terminal = terminal_for(&site);
     let link = || text(&site.run(&NEW_LINK).json()["link"]);
-    let funders = Club::found(&terminal, &link(), "Funders", &["fay"]);
-    let team = Club::found(&terminal, &link(), "Gardeners", &["gus"]);
+    let funders = Club::found(&terminal, &link(), "Funders", &["fay", "fin"]);
+    let team = Club::found(&terminal, &link(), "Gardeners", &["gus", "gil"]);
     oversight::start(&funders, &team);
 }
 

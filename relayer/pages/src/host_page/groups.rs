@@ -4,6 +4,7 @@ use askama::Template;
 use folkmoot_api::limits::MAX_NAME;
 use folkmoot_input::clean;
 use folkmoot_services::hosting::{Admin, GroupState, HostedGroup};
+use folkmoot_services::oversight::overseen_by;
 use folkmoot_words::say;
 
 use super::access::admit;
@@ -59,9 +60,18 @@ struct Screen<'v> {
     row: GroupRow,
     address: &'v str,
     state: GroupState,
+    /// Says whose payments would go unreviewed.
+    unreviewed: Option<String>,
     suspend: Form<'v>,
     lift: Form<'v>,
     delete: Form<'v>,
+}
+
+fn unreviewed(req: &RequestContext, address: &str) -> Option<String> {
+    let teams = overseen_by(&req.chain, req.chain.group(address)?);
+    let names = teams.iter().map(|team| req.words.foreign(team.name()));
+    let names = req.words.list(names);
+    (!teams.is_empty()).then(|| say!(req.words, "host-suspension-reviews", groups = names))
 }
 
 pub(crate) async fn manage(req: &RequestContext) -> Reply {
@@ -104,6 +114,7 @@ pub(crate) async fn manage(req: &RequestContext) -> Reply {
         row,
         address,
         state: group.state,
+        unreviewed: unreviewed(req, address),
         suspend,
         lift,
         delete,

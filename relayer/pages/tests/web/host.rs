@@ -26,7 +26,7 @@ async fn host_link(club: &Club, lifetime: u64) -> String {
     format!("{}{}", hosting::LINK_PATH, secret.unwrap())
 }
 
-async fn become_host(club: &Club, name: &'static str) -> Browser {
+pub(super) async fn become_host(club: &Club, name: &'static str) -> Browser {
     let mut host = Browser::of(&club.relay, name).await;
     host.sign_in(&host_link(club, DAY).await).await;
     host.send("become-host", &[]).await.shows(200, "Your site");

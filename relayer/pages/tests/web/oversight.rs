@@ -82,6 +82,34 @@ impl Venture {
 }
 
 #[tokio::test]
+async fn a_public_team_publishes_no_private_funder_and_the_host_is_warned_of_reviews() {
+    let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+    let public = [("name", "Hikers"), ("privacy", "public")];
+    let people = ["Hana", "Hugo", "Hedy"];
+    let (hikers, mut team) = site.found("/found/group", &public, people).await;
+    let private = [("name", "Swimmers")];
+    let people = ["Sam", "Sue", "Sol"];
+    let (swimmers, mut funders) = site.found("/found/group", &private, people).await;
+    let terms = [("side", "team"), ("other", "Swimmers"), ("funders", "on")];
+    let plan = site.plan_oversight(&mut team[0], &hikers, &terms).await;
+    site.agree(&mut funders[0], &plan.links[0]).await;
+    site.decide(&swimmers, &mut funders, "yes").await;
+    site.agree(&mut team[0], &plan.page).await;
+    site.decide_on_rules(&hikers, &mut team, "yes").await;
+    team[0]
+        .open(&at(&hikers, "seats"))
+        .await
+        .shows(200, "Funder 2")
+        .lacks("Sue");
+
+    super::host::become_host(&site.club, "Hope")
+        .await
+        .open(&format!("/host/groups/{swimmers}"))
+        .await
+        .shows(200, "go ahead unreviewed");
+}
+
+#[tokio::test]
 async fn reviews_run_after_one_decision_in_each_group_and_no_page_says_so_earlier() {
     let (site, mut team, mut funders) = Venture::clubs().await;
     let terms = [

@@ -18,6 +18,7 @@ use crate::context::Context;
 use crate::error::Error;
 use crate::membership::has_partners;
 use crate::oversight::{ReviewState, add_review, names_overseer, response_time, review_state};
+use crate::register::Reference;
 
 /// The most funders that the team's decision can admit, besides making the link and changing the rules.
 const MAX_FUNDERS: usize = MAX_ACTIONS - 2;
@@ -106,7 +107,8 @@ impl<'m> Sides<'m> {
     }
 
     /// Gives each funder an observer's seat in the team, with the keys that they already use. The names come from the
-    /// funders' register, so call this only after the funders have agreed.
+    /// funders' register, so call this only after the funders have agreed. A public team would put a name on the chain, so
+    /// it gets no private ones.
     pub(super) async fn admissions(self, cx: Context<'_>) -> Result<Vec<Action>, Error> {
         if !self.can_admit_funders() {
             return Ok(Vec::new());
@@ -121,12 +123,19 @@ impl<'m> Sides<'m> {
                     .all(|key| self.team.state.seats.of(key).is_none())
         };
         let funders = self.overseer.state.seats.held().filter(is_newcomer);
+        let publishes_names = !cx.profile(self.team).privacy.hides_names();
+        let name_of = |funder: &SeatView| {
+            let name = register.name(&funder.name);
+            let is_private = Reference::parse(&funder.name).is_some();
+            if name.is_empty() || (is_private && publishes_names) {
+                let unnamed = say!(cx.words, "oversight-unnamed-funder");
+                return format!("{unnamed} {}", funder.seat);
+            }
+            name.to_owned()
+        };
         let actions = funders.map(|funder| Action::AdmitSeat {
             seat: SeatSpec {
-                name: match register.name(&funder.name) {
-                    "" => say!(cx.words, "oversight-unnamed-funder"),
-                    name => name.to_owned(),
-                },
+                name: name_of(funder),
                 holder: funder.holder.clone(),
                 standing: Standing::Observer,
                 weight: None,

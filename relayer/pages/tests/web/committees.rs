@@ -62,6 +62,15 @@ async fn a_committee_of_ticked_members_spends_a_budget_and_returns_the_rest() {
         .shows(200, ">$700<")
         .shows(200, "$300 left of $300");
 
+    let terms = super::venture::TERMS;
+    let plan = site.plan(&mut sam, &site.swimmers, &terms).await;
+    let link = plan.links[0].rsplit('/').next().unwrap();
+    let answer = format!("/api/v1/groups/{trails}/partner-links");
+    let (_, problem) = hikers[1]
+        .api_post(&answer, &serde_json::json!({ "secret": link }))
+        .await;
+    assert_eq!(problem["type"], "/problems/plan-committee", "{problem}");
+
     let payment = [
         ("title", "Signposts"),
         ("amount", "120"),

@@ -28,6 +28,11 @@ pub fn denom(cx: Context<'_>, group: &Group) -> Option<String> {
     Some(held.find(|coin| books::is_booked(coin))?.denom.clone())
 }
 
+/// Returns the denomination that a group can bring into a joint venture. A committee can bring none.
+pub fn venture_denom(cx: Context<'_>, group: &Group) -> Option<String> {
+    denom(cx, group).filter(|_| group.budget().is_none())
+}
+
 /// False for a joint group and for a committee, whose money is in another group's bank account.
 pub(super) fn has_own_account(group: &Group) -> bool {
     group.joint_books().is_none() && group.budget().is_none()

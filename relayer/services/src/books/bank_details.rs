@@ -76,7 +76,9 @@ pub async fn save(
         return Err(Error::conflict("frozen"));
     }
     cancel(cx, group, seat).await?;
-    let from = match load(cx, group, member).await?.current {
+    // A committee's first details replace those in its parent, so they wait too.
+    let (home, repaid) = seat_to_repay(cx, group, member).await?;
+    let from = match load(cx, home, repaid).await?.current {
         Some(_) => group.state.about.charter.charter.key_notice.after(cx.now()),
         None => cx.now(),
     };

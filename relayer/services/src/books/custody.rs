@@ -23,6 +23,13 @@ pub(super) fn share_budget(group: &Group, other: &Group) -> bool {
     is_parent(group, other) || is_parent(other, group)
 }
 
+/// Returns the account holder at an address, unless a joint group's is a committee. A subgroup can get a budget after it
+/// has become an account holder, and its parent must not then pay for a joint group that it never agreed to.
+fn holder_at<'m>(chain: &'m Model, held: &Group, address: &str) -> Option<&'m Group> {
+    let holder = chain.group(address);
+    holder.filter(|holder| held.joint_books().is_none() || holder.budget().is_none())
+}
+
 /// Returns a group, its account holder at a height, and so on down to the group that has the bank account.
 pub(super) fn holders<'m>(
     chain: &'m Model,
@@ -33,7 +40,7 @@ pub(super) fn holders<'m>(
         let current = current_holder(joint)?;
         let mut changes = joint.history.holder_changes().iter();
         let next = changes.find(|change| change.height >= height);
-        chain.group(next.map_or(current, |change| &change.from))
+        holder_at(chain, joint, next.map_or(current, |change| &change.from))
     };
     std::iter::successors(Some(group), holder_of).take(MAX_DEPTH as usize + 1)
 }
@@ -54,7 +61,7 @@ pub(super) fn bank_for<'m>(chain: &'m Model, group: &'m Group, index: usize) -> 
     };
     let mut changes = group.history.holder_changes().iter();
     let next = changes.find(|change| change.movements_before > index);
-    let holder = chain.group(next.map_or(current, |change| &change.from));
+    let holder = holder_at(chain, group, next.map_or(current, |change| &change.from));
     let height = group.history.movements[index].height;
     holder.map_or(group, |holder| bank_at(chain, holder, height))
 }

@@ -8,7 +8,7 @@ use folkmoot_input::clean;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
-use super::access::{belongs_to, denom, own_order, require_running};
+use super::access::{belongs_to, own_order, require_running, venture_denom};
 use super::funding::proposals;
 use super::input::{check_amount, invalid};
 use super::shares::{self, partners, with_all_partners};
@@ -47,7 +47,7 @@ pub fn partners_denom(cx: Context<'_>, joint: &Group) -> Result<String, Error> {
         return Err(Error::conflict("books-started"));
     }
     let partners = partners(cx, joint).into_iter();
-    let mut denoms = partners.map(|partner| denom(cx, cx.chain.group(&partner.address)?));
+    let mut denoms = partners.map(|partner| venture_denom(cx, cx.chain.group(&partner.address)?));
     let first = denoms.next().flatten();
     let shared = first.filter(|first| denoms.all(|other| other.as_ref() == Some(first)));
     shared.ok_or_else(|| Error::conflict("no-shared-currency"))

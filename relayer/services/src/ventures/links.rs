@@ -129,6 +129,9 @@ pub fn check_partner(cx: Context<'_>, plan: &Plan, group: &Group) -> Result<(), 
     cx.require_active(plan.inviter())?;
     check_ready(group)?;
     oversight::check_answer(cx.chain, plan, group)?;
+    if plan.denom.is_some() && group.budget().is_some() {
+        return Err(Error::conflict("plan-committee"));
+    }
     let own = books::denom(cx, group);
     if plan.denom.is_some() && own != plan.denom {
         let currency = |denom: &Option<String>| {

@@ -169,7 +169,7 @@ fn new_plan(
             ..Partner::default()
         });
     }
-    let denom = books::denom(cx, group);
+    let denom = books::venture_denom(cx, group);
     for partner in &partners {
         check_range(
             "a share in the currency's smallest unit",
@@ -178,7 +178,10 @@ fn new_plan(
             MAX_WEIGHT.into(),
         )?;
         if denom.is_none() && !partner.share.is_zero() {
-            return Err(Error::conflict("plan-needs-books"));
+            return Err(match group.budget() {
+                Some(_) => Error::conflict("plan-committee"),
+                None => Error::conflict("plan-needs-books"),
+            });
         }
     }
     let key = key.map_or_else(random_token, str::to_owned);

@@ -138,6 +138,7 @@ problem-plan-needs-upgrade = This group must first vote to upgrade to the curren
 problem-plan-partner-not-running = This joint venture hasn't started, or has ended.
 problem-plan-already-partner = This group already takes part. The link is for another group.
 problem-plan-currency = This group doesn't keep books in the venture's currency.
+problem-plan-committee = A committee has no bank account, so it can't join a venture that keeps books. Its main group can.
 problem-plan-partners-fixed = The partners can no longer change. Call the plan off, and start again.
 problem-plan-put-to-vote = Your group is already voting on this, or has decided.
 problem-plan-waiting = Your group can't vote yet, because another group has to answer or decide first.

@@ -138,6 +138,7 @@ problem-plan-needs-upgrade = Este grupo debe votar primero la actualización a l
 problem-plan-partner-not-running = Este proyecto conjunto no ha empezado, o ya ha terminado.
 problem-plan-already-partner = Este grupo ya participa. El enlace es para otro grupo.
 problem-plan-currency = Este grupo no lleva sus cuentas en la moneda del proyecto.
+problem-plan-committee = Una comisión no tiene cuenta bancaria, así que no puede unirse a un proyecto que lleve cuentas. Su grupo principal sí puede.
 problem-plan-partners-fixed = Los socios ya no pueden cambiar. Cancela el plan y empieza de nuevo.
 problem-plan-put-to-vote = Tu grupo ya lo está votando, o ya ha decidido.
 problem-plan-waiting = Tu grupo aún no puede votar, porque antes tiene que responder o decidir otro grupo.

@@ -7,6 +7,7 @@ use folkmoot_api::msg::ConcernView;
 use folkmoot_journal::{Group, Notice, Proposal};
 use folkmoot_rules::{ReviewMode, Status};
 use folkmoot_services::oversight::{overseen_by, overseers};
+use folkmoot_services::preflight::may_propose;
 use folkmoot_words::say;
 
 use super::effects::Effects;
@@ -297,7 +298,11 @@ impl Concern {
         });
         let key = concern_key(house, notice, concern);
         let answer = (req.model.group(&notice.view.group))
-            .filter(|group| concern.answer.is_none() && req.seat_in(group).is_some())
+            .filter(|_| concern.answer.is_none() && !concern.withdrawn)
+            .filter(|group| {
+                req.proposer_in(group)
+                    .is_ok_and(|member| may_propose(&member, req.now()))
+            })
             .map(|group| req.propose_link(group, "answer", &[("concern", &key)]));
         let actions = withdraw.into_iter().chain(answer);
         let (state, tone) = match (concern.withdrawn, &concern.answer) {

@@ -4,7 +4,7 @@
 //! month from now, `{key}` is a newcomer's wallet, and `{code}` is the short code of a new device. In a page or a
 //! field's name, `{newest}` is the number of the newest member.
 
-use Effect::{Adds, Fewer, More, Pays, Shows, Vetoes};
+use Effect::{Adds, Fewer, Linked, More, Pays, Shows};
 
 /// What must differ once a proposal has passed.
 #[derive(Clone, Copy, Debug)]
@@ -17,8 +17,8 @@ pub(super) enum Effect {
     Adds(u64),
     /// One of the group's pages has the text more often.
     Shows(&'static str, &'static str),
-    /// One more decision of the overseen group is vetoed.
-    Vetoes,
+    /// One more proposal has this status, in the first group that a query lists.
+    Linked(&'static str, &'static str),
 }
 
 /// What members have to do, besides sending the form and voting.
@@ -100,7 +100,7 @@ const ENDED_SEATS: Effect = Fewer("seats", "\"left_at\":null");
 #[rustfmt::skip]
 pub(super) const CASES: &[Case] = &[
     case("propose/answer", &[("answer", "It is for the seedlings")], Shows("house", "for the seedlings")),
-    case("propose/veto", &[], Vetoes),
+    case("propose/veto", &[], Linked("reviewed", "\"vetoed\"")),
     case("propose/statement", &[], More("proposals", "\"executed\"")),
     case("propose/spend", PAYMENT, Pays(500)),
     case("payments/new", PAYMENT, Pays(500)).on("treasury"),
@@ -132,9 +132,8 @@ pub(super) const CASES: &[Case] = &[
     case("propose/representative", &[NEWCOMER], More("representatives", "\"standing\"")),
     case("propose/leave-group", &[("group", "Divers")], Fewer("uplinks", "\"offered\"")),
     case("propose/remove", &[NEWCOMER], ENDED_SEATS),
-    case("propose/admit-group", &[("group", "Anglers"), ("lead-time", "3")], More("seats", "\"offered\"")),
 
-    case("propose/rule", &[("period", "20")], More("charter", "1728000")),
+    case("propose/rule", &[("quorum", "61")], More("charter", "\"numerator\":61")),
     case("propose/bylaws", &[("notice-days", "1")], More("bylaws", "\"notice\":86400")).on("charter"),
     case("propose/tellers", &[("tellers-1", "on"), ("tellers-2", "on"), ("tellers-3", "on")], More("bylaws", "\"threshold\"")).on("elections"),
     case("elections", &[], More("bylaws", "\"secret_elections\":false")).on("elections"),
@@ -146,7 +145,7 @@ pub(super) const CASES: &[Case] = &[
     case("/ventures/invite", &[("partner-1", "Divers")], More("seats", "\"linked\"")).on("").in_form("terms").with(Extra::Link("Di")),
     case("books/leave", &[], ENDED_SEATS).on("treasury").with(Extra::ByTheDivers),
     case("/ventures/new", &[("name", "Regatta"), ("partner-1", "Divers")], More("uplinks", "\"linked\"")).on("").in_form("terms").with(Extra::Link("Di")),
-    case("propose/withdraw-upstream", &[], More("proposals", "\"superseded\"")).with(Extra::JointProposal),
+    case("propose/withdraw-upstream", &[], Linked("uplinks", "\"withdrawn\"")).with(Extra::JointProposal),
 
     case("/oversight/new?side=team", &[("other", "Anglers")], More("houses", "\"linked\"")).in_form("terms").with(Extra::Link("Al")),
     case("propose/dismiss-house", &[("group", "Anglers")], Fewer("houses", "\"linked\"")),
@@ -154,6 +153,7 @@ pub(super) const CASES: &[Case] = &[
     case("propose/end-review", &[("group", "Anglers")], Fewer("reviewed", "\"linked\"")),
 
     case("propose/charter", &[("preset", "consumer-cooperative")], More("charter", "\"budget\"")),
+    case("propose/admit-group", &[("group", "Anglers"), ("lead-time", "1")], More("seats", "\"offered\"")),
 ];
 
 /// The cases after which the group's pages offer little. They run after those pages have been visited.

@@ -36,11 +36,10 @@ pub(super) struct Findings {
 /// Returns a page's links to other pages of the site.
 pub(super) fn links(html: &str) -> Vec<String> {
     let anchors = html.split("<a ").skip(1);
-    let targets =
-        anchors.filter_map(|anchor| anchor.split_once("href=\"")?.1.split(['"', '#']).next());
+    let targets = anchors.filter_map(|anchor| anchor.split_once("href=\"")?.1.split('"').next());
     targets
         .filter(|target| target.starts_with('/') && !target.contains("format="))
-        .map(unescape)
+        .map(|target| unescape(target).split('#').next().unwrap().to_owned())
         .collect()
 }
 

@@ -20,7 +20,12 @@ async fn in_a_single_group() {
     let site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
     let (club, _) = site.add_club("Hikers", ["Hana", "Hugo", "Hedy"]).await;
     let scene = Scene::new(site, &club, "Hana", &[(&club, HIKERS)]).await;
-    let expected = ["propose/spend", "propose/election", "/ventures/new"];
+    let expected = [
+        "propose/spend",
+        "propose/election",
+        "/ventures/new",
+        "/oversight/new?side=team",
+    ];
     Box::pin(scene.check(&expected)).await;
 }
 

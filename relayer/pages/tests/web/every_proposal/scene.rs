@@ -130,7 +130,7 @@ impl Scene {
         self.pass().await?;
         let after = self.measure(member, case.effect).await;
         let has_effect = match case.effect {
-            Effect::More(..) | Effect::Shows(..) | Effect::Vetoes => after > before,
+            Effect::More(..) | Effect::Shows(..) | Effect::Linked(..) => after > before,
             Effect::Fewer(..) => after < before,
             Effect::Pays(cents) => after + cents == before,
             Effect::Adds(cents) => after == before + cents,
@@ -195,13 +195,13 @@ impl Scene {
                 let html = &member.open(&at(&self.group, page)).await.html;
                 html.matches(text).count() as u64
             }
-            Effect::Vetoes => {
-                let overseen = self.query("reviewed").await;
-                let team = overseen[0]["group"].as_str().unwrap();
-                let query = json!({ "proposals": {} });
+            Effect::Linked(links, status) => {
+                let links = self.query(links).await;
+                let other = links[0]["group"].as_str().unwrap();
+                let query = json!({ "proposals": { "limit": 100 } });
                 let client = &self.site.club.world.client;
-                let proposals: Value = client.smart(team, &query).await.unwrap();
-                proposals.to_string().matches("\"vetoed\"").count() as u64
+                let proposals: Value = client.smart(other, &query).await.unwrap();
+                proposals.to_string().matches(status).count() as u64
             }
             Effect::Pays(_) | Effect::Adds(_) => {
                 let sums = self.query("sums").await;

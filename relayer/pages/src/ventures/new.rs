@@ -75,7 +75,7 @@ async fn show(mut page: Page<'_>, kind: PlanKind) -> Reply {
     let is_admission = kind == PlanKind::Admission;
     let denom = match is_admission {
         true => group.joint_books().map(|books| books.denom.clone()),
-        false => folkmoot_services::books::venture_denom(req.services(), group),
+        false => req.books_denom(group),
     };
     let denom = denom.unwrap_or_default();
     let key = Some(typed(req, IDEMPOTENCY_KEY)).filter(|key| !key.is_empty());

@@ -56,7 +56,9 @@ impl Collaboration {
                     .actions
                     .push(link("forming-invite", "/ventures/invite"));
             }
-            section.actions.push(link("forming-start", "/ventures/new"));
+            if group.budget().is_none() {
+                section.actions.push(link("forming-start", "/ventures/new"));
+            }
             section
                 .actions
                 .push(link("oversight-start", paths::NEW_OVERSIGHT));

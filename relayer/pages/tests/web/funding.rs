@@ -269,10 +269,6 @@ async fn the_parents_treasurer_pays_for_a_committee_and_gets_the_rest_back() {
         .await
         .shows(200, "€200")
         .lacks("funding/pay-in");
-    // These wait for the key notice, because they would replace the details in the parent.
-    let stolen = [("bank-details", "A thief")];
-    coop.act(&mut members[0], "bank-details", "review", &stolen)
-        .await;
     coop.act(
         &mut members[0],
         "payments/new",
@@ -281,6 +277,10 @@ async fn the_parents_treasurer_pays_for_a_committee_and_gets_the_rest_back() {
     )
     .await;
     coop.passes(&mut members[..2], "").await;
+    // These wait for the key notice, because they would replace the details in the parent.
+    let stolen = [("bank-details", "A thief")];
+    coop.act(&mut members[0], "bank-details", "review", &stolen)
+        .await;
     coop.group = parent;
     coop.eve
         .open(&books)

@@ -29,7 +29,7 @@ pub fn denom(cx: Context<'_>, group: &Group) -> Option<String> {
 }
 
 /// Returns the denomination that a group can bring into a joint venture. A committee can bring none.
-pub fn venture_denom(cx: Context<'_>, group: &Group) -> Option<String> {
+pub(super) fn venture_denom(cx: Context<'_>, group: &Group) -> Option<String> {
     denom(cx, group).filter(|_| group.budget().is_none())
 }
 

@@ -33,7 +33,7 @@ mod tasks;
 mod transfers;
 mod types;
 
-pub use access::{denom, require_recorder, require_running, require_statement, venture_denom};
+pub use access::{denom, require_recorder, require_running, require_statement};
 pub use debts::{record_debt, unconfirmed_payments};
 pub use decisions::{decision, partners_denom, propose};
 pub use dues::dues;

@@ -46,6 +46,9 @@ pub async fn start<H: Host>(
     key: Option<&str>,
 ) -> Result<Issued, H::Error> {
     require_voter(cx, group.address())?;
+    if group.budget().is_some() {
+        return Err(Error::conflict("plan-committee").into());
+    }
     let days = terms.voting_days.unwrap_or(USUAL_VOTING_DAYS);
     check_range("the number of days to vote", days, 1, MAX_VOTING_DAYS)?;
     check_range(
@@ -169,7 +172,7 @@ fn new_plan(
             ..Partner::default()
         });
     }
-    let denom = books::venture_denom(cx, group);
+    let denom = books::denom(cx, group);
     for partner in &partners {
         check_range(
             "a share in the currency's smallest unit",
@@ -178,10 +181,7 @@ fn new_plan(
             MAX_WEIGHT.into(),
         )?;
         if denom.is_none() && !partner.share.is_zero() {
-            return Err(match group.budget() {
-                Some(_) => Error::conflict("plan-committee"),
-                None => Error::conflict("plan-needs-books"),
-            });
+            return Err(Error::conflict("plan-needs-books"));
         }
     }
     let key = key.map_or_else(random_token, str::to_owned);

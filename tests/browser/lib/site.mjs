@@ -61,6 +61,27 @@ export async function hosted() {
     const date = (await fetch(site)).headers.get('date');
     if (Date.parse(date) < Date.parse(inDays(ahead - 1))) throw new Error(`the site's clock says ${date}. Install libfaketime, or set LIBFAKETIME to its path`);
   }
+  const offsetFile = `${folder}.offset`;
+  /** Like `skip`, but the site stays up, so the days are no outage. Don't use both on one site. */
+  async function pass(days) {
+    if (ahead === 0) {
+      writeFileSync(offsetFile, '+0d');
+      await stop();
+      const shiftable = { FAKETIME_TIMESTAMP_FILE: offsetFile, FAKETIME_CACHE_DURATION: '1', FAKETIME_DONT_FAKE_MONOTONIC: '1' };
+      await serve(new URL(site).port, { LD_PRELOAD: FAKETIME, FOLKMOOT_TRUST_CLOCK: 'true', ...shiftable });
+    }
+    ahead += days;
+    writeFileSync(`${offsetFile}.new`, `+${ahead}d`);
+    renameSync(`${offsetFile}.new`, offsetFile);
+    const expected = Date.now() + ahead * 86_400_000;
+    for (let tries = 0; tries < 1200; tries++) {
+      const status = await (await fetch(`${site}/rpc/status`)).json();
+      const hasArrived = Date.parse(status.result.sync_info.latest_block_time) >= expected;
+      if (hasArrived && (await fetch(`${site}/readyz`)).ok) return;
+      await sleep(250);
+    }
+    throw new Error("the site's clock hasn't moved. Install libfaketime, or set LIBFAKETIME to its path");
+  }
   /** Backs the site up, deletes its folder, and starts it again from the backup. */
   async function restore() {
     const [archive, passphrase] = [`${folder}.tar.gz`, `${folder}.passphrase`];
@@ -77,7 +98,7 @@ export async function hosted() {
     const file = join(folder, 'site.toml');
     writeFileSync(file, readFileSync(file, 'utf8').replace(/^public_url = .*/m, `public_url = "${url}"`));
   }
-  return { site, folder, setupLink: readFileSync(linkFile, 'utf8').trim(), skip, stop, rename, restore };
+  return { site, folder, setupLink: readFileSync(linkFile, 'utf8').trim(), skip, pass, stop, rename, restore };
 }
 
 /** A relayer on whose pages anybody may found, on wasmd if a network is named. */

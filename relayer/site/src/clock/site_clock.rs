@@ -11,7 +11,7 @@ use futures::future::BoxFuture;
 use tracing::{error, info};
 
 use super::files::ClockFiles;
-use super::guard::{Doubt, Guard};
+use super::guard::{Doubt, Guard, MAX_JUMP};
 use super::health;
 use super::sources::{Reading, Sources};
 
@@ -37,6 +37,8 @@ struct State {
     last_block: u64,
     /// The time that blocks have while the chain catches up with the last outage.
     step: Option<u64>,
+    /// Whether the chain is behind because a trusted clock was shifted while the site was up. That is no outage.
+    is_shifted: bool,
     outages: Arc<[Range<u64>]>,
     wall: Duration,
     /// The believed time.
@@ -61,8 +63,10 @@ impl State {
         let is_behind = self.now.saturating_sub(self.last_block) >= MIN_OUTAGE;
         if self.doubt().is_none() && (is_behind || self.step.is_some()) {
             self.step.get_or_insert(self.last_block);
-            let gap = self.last_block..self.now;
-            self.outages = merged(self.outages.iter().cloned().chain([gap]));
+            if !self.is_shifted {
+                let gap = self.last_block..self.now;
+                self.outages = merged(self.outages.iter().cloned().chain([gap]));
+            }
         }
     }
 }
@@ -134,7 +138,9 @@ impl SiteClock {
 
     /// Lets blocks follow the clock again. If the last one is still old, a new round of catching up begins.
     pub(super) fn finish_catching_up(&self) {
-        self.lock().step = None;
+        let mut state = self.lock();
+        state.step = None;
+        state.is_shifted = false;
     }
 
     pub(super) fn block_time(&self, last_nanos: u64) -> Result<BlockTime, String> {
@@ -193,7 +199,10 @@ impl SiteClock {
         };
         let before = guard.doubt();
         match self.is_trusted {
-            true => guard.believe(now),
+            true => {
+                state.is_shifted |= now.wall > guard.expected(now).saturating_add(MAX_JUMP);
+                guard.believe(now);
+            }
             false => guard.observe(now, state.last_block),
         }
         state.now = guard.expected(now);

@@ -34,7 +34,7 @@ let signedInOn = 0;
  * @param {number} days
  */
 async function wait(days) {
-  await host.skip(days);
+  await host.pass(days);
   today += days;
   if (today - signedInOn < 30) return;
   signedInOn = today;

@@ -5,6 +5,7 @@ import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 export const home = mkdtempSync(join(tmpdir(), 'folkmoot-'));
 const env = { ...process.env, FOLKMOOT_HOME: home, TMPDIR: home, FOLKMOOT_PASSPHRASE: 'open sesame' };

@@ -139,11 +139,11 @@ step('in spring, the chair passes to a member without a role', async () => {
   await handOver(92, { chair: circle[3] });
 });
 
-step('in summer, two roles change hands in the same week', () => handOver(184, { secretary: circle[4], chair: circle[0] }));
+step('in summer, two roles change hands in the same week', () => handOver(184, { secretary: circle[3], chair: circle[4] }));
 
-step('in autumn, the former secretary becomes chair', () => handOver(276, { chair: circle[1] }));
+step('in autumn, the chair returns to the founder', () => handOver(276, { chair: circle[0] }));
 
-step('after a year, all three roles change hands', () => handOver(368, { treasurer: circle[3], secretary: circle[0], chair: circle[2] }));
+step('after a year, all three roles change hands', () => handOver(368, { treasurer: circle[3], secretary: circle[4], chair: circle[1] }));
 
 step('nobody was promised a turn that went to another, or met an address, a denomination or a block', (t) => {
   const notices = mail.received.flatMap(({ to, text }) => (text.match(/Your turn as \w+ begins on/g) ?? []).map((notice) => `${to}: ${notice}`));

@@ -10,6 +10,10 @@ use crate::msg::SeatId;
 use crate::roles::roster::Roster;
 use crate::seats::registry;
 
+/// Another term may overlap the first sixteenth of a turn. Otherwise, a successor who starts a day late could be replaced
+/// by a member whose other term has ended meanwhile.
+const OVERLAP_DIVISOR: u64 = 16;
+
 /// The result of one bounded search for the next seat in a rotation.
 #[derive(Clone, Copy)]
 pub(crate) enum Turn {
@@ -53,7 +57,8 @@ pub(crate) fn turns(
     while let Some(first) = (0..waiting.len()).min_by_key(|index| waiting[*index].0) {
         let (free_from, index, role, roster) = waiting.remove(first);
         let start = free_from.max(now);
-        let turn = search(storage, &roster, &terms, start, now)?;
+        let overlap = role.term.map_or(0, |term| term.0 / OVERLAP_DIVISOR);
+        let turn = search(storage, &roster, &terms, start.saturating_add(overlap), now)?;
         if let (Turn::Of(seat), Some(term)) = (turn, role.term) {
             terms.push((seat, term.after(start)));
         }

@@ -58,7 +58,9 @@ pub(crate) fn turns(
         let (free_from, index, role, roster) = waiting.remove(first);
         let start = free_from.max(now);
         let overlap = role.term.map_or(0, |term| term.0 / OVERLAP_DIVISOR);
-        let turn = search(storage, &roster, &terms, start.saturating_add(overlap), now)?;
+        // Counted from the end of the last term, so the choice stays the same throughout the overlap.
+        let free_by = free_from.saturating_add(overlap).max(now);
+        let turn = search(storage, &roster, &terms, free_by, now)?;
         if let (Turn::Of(seat), Some(term)) = (turn, role.term) {
             terms.push((seat, term.after(start)));
         }

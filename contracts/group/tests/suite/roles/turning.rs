@@ -48,6 +48,24 @@ fn rotating_roles_start_with_different_seats() {
     }
 }
 
+/// The chair's term ends on day 64, and the secretary's ends within the four days of overlap or just after them.
+#[test]
+fn a_successor_who_starts_late_keeps_the_turn() {
+    for (secretary_days, successor) in [(66, 2), (70, 3)] {
+        let rules = charter()
+            .role(rotating("chair", Seconds::days(64)))
+            .role(rotating("secretary", Seconds::days(secretary_days)));
+        let trio = Trio::with(&rules);
+        let group = &trio.group;
+        group.rotates("chair").ok();
+        group.rotates("secretary").ok();
+        assert_eq!(group.role("chair").next, Some(SeatId(successor)));
+        trio.world.advance(Seconds::days(67));
+        group.rotates("chair").ok();
+        assert_eq!(group.holders("chair"), [successor]);
+    }
+}
+
 /// The next seat can pass before its turn starts, or resign afterwards. The rotation then continues immediately.
 #[test]
 fn a_seat_may_pass_its_turn() {

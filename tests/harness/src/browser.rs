@@ -12,6 +12,7 @@ use serde_json::Value;
 
 use super::builders::ethereum;
 pub use super::mailbox::Mailbox;
+use super::world::http_client;
 
 pub struct Browser {
     http: reqwest::Client,
@@ -33,7 +34,7 @@ impl Browser {
 
     /// Like [`Self::of`], for a site in another process.
     pub async fn at(origin: String, name: &'static str) -> Self {
-        let http = reqwest::Client::builder()
+        let http = http_client()
             .redirect(Policy::none())
             // The tests use a self-signed certificate.
             .danger_accept_invalid_certs(true)

@@ -29,6 +29,13 @@ pub const GENESIS: u64 = 1_767_225_600;
 
 const FUNDS: u128 = 1_000_000_000;
 
+/// A relayer closes a connection after 10 idle seconds, and a request that is sent at that moment is lost.
+const MAX_IDLE: Duration = Duration::from_secs(2);
+
+pub(crate) fn http_client() -> reqwest::ClientBuilder {
+    reqwest::Client::builder().pool_idle_timeout(MAX_IDLE)
+}
+
 /// A running chain with funded accounts, and the clock and folder that its relayers use.
 pub struct World {
     pub chain: Handle,
@@ -61,7 +68,7 @@ impl StoppedWorld {
         World {
             client: Client::connect(&chain.rpc_url()).await.unwrap(),
             clock: Arc::new(ManualClock::at(GENESIS)),
-            http: reqwest::Client::new(),
+            http: http_client().build().unwrap(),
             chain,
             folder,
             chain_config,
@@ -151,7 +158,7 @@ impl World {
             clock,
             folder,
             chain_config,
-            http: reqwest::Client::new(),
+            http: http_client().build().unwrap(),
             writers,
         }
     }

@@ -10,6 +10,7 @@ use super::charter::seated;
 use super::description::Description;
 use super::effects::Effects;
 use crate::request::RequestContext;
+use crate::ui::Sentence;
 
 #[derive(Template)]
 #[template(path = "components/preview.html")]
@@ -18,7 +19,7 @@ pub(crate) struct Preview<'a> {
     title: String,
     description: Description,
     effects: Effects<'a>,
-    requirements: Vec<String>,
+    requirements: Vec<Sentence>,
 }
 
 impl askama::filters::HtmlSafe for Preview<'_> {}
@@ -38,16 +39,20 @@ impl<'a> Preview<'a> {
         let bylaws = bylaws
             .map(|bylaws| req.words.bylaws(bylaws))
             .unwrap_or_default();
+        let requirements = match first {
+            Some(Action::Rescind { .. }) => vec![req.t("execution-rescind")],
+            Some(Action::Elect(_)) => bylaws,
+            _ => [procedure().unwrap_or_default(), bylaws].concat(),
+        };
         Self {
             req,
             title: req.words.foreign(&req.draft_title(&spec)),
             description: Description::quoted(req, &spec.text),
             effects: Effects::proposed(req, group, &spec.actions),
-            requirements: match first {
-                Some(Action::Rescind { .. }) => vec![req.t("execution-rescind")],
-                Some(Action::Elect(_)) => bylaws,
-                _ => [procedure().unwrap_or_default(), bylaws].concat(),
-            },
+            requirements: requirements
+                .into_iter()
+                .map(|sentence| Sentence::folded(&req.words, sentence))
+                .collect(),
         }
     }
 }

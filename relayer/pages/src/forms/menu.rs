@@ -1,7 +1,7 @@
 //! The "New proposal" screen: the usual kinds, and the others that apply to the group under "More".
 
 use askama::Template;
-use folkmoot_api::msg::LinkState;
+use folkmoot_api::msg::{HouseView, LinkState};
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::OversightSide;
 use folkmoot_services::books::funding::can_start_round;
@@ -155,13 +155,26 @@ fn can_work(req: &RequestContext, kind: &str, group: &Group) -> bool {
         "representative" | "committee" | "appoint" | "apprentice" | "become-house" => {
             has_people(group)
         }
-        // A member group needs time to vote within each of this group's votes.
-        "admit-group" => {
-            let charter = &group.state.about.charter.charter;
-            charter.upstream.round.period > charter.relay_buffer
+        "admit-group" => can_admit_groups(group),
+        "dismiss-house" => {
+            let mut links = group.state.about.houses.iter();
+            links.any(|link| can_be_dismissed(req, link))
         }
         _ => true,
     }
+}
+
+/// A member group needs time to vote within each of this group's votes.
+pub(crate) fn can_admit_groups(group: &Group) -> bool {
+    let charter = &group.state.about.charter.charter;
+    charter.upstream.round.period > charter.relay_buffer
+}
+
+/// A team can withdraw a request, but can't dismiss an oversight group that is still able to decide.
+fn can_be_dismissed(req: &RequestContext, link: &HouseView) -> bool {
+    let overseer = req.chain.group(&link.group);
+    link.state != LinkState::Linked
+        || overseer.is_none_or(|overseer| committees::has_ended(overseer, req.now()))
 }
 
 fn has_people(group: &Group) -> bool {
@@ -200,7 +213,7 @@ fn applies(kind: &str, group: &Group) -> bool {
             .iter()
             .any(|link| link.state == LinkState::Linked),
         "veto" | "end-review" => !about.reviewed.is_empty(),
-        "answer" | "dismiss-house" => !about.houses.is_empty(),
+        "answer" => !about.houses.is_empty(),
         "guard" => about
             .houses
             .iter()

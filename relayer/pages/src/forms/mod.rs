@@ -29,7 +29,7 @@ use crate::{discussion, elections, paths, signing};
 
 pub(crate) use charter::{JOINT_PRESETS, preset};
 pub(crate) use joint_rule::JointRule;
-pub(crate) use menu::show as menu;
+pub(crate) use menu::{can_admit_groups, show as menu};
 pub(crate) use updates::warn_of_other_code;
 
 /// The longest proposal text, in bytes. It must still fit in a request after URL encoding.

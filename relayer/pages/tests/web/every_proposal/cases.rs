@@ -43,6 +43,8 @@ pub(super) enum Extra {
     Committee,
     /// A member of the Divers proposes it in that club.
     ByTheDivers,
+    /// All members of the Anglers first leave their club.
+    AnglersLeave,
 }
 
 #[derive(Clone, Copy)]
@@ -131,6 +133,9 @@ pub(super) const CASES: &[Case] = &[
     case("propose/join", &[("group", "Divers"), ("lead-time", "{lead}")], More("uplinks", "\"offered\"")),
     case("propose/representative", &[NEWCOMER], More("representatives", "\"standing\"")),
     case("propose/leave-group", &[("group", "Divers")], Fewer("uplinks", "\"offered\"")),
+    // A joint group can oversee another only while a person is among its members.
+    case("/oversight/new?side=overseer", &[("other", "Anglers")], More("reviewed", "\"linked\"")).in_form("terms").with(Extra::Link("Al")),
+    case("propose/end-review", &[("group", "Anglers")], Fewer("reviewed", "\"linked\"")),
     case("propose/remove", &[NEWCOMER], ENDED_SEATS),
 
     case("propose/rule", &[("quorum", "61")], More("charter", "\"numerator\":61")),
@@ -148,12 +153,10 @@ pub(super) const CASES: &[Case] = &[
     case("propose/withdraw-upstream", &[], Linked("uplinks", "\"withdrawn\"")).with(Extra::JointProposal),
 
     case("/oversight/new?side=team", &[("other", "Anglers")], More("houses", "\"linked\"")).in_form("terms").with(Extra::Link("Al")),
-    case("propose/dismiss-house", &[("group", "Anglers")], Fewer("houses", "\"linked\"")),
-    case("/oversight/new?side=overseer", &[("other", "Anglers")], More("reviewed", "\"linked\"")).in_form("terms").with(Extra::Link("Al")),
-    case("propose/end-review", &[("group", "Anglers")], Fewer("reviewed", "\"linked\"")),
+    case("propose/dismiss-house", &[("group", "Anglers")], Fewer("houses", "\"linked\"")).with(Extra::AnglersLeave),
 
     case("propose/charter", &[("preset", "consumer-cooperative")], More("charter", "\"budget\"")),
-    case("propose/admit-group", &[("group", "Anglers"), ("lead-time", "1")], More("seats", "\"offered\"")),
+    case("propose/admit-group", &[("group", "Divers"), ("lead-time", "1")], More("seats", "\"offered\"")),
 ];
 
 /// The cases after which the group's pages offer little. They run after those pages have been visited.

@@ -25,6 +25,9 @@ async fn in_a_single_group() {
         "propose/election",
         "/ventures/new",
         "/oversight/new?side=team",
+        "/oversight/new?side=overseer",
+        "propose/dismiss-house",
+        "propose/end-review",
     ];
     Box::pin(scene.check(&expected)).await;
 }

@@ -16,6 +16,7 @@ use crate::venture::{Planned, Venture, at};
 use crate::{Browser, DAY, between, ethereum};
 
 const DIVERS: [&str; 3] = ["Di", "Dan", "Dot"];
+const ANGLERS: [&str; 3] = ["Al", "Amy", "Ava"];
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 const NEWCOMER: &str = "Nia";
 
@@ -55,7 +56,7 @@ impl Scene {
         for (address, members) in groups {
             voters.add(&site, address, members).await;
         }
-        for (name, members) in [("Divers", DIVERS), ("Anglers", ["Al", "Amy", "Ava"])] {
+        for (name, members) in [("Divers", DIVERS), ("Anglers", ANGLERS)] {
             let (address, _) = site.found("/found/group", &[("name", name)], members).await;
             voters.add(&site, &address, &members).await;
         }
@@ -107,6 +108,7 @@ impl Scene {
             Extra::FailedPayment => self.overspend(member).await?,
             Extra::JointProposal => self.propose_jointly(member).await?,
             Extra::Stake | Extra::ContestedStake => self.stake(member, case.extra).await?,
+            Extra::AnglersLeave => self.disband_anglers().await,
             _ => {}
         }
         let Some(link) = self.find_link(member, case).await else {
@@ -330,6 +332,15 @@ impl Scene {
         other.path = at(&self.group, "funding/waiting");
         other.send(&format!("contest-stake{stake}"), &[]).await;
         self.sign(&mut other).await
+    }
+
+    async fn disband_anglers(&self) {
+        let form = at(&self.voters.group_of(ANGLERS[0]), "do/leave");
+        for name in ANGLERS {
+            let mut angler = self.site.signed_in(name).await;
+            self.site.act(&mut angler, &form, "review", &[]).await;
+        }
+        self.site.wait(1).await;
     }
 
     async fn propose_jointly(&mut self, member: &mut Browser) -> Result<(), String> {

@@ -47,6 +47,12 @@ impl Voters {
         self.members[group].clone()
     }
 
+    pub(super) fn group_of(&self, member: &'static str) -> String {
+        let mut groups = self.members.iter();
+        let found = groups.find(|(_, members)| members.contains(&member));
+        found.unwrap().0.clone()
+    }
+
     /// Returns the new proposals, except for groups' votes on others' proposals.
     pub(super) async fn pass_all(&mut self, site: &Venture) -> Vec<ProposalView> {
         let mut voted = BTreeSet::new();

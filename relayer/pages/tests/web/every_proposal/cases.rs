@@ -101,7 +101,8 @@ const ENDED_SEATS: Effect = Fewer("seats", "\"left_at\":null");
 
 #[rustfmt::skip]
 pub(super) const CASES: &[Case] = &[
-    case("propose/answer", &[("answer", "It is for the seedlings")], Shows("house", "for the seedlings")),
+    // The team's second proposal is the payment under review.
+    case("propose/answer", &[("answer", "It is for the seedlings")], Shows("proposals/2", "for the seedlings")),
     case("propose/veto", &[], Linked("reviewed", "\"vetoed\"")),
     case("propose/statement", &[], More("proposals", "\"executed\"")),
     case("propose/spend", PAYMENT, Pays(500)),

@@ -249,9 +249,7 @@ impl History {
         for seat in PLOTTERS.map(SeatId) {
             self.send("contest_stake", 3, &ExecuteMsg::ContestStake { seat });
         }
-        self.team
-            .world
-            .advance(Seconds::days(days.try_into().unwrap()));
+        self.team.world.advance(Seconds::days(days));
         let waiting = self.team.waiting().len();
         for (_, cents) in relay(&self.team.group) {
             self.note("repayment", true);

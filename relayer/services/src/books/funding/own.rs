@@ -3,7 +3,6 @@
 use cosmwasm_std::Uint256;
 use folkmoot_api::books::currency;
 use folkmoot_api::msg::Claimant;
-use folkmoot_journal::Group;
 
 use super::rounds::{stake_of, waiting_of};
 use super::types::{OwnMoney, RoundShare};

@@ -104,4 +104,8 @@ pub const TOKEN_KINDS: &[Class<&str>] = &[
         ],
         only_in_backups("it has only public keys and hashes, and expires"),
     ),
+    (
+        &["joined-notice", "mailing"],
+        only_in_backups("it names no person or address, and expires"),
+    ),
 ];

@@ -63,6 +63,14 @@ impl RequestContext {
         wallet.is_some_and(|wallet| is_site_member(&self.chain, wallet))
     }
 
+    /// Returns a message that calls something public, with what that means if the chain is closed.
+    pub(crate) fn about_public(&self, key: &str) -> String {
+        match self.site.is_chain_closed() {
+            true => format!("{} {}", self.t(key), self.t("public-on-closed-chain")),
+            false => self.t(key),
+        }
+    }
+
     /// Whether even the public groups are hidden from the visitor.
     pub(crate) fn is_shut_out(&self) -> bool {
         self.site.is_chain_closed() && !self.is_site_member()

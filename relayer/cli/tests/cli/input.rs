@@ -1,10 +1,8 @@
 //! Files and arguments as spreadsheets, word processors and other keyboards produce them.
 
-use std::process::Command;
-
 use serde_json::json;
 
-use super::harness::{CommandOutput, Net, assert_has, program};
+use super::harness::{CommandOutput, Net, assert_has};
 
 fn write(net: &Net, name: &str, content: impl AsRef<[u8]>) {
     std::fs::write(net.folder.path().join(name), content).unwrap();
@@ -278,6 +276,10 @@ fn a_budget_threshold_with_a_name_in_lower_case_is_refused() {
 #[cfg(unix)]
 #[test]
 fn doctor_notices_that_nothing_can_be_written() {
+    use std::process::Command;
+
+    use super::harness::program;
+
     let net = Net::start();
     write(
         &net,

@@ -124,6 +124,9 @@ fn offer<'r>(req: &'r RequestContext, opened: &Opened<'_>, invitation: &Invitati
             true => "join-name-private",
             false => "join-name-public",
         }),
+        req.site
+            .is_chain_closed()
+            .then_some("public-on-closed-chain"),
         opened.was_mailed().then_some("join-mail"),
     ];
     Offer {

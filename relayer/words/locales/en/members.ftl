@@ -23,6 +23,7 @@ privacy-on-closed-chain = Visible to the members of this site
 privacy-on-closed-chain-lead = Decisions are kept in a permanent record, the chain, so that nobody can change them afterwards. It is closed to strangers. The host and the members of every group on this site can still read this from it:
 privacy-closed-chain-copies = So can anybody to whom they give a token or a copy, and former members keep what they have downloaded. Strangers can see a group's name and rules when it invites them.
 privacy-anybody-on-closed-chain = This site is closed to strangers, so “anybody” means the members of any of its groups.
+public-on-closed-chain = This site is closed to strangers, so only its host and the members of its groups can see what is public.
 download-chain = Download the chain to check it
 privacy-chain-names = Members' names
 privacy-chain-texts = The titles and descriptions of proposals, and the reasons for votes

@@ -23,6 +23,7 @@ privacy-on-closed-chain = Visible para los miembros de este sitio
 privacy-on-closed-chain-lead = Las decisiones se guardan en un registro permanente, la cadena, para que nadie pueda cambiarlas después. Está cerrada a personas ajenas. Quien gestiona el sitio y los miembros de todos sus grupos aún pueden leer lo siguiente en ella:
 privacy-closed-chain-copies = También puede leerlo cualquiera a quien den un token o una copia, y los antiguos miembros conservan lo que hayan descargado. Las personas ajenas pueden ver el nombre y las reglas de un grupo cuando este las invita.
 privacy-anybody-on-closed-chain = Este sitio está cerrado a personas ajenas, así que «cualquiera» significa los miembros de cualquiera de sus grupos.
+public-on-closed-chain = Este sitio está cerrado a personas ajenas, así que solo quien lo gestiona y los miembros de sus grupos pueden ver lo que es público.
 download-chain = Descargar la cadena para comprobarla
 privacy-chain-names = Los nombres de los miembros
 privacy-chain-texts = Los títulos y las descripciones de las propuestas, y los motivos de los votos

@@ -293,7 +293,6 @@ fn a_new_site_backs_up_daily_and_a_failure_is_only_a_warning() {
 }
 
 #[test]
-#[expect(clippy::print_stderr, reason = "a skipped test must say so")]
 fn a_site_on_a_full_disk_restarts_and_is_backed_up_to_another_disk() {
     let mut site = Site::start();
     club(&site, "Bread", &["ann"], &[Voter::new(1)]);

@@ -77,7 +77,7 @@ async fn pay_in(req: &RequestContext, group: &Group) -> Reply {
     }
     let intro = [
         req.t("funding-about-pay-in"),
-        req.t("funding-about-counting"),
+        req.about_public("funding-about-counting"),
     ];
     FormScreen::new(form).intro(intro).show_on(&mut page);
     page.finish()

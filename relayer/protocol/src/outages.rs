@@ -54,13 +54,14 @@ mod tests {
     fn a_review_stands_if_enough_of_it_is_left() {
         let hours = |from: u64, to: u64| from * 3_600..to * 3_600;
         let review = hours(100, 200);
+        let restart = review.end - 60..review.end + 60;
         for (outages, expected) in [
             (vec![hours(0, 100), hours(200, 900)], false),
             (vec![hours(110, 150)], false),
             (vec![hours(110, 160)], true),
             (vec![hours(198, 199)], false),
             (vec![hours(199, 201)], true),
-            (vec![review.end - 60..review.end + 60], false),
+            (vec![restart], false),
             (vec![hours(100, 130), hours(135, 160)], true),
         ] {
             assert_eq!(is_interrupted(&review, &outages), expected, "{outages:?}");

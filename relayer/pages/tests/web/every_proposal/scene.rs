@@ -71,6 +71,7 @@ impl Scene {
     }
 
     /// Fails with every problem at once. `expected` are kinds of proposal that this group must offer.
+    #[expect(clippy::print_stdout, reason = "a failed test shows what it covered")]
     pub(super) async fn check(mut self, expected: &[&str]) {
         let mut member = self.site.signed_in(self.proposer).await;
         for cases in [CASES, LAST_CASES] {

@@ -8,7 +8,7 @@ use folkmoot_journal::Group;
 use folkmoot_presets::{House, Preset, Setting};
 use folkmoot_protocol::changes::charter_action;
 use folkmoot_rules::{ReviewMode, Seconds};
-use folkmoot_services::oversight::{action_kinds, add_stage};
+use folkmoot_services::oversight::{action_kinds, add_stage, rules_to_amend};
 use folkmoot_words::say;
 
 use super::joint_rule::JointRule;
@@ -31,7 +31,7 @@ pub(super) fn amended(
     change: impl FnOnce(&mut CharterSpec) -> Option<()>,
 ) -> Option<Action> {
     let about = &group.state.about;
-    let mut next = about.charter.charter.clone();
+    let mut next = rules_to_amend(group);
     change(&mut next)?;
     Some(charter_action(&about.group, &about.charter, next))
 }

@@ -9,4 +9,6 @@ pub use links::{
     ReviewState, is_linked, overseen_by, overseers, review_state, reviewers, state_as_overseer,
     state_as_team,
 };
-pub use rules::{action_kinds, add_review, add_stage, names_overseer, response_time};
+pub use rules::{
+    action_kinds, add_review, add_stage, names_overseer, response_time, rules_to_amend,
+};

@@ -1,7 +1,7 @@
-//! Adds reviews to a team's rules. The voting rules stay as they are.
+//! Adds and removes the reviews in a team's rules. The voting rules stay as they are.
 
 use folkmoot_api::action::ActionKind;
-use folkmoot_api::charter::{CharterSpec, Covers, Procedure, Stage};
+use folkmoot_api::charter::{CharterSpec, Covers, Procedure, Refer, Stage};
 use folkmoot_journal::Group;
 use folkmoot_presets::deciding;
 use folkmoot_rules::{Fallback, ReviewMode, Seconds};
@@ -66,15 +66,38 @@ pub fn add_stage(procedure: &mut Procedure, stage: &Stage) {
         {
             let escalated = old.mode == ReviewMode::Escalate;
             old.strengthen(new);
-            // The contract rejects a charter that escalates but has no escalation stage.
-            if escalated
-                && let Some(resolving) =
-                    deciding(procedure).and_then(|round| round.resolving.as_mut())
-            {
-                resolving.fallback = Fallback::Drop;
+            if escalated {
+                stop_escalating(procedure);
             }
             return;
         }
     }
     procedure.stages.push(stage.clone());
+}
+
+/// Returns a team's rules without the reviews of groups that have stopped overseeing it. The contract skips those reviews,
+/// but refuses new rules that still have them.
+pub fn rules_to_amend(team: &Group) -> CharterSpec {
+    let about = &team.state.about;
+    let has_ended = |review: &Refer| about.houses.iter().all(|link| link.group != review.house);
+    let mut charter = about.charter.charter.clone();
+    for procedure in &mut charter.procedures {
+        let escalated = procedure
+            .refers()
+            .any(|review| review.mode == ReviewMode::Escalate && has_ended(review));
+        if escalated {
+            stop_escalating(procedure);
+        }
+        procedure
+            .stages
+            .retain(|stage| !matches!(stage, Stage::Refer(review) if has_ended(review)));
+    }
+    charter
+}
+
+/// The contract rejects a charter that escalates but has no escalation stage.
+fn stop_escalating(procedure: &mut Procedure) {
+    if let Some(resolving) = deciding(procedure).and_then(|round| round.resolving.as_mut()) {
+        resolving.fallback = Fallback::Drop;
+    }
 }

@@ -17,7 +17,9 @@ use super::plan::Plan;
 use crate::context::Context;
 use crate::error::Error;
 use crate::membership::has_partners;
-use crate::oversight::{ReviewState, add_review, names_overseer, response_time, review_state};
+use crate::oversight::{
+    ReviewState, add_review, names_overseer, response_time, review_state, rules_to_amend,
+};
 use crate::register::Reference;
 
 /// The most funders that the team's decision can admit, besides making the link and changing the rules.
@@ -78,7 +80,7 @@ impl<'m> Sides<'m> {
             min_height_delta: 0,
         });
         let about = &self.team.state.about;
-        let mut charter = about.charter.charter.clone();
+        let mut charter = rules_to_amend(self.team);
         add_review(&mut charter, ActionKind::Spend, "payments", &review);
         charter_action(&about.group, &about.charter, charter)
     }

@@ -208,7 +208,9 @@ step('the committee spends $200 of its $500, and the rest returns', async () => 
 step('a funder leaves with $2,000 at once, and her part of the round when it ends', async () => {
   await maya.follows(TEAM, /^Money$/);
   await maya.sees('$900 spent', 'Of $7,000 committed', /Yours to take back\s*\$2,000/);
-  await maya.follows(/^Members/, /^Maya/, /^Leave/);
+  await maya.follows(/^Members/);
+  await maya.followsInContent(maya.name);
+  await maya.follows('Leave the group');
   await submit(maya);
   await markAsPaid(maya.name, '$2,000');
   await maya.follows(/^Home/);

@@ -64,6 +64,16 @@ export class Visitor {
     }
   }
 
+  /**
+   * Follows a link in the page's own content, where the navigation has one of the same name.
+   * @param {string} name
+   */
+  async followsInContent(name) {
+    const link = this.page.locator('main a').filter({ hasText: name }).first();
+    await this.#use(name, () => Promise.all([this.page.waitForEvent('load'), link.click()]));
+    await this.#read();
+  }
+
   /** Clicks a button or a fold, and waits for a text. */
   async presses(name, text) {
     await this.#use(name, () => this.#control(name).click());

@@ -73,7 +73,7 @@ fn each_visitor_has_the_deciding_vote_in_a_joint_decision() {
 
     for (visitor, title, choice, status) in [
         (&mut jonas, "Build a shared cold store", "yes", "executed"),
-        (&mut maya, VAN, "no", "3 of 3"),
+        (&mut maya, VAN, "no", "rejected"),
         (
             &mut amara,
             "Plant a field of heritage wheat",
@@ -85,11 +85,6 @@ fn each_visitor_has_the_deciding_vote_in_a_joint_decision() {
         vote(visitor, title, choice);
         await_status(visitor, NETWORK, title, status);
     }
-
-    // A proposal that can no longer pass stays open until its deadline.
-    let network = maya.open("/groups").link(NETWORK);
-    let van = maya.open(&network).link(VAN);
-    assert!(maya.open(&van).html.contains("the outcome: rejected"));
 
     // The co-op and its network are private, and keep books.
     let mut stranger = Visitor::at(&demo.url);

@@ -19,6 +19,7 @@ use crate::chain::code::{CodeArgs, code_to_search};
 use crate::chain::reader::Reader;
 use crate::keystore::address_of;
 use crate::output::{Report, bold, warn};
+use crate::signing::site_login::site_of_node;
 use crate::{CliError, Output, display};
 
 #[derive(Args, Debug)]
@@ -68,8 +69,9 @@ pub async fn run(args: InitArgs, output: &mut Output) -> Result<(), CliError> {
     if let Some((price, denom)) = price(&client).await? {
         known.text("gas_price", &price);
         known.text("denom", &denom);
-    } else if client.status().await?.is_embedded {
-        // A real node without a minimum says nothing about the validators' prices. The embedded chain has only this node.
+    } else if site_of_node(&args.chain.node).is_some() && client.status().await?.is_embedded {
+        // A real node without a minimum says nothing about the validators' prices. A site has only this node. A test
+        // chain keeps the default, so that fees can be tried out.
         known.text("gas_price", "0");
     }
     if let Some(keystore) = &args.keys.keystore {

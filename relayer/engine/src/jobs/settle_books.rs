@@ -8,7 +8,10 @@ use super::perform::{Done, Perform};
 use crate::context::Context;
 use crate::contract::next_books_step;
 
-/// Sends one message. Its events make the scheduler read the next.
+/// The scheduler slows down a job that keeps coming back, so one run takes many steps. A round's end has two for each funder.
+const MAX_STEPS: usize = 1_000;
+
+/// Sends each message that is due, in turn.
 pub(super) struct SettleBooks {
     pub group: String,
 }
@@ -19,9 +22,15 @@ impl Perform for SettleBooks {
         let Some(step) = next_books_step(context.contract(&self.group)).await? else {
             return context.already().await;
         };
-        let included = context.call(key, &self.group, &step.message).await?;
-        Ok(Done {
-            height: included.height,
-        })
+        let mut height = context.call(key, &self.group, &step.message).await?.height;
+        for _ in 1..MAX_STEPS {
+            let now = context.client.status().await?.time;
+            let next = next_books_step(context.contract(&self.group)).await?;
+            let Some(step) = next.filter(|step| step.at <= now) else {
+                break;
+            };
+            height = context.call(key, &self.group, &step.message).await?.height;
+        }
+        Ok(Done { height })
     }
 }

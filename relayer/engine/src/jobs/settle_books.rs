@@ -1,6 +1,7 @@
 //! Counts stakes after their notice, and gives money in the books back when a member leaves or a cycle or committee ends.
 
 use async_trait::async_trait;
+use folkmoot_chain::Node;
 use folkmoot_plan::Key;
 
 use super::error::JobError;

@@ -1,7 +1,7 @@
 //! Members' own money in the books: stakes, shares, funding rounds and repayments.
 //!
-//! The contract holds all of it, so there are no private records here. [`summary`] and [`own`] read it, [`orders`] prepares
-//! the members' steps, and [`proposals`] the decisions.
+//! The contract holds all of it, so there are no private records here. `summary` and `own` read it, `orders` prepares
+//! the members' steps, and `proposals` the decisions.
 
 mod orders;
 mod own;

@@ -90,8 +90,12 @@ pub enum BackupError {
     DestinationInUse(String),
     #[error("database {path}: {source}")]
     SqliteMigration { path: PathBuf, source: sqlx::Error },
+    /// Internal.
+    #[doc(hidden)]
     #[error("the site's files are not fit to be backed up. {0}")]
     Unfit(String),
+    /// Internal.
+    #[doc(hidden)]
     #[error(
         "a backup needs {needed} MB in {home}, and only {free} MB are free: free some space, or run `folkmoot backup` with a file on another disk"
     )]
@@ -100,6 +104,8 @@ pub enum BackupError {
         needed: u64,
         free: u64,
     },
+    /// Internal.
+    #[doc(hidden)]
     #[error("{0}")]
     NotRebuilt(String),
     #[error("the work was interrupted: {0}")]

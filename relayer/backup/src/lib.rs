@@ -24,6 +24,7 @@ mod sqlite;
 #[doc(hidden)]
 pub mod stored;
 
+/// Internal.
 #[doc(hidden)]
 pub use archive::read as unpack;
 #[doc(hidden)]

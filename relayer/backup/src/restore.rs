@@ -46,7 +46,8 @@ pub struct Restored {
     /// Whether the home runs its own chain, so that votes and payments since the backup are lost. False for a relayer, and
     /// for a site that has moved to a network.
     pub chain_rolled_back: bool,
-    /// Whether the rows went into a PostgreSQL database that the restored `relay.toml` doesn't name.
+    /// Internal. Whether the rows went into a PostgreSQL database that the restored `relay.toml` doesn't name.
+    #[doc(hidden)]
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub needs_postgres_setting: bool,
 }

@@ -78,11 +78,11 @@ const LAG_BUCKETS: [f64; 10] = [
 /// Declares the metrics as `comment, field: type = "name"`, with an optional constructor. The comment is the help text
 /// in `/metrics`. A counter's name gets the suffix `_total`.
 macro_rules! metrics {
-    ($(#[doc = $help:literal] $field:ident: $type:ty = $name:literal $(, $made:expr)?;)+) => {
+    ($(#[doc = $help:literal] $(#[$hidden:meta])? $field:ident: $type:ty = $name:literal $(, $made:expr)?;)+) => {
         /// The relayer's metrics. Clones share them.
         #[derive(Clone)]
         pub struct Metrics {
-            $(#[doc = $help] pub $field: $type,)+
+            $(#[doc = $help] $(#[doc = "Internal."] #[$hidden])? pub $field: $type,)+
             registry: Arc<Registry>,
         }
 
@@ -123,6 +123,7 @@ metrics! {
     /// Groups that couldn't be read at the last attempt.
     groups_unread: Gauge = "groups_unread";
     /// The result of each health check: 0 if it passed, 1 for a warning, and 2 if it is failing.
+    #[doc(hidden)]
     health_check_level: Family<CheckLabels, Gauge> = "health_check_level";
     /// Completed jobs, by kind.
     duties_done: Family<DutyLabels, Counter> = "duties_done";

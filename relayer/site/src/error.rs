@@ -47,8 +47,12 @@ pub enum SiteError {
          \"Go back\" in the manual's page \"Move to a network\""
     )]
     Moved { height: u64, file: PathBuf },
+    /// Internal.
+    #[doc(hidden)]
     #[error("the site was not started, so that nothing more is lost.\n{0}")]
     DamagedFiles(String),
+    /// Internal.
+    #[doc(hidden)]
     #[error(
         "the mail settings are in relay.toml or in FOLKMOOT_MAIL_ variables: change them there, or remove them and restart the site"
     )]

@@ -39,8 +39,9 @@ pub struct Settings {
     pub commons: Option<String>,
     /// How many daily backups to keep.
     pub daily_backups: Option<usize>,
-    /// Whether the chain's data needs a member's or the host's credential. Only `Some(false)` opens a closed chain, so that
-    /// an older copy of the file doesn't.
+    /// Internal. Whether the chain's data needs a member's or the host's credential. Only `Some(false)` opens a closed
+    /// chain, so that an older copy of the file doesn't.
+    #[doc(hidden)]
     pub closed_chain: Option<bool>,
     /// The first block of the network that the site has moved to. While it is set, the site does not start.
     pub moved_at_height: Option<u64>,

@@ -354,6 +354,21 @@ fn treasuries(world: &World) -> Vec<List> {
     ]
 }
 
+fn pending_stakes(world: &World) -> List {
+    let people = ["Ann", "Ben", "Cleo"].map(|name| world.cosmos(name));
+    let shop = world.group("Shop").people(&people).found();
+    for (seat, person) in (1..).zip(&people) {
+        let record = ExecuteMsg::RecordStake {
+            seat: SeatId(seat),
+            amount: cosmwasm_std::coin(100, "books~USD"),
+            pledge: 0_u128.into(),
+        };
+        person.sends(&shop, &record).ok();
+    }
+    let seat = |entry: &Value| entry["stake"]["seat"].clone();
+    list(&shop, "pending_stakes", json!({}), 3, seat)
+}
+
 #[test]
 fn only_the_last_page_of_a_list_is_short() {
     let world = World::new();
@@ -364,6 +379,7 @@ fn only_the_last_page_of_a_list_is_short() {
     lists.extend(levels(&world));
     lists.extend(houses(&world));
     lists.extend(treasuries(&world));
+    lists.push(pending_stakes(&world));
     for list in &lists {
         let read = list.walk();
         let name = list.query;

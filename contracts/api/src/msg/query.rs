@@ -486,7 +486,7 @@ pub enum QueryMsg {
         /// The owner of the last stake on the previous page.
         #[serde(default)]
         start_after: Option<SeatId>,
-        /// The page size: 30 by default, 100 at most.
+        /// The page size: 30 by default, 100 at most. A shorter page is the last.
         #[serde(default)]
         limit: Option<u32>,
     },

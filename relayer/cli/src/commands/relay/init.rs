@@ -70,8 +70,7 @@ pub async fn run(args: InitArgs, output: &mut Output) -> Result<(), CliError> {
         known.text("gas_price", &price);
         known.text("denom", &denom);
     } else if site_of_node(&args.chain.node).is_some() && client.status().await?.is_embedded {
-        // A real node without a minimum says nothing about the validators' prices. A site has only this node. A test
-        // chain keeps the default, so that fees can be tried out.
+        // Only a site is known to be free. A real node's missing minimum says nothing about the validators' prices.
         known.text("gas_price", "0");
     }
     if let Some(keystore) = &args.keys.keystore {

@@ -81,6 +81,8 @@ impl Pages {
         if self.0.outbox.is_enabled() {
             // Errors have already been logged.
             drop(self.0.send_all().await);
+            // The round may have deleted addresses.
+            self.0.db.scrub().await;
         }
     }
 }
@@ -97,6 +99,9 @@ impl Site {
         crate::recovery::warn_by_mail(self, &mut round).await?;
         let mut warned_at = Instant::now();
         crate::invitations::joined::send_unsent(self, &mut round).await?;
+        // An old task that is still open is then repeated with this round's news, and not in a mail of its own.
+        let before = model.now.at.saturating_sub(2 * MAX_NEWS_AGE.0);
+        mailed::prune(&self.db, before).await?;
         for to in mail::confirmed(&self.db).await? {
             if warned_at.elapsed() > RECOVERY_INTERVAL {
                 crate::recovery::warn_by_mail(self, &mut round).await?;
@@ -108,8 +113,7 @@ impl Site {
             }
         }
         round.finish();
-        let before = model.now.at.saturating_sub(2 * MAX_NEWS_AGE.0);
-        Ok(mailed::prune(&self.db, before).await?)
+        Ok(())
     }
 
     async fn send_due(

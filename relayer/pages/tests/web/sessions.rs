@@ -26,7 +26,7 @@ async fn is_signed_in(club: &Club, cookies: &Cookies) -> bool {
     let mut eve = Browser::of(&club.relay, "Eve").await;
     eve.cookies.clone_from(cookies);
     eve.open("/account").await.shows(200, "");
-    eve.html.contains("This device")
+    eve.html.contains("This device<")
 }
 
 /// Stops the relayer, runs `meanwhile`, and starts the relayer again.

@@ -131,7 +131,7 @@ fn seats_that_were_not_asked_in_time_are_not_waited_for() {
     check(
         "a tie",
         halves(Rule::majority()),
-        &[(OPENED, &["fan_out"]), (ASK_UNTIL, &[])],
+        &[(OPENED, &["fan_out"]), (ASK_UNTIL, &["move_on"])],
     );
     let yes = with(cast(joint(), &[Yes]), |one| {
         one.asked = Electorate {

@@ -23,9 +23,9 @@ problem-host-link = This link has expired or was already used. To make a new one
 host-health = Health
 host-all-well = Nothing needs you.
 host-problems = { $count ->
-    [one] One thing needs you.
-   *[other] { $count } things need you.
-}
+        [one] One thing needs you.
+       *[other] { $count } things need you.
+    }
 host-level-ok = OK
 host-level-warning = Warning
 host-level-failing = Failing

@@ -23,9 +23,9 @@ problem-host-link = Este enlace ha caducado o ya se usó. Para crear otro, ejecu
 host-health = Estado
 host-all-well = Nada requiere tu atención.
 host-problems = { $count ->
-    [one] Un asunto requiere tu atención.
-   *[other] { $count } asuntos requieren tu atención.
-}
+        [one] Un asunto requiere tu atención.
+       *[other] { $count } asuntos requieren tu atención.
+    }
 host-level-ok = Bien
 host-level-warning = Aviso
 host-level-failing = Fallo

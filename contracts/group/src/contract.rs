@@ -108,6 +108,9 @@ pub(crate) fn dispatch(
         ExecuteMsg::OpenMirror(spec) => fan_out::open_mirror(deps, env, info, spec),
         ExecuteMsg::RollUp { mirror } => roll_up::roll_up(deps, env, info, mirror),
         ExecuteMsg::CountSignal(spec) => roll_up::count_signal(deps, env, info, &spec),
+        ExecuteMsg::CorrectVerdict { mirror, verdict } => {
+            roll_up::correct_verdict(deps, info, mirror, verdict)
+        }
         ExecuteMsg::CountAbsent { proposal, seats } => {
             decide::count_absent(deps, env, proposal, &seats)
         }

@@ -333,6 +333,7 @@ fn every_message_has_a_command() {
         "check_funds",
         "open_mirror",
         "count_signal",
+        "correct_verdict",
         "link",
         "unlink",
         "take_notice",

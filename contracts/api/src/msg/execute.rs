@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     Claimant, Handshake, HouseSays, LinkSide, MirrorSpec, NoticeSpec, ProposalId, ProposalSpec,
-    RecoveryPlan, Resolution, SeatId, SeatSpec, SignalSpec, SignedBallot, SignedOrder,
+    RecoveryPlan, Resolution, SeatId, SeatSpec, SignalSpec, SignedBallot, SignedOrder, Verdict,
 };
 use crate::ballot_box::Request;
 use crate::books::Entry;
@@ -595,5 +595,13 @@ pub enum ExecuteMsg {
     ReceiveBudget {
         /// The amount that has left the payer's books.
         amount: Coin,
+    },
+    /// Replaces the verdict on a vote that this group has cast. Only the contract that asked for the vote can send it.
+    #[permission(OtherGroup)]
+    CorrectVerdict {
+        /// The mirror's proposal number in this group.
+        mirror: ProposalId,
+        /// The verdict that the group on the other site gave.
+        verdict: Verdict,
     },
 }

@@ -97,6 +97,9 @@ pub enum NoticeAnswer {
         /// The error message.
         why: String,
     },
+    /// The notice was accepted for an oversight group on another site. A decision that can be vetoed waits for `release`,
+    /// however long that takes. The decision lapses if the link ends first.
+    Held {},
 }
 
 /// An oversight group's response to a referred decision.

@@ -199,6 +199,29 @@ pub(crate) fn answered(
     Ok(announced(vote, verdict))
 }
 
+/// Message from the contract that asked for a vote: replaces its verdict. A proxy has to answer `counted` before the
+/// other site has seen the vote.
+///
+/// # Errors
+/// The proposal is not a mirror that the sender opened.
+#[inline(never)]
+pub fn correct_verdict(
+    deps: DepsMut,
+    info: &MessageInfo,
+    id: ProposalId,
+    verdict: Verdict,
+) -> Result<Response, ContractError> {
+    let mut mirror = book::load(deps.storage, id)?;
+    match mirror.origin() {
+        StoredOrigin::Mirror { group, .. } | StoredOrigin::Review { group, .. }
+            if *group == compact(info.sender.as_str()) => {}
+        _ => return Err(ProposalError::NotAMirror { proposal: id }.into()),
+    }
+    mirror.judged_above(verdict);
+    book::save(deps.storage, id, &mirror);
+    Ok(warn_if_lost(Response::new(), id, verdict))
+}
+
 fn announced(vote: &CarriedVote, verdict: Verdict) -> Response {
     let response = Response::new().add_event(Event::RolledUp {
         mirror: vote.mirror,
@@ -208,12 +231,16 @@ fn announced(vote: &CarriedVote, verdict: Verdict) -> Response {
         verdict,
         by_group_account: vote.by_group_account,
     });
+    warn_if_lost(response, vote.mirror, verdict)
+}
+
+fn warn_if_lost(response: Response, mirror: ProposalId, verdict: Verdict) -> Response {
     match verdict {
         Verdict::Counted => response,
         Verdict::Late | Verdict::Superseded | Verdict::Moot => {
             response.add_event(Event::AttentionNeeded {
                 what: Attention::VoteLost,
-                subject: About::Proposal(vote.mirror),
+                subject: About::Proposal(mirror),
                 reason: verdict.as_str(),
             })
         }

@@ -21,6 +21,10 @@ use crate::querier;
 use crate::reviews::houses::{self, HouseLink, Silence};
 use crate::storage::shortened;
 
+/// The end of a hold that only `release` lifts: late in the year 9999, in Unix seconds, which clients can still
+/// show as a date.
+const HELD_INDEFINITELY: u64 = 253_402_128_000;
+
 /// A stage in which a house reviews a proposal.
 struct Stage {
     /// The index among the proposal's reviews.
@@ -94,14 +98,17 @@ pub fn refer(
     };
     let house = stage.refer.house.as_str();
     if houses::agreed_house(deps.storage, house)?.is_none() {
-        let released = HouseWord::Released {
-            at: env.block.time.seconds(),
+        let at = env.block.time.seconds();
+        // A house on another site may have stopped the decision with a message that never arrived.
+        let (word, answer) = match stage.review.facts.held_until {
+            Some(HELD_INDEFINITELY) => (HouseWord::Silent, "lapsed"),
+            _ => (HouseWord::Released { at }, "released"),
         };
         if let Some(facts) = proposal.review_mut(stage.place) {
-            facts.word = Some(released);
+            facts.word = Some(word);
         }
         book::save(deps.storage, id, &proposal);
-        return Ok(referred(id, house, "released"));
+        return Ok(referred(id, house, answer));
     }
     if stage.review.facts.asked.is_some() {
         return Ok(Response::new());
@@ -227,7 +234,10 @@ pub(crate) fn answered(
         return Err(not_referred(id, now.status).into());
     };
     match answer {
-        Some(NoticeAnswer::Taken {}) => {
+        Some(taken @ (NoticeAnswer::Taken {} | NoticeAnswer::Held {})) => {
+            if matches!(taken, NoticeAnswer::Held {}) {
+                facts.held_until = Some(HELD_INDEFINITELY);
+            }
             facts.asked = Some(moment(env));
             facts.asleep = asleep;
             if asleep {
@@ -241,12 +251,7 @@ pub(crate) fn answered(
                 facts.asleep = true; // The house now only gets a notice, so that deadline applies.
                 book::save(deps.storage, id, &proposal);
             }
-            let refused = Event::AttentionNeeded {
-                what: Attention::NoticeRefused,
-                subject: About::Proposal(id),
-                reason: &shortened(&why),
-            };
-            Ok(referred(id, house, "refused").add_event(refused))
+            Ok(refused(id, house, &why))
         }
         // A calling contract controls the call depth, so it could make the house appear silent.
         None if querier::contract_info(&deps.querier, by).is_ok() => Err(HouseError::NotReached {
@@ -277,6 +282,14 @@ pub(crate) fn answered(
             Ok(unanswered)
         }
     }
+}
+
+fn refused(proposal: ProposalId, house: &str, why: &str) -> Response {
+    referred(proposal, house, "refused").add_event(Event::AttentionNeeded {
+        what: Attention::NoticeRefused,
+        subject: About::Proposal(proposal),
+        reason: &shortened(why),
+    })
 }
 
 fn referred(proposal: ProposalId, house: &str, answer: &str) -> Response {

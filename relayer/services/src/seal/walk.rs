@@ -68,6 +68,7 @@ pub(super) fn message(visitor: &mut dyn Visitor, own: &str, act: &mut ExecuteMsg
         ExecuteMsg::TakeAnswer { proposal: _, seat: _, text } => visitor.public(Field::Answer, text),
         ExecuteMsg::ReturnShare { reference } => visitor.public(Field::EntryReference, reference),
         ExecuteMsg::CountSignal(_)
+        | ExecuteMsg::CorrectVerdict { mirror: _, verdict: _ }
         | ExecuteMsg::PerformActions { proposal: _ }
         | ExecuteMsg::Link(_)
         | ExecuteMsg::Unlink { sender: _ }

@@ -313,6 +313,10 @@ fn invitations_books_and_bylaws(world: &World, seat: SeatId) -> [ExecuteMsg; 21]
         ExecuteMsg::ContestStake { seat: SeatId(1) },
         ExecuteMsg::DiscardStake { seat: SeatId(1) },
         ExecuteMsg::CountStake { seat: SeatId(1) },
+        ExecuteMsg::CorrectVerdict {
+            mirror: ProposalId(1),
+            verdict: folkmoot_group::msg::Verdict::Late,
+        },
         ExecuteMsg::ReceiveBudget {
             amount: entry().amount,
         },
@@ -407,7 +411,7 @@ fn said_to_a_stranger(msg: &ExecuteMsg) -> Option<&'static str> {
         ExecuteMsg::CastBallots { .. } | ExecuteMsg::CarryOrders { .. } => None,
         ExecuteMsg::FanOut { .. } => Some("has no group seat left to ask"),
         ExecuteMsg::OpenMirror(_) | ExecuteMsg::CountSignal(_) => Some("there is no link with"),
-        ExecuteMsg::RollUp { .. } => Some("is not a mirror"),
+        ExecuteMsg::RollUp { .. } | ExecuteMsg::CorrectVerdict { .. } => Some("is not a mirror"),
         ExecuteMsg::CountAbsent { .. } => Some("it is still a seat"),
         ExecuteMsg::MoveOn { .. } | ExecuteMsg::Execute { .. } => Some("is undecided"),
         ExecuteMsg::PerformActions { .. }

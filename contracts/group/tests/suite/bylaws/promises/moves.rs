@@ -123,6 +123,7 @@ every! { MESSAGES: ExecuteMsg, |any|
     DiscardStake { seat: any.member() },
     CountStake { seat: any.stake().seat },
     ReceiveBudget { amount: any.entry().amount },
+    CorrectVerdict { mirror: any.proposal(), verdict: folkmoot_group::msg::Verdict::Late },
 }
 
 const ENTRY_STEPS: [EntryStep; 4] = [

@@ -95,6 +95,8 @@ fn schemas(root: &Path) -> Result<BTreeMap<String, String>> {
     });
     put("ballot-box/answers.json", &box_answers)?;
     put("vectors/orders.json", &crate::vectors::orders()?)?;
+    let statements = folkmoot_proxy::vectors::generate()?;
+    put("vectors/statements.json", &statements)?;
     put("relayer/openapi.json", &folkmoot_daemon::api::openapi())?;
     files.extend(folkmoot_gateway::schemas().map(|(name, text)| (format!("icn/{name}"), text)));
     Ok(files)

@@ -47,6 +47,7 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-protocol",
         ],
     ),
+    ("folkmoot-proxy", &["folkmoot-api", "folkmoot-rules"]),
     ("folkmoot-api", &["folkmoot-rules", "folkmoot-wire"]),
     (
         "folkmoot-group",

@@ -1,0 +1,71 @@
+//! Acts on a statement that has been accepted. Nothing that the partner writes makes this fail, so the queue moves on.
+
+use cosmwasm_std::HexBinary;
+use folkmoot_api::msg::{ExecuteMsg, HouseSays, LinkSide};
+
+use crate::error::ProxyError;
+use crate::msg::{Received, Sent};
+use crate::requests::{self, Request};
+use crate::state::{Context, DECLINED, RECEIVED};
+use crate::statement::{Answer, Body, Refusal, SignedStatement, Statement};
+use crate::{group, outbox, profiles, quotas, results};
+
+pub(crate) fn handle(
+    cx: &mut Context,
+    hash: &HexBinary,
+    statement: Statement<Option<Body>>,
+    signed: SignedStatement,
+) -> Result<(), ProxyError> {
+    let ours = outbox::find(cx.storage(), statement.reply_to.as_ref())?;
+    let is_admitted = quotas::admit(
+        cx,
+        statement.body.as_ref(),
+        ours.as_ref(),
+        signed.statement.len(),
+    )?;
+    let received = Received {
+        number: statement.number,
+        signed: is_admitted.then_some(signed),
+        answer: None,
+        proposal: None,
+    };
+    RECEIVED.save(cx.deps.storage, hash, &received)?;
+    let answer = match statement.body {
+        Some(Body::Result(answer)) => {
+            return ours.map_or(Ok(()), |sent| results::handle(cx, sent, answer));
+        }
+        _ if !is_admitted => Answer::refused(Refusal::Quota),
+        None => Answer::refused(Refusal::UnknownBody),
+        Some(Body::Profile(profile)) => profiles::receive(cx, &profile)?,
+        Some(Body::Cleared {}) => cleared(cx, ours.as_ref())?,
+        Some(Body::Declined(declined)) if cx.config.side == LinkSide::Above => {
+            DECLINED.save(cx.deps.storage, declined.proposal.0, &declined)?;
+            Answer::Done {}
+        }
+        Some(Body::Declined(_)) => Answer::refused(Refusal::NotAllowed),
+        Some(Body::Message(msg)) => {
+            let request = Request {
+                hash,
+                number: statement.number,
+                time: statement.time,
+                reply_to: statement.reply_to,
+                ours,
+            };
+            return requests::handle(cx, &request, *msg);
+        }
+    };
+    outbox::answer(cx, hash, answer)
+}
+
+fn cleared(cx: &mut Context, ours: Option<&Sent>) -> Result<Answer, ProxyError> {
+    let Some(ExecuteMsg::TakeNotice(notice)) = ours.map(Sent::message).transpose()?.flatten()
+    else {
+        return Ok(Answer::refused(Refusal::UnknownSubject));
+    };
+    let release = ExecuteMsg::HearHouse {
+        proposal: notice.proposal,
+        says: HouseSays::Release {},
+    };
+    group::notify(cx, &release)?;
+    Ok(Answer::Done {})
+}

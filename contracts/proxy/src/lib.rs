@@ -1,0 +1,37 @@
+//! Internal, and not part of the supported API.
+//!
+//! A proxy represents one group on another site towards one group on this chain. The local group links with it as with
+//! any other group. The proxy stores the group's messages as numbered [statements](statement), and passes on the other
+//! site's statements after checking their signatures and order. It has no admin and keeps no coins.
+//!
+//! [`terms`], [`statement`] and [`msg`] need no chain, so relayers use them too.
+
+#![doc(hidden)]
+#![deny(clippy::arithmetic_side_effects, clippy::cast_possible_truncation)]
+
+pub mod contract;
+mod delivery;
+mod error;
+pub mod events;
+mod group;
+mod incoming;
+pub mod limits;
+mod link;
+pub mod msg;
+mod outbox;
+mod outgoing;
+mod profiles;
+mod query;
+mod quotas;
+mod replies;
+mod requests;
+mod results;
+mod signatures;
+mod state;
+pub mod statement;
+pub mod terms;
+mod upkeep;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod vectors;
+
+pub use error::ProxyError;

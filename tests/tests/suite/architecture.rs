@@ -77,6 +77,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     ),
     ("folkmoot-commons", &["folkmoot-rules"]),
     ("folkmoot-http", &["folkmoot-commons", "folkmoot-protocol"]),
+    ("folkmoot-outbound", &[]),
     ("folkmoot-client", &["folkmoot-commons"]),
     (
         "folkmoot-hub",
@@ -86,6 +87,7 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-chain",
             "folkmoot-commons",
             "folkmoot-journal",
+            "folkmoot-outbound",
             "folkmoot-rules",
             "folkmoot-wallets",
             "folkmoot-protocol",

@@ -1,9 +1,8 @@
 //! HTTP requests to peers.
 
-use std::net::IpAddr;
-
 use folkmoot_commons::wire::Problem;
-use folkmoot_commons::{Refusal, Rule, ensure};
+use folkmoot_commons::{Refusal, Rule};
+use folkmoot_outbound::{Error, GuardedClient, Limits, Policy};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -12,14 +11,7 @@ use crate::settings::Settings;
 
 /// Returns true if a URL points to this machine, where plain HTTP is acceptable.
 pub fn is_loopback(url: &str) -> bool {
-    let is_own = |host: &str| {
-        // A connection to the unspecified address reaches this machine too.
-        let address = host.trim_matches(['[', ']']).parse::<IpAddr>();
-        let address = address.map(|address| address.to_canonical());
-        host.trim_end_matches('.') == "localhost"
-            || address.is_ok_and(|address| address.is_loopback() || address.is_unspecified())
-    };
-    reqwest::Url::parse(url).is_ok_and(|url| url.host_str().is_some_and(is_own))
+    folkmoot_outbound::is_loopback(url)
 }
 
 /// This server's configured peers, and the HTTP client that reaches any peer.
@@ -28,15 +20,22 @@ pub(crate) struct Peers {
     pub(super) origin: String,
     /// The peers named in the settings. Others are discovered from the cooperatives' registrations.
     pub(super) configured: Vec<String>,
-    http: reqwest::Client,
+    http: GuardedClient,
 }
 
 impl Peers {
-    pub fn new(settings: &Settings, http: &reqwest::Client) -> Self {
+    pub fn new(settings: &Settings) -> Self {
+        let policy = Policy::of_site(&settings.origin)
+            .allowing(&settings.peers)
+            .trusting(&settings.authorities);
+        let limits = Limits {
+            bytes: MAX_RESPONSE_BYTES,
+            ..Limits::default()
+        };
         Self {
             origin: settings.origin.clone(),
             configured: settings.peers.clone(),
-            http: http.clone(),
+            http: GuardedClient::new(policy).with_limits(limits),
         }
     }
 
@@ -50,46 +49,27 @@ impl Peers {
         let unreachable = |error: &dyn std::fmt::Display| {
             Rule::Unavailable.because(format!("the server {server} can't be reached just now ({error}); try again with the same key"))
         };
-        // A cooperative must not point us at this machine, unless the peer is configured or this server is itself
-        // local.
-        let allows_loopback =
-            is_loopback(&self.origin) || self.configured.iter().any(|peer| peer == server);
-        ensure!(
-            if is_loopback(server) {
-                allows_loopback
-            } else {
-                server.starts_with("https://")
-            },
-            Invalid,
-            "the server {server} must use HTTPS and be on another machine"
-        );
-        let mut response = self
-            .http
-            .post(format!("{server}/api/v1/federation/{endpoint}"))
-            .json(body)
-            .send()
-            .await
-            .map_err(|error| unreachable(&error.without_url()))?;
-        let mut bytes = Vec::new();
-        while let Some(chunk) = response
-            .chunk()
-            .await
-            .map_err(|error| unreachable(&error))?
-        {
-            bytes.extend_from_slice(&chunk);
-            ensure!(
-                bytes.len() <= MAX_RESPONSE_BYTES,
-                Unavailable,
+        let refusal = |error: Error| {
+            match error {
+            _ if error.is_refusal() => Rule::Invalid.because(format!(
+                "the server {server} must use HTTPS and be on the public internet"
+            )),
+            Error::TooLarge { .. } => Rule::Unavailable.because(format!(
                 "the response from the server {server} exceeds the limit of {MAX_RESPONSE_BYTES} bytes"
-            );
+            )),
+            Error::Unreachable { reason, .. } => unreachable(&reason),
+            other => unreachable(&other),
         }
-        match response.status() {
-            status if status.is_success() => {
-                serde_json::from_slice(&bytes).map_err(|error| unreachable(&error))
-            }
-            status => Err(serde_json::from_slice::<Problem>(&bytes)
-                .map_or_else(|_| unreachable(&status), Refusal::from)),
+        };
+
+        let url = format!("{server}/api/v1/federation/{endpoint}");
+        let body = serde_json::to_vec(body).map_err(|error| unreachable(&error))?;
+        let response = self.http.post(&url, &[], body).await.map_err(refusal)?;
+        if response.status.is_success() {
+            return serde_json::from_slice(&response.body).map_err(|error| unreachable(&error));
         }
+        Err(serde_json::from_slice::<Problem>(&response.body)
+            .map_or_else(|_| unreachable(&response.status), Refusal::from))
     }
 }
 

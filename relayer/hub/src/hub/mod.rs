@@ -135,7 +135,7 @@ impl Hub {
         let members = Arc::new(Members::new(&settings, &chain, &accounts, &store));
         let governance = Governance::new(origin, &chain, &accounts, &store, &journal, relayer);
         let (motions, proofs) = (&governance.motions, &governance.proofs);
-        let peers = Peers::new(&settings, http);
+        let peers = Peers::new(&settings);
         let importer = Importer::new(&chain, &accounts, &store, proofs, &clock);
         let federation_client = Arc::new(FederationClient::new(
             peers, importer, &metrics, &chain, &accounts, &store, &clock,
@@ -183,7 +183,7 @@ impl Hub {
     }
 }
 
-/// Builds the client for peers and the identity provider. It trusts `authorities` as well as the system's certificates.
+/// Builds the client for the identity provider. It trusts `authorities` as well as the system's certificates.
 fn http_client(authorities: &[u8]) -> reqwest::Result<reqwest::Client> {
     // A relayer closes idle connections after ten seconds.
     let builder = reqwest::Client::builder()

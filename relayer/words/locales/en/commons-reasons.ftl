@@ -253,7 +253,7 @@ why-commons-servers-database-cant-be-used = the server's database is unavailable
 
 why-commons-has-taken-but-its-feed = { $server } accepted the command, but its feed does not show it yet; try again with the same key
 why-commons-server-cant-be-reached-just = the server { $server } can't be reached just now ({ $error }); try again with the same key
-why-commons-server-not-reached-by-https = the server { $server } must use HTTPS and be on another machine
+why-commons-server-not-reached-by-https = the server { $server } must use HTTPS and be on the public internet
 why-commons-server-answers-with-more-than = the response from the server { $server } exceeds the limit of { $max_answer } bytes
 why-commons-no-group-of-network-has = no group in the network { $network } has signed this request
 

@@ -253,7 +253,7 @@ why-commons-servers-database-cant-be-used = la base de datos del servidor no est
 
 why-commons-has-taken-but-its-feed = { $server } lo ha aceptado, pero aún no lo muestra en su registro; vuelve a intentarlo con la misma clave
 why-commons-server-cant-be-reached-just = ahora mismo no se puede contactar con el servidor { $server } ({ $error }); vuelve a intentarlo con la misma clave
-why-commons-server-not-reached-by-https = al servidor { $server } no se llega por HTTPS en otra máquina
+why-commons-server-not-reached-by-https = el servidor { $server } debe usar HTTPS y estar en la red pública de internet
 why-commons-server-answers-with-more-than = el servidor { $server } responde con más de { $max_answer } bytes
 why-commons-no-group-of-network-has = ningún grupo de la red { $network } ha sellado esto
 

@@ -57,6 +57,7 @@ pub trait Host: Send + Sync {
 }
 
 /// The arguments of [`Mail::new`](crate::Mail::new), which has accepted them.
+#[derive(Clone)]
 pub struct MailSettings {
     /// May hold a password.
     pub server: String,

@@ -7,7 +7,6 @@ mod backups;
 /// Internal.
 #[doc(hidden)]
 pub mod clock;
-mod closed_chain;
 mod contracts;
 mod error;
 mod file_checks;
@@ -18,6 +17,7 @@ mod keys;
 pub mod mail;
 mod reserve;
 mod routes;
+mod saved_settings;
 mod server;
 mod settings;
 mod setup;

@@ -22,7 +22,6 @@ use crate::backups::SiteBackups;
 use crate::clock::{ChainSupervisor, ClockFiles, SiteClock, Sources, catch_up};
 use crate::file_checks::{FileChecks, check_before_start};
 use crate::keys::Keys;
-use crate::mail;
 use crate::routes::routes;
 use crate::setup::SiteHost;
 use crate::{Contracts, Running, Settings, SetupLink, SiteError, SiteHome};
@@ -223,8 +222,7 @@ impl Site {
                 never = &mut daily_backups => match never {},
                 never = &mut watching_files => match never {},
                 never = catch_up::watch(&host.clock, &relay, parts.chain.caller()) => match never {},
-                never = mail::follow(&host.home, &host.settings, pages) => match never {},
-                never = crate::closed_chain::follow(&host) => match never {},
+                never = host.follow_settings(pages) => match never {},
                 Some(()) = created.next() => {}
                 () = host.changed.notified() => {
                     relay.stop().await?;

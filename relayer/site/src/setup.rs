@@ -76,6 +76,18 @@ impl SiteHost {
     pub fn settings(&self) -> MutexGuard<'_, Settings> {
         self.settings.lock().unwrap_or_else(PoisonError::into_inner)
     }
+
+    /// Saves a change, and restarts the relayer if it makes a difference.
+    fn restart_with(
+        &self,
+        change: impl Fn(&mut Settings) -> Result<(), SiteError>,
+    ) -> Result<(), String> {
+        let is_changed = self.update_settings(change);
+        if is_changed.map_err(|error| error.to_string())? {
+            self.changed.notify_one();
+        }
+        Ok(())
+    }
 }
 
 impl Host for SiteHost {
@@ -97,17 +109,10 @@ impl Host for SiteHost {
 
     /// The public interfaces close at once. The relayer then restarts, with a password for the loopback node.
     fn close_chain(&self) -> Result<(), String> {
-        let mut current = self.settings();
-        if current.is_chain_closed() {
-            return Ok(());
-        }
-        let mut settings = current.clone();
-        settings.closed_chain = Some(true);
-        let written = settings.write(&self.home);
-        written.map_err(|error| error.to_string())?;
-        *current = settings;
-        self.changed.notify_one();
-        Ok(())
+        self.restart_with(|settings| {
+            settings.closed_chain = Some(true);
+            Ok(())
+        })
     }
 
     fn enforce_suspensions(&self, is_suspended: Box<dyn Fn(&str) -> bool + Send + Sync>) {
@@ -133,23 +138,18 @@ impl Host for SiteHost {
     }
 
     fn configure(&self, url: &str, mail: Option<MailSettings>) -> Result<(), String> {
-        let mut current = self.settings();
-        let mut settings = current.clone();
-        if settings.founders.is_empty() {
-            // until setup is complete, a mistyped address can still be corrected
-            settings.public_url = None;
-        }
-        let fixed = settings.fix_address(url, &self.home);
-        fixed.map_err(|error| error.to_string())?;
-        if let Some(MailSettings { server, from }) = mail {
-            (settings.mail_server, settings.mail_from) = (Some(server), Some(from));
-        }
-        let written = settings.write(&self.home);
-        written.map_err(|error| error.to_string())?;
-        if std::mem::replace(&mut *current, settings) != *current {
-            self.changed.notify_one();
-        }
-        Ok(())
+        self.restart_with(|settings| {
+            if settings.founders.is_empty() {
+                // until setup is complete, a mistyped address can still be corrected
+                settings.public_url = None;
+            }
+            settings.fix_address(url, &self.home)?;
+            if let Some(MailSettings { server, from }) = mail.clone() {
+                settings.mail_server = Some(server);
+                settings.mail_from = Some(from);
+            }
+            Ok(())
+        })
     }
 
     fn is_clock_paused(&self) -> bool {
@@ -161,8 +161,9 @@ impl Host for SiteHost {
     }
 
     fn save_mail(&self, mail: Option<MailSettings>) -> Result<(), String> {
-        let saved = crate::mail::save(&mut self.settings(), &self.home, mail);
-        saved.map_err(|error| error.to_string())
+        let saved =
+            self.update_settings(|settings| crate::mail::set(settings, &self.home, mail.clone()));
+        saved.map(drop).map_err(|error| error.to_string())
     }
 
     fn finish_setup(&self, token: &str, founder: &str) -> Result<(), String> {

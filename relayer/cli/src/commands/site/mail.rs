@@ -105,7 +105,7 @@ pub async fn run(args: MailArgs, output: &mut Output) -> Result<(), CliError> {
         }
         Command::Off(home) => {
             let home = existing(&home)?;
-            mail::save(&mut Settings::read(&home)?, &home, None)?;
+            mail::save(&home, None)?;
             output.print(&Shown::of(None))
         }
     }
@@ -161,7 +161,7 @@ async fn set(args: &SetArgs) -> Result<Shown, CliError> {
     })
     .await?;
     // A running site may have changed its other settings meanwhile.
-    mail::save(&mut Settings::read(&home)?, &home, Some(new))?;
+    mail::save(&home, Some(new))?;
     Ok(Shown {
         state: Some("The mail server accepted these settings, and they are saved.".to_owned()),
         ..shown

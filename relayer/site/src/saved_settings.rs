@@ -1,0 +1,68 @@
+//! Keeps a running site's settings and its `site.toml` in step, whichever of the two changes.
+
+use std::convert::Infallible;
+use std::time::Duration;
+
+use folkmoot_pages::Pages;
+
+use crate::setup::SiteHost;
+use crate::{Settings, SiteError, mail};
+
+/// How often a running site looks for settings that a command has saved.
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
+
+impl SiteHost {
+    /// Makes one change to the running settings and to the file. Returns true if the running settings changed.
+    ///
+    /// The file is read again first, so that what a command has just saved isn't overwritten.
+    pub(crate) fn update_settings(
+        &self,
+        change: impl Fn(&mut Settings) -> Result<(), SiteError>,
+    ) -> Result<bool, SiteError> {
+        let mut current = self.settings();
+        let mut changed = current.clone();
+        change(&mut changed)?;
+
+        let mut saved = Settings::read(&self.home).unwrap_or_else(|_| current.clone());
+        change(&mut saved)?;
+        saved.write(&self.home)?;
+
+        let is_changed = changed != *current;
+        *current = changed;
+        Ok(is_changed)
+    }
+
+    /// Applies the settings that commands can change while the site runs.
+    pub(crate) async fn follow_settings(&self, pages: Option<Pages>) -> Infallible {
+        loop {
+            tokio::time::sleep(POLL_INTERVAL).await;
+            self.reload_settings(pages.as_ref());
+        }
+    }
+
+    fn reload_settings(&self, pages: Option<&Pages>) {
+        // The lock keeps the site's own writes out between reading and comparing.
+        let mut current = self.settings();
+        let Ok(saved) = Settings::read(&self.home) else {
+            return;
+        };
+
+        // Opening a closed chain takes a restart.
+        if saved.is_chain_closed() && !current.is_chain_closed() {
+            current.closed_chain = Some(true);
+            self.changed.notify_one();
+        }
+
+        let is_mail_changed =
+            saved.mail_server != current.mail_server || saved.mail_from != current.mail_from;
+        if is_mail_changed
+            && let Some(pages) = pages
+            && let Ok(mail) = mail::effective(&saved, &self.home)
+        {
+            current.mail_server.clone_from(&saved.mail_server);
+            current.mail_from.clone_from(&saved.mail_from);
+            pages.set_mail(mail);
+            tracing::info!("the mail settings have changed");
+        }
+    }
+}

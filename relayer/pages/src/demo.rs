@@ -3,7 +3,6 @@
 //! The key is kept in a cookie, and the server signs with it. That is only acceptable where nothing is at stake, so both
 //! the route and the cookie need the playground, which only `folkmoot demo` opens.
 
-use axum::http::StatusCode;
 use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::keystore::EthereumSigner;
 use folkmoot_protocol::intake::{Message, Submission};
@@ -63,12 +62,12 @@ pub(crate) async fn sign_and_submit(
     message: &Message,
 ) -> Reply {
     let mut digest = [0; 32];
-    hex::decode_to_slice(&message.digest, &mut digest).map_err(refused)?;
+    hex::decode_to_slice(&message.digest, &mut digest).map_err(Refusal::refused)?;
     let answer = key.sign_digest(&eip191_digest(&message.text));
-    let answer = hex::encode(answer.map_err(refused)?).into();
+    let answer = hex::encode(answer.map_err(Refusal::refused)?).into();
     let wallet = Wallet::Ethereum(key.address());
     let signature = folkmoot_wallets::normalize_signature(&wallet, &answer, &digest, &message.text);
-    let signed = unsigned.with_signatures(vec![signature.map_err(refused)?]);
+    let signed = unsigned.with_signatures(vec![signature.map_err(Refusal::refused)?]);
     let receipt = req.site.intake.service().submit(group, signed).await?;
     Ok(Answer::redirect(format!("/receipts/{receipt}")))
 }
@@ -81,13 +80,12 @@ pub(crate) async fn ask<R, T>(
     let (reply_to, reply) = oneshot::channel();
     // If the receiver is gone, the reply channel is dropped too, and the next line reports that.
     drop(story.send(request(reply_to)).await);
-    reply.await.map_err(refused)?.map_err(refused)
+    reply
+        .await
+        .map_err(Refusal::refused)?
+        .map_err(Refusal::refused)
 }
 
 fn parse(secret: &str) -> Result<EthereumSigner, Refusal> {
-    EthereumSigner::from_hex(&secret.into()).map_err(refused)
-}
-
-fn refused(reason: impl ToString) -> Refusal {
-    Refusal::new(StatusCode::CONFLICT, "refused").because(reason)
+    EthereumSigner::from_hex(&secret.into()).map_err(Refusal::refused)
 }

@@ -57,6 +57,11 @@ impl Refusal {
         Self::new(StatusCode::CONFLICT, slug)
     }
 
+    /// Something outside the web app, such as the site or the chain, has refused for this reason.
+    pub(crate) fn refused(reason: impl ToString) -> Self {
+        Self::new(StatusCode::CONFLICT, "refused").because(reason)
+    }
+
     pub(crate) fn because(self, detail: impl ToString) -> Self {
         Self {
             detail: detail.to_string(),

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use axum::http::StatusCode;
 use folkmoot_services::hosting;
 use folkmoot_words::say;
 
@@ -20,10 +19,6 @@ fn host(req: &RequestContext) -> Result<&Arc<dyn Host>, Refusal> {
         true => Ok(host),
         false => Err(Refusal::missing("setup-link")),
     }
-}
-
-fn refused(reason: String) -> Refusal {
-    Refusal::new(StatusCode::CONFLICT, "refused").because(reason)
 }
 
 pub(crate) async fn address(req: &RequestContext) -> Reply {
@@ -61,7 +56,7 @@ pub(crate) async fn address(req: &RequestContext) -> Reply {
                 page.notice(Notice::Prompt(req.t("setup-unreachable"), next, None));
                 return page.finish();
             }
-            Err(reason) => page.refusal(&refused(reason)),
+            Err(reason) => page.refusal(&Refusal::refused(reason)),
         }
     }
     let mut screen = FormScreen::new(form).intro([req.t("setup-address")]);
@@ -110,7 +105,7 @@ pub(crate) async fn founder(req: &RequestContext) -> Reply {
 async fn finish(req: &RequestContext, host: &dyn Host, wallet: &str) -> Result<(), Refusal> {
     let is_first = host.founders().is_empty();
     host.finish_setup(req.segment("token"), wallet)
-        .map_err(refused)?;
+        .map_err(Refusal::refused)?;
     if is_first {
         hosting::name_first_host(req.services()).await?;
     }

@@ -1,7 +1,5 @@
 //! The host's page for closing the chain to strangers.
 
-use axum::http::StatusCode;
-
 use super::access::admit;
 use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
@@ -16,8 +14,7 @@ pub(crate) async fn close(req: &RequestContext) -> Reply {
     }
     let form = Form::new(req, "close-chain");
     if form.is_sent() {
-        let refused = |reason| Refusal::new(StatusCode::CONFLICT, "refused").because(reason);
-        host.close_chain().map_err(refused)?;
+        host.close_chain().map_err(Refusal::refused)?;
     }
     // There is no redirect, because the server restarts now.
     if host.is_chain_closed() {

@@ -49,7 +49,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         return Ok(Answer::redirect(recovery::lost::PATH));
     }
     // A private group is missing from the model until its member has signed in.
-    let is_member = (req.chain.seats_of(wallet.key())).any(|(_, seat)| seat.left_at.is_none());
+    let is_member = folkmoot_services::membership::is_site_member(&req.chain, wallet.key());
     let mut page = Page::named(req, "home");
     crate::signing::warn_if_unsynced(&mut page, crate::signing::BackupButton::Shown);
     for (group, _) in &seats {

@@ -11,7 +11,7 @@ use folkmoot_wire::{Decode, Encode};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::books::Entry;
+use crate::books::{Cancellation, Entry};
 use crate::bylaws::{Bylaws, Election, Tellers};
 use crate::changes::{Bylaw, BylawChange, RuleChange, merge_bylaws};
 use crate::charter::CharterSpec;
@@ -291,6 +291,9 @@ pub enum Action {
     /// Adds a waiting stake to the books at once, even a contested one. An office can't decide it. Skipped if the stake is no
     /// longer waiting.
     AcceptStake(Box<StakeEntry>),
+    /// Cancels a payment from the books that hasn't been transferred, and returns its amount to them. An office can't decide it.
+    /// In joint books and a committee's, the amount returns only by an entry of the group that has the bank account.
+    CancelPayment(Box<Cancellation>),
 }
 
 /// The reason for a veto. Only these three are allowed.
@@ -380,6 +383,7 @@ impl Action {
             Self::OpenCycle { .. }
             | Self::TakeStake { .. }
             | Self::AcceptStake(_)
+            | Self::CancelPayment(_)
             | Self::StartBooks(_)
             | Self::RequestShares { .. }
             | Self::ConfirmEntry(_) => ActionKind::Cycles,

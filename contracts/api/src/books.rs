@@ -41,7 +41,7 @@ pub struct Entry {
     pub amount: Coin,
     /// One line of 1 to 100 bytes that says what the entry is for, or refers to a private record.
     pub reference: String,
-    /// True if the entry corrects an earlier one by lowering the balance.
+    /// True if the entry lowers the balance, to correct an earlier entry or for a bank charge.
     pub reversal: bool,
 }
 
@@ -53,4 +53,31 @@ pub struct PendingEntry {
     pub seat: SeatId,
     /// The entry as recorded.
     pub entry: Entry,
+}
+
+/// An approved payment from the books that will not be transferred. The contract can't see the bank account, so the
+/// members who decide vouch for that.
+#[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Debug, PartialEq, Eq)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Cancellation {
+    /// The payment's payee, height, proposal (or 0) and amount, joined by `-`. At most 200 ASCII letters, digits and hyphens.
+    pub payment: String,
+    /// The payment's whole amount, in a denomination such as `books~EUR`.
+    pub amount: Coin,
+    /// The funding cycle that paid. While it runs, the money returns to its pool. Default: the common fund paid.
+    #[serde(default)]
+    pub cycle: Option<u32>,
+}
+
+impl Cancellation {
+    /// Describes a payment exactly as it was approved.
+    #[must_use]
+    pub const fn new(payment: String, amount: Coin, cycle: Option<u32>) -> Self {
+        Self {
+            payment,
+            amount,
+            cycle,
+        }
+    }
 }

@@ -208,6 +208,7 @@ fn every_action_has_a_command() {
         ("confirm_entry", "books confirm GROUP Tickets"),
         ("close_venture", "books close GROUP"),
         ("accept_stake", "books stake accept GROUP 2"),
+        ("cancel_payment", "books cancel GROUP PAYMENT --propose"),
         (
             "answer_concern",
             "concern answer GROUP 3 --house GROUP --seat 2 --text T",

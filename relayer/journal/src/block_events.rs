@@ -114,6 +114,10 @@ impl Message<'_> {
                 self.coins_moved(index, group, ("from", cause.text("group")), Some(kind)),
                 cause.text("amount"),
             ),
+            kind @ Movement::PAYMENT_CANCELLED if cause.text("returned") == "true" => (
+                self.coins_moved(index, group, ("from", cause.text("payment")), Some(kind)),
+                cause.text("amount"),
+            ),
             kind @ "entry_confirmed" => {
                 let way = if cause.text("reversal") == "true" {
                     "to"

@@ -68,6 +68,7 @@ impl Words {
             Action::RequestShares { denom, shares } => say!(self, "do-request-shares", shares = self.requested_shares(denom, shares, money)),
             Action::ConfirmEntry(entry) if entry.reversal => say!(self, "do-confirm-reversal", coins = money(self, &entry.amount)),
             Action::ConfirmEntry(entry) => say!(self, "do-confirm-entry", coins = money(self, &entry.amount)),
+            Action::CancelPayment(cancellation) => say!(self, "do-cancel-payment", coins = money(self, &cancellation.amount)),
             Action::CloseVenture {} => say!(self, "do-close-venture"),
             Action::Leave { group } => say!(self, "do-leave", group = at(group)),
             Action::AmendCharter { version, .. } => say!(self, "do-amend-charter", version = version),

@@ -40,7 +40,7 @@ pub enum ActionKind {
     Documents,
     /// `found_subgroup` without coins.
     Subgroups,
-    /// `open_cycle`, `accept_stake`, `take_stake`, `start_books`, `request_shares` and `confirm_entry`.
+    /// `open_cycle`, `accept_stake`, `cancel_payment`, `take_stake`, `start_books`, `request_shares` and `confirm_entry`.
     Cycles,
     /// `answer_concern`.
     Concerns,

@@ -1,5 +1,6 @@
 //! Errors about a group's books.
 
+use cosmwasm_std::Uint256;
 use thiserror::Error;
 
 /// The reason that an entry in the books, or a use of their balance, is rejected.
@@ -35,4 +36,10 @@ pub enum BooksError {
     Committee,
     #[error("a budget can only go to a subgroup that has no books of its own, and back")]
     NoBudget,
+    #[error("approved payments need this money, so at most {there} {denom} can be taken out")]
+    Promised { there: Uint256, denom: String },
+    #[error("the books have no such payment, or it has been cancelled already")]
+    NoPayment,
+    #[error("only a decision of the members can cancel a payment")]
+    CancelNeedsMembers,
 }

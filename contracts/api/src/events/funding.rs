@@ -1,4 +1,4 @@
-//! Events about stakes and budgets in a group's books.
+//! Events about stakes, budgets and cancelled payments in a group's books.
 
 use cosmwasm_std::Coin;
 use folkmoot_wire::Event;
@@ -29,4 +29,10 @@ pub enum FundingEvent<'a> {
     StakeDiscarded { seat: SeatId, by: SeatId },
     /// A committee has received money from its parent, or a parent from its committee.
     BudgetReceived { group: &'a str, amount: &'a Coin },
+    /// A decision has cancelled a payment. `returned` is true if its amount is back in this group's books.
+    PaymentCancelled {
+        payment: &'a str,
+        amount: &'a Coin,
+        returned: bool,
+    },
 }

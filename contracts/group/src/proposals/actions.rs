@@ -20,7 +20,7 @@ use crate::recovery::{announcing, settling};
 use crate::reviews::{concerns, linking, veto};
 use crate::roles::filling;
 use crate::seats::{invitations, membership};
-use crate::treasury::{funds, paying_in, staking};
+use crate::treasury::{cancelling, funds, paying_in, staking};
 use crate::ventures::{self, entries, partner, shares};
 
 /// Predicts obstacles for a new proposal, and returns the temporary ones as warnings.
@@ -127,6 +127,7 @@ fn look(outlook: &Outlook<'_>, place: usize, action: &Action) -> Seen {
         }
         Action::OpenCycle { denom, ends_at } => outlook.cycle(place, denom, *ends_at),
         Action::AcceptStake(stake) => outlook.stake(stake),
+        Action::CancelPayment(cancellation) => outlook.cancellation(cancellation),
         Action::Upgrade { code_id } => outlook.code(*code_id),
         Action::Call { contract, msg, .. } => outlook.call(contract, msg),
         Action::AdoptDocument(document) => outlook.document(document),
@@ -258,6 +259,9 @@ pub(crate) fn perform(
         }
         Action::AcceptStake(stake) => {
             paying_in::accept(deps.storage, env, response, place.0, &stake)
+        }
+        Action::CancelPayment(cancellation) => {
+            cancelling::cancel(deps.storage, env, response, &cancellation)
         }
         Action::PayShare { group, amount } => {
             partner::pay_share(deps, env, response, place.0, &group, amount)

@@ -23,7 +23,7 @@ use crate::reviews::houses;
 use crate::roles::filling;
 use crate::seats::live::live;
 use crate::seats::{batches, invitations};
-use crate::treasury::{books, ledger};
+use crate::treasury::{books, cancelling, ledger};
 use crate::wallet::Holder;
 
 /// Rejects a proposed action that could never be executed. Conditions that may change are checked at execution.
@@ -114,6 +114,7 @@ fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
         Action::StartBooks(terms) => return books::check_denom(&terms.denom),
         Action::RequestShares { denom, .. } => return books::check_denom(denom),
         Action::ConfirmEntry(entry) => return books::check_denom(&entry.amount.denom),
+        Action::CancelPayment(cancellation) => return cancelling::check_form(cancellation),
         Action::AcceptStake(stake) => return books::check_denom(&stake.amount.denom),
         Action::ProposeUpstream { group, proposal } => {
             check_above(place, group, proposal)?;

@@ -3,6 +3,7 @@
 
 use cosmwasm_std::{Coin, DepsMut, Env, MessageInfo, Response, StdResult, Storage, Uint256};
 use folkmoot_api::books::{Entry, PendingEntry, TREASURER_ROLE, currency, is_booked};
+use folkmoot_rules::Outcome;
 
 use crate::action::Action;
 use crate::cells::group::Group;
@@ -12,6 +13,8 @@ use crate::events::BooksEvent;
 use crate::limits::MAX_PENDING_ENTRIES;
 use crate::msg::SeatId;
 use crate::permission::{Caller, check_role};
+use crate::proposals::book;
+use crate::proposals::unfinished::unfinished;
 use crate::roles::roster::Roster;
 use crate::seats::seat::Seat;
 use crate::table::Single;
@@ -43,6 +46,32 @@ pub(crate) fn check_balance(storage: &dyn Storage, coin: &Coin) -> Result<(), Co
         .into());
     }
     Ok(())
+}
+
+/// Returns the common fund without the payments that have passed and are waiting to be executed, among the latest 100
+/// proposals. A payment that the fund can't cover doesn't count.
+pub(crate) fn unpromised(
+    storage: &dyn Storage,
+    env: &Env,
+    denom: &str,
+) -> Result<Uint256, ContractError> {
+    let reserved = ledger::reserved_total(storage, denom)?;
+    let mut left = balance(storage, denom)?.saturating_sub(reserved.into());
+    for (id, outcome) in unfinished(storage, env)? {
+        if outcome != Outcome::Passed {
+            continue;
+        }
+        let mut total = Uint256::zero();
+        for action in book::actions(storage, id)? {
+            for coin in action.coins() {
+                if coin.denom == denom && action.cycle().is_none() {
+                    total = total.saturating_add(coin.amount);
+                }
+            }
+        }
+        left = left.checked_sub(total).unwrap_or(left);
+    }
+    Ok(left)
 }
 
 /// Rejects an action that would treat an amount in the books as coins.
@@ -188,18 +217,25 @@ pub fn confirm(
     if take(deps.storage, entry)?.seat == seat {
         return Err(BooksError::OwnEntry.into());
     }
-    apply(deps.storage, Response::new(), seat, entry)
+    apply(deps.storage, env, Response::new(), seat, entry)
 }
 
-/// Changes the balance by an entry that `seat` has confirmed.
+/// Changes the balance by an entry that `seat` has confirmed. A reversal takes only the group's own, uncommitted money, so
+/// that two members can neither touch a stake nor defeat a payment that has passed.
 pub(crate) fn apply(
     storage: &mut dyn Storage,
+    env: &Env,
     response: Response,
     seat: SeatId,
     entry: &Entry,
 ) -> Result<Response, ContractError> {
     if entry.reversal {
         check_balance(storage, &entry.amount)?;
+        let there = unpromised(storage, env, &entry.amount.denom)?;
+        if entry.amount.amount > there {
+            let denom = entry.amount.denom.clone();
+            return Err(BooksError::Promised { there, denom }.into());
+        }
         ledger::take_gift_back(storage, &entry.amount)?;
     } else {
         ledger::record_gift(storage, &entry.amount, false)?;

@@ -4,11 +4,12 @@
 //! [`allowance`] handle messages and actions. [`clock`] gives the time for cycles, and [`queries`] answers queries.
 //!
 //! For money in a bank, [`books`] handles income, [`paying_in`] stakes, and [`budgets`] committees. [`steps`] finds the
-//! messages that they are waiting for.
+//! messages that they are waiting for, and [`cancelling`] takes back a payment that was never transferred.
 
 pub(crate) mod allowance;
 pub(crate) mod books;
 pub(crate) mod budgets;
+pub(crate) mod cancelling;
 pub(crate) mod clock;
 pub(crate) mod deposits;
 pub(crate) mod funds;

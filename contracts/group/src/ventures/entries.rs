@@ -108,7 +108,7 @@ fn apply(
     confirmer: SeatId,
     entry: &Entry,
 ) -> Result<Response, ContractError> {
-    let mut response = books::apply(deps.storage, response, confirmer, entry)?;
+    let mut response = books::apply(deps.storage, env, response, confirmer, entry)?;
     let Some(index) = joint.due.iter().position(|due| due.entry == *entry) else {
         return Ok(response);
     };

@@ -1,9 +1,8 @@
 //! Gives money back when a partner leaves, or when a venture closes or is called off.
 
-use cosmwasm_std::{Coin, Deps, DepsMut, Env, Response, Storage, SubMsg, Uint128, Uint256};
+use cosmwasm_std::{Coin, Deps, DepsMut, Env, Response, Storage, SubMsg, Uint128};
 use folkmoot_api::books::Entry;
 use folkmoot_api::joint_books::{Handover, JointBooks, VentureStage, payment_reference};
-use folkmoot_rules::Outcome;
 
 use crate::cells::group::Group;
 use crate::client::GroupClient;
@@ -11,8 +10,6 @@ use crate::error::{ContractError, VentureError};
 use crate::events::VentureEvent;
 use crate::limits::NEIGHBOUR_GAS;
 use crate::msg::{Awaited, ExecuteMsg, ProposalId, SeatId};
-use crate::proposals::book;
-use crate::proposals::unfinished::unfinished;
 use crate::querier;
 use crate::seats::{membership, registry};
 use crate::treasury::{books, funds};
@@ -106,26 +103,8 @@ fn share_out(
     Ok(response.add_event(VentureEvent::VentureClosed { amount }))
 }
 
-/// Returns the balance without the payments that have passed and are waiting to be executed, among the latest 100
-/// proposals. A payment that the balance can't cover doesn't count.
 fn unspent(storage: &dyn Storage, env: &Env, joint: &JointBooks) -> Result<u128, ContractError> {
-    let mut left = books::balance(storage, &joint.denom)?;
-    for (id, outcome) in unfinished(storage, env)? {
-        if outcome != Outcome::Passed {
-            continue;
-        }
-        let mut total = Uint256::zero();
-        for action in book::actions(storage, id)? {
-            for coin in action
-                .coins()
-                .iter()
-                .filter(|coin| coin.denom == joint.denom)
-            {
-                total = total.saturating_add(coin.amount);
-            }
-        }
-        left = left.checked_sub(total).unwrap_or(left);
-    }
+    let left = books::unpromised(storage, env, &joint.denom)?;
     Ok(Uint128::try_from(left).unwrap_or(Uint128::MAX).u128())
 }
 

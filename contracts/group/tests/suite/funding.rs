@@ -1,12 +1,13 @@
 //! Stakes and funding rounds in the books. Two members can invent neither money nor votes, and no coin ever moves.
 
+mod cancelling;
 mod committees;
 mod histories;
 
 use cosmwasm_std::{Coin, coin};
 use folkmoot_api::funding::{PendingStake, StakeEntry, StakeStage};
 use folkmoot_group::action::{Action, ActionKind};
-use folkmoot_group::books::{Entry, TREASURER_ROLE};
+use folkmoot_group::books::{Cancellation, Entry, TREASURER_ROLE};
 use folkmoot_group::charter::{Basis, Covers, ElectorateKind};
 use folkmoot_group::msg::{BooksStep, ExecuteMsg, QueryMsg, SeatId, Standing};
 use folkmoot_rules::{Rule, Seconds};
@@ -15,7 +16,7 @@ use crate::world::roles::{appoint, role};
 use crate::world::{Attempt, CharterBuilder, Group, Person, World, charter, spec, units};
 
 /// The actions that `histories` executes at random.
-pub const PLAYED_IN_HISTORIES: [&str; 1] = ["accept_stake"];
+pub const PLAYED_IN_HISTORIES: [&str; 2] = ["accept_stake", "cancel_payment"];
 
 const USD: &str = "books~USD";
 const NOTICE: Seconds = Seconds::days(7);
@@ -25,6 +26,10 @@ const GUS: u32 = 7;
 
 fn usd(cents: u128) -> Coin {
     coin(cents, USD)
+}
+
+fn cancel(payment: &str, cents: u128, cycle: Option<u32>) -> Action {
+    Action::CancelPayment(Cancellation::new(payment.into(), usd(cents), cycle).into())
 }
 
 fn rules() -> CharterBuilder {

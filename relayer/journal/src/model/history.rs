@@ -69,6 +69,9 @@ pub struct History {
     /// The heights at which a joint group asked its partners for shares.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) share_requests: Vec<u64>,
+    /// The height at which a decision cancelled each of these payments from the books.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) cancelled_payments: BTreeMap<String, u64>,
     /// Set only in a copy from [`Group::reveal`].
     #[serde(skip)]
     pub(crate) revealed: Option<Revealed>,
@@ -212,6 +215,9 @@ impl Movement {
     /// The cause of money from a committee's parent, or from a group's committee. Internal.
     #[doc(hidden)]
     pub const BUDGET_RECEIVED: &str = "budget_received";
+    /// The cause of a cancelled payment's return. `other` is the payment's ID. Internal.
+    #[doc(hidden)]
+    pub const PAYMENT_CANCELLED: &str = "payment_cancelled";
 }
 
 /// The path prefix of a difference that concerns movements.
@@ -233,6 +239,12 @@ impl History {
     #[doc(hidden)]
     pub fn shares_requested_height(&self) -> u64 {
         self.share_requests.last().copied().unwrap_or_default()
+    }
+
+    /// Whether a decision has cancelled the payment with this ID. Internal.
+    #[doc(hidden)]
+    pub fn is_cancelled(&self, payment: &str) -> bool {
+        self.cancelled_payments.contains_key(payment)
     }
 
     /// Applies the group's next event.
@@ -261,6 +273,10 @@ impl History {
                 books::end(Arc::make_mut(&mut self.entries).as_mut_slice(), event)
             }
             "books_started" | "shares_requested" => self.share_requests.push(event.height),
+            Movement::PAYMENT_CANCELLED => {
+                let payment = event.text("payment").to_owned();
+                self.cancelled_payments.insert(payment, event.height);
+            }
             "account_holder_changed" => {
                 let change = HolderChange::of(event, self.movements.len());
                 self.holder_changes.extend(change);
@@ -362,6 +378,7 @@ impl History {
         Arc::make_mut(&mut self.claims).retain(|claim| claim.height <= to);
         self.holder_changes.retain(|change| change.height <= to);
         self.share_requests.retain(|height| *height <= to);
+        self.cancelled_payments.retain(|_, height| *height <= to);
         books::roll_back(Arc::make_mut(&mut self.entries), to);
         self.missing_to = self
             .missing_to

@@ -203,6 +203,7 @@ fn action(visitor: &mut dyn Visitor, group: &str, action: &mut Action) {
         | Action::Pledge { group: _, amount: _ }
         | Action::TakeStake { group: _, amount: _ }
         | Action::AcceptStake(_)
+        | Action::CancelPayment(_)
         | Action::OpenCycle { denom: _, ends_at: _ }
         | Action::PayShare { group: _, amount: _ }
         | Action::StartBooks(_)

@@ -149,6 +149,7 @@ do-pledge = pledge { $coins } of the stake in group { $group } to its next fundi
 do-take-stake = withdraw { $coins } of the stake in group { $group }
 do-accept-stake = accept that { $seat } has paid in { $coins }, which stays theirs
 do-accept-pledged-stake = accept that { $seat } has paid in { $coins }, and commits { $pledge } of it to the next funding round
+do-cancel-payment = cancel an approved payment of { $coins } that hasn't been transferred
 do-open-cycle = start a funding round with all pledged { $denom }, until { $until }
 do-admit-core = add { $name }, { $who } as a voting member
 do-admit-contributor = add { $name }, { $who } as a contributor, without a vote

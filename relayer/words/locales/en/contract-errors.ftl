@@ -254,6 +254,7 @@ error-why-roles-core-limit = the rules limit the number of voting members to { $
 ## Money
 
 error-why-too-little = this needs { $asked }, but { $fund } has only { $there }
+error-why-books-promised = approved payments need this money, so at most { $there } can be taken out
 error-why-too-much = { $amount } is too large to record: the limit is { $max }
 error-why-too-many-denoms = a member can stake at most { $limit } currencies
 error-why-cycle-end = a funding cycle must end after { $now_at } and no later than { $latest_at }, not at { $ends_at }

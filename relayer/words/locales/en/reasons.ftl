@@ -812,6 +812,9 @@ why-books-stake-not-due = this stake must first be confirmed, and then go uncont
 why-books-committee = a committee's money comes only from the group that founded it
 why-books-no-budget = a budget can only go to a subgroup that has no books of its own, and back
 why-books-stake-too-large = a stake can be at most { $limit }, not { $amount }
+why-books-promised = approved payments need this money, so at most { $there } { $denom } can be taken out
+why-books-no-payment = the books have no such payment, or it has been cancelled already
+why-books-cancel-needs-members = only a decision of the members can cancel a payment
 why-books-own-entry = another member must confirm the entry
 
 ## Joint books

@@ -149,6 +149,7 @@ do-pledge = comprometer { $coins } de la aportación al grupo { $group } para su
 do-take-stake = retirar { $coins } de la aportación al grupo { $group }
 do-accept-stake = aceptar que { $seat } ha aportado { $coins }, que siguen siendo suyos
 do-accept-pledged-stake = aceptar que { $seat } ha aportado { $coins } y compromete { $pledge } para la próxima ronda de financiación
+do-cancel-payment = anular un pago aprobado de { $coins } que no se ha transferido
 do-open-cycle = iniciar una ronda de financiación con todo lo comprometido en { $denom }, hasta el { $until }
 do-admit-core = añadir a { $name }, { $who } como miembro con voto
 do-admit-contributor = añadir a { $name }, { $who } como colaborador, sin voto

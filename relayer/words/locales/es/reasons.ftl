@@ -812,6 +812,9 @@ why-books-stake-not-due = esta aportación debe confirmarse y pasar después una
 why-books-committee = el dinero de una comisión solo procede del grupo que la creó
 why-books-no-budget = un presupuesto solo puede ir a un subgrupo sin cuentas propias, y volver de él
 why-books-stake-too-large = una aportación puede ser como máximo de { $limit }, no de { $amount }
+why-books-promised = hay pagos aprobados que necesitan este dinero, así que se pueden retirar como máximo { $there } { $denom }
+why-books-no-payment = ese pago no figura en las cuentas, o ya se ha anulado
+why-books-cancel-needs-members = solo una decisión de los miembros puede anular un pago
 why-books-own-entry = el apunte debe confirmarlo otro miembro
 
 ## Joint books

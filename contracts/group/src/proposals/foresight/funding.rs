@@ -1,25 +1,36 @@
-//! Predicts obstacles for stakes and budgets in the books.
+//! Predicts obstacles for stakes, budgets and cancelled payments in the books.
 
 use cosmwasm_std::Coin;
-use folkmoot_api::books::is_booked;
+use folkmoot_api::books::{Cancellation, is_booked};
 use folkmoot_api::funding::StakeEntry;
 
 use crate::action::{Action, ActionKind, Bill};
 use crate::error::BooksError;
 use crate::proposals::foresight::{Obstacle, Outlook, Seen, never};
 use crate::querier;
-use crate::treasury::pending_stakes;
+use crate::treasury::{cancelling, pending_stakes};
 
 impl Outlook<'_> {
-    /// Checks that the stake is waiting, and that the members would be the ones to decide on it.
-    pub(crate) fn stake(&self, stake: &StakeEntry) -> Seen {
+    /// Fails if an office would decide the action. It adds money to the books, which one person must not be able to do.
+    fn members_decide(&self, otherwise: BooksError) -> Seen {
         let charter = self.charter_now()?;
         let found = charter
             .spec()
             .procedure_for(Some(ActionKind::Cycles), &Bill::default());
-        if found.is_some_and(|(_, procedure)| procedure.electorate.is_office()) {
-            return Err(never(BooksError::StakeNeedsDecision));
+        match found.is_some_and(|(_, procedure)| procedure.electorate.is_office()) {
+            true => Err(never(otherwise)),
+            false => Ok(()),
         }
+    }
+
+    pub(crate) fn cancellation(&self, cancellation: &Cancellation) -> Seen {
+        self.members_decide(BooksError::CancelNeedsMembers)?;
+        cancelling::check(self.deps.storage, cancellation).map_err(never)
+    }
+
+    /// Checks that the stake is waiting, and that the members would be the ones to decide on it.
+    pub(crate) fn stake(&self, stake: &StakeEntry) -> Seen {
+        self.members_decide(BooksError::StakeNeedsDecision)?;
         pending_stakes::load_exact(self.deps.storage, stake)
             .map(drop)
             .map_err(never)

@@ -158,6 +158,7 @@ impl History {
                 let what = cycle.map_or("spend", |_| "spend from a round");
                 if self.decide(what, self.team.payment(cents / 4 + 1, cycle)) {
                     self.in_bank -= cents / 4 + 1;
+                    self.maybe_cancel(choice, cents / 4 + 1, cycle);
                 }
             }
             Step::Reverse => self.reverse(cents * 3),
@@ -178,6 +179,25 @@ impl History {
             }
             Step::Plot => self.plot(choice, cents),
             Step::Wait => self.wait([8, 8, 95][choice % 3]),
+        }
+    }
+
+    /// Two members can't cancel the payment that has just been approved. The members can, once.
+    fn maybe_cancel(&mut self, choice: usize, cents: u128, cycle: Option<u32>) {
+        if choice >= 5 {
+            return;
+        }
+        let payment = format!("payment-{}", self.team.group.newest().id);
+        let action = cancel(&payment, cents, cycle);
+        let plotters = &self.team.people[3..5];
+        assert!(!Self::pass(&self.team.group, plotters, action.clone()));
+        let proposal = self.team.group.newest();
+        for voter in &self.team.people[..3] {
+            drop(voter.tries_to_vote(&proposal, Choice::No).outcome());
+        }
+        if self.decide("cancel_payment", action.clone()) {
+            self.in_bank += cents;
+            assert!(!self.decide("cancel twice", action));
         }
     }
 

@@ -28,6 +28,25 @@ fn a_partner_cannot_escape_a_payment_that_has_passed() {
 }
 
 #[test]
+fn joint_money_returns_only_by_an_entry_and_a_charge_leaves_approved_payments_covered() {
+    let venture = Venture::funded(&SHARES);
+    venture.decides(vec![venture.pay_caterer(10_000)]);
+    let amount = income(10_000, "").amount;
+    let cancellation = folkmoot_api::books::Cancellation::new("caterer".into(), amount, None);
+    venture.decides(vec![Action::CancelPayment(cancellation.into())]);
+    assert_eq!(balance(&venture.group), 50_000);
+
+    venture.passes(vec![venture.pay_caterer(49_000)]);
+    let charge = Entry {
+        reversal: true,
+        ..income(1_001, "Bank fee")
+    };
+    let enters = |club: usize, step| venture.clubs[club].enters(&venture.group, step, &charge);
+    enters(0, Record).ok();
+    enters(1, Confirm).refused("approved payments need this money");
+}
+
+#[test]
 fn a_removed_partner_shares_the_payments_of_the_same_decision() {
     let venture = Venture::funded(&SHARES);
     let remove = Action::RemoveSeat { seat: SeatId(2) };

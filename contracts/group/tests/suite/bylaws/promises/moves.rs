@@ -7,7 +7,7 @@ use folkmoot_api::changes::{Bylaw, BylawChange, RuleChange};
 use folkmoot_api::funding::{PendingStake, StakeEntry};
 use folkmoot_api::joint_books::EntryStep;
 use folkmoot_group::action::{Action, Ground};
-use folkmoot_group::books::Entry;
+use folkmoot_group::books::{Cancellation, Entry};
 use folkmoot_group::document::{DocumentKind, DocumentSpec};
 use folkmoot_group::invitation::{BatchSpec, Invitation, InvitationClaim, Tree, claim_text};
 use folkmoot_group::msg::{
@@ -190,6 +190,7 @@ every! { ACTIONS: Action, |any|
     ConfirmEntry(any.entry().into()),
     CloseVenture {},
     AcceptStake(any.stake().into()),
+    CancelPayment(Cancellation::new("payment-1".into(), any.entry().amount, any.dice.maybe(1)).into()),
 }
 
 /// Makes the choices for one move of the attacker in `seat`.

@@ -1,0 +1,72 @@
+//! Cancels a payment from the books that was approved, and will not be transferred.
+
+use cosmwasm_std::{Coin, Env, Response, Storage};
+use folkmoot_api::books::Cancellation;
+
+use crate::error::{BooksError, ContractError};
+use crate::events::FundingEvent;
+use crate::limits::MAX_TITLE;
+use crate::table::Table;
+use crate::treasury::clock::clock;
+use crate::treasury::{books, ledger, stakes};
+
+/// The amounts of the cancelled payments, so that two decisions about one payment return its money once.
+const CANCELLED: Table<&str, Coin> = Table::new("!");
+
+/// Runs the checks that need no state. The ID can't hold a sentence, because it is public even in a private group.
+pub(crate) fn check_form(cancellation: &Cancellation) -> Result<(), ContractError> {
+    books::check_denom(&cancellation.amount.denom)?;
+    ledger::amount_of(&cancellation.amount)?;
+    let id = cancellation.payment.as_bytes();
+    let is_plain = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'-';
+    match (1..=MAX_TITLE).contains(&id.len()) && id.iter().all(is_plain) {
+        true => Ok(()),
+        false => Err(BooksError::NoPayment.into()),
+    }
+}
+
+/// Checks that the payment hasn't been cancelled, and that its fund has paid out at least that much.
+pub(crate) fn check(
+    storage: &dyn Storage,
+    cancellation: &Cancellation,
+) -> Result<(), ContractError> {
+    let amount = &cancellation.amount;
+    let mut paid = ledger::sums_of(storage, &amount.denom)?.paid;
+    if let Some(number) = cancellation.cycle {
+        let cycle = stakes::cycle(storage, &amount.denom, number)?;
+        paid = paid.min(cycle.pledges.saturating_sub(cycle.pool).into());
+    }
+    let earlier = CANCELLED.may_load(storage, &cancellation.payment)?;
+    match earlier.is_none() && amount.amount <= paid {
+        true => Ok(()),
+        false => Err(BooksError::NoPayment.into()),
+    }
+}
+
+/// Action: cancels a payment. A joint group or a committee doesn't get the money back by its own decision: it could
+/// cancel a payment that has been transferred, and spend another group's money a second time.
+#[inline(never)]
+pub(crate) fn cancel(
+    storage: &mut dyn Storage,
+    env: &Env,
+    response: Response,
+    cancellation: &Cancellation,
+) -> Result<Response, ContractError> {
+    check(storage, cancellation)?;
+    let amount = &cancellation.amount;
+    CANCELLED.save(storage, &cancellation.payment, amount);
+    let returned = books::check_own_account(storage).is_ok();
+    if returned {
+        ledger::take_payment_back(storage, amount)?;
+        if let Some(cycle) = cancellation.cycle {
+            let now = clock(storage, env)?.at;
+            let units = ledger::amount_of(amount)?;
+            stakes::refill(storage, now, &amount.denom, cycle, units)?;
+        }
+    }
+    Ok(response.add_event(FundingEvent::PaymentCancelled {
+        payment: &cancellation.payment,
+        amount,
+        returned,
+    }))
+}

@@ -11,6 +11,7 @@ use folkmoot_chain::clock::{Clock, SystemClock, Uptime};
 use folkmoot_chain::{Client, Signer};
 use folkmoot_founding::{CodeInfo, Founding};
 use folkmoot_protocol::intake::{JsonTransport, Problem, Service};
+use folkmoot_protocol::links::Links;
 use folkmoot_rules::SeatId;
 use serde_json::Value;
 
@@ -119,6 +120,12 @@ pub trait Intake: Send + Sync {
     #[doc(hidden)]
     async fn is_earlier_box(&self, _address: &str) -> Result<bool, Refusal> {
         Ok(false)
+    }
+
+    /// Internal. Returns the relayer's links with groups on other sites. By default there are none.
+    #[doc(hidden)]
+    fn links(&self) -> Option<&dyn Links> {
+        None
     }
 
     /// Returns a client for records that the journal doesn't keep, such as encrypted ballots. By default there is none.

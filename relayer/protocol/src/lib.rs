@@ -6,6 +6,8 @@
 pub mod changes;
 pub mod election;
 pub mod intake;
+#[doc(hidden)]
+pub mod links;
 pub mod minutes;
 #[doc(hidden)]
 pub mod outages;

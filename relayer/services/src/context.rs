@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use folkmoot_api::msg::SeatView;
 use folkmoot_journal::{Group, Model};
+use folkmoot_protocol::links::Links;
 use folkmoot_words::Words;
 use serde::de::DeserializeOwned;
 
@@ -50,6 +51,8 @@ pub struct Context<'a> {
     pub registers: &'a Registers,
     pub ledgers: &'a LedgerCache,
     pub invitations: &'a InvitationCache,
+    /// The relayer's links with other sites. `None` if the web app runs without a relayer.
+    pub links: Option<&'a dyn Links>,
     /// Every group, as the chain has it.
     pub chain: &'a Arc<Model>,
     /// The groups that the caller may read, with their private texts resolved.

@@ -73,7 +73,12 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("folkmoot-chain", &[]),
     (
         "folkmoot-protocol",
-        &["folkmoot-api", "folkmoot-chain", "folkmoot-rules"],
+        &[
+            "folkmoot-api",
+            "folkmoot-chain",
+            "folkmoot-proxy",
+            "folkmoot-rules",
+        ],
     ),
     ("folkmoot-commons", &["folkmoot-rules"]),
     ("folkmoot-http", &["folkmoot-commons", "folkmoot-protocol"]),

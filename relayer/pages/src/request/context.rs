@@ -234,6 +234,7 @@ impl RequestContext {
             registers: &self.site.registers,
             ledgers: &self.site.ledgers,
             invitations: &self.site.invitations,
+            links: self.site.intake.links(),
             chain: &self.chain,
             model: &self.model,
             readable: &self.readable,

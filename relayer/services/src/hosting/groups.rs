@@ -130,6 +130,7 @@ impl Admin<'_> {
             registers: self.registers,
             ledgers: &LedgerCache::default(),
             invitations: &InvitationCache::default(),
+            links: None,
             chain: self.chain,
             model: self.chain,
             readable: &Readable::new(),

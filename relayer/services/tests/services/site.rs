@@ -84,6 +84,7 @@ impl Site {
 impl Visit<'_> {
     pub fn context(&self) -> Context<'_> {
         Context {
+            links: None,
             db: &self.site.db,
             registers: &self.site.registers,
             ledgers: &self.site.ledgers,

@@ -18,6 +18,12 @@ pub trait Names: Send + Sync {
 
     /// Returns the name of another group, or the name that `group` has for a wallet.
     fn of_address(&self, group: &str, address: &str) -> Option<&str>;
+
+    /// Internal. Whether this is the checksum of the standard proxy, which represents a group on another site.
+    #[doc(hidden)]
+    fn is_proxy_code(&self, _checksum: &[u8]) -> bool {
+        false
+    }
 }
 
 /// Formats text for one reader. The default uses English and UTC, and shows seat numbers and addresses without names.

@@ -83,6 +83,7 @@ async fn read_link(
     Ok(PartnerInvitation {
         name,
         inviter: plan.inviter().to_owned(),
+        site: None,
         terms,
         share: plan.share_of(invitation.number),
         expires: invitation.expires,

@@ -37,6 +37,12 @@ pub const READ_LINK: Route<PartnerSecret, PartnerInvitation> = Route::post(
     "Read the terms of a partner's link, without using it up",
 )
 .public();
+pub const OPEN_LINK: Route<ForeignLink, PartnerInvitation> = Route::post(
+    "/api/v1/partner-links/open",
+    "openPartnerLink",
+    "Fetch the terms of a link from another site, so that you can answer it here",
+)
+.session_only();
 pub const ACCEPT: Route<PartnerSecret, VenturePlan> = Route::post(
     "/api/v1/groups/{group}/partner-links",
     "acceptPartnerLink",
@@ -48,6 +54,12 @@ pub const CHANGE_LINK: Route<PartnerLinkChange, VenturePlan> = Route::post(
     "changePartnerLink",
     "Replace or revoke a partner's link",
 );
+pub const NAME_SITE: Route<PartnerSite, VenturePlan> = Route::post(
+    "/api/v1/ventures/{id}/sites",
+    "namePartnerSite",
+    "Send an invitation's terms to a partner's site, which can't reach this one",
+)
+.session_only();
 pub const CANCEL: Route<super::route::Done, VenturePlan> = Route::post(
     "/api/v1/ventures/{id}/cancel",
     "cancelVenture",
@@ -164,6 +176,22 @@ pub struct PartnerSecret {
     pub secret: String,
 }
 
+#[derive(Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ForeignLink {
+    /// The whole link, with the other site's address.
+    pub link: String,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PartnerSite {
+    /// The partner's number.
+    pub partner: usize,
+    /// Such as `https://vote.example.org`.
+    pub site: String,
+}
+
 #[derive(Debug, Clone, Copy, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PartnerLinkChange {
@@ -192,8 +220,11 @@ pub struct VentureProposal {
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
 pub struct PartnerInvitation {
     pub name: String,
-    /// The inviting group's address.
+    /// The inviting group's address, or its name if it is on another site.
     pub inviter: String,
+    /// The inviting group's site, if it isn't this one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub site: Option<String>,
     /// The terms, as sentences for people.
     pub terms: Vec<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -253,7 +284,7 @@ impl PlanStage {
 pub struct PlanPartner {
     pub partner: usize,
     pub name: String,
-    /// The address of the group that answered.
+    /// The address of the group that answered, or of its proxy on this site's chain.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub group: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -262,6 +293,12 @@ pub struct PlanPartner {
     /// Only in a plan for oversight.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub side: Option<OversightSide>,
+    /// The partner's site, if it isn't this one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub site: Option<String>,
+    /// The code that both sites show for their link. Compare it before your group votes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub fingerprint: Option<String>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]

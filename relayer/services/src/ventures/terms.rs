@@ -246,6 +246,8 @@ pub fn report(words: &Words, chain: &Model, plan: &Plan) -> VenturePlan {
             share: plan.share_of(number),
             state: partner.state,
             side: plan.side_of(number),
+            site: None,
+            fingerprint: None,
         });
     VenturePlan {
         id: plan.id.clone(),

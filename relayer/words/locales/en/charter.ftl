@@ -156,6 +156,7 @@ execution-window = A passed proposal can be carried out once, within { $time }, 
 execution-rescind = Until it's carried out, the group can cancel it using the same procedure.
 trust = Trusted servers and software
 trust-accounts = The group's server signs with { $all }. The signature shows that a result comes from this group. The server isn't a member and makes no decisions.
+trust-proxy = The group can vote to work with groups on other sites.
 trust-code = Groups that run different software can link to this group if the software's checksum is { $all }.
 ending = Closing the group
 ending-sunset = The group closes on { $at }. After that it accepts no new proposals or money, and open proposals expire.

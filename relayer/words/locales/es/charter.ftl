@@ -156,6 +156,7 @@ execution-window = Una propuesta aprobada puede realizarse una vez, en un plazo 
 execution-rescind = Hasta que se realice, el grupo puede cancelarla con el mismo procedimiento.
 trust = Servidores y software de confianza
 trust-accounts = El servidor del grupo firma con { $all }. La firma indica que un resultado procede de este grupo. El servidor no es miembro ni toma decisiones.
+trust-proxy = El grupo puede votar para colaborar con grupos de otros sitios.
 trust-code = Los grupos que usan otro software pueden vincularse a este si la suma de verificación de ese software es { $all }.
 ending = Disolución del grupo
 ending-sunset = El grupo se disuelve el { $at }. Desde entonces no acepta propuestas nuevas ni dinero, y las propuestas abiertas caducan.

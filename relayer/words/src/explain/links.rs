@@ -97,11 +97,17 @@ impl Words {
                 .map(|account| self.foreign(account))
                 .collect(),
         );
+        let is_proxy = |checksum: &&HexBinary| {
+            let names = self.names.as_ref();
+            names.is_some_and(|names| names.is_proxy_code(checksum))
+        };
+        let (proxies, others): (Vec<_>, Vec<_>) = code.iter().partition(is_proxy);
         accounts
             .into_iter()
+            .chain((!proxies.is_empty()).then(|| say!(self, "trust-proxy")))
             .chain(named(
                 "trust-code",
-                code.iter().map(HexBinary::to_hex).collect(),
+                others.into_iter().map(HexBinary::to_hex).collect(),
             ))
             .collect()
     }

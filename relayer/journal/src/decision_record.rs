@@ -59,7 +59,10 @@ pub enum RecordError {
 impl Record {
     /// Builds the record of a proposal. Returns `None` if it is undecided, or its content is unknown.
     pub fn of(model: &Model, group: &Group, proposal: &Proposal) -> Option<Self> {
-        let (version, content) = model.content(group, proposal)?;
+        let (version, content) = match model.original(group, proposal)?.0.remote() {
+            Some(_) => model.signed_content(group, proposal)?,
+            None => model.content(group, proposal)?,
+        };
         Some(Self {
             receipt: proposal.receipt.clone()?,
             title: proposal.view.title.clone(),

@@ -7,6 +7,7 @@ mod check;
 mod cursor;
 pub(crate) mod diff;
 mod group;
+mod proxies;
 mod read_blocks;
 mod reconcile;
 mod rollback;
@@ -23,6 +24,7 @@ use tracing::warn;
 
 use self::cursor::Cursor;
 use self::group::FollowedGroup;
+use self::proxies::Proxies;
 pub use self::snapshot::Snapshot;
 use crate::error::JournalError;
 use crate::event::{Event, Hash, names};
@@ -60,6 +62,7 @@ pub struct Follower {
     /// The number of consecutive index searches that have failed.
     failed_searches: u32,
     groups: BTreeMap<String, FollowedGroup>,
+    proxies: Proxies,
     /// Groups that could not be read.
     failures: BTreeMap<String, ReadFailure>,
     /// Groups that are neither read nor shown.
@@ -126,6 +129,7 @@ impl Follower {
             is_ahead: false,
             failed_searches: 0,
             groups: BTreeMap::new(),
+            proxies: Proxies::default(),
             failures: BTreeMap::new(),
             excluded: BTreeSet::new(),
             versions_checked: BTreeSet::new(),
@@ -204,7 +208,7 @@ impl Follower {
                 Err(error) => return Err(error),
             }
         }
-        Ok(())
+        Ok(self.proxies.refresh(&self.client, &mut self.groups).await?)
     }
 
     async fn is_lost(&self, group: &str) -> bool {
@@ -242,6 +246,7 @@ impl Follower {
                 if event.name == names::CHAIN_SET_BACK {
                     let to = event.number("to").unwrap_or_default();
                     self.rollbacks.push(to);
+                    self.proxies.invalidate();
                     // Another process may have detected the rollback and moved the cursor.
                     if let Some(kept) = self.store.cursor().await? {
                         self.cursor = serde_json::from_str(&kept)?;
@@ -365,6 +370,7 @@ impl Follower {
         let group = self.followed(address).await?;
         group.is_balanced &= !stale.all;
         group.has_earlier_layout = false;
+        group.is_searched = false;
         (group.history.ballots, group.is_archived) = (archived, false);
         group.unsettled = state.unsettled_at(stamp.at);
         (group.state, group.stamp, group.stale, group.cached) =

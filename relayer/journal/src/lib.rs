@@ -39,6 +39,8 @@ pub use model::books::RecordedEntry;
 pub use model::bylaws::BoxBallotSummary;
 pub use model::content_hash::hash_of;
 #[doc(hidden)]
+pub use model::copies::BooksHistory;
+#[doc(hidden)]
 pub use model::dues::DuesPayments;
 pub use model::dues::{Due, Dues, dues};
 pub use model::freeze::freezes_seat;
@@ -47,6 +49,8 @@ pub use model::history::{History, Movement, Step, Timeline};
 pub use model::joint_books::HolderChange;
 pub use model::private::reveal_proposal;
 pub use model::private_texts::PrivateTexts;
+#[doc(hidden)]
+pub use model::remote::{Proxy, ProxyRequest, Remote, home_number};
 pub use model::seats::{Departure, SeatSet, Seats};
 pub use model::state::{About, Notice, Proposal, State, Treasury};
 pub use model::succession::Succession;

@@ -6,6 +6,7 @@ pub(crate) mod books;
 pub(crate) mod bylaws;
 mod claim;
 pub(crate) mod content_hash;
+pub(crate) mod copies;
 pub(crate) mod dues;
 pub(crate) mod freeze;
 pub(crate) mod funding;
@@ -17,6 +18,7 @@ pub(crate) mod joint_books;
 mod movements;
 pub(crate) mod private;
 pub(crate) mod private_texts;
+pub(crate) mod remote;
 pub(crate) mod seat_keys;
 pub(crate) mod seats;
 pub(crate) mod state;
@@ -41,6 +43,7 @@ use folkmoot_words::Names;
 use self::content_hash::has_hash;
 pub use self::history::Group;
 use self::history::Timeline;
+use self::remote::{Proxy, home_number};
 use self::state::{Notice, Proposal};
 
 /// An immutable snapshot of the read models. The follower makes a new one after each change, which shares the unchanged
@@ -142,7 +145,11 @@ impl Group {
 
     /// Looks up a proposal. Returns `None` if it is unknown or unreadable.
     pub fn proposal(&self, proposal: ProposalId) -> Option<&Proposal> {
-        self.state.proposals.get(&proposal).map(AsRef::as_ref)
+        let number = match self.remote() {
+            Some(_) => home_number(proposal),
+            None => proposal,
+        };
+        self.state.proposals.get(&number).map(AsRef::as_ref)
     }
 
     /// Returns a proposal's history, if the journal has any events about it.
@@ -228,21 +235,23 @@ impl Group {
     /// Returns this group's latest mirror of another group's proposal.
     pub fn mirror_of(&self, group: &str, proposal: ProposalId) -> Option<&Proposal> {
         self.referring_to(proposal)
-            .rfind(|one| one.mirrors() == Some((group, proposal)))
+            .rfind(|one| one.mirrors() == Some((group, home_number(proposal))))
     }
 
     /// Returns the notice that this oversight group has of another group's decision.
     pub fn notice(&self, group: &str, proposal: ProposalId) -> Option<&Notice> {
-        self.state
-            .notices
-            .iter()
-            .find(|one| one.view.group == group && one.view.proposal == proposal)
+        let of_group = || (self.state.notices.iter()).filter(|one| one.view.group == group);
+        // A group on another site reuses numbers after a restore.
+        let latest = of_group().rfind(|one| home_number(one.view.proposal) == proposal);
+        latest.or_else(|| of_group().find(|one| one.view.proposal == proposal))
     }
 
     /// Returns this group's proposals to veto another group's decision.
     pub fn vetoes(&self, group: &str, proposal: ProposalId) -> impl Iterator<Item = &Proposal> {
+        let notice = self.notice(group, proposal);
+        let number = notice.map_or(proposal, |notice| notice.view.proposal);
         self.referring_to(proposal)
-            .filter(move |one| one.content.veto() == Some((group, proposal)))
+            .filter(move |one| one.content.veto() == Some((group, number)))
     }
 }
 
@@ -250,6 +259,21 @@ impl Model {
     /// Looks up a group by its address.
     pub fn group(&self, address: &str) -> Option<&Group> {
         self.groups.get(address).map(AsRef::as_ref)
+    }
+
+    /// Internal. Returns the proxy at an address, if one of the groups links with it.
+    #[doc(hidden)]
+    pub fn proxy(&self, address: &str) -> Option<&Proxy> {
+        self.groups.values().find_map(|group| group.proxy(address))
+    }
+
+    /// Internal. Like [`Model::group`], but also finds a copy by the address that another site has for it.
+    #[doc(hidden)]
+    pub fn group_known_as(&self, address: &str) -> Option<&Group> {
+        self.group(address).or_else(|| {
+            let mut copies = self.groups.values().filter_map(|group| group.remote());
+            self.group(copies.find_map(|remote| remote.addresses.get(address))?)
+        })
     }
 
     /// Returns the seat that a wallet holds, or last held, in each group.
@@ -273,7 +297,13 @@ impl Model {
                 return Some(found);
             };
             let above = self.group(above)?;
-            found = (above, above.proposal(id)?);
+            let original = above.proposal(id)?;
+            // After a restore, a group on another site can have other content under the same number.
+            let is_across_sites = above.remote().or(found.0.remote()).is_some();
+            if is_across_sites && !original.has_version(&found.1.view.content_hash) {
+                return None;
+            }
+            found = (above, original);
         }
         None
     }
@@ -286,14 +316,30 @@ impl Model {
         proposal: &'a Proposal,
     ) -> Option<(u32, &'a ContentView)> {
         let (home, original) = self.original(group, proposal)?;
+        self.signed_content(group, proposal)?;
+        home.version(original.view.proposal, &proposal.view.content_hash)
+    }
+
+    /// Internal. Like [`Model::content`], exactly as the hash covers it: with references, and with the addresses of
+    /// the original's own chain.
+    #[doc(hidden)]
+    pub fn signed_content<'a>(
+        &'a self,
+        group: &'a Group,
+        proposal: &'a Proposal,
+    ) -> Option<(u32, &'a ContentView)> {
+        let (home, original) = self.original(group, proposal)?;
         let (id, hash) = (original.view.proposal, &proposal.view.content_hash);
         // The hash covers a private group's references, not the texts that they stand for.
-        let (version, hashed) = home.on_chain().version(id, hash)?;
+        let (version, mut hashed) = home.on_chain().version(id, hash)?;
+        if let Some(remote) = home.remote() {
+            hashed = remote.signed.get(&hash.to_hex())?.as_ref();
+        }
         let title = match group.on_chain().proposal(proposal.view.proposal) {
             Some(on_chain) => &on_chain.view.title,
             None => &proposal.view.title,
         };
-        has_hash(version, title, hashed, hash).then(|| home.version(id, hash))?
+        has_hash(version, title, hashed, hash).then_some((version, hashed))
     }
 }
 
@@ -313,6 +359,7 @@ impl Names for Model {
                     .as_str(),
             )
         };
-        self.group(address).map(Group::name).or_else(seat)
+        let named = self.group(address).map(Group::name).or_else(seat);
+        named.or_else(|| self.group_known_as(address).map(Group::name))
     }
 }

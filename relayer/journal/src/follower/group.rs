@@ -1,5 +1,6 @@
 //! The follower's working state for one group.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use folkmoot_rules::ProposalId;
@@ -32,6 +33,12 @@ pub(super) struct FollowedGroup {
     pub stale: Stale,
     /// The copy of `history` and `state` that models share. It is cleared when either changes.
     pub cached: Option<Arc<Group>>,
+    /// The groups and proxies that it has linked with, or has proposed to link with.
+    pub linked: BTreeSet<String>,
+    /// Whether `linked` reflects `state`.
+    pub is_searched: bool,
+    /// The number of proposals that have been searched for `linked`.
+    pub searched_proposals: u64,
     patterns: Patterns,
 }
 
@@ -74,6 +81,9 @@ impl FollowedGroup {
     pub(super) fn apply(&mut self, position: u64, event: &Event) {
         (self.cached, self.is_archived) = (None, false);
         self.history.apply(event);
+        if event.name == names::CHAIN_SET_BACK {
+            self.searched_proposals = 0;
+        }
         self.is_backfilled |= event.name == names::GROUP_FOLLOWED;
         if position > self.stamp.position {
             self.stale.mark_for_event(event);

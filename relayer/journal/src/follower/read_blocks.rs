@@ -46,8 +46,12 @@ impl Follower {
         if !range.is_empty() && heights.last() != Some(&head.height) {
             heights.push(head.height);
         }
+        let skips_blocks = heights.len() < range.count();
         for heights in heights.chunks(self.concurrency) {
             let (blocks, mut events) = self.read(heights, &groups).await?;
+            if skips_blocks || blocks.len() < heights.len() {
+                self.proxies.invalidate();
+            }
             let is_there = |height: &u64| blocks.iter().any(|block| block.height == *height);
             self.last_missing_block = heights
                 .iter()
@@ -68,20 +72,15 @@ impl Follower {
             for block in &blocks {
                 if cursor.contradicts_block(block) {
                     self.rewind(&head).await?;
-                    return Err(JournalError::NoBlock {
-                        height: block.height,
-                    });
+                    let height = block.height;
+                    return Err(JournalError::NoBlock { height });
                 }
                 cursor.advance(Checkpoint {
                     height: block.height,
                     hash: block.hash.clone(),
                     at: block.time,
                 });
-                for group in called_contracts(block) {
-                    self.groups
-                        .entry(group.to_owned())
-                        .and_modify(|group| group.stale.notices = true);
-                }
+                self.mark_called(block);
             }
             if heights.last() == Some(&head.height) && cursor.now().height.0 < head.height {
                 cursor.advance(Checkpoint {
@@ -97,6 +96,15 @@ impl Follower {
             self.apply_new_events().await?;
         }
         Ok(())
+    }
+
+    fn mark_called(&mut self, block: &BlockView) {
+        self.proxies.observe(block);
+        for group in called_contracts(block) {
+            self.groups
+                .entry(group.to_owned())
+                .and_modify(|group| group.stale.notices = true);
+        }
     }
 
     /// Reads a newly followed group's events from the blocks up to the cursor.

@@ -29,6 +29,7 @@ impl Follower {
         self.rewind(&head).await?;
         self.client.set_back_to(head.height);
         self.is_ahead = false;
+        self.proxies.invalidate();
         // Contract state may have been read from a lost block that the cursor had not reached.
         for group in self.groups.values_mut() {
             group.stale.all = true;

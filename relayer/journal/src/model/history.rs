@@ -22,6 +22,7 @@ use crate::model::claim::Claim;
 use crate::model::index_cache::Indexes;
 use crate::model::joint_books::HolderChange;
 use crate::model::private_texts::{MissingTexts, PrivateTexts};
+use crate::model::remote::{Proxy, Remote};
 use crate::model::state::State;
 use crate::model::terms::TermChange;
 
@@ -75,6 +76,11 @@ pub struct History {
     /// Set only in a copy from [`Group::reveal`].
     #[serde(skip)]
     pub(crate) revealed: Option<Revealed>,
+    #[serde(skip)]
+    pub(crate) proxies: Vec<Arc<Proxy>>,
+    /// Set only in a copy of a group on another site.
+    #[serde(skip)]
+    pub(crate) remote: Option<Arc<Remote>>,
     #[serde(skip)]
     pub(crate) indexes: Indexes,
 }

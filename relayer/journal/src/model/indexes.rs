@@ -9,6 +9,7 @@ use folkmoot_rules::{Outcome, ProposalId};
 
 use super::Group;
 use super::index_cache::{Index, KEYS};
+use super::remote::home_number;
 use super::state::Proposal;
 
 /// The sort key of an index.
@@ -77,7 +78,7 @@ impl Key {
             Self::Subject => {
                 let foreign = proposal.mirrors().or_else(|| proposal.content.veto());
                 let subject = foreign.map(|(_, id)| id).or_else(|| formalities?.runoff_of);
-                subject.map(|id| id.0)
+                subject.map(|id| home_number(id).0)
             }
             Self::Handover => {
                 let hands_over = |action| {
@@ -165,7 +166,8 @@ impl Group {
         &self,
         id: ProposalId,
     ) -> impl DoubleEndedIterator<Item = &Proposal> {
-        self.lookup(Key::Subject, id.0..=id.0)
+        let number = home_number(id).0;
+        self.lookup(Key::Subject, number..=number)
     }
 
     /// Returns the proposals to give a seat to a new holder.

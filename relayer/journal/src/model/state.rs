@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use cosmwasm_std::Coin;
+use cosmwasm_std::{Coin, HexBinary};
 use folkmoot_api::ballot_box::{ElectionResult, VoteView};
 use folkmoot_api::bylaws::{Formalities, Seating, Tellers};
 use folkmoot_api::charter::CharterSpec;
@@ -17,6 +17,7 @@ use folkmoot_rules::{ProposalId, SeatId, Status};
 use serde::{Deserialize, Serialize};
 
 use super::bylaws::{BoxBallotSummary, BoxVote, Period};
+use super::remote::home_number;
 use super::seats::{SeatSet, Seats, departing_seat};
 
 /// The state of a group's contract. Cloning it is cheap.
@@ -214,6 +215,11 @@ impl Proposal {
         }
     }
 
+    pub(crate) fn has_version(&self, hash: &HexBinary) -> bool {
+        let mut earlier = self.versions.iter();
+        self.view.content_hash == *hash || earlier.any(|version| version.content_hash == *hash)
+    }
+
     /// For a mirror, returns the group and the proposal that it mirrors.
     pub fn mirrors(&self) -> Option<(&str, ProposalId)> {
         match &self.view.origin {
@@ -222,7 +228,7 @@ impl Proposal {
             }
             | Origin::Review {
                 group, proposal, ..
-            } => Some((group, *proposal)),
+            } => Some((group, home_number(*proposal))),
             Origin::Own { .. } | Origin::Outside { .. } => None,
         }
     }

@@ -1,0 +1,124 @@
+//! Read-only copies of groups on other sites, and the parts of a group from which a partner's site builds one.
+//!
+//! The follower reads only proxies. The web app adds a copy to the model at each proxy's address.
+
+use std::sync::Arc;
+
+use folkmoot_api::joint_books::JointBooks;
+use folkmoot_api::msg::{ProposalView, SeatView};
+use serde::{Deserialize, Serialize};
+
+use super::books::RecordedEntry;
+use super::bylaws::{BoxVote, FormalVote};
+use super::history::{Group, History, Movement};
+use super::index_cache::Indexes;
+use super::joint_books::HolderChange;
+use super::remote::{Proxy, Remote};
+use super::seats::{SeatSet, Seats};
+use super::state::{Proposal, State};
+
+/// Internal. The history of a group's books, as its site shares it with partners.
+#[doc(hidden)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BooksHistory {
+    pub movements: Vec<Movement>,
+    pub entries: Vec<RecordedEntry>,
+    pub holder_changes: Vec<HolderChange>,
+    /// The height of the latest request for shares, on the group's own chain.
+    pub shares_requested_height: u64,
+}
+
+impl Group {
+    /// Internal. Builds a copy of a group on another site.
+    #[doc(hidden)]
+    pub fn copy(state: State, mut history: History, books: BooksHistory, remote: Remote) -> Self {
+        history.movements = Arc::new(books.movements);
+        history.entries = Arc::new(books.entries);
+        history.holder_changes = books.holder_changes;
+        history.share_requests = vec![books.shares_requested_height];
+        history.remote = Some(Arc::new(remote));
+        history.indexes = Indexes::cached();
+        Self { state, history }
+    }
+
+    /// Internal. Returns `None` unless this is a copy of a group on another site.
+    #[doc(hidden)]
+    pub fn remote(&self) -> Option<&Remote> {
+        self.history.remote.as_deref()
+    }
+
+    /// Internal. Returns the proxies that this group has linked with, or has proposed to link with.
+    #[doc(hidden)]
+    pub fn proxies(&self) -> &[Arc<Proxy>] {
+        &self.history.proxies
+    }
+
+    /// Internal. Looks up one of [`Group::proxies`].
+    #[doc(hidden)]
+    pub fn proxy(&self, address: &str) -> Option<&Proxy> {
+        let mut all = self.proxies().iter().map(AsRef::as_ref);
+        all.find(|proxy: &&Proxy| proxy.address() == address)
+    }
+}
+
+impl Seats {
+    /// Internal. Builds the seats of a copy.
+    #[doc(hidden)]
+    pub fn of_copy(partners: Vec<SeatView>, joint_books: Option<JointBooks>) -> Self {
+        Self {
+            joint_books: joint_books.map(Box::new),
+            ..partners.into()
+        }
+    }
+}
+
+impl Proposal {
+    /// Internal. Returns a copy with the totals, but without anything about an individual person: the only voters and
+    /// ballots are those of the groups that were asked.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_people(&self, group: &Group) -> Self {
+        let asked = Vec::from_iter(self.asks.iter().map(|ask| ask.seat));
+        let ballots = asked.iter().filter_map(|seat| group.ballot(self, *seat));
+        let mut ballots = Vec::from_iter(ballots);
+        ballots.sort_by_key(|ballot| ballot.seat);
+        let vote = self.electorate.vote.as_deref().map(totals);
+        Self {
+            view: ProposalView {
+                concerned: Vec::new(),
+                ..self.view.clone()
+            },
+            content: self.content.clone(),
+            versions: self.versions.clone(),
+            electorate: SeatSet {
+                vote: vote.map(Box::new),
+                ..asked.into()
+            },
+            ballots,
+            objections: Vec::new(),
+            asks: self.asks.clone(),
+            receipt: self.receipt.clone(),
+        }
+    }
+}
+
+fn totals(vote: &FormalVote) -> FormalVote {
+    let in_box = vote.in_box.as_ref().map(|in_box| {
+        let mut view = in_box.view.clone();
+        view.candidates.clear();
+        view.demands.clear();
+        view.shares.clear();
+        BoxVote {
+            view,
+            ballots: Vec::new(),
+            result: None,
+            tellers: None,
+            seating: None,
+        }
+    });
+    FormalVote {
+        formalities: vote.formalities.clone(),
+        period: vote.period,
+        in_box,
+    }
+}

@@ -36,7 +36,7 @@ pub(crate) fn handle(
         }
         _ if !is_admitted => Answer::refused(Refusal::Quota),
         None => Answer::refused(Refusal::UnknownBody),
-        Some(Body::Profile(profile)) => profiles::receive(cx, &profile)?,
+        Some(Body::Profile(profile)) => profiles::receive(cx, hash, &profile)?,
         Some(Body::Cleared {}) => cleared(cx, ours.as_ref())?,
         Some(Body::Declined(declined)) if cx.config.side == LinkSide::Above => {
             DECLINED.save(cx.deps.storage, declined.proposal.0, &declined)?;

@@ -74,6 +74,11 @@ pub enum ProxyQuery {
         start_after: Option<u64>,
         limit: Option<u32>,
     },
+    /// Returns the partner's counted votes, key changes and farewells in order, each as an [`Evidence`].
+    Evidence {
+        start_after: Option<u64>,
+        limit: Option<u32>,
+    },
     /// This and the following queries answer as a group does, with only the fields that another group reads.
     Group {},
     JointBooks {},
@@ -173,6 +178,16 @@ pub struct RemoteProposal {
     pub proposal: Option<ProposalId>,
     /// The partner's latest question about the proposal, or this site's statement that proposed it.
     pub statement: HexBinary,
+}
+
+/// One of the partner's statements, with all that is needed to check it on another site.
+#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
+pub struct Evidence {
+    /// Rises with each entry, but not by 1.
+    pub index: u64,
+    /// For a vote, the text of the statement that asked for it.
+    pub question: Option<String>,
+    pub signed: SignedStatement,
 }
 
 /// Evidence that the partner signed two histories in one epoch.

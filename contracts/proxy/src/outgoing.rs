@@ -11,7 +11,7 @@ use crate::error::ProxyError;
 use crate::limits::{FIRST_HANDLE, RESTORE_OFFSET};
 use crate::msg::{Stage, Subject};
 use crate::state::{Context, MIRRORS, NOTICE_ROUND, QUESTIONS, SENT, SHARES, round};
-use crate::{group, link, outbox};
+use crate::{group, link, outbox, shares};
 
 /// Handles a message from the group. The arms are the complete list of what each side can send.
 pub(crate) fn handle(cx: &mut Context, mut msg: ExecuteMsg) -> Result<(), ProxyError> {
@@ -45,12 +45,11 @@ pub(crate) fn handle(cx: &mut Context, mut msg: ExecuteMsg) -> Result<(), ProxyE
         (Below, ExecuteMsg::Amend { proposal, .. } | ExecuteMsg::Withdraw { proposal }) => {
             Some(proposing_statement(cx, *proposal)?)
         }
-        (
-            Below,
-            ExecuteMsg::Propose { .. }
-            | ExecuteMsg::PromiseShare(_)
-            | ExecuteMsg::PartnerEntry { .. },
-        ) => None,
+        (Below, ExecuteMsg::Propose { .. } | ExecuteMsg::PromiseShare(_)) => None,
+        (Below, ExecuteMsg::PartnerEntry { step, entry, .. }) => {
+            shares::note_step(cx, *step, entry)?;
+            None
+        }
         (Reviewed, ExecuteMsg::TakeNotice(notice)) => {
             // After an error, the group treats its house as broken and eventually goes ahead. That is right only for
             // the decision to end a silent link, which that link would otherwise hold permanently.

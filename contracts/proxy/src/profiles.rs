@@ -11,7 +11,7 @@ use crate::limits::{HEARTBEAT, MAX_DOCUMENTS, MAX_RETIRED_KEYS, RETIRED_KEYS_LAS
 use crate::state::{Context, OWN_PROFILE, PARTNER_PROFILE};
 use crate::statement::{Answer, Body, Profile, Refusal};
 use crate::terms::check_accounts;
-use crate::{events, group, outbox};
+use crate::{events, evidence, group, outbox};
 
 /// The handovers in a profile, oldest first. A bound keeps the profile within the size of a statement.
 const MAX_HANDOVERS: usize = 5;
@@ -86,7 +86,7 @@ fn partners_books(cx: &Context) -> Option<JointBooks> {
 }
 
 /// Stores the partner's profile, and returns the result.
-pub(crate) fn receive(cx: &mut Context, profile: &Profile) -> StdResult<Answer> {
+pub(crate) fn receive(cx: &mut Context, hash: &HexBinary, profile: &Profile) -> StdResult<Answer> {
     let is_valid = check_accounts(&profile.accounts, cx.config.partner().threshold).is_ok()
         && profile.name.chars().count() <= MAX_NAME
         && profile.documents.len() <= MAX_DOCUMENTS;
@@ -94,6 +94,7 @@ pub(crate) fn receive(cx: &mut Context, profile: &Profile) -> StdResult<Answer> 
         return Ok(Answer::refused(Refusal::Invalid));
     }
     if profile.accounts != cx.state.partner_accounts {
+        evidence::keep(cx, hash, None)?;
         let now = cx.now();
         let former = std::mem::replace(&mut cx.state.partner_accounts, profile.accounts.clone());
         let retired = &mut cx.state.retired;

@@ -12,12 +12,12 @@ use serde_json::json;
 use crate::error::ProxyError;
 use crate::limits::{FIRST_HANDLE, MAX_PAGE, RESTORE_OFFSET};
 use crate::msg::{LinkView, ProxyQuery, RemoteProposal};
-use crate::outbox;
 use crate::requests::local_number;
 use crate::state::{
     ACCEPTED, CONFIG, CONFLICTS, DECLINED, HANDLES, PARTNER_PROFILE, QUESTIONS, RECEIVED, SENT,
     STATE,
 };
+use crate::{evidence, outbox};
 
 pub(crate) fn answer(storage: &dyn Storage, query: ProxyQuery) -> Result<Binary, ProxyError> {
     Ok(match query {
@@ -37,6 +37,9 @@ pub(crate) fn answer(storage: &dyn Storage, query: ProxyQuery) -> Result<Binary,
         ProxyQuery::Profile {} => to_json_binary(&PARTNER_PROFILE.may_load(storage)?),
         ProxyQuery::Conflicts { start_after, limit } => {
             page(storage, &CONFLICTS, start_after, limit)
+        }
+        ProxyQuery::Evidence { start_after, limit } => {
+            to_json_binary(&evidence::page(storage, start_after, limit)?)
         }
         ProxyQuery::Group {} => group(storage),
         ProxyQuery::JointBooks {} => to_json_binary(&joint_books(storage)?),

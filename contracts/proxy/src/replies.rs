@@ -12,7 +12,7 @@ use crate::limits::MAX_REASON;
 use crate::msg::Stage;
 use crate::state::{Context, FIRST_VOTES, PROMISES, QUESTIONS, RECEIVED, SHARES};
 use crate::statement::{Answer, Refusal};
-use crate::{events, link, outbox};
+use crate::{events, evidence, link, outbox};
 
 pub(crate) fn handle(cx: &mut Context, reply: Reply) -> Result<(), ProxyError> {
     match (from_json(&reply.payload)?, reply.result.into_result()) {
@@ -71,6 +71,7 @@ fn accepted(
             };
             if verdict == Verdict::Counted {
                 FIRST_VOTES.save(cx.deps.storage, question, &ballot)?;
+                evidence::keep(cx, hash, Some(question))?;
             }
             Answer::Verdict(verdict)
         }

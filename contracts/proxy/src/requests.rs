@@ -21,7 +21,7 @@ use crate::state::{
 };
 use crate::statement::{Answer, Refusal, hash};
 use crate::terms::opposite;
-use crate::{link, outbox, quotas};
+use crate::{evidence, link, outbox, quotas, shares};
 
 pub(crate) struct Request<'a> {
     pub hash: &'a HexBinary,
@@ -90,6 +90,7 @@ fn translate(cx: &mut Context, request: &Request, msg: &mut ExecuteMsg) -> Resul
     match (partner, msg) {
         (_, ExecuteMsg::Unlink { sender }) if *sender == partner => {
             link::set_stage(cx, Stage::Ended);
+            evidence::keep(cx, request.hash, None)?;
             Ok(Call::Plain)
         }
         (Above, ExecuteMsg::OpenMirror(question)) => open_mirror(cx, request, question),
@@ -97,6 +98,9 @@ fn translate(cx: &mut Context, request: &Request, msg: &mut ExecuteMsg) -> Resul
             let Some(ExecuteMsg::PromiseShare(entry)) = ours else {
                 return Err(Refusal::UnknownSubject.into());
             };
+            if shares::is_paid(cx, &entry) {
+                return Err(Refusal::NotAllowed.into());
+            }
             *reference = entry.reference;
             Ok(Call::Plain)
         }

@@ -8,7 +8,7 @@ use crate::limits::FIRST_HANDLE;
 use crate::msg::Sent;
 use crate::state::{Context, FIRST_VOTES, HANDLES, MIRRORS, SENT};
 use crate::statement::Answer;
-use crate::{events, group, link};
+use crate::{events, group, link, shares};
 
 pub(crate) fn handle(cx: &mut Context, mut sent: Sent, answer: Answer) -> Result<(), ProxyError> {
     let earlier = sent.answer.replace(answer.clone());
@@ -30,7 +30,9 @@ pub(crate) fn handle(cx: &mut Context, mut sent: Sent, answer: Answer) -> Result
         (ExecuteMsg::OpenMirror(question), Answer::Refused { .. }) => {
             count_not_cast(cx, sent.number, &question)?
         }
-        (ExecuteMsg::PromiseShare(entry), Answer::Refused { .. }) => {
+        (ExecuteMsg::PromiseShare(entry), Answer::Refused { .. })
+            if !shares::is_paid(cx, &entry) =>
+        {
             group::notify(
                 cx,
                 &ExecuteMsg::ReturnShare {

@@ -38,6 +38,10 @@ pub(crate) const QUESTIONS: Map<(u64, u64), HexBinary> = Map::new("questions");
 pub(crate) const PROMISES: Map<&[u8], String> = Map::new("promises");
 /// The partner's promises that haven't been returned, by that reference.
 pub(crate) const SHARES: Map<&str, HexBinary> = Map::new("shares");
+/// This group's shares that its treasurer has recorded or confirmed, by their reference in the joint books.
+pub(crate) const PAID: Map<&str, ()> = Map::new("paid");
+/// The hashes of the partner's statements that others check, each with the question that it answers.
+pub(crate) const EVIDENCE: Map<u64, (Option<u64>, HexBinary)> = Map::new("evidence");
 /// The latest proposal, share or entry with each content, which a restored partner may send a second time.
 pub(crate) const EFFECTS: Map<&[u8], HexBinary> = Map::new("effects");
 /// The reviews that were reported as cleared, by local proposal number.

@@ -6,7 +6,7 @@ use folkmoot_group::action::Action;
 use folkmoot_group::books::Entry;
 use folkmoot_group::msg::{ExecuteMsg, QueryMsg};
 use folkmoot_proxy::msg::ProxyMsg;
-use folkmoot_proxy::statement::Refusal;
+use folkmoot_proxy::statement::{Answer, Body, Refusal};
 use folkmoot_rules::Seconds;
 
 use crate::sites::{LEAD, message, refusal};
@@ -149,6 +149,44 @@ fn a_share_that_is_refused_or_cancelled_goes_back_into_the_partners_books() {
     venture.sync();
     assert_eq!(balance(&venture.farm.group), 1_000);
     assert!(books(&venture.joint.group).due.is_empty());
+}
+
+#[test]
+fn the_joint_host_cannot_return_a_share_that_was_paid() {
+    let venture = forming();
+    let Venture { joint, farm, .. } = &venture;
+    venture.farm_decides(joining(&venture));
+    let promise = farm.newest();
+    let Some(ExecuteMsg::PromiseShare(share)) = promise.message().unwrap() else {
+        panic!("{promise:?}");
+    };
+    venture.sync();
+    let due = books(&joint.group).due.remove(0).entry;
+    farm_enters(&venture, EntryStep::Record, &due);
+
+    let give_back = || {
+        let reference = share.reference.clone();
+        let body = message(ExecuteMsg::ReturnShare { reference });
+        joint.forge(farm, Some(promise.hash()), body)
+    };
+    assert_eq!(refusal(&give_back()), Some(Refusal::NotAllowed));
+    let late_refusal = Body::Result(Answer::Refused {
+        code: Refusal::ByGroup,
+        reason: String::new(),
+    });
+    let statement = joint.invent(farm, Some(promise.hash()), late_refusal);
+    farm.deliver(&joint.sign(&statement)).ok();
+    assert_eq!(balance(&farm.group), 700);
+
+    // The treasurer finds that the transfer never left the bank.
+    let discard = ExecuteMsg::JointEntry {
+        path: vec![farm.proxy.address.to_string()],
+        step: EntryStep::Discard,
+        entry: due,
+    };
+    venture.farmers[0].sends(&farm.group, &discard).ok();
+    assert_eq!(give_back(), Answer::Done {});
+    assert_eq!(balance(&farm.group), 1_000);
 }
 
 #[test]

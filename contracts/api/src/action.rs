@@ -19,6 +19,7 @@ use crate::document::DocumentSpec;
 use crate::funding::StakeEntry;
 use crate::invitation::BatchSpec;
 use crate::joint_books::{BooksTerms, ShareRequest};
+use crate::meetings::MeetingRules;
 use crate::msg::{ProposalSpec, SeatSpec, Standing, SubgroupSpec};
 use crate::wallet::{Holder, Wallet};
 
@@ -294,6 +295,15 @@ pub enum Action {
     /// Cancels a payment from the books that hasn't been transferred, and returns its amount to them. An office can't decide it.
     /// In joint books and a committee's, the amount returns only by an entry of the group that has the bank account.
     CancelPayment(Box<Cancellation>),
+    /// Rewords a motion. Must be the only action. The motion's voters decide it by the motion's rule, as voting opens.
+    AmendMotion {
+        /// The number of a motion whose meeting hasn't started voting. Each voter can suggest one amendment to it.
+        motion: ProposalId,
+        /// The complete new version. It can leave out actions and lower amounts, but adds no action or payee.
+        wording: Box<ProposalSpec>,
+    },
+    /// Lets voting on motions close with their meeting, or ends that if null.
+    SetMeetingRules(Option<MeetingRules>),
 }
 
 /// The reason for a veto. Only these three are allowed.
@@ -339,7 +349,7 @@ impl Action {
         Self::Release { seat, role: None }
     }
 
-    /// Returns the kind that selects the procedure, or `None` for `rescind`, which uses its target's procedure.
+    /// Returns the kind that selects the procedure, or `None` for an action that uses its target's procedure.
     #[must_use]
     pub const fn kind(&self) -> Option<ActionKind> {
         Some(match self {
@@ -376,6 +386,7 @@ impl Action {
             Self::AmendCharter { .. }
             | Self::AdoptBylaws(_)
             | Self::ChangeRules { .. }
+            | Self::SetMeetingRules(_)
             | Self::ChangeBylaws(_) => ActionKind::AmendCharter,
             Self::ProposeUpstream { .. } | Self::WithdrawUpstream { .. } => {
                 ActionKind::ProposeUpstream
@@ -388,7 +399,7 @@ impl Action {
             | Self::RequestShares { .. }
             | Self::ConfirmEntry(_) => ActionKind::Cycles,
             Self::Upgrade { .. } => ActionKind::Upgrade,
-            Self::Rescind { .. } => return None,
+            Self::Rescind { .. } | Self::AmendMotion { .. } => return None,
         })
     }
 
@@ -408,7 +419,9 @@ impl Action {
     /// Returns true if the action changes the charter, the bylaws or the code, which every oversight group must review.
     #[must_use]
     pub const fn touches_rules(&self) -> bool {
-        self.changes_charter() || self.changes_bylaws() || matches!(self, Self::Upgrade { .. })
+        self.changes_charter()
+            || self.changes_bylaws()
+            || matches!(self, Self::Upgrade { .. } | Self::SetMeetingRules(_))
     }
 
     /// Returns true if the action replaces the charter or changes part of it.

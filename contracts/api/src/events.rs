@@ -7,6 +7,7 @@ mod bylaws;
 mod funding;
 mod houses;
 mod invitations;
+mod meetings;
 mod recovery;
 mod roles;
 mod treasury;
@@ -22,6 +23,7 @@ pub use bylaws::BylawsEvent;
 pub use funding::FundingEvent;
 pub use houses::HouseEvent;
 pub use invitations::InvitationEvent;
+pub use meetings::MeetingEvent;
 pub use recovery::RecoveryEvent;
 pub use roles::RoleEvent;
 pub use treasury::TreasuryEvent;
@@ -55,7 +57,8 @@ listed!(
     BooksEvent,
     BylawsEvent,
     VentureEvent,
-    FundingEvent
+    FundingEvent,
+    MeetingEvent
 );
 
 /// A value that can be formatted as an event attribute.

@@ -18,6 +18,7 @@ pub mod invitation;
 pub mod joint_books;
 pub mod json;
 pub mod limits;
+pub mod meetings;
 pub mod msg;
 pub mod permission;
 pub mod wallet;

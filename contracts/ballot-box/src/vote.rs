@@ -41,6 +41,9 @@ impl<'a> LoadedVote<'a> {
             secret: None,
             has_too_few_people: false,
         };
+        if vote.tally.turnout == 0 && !vote.settings_changed {
+            vote.follow(group::vote(deps, env, group, proposal)?);
+        }
         if vote.tally.turnout == 0 && vote.stage() != VoteStage::Notice {
             vote.settings.candidates = vote.standing(deps.storage)?;
             vote.settings.question = vote.question(deps.storage)?;
@@ -50,6 +53,17 @@ impl<'a> LoadedVote<'a> {
             vote.has_too_few_people = !has_enough_people(deps.storage, scope)?;
         }
         Ok(vote)
+    }
+
+    /// Takes over a motion's later times and its amended wording, which can change until the first ballot.
+    fn follow(&mut self, current: Vote) {
+        let settings = &mut self.settings;
+        let formalities = &mut settings.formalities;
+        let delay = (current.formalities.closes_at).saturating_sub(formalities.closes_at);
+        settings.deadline = settings.deadline.saturating_add(delay);
+        formalities.opens_at = current.formalities.opens_at;
+        formalities.closes_at = current.formalities.closes_at;
+        settings.content_hash = current.content_hash;
     }
 
     pub fn save(mut self, storage: &mut dyn Storage) {

@@ -26,6 +26,7 @@ use crate::limits::MAX_ANSWER;
 use crate::msg::{Awaited, ExecuteMsg, InstantiateMsg, MigrateMsg, QueryMsg, SignalAnswer};
 use crate::orders::{cancelling, carrying};
 use crate::permission::{Caller, admit};
+use crate::proposals::motions::schedule;
 use crate::proposals::{amend, decide, perform, propose};
 use crate::recovery::{announcing, freeze, plan, settling};
 use crate::reviews::{concerns, linking, notices, refer, veto};
@@ -84,7 +85,18 @@ pub(crate) fn dispatch(
     match msg {
         ExecuteMsg::AddSeats { seats } => founding::add_seats(deps, env, seats),
         ExecuteMsg::Found {} => founding::found(deps, env),
-        ExecuteMsg::Propose { proposal } => propose::propose(deps, env, info, caller, proposal),
+        ExecuteMsg::Propose { proposal } => {
+            propose::propose(deps, env, info, caller, proposal, None)
+        }
+        ExecuteMsg::ProposeMotion { proposal, meeting } => {
+            propose::propose(deps, env, info, caller, proposal, Some(meeting))
+        }
+        ExecuteMsg::PostponeMotions { motions, opens_at } => {
+            schedule::reschedule(deps, env, info, caller, &motions, Some(opens_at))
+        }
+        ExecuteMsg::CancelMotions { motions } => {
+            schedule::reschedule(deps, env, info, caller, &motions, None)
+        }
         ExecuteMsg::Withdraw { proposal } => propose::withdraw(deps, env, info, caller, proposal),
         ExecuteMsg::Amend { proposal, spec } => {
             amend::amend(deps, env, info, caller, proposal, spec)

@@ -100,7 +100,8 @@ fn check_coins(info: &MessageInfo, msg: &ExecuteMsg) -> Result<(), PermissionErr
             ExecuteMsg::Contribute {}
             | ExecuteMsg::Stake {}
             | ExecuteMsg::StakeFor { .. }
-            | ExecuteMsg::Propose { .. },
+            | ExecuteMsg::Propose { .. }
+            | ExecuteMsg::ProposeMotion { .. },
             false,
         )
         | (_, true) => Ok(()),

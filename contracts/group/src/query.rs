@@ -83,6 +83,11 @@ pub(crate) fn answer(deps: Deps, env: &Env, msg: QueryMsg) -> Result<Binary, Con
             binary(&proposals::book::load(deps.storage, proposal)?.formalities())
         }
         QueryMsg::Seating { proposal } => binary(&bylaws::seating::load(deps.storage, proposal)?),
+        QueryMsg::Meetings {} => binary(&proposals::motions::records::meetings(deps.storage)?),
+        QueryMsg::Motion { proposal } => binary(&proposals::motions::records::motion(
+            deps.storage,
+            proposal,
+        )?),
         QueryMsg::Roles {} => binary(&roles::queries::roles(deps, env)?),
         QueryMsg::AllowanceSpends {
             role,

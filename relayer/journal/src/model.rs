@@ -35,6 +35,7 @@ use folkmoot_api::bylaws::BylawsView;
 use folkmoot_api::funding::{Budget, PendingStake};
 use folkmoot_api::joint_books::JointBooks;
 use folkmoot_api::limits::MAX_DEPTH;
+use folkmoot_api::meetings::MeetingRules;
 use folkmoot_api::msg::{BallotView, ContentView, SeatView};
 use folkmoot_chain::TxHash;
 use folkmoot_rules::{Moment, ProposalId, SeatId};
@@ -73,7 +74,14 @@ impl Group {
 
     /// Returns the bylaws and the tellers, or `None` if the group has neither.
     pub fn bylaws(&self) -> Option<&BylawsView> {
-        Some(&self.state.seats.bylaws.as_ref()?.view)
+        let view = &self.state.seats.bylaws.as_ref()?.view;
+        (view.bylaws.is_some() || view.tellers.is_some()).then_some(view)
+    }
+
+    /// Returns the conditions under which voting closes with a meeting, if the group has any. Internal.
+    #[doc(hidden)]
+    pub fn meeting_rules(&self) -> Option<MeetingRules> {
+        self.state.seats.bylaws.as_ref()?.meetings?.rules
     }
 
     /// Returns the books of a joint group, if it keeps any. Internal, and not part of the supported API.

@@ -9,6 +9,7 @@ pub(crate) mod stale;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use folkmoot_api::action::Action;
 use folkmoot_api::bylaws::Formalities;
 use folkmoot_api::msg::{NoticeView, ProposalView, Receipt, StakeView, VersionView};
 use folkmoot_chain::{ChainError, Client, Node};
@@ -290,7 +291,10 @@ impl Reader<'_> {
             Some(before) => before.electorate.clone(),
             None => {
                 let formalities = vote.as_ref().map(|vote| &vote.formalities);
-                let first = self.first_opening(&view, &versions, formalities).await?;
+                let first = match content.actions.as_slice() {
+                    [Action::AmendMotion { motion, .. }] => self.contract.proposal(*motion).await?,
+                    _ => self.first_opening(&view, &versions, formalities).await?,
+                };
                 let recused = formalities.and_then(|found| found.recused);
                 let reader = ElectorateReader {
                     contract: self.contract,

@@ -28,6 +28,8 @@ pub fn effective_procedure(
     let stages = &mut effective.stages;
     if let [Action::Rescind { .. }] = actions {
         stages.retain(|stage| !matches!(stage, Stage::Refer(_)));
+    } else if let [Action::AmendMotion { .. }] = actions {
+        stages.truncate(1);
     } else if let Some(path) = charter.guarded_path(procedure, actions, &agreed) {
         stages.retain(|stage| matches!(stage, Stage::Decide(_)));
         stages.extend(path.into_iter().map(|stage| match stage {

@@ -85,6 +85,9 @@ impl Words {
                 say!(self, "do-propose-upstream", title = self.foreign(&proposal.title), group = at(group))
             }
             Action::WithdrawUpstream { group, proposal } => say!(self, "do-withdraw-upstream", proposal = proposal, group = at(group)),
+            Action::AmendMotion { motion, wording } => say!(self, "do-amend-motion", proposal = motion, title = self.foreign(&wording.title)),
+            Action::SetMeetingRules(Some(rules)) => say!(self, "do-set-meeting-rules", notice = self.time(rules.notice), voting = self.time(rules.voting)),
+            Action::SetMeetingRules(None) => say!(self, "do-end-meeting-rules"),
             Action::Rescind { proposal } => say!(self, "do-rescind", proposal = proposal),
             Action::Upgrade { code_id } => say!(self, "do-upgrade", code = code_id),
             Action::Call { contract, msg, funds } => {

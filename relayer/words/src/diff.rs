@@ -96,6 +96,10 @@ impl Words {
             Action::AdoptDocument(document) => {
                 lines.extend(document.answers.iter().map(|answer| self.answer(answer)))
             }
+            Action::AmendMotion { wording, .. } => {
+                let actions = wording.actions.iter();
+                lines.extend(actions.flat_map(|one| self.action_in_full(one)))
+            }
             Action::ProposeUpstream { group, proposal } => lines.extend(
                 proposal
                     .actions

@@ -28,7 +28,7 @@ pub enum ActionKind {
     Seats,
     /// `join`, `leave`, `appoint_house`, `dismiss_house`, `become_house` and `end_review`.
     Links,
-    /// `change_rules`, `change_bylaws`, `amend_charter` and `adopt_bylaws`.
+    /// `change_rules`, `change_bylaws`, `amend_charter`, `adopt_bylaws` and `set_meeting_rules`.
     AmendCharter,
     /// `propose_upstream` and `withdraw_upstream`.
     ProposeUpstream,

@@ -245,7 +245,10 @@ impl CharterSpec {
     /// Returns true if the action could remove, shorten or bypass a review. An upgrade always could.
     fn is_weakened_by(&self, action: &Action) -> bool {
         match action {
-            Action::Upgrade { .. } | Action::AdoptBylaws(_) | Action::ChangeBylaws(_) => true,
+            Action::Upgrade { .. }
+            | Action::AdoptBylaws(_)
+            | Action::ChangeBylaws(_)
+            | Action::SetMeetingRules(_) => true,
             Action::ChangeRules { changes, .. } => {
                 !apply_rules(self, changes).is_ok_and(|changed| self.is_kept_by(&changed))
             }

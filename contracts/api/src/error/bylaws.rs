@@ -1,5 +1,6 @@
 //! Errors about bylaws, elections and secret ballots.
 
+use folkmoot_rules::ProposalId;
 use thiserror::Error;
 
 /// The reason that bylaws are invalid, or forbid something.
@@ -44,4 +45,20 @@ pub enum BylawsError {
     TellersGone,
     #[error("a member who took over their membership after the election was called can't stand")]
     NewHolder,
+    #[error("a veto, a rescission or a vote among member groups can't wait for a meeting")]
+    NoMotion,
+    #[error("proposal {proposal} is not a motion that is waiting for its vote")]
+    NotWaiting { proposal: ProposalId },
+    #[error("only the meeting's organiser can postpone or cancel its motions")]
+    NotOrganiser,
+    #[error("the vote on a motion can only move to a later time")]
+    NotLater,
+    #[error("an amendment to a motion must be the only action of a new proposal")]
+    AmendmentAlone,
+    #[error("an amendment can't add an action or a payee, or raise an amount")]
+    BeyondMotion,
+    #[error("a member can suggest only one amendment to a motion")]
+    SecondAmendment,
+    #[error("an election, or a motion on which a member is recused, can't be amended")]
+    Unamendable,
 }

@@ -16,6 +16,7 @@ use crate::bylaws::Bylaws;
 use crate::funding::StakeEntry;
 use crate::invitation::{BatchSpec, InvitationClaim};
 use crate::joint_books::{BooksTerms, EntryStep};
+use crate::meetings::MeetingSpec;
 use crate::wallet::Wallet;
 
 /// A request to change the group's state. Only `contribute`, `stake`, `stake_for` and `propose` accept coins.
@@ -603,5 +604,28 @@ pub enum ExecuteMsg {
         mirror: ProposalId,
         /// The verdict that the group on the other site gave.
         verdict: Verdict,
+    },
+    /// Opens a proposal that is voted on at a meeting. It stays open for its procedure's period afterwards, unless its rule
+    /// has a quorum and the meeting meets the group's rules for meetings. The same senders as for `propose` can send it.
+    #[permission(Proposer)]
+    ProposeMotion {
+        /// As in `propose`. It can't be a veto or a rescission, or be decided by member groups.
+        proposal: ProposalSpec,
+        /// It must leave any notice that the bylaws require.
+        meeting: MeetingSpec,
+    },
+    /// Moves the votes on motions and their amendments to a later time. Only their organiser can send it.
+    #[permission(OwnSeat)]
+    PostponeMotions {
+        /// 1 to 30 motions whose meeting hasn't started voting.
+        motions: Vec<ProposalId>,
+        /// When voting opens, in Unix seconds: later than before, and at least 3 days ahead. It lasts as long as before.
+        opens_at: u64,
+    },
+    /// Withdraws motions and their amendments because their meeting is cancelled. Only their organiser can send it.
+    #[permission(OwnSeat)]
+    CancelMotions {
+        /// 1 to 30 motions whose meeting hasn't started voting.
+        motions: Vec<ProposalId>,
     },
 }

@@ -112,6 +112,10 @@ impl ExecuteMsg {
     pub fn ordered(&self) -> Option<Ordered<'_>> {
         let (words, subject) = match self {
             Self::Propose { proposal } => ("open a proposal", Subject::New(&proposal.title)),
+            Self::ProposeMotion { proposal, .. } => (
+                "propose a motion for a meeting",
+                Subject::New(&proposal.title),
+            ),
             Self::Withdraw { proposal } => ("withdraw the proposal", Subject::Proposal(*proposal)),
             Self::Amend { proposal, .. } => (
                 "put a new version in the place of the proposal",
@@ -194,6 +198,7 @@ impl ExecuteMsg {
                 payments.push(payment(std::slice::from_ref(amount), to));
             }
             Self::Propose { proposal: spec }
+            | Self::ProposeMotion { proposal: spec, .. }
             | Self::ProposeUpstream { proposal: spec, .. }
             | Self::Amend { spec, .. }
             | Self::AmendUpstream { spec, .. } => proposed_payments(&spec.actions, &mut payments),
@@ -208,6 +213,8 @@ impl ExecuteMsg {
             Self::Pledge { .. } => "pledge stake for the next cycle",
             Self::NamePayOut { .. } => "name where the seat is paid to",
             Self::KeepPayOut {} => "cancel a change of where the seat is paid to",
+            Self::PostponeMotions { .. } => "postpone the votes of a meeting",
+            Self::CancelMotions { .. } => "cancel the votes of a meeting",
             Self::Leave {} => "give up the seat",
             Self::AddWallet { .. } => "offer a wallet a place in the seat",
             Self::ConfirmWallet { .. } => "take the place that the seat offers this wallet",
@@ -248,7 +255,10 @@ impl ExecuteMsg {
 fn proposed_payments(actions: &[Action], payments: &mut Vec<String>) {
     for action in actions {
         let payee = match action {
-            Action::ProposeUpstream { proposal, .. } => {
+            Action::ProposeUpstream { proposal, .. }
+            | Action::AmendMotion {
+                wording: proposal, ..
+            } => {
                 proposed_payments(&proposal.actions, payments);
                 continue;
             }

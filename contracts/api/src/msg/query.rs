@@ -19,6 +19,7 @@ use crate::document::DocumentKind;
 use crate::funding::{Budget, PendingStake};
 use crate::invitation::Batch;
 use crate::joint_books::JointBooks;
+use crate::meetings::{MeetingsView, Motion};
 
 /// A read-only request to a group. Anyone can send one.
 ///
@@ -496,4 +497,13 @@ pub enum QueryMsg {
     /// Returns the earliest message that the books are waiting for, if any: `Option<BooksStep>`.
     #[answer(Option<BooksStep>)]
     NextBooksStep {},
+    /// Returns the rules for meetings: [`MeetingsView`].
+    #[answer(MeetingsView)]
+    Meetings {},
+    /// Returns a proposal's meeting and amendments, or null if it isn't a motion: `Option<Motion>`.
+    #[answer(Option<Motion>)]
+    Motion {
+        /// The proposal's number.
+        proposal: ProposalId,
+    },
 }

@@ -10,12 +10,13 @@ use folkmoot_api::ballot_box::{Answer, BoxMsg, Forwarded, Request};
 
 use crate::ballots::vote::OpenProposal;
 use crate::bylaws::{elections, secrecy, settings};
-use crate::error::{BallotError, BylawsError, ContractError};
+use crate::error::{BallotError, BylawsError, ContractError, ProposalError};
 use crate::events::{BylawsEvent, Event};
 use crate::json::binary;
 use crate::msg::{Awaited, AwaitedRequest, SeatId};
 use crate::orders::carried;
 use crate::proposals::formalities;
+use crate::proposals::motions::records;
 use crate::seats::live::live;
 use crate::seats::seat::Seat;
 
@@ -119,6 +120,16 @@ fn authorise(
     let Some(formalities) = formalities.filter(|found| !found.ballot_box.is_empty()) else {
         return Err(BylawsError::NotInBox.into());
     };
+    // An older box keeps the times that it first read, and would take ballots before a postponed meeting.
+    if matches!(
+        forwarded.request,
+        Request::Vote { .. } | Request::SecretVote { .. }
+    ) && open.proposal.is_in_notice(open.now)
+        && records::motion(storage, proposal)?.is_some()
+    {
+        let status = "in its notice period";
+        return Err(ProposalError::NotOpen { proposal, status }.into());
+    }
     let no_vote = |seat| Err(BallotError::NotInElectorate { seat, proposal }.into());
     let check_voter = |seat: SeatId, record: &Seat| -> Result<(), ContractError> {
         match open.proposal.weight_of(storage, seat, record)? {

@@ -16,7 +16,7 @@ use crate::table::Single;
 const BYLAWS: Single<BylawsView> = Single::new("3");
 
 /// The longest notice or counting period: 90 days.
-const MAX_SECONDS: u64 = 90 * 24 * 60 * 60;
+pub(crate) const MAX_SECONDS: u64 = 90 * 24 * 60 * 60;
 
 pub(crate) fn load(storage: &dyn Storage) -> StdResult<BylawsView> {
     Ok(BYLAWS.may_load(storage)?.unwrap_or_default())

@@ -14,6 +14,7 @@ use crate::msg::{ProposalId, SeatId, Warning};
 use crate::proposals::book;
 use crate::proposals::calls::{call, upgrade};
 use crate::proposals::foresight::{Obstacle, Outlook, Seen, never};
+use crate::proposals::motions::{amendments, records};
 use crate::proposals::rescind::rescind;
 use crate::proposals::validation::check_action;
 use crate::recovery::{announcing, settling};
@@ -148,6 +149,8 @@ fn look(outlook: &Outlook<'_>, place: usize, action: &Action) -> Seen {
         | Action::Invite(_)
         | Action::CancelInvitations { .. }
         | Action::Rescind { .. }
+        | Action::AmendMotion { .. }
+        | Action::SetMeetingRules(_)
         | Action::Veto { .. }
         | Action::Leave { .. }
         | Action::DismissHouse { .. }
@@ -246,6 +249,10 @@ pub(crate) fn perform(
         Action::Elect(election) => seating::perform(deps, env, response, place.0, election),
         Action::AdoptDocument(spec) => adopting::adopt(deps, env, response, place.0, *spec),
         Action::FoundSubgroup(spec) => descent::found(deps, env, response, place, *spec),
+        Action::AmendMotion { motion, wording } => {
+            amendments::adopt(deps.storage, env, response, (place.0, motion), wording)
+        }
+        Action::SetMeetingRules(rules) => records::set_rules(deps.storage, response, rules),
         Action::Rescind { proposal } => rescind(deps, env, response, proposal),
         Action::Stake { group, amount } => {
             staking::stake_above(deps, env, response, &group, amount)

@@ -6,7 +6,7 @@ use folkmoot_rules::{Status, Tally};
 use crate::action::{Action, Bill};
 use crate::cells::group::Group;
 use crate::checks::check_title;
-use crate::error::{ContractError, HouseError, ProposalError};
+use crate::error::{BylawsError, ContractError, HouseError, ProposalError};
 use crate::events::Event;
 use crate::joint::parties;
 use crate::limits::MAX_VERSIONS;
@@ -15,6 +15,7 @@ use crate::permission::Caller;
 use crate::proposals::action_list::check_actions;
 use crate::proposals::content::{hash, stored_text};
 use crate::proposals::decision::{Assessment, assess};
+use crate::proposals::motions::amendments;
 use crate::proposals::proposal::{Contested, Proposal, StoredOrigin};
 use crate::proposals::propose::{amended_path, concerned, procedure_of};
 use crate::proposals::proposer::{check_is_proposer, check_may_amend};
@@ -48,6 +49,9 @@ pub fn amend(
             status: now.status.as_str(),
         }
         .into());
+    }
+    if amendments::is_among(&book::actions(deps.storage, id)?) {
+        return Err(BylawsError::AmendmentAlone.into());
     }
     check_title(&spec.title)?;
     let bill = Bill::of(&spec.actions)?;

@@ -4,7 +4,8 @@
 //! lost keys therefore can't lock the group.
 
 use cosmwasm_std::{Env, Response, Storage};
-use folkmoot_api::bylaws::{Formalities, Method};
+use folkmoot_api::bylaws::{Bylaws, BylawsView, Formalities, Method};
+use folkmoot_api::meetings::MAX_AHEAD;
 use folkmoot_rules::{Moved, outcome};
 
 use crate::action::{Action, ActionKind};
@@ -13,7 +14,7 @@ use crate::bylaws::settings::{self, check_range};
 use crate::bylaws::support::Office;
 use crate::error::{BylawsError, ContractError};
 use crate::events::Event;
-use crate::limits::{MAX_STV_VOTERS, MIN_SECRET_BALLOTS};
+use crate::limits::{MAX_DELEGATORS, MAX_STV_VOTERS, MIN_SECRET_BALLOTS};
 use crate::msg::{Height, ProposalId};
 use crate::proposals::decision::terms;
 use crate::proposals::proposal::{Proposal, StoredOrigin};
@@ -22,22 +23,44 @@ use crate::proposals::{book, equal_votes, recusal};
 /// With fewer voters, a minority could demand secrecy and then stay away, leaving too few ballots to count.
 const MIN_VOTERS_TO_DEMAND: u32 = 2 * MIN_SECRET_BALLOTS - 1;
 
-/// Sets the formalities of a proposal that is about to open, and adjusts its deadline and electorate.
+/// Sets the formalities of a proposal that is about to open, and adjusts its deadline and electorate. For a motion,
+/// `opens_at` is when its meeting starts voting, in Unix seconds.
 #[inline(never)]
 pub(super) fn apply(
     storage: &dyn Storage,
     proposal: &mut Proposal,
     actions: &[Action],
     sunset: Option<u64>,
+    opens_at: Option<u64>,
 ) -> Result<(), ContractError> {
     let state = settings::load(storage)?;
-    let Some(bylaws) = &state.bylaws else {
-        return match actions {
-            [Action::Elect(_)] => Err(BylawsError::Missing.into()),
-            _ => Ok(()),
-        };
-    };
+    let wait = opens_at.map(|at| at.saturating_sub(proposal.opened_at));
     let mut found = Box::<Formalities>::default();
+    let needed = match (&state.bylaws, actions) {
+        (Some(bylaws), _) => require(storage, &state, bylaws, proposal, actions, wait, &mut found)?,
+        (None, [Action::Elect(_)]) => return Err(BylawsError::Missing.into()),
+        (None, _) if wait.is_none() => return Ok(()),
+        (None, _) => {
+            found.max_proxies = u32::try_from(MAX_DELEGATORS).unwrap_or(u32::MAX);
+            0
+        }
+    };
+    let notice = wait.unwrap_or(needed);
+    check_range("the seconds of notice", notice, needed, MAX_AHEAD)?;
+    schedule(proposal, found, notice, sunset.unwrap_or(u64::MAX))
+}
+
+/// Fills in what the bylaws require, apart from the times. Returns the notice that they require, in seconds. `wait` is
+/// the time until a motion's meeting.
+fn require(
+    storage: &dyn Storage,
+    state: &BylawsView,
+    bylaws: &Bylaws,
+    proposal: &mut Proposal,
+    actions: &[Action],
+    wait: Option<u64>,
+    found: &mut Formalities,
+) -> Result<u64, ContractError> {
     found.max_proxies = bylaws.max_proxies;
     if bylaws.recusal {
         found.recused = recusal::recuse(storage, proposal, actions)?;
@@ -64,7 +87,9 @@ pub(super) fn apply(
             }
             (needs_notice, found.secret) = (true, bylaws.secret_elections);
             found.election = Some((**election).clone());
-            let closes_at = bylaws.notice.after(proposal.deadline);
+            let closes_at = proposal
+                .deadline
+                .saturating_add(wait.unwrap_or(bylaws.notice.0));
             let office = Office::load(storage, proposal, &election.role, closes_at)?;
             found.min_support = Some(office.min_support(election, bylaws.min_support));
         }
@@ -75,7 +100,7 @@ pub(super) fn apply(
         && bylaws.secret_on_demand.is_some()
         && proposal.electorate.seats >= MIN_VOTERS_TO_DEMAND;
     if obstacle.is_none() && (found.secret || can_demand) {
-        let can_count = state.key_ready && secrecy::has_tellers(storage, &state)?;
+        let can_count = state.key_ready && secrecy::has_tellers(storage, state)?;
         obstacle = (!can_count).then_some(secrecy::NEEDS_TELLERS);
     }
     match obstacle {
@@ -91,8 +116,7 @@ pub(super) fn apply(
     if found.uses_box() || found.tellers.is_some() {
         found.ballot_box = bylaws.ballot_box.clone();
     }
-    let notice = if needs_notice { bylaws.notice.0 } else { 0 };
-    schedule(proposal, found, notice, sunset.unwrap_or(u64::MAX))
+    Ok(if needs_notice { bylaws.notice.0 } else { 0 })
 }
 
 /// Whether every voter is a person with one vote, which the ballot box requires.

@@ -85,7 +85,7 @@ pub(crate) fn open(
         tally: Tally::default(),
         contested: Contested::default(),
     };
-    formalities::apply(storage, &mut mirror, &[], sunset)?;
+    formalities::apply(storage, &mut mirror, &[], sunset, None)?;
     Ok((book::open(storage, &mirror)?, deadline))
 }
 

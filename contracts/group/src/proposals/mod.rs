@@ -8,6 +8,7 @@
 //!   references to seats that the same proposal admits.
 //! - Checks: [`form`], [`action_list`], [`content`] and [`proposer`] validate a proposal, and [`foresight`] predicts obstacles.
 //! - Bylaws: [`formalities`] and [`recusal`] apply them, and [`runoff`] repeats a tied election.
+//! - Meetings: [`motions`] holds a vote until a meeting, and lets the meeting amend it.
 //! - Status: [`decision`] computes it, and [`queries`] and [`cw3`] report it.
 
 mod action_list;
@@ -26,6 +27,7 @@ pub(crate) mod foresight;
 pub(crate) mod form;
 pub(crate) mod formalities;
 pub(crate) mod mirrors;
+pub(crate) mod motions;
 pub(crate) mod newcomers;
 mod outdated;
 pub(crate) mod perform;

@@ -1,6 +1,7 @@
 //! Opens and withdraws proposals, and finds the procedure that decides them.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use folkmoot_api::meetings::MeetingSpec;
 use folkmoot_rules::{BallotOptions, Ended, Outcome, Rule, Status, Tally};
 
 use crate::action::{Action, Bill};
@@ -19,6 +20,7 @@ use crate::proposals::content::{hash, stored_text};
 use crate::proposals::content_hash::ContentHash;
 use crate::proposals::decision::assess;
 use crate::proposals::form::check_together;
+use crate::proposals::motions::{amendments, schedule};
 use crate::proposals::proposal::{Contested, Progress, Proposal, StoredOrigin, Title};
 use crate::proposals::proposer::{Electors, Proposer, check_is_proposer, electors, proposer};
 use crate::proposals::rescind::check_rescindable;
@@ -28,7 +30,7 @@ use crate::treasury::deposits;
 use crate::ventures::state::check_formed;
 use crate::wallet::compact;
 
-/// Message: opens a proposal for the sender's seat, or for a sender who pays a deposit.
+/// Message: opens a proposal for the sender's seat, or for a sender who pays a deposit. With a meeting, it is a motion.
 ///
 /// # Errors
 /// The content is invalid, the actions fall under different procedures, the sender may not propose under the procedure,
@@ -40,18 +42,17 @@ pub fn propose(
     info: &MessageInfo,
     caller: Caller,
     spec: ProposalSpec,
+    meeting: Option<MeetingSpec>,
 ) -> Result<Response, ContractError> {
     let group = Group::ready(&mut deps, env)?;
     check_formed(deps.storage)?;
     check_title(&spec.title)?;
+    if meeting.is_none() && amendments::is_among(&spec.actions) {
+        return amendments::suggest(deps, env, info, caller, spec);
+    }
     let bill = Bill::of(&spec.actions)?;
     let found = procedure_of(deps.storage, env, None, &spec.actions, &bill)?;
-    let covering = &found.procedure;
-    for index in &found.combined_with {
-        let (other, _) = found.charter.procedure(*index)?;
-        proposer(deps.storage, env, info, &caller, other, &spec.actions)?;
-    }
-    let proposer = proposer(deps.storage, env, info, &caller, covering, &spec.actions)?;
+    let proposer = found.proposer(deps.storage, env, info, &caller, &spec.actions)?;
     check_actions(deps.as_ref(), env, &spec.actions)?;
     let text = stored_text(spec.text)?;
     let hash = hash(1, &spec.title, text.as_ref(), &spec.actions)?;
@@ -59,7 +60,7 @@ pub fn propose(
     parties.sort_unstable();
     parties::check_actions(deps.storage, &parties, &spec.actions)?;
     let electors = match parties.is_empty() {
-        true => electors(deps.storage, env, covering, &spec.actions)?,
+        true => electors(deps.storage, env, &found.procedure, &spec.actions)?,
         false => parties::electors(deps.storage, &parties, Height(env.block.height))?,
     };
     let warnings = actions::warnings(deps.as_ref(), env, &parties, &spec.actions)?;
@@ -78,7 +79,24 @@ pub fn propose(
     if !proposal.parties.is_empty() {
         proposal.is_between(&found.charter)?;
     }
-    formalities::apply(deps.storage, &mut proposal, &spec.actions, group.sunset)?;
+    let plan = |meeting| {
+        schedule::plan(
+            deps.storage,
+            &mut proposal,
+            &found.round,
+            &spec.actions,
+            meeting,
+        )
+    };
+    let motion = meeting.map(plan).transpose()?;
+    let opens_at = meeting.map(|meeting| meeting.opens_at);
+    formalities::apply(
+        deps.storage,
+        &mut proposal,
+        &spec.actions,
+        group.sunset,
+        opens_at,
+    )?;
     proposal.deadline = group.ends_before(proposal.deadline);
     let id = book::open(deps.storage, &proposal)?;
     let response = veto::opened(&mut deps, env, id, &proposal, &spec.actions)?;
@@ -92,6 +110,7 @@ pub fn propose(
         deadline: proposal.deadline,
         content_hash: &hash.to_string(),
     });
+    let response = schedule::opened(deps.storage, response, id, &proposal, motion)?;
     let response = foresight::tell(response, id, &warnings);
     match proposer {
         Proposer::Seat(_) => Ok(response),
@@ -250,6 +269,22 @@ impl Found {
             index,
         })
     }
+
+    /// Checks that the sender may propose under every procedure that applies, and returns in what capacity.
+    fn proposer(
+        &self,
+        storage: &dyn Storage,
+        env: &Env,
+        info: &MessageInfo,
+        caller: &Caller,
+        actions: &[Action],
+    ) -> Result<Proposer, ContractError> {
+        for index in &self.combined_with {
+            let (other, _) = self.charter.procedure(*index)?;
+            proposer(storage, env, info, caller, other, actions)?;
+        }
+        proposer(storage, env, info, caller, &self.procedure, actions)
+    }
 }
 
 /// Finds the procedure that decides all the actions. The charter version defaults to the one in force at the start of
@@ -263,6 +298,9 @@ pub(crate) fn procedure_of(
 ) -> Result<Found, ContractError> {
     if let [Action::Rescind { proposal }] = actions {
         return rescinded_procedure(storage, env, *proposal);
+    }
+    if amendments::is_among(actions) {
+        return Err(BylawsError::AmendmentAlone.into());
     }
     check_together(actions)?;
     let opened_under = match version {
@@ -339,5 +377,6 @@ pub fn withdraw(
     }
     proposal.end(Ended::Withdrawn, Height(env.block.height));
     book::save(deps.storage, id, &proposal);
-    Ok(Response::new().add_event(Event::ProposalWithdrawn { proposal: id }))
+    let response = Response::new().add_event(Event::ProposalWithdrawn { proposal: id });
+    schedule::withdrawn(deps.storage, env, response, id)
 }

@@ -10,6 +10,8 @@ use crate::events::Event;
 use crate::msg::ProposalId;
 use crate::proposals::book;
 use crate::proposals::content::hash;
+use crate::proposals::decision::terms;
+use crate::proposals::motions::records;
 use crate::proposals::proposal::Proposal;
 
 /// Repeats an election for its remaining places. The run-off has the same voters, rules and periods, but no
@@ -29,6 +31,11 @@ pub(crate) fn open(
         Method::UpTo(marks) => Method::UpTo(marks.min(election.places)),
         Method::ScottishStv => Method::ScottishStv,
     };
+    // The meeting is over, so the run-off of a motion gets the procedure's whole period.
+    let least_period = match records::motion(storage, tied)? {
+        Some(_) => terms(storage, &proposal)?.round.period.0,
+        None => 0,
+    };
     if let Some(formalities) = &mut proposal.formalities {
         if formalities.secret {
             let state = settings::load(storage)?;
@@ -40,7 +47,10 @@ pub(crate) fn open(
             }
             formalities.tellers = Some(state.appointed_by);
         }
-        let later = now.saturating_sub(formalities.opens_at);
+        let later = (now.saturating_sub(formalities.opens_at)).max(
+            now.saturating_add(least_period)
+                .saturating_sub(formalities.closes_at),
+        );
         proposal.deadline = proposal.deadline.saturating_add(later);
         formalities.closes_at = formalities.closes_at.saturating_add(later);
         formalities.opens_at = now;

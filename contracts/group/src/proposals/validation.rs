@@ -19,6 +19,7 @@ use crate::error::{ContractError, LinkError, RoleError, SeatError};
 use crate::joint::uplinks;
 use crate::msg::{ProposalSpec, SeatId};
 use crate::proposals::form::{check_together, checked_holder, cycle_end, not_itself};
+use crate::proposals::motions::records;
 use crate::reviews::houses;
 use crate::roles::filling;
 use crate::seats::live::live;
@@ -180,6 +181,7 @@ fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
             wallet: Some(wallet),
             ..
         } => return Ok(wallet.clone().checked(place.api).map(drop)?),
+        Action::SetMeetingRules(Some(rules)) => return records::check_rules(rules),
         Action::AdoptDocument(document) => return Ok(document.check()?),
         Action::FoundSubgroup(subgroup) => return descent::check(place, subgroup),
         Action::Invite(spec) => return Ok(invitations::check(spec)?),
@@ -193,6 +195,8 @@ fn check_form(place: Place<'_>, action: &Action) -> Result<(), ContractError> {
         | Action::RemoveSeat { .. }
         | Action::SettleRecovery { .. }
         | Action::Rescind { .. }
+        | Action::AmendMotion { .. }
+        | Action::SetMeetingRules(None)
         | Action::CloseVenture {}
         | Action::Upgrade { .. } => return Ok(()),
     };

@@ -4,6 +4,7 @@ mod attempts;
 mod changes;
 mod elections;
 mod formalities;
+mod motions;
 mod promises;
 mod recusal;
 mod seating;

@@ -4,25 +4,30 @@ use folkmoot_api::ballot_box::{
     BallotContent, BoxBallot, CeremonyView, ElectionResult, VoteStage, VoteView,
 };
 use folkmoot_api::bylaws::{BylawsView, Formalities, Seating, Tellers};
+use folkmoot_api::meetings::{MeetingsView, Motion};
 use folkmoot_api::msg::ProposalView;
 use folkmoot_protocol::seats::OfSeat;
 use folkmoot_rules::{Height, SeatId};
 use serde::{Deserialize, Serialize};
 
-/// A group's bylaws, and the key ceremony of its current tellers.
+/// A group's bylaws, its rules for meetings, and the key ceremony of its current tellers.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct GroupBylaws {
     pub view: BylawsView,
     pub ceremony: Option<CeremonyView>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub meetings: Option<MeetingsView>,
 }
 
-/// The vote on a proposal that opened under bylaws.
+/// The vote on a proposal that opened under bylaws, or on a motion.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct FormalVote {
     pub formalities: Formalities,
     pub period: Period,
     /// `None` if the proposal needs no ballot box, or the box can't be read.
     pub in_box: Option<BoxVote>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub motion: Option<Motion>,
 }
 
 impl FormalVote {

@@ -253,7 +253,10 @@ impl<'a> Resolver<'a> {
                         self.text(&mut answer.agreement);
                     }
                 }
-                Action::ProposeUpstream { proposal, .. } => self.spec(proposal),
+                Action::ProposeUpstream { proposal, .. }
+                | Action::AmendMotion {
+                    wording: proposal, ..
+                } => self.spec(proposal),
                 _ => {}
             }
         }

@@ -4,14 +4,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use cosmwasm_std::{Coin, HexBinary};
+use folkmoot_api::action::Action;
 use folkmoot_api::ballot_box::{ElectionResult, VoteView};
 use folkmoot_api::bylaws::{Formalities, Seating, Tellers};
 use folkmoot_api::charter::CharterSpec;
+use folkmoot_api::meetings::Motion;
 use folkmoot_api::msg::{
     AskView, BallotView, CharterView, ClaimView, ConcernView, ContentView, CycleView,
     DelegationView, DocumentView, GroupView, HouseView, NoticeView, ObjectionState, ObjectionView,
-    Origin, ProposalView, Receipt, RoleView, StakeView, SubgroupView, TreasurySum, UplinkView,
-    VersionView,
+    Origin, ProposalSpec, ProposalView, Receipt, RoleView, StakeView, SubgroupView, TreasurySum,
+    UplinkView, VersionView,
 };
 use folkmoot_rules::{ProposalId, SeatId, Status};
 use serde::{Deserialize, Serialize};
@@ -282,6 +284,21 @@ impl Proposal {
     #[doc(hidden)]
     pub fn seating(&self) -> Option<&Seating> {
         self.in_box()?.seating.as_ref()
+    }
+
+    /// Internal. Returns the meeting and the amendments, if the proposal is a motion.
+    #[doc(hidden)]
+    pub fn motion(&self) -> Option<&Motion> {
+        self.electorate.vote.as_ref()?.motion.as_ref()
+    }
+
+    /// Internal. Returns the motion that the proposal amends, and the suggested wording.
+    #[doc(hidden)]
+    pub fn amends(&self) -> Option<(ProposalId, &ProposalSpec)> {
+        match self.content.actions.as_slice() {
+            [Action::AmendMotion { motion, wording }] => Some((*motion, wording)),
+            _ => None,
+        }
     }
 
     /// Returns the tellers who count this secret ballot. The group may have appointed others since.

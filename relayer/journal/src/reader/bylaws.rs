@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use folkmoot_api::ballot_box::{VoteStage, VoteView};
 use folkmoot_api::bylaws::{BylawsView, Formalities};
+use folkmoot_api::meetings::{MeetingsView, Motion};
 use folkmoot_api::msg::ProposalView;
 use folkmoot_chain::ChainError;
 use folkmoot_protocol::reader::{BoxReader, GroupReader};
@@ -44,15 +45,23 @@ async fn group_bylaws(contract: GroupReader<'_>) -> Read<Option<Box<GroupBylaws>
         Err(error) if error.is_unknown_query() => BylawsView::default(),
         view => view?,
     };
+    let meetings = match contract.meetings().await {
+        Err(error) if error.is_unknown_query() => None,
+        meetings => Some(meetings?).filter(|found| *found != MeetingsView::default()),
+    };
     let ceremony = match (&view.bylaws, &view.tellers) {
-        (None, None) => return Ok(None),
+        (None, None) if meetings.is_none() => return Ok(None),
         (Some(bylaws), Some(_)) => {
             let ballot_box = box_reader(contract, &bylaws.ballot_box);
             if_readable(ballot_box.ceremony(view.appointed_by).await)?
         }
         _ => None,
     };
-    Ok(Some(Box::new(GroupBylaws { view, ceremony })))
+    Ok(Some(Box::new(GroupBylaws {
+        view,
+        ceremony,
+        meetings,
+    })))
 }
 
 fn box_reader<'a>(contract: GroupReader<'a>, address: &'a str) -> BoxReader<'a> {
@@ -89,19 +98,38 @@ impl VoteReader<'_> {
             address => if_readable(self.box_vote(box_reader(self.contract, address)).await)?,
         };
         let period = Period::at(now, self.proposal, &formalities);
+        let motion = self.motion().await?;
         Ok(Some(Box::new(FormalVote {
             formalities,
             period,
             in_box,
+            motion,
         })))
+    }
+
+    fn has_motions(&self) -> bool {
+        let bylaws = self.state.seats.bylaws.as_ref();
+        let meetings = bylaws.and_then(|bylaws| bylaws.meetings);
+        meetings.is_some_and(|meetings| meetings.has_motions)
+    }
+
+    async fn motion(&self) -> Read<Option<Motion>> {
+        let id = self.proposal.proposal;
+        let before = self.state.proposals.get(&id);
+        match self.has_motions() && before.is_none_or(|before| before.motion().is_some()) {
+            true => self.contract.motion(id).await,
+            false => Ok(None),
+        }
     }
 
     async fn formalities(&self) -> Read<Option<Formalities>> {
         let id = self.proposal.proposal;
         let before = self.state.proposals.get(&id);
+        let is_at_meeting =
+            before.is_some_and(|before| before.motion().is_some() || before.amends().is_some());
         match before.and_then(|before| before.formalities()) {
-            // Only a demand for secrecy changes them.
-            Some(known) if known.secret || known.secret_on_demand.is_none() => {
+            // Only a demand for secrecy changes them, or a change to the times of a meeting.
+            Some(known) if !is_at_meeting && (known.secret || known.secret_on_demand.is_none()) => {
                 Ok(Some(known.clone()))
             }
             None if self.state.seats.bylaws.is_none() => Ok(None),

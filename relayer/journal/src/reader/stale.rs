@@ -146,7 +146,8 @@ impl Stale {
                     self.voters.entry(proposal).or_default().insert(seat);
                 }
             }
-            "bylaws_changed" => self.bylaws = true,
+            "bylaws_changed" | "meetings_changed" => self.bylaws = true,
+            "vote_scheduled" => {}
             "ballot_box_used" => {
                 if let Some((proposal, seat)) = event.proposal().zip(event.number("seat")) {
                     self.box_senders.entry(proposal).or_default().insert(seat);

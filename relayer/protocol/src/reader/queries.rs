@@ -8,6 +8,7 @@ use folkmoot_api::document::DocumentKind;
 use folkmoot_api::funding::{Budget, PendingStake};
 use folkmoot_api::invitation::Batch;
 use folkmoot_api::joint_books::JointBooks;
+use folkmoot_api::meetings::{MeetingsView, Motion};
 use folkmoot_api::msg::{
     AdmissionView, AskView, BallotView, BooksStep, CharterView, ClaimKey, ClaimView, ConcernView,
     ContentView, CycleView, DelegationView, DocumentView, GroupView, HouseView, KeysView,
@@ -120,6 +121,10 @@ queries! {
     fn formalities(proposal: ProposalId) -> Option<Formalities> = Formalities;
     /// Returns who took office in an election. Contracts before version 0.4.1 refuse this query.
     fn seating(proposal: ProposalId) -> Option<Seating> = Seating;
+    /// Returns the rules for meetings. Contracts before version 0.4.1 refuse this query.
+    fn meetings() -> MeetingsView = Meetings;
+    /// Returns a motion's meeting and amendments. Contracts before version 0.4.1 refuse this query.
+    fn motion(proposal: ProposalId) -> Option<Motion> = Motion;
 }
 
 lists! {

@@ -185,9 +185,9 @@ async fn waited_for_electorate(client: &Client, error: &ChainError) -> Result<bo
 /// Returns the proposal that a message opens or amends, with the group that decides on it.
 pub fn proposal_in<'a>(own: &'a str, act: &'a ExecuteMsg) -> Option<(&'a str, &'a ProposalSpec)> {
     match act {
-        ExecuteMsg::Propose { proposal: spec } | ExecuteMsg::Amend { spec, .. } => {
-            Some((own, spec))
-        }
+        ExecuteMsg::Propose { proposal: spec }
+        | ExecuteMsg::ProposeMotion { proposal: spec, .. }
+        | ExecuteMsg::Amend { spec, .. } => Some((own, spec)),
         ExecuteMsg::ProposeUpstream {
             group,
             proposal: spec,

@@ -38,6 +38,7 @@ impl Visitor for Final<'_> {
 pub(super) fn message(visitor: &mut dyn Visitor, own: &str, act: &mut ExecuteMsg) {
     match act {
         ExecuteMsg::Propose { proposal: spec }
+        | ExecuteMsg::ProposeMotion { proposal: spec, meeting: _ }
         | ExecuteMsg::Amend { proposal: _, spec } => visitor.proposal(own, spec),
         ExecuteMsg::ProposeUpstream { group, proposal: spec }
         | ExecuteMsg::AmendUpstream { group, proposal: _, spec } => visitor.proposal(group, spec),
@@ -77,6 +78,8 @@ pub(super) fn message(visitor: &mut dyn Visitor, own: &str, act: &mut ExecuteMsg
         // The rest have no text. Deciding:
         ExecuteMsg::Vote { proposal: _, choice: _, reason: None }
         | ExecuteMsg::Withdraw { proposal: _ }
+        | ExecuteMsg::PostponeMotions { motions: _, opens_at: _ }
+        | ExecuteMsg::CancelMotions { motions: _ }
         | ExecuteMsg::ResolveObjection { proposal: _, resolution: _ }
         | ExecuteMsg::FanOut { proposal: _, seats: _ }
         | ExecuteMsg::RollUp { mirror: _ }
@@ -192,6 +195,7 @@ fn action(visitor: &mut dyn Visitor, group: &str, action: &mut Action) {
         Action::AdoptDocument(spec) => document(visitor, group, spec),
         Action::AnswerConcern { house: _, proposal: _, seat: _, text } => visitor.sealable(group, Field::Answer, text),
         Action::ProposeUpstream { group, proposal } => visitor.proposal(group, proposal),
+        Action::AmendMotion { motion: _, wording } => amendment(visitor, group, wording),
         Action::AmendCharter { version: _, charter } => rules::charter(visitor, charter),
         Action::ChangeRules { version: _, changes } => changes.iter().for_each(|change| rules::change(visitor, change)),
         Action::Call { contract: _, msg, funds: _ } => visitor.public(Field::ContractMessage, &String::from_utf8_lossy(msg.as_slice())),
@@ -233,8 +237,19 @@ fn action(visitor: &mut dyn Visitor, group: &str, action: &mut Action) {
         Action::Rescind { proposal: _ }
         | Action::Upgrade { code_id: _ }
         | Action::AdoptBylaws(_)
+        | Action::SetMeetingRules(_)
         | Action::ChangeBylaws(_) => {}
     }
+}
+
+/// The actions must repeat the motion's, whose texts are on the chain already.
+fn amendment(visitor: &mut dyn Visitor, group: &str, wording: &mut ProposalSpec) {
+    let mut actions = std::mem::take(&mut wording.actions);
+    visitor.proposal(group, wording);
+    for repeated in &mut actions {
+        action(&mut Final(visitor), group, repeated);
+    }
+    wording.actions = actions;
 }
 
 fn seat(visitor: &mut dyn Visitor, group: &str, spec: &mut SeatSpec) {

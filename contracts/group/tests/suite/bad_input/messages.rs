@@ -313,6 +313,17 @@ fn invitations_books_and_bylaws(world: &World, seat: SeatId) -> [ExecuteMsg; 21]
         ExecuteMsg::ContestStake { seat: SeatId(1) },
         ExecuteMsg::DiscardStake { seat: SeatId(1) },
         ExecuteMsg::CountStake { seat: SeatId(1) },
+        ExecuteMsg::ProposeMotion {
+            proposal: crate::world::spec("A motion", vec![]),
+            meeting: folkmoot_api::meetings::MeetingSpec::new(1, SeatId(1), 1, 2),
+        },
+        ExecuteMsg::PostponeMotions {
+            motions: vec![ProposalId(1)],
+            opens_at: 1,
+        },
+        ExecuteMsg::CancelMotions {
+            motions: vec![ProposalId(1)],
+        },
         ExecuteMsg::CorrectVerdict {
             mirror: ProposalId(1),
             verdict: folkmoot_group::msg::Verdict::Late,
@@ -360,6 +371,9 @@ fn said_to_a_stranger(msg: &ExecuteMsg) -> Option<&'static str> {
         | ExecuteMsg::SetVentureTerms { .. }
         | ExecuteMsg::Found {} => Some("only the founder"),
         ExecuteMsg::Propose { .. }
+        | ExecuteMsg::ProposeMotion { .. }
+        | ExecuteMsg::PostponeMotions { .. }
+        | ExecuteMsg::CancelMotions { .. }
         | ExecuteMsg::Withdraw { .. }
         | ExecuteMsg::Vote { .. }
         | ExecuteMsg::Amend { .. }

@@ -5,6 +5,7 @@
 
 mod arena;
 mod dice;
+mod meetings;
 mod minority;
 mod moves;
 mod rights;

@@ -29,6 +29,8 @@ const ABOUT_JOINING: [&str; 2] = ["invite", "cancel_invitations"];
 const ABOUT_ELECTIONS: [&str; 3] = ["adopt_bylaws", "appoint_tellers", "elect"];
 /// `bylaws::changes` plays these actions in pairs.
 const NAMED_CHANGES: [&str; 2] = ["change_rules", "change_bylaws"];
+/// `bylaws::promises::meetings` plays these actions.
+const ABOUT_MEETINGS: [&str; 2] = ["amend_motion", "set_meeting_rules"];
 
 /// Returns an action's name in JSON.
 pub(super) fn name_of(action: &Action) -> String {
@@ -51,6 +53,7 @@ pub(super) fn to_be_done() -> BTreeSet<String> {
         .into_iter()
         .chain(ABOUT_KEYS)
         .chain(NAMED_CHANGES)
+        .chain(ABOUT_MEETINGS)
         .chain(ABOUT_JOINING)
         .chain(crate::ventures::PLAYED_IN_HISTORIES)
         .chain(crate::funding::PLAYED_IN_HISTORIES)

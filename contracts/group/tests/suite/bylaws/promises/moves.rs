@@ -22,6 +22,7 @@ use p256::ecdsa::{Signature, SigningKey};
 
 use super::arena::{Arena, EUR, FUND, LEAD_TIME, STAKE, Side};
 use super::dice::Dice;
+use super::meetings;
 use crate::bylaws::{bylaws, key};
 use crate::world::{CHAIN, DENOM, Person, charter, spec};
 
@@ -39,6 +40,9 @@ every! { MESSAGES: ExecuteMsg, |any|
     AddSeats { seats: vec![any.outsider().seat()] },
     Found {},
     Propose { proposal: any.spec() },
+    ProposeMotion { proposal: any.spec(), meeting: meetings::any_meeting(any.arena, any.dice, any.seat) },
+    PostponeMotions { motions: vec![any.proposal()], opens_at: meetings::any_meeting(any.arena, any.dice, any.seat).opens_at },
+    CancelMotions { motions: vec![any.proposal()] },
     Withdraw { proposal: any.proposal() },
     Amend { proposal: any.proposal(), spec: any.spec() },
     ResolveObjection { proposal: any.proposal(), resolution: any.dice.pick(&[Resolution::Withdrawn, Resolution::Integrated]) },
@@ -166,6 +170,8 @@ every! { ACTIONS: Action, |any|
     Release { seat: any.member(), role: any.dice.maybe(any.role()) },
     ProposeUpstream { group: any.group(), proposal: any.spec().into() },
     WithdrawUpstream { group: any.group(), proposal: any.proposal() },
+    AmendMotion { motion: any.proposal(), wording: any.spec().into() },
+    SetMeetingRules(any.dice.maybe(meetings::LOOSEST)),
     Rescind { proposal: any.proposal() },
     OpenCycle { denom: DENOM.into(), ends_at: any.later() },
     Upgrade { code_id: any.arena.coop.world.code() },

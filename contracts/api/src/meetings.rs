@@ -1,0 +1,169 @@
+//! Motions, which are proposals that are voted on at a meeting, and their amendments.
+
+use folkmoot_rules::{ProposalId, SeatId, Seconds};
+use folkmoot_wire::{Decode, Encode, to_json};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::action::Action;
+
+/// The shortest voting window at a meeting, in seconds.
+pub const MIN_VOTING: u64 = 30 * 60;
+/// The most seconds from a motion's notice to the end of its meeting. A motion keeps the rules that it opened under.
+pub const MAX_AHEAD: u64 = 120 * 24 * 60 * 60;
+/// The least notice of a postponed meeting's new time, in seconds, so that its organiser can't surprise the members.
+pub const MIN_NOTICE_OF_MOVE: u64 = 3 * 24 * 60 * 60;
+/// The most motions that one message postpones or cancels.
+pub const MAX_MOTIONS: usize = 30;
+/// The most amendments to one motion. They are all read when another is suggested.
+pub const MAX_AMENDMENTS: usize = 20;
+
+/// The conditions under which voting closes with a meeting. Quorums and thresholds stay the same.
+#[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Copy, Debug, PartialEq, Eq)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct MeetingRules {
+    /// The least time from proposing a motion to the start of voting, in seconds: 3 to 90 days.
+    pub notice: Seconds,
+    /// The least time for which the meeting takes votes, in seconds: 30 minutes to 90 days.
+    pub voting: Seconds,
+}
+
+impl MeetingRules {
+    /// Builds the rules without validating them.
+    #[must_use]
+    pub const fn new(notice: Seconds, voting: Seconds) -> Self {
+        Self { notice, voting }
+    }
+
+    /// Whether a motion that is proposed at `now` meets both conditions.
+    #[must_use]
+    pub const fn are_met_by(&self, meeting: &MeetingSpec, now: u64) -> bool {
+        meeting.opens_at.saturating_sub(now) >= self.notice.0
+            && meeting.closes_at.saturating_sub(meeting.opens_at) >= self.voting.0
+    }
+}
+
+/// A group's rules for meetings.
+#[derive(
+    Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Copy, Debug, Default, PartialEq, Eq,
+)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct MeetingsView {
+    /// Null if every motion stays open for its procedure's period after the meeting.
+    pub rules: Option<MeetingRules>,
+    /// Whether any proposal has been a motion. If none has, the `motion` query always returns null.
+    pub has_motions: bool,
+}
+
+/// The meeting at which a motion is voted on.
+#[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Copy, Debug, PartialEq, Eq)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct MeetingSpec {
+    /// The number by which clients recognise the meeting. The contract only stores it.
+    pub key: u64,
+    /// The member who can postpone or cancel the motion until voting opens.
+    pub organiser: SeatId,
+    /// When voting opens, in Unix seconds. It must be in the future.
+    pub opens_at: u64,
+    /// When the meeting ends, in Unix seconds: at least 30 minutes after voting opens, and within 120 days.
+    pub closes_at: u64,
+}
+
+impl MeetingSpec {
+    /// Builds the description without validating it.
+    #[must_use]
+    pub const fn new(key: u64, organiser: SeatId, opens_at: u64, closes_at: u64) -> Self {
+        Self {
+            key,
+            organiser,
+            opens_at,
+            closes_at,
+        }
+    }
+
+    /// Returns when a motion with amendments opens, in Unix seconds. They get the first quarter of the meeting.
+    #[must_use]
+    pub const fn after_amendments(&self) -> u64 {
+        let quarter = self.closes_at.saturating_sub(self.opens_at) / 4;
+        self.opens_at.saturating_add(quarter)
+    }
+}
+
+/// What a motion has that other proposals don't. The `formalities` query returns its own voting times.
+#[derive(Serialize, Encode, Deserialize, Decode, JsonSchema, Clone, Debug, PartialEq, Eq)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Motion {
+    /// The meeting, with its current times.
+    pub meeting: MeetingSpec,
+    /// If false, voting continues for the procedure's period after the meeting ends.
+    pub closes_with_meeting: bool,
+    /// The proposals that suggest amendments, oldest first.
+    pub amendments: Vec<ProposalId>,
+    /// The amendment whose wording the motion has now.
+    pub adopted: Option<ProposalId>,
+    /// Whether the organiser has postponed the meeting since the motion was proposed.
+    pub is_postponed: bool,
+    /// Whether the organiser has cancelled the meeting, which withdrew the motion.
+    pub is_cancelled: bool,
+}
+
+impl Motion {
+    /// Builds a motion that has no amendments yet.
+    #[must_use]
+    pub const fn new(meeting: MeetingSpec, closes_with_meeting: bool) -> Self {
+        Self {
+            meeting,
+            closes_with_meeting,
+            amendments: Vec::new(),
+            adopted: None,
+            is_postponed: false,
+            is_cancelled: false,
+        }
+    }
+}
+
+/// Whether `amended` only leaves out some of a motion's actions, rule changes or coins, or lowers amounts.
+#[must_use]
+pub fn is_within(motion: &[Action], amended: &[Action]) -> bool {
+    is_part(motion, amended, is_action_within)
+}
+
+/// Whether each new item fits a different old one, in the same order.
+fn is_part<T>(old: &[T], new: &[T], fits: fn(&T, &T) -> bool) -> bool {
+    let mut unused = old.iter();
+    new.iter().all(|new| unused.any(|old| fits(old, new)))
+}
+
+fn is_action_within(old: &Action, new: &Action) -> bool {
+    let is_no_more = is_part(old.coins(), new.coins(), |old, new| {
+        old.denom == new.denom && new.amount <= old.amount
+    });
+    match (old, new) {
+        (Action::Spend { to: payee, .. }, Action::Spend { to: other, .. })
+        | (Action::Contribute { group: payee, .. }, Action::Contribute { group: other, .. })
+        | (Action::Stake { group: payee, .. }, Action::Stake { group: other, .. })
+        | (Action::PayShare { group: payee, .. }, Action::PayShare { group: other, .. }) => {
+            payee == other && old.cycle() == new.cycle() && is_no_more
+        }
+        (
+            Action::ChangeRules { version, changes },
+            Action::ChangeRules {
+                version: other,
+                changes: kept,
+            },
+        ) => version == other && is_part(changes, kept, is_same),
+        (Action::ChangeBylaws(changes), Action::ChangeBylaws(kept)) => {
+            is_part(changes, kept, is_same)
+        }
+        _ => is_same(old, new),
+    }
+}
+
+/// Compares as JSON, which keeps the comparison code of every type out of the wasm.
+fn is_same<T: Encode>(one: &T, other: &T) -> bool {
+    to_json(one) == to_json(other)
+}

@@ -1,0 +1,215 @@
+//! Amendments to motions. Each is a proposal of its own, which the motion's voters decide in the open, by the motion's rule,
+//! before the motion's own vote.
+
+use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use folkmoot_api::bylaws::Formalities;
+use folkmoot_api::meetings::{MAX_AMENDMENTS, is_within};
+use folkmoot_rules::Tally;
+use folkmoot_wire::to_json;
+
+use super::records;
+use super::schedule::{announce, waiting};
+use crate::action::{Action, Bill};
+use crate::bylaws::settings::check_range;
+use crate::checks::{check_given, check_title};
+use crate::error::{BallotError, BylawsError, ContractError, PermissionError};
+use crate::events::{Event, coin_list};
+use crate::msg::{ProposalId, ProposalSpec, SeatId};
+use crate::permission::Caller;
+use crate::proposals::action_list::check_actions;
+use crate::proposals::book;
+use crate::proposals::content::{hash, stored_text};
+use crate::proposals::proposal::{Proposal, StoredOrigin};
+use crate::proposals::versions::{self, PastVersion};
+
+/// The seconds between the vote on amendments and the vote on their motion, in which the new wording is put in place.
+const PAUSE: u64 = 60;
+
+pub(crate) fn is_among(actions: &[Action]) -> bool {
+    (actions.iter()).any(|action| matches!(action, Action::AmendMotion { .. }))
+}
+
+/// Opens a proposal whose only action is `amend_motion`. The motion's own vote then starts later, and ends as before.
+#[inline(never)]
+pub(crate) fn suggest(
+    deps: DepsMut,
+    env: &Env,
+    info: &MessageInfo,
+    caller: Caller,
+    spec: ProposalSpec,
+) -> Result<Response, ContractError> {
+    let [
+        Action::AmendMotion {
+            motion: id,
+            wording,
+        },
+    ] = spec.actions.as_slice()
+    else {
+        return Err(BylawsError::AmendmentAlone.into());
+    };
+    if !info.funds.is_empty() {
+        let coins = coin_list(&info.funds);
+        return Err(PermissionError::UnaskedCoins { coins }.into());
+    }
+    let id = *id;
+    let (seat, member) = caller.seat(info)?;
+    let (mut proposal, mut motion) = waiting(deps.storage, env, id)?;
+    if proposal.weight_of(deps.storage, seat, &member)? == 0 {
+        return Err(BallotError::NotInElectorate { seat, proposal: id }.into());
+    }
+    check_wording(deps.storage, id, &proposal, wording)?;
+    check_actions(deps.as_ref(), env, &spec.actions)?;
+    check_actions(deps.as_ref(), env, &wording.actions)?;
+    motion.amendments = standing(deps.storage, &motion.amendments, seat)?;
+
+    let motion_opens_at = motion.meeting.after_amendments();
+    let mut formalities = Box::<Formalities>::default();
+    formalities.opens_at = motion.meeting.opens_at;
+    formalities.closes_at = motion_opens_at.saturating_sub(PAUSE);
+    if let Some(found) = &mut proposal.formalities {
+        found.opens_at = motion_opens_at;
+        formalities.max_proxies = found.max_proxies;
+    }
+    book::save_record(deps.storage, id, &proposal);
+    let response = announce(Response::new(), id, &proposal);
+
+    let mut amendment = inherit(proposal, env, seat, formalities);
+    let text = stored_text(spec.text)?;
+    amendment.content_hash = hash(1, &spec.title, text.as_ref(), &spec.actions)?;
+    amendment.title = spec.title;
+    let opened = book::open(deps.storage, &amendment)?;
+    book::save_content(deps.storage, opened, text.as_ref(), &spec.actions);
+    motion.amendments.push(opened);
+    records::save(deps.storage, id, &motion);
+    let response = response.add_event(Event::ProposalOpened {
+        proposal: opened,
+        seat: Some(seat),
+        deadline: amendment.deadline,
+        content_hash: &amendment.content_hash.to_string(),
+    });
+    Ok(announce(response, opened, &amendment))
+}
+
+/// Turns a motion's record into its amendment's. That keeps the procedure, and `opened_height`, which fixes the electorate.
+fn inherit(
+    mut record: Proposal,
+    env: &Env,
+    seat: SeatId,
+    formalities: Box<Formalities>,
+) -> Proposal {
+    if let StoredOrigin::Own { procedure, .. } | StoredOrigin::Outside { procedure, .. } =
+        record.origin
+    {
+        record.origin = StoredOrigin::Own { seat, procedure };
+    }
+    record.opened_at = env.block.time.seconds();
+    record.deadline = formalities.closes_at;
+    record.formalities = Some(formalities);
+    record.acts = true;
+    record.newcomers_from = None;
+    // Delays and reviews apply to the motion, in its final wording.
+    record.path = Some(Vec::new());
+    record
+}
+
+/// Members who stay away must be able to rely on the notice, so a new wording can only do less.
+fn check_wording(
+    storage: &dyn Storage,
+    id: ProposalId,
+    proposal: &Proposal,
+    wording: &ProposalSpec,
+) -> Result<(), ContractError> {
+    check_title(&wording.title)?;
+    check_given(&wording.text)?;
+    Bill::of(&wording.actions)?;
+    let actions = book::actions(storage, id)?;
+    // Leaving out one new member would change whom the other actions refer to.
+    let keeps_newcomers =
+        proposal.newcomers_from.is_none() || to_json(&actions) == to_json(&wording.actions);
+    // A recusal would otherwise take a member's vote on a wording that is no longer about them.
+    let is_personal = |found: &Formalities| found.election.is_some() || found.recused.is_some();
+    if proposal.formalities().is_some_and(is_personal) {
+        return Err(BylawsError::Unamendable.into());
+    }
+    match keeps_newcomers && wording.parties.is_empty() && is_within(&actions, &wording.actions) {
+        true => Ok(()),
+        false => Err(BylawsError::BeyondMotion.into()),
+    }
+}
+
+/// Returns the amendments that haven't been withdrawn, if a member can add another.
+fn standing(
+    storage: &dyn Storage,
+    amendments: &[ProposalId],
+    seat: SeatId,
+) -> Result<Vec<ProposalId>, ContractError> {
+    let mut standing = Vec::new();
+    for &id in amendments {
+        let amendment = book::load(storage, id)?;
+        if amendment.progress.ended.is_none() {
+            if amendment.proposer() == Some(seat) {
+                return Err(BylawsError::SecondAmendment.into());
+            }
+            standing.push(id);
+        }
+    }
+    let count = (standing.len() as u64).saturating_add(1);
+    check_range("the number of amendments", count, 1, MAX_AMENDMENTS as u64)?;
+    Ok(standing)
+}
+
+/// Action: gives a motion the wording of an amendment that has passed. Of several, the one with the most Yes votes
+/// prevails, or else the oldest, so that the order of execution doesn't matter.
+#[inline(never)]
+pub(crate) fn adopt(
+    storage: &mut dyn Storage,
+    env: &Env,
+    response: Response,
+    (amendment, id): (ProposalId, ProposalId),
+    wording: Box<ProposalSpec>,
+) -> Result<Response, ContractError> {
+    let mut proposal = book::load(storage, id)?;
+    let now = env.block.time.seconds();
+    // A vote that nobody has taken part in can still change. Only the ballot box knows that about a secret ballot.
+    let is_untouched =
+        proposal.is_in_notice(now) || (!proposal.uses_box() && proposal.tally == Tally::default());
+    let motion = records::motion(storage, id)?.filter(|motion| {
+        motion.amendments.contains(&amendment)
+            && is_untouched
+            && proposal.known_phase(now).is_some()
+    });
+    let mut motion = motion.ok_or(BylawsError::NotWaiting { proposal: id })?;
+    if let Some(rival) = motion.adopted {
+        let votes = |id| book::load(storage, id).map(|found| found.tally.weight.yes);
+        if (votes(rival)?, amendment) > (votes(amendment)?, rival) {
+            return Ok(response);
+        }
+    }
+    motion.adopted = Some(amendment);
+    records::save(storage, id, &motion);
+    let past = PastVersion {
+        title: std::mem::replace(&mut proposal.title, wording.title),
+        content_hash: proposal.content_hash,
+        opened_at: proposal.opened_at,
+        deadline: now,
+        seats: [0; 5],
+    };
+    versions::keep(storage, id, proposal.version, &past);
+    let text = stored_text(wording.text)?;
+    proposal.version = proposal.version.saturating_add(1);
+    proposal.content_hash = hash(
+        proposal.version,
+        &proposal.title,
+        text.as_ref(),
+        &wording.actions,
+    )?;
+    proposal.acts = !wording.actions.is_empty();
+    book::amend(storage, id, &proposal);
+    book::save_content(storage, id, text.as_ref(), &wording.actions);
+    Ok(response.add_event(Event::ProposalAmended {
+        proposal: id,
+        version: proposal.version,
+        deadline: proposal.deadline,
+        content_hash: &proposal.content_hash.to_string(),
+    }))
+}

@@ -1,0 +1,6 @@
+//! Motions: proposals whose vote is held until a meeting. The voting times are fixed with the notice, and only ever move
+//! later. The electorate is fixed then too, as for any proposal.
+
+pub(crate) mod amendments;
+pub(crate) mod records;
+pub(crate) mod schedule;

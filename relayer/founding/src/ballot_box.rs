@@ -13,6 +13,7 @@ use crate::error::FoundingError;
 
 /// The name that a box stores about itself. It is also its label and its salt.
 const NAME: &str = "folkmoot-ballot-box";
+const PROXY_NAME: &str = "folkmoot-proxy";
 /// Anybody can create unusable instances of a code, so only this many are examined.
 const MAX_INSTANCES: usize = 20;
 /// The checksums of the boxes that earlier releases shipped. A deployed box can't be upgraded.
@@ -201,22 +202,39 @@ async fn permanent_code(client: &Client, address: &str) -> Result<Option<u64>, C
 
 /// Whether a contract calls itself a ballot box, of any release. Use [`StandardBox::runs_at`] to decide whether to trust it.
 pub async fn is_ballot_box(client: &Client, address: &str) -> Result<bool, ChainError> {
+    Ok(contract_name(client, address).await?.as_deref() == Some(NAME))
+}
+
+/// Internal. Whether a contract calls itself a proxy for a group on another site.
+#[doc(hidden)]
+pub async fn is_proxy(client: &Client, address: &str) -> Result<bool, ChainError> {
+    Ok(contract_name(client, address).await?.as_deref() == Some(PROXY_NAME))
+}
+
+/// Internal. Whether a contract that Folkmoot created is a group, and not a ballot box or a proxy.
+#[doc(hidden)]
+pub async fn is_group(client: &Client, address: &str) -> Result<bool, ChainError> {
+    let name = contract_name(client, address).await?;
+    Ok(!matches!(name.as_deref(), Some(NAME | PROXY_NAME)))
+}
+
+async fn contract_name(client: &Client, address: &str) -> Result<Option<String>, ChainError> {
     #[derive(serde::Deserialize)]
     struct Info {
         contract: String,
     }
     let stored = client.raw(address, b"contract_info").await?;
     let info = stored.and_then(|bytes| from_json::<Info>(bytes).ok());
-    Ok(info.is_some_and(|info| info.contract == NAME))
+    Ok(info.map(|info| info.contract))
 }
 
-/// Lists the groups on a chain that runs only Folkmoot: all contracts except ballot boxes.
+/// Lists the groups on a chain that runs only Folkmoot: all contracts except ballot boxes and proxies.
 pub async fn all_groups(client: &Client) -> Result<Vec<String>, ChainError> {
     let mut groups = Vec::new();
     for code in client.codes().await? {
         let contracts = client.contracts_by_code(code.id).await?;
         if let Some(first) = contracts.first()
-            && !is_ballot_box(client, first).await?
+            && is_group(client, first).await?
         {
             groups.extend(contracts);
         }

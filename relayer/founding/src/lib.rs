@@ -23,6 +23,9 @@ use sha2::{Digest, Sha256};
 pub use folkmoot_chain::CodeInfo;
 
 pub use self::ballot_box::{StandardBox, all_groups, is_ballot_box};
+/// Internal.
+#[doc(hidden)]
+pub use self::ballot_box::{is_group, is_proxy};
 pub use self::error::FoundingError;
 
 /// How long a new group waits for most of its invited founding members.

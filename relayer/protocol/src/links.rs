@@ -19,5 +19,5 @@ pub use self::service::{FederationPolicy, Links, Progress};
 pub use self::status::{LinkFault, LinkStatus, SKEW_WARNING};
 pub use self::wire::{
     Checkpoint, Envelope, MAX_ENVELOPE_BYTES, MAX_STATEMENT_BYTES, MAX_STATEMENTS,
-    MAX_TIME_DIFFERENCE, SyncMessage, VERSION, sync_path, wallet_signature,
+    MAX_TIME_DIFFERENCE, Revocation, SyncMessage, VERSION, sync_path, wallet_signature,
 };

@@ -45,4 +45,7 @@ pub use receipt::ReceiptId;
 pub use repository::{Repository, Store};
 pub use signed_tx::SignedTx;
 pub use skip::SkipRepository;
+/// Internal.
+#[doc(hidden)]
+pub use sql::{LinkRecord, LinkStore};
 pub use sql::{SqlStore, schema};

@@ -26,6 +26,9 @@ const ROWS: &str = r#"
     INSERT INTO orders (receipt, group_address, seat, wallet, payload, expires, state, received_at, updated_at) VALUES ('r', 'g', 1, 'w', '{}', 2, 'received', 1, 1);
     INSERT INTO payments VALUES ('hash', 0, 'g', 'execute', 'payer', '5', 1, 1);
     INSERT INTO spending VALUES ('g', 'execute', 1, '5');
+    INSERT INTO links VALUES ('proxy', 'https://farm.example', 1, 0, 5, NULL, 2);
+    INSERT INTO link_signatures VALUES ('proxy', 1, '{}');
+    INSERT INTO blocked_sites VALUES ('spam.example');
     INSERT INTO probe VALUES (1, '');
     INSERT INTO posts VALUES (4, 'g', 'topics', 1, 'w', 1, 'Van?', '{}', 'poll');
     INSERT INTO files VALUES (4, '\x00ff');

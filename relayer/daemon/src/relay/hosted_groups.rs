@@ -9,7 +9,6 @@ use std::time::Duration;
 use folkmoot_api::action::Action;
 use folkmoot_chain::clock::Backoff;
 use folkmoot_engine::Handle;
-use folkmoot_founding::is_ballot_box;
 use folkmoot_journal::{Group, Model};
 use folkmoot_services::committees;
 use tokio::sync::watch;
@@ -48,7 +47,7 @@ pub(super) async fn watch(engine: Handle) -> Result<(), Infallible> {
     Ok(())
 }
 
-/// The carrier creates the ballot box too. `is_group` caches which contracts are groups.
+/// The carrier creates the ballot box and the proxies too. `is_group` caches which contracts are groups.
 async fn host_all(
     engine: &Handle,
     is_group: &mut BTreeMap<String, bool>,
@@ -60,7 +59,7 @@ async fn host_all(
     for address in client.contracts_by_creator(carrier.address()).await? {
         let should_host = match is_group.get(&address) {
             Some(known) => *known,
-            None => !is_ballot_box(client, &address).await?,
+            None => folkmoot_founding::is_group(client, &address).await?,
         };
         if should_host {
             engine.host(&address).await?;

@@ -68,6 +68,9 @@ pub trait Links: Send + Sync {
     /// Starts a new epoch, which ends a conflict that this site caused.
     async fn start_epoch(&self, proxy: &str) -> Result<LinkStatus, LinkError>;
 
+    /// Asks the partner to end the link, with keys that it saw replaced in the last 7 days. This is for stolen keys.
+    async fn revoke(&self, proxy: &str) -> Result<(), LinkError>;
+
     fn policy(&self) -> FederationPolicy;
 
     /// Switches all links off or on. Statements wait meanwhile. Fails to switch on what the settings file switches off.

@@ -34,6 +34,13 @@ pub fn wallet_signature(signature: &Signature) -> WalletSignature {
     }
 }
 
+/// The body of `POST /api/v1/links/{id}/revoke`.
+#[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
+pub struct Revocation {
+    /// Of the text that [`revocation_text`](folkmoot_proxy::statement::revocation_text) returns.
+    pub signatures: Vec<Signature>,
+}
+
 #[derive(Serialize, Deserialize, Clone, Debug, PartialEq, Eq)]
 pub struct Envelope {
     /// A [`SyncMessage`] as JSON text, so that the signed bytes need no canonical form.

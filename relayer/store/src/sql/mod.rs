@@ -6,6 +6,7 @@ mod cursor;
 mod disk;
 mod duty;
 mod group;
+mod link;
 mod listing;
 mod order;
 mod payment;
@@ -17,6 +18,8 @@ use async_trait::async_trait;
 use folkmoot_database::internal::migrations;
 use folkmoot_database::{AdvisoryLock, Database, Schema, Source, Transaction};
 
+#[doc(hidden)]
+pub use self::link::{LinkRecord, LinkStore};
 use crate::{
     BallotRepository, CursorRepository, DutyRepository, GroupRepository, OrderRepository,
     PaymentRepository, Repository, SkipRepository, Store, StoreError,
@@ -44,12 +47,13 @@ pub fn schema() -> Schema {
                 "0007_skipped_duties.sql",
                 "0008_groups.sql",
                 "0009_shared_transactions.sql",
-                "0010_group_seats.sql"
+                "0010_group_seats.sql",
+                "0011_links.sql"
             ]
         ),
         postgres: migrations!(
             "migrations/postgres",
-            ["0001_relayer.sql", "0002_group_seats.sql"]
+            ["0001_relayer.sql", "0002_group_seats.sql", "0003_links.sql"]
         ),
         pragmas: PRAGMAS,
         lock_table: LOCK_TABLE,
@@ -118,6 +122,13 @@ impl SqlStore {
     pub fn leader_lock(&self) -> Option<AdvisoryLock> {
         let source = self.database.source();
         matches!(source, Source::Postgres(_)).then(|| AdvisoryLock::new(source.clone(), LOCK_TABLE))
+    }
+
+    /// Internal. Returns the tables of links with other sites.
+    #[doc(hidden)]
+    pub fn links(&self) -> LinkStore {
+        let database = self.database.clone();
+        LinkStore { database }
     }
 
     /// Waits for open transactions to end, then closes the database.

@@ -117,7 +117,7 @@ pub const WEB_APP: &[Class<&str>] = &[
 ];
 
 pub const RELAYER: &[Class<&str>] = &[
-    (&["group_seats"], COPY_OF_THE_CHAIN),
+    (&["group_seats", "link_signatures"], COPY_OF_THE_CHAIN),
     (
         &["ballots", "orders"],
         only_in_backups(
@@ -133,6 +133,8 @@ pub const RELAYER: &[Class<&str>] = &[
             "skipped_duties",
             "payments",
             "spending",
+            "links",
+            "blocked_sites",
             "probe",
         ],
         NAMES_NOBODY,

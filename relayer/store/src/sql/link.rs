@@ -1,0 +1,151 @@
+//! What the relayer remembers about its links with other sites. Each call is one statement, so none needs a transaction.
+
+use folkmoot_database::Database;
+use sqlx::Row;
+use sqlx::any::AnyRow;
+
+use super::columns::{get_u64, to_i64};
+use crate::StoreError;
+
+/// Internal. A link that the relayer serves. Times are in Unix seconds.
+#[doc(hidden)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct LinkRecord {
+    pub proxy: String,
+    pub partner_url: String,
+    pub served_since: u64,
+    /// The time of the latest restore for which the link needs no new epoch.
+    pub known_restore: u64,
+    pub last_heard: Option<u64>,
+    /// The number of the last statement that the partner is known to have.
+    pub delivered: u64,
+}
+
+/// Internal. The tables of links. Clones share their connections.
+#[doc(hidden)]
+#[derive(Debug, Clone)]
+pub struct LinkStore {
+    pub(super) database: Database,
+}
+
+impl LinkStore {
+    pub async fn list(&self) -> Result<Vec<LinkRecord>, StoreError> {
+        let query = sqlx::query("SELECT * FROM links ORDER BY proxy");
+        let rows = query.fetch_all(self.database.readers()).await?;
+        rows.iter().map(record).collect()
+    }
+
+    /// Adds a link that hasn't been heard from. An existing record stays as it is.
+    pub async fn add(&self, link: &LinkRecord) -> Result<(), StoreError> {
+        sqlx::query(
+            "INSERT INTO links (proxy, partner_url, served_since, known_restore) VALUES ($1, $2, $3, $4) \
+             ON CONFLICT DO NOTHING",
+        )
+        .bind(&link.proxy)
+        .bind(&link.partner_url)
+        .bind(to_i64("served_since", link.served_since)?)
+        .bind(to_i64("known_restore", link.known_restore)?)
+        .execute(self.database.writer())
+        .await?;
+        Ok(())
+    }
+
+    /// Records the sequence of a request. Unless it is the greatest so far, changes nothing and returns the greatest.
+    pub async fn admit(&self, proxy: &str, sequence: u64) -> Result<Result<(), u64>, StoreError> {
+        let done = sqlx::query("UPDATE links SET sequence = $2 WHERE proxy = $1 AND sequence < $2")
+            .bind(proxy)
+            .bind(to_i64("sequence", sequence)?)
+            .execute(self.database.writer())
+            .await?;
+        if done.rows_affected() == 1 {
+            return Ok(Ok(()));
+        }
+        let query = sqlx::query("SELECT sequence FROM links WHERE proxy = $1").bind(proxy);
+        let row = query.fetch_one(self.database.readers()).await?;
+        Ok(Err(get_u64(&row, "sequence")?))
+    }
+
+    /// Records a signed message from the partner.
+    pub async fn heard(&self, proxy: &str, url: &str, now: u64) -> Result<(), StoreError> {
+        sqlx::query("UPDATE links SET partner_url = $2, last_heard = $3 WHERE proxy = $1")
+            .bind(proxy)
+            .bind(url)
+            .bind(to_i64("now", now)?)
+            .execute(self.database.writer())
+            .await?;
+        Ok(())
+    }
+
+    pub async fn set_delivered(&self, proxy: &str, number: u64) -> Result<(), StoreError> {
+        sqlx::query("UPDATE links SET delivered = $2 WHERE proxy = $1")
+            .bind(proxy)
+            .bind(to_i64("delivered", number)?)
+            .execute(self.database.writer())
+            .await?;
+        Ok(())
+    }
+
+    pub async fn set_known_restore(&self, proxy: &str, restored_at: u64) -> Result<(), StoreError> {
+        sqlx::query("UPDATE links SET known_restore = $2 WHERE proxy = $1")
+            .bind(proxy)
+            .bind(to_i64("known_restore", restored_at)?)
+            .execute(self.database.writer())
+            .await?;
+        Ok(())
+    }
+
+    /// Returns the signed statement, as JSON, that was last kept under this number. A restored chain reuses numbers.
+    pub async fn signed(&self, proxy: &str, number: u64) -> Result<Option<String>, StoreError> {
+        let query = sqlx::query_scalar(
+            "SELECT signed FROM link_signatures WHERE proxy = $1 AND number = $2",
+        )
+        .bind(proxy)
+        .bind(to_i64("number", number)?);
+        Ok(query.fetch_optional(self.database.readers()).await?)
+    }
+
+    pub async fn keep_signed(
+        &self,
+        proxy: &str,
+        number: u64,
+        signed: &str,
+    ) -> Result<(), StoreError> {
+        sqlx::query(
+            "INSERT INTO link_signatures (proxy, number, signed) VALUES ($1, $2, $3) \
+             ON CONFLICT (proxy, number) DO UPDATE SET signed = excluded.signed",
+        )
+        .bind(proxy)
+        .bind(to_i64("number", number)?)
+        .bind(signed)
+        .execute(self.database.writer())
+        .await?;
+        Ok(())
+    }
+
+    pub async fn blocked_sites(&self) -> Result<Vec<String>, StoreError> {
+        let query = sqlx::query_scalar("SELECT site FROM blocked_sites");
+        Ok(query.fetch_all(self.database.readers()).await?)
+    }
+
+    pub async fn set_blocked(&self, site: &str, is_blocked: bool) -> Result<(), StoreError> {
+        let statement = match is_blocked {
+            true => "INSERT INTO blocked_sites (site) VALUES ($1) ON CONFLICT DO NOTHING",
+            false => "DELETE FROM blocked_sites WHERE site = $1",
+        };
+        let query = sqlx::query(statement).bind(site);
+        query.execute(self.database.writer()).await?;
+        Ok(())
+    }
+}
+
+fn record(row: &AnyRow) -> Result<LinkRecord, StoreError> {
+    let last_heard: Option<i64> = row.try_get("last_heard")?;
+    Ok(LinkRecord {
+        proxy: row.try_get("proxy")?,
+        partner_url: row.try_get("partner_url")?,
+        served_since: get_u64(row, "served_since")?,
+        known_restore: get_u64(row, "known_restore")?,
+        last_heard: last_heard.map(i64::cast_unsigned),
+        delivered: get_u64(row, "delivered")?,
+    })
+}

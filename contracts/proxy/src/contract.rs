@@ -6,7 +6,7 @@ use serde_json::Value;
 use crate::error::ProxyError;
 use crate::msg::{InstantiateMsg, Position, ProxyMsg, ProxyQuery, Stage};
 use crate::state::{CONFIG, Config, Context, STATE, State, Usage};
-use crate::{delivery, link, outgoing, profiles, replies, upkeep};
+use crate::{compact, delivery, link, outgoing, profiles, replies, upkeep};
 
 pub const CONTRACT_NAME: &str = "folkmoot-proxy";
 pub const CONTRACT_VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -62,7 +62,7 @@ pub fn execute(
     refuse_coins(&info)?;
     let mut cx = Context::load(deps, env)?;
     if info.sender.as_str() == cx.config.own().group {
-        outgoing::handle(&mut cx, serde_json::from_value(msg)?)?;
+        outgoing::handle(&mut cx, compact::from_value(&msg)?)?;
         return Ok(cx.finish()?);
     }
     match serde_json::from_value(msg)? {

@@ -135,6 +135,7 @@ pub(crate) fn decision(cx: &Context, proposal: ProposalId) -> StdResult<Decision
 pub(crate) fn actions(cx: &Context, proposal: ProposalId) -> StdResult<Vec<Action>> {
     #[derive(Deserialize)]
     struct Content {
+        #[serde(deserialize_with = "crate::compact::deserialize")]
         actions: Vec<Action>,
     }
     Ok(query::<Content>(cx, &QueryMsg::Content { proposal })?.actions)

@@ -9,6 +9,7 @@
 #![doc(hidden)]
 #![deny(clippy::arithmetic_side_effects, clippy::cast_possible_truncation)]
 
+mod compact;
 pub mod contract;
 mod delivery;
 mod error;

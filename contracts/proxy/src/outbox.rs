@@ -86,7 +86,7 @@ impl Sent {
     }
 
     pub fn parse(&self) -> Result<Statement, ProxyError> {
-        Ok(serde_json::from_str(&self.statement)?)
+        Ok(serde_json::from_slice(self.statement.as_bytes())?)
     }
 
     /// Returns the group's message, or `None` for any other body.

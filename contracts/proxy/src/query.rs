@@ -189,5 +189,6 @@ fn content(storage: &dyn Storage, proposal: ProposalId) -> Result<Binary, ProxyE
             .share
             .map(|amount| Action::PayShare { group, amount }),
     );
+    let actions = crate::compact::to_value(&actions)?;
     Ok(to_json_binary(&json!({ "actions": actions }))?)
 }

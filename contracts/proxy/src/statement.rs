@@ -32,7 +32,7 @@ pub struct Statement<B = Body> {
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Body {
     /// One of the messages that the sender's side of the link may send.
-    Message(Box<ExecuteMsg>),
+    Message(#[serde(deserialize_with = "crate::compact::deserialize")] Box<ExecuteMsg>),
     /// Every other body gets a result, and a result gets none.
     Result(Answer),
     Profile(Box<Profile>),
@@ -166,11 +166,11 @@ impl Statement<Option<Body>> {
     /// Parses a statement. The body is `None` if this version doesn't know it.
     pub fn parse(text: &str) -> Result<Self, ProxyError> {
         check_size(text)?;
-        let head: Statement<IgnoredAny> = serde_json::from_str(text)?;
+        let head: Statement<IgnoredAny> = serde_json::from_slice(text.as_bytes())?;
         for hash in head.previous.iter().chain(&head.reply_to) {
             check_hash(hash)?;
         }
-        let known = serde_json::from_str::<Statement>(text).ok();
+        let known = serde_json::from_slice::<Statement>(text.as_bytes()).ok();
         Ok(Self {
             number: head.number,
             previous: head.previous,

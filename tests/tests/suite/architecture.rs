@@ -47,7 +47,10 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-protocol",
         ],
     ),
-    ("folkmoot-proxy", &["folkmoot-api", "folkmoot-rules"]),
+    (
+        "folkmoot-proxy",
+        &["folkmoot-api", "folkmoot-rules", "folkmoot-wire"],
+    ),
     ("folkmoot-api", &["folkmoot-rules", "folkmoot-wire"]),
     (
         "folkmoot-group",

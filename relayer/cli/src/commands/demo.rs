@@ -6,6 +6,7 @@ use std::cell::RefCell;
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use folkmoot_chain::clock::{Clock, SystemClock};
+use folkmoot_stories::election::{self, OpenElection};
 use folkmoot_stories::food_coop::FoodCoop;
 use folkmoot_stories::variations::{Variation, all};
 use folkmoot_stories::{
@@ -102,18 +103,35 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
     if args.once {
         return Ok(());
     }
-    let pages = host.open_pages().await.map_err(failed)?;
+    serve(&host, args.story, chain_config.is_none(), &open, output).await
+}
+
+/// Serves the web app until the command is stopped.
+async fn serve(
+    host: &Rpc,
+    story: &Story,
+    is_built_in: bool,
+    open: &Endpoints,
+    output: &mut Output,
+) -> Result<(), CliError> {
+    let pages = host.open_pages().await;
+    let pages = pages.map_err(|error| CliError::other("the demo can't start", error))?;
     // The playground needs the built-in chain: on another, time can't be moved and a seat would cost real coins.
-    let requests = chain_config
-        .is_none()
-        .then(|| pages.open_playground(host.node_url()));
+    let requests = is_built_in.then(|| pages.open_playground(host.node_url()));
     // The other stories leave their clock and their open proposals for visitors to explore.
-    let food_coop = match requests.is_some() && args.story.name == joint_venture::STORY.name {
-        true => Some(FoodCoop::create(&host, pages.clone(), SystemClock.now()).await),
+    let food_coop = match requests.is_some() && story.name == joint_venture::STORY.name {
+        true => Some(FoodCoop::create(host, pages.clone(), SystemClock.now()).await),
         false => None,
     };
     let food_coop = food_coop.transpose();
     let food_coop = food_coop.map_err(|error| CliError::other("the demo can't start", error))?;
+    let open_election = match is_built_in && story.name == election::STORY.name {
+        true => Some(OpenElection::create(host, &pages).await),
+        false => None,
+    };
+    let open_election = open_election.transpose();
+    let open_election =
+        open_election.map_err(|error| CliError::other("the demo can't start", error))?;
     match output.is_json() {
         true => output.object(&serde_json::json!({ "step": "pages", "url": pages.url() }))?,
         false => output.line(&format!(
@@ -123,12 +141,15 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
             open.words()
         ))?,
     }
-    match (requests, food_coop) {
-        (Some(requests), Some(food_coop)) => {
-            tokio::join!(playground::serve(&host, requests), food_coop.serve());
+    let visits = async {
+        if let Some(food_coop) = food_coop {
+            food_coop.serve().await;
+        } else if let Some(open_election) = open_election {
+            open_election.serve().await;
         }
-        (Some(requests), None) => playground::serve(&host, requests).await,
-        (None, _) => {}
+    };
+    if let Some(requests) = requests {
+        tokio::join!(playground::serve(host, requests), visits);
     }
     std::future::pending().await
 }

@@ -3,8 +3,12 @@
 mod board;
 mod coop;
 mod joint;
+mod visitors;
 
 use self::coop::Coop;
+/// Internal, and not part of the supported API.
+#[doc(hidden)]
+pub use self::visitors::OpenElection;
 use crate::error::StoryResult;
 use crate::host::Host;
 use crate::narration::narrator::Narrator;

@@ -58,11 +58,12 @@ export function setOutput(form, request) {
 
 /**
  * Returns a saved tracking code or fingerprint, after saving `value` if it is given. Neither is secret, and a browser that
- * blocks storage can still vote.
+ * blocks storage can still vote. Nothing is saved for a voting card, which is used on other people's devices.
  * @param {string} key
  * @param {string} [value]
  */
 export function saved(key, value) {
+  if (document.getElementById('card-session')) return '';
   try {
     if (value) localStorage.setItem(`folkmoot ${key}`, value);
     return localStorage.getItem(`folkmoot ${key}`) ?? '';

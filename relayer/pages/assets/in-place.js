@@ -1,5 +1,5 @@
 // Signs a form without leaving its page. It walks through the same pages as a browser without JavaScript: the form,
-// the sign page and the receipt. Anything other than one passkey prompt continues on those pages.
+// the sign page and the receipt. Anything other than one prompt for a passkey or a voting card continues on those pages.
 
 const POLL_MILLISECONDS = 1_000;
 /** After this many polls, the receipt page takes over the waiting. */
@@ -44,9 +44,15 @@ async function sign(page) {
   const setup = JSON.parse(page.html.getElementById('wallets')?.dataset.setup ?? 'null');
   /** @type {Array<() => Promise<Record<string, string>>>} */
   const prompts = [];
-  if (setup?.wallets.every((/** @type {object} */ wallet) => 'passkey' in wallet)) {
+  /** @type {(key: string, name: string, prompt: typeof prompts[0]) => void} */
+  const offer = (_key, _name, prompt) => void prompts.push(prompt);
+  if (setup?.card?.isOnly) {
+    Object.assign(setup.say, setup.card.say);
+    const { default: card } = await import('./card.js');
+    card(setup, offer);
+  } else if (setup?.wallets.every((/** @type {object} */ wallet) => 'passkey' in wallet)) {
     const passkey = await loadPasskey();
-    passkey?.(setup, (/** @type {string} */ _key, /** @type {string} */ _name, /** @type {typeof prompts[0]} */ prompt) => prompts.push(prompt));
+    passkey?.(setup, offer);
   }
   if (prompts.length === 0) return page;
   const signature = await prompts[0]().catch(({ message }) => {

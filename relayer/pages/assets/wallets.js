@@ -2,6 +2,7 @@
 //
 // The server says what is wanted (`task`: connect, create, pay or sign) and has all sentences. Each kind of wallet offers its
 // buttons; a button's action gives the values of fields, or throws an error whose message is the key of a sentence.
+import card from './card.js';
 import cosmos from './cosmos.js';
 import ethereum from './ethereum.js';
 import { otherBrowser } from './other-browser.js';
@@ -10,6 +11,7 @@ import passkey from './passkey.js';
 const island = document.getElementById('wallets');
 const [buttons, status] = island.children;
 const setup = JSON.parse(island.dataset.setup);
+Object.assign(setup.say, setup.card?.say);
 const form = document.getElementById(`form-${setup.form}`);
 // A fragment, such as an invitation's secret, survives signing in.
 if (setup.task === 'connect' && !form.action.includes('#')) form.action += location.hash;
@@ -55,7 +57,8 @@ function offer(key, name, act) {
   const list = (key === 'connect' && document.getElementById('crypto-wallets')) || buttons;
   list.append(button);
   list.closest('details')?.setAttribute('open', '');
-  tell();
+  // a member who came for a passkey still needs to know why there is none
+  if (!key.startsWith('card-') || setup.card.isOnly) tell();
 }
 
 const wantsPasskey = ['connect', 'create'].includes(setup.task) || setup.wallets.some((wallet) => wallet.passkey);
@@ -63,5 +66,6 @@ tell(wantsPasskey && !window.PublicKeyCredential ? 'no-passkeys' : 'none');
 for (const [kind, offers] of Object.entries({ ethereum, cosmos, passkey })) {
   const wallets = setup.wallets.flatMap((wallet) => wallet[kind] ?? []);
   const isWanted = { connect: true, create: kind === 'passkey', pay: kind === 'cosmos', sign: wallets.length > 0 };
-  if (isWanted[setup.task]) offers({ ...setup, wallets }, offer);
+  if (isWanted[setup.task] && !setup.card?.isOnly) offers({ ...setup, wallets }, offer);
 }
+if (setup.card) card(setup, offer);

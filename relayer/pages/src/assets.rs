@@ -90,6 +90,12 @@ const ASSETS: &[Asset] = &[
     asset!("passkey.js", SCRIPT),
     asset!("new-passkey.js", SCRIPT),
     asset!("other-browser.js", SCRIPT),
+    asset!("card.js", SCRIPT),
+    asset!("card-code.js", SCRIPT),
+    asset!("card-prompt.js", SCRIPT),
+    asset!("card-sheet.js", SCRIPT),
+    asset!("card-session.js", SCRIPT),
+    asset!("qr.js", SCRIPT, ["qr-0.7.2.min.js"]),
     asset!("webauthn.js", SCRIPT),
     asset!("private-key.js", SCRIPT),
     asset!("join.js", SCRIPT),
@@ -152,11 +158,16 @@ pub(crate) async fn serve(Path(name): Path<String>, headers: HeaderMap) -> Respo
 mod tests {
     use super::*;
 
-    /// A first visit may take 150 kB, of which the page itself may take 30. The booth is loaded only when it is used.
+    /// A first visit may take 150 kB, of which the page itself may take 30. The booth and the code for voting
+    /// cards are loaded only when they are used.
     #[test]
     fn all_assets_together_fit_a_first_visit() {
         let all = ASSETS.iter().zip(&*CONTENTS);
-        let eager = all.filter(|(asset, _)| !asset.name.starts_with("booth."));
+        let eager = all.filter(|(asset, _)| {
+            !["booth.", "card-", "qr."]
+                .iter()
+                .any(|lazy| asset.name.starts_with(lazy))
+        });
         let total: usize = eager.map(|(_, (_, gzipped))| gzipped.len()).sum();
         assert!(total <= 120_000, "{total} bytes");
     }

@@ -11,6 +11,8 @@ use crate::user_agent::UserAgent;
 
 /// How long a sign-in with a passkey or a wallet lasts.
 pub(crate) const SESSION_LIFETIME: Seconds = Seconds::days(30);
+/// A voting card is used on other people's devices, so its session ends soon even if nobody signs out.
+pub(crate) const CARD_LIFETIME: Seconds = Seconds::minutes(15);
 /// An account's session is short, because the identity provider doesn't report that it has disabled an account.
 const ACCOUNT_LIFETIME: Seconds = Seconds::hours(1);
 
@@ -38,6 +40,9 @@ pub(crate) struct Device {
     /// The groups in which the wallet had a seat at `height`. Empty if it hasn't had one since it signed in.
     groups: Vec<String>,
     height: u64,
+    /// Whether the key is on a voting card. Only the browser can tell.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_card: bool,
 }
 
 impl Expiring for Session {
@@ -46,6 +51,7 @@ impl Expiring for Session {
 
     fn lifetime(&self) -> Seconds {
         match self {
+            Self::Device(device) if device.is_card => CARD_LIFETIME,
             Self::Wallet(_) | Self::Device(_) => SESSION_LIFETIME,
             Self::Account { .. } => ACCOUNT_LIFETIME,
         }
@@ -78,6 +84,7 @@ impl Device {
             signed_in_at: now,
             groups: groups_of(model, wallet),
             height: model.now.height.0,
+            is_card: false,
         }
     }
 

@@ -6,7 +6,7 @@ use cookie::{Cookie, SameSite};
 use folkmoot_rules::Seconds;
 
 use super::values::Values;
-use crate::sessions::SESSION_LIFETIME;
+use crate::sessions::{CARD_LIFETIME, SESSION_LIFETIME};
 use crate::site::Site;
 
 /// The lifetime of cookies that hold preferences.
@@ -26,10 +26,13 @@ impl Site {
         }
     }
 
-    /// Formats a `Set-Cookie` header. An empty value deletes the cookie.
-    pub(super) fn cookie(&self, name: &str, value: &str) -> String {
+    /// Formats a `Set-Cookie` header. An empty value deletes the cookie. Cookies about the holder of a voting card end
+    /// with the card's session.
+    pub(super) fn cookie(&self, name: &str, value: &str, is_for_card: bool) -> String {
         let age = match name {
             _ if value.is_empty() => Seconds::ZERO,
+            "csrf" | "language" | "zone" => PREFERENCE_LIFETIME,
+            _ if is_for_card => CARD_LIFETIME,
             "session" => SESSION_LIFETIME,
             crate::invitations::SEED_COOKIE | crate::invitations::founded::RETURN_COOKIE => {
                 Seconds::days(1)

@@ -2,6 +2,7 @@
 
 mod answer;
 mod bearer;
+mod card;
 mod client_addr;
 mod client_queue;
 mod compression;

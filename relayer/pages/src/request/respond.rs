@@ -1,6 +1,6 @@
 //! Turns a handler's result into an HTTP response, with its cookies and security headers.
 
-use axum::http::{StatusCode, header};
+use axum::http::{HeaderName, StatusCode, header};
 use axum::response::{AppendHeaders, IntoResponse, Redirect, Response};
 use folkmoot_http::{ApiError, PROBLEM_JSON};
 use folkmoot_words::say;
@@ -85,9 +85,7 @@ impl RequestContext {
         } else {
             "no-store"
         };
-        let cookies = cookies
-            .iter()
-            .map(|(name, value)| (header::SET_COOKIE, self.site.cookie(name, value)));
+        let cookies = self.cookie_headers(&cookies);
         (
             policy,
             HEADERS,
@@ -96,6 +94,20 @@ impl RequestContext {
             response,
         )
             .into_response()
+    }
+
+    fn cookie_headers(&self, cookies: &[(&'static str, String)]) -> Vec<(HeaderName, String)> {
+        let is_for_card = match cookies.iter().any(|(name, _)| *name == "session") {
+            true => self.presents_card(),
+            false => self.has_card_session(),
+        };
+        let headers = cookies.iter().map(|(name, value)| {
+            (
+                header::SET_COOKIE,
+                self.site.cookie(name, value, is_for_card),
+            )
+        });
+        headers.collect()
     }
 
     fn body(&self, kind: &'static str, bytes: Vec<u8>) -> Response {

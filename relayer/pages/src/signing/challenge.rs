@@ -132,7 +132,7 @@ pub(super) fn check_origin(
 }
 
 /// Whether this key has appeared before. Both keys fit the signature, so this only has to rule out the accidental one.
-fn is_known(req: &RequestContext, wallet: &Wallet) -> bool {
+pub(super) fn is_known(req: &RequestContext, wallet: &Wallet) -> bool {
     let key = wallet.key();
     let has_seat = |group: &Group| {
         group.state.seats.last_of(key).is_some() || !group.recoveries_for(key).is_empty()

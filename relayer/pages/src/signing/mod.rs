@@ -4,6 +4,7 @@ mod advice;
 pub(crate) mod bank_details;
 mod browser_key;
 mod buttons;
+mod card;
 pub(crate) mod challenge;
 mod prepare;
 mod proposing;

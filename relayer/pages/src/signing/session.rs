@@ -43,7 +43,8 @@ pub(crate) async fn create_session(
     let agent = req.headers.get(header::USER_AGENT);
     let agent = agent.and_then(|agent| agent.to_str().ok());
     let agent = UserAgent::parse(agent.unwrap_or_default());
-    let device = Device::new(wallet.key(), agent, &req.chain, req.clock());
+    let mut device = Device::new(wallet.key(), agent, &req.chain, req.clock());
+    device.is_card = req.presents_card();
     let (tokens, session) = (&req.site.tokens, Session::Device(device));
     tokens.put(&session, req.from, req.clock()).await
 }

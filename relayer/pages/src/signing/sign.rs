@@ -8,6 +8,7 @@ use sha2::{Digest, Sha256};
 
 use super::advice::wallet_apps;
 use super::buttons::wallet_buttons;
+use super::card;
 use super::challenge::check_origin;
 use super::prepare::{SIGN_IN_LIFETIME, sign_in_service};
 use super::request::{SigningKind, SigningRequest, parse_answer};
@@ -145,6 +146,7 @@ fn show<'v>(mut page: Page<'v>, request: &SigningRequest, form: Form<'v>) -> Rep
             "text": text,
             "typed_data": request.message.typed_data,
             "challenge": Sha256::digest(text).to_vec(),
+            "card": card::for_signing(req, &request.wallets),
         });
         screen.buttons = Some(wallet_buttons(req, "sign", "sign", setup));
         // A sign-in is valid only in the browser that began it, so another app or device must start again.

@@ -8,6 +8,7 @@ use serde_json::json;
 
 use super::advice::wallet_apps;
 use super::buttons::wallet_buttons;
+use super::card;
 use super::challenge::{self, CANDIDATES, Signer};
 use super::session::{back, name_wallet, sign_out, start_session};
 use crate::paths;
@@ -32,7 +33,7 @@ struct SignInScreen<'v> {
     address: Form<'v>,
 }
 
-/// Signs a visitor in from another screen, by default with a new passkey.
+/// Signs a visitor in from another screen, by default with a new passkey, or else with a new voting card.
 #[derive(Template)]
 #[template(path = "components/new_passkey.html")]
 pub(crate) struct NewPasskey<'v> {
@@ -58,6 +59,7 @@ impl<'v> NewPasskey<'v> {
         if let Some(owner) = owner {
             setup["owner"] = owner.into();
         }
+        setup["card"] = card::for_newcomer(req, owner.unwrap_or_default());
         Self {
             req,
             buttons: wallet_buttons(req, "connect", "connect", setup),
@@ -73,7 +75,10 @@ pub(crate) async fn choose_wallet(req: &RequestContext) -> Reply {
         "challenge" => return challenge::issue(req).await,
         "forget" => return sign_out(req).await,
         "connect" => match challenge::verify(req).await {
-            Ok(Signer::Known(wallet)) => return Ok(back(req, start_session(req, &wallet).await?)),
+            Ok(Signer::Known(wallet)) => match card::check_known(req, &wallet) {
+                Ok(()) => return Ok(back(req, start_session(req, &wallet).await?)),
+                Err(refusal) => page.refusal(&refusal),
+            },
             Ok(Signer::OneOf(keys)) => candidates = keys,
             Err(refusal) => page.refusal(&refusal),
         },
@@ -89,7 +94,7 @@ pub(crate) async fn choose_wallet(req: &RequestContext) -> Reply {
     let (words, back, invited_by) = (&req.words, req.query_param("back"), invitation(req));
     let is_newcomer =
         candidates.is_empty() && (invited_by.is_some() || back.starts_with("/setup/"));
-    let setup = json!({ "wallets": [], "isNewcomer": is_newcomer });
+    let setup = json!({ "wallets": [], "isNewcomer": is_newcomer, "card": card::for_sign_in(req) });
     let screen = SignInScreen {
         req,
         heading: invited_by.map_or_else(

@@ -7,7 +7,7 @@ use folkmoot_words::say;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::sessions::{SESSION_LIFETIME, Session};
+use crate::sessions::{CARD_LIFETIME, SESSION_LIFETIME, Session};
 use crate::signing;
 use crate::token::id_of;
 use crate::ui::{Avatar, Icon, Page};
@@ -74,6 +74,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         return Ok(Answer::redirect(PATH));
     }
     let (words, seats) = (&req.words, req.seats());
+    let lifetime = match req.has_card_session() {
+        true => CARD_LIFETIME,
+        false => SESSION_LIFETIME,
+    };
     let screen = AccountScreen {
         req,
         member: (seats.first()).map(|(_, seat)| {
@@ -84,7 +88,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         }),
         groups: memberships(req),
         devices,
-        lifetime: say!(words, "devices-about", time = words.time(SESSION_LIFETIME)),
+        lifetime: say!(words, "devices-about", time = words.time(lifetime)),
         key: wallet.key(),
     };
     page.screen(&screen);

@@ -240,3 +240,31 @@ async fn a_newcomer_sees_that_the_group_is_voting_on_them() {
         .await
         .shows(200, "Welcome");
 }
+
+#[tokio::test]
+async fn a_voting_card_gets_a_short_session_and_an_unknown_card_gets_none() {
+    let club = Club::open().await;
+    let mut browser = visitor(&club).await;
+    for (name, status, text) in [
+        ("Mallory", 403, "has that voting card"),
+        ("Eve", 200, "Finish and sign out"),
+    ] {
+        let challenge = Challenge::request(&mut browser, &ethereum(name).address()).await;
+        let signature = challenge.signed_by(name);
+        let fields = [
+            ("challenge", &*challenge.challenge),
+            ("signature", &signature),
+            ("card", "yes"),
+        ];
+        browser.send("connect", &fields).await.shows(status, text);
+    }
+    browser.shows(200, "signed in for 15 minutes");
+    assert!(!browser.html.contains("typed-text.js"));
+    club.waits(Duration::from_secs(15 * 60 - 1)).await;
+    browser
+        .open("/account")
+        .await
+        .shows(200, "data-seconds-left=\"1\"");
+    club.waits(Duration::from_secs(1)).await;
+    browser.open("/account").await.lacks("This device");
+}

@@ -22,6 +22,34 @@ problem-other-origin = Your passkey was used at a different address from this si
 problem-unsent = You are not signed in, so nothing was sent. We have kept what you typed for an hour. Sign in to continue.
 unsent-restored = We have filled in what you typed before you signed in. It hasn't been sent yet.
 
+## Voting cards
+
+card-use = Sign in with a voting card
+card-create = Print a voting card instead
+card-sign = Sign with my voting card
+card-heading = Show your voting card
+card-scan = Scan with the camera
+card-aim = Hold the card's square code in front of the camera.
+card-no-camera = The camera isn't available. Type the code instead.
+card-code = Or type the card's code
+card-code-hint = 30 letters and digits. Spaces and capitals don't matter. This device doesn't keep it.
+card-continue = Use this card
+card-cancel = Cancel
+card-cancelled = Nothing was signed. Press the button to try again.
+card-mistyped = That code has a typing mistake. Compare it with your card, one group at a time.
+card-other = That card belongs to somebody else. Use your own, or sign out first.
+card-title = Voting card
+card-how = Go to { $site }, choose “Sign in with a voting card”, and scan or type this code.
+card-guard = Guard this card like a house key. Anybody who has it, or a photo of it, can vote in your name. Nobody can print it again. If you lose it, choose “Lost your device?” when signing in.
+card-print = Print on paper
+card-printed = I have it on paper
+card-check = Now check your new card
+card-not-this = That is another card. Use the one that you have just printed.
+card-session = You signed in with a voting card. For your safety, this lasts only a few minutes.
+card-finish = Finish and sign out
+backup-lead-card = Your voting card is your only key, so guard it. Set up one of these now, so that you can get back in if you lose it.
+problem-card-unknown = No member of this site has that voting card. It may have been replaced. If you were joining, open your invitation again.
+
 ## The account page
 
 page-account = Your account

@@ -22,6 +22,34 @@ problem-other-origin = Tu llave de acceso se ha usado en una dirección distinta
 problem-unsent = No has iniciado sesión, así que no se ha enviado nada. Guardamos lo que escribiste durante una hora. Inicia sesión para continuar.
 unsent-restored = Hemos recuperado lo que escribiste antes de iniciar sesión. Aún no se ha enviado.
 
+## Voting cards
+
+card-use = Entrar con una tarjeta de voto
+card-create = Imprimir una tarjeta de voto en su lugar
+card-sign = Firmar con mi tarjeta de voto
+card-heading = Muestra tu tarjeta de voto
+card-scan = Escanear con la cámara
+card-aim = Pon el código cuadrado de la tarjeta delante de la cámara.
+card-no-camera = La cámara no está disponible. Escribe el código.
+card-code = O escribe el código de la tarjeta
+card-code-hint = Son 30 letras y cifras. Los espacios y las mayúsculas no importan. Este dispositivo no lo guarda.
+card-continue = Usar esta tarjeta
+card-cancel = Cancelar
+card-cancelled = No se ha firmado nada. Pulsa el botón para volver a intentarlo.
+card-mistyped = Ese código tiene un error. Compáralo con tu tarjeta, grupo por grupo.
+card-other = Esa tarjeta es de otra persona. Usa la tuya o cierra antes la sesión.
+card-title = Tarjeta de voto
+card-how = Abre { $site }, elige «Entrar con una tarjeta de voto» y escanea o escribe este código.
+card-guard = Guarda esta tarjeta como la llave de tu casa. Quien la tenga, o tenga una foto de ella, puede votar en tu nombre. Nadie puede volver a imprimirla. Si la pierdes, elige «¿Has perdido tu dispositivo?» al iniciar sesión.
+card-print = Imprimir en papel
+card-printed = Ya la tengo en papel
+card-check = Ahora comprueba tu tarjeta nueva
+card-not-this = Esa es otra tarjeta. Usa la que acabas de imprimir.
+card-session = Has entrado con una tarjeta de voto. Por tu seguridad, la sesión solo dura unos minutos.
+card-finish = Terminar y cerrar sesión
+backup-lead-card = Tu tarjeta de voto es tu única llave, así que guárdala bien. Prepara ahora una de estas opciones para poder volver a entrar si la pierdes.
+problem-card-unknown = Ningún miembro de este sitio tiene esa tarjeta de voto. Puede que se haya sustituido. Si te estabas uniendo, vuelve a abrir tu invitación.
+
 ## The account page
 
 page-account = Tu cuenta

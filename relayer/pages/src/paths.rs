@@ -28,6 +28,15 @@ pub(crate) fn documents(origin: &str, group: &str) -> String {
     format!("{origin}/groups/{group}#documents")
 }
 
+/// Returns the path of an uploaded document. Unlike its ID, its hash stays the same on another host.
+pub(crate) fn document(group: &str, sha256: &str) -> String {
+    below(group, &format!("documents/{sha256}"))
+}
+
+pub(crate) fn thread(group: &str, id: i64) -> String {
+    below(group, &format!("threads/{id}"))
+}
+
 pub(crate) fn meeting(group: &str, meeting: i64) -> String {
     format!("/groups/{group}/meetings/{meeting}")
 }

@@ -1,7 +1,7 @@
 //! Deletes a post at its author's request. Authors keep this right after they have left the group.
 
 use crate::context::Context;
-use crate::discussion::{Kind, Posts, require_own};
+use crate::discussion::{Kind, Posts, documents, require_own};
 use crate::error::Error;
 use crate::meetings;
 use crate::register::Withdrawal;
@@ -11,6 +11,9 @@ use crate::register::Withdrawal;
 pub async fn delete_post(cx: Context<'_>, id: i64) -> Result<(), Error> {
     let post = Posts(cx.db).get(id).await?;
     require_own(cx, &post)?;
+    if documents::is_group_record(cx, &post) {
+        return Err(Error::conflict("document-adopted"));
+    }
     if let Some(withdrawal) = Withdrawal::of(cx, &post).await? {
         let mut transaction = cx.db.begin_write().await?;
         withdrawal.hide(transaction.connection()).await?;

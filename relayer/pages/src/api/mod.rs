@@ -15,6 +15,7 @@ mod register;
 mod routes;
 mod sign_in;
 mod texts;
+mod threads;
 mod ventures;
 
 pub use openapi::site_api_paths;

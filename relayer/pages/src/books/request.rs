@@ -13,6 +13,7 @@ use folkmoot_services::seal::seal;
 use folkmoot_words::say;
 
 use super::orders::sign;
+use crate::discussion::threads;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Buttons, Form, FormScreen, Notice, Page, Text};
 use crate::{discussion, paths};
@@ -55,8 +56,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     if !own.is_direct() {
         form.button("draft");
     }
+    threads::fill_in(&mut form, group).await?;
     let request = read(&mut form, &own, &denom, kind);
     if let Some(request) = form.submitted(request) {
+        threads::note_proposal(req, group, &request.description).await?;
         page.attempt(submit(req, group, &denom, request).await);
     }
     if books::allowances(req.services(), group).is_empty() {

@@ -1,4 +1,4 @@
-//! Attachments in a proposal's discussion. A file is stored, hashed and offered for download, but never parsed or
+//! Attachments in a discussion. A file is stored, hashed and offered for download, but never parsed or
 //! displayed.
 
 use axum::http::Method;
@@ -8,9 +8,9 @@ use folkmoot_journal::Group;
 use folkmoot_rules::ProposalId;
 use folkmoot_services::archive::MAX_ARCHIVE;
 use folkmoot_services::discussion::Post;
-use folkmoot_services::discussion::attendee;
 use folkmoot_services::discussion::files::MAX_FILE;
 use folkmoot_services::discussion::files::{self, FileDetails, MAX_IN_THREAD, MEGABYTE, NewFile};
+use folkmoot_services::discussion::{attendee, documents};
 use folkmoot_services::permissions::Operation;
 use folkmoot_words::{Words, say};
 
@@ -32,6 +32,8 @@ impl Upload {
     pub(crate) fn group(head: &Parts) -> Option<&str> {
         let (group, page) = head.uri.path().strip_prefix("/groups/")?.split_once('/')?;
         let takes_files = ["logo", "invitations", "books", "payments/new", "move"].contains(&page)
+            || ["documents", "propose/document"].contains(&page)
+            || page.starts_with("threads/")
             || page.starts_with("proposals/") && page.ends_with("/talk");
         (takes_files && head.method == Method::POST).then_some(group)
     }
@@ -80,11 +82,19 @@ pub(super) fn path_of(file: &Post) -> String {
     format!("/files/{}", file.id)
 }
 
+/// Where an uploaded file goes.
+#[derive(Clone, Copy)]
+pub(super) enum Destination {
+    Proposal(ProposalId),
+    Thread(i64),
+    Documents,
+}
+
 /// Handles an upload, and returns its form.
 pub(super) async fn upload_form<'v>(
     page: &mut Page<'v>,
     group: &Group,
-    proposal: ProposalId,
+    destination: Destination,
 ) -> Form<'v> {
     let req = page.req;
     let mut form = Form::new(req, "attach");
@@ -107,7 +117,12 @@ pub(super) async fn upload_form<'v>(
             name: &name,
             content: &req.file,
         };
-        let attached = files::attach(req.services(), group, proposal, file).await;
+        let cx = req.services();
+        let attached = match destination {
+            Destination::Proposal(id) => files::attach(cx, group, id, file).await,
+            Destination::Thread(id) => files::attach_to_thread(cx, group, id, file).await,
+            Destination::Documents => documents::share(cx, group, file).await.map(drop),
+        };
         page.redirect_after(attached.map(|()| req.local_url()));
     }
     page.check(&form);

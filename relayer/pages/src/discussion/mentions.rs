@@ -1,8 +1,9 @@
 //! Shows the comments that the inbox, a search or a group's discussion page lists.
 
 use folkmoot_journal::Group;
-use folkmoot_services::discussion::recent;
+use folkmoot_services::discussion::recent::{self, Subject};
 
+use super::names::shown_title;
 use super::thread_pages::COMMENT;
 use crate::error::Refusal;
 use crate::paths;
@@ -13,7 +14,7 @@ use crate::ui::{Avatar, Link, ProposalCard, Prose};
 /// The most characters of a comment that a list shows.
 const MAX_EXCERPT: usize = 140;
 
-/// A comment, with the proposal that it is on.
+/// A comment, with the proposal or thread that it is on.
 pub(crate) struct Found<'g>(recent::Found<'g>);
 
 /// Returns the comments that await the signed-in member's attention.
@@ -65,7 +66,7 @@ impl Found<'_> {
     pub(crate) fn card(&self, req: &RequestContext) -> ProposalCard {
         let recent::Found {
             group,
-            proposal,
+            subject,
             post,
             ..
         } = &self.0;
@@ -74,13 +75,21 @@ impl Found<'_> {
         if let Some((end, _)) = excerpt.char_indices().nth(MAX_EXCERPT) {
             excerpt.replace_range(end.., "…");
         }
-        let path = paths::proposal(group.address(), proposal.view.proposal);
+        let (label, path) = match subject {
+            Subject::Proposal(proposal) => (
+                req.proposal_title(group, proposal),
+                paths::proposal(group.address(), proposal.view.proposal),
+            ),
+            Subject::Thread { id, title, .. } => {
+                (shown_title(req, title), paths::thread(group.address(), *id))
+            }
+        };
         let id = post.id;
         ProposalCard {
             avatar: Some(Avatar::person(&author)),
             details: vec![format!("{author}: {}", req.words.quoted(&excerpt))],
             ..ProposalCard::new(Link {
-                label: req.proposal_title(group, proposal),
+                label,
                 href: format!("{path}?{COMMENT}={id}#comment-{id}"),
             })
         }

@@ -1,9 +1,10 @@
-//! Discussion: comments, sharing rounds, drafts, meetings, files and polls. Only signed-in members can read them, and
+//! Discussion: threads, comments, sharing rounds, drafts, meetings, files and polls. Only signed-in members can read them, and
 //! they are never written to the chain or to a log. Groups' logos are stored with them, but are public.
 
 mod audience;
 mod comments;
 mod demo_comments;
+pub(crate) mod documents;
 pub(crate) mod files;
 pub(crate) mod logo;
 mod logo_cache;
@@ -18,6 +19,7 @@ mod posts;
 mod signers;
 mod thread;
 mod thread_pages;
+pub(crate) mod threads;
 mod topics;
 
 pub(crate) use folkmoot_services::discussion::anchors::anchor_older_posts;

@@ -57,3 +57,11 @@ impl<'a> Names<'a> {
         }
     }
 }
+
+/// Returns the title of a thread, a draft or a sharing round for display. It is empty if its author has deleted it.
+pub(super) fn shown_title(req: &RequestContext, title: &str) -> String {
+    match title.is_empty() {
+        true => req.t("deleted"),
+        false => req.words.foreign(title),
+    }
+}

@@ -9,7 +9,7 @@ use folkmoot_rules::SeatId;
 use folkmoot_services::discussion::comments::{MAX_COMMENT, add_to_thread, readers_of};
 use folkmoot_services::discussion::routes::NewComment;
 use folkmoot_services::discussion::{
-    Author, Kind, PartnerAuthors, Post, anchors, participant_in, read_thread,
+    Author, Kind, PartnerAuthors, Post, anchors, participant_in, read_thread, threads,
 };
 use folkmoot_services::member_names::is_member_name;
 use folkmoot_services::permissions::Operation;
@@ -34,6 +34,8 @@ pub(crate) struct Discussion<'a> {
     thread: Option<Thread<'a>>,
     /// The discussions of a joint decision, each with whether it is this one.
     tabs: Vec<(Link, bool)>,
+    /// The thread that a proposal came from.
+    origin: Option<Link>,
 }
 
 impl askama::filters::HtmlSafe for Discussion<'_> {}
@@ -83,7 +85,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         },
         discussion: Discussion::of_proposal(&mut page, group, proposal).await?,
         upload_limits: files::limits(&req.words),
-        upload: files::upload_form(&mut page, group, id).await,
+        upload: files::upload_form(&mut page, group, files::Destination::Proposal(id)).await,
     };
     page.screen(&screen);
     page.finish()
@@ -104,6 +106,7 @@ impl<'a> Discussion<'a> {
         };
         let mut thread = None;
         let mut tabs = Vec::new();
+        let mut origin = None;
         let name = anchors::thread_of(id);
         if let Ok(member) = participant_in(req.services(), group, &name, Operation::ReadDiscussion)
         {
@@ -111,6 +114,13 @@ impl<'a> Discussion<'a> {
             let built = Thread::handle(page, group, &own, &name, Kind::Remark, proposer);
             thread = Some(built.await?);
             tabs = audience::tabs(req, group, proposal).await?;
+            let began_in = threads::origin_of(req.services(), group, proposal).await?;
+            origin = began_in.map(|thread| {
+                req.nav_link(
+                    "earlier-discussion",
+                    paths::thread(group.address(), thread.post.id),
+                )
+            });
         } else if is_posted_here(req) {
             require_author_in(page, group, &name).await?;
         }
@@ -119,10 +129,11 @@ impl<'a> Discussion<'a> {
             own_page: format!("{}/talk", paths::proposal(group.address(), id)),
             thread,
             tabs,
+            origin,
         })
     }
 
-    /// Like [`Self::of_proposal`], for a poll, a draft or a sharing round. `own` is the signed-in member.
+    /// Like [`Self::of_proposal`], for a thread, a poll, a draft or a sharing round. `own` is the signed-in member.
     pub(super) async fn of_post(
         page: &mut Page<'a>,
         group: &Group,
@@ -139,6 +150,7 @@ impl<'a> Discussion<'a> {
             own_page: page.req.uri.path().to_owned(),
             thread: Some(thread),
             tabs: Vec::new(),
+            origin: None,
         })
     }
 

@@ -1,4 +1,4 @@
-//! A group's discussion page, with its sharing rounds and draft proposals.
+//! A group's discussion page, with its threads, sharing rounds and draft proposals.
 
 use askama::Template;
 use folkmoot_api::limits::MAX_TITLE;
@@ -11,13 +11,13 @@ use folkmoot_services::membership::has_partners;
 use folkmoot_words::say;
 
 use super::meetings::{self, Meetings};
-use super::mentions;
-use super::names::Names;
+use super::names::{Names, shown_title};
 use super::posts::require_author;
 use super::thread::Discussion;
+use super::{mentions, threads};
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext, Submission};
-use crate::ui::{Chip, Form, Link, Page, Pager, ProposalCard, Text, Tone};
+use crate::ui::{Chip, Form, Icon, Link, Page, Pager, ProposalCard, Text, Tone};
 use crate::views::preview::Preview;
 use crate::{paths, signing};
 
@@ -25,10 +25,14 @@ use crate::{paths, signing};
 #[template(path = "screens/topics.html")]
 struct Index<'a> {
     req: &'a RequestContext,
+    /// The links for starting something.
+    actions: [(Icon, Link); 4],
     /// The latest comment on each proposal that was discussed lately.
     recent: Vec<ProposalCard>,
     /// The ID, cards and pager of the drafts, and of the sharing rounds.
     lists: [(&'static str, Vec<ProposalCard>, Pager); 2],
+    threads: Vec<ProposalCard>,
+    thread_pages: Pager,
     new_round: Form<'a>,
     meetings: Meetings<'a>,
     polls: String,
@@ -62,8 +66,18 @@ pub(crate) async fn index(req: &RequestContext) -> Reply {
     }
     let drafts = list(&mut page, group, "drafts", Kind::Draft).await?;
     let rounds = list(&mut page, group, "rounds", Kind::Round).await?;
+    let (threads, thread_pages) = threads::cards(&mut page, group).await?;
+    let link = |label, page| req.nav_link(label, paths::below(group.address(), page));
     let screen = Index {
         req,
+        actions: [
+            (Icon::Comment, link("page-thread", "threads/new")),
+            (Icon::Bell, link("page-announcement", "threads/announce")),
+            (Icon::Calendar, link("page-date-poll", "polls/dates")),
+            (Icon::Document, link("page-documents", "documents")),
+        ],
+        threads,
+        thread_pages,
         recent: mentions::latest(req, group).await?,
         lists: [drafts, rounds],
         new_round: round_form(&mut page, group).await,
@@ -120,14 +134,10 @@ async fn round_form<'a>(page: &mut Page<'a>, group: &Group) -> Form<'a> {
 }
 
 fn title(req: &RequestContext, topic: &Post) -> String {
-    if topic.text.is_empty() {
-        say!(req.words, "deleted")
-    } else {
-        req.words.foreign(&topic.text)
-    }
+    shown_title(req, &topic.text)
 }
 
-/// Announces the drafts and sharing rounds that others have started since a Unix time, each with its own time.
+/// Announces the threads, drafts and sharing rounds that others have started since a Unix time, each with its own time.
 pub(crate) async fn recent_topics(
     req: &RequestContext,
     group: &Group,
@@ -144,7 +154,9 @@ pub(crate) async fn recent_topics(
         let href = path_of(group, topic.id);
         (Link { label, href }, topic.at)
     });
-    Ok(announced.collect())
+    let mut all = Vec::from_iter(announced);
+    all.extend(threads::recent(req, group, since).await?);
+    Ok(all)
 }
 
 /// Shares a draft proposal with the group, and redirects to it.

@@ -10,6 +10,7 @@ use folkmoot_services::oversight::{ReviewState, state_as_team};
 use folkmoot_services::ventures::check_ready;
 
 use super::actions::KINDS;
+use crate::discussion::threads;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Form, Icon, Page, Text};
 use crate::{elections, paths};
@@ -62,8 +63,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let amends = req
         .amended(group)
         .map(|_| ("amends", req.query_param("amends")));
+    let thread = req.query.get(threads::PARAMETER);
+    let source = amends.or(thread.map(|id| (threads::PARAMETER, id.as_str())));
     let link = |kind| {
-        let form = req.propose_link(group, kind, amends.as_slice());
+        let form = req.propose_link(group, kind, source.as_slice());
         match oversight_screen(group, kind).filter(|_| amends.is_none()) {
             Some(href) => Text::link(form.text, href),
             None => form,

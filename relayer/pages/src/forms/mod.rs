@@ -111,6 +111,8 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     if !discussion::polls::fill_in(&mut page, &mut form, group).await? {
         return page.finish();
     }
+    discussion::threads::fill_in(&mut form, group).await?;
+    document::fill_in(&mut form, group).await?;
     let spec = spec(&mut form, group, kind)?;
     let mut intro = introduction(req, group, kind);
     if req.proposer_in(group).is_err() {
@@ -125,7 +127,8 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     if req.signed_in().is_some() {
         form.button("draft");
     }
-    match add_contracts(&mut page, group, kind, form.submitted(spec)).await? {
+    let spec = keep_sources(&mut page, group, kind, form.submitted(spec)).await;
+    match add_contracts(&mut page, group, kind, spec).await? {
         Some(spec) if req.form_value("button") == "draft" => {
             page.attempt(discussion::share_draft(req, group, spec).await)
         }
@@ -152,6 +155,31 @@ fn introduction(req: &RequestContext, group: &Group, kind: &str) -> Vec<String> 
 /// Whether sending this kind of form may upload a contract, at the host's expense.
 fn may_deploy(group: &Group, kind: &str) -> bool {
     Update::of_kind(kind).is_some() || elections::forms::may_deploy(group, kind)
+}
+
+/// Stores a valid form's uploaded document, and its link to a thread. If that fails, shows why and returns `None`.
+async fn keep_sources(
+    page: &mut Page<'_>,
+    group: &Group,
+    kind: &str,
+    sent: Option<ProposalSpec>,
+) -> Option<ProposalSpec> {
+    let req = page.req;
+    let spec = sent?;
+    let stored = async {
+        if kind == "document" {
+            document::keep_upload(req, group).await?;
+        }
+        discussion::threads::note_proposal(req, group, &spec.title).await
+    };
+    let stored = stored.await;
+    match stored {
+        Ok(()) => Some(spec),
+        Err(refusal) => {
+            page.refusal(&refusal);
+            None
+        }
+    }
 }
 
 /// Completes a valid form with any contract that has to be found or uploaded first.
@@ -220,7 +248,12 @@ fn request_form(req: &RequestContext, group: &Group) -> Option<Answer> {
             .all(|name| req.query_param(name).is_empty());
     req.books_denom(group)
         .filter(|_| is_blank && req.proposer_in(group).is_ok())?;
-    let fields = [("title", "title"), ("text", "text"), ("pay-from", "role")];
+    let fields = [
+        ("title", "title"),
+        ("text", "text"),
+        ("pay-from", "role"),
+        ("thread", "thread"),
+    ];
     let fields = fields.map(|(name, source)| (name, req.query_param(source)));
     let fields = Vec::from_iter(fields.into_iter().filter(|(_, value)| !value.is_empty()));
     Some(Answer::redirect(paths::with(

@@ -1,5 +1,6 @@
 //! Notifications: reminders by mail, Atom feeds, calendars and live updates.
 
+mod announcements;
 mod calendar;
 mod feed;
 mod icalendar;

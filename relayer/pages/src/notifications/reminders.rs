@@ -11,6 +11,7 @@ use folkmoot_services::subscriptions::mail::{self, Subscription};
 use folkmoot_services::subscriptions::mailed::{self, Mailed};
 use folkmoot_words::{Words, say};
 
+use super::announcements::send_announcements;
 use crate::error::Refusal;
 use crate::mail::Round;
 use crate::request::RequestContext;
@@ -122,6 +123,9 @@ impl Site {
         round: &mut Round<'_>,
     ) -> Result<(), Refusal> {
         let reader = RequestContext::on_behalf_of(self, &to.wallet, &to.words()).await?;
+        if !send_announcements(&reader, to, round).await? {
+            return Ok(());
+        }
         let model = &reader.model;
         let inbox = inbox::all(&reader).await?;
         let earlier = Mailed::load(&self.db, &to.wallet).await?;

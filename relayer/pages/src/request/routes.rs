@@ -177,13 +177,25 @@ fn group_routes() -> Router<Pages> {
         .route("/calendar.ics", page!(notifications::group_calendar))
         .route("/events", get(notifications::stream))
         .route("/logo", page!(discussion::logo::edit, await))
-        .route("/talk", page!(discussion::index, await))
-        .route("/talk/{id}", page!(discussion::topic, await))
-        .route("/polls", page!(discussion::polls::index, await))
-        .route("/polls/{id}", page!(discussion::polls::show, await))
+        .merge(discussion_routes())
         .route("/propose", page!(forms::menu, await))
         .route("/propose/{kind}", page!(forms::propose, await))
         .route("/do/{kind}", page!(forms::act, await))
+}
+
+fn discussion_routes() -> Router<Pages> {
+    use discussion::{documents, polls, threads};
+    Router::new()
+        .route("/talk", page!(discussion::index, await))
+        .route("/talk/{id}", page!(discussion::topic, await))
+        .route("/threads/new", page!(threads::start, await))
+        .route("/threads/announce", page!(threads::announce, await))
+        .route("/threads/{id}", page!(threads::show, await))
+        .route("/documents", page!(documents::index, await))
+        .route("/documents/{sha256}", page!(documents::download, await))
+        .route("/polls", page!(polls::index, await))
+        .route("/polls/dates", page!(polls::ask_for_date, await))
+        .route("/polls/{id}", page!(polls::show, await))
 }
 
 fn host_routes() -> Router<Pages> {

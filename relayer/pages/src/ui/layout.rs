@@ -104,7 +104,7 @@ impl<'a> Layout<'a> {
             "books" | "funding" | "own-money" | "payments" | "bank-details" | "ledger" | "dues" => {
                 "/treasury"
             }
-            "meetings" => "/talk",
+            "meetings" | "threads" | "documents" => "/talk",
             _ => return false,
         };
         tab.href.ends_with(parent)

@@ -268,7 +268,10 @@ impl<'a> Effect<'a> {
         let answers = document.answers.iter();
         self.details = answers.map(|one| words.answer(one).into()).collect();
         let (origin, uri) = (&req.site.settings.origin, &document.uri);
-        if uri.starts_with(&format!("{origin}/commons/")) {
+        let upload = paths::document(group, &document.sha256.to_hex());
+        if uri.ends_with(&upload) {
+            self.details.push(req.link("download-document", upload));
+        } else if uri.starts_with(&format!("{origin}/commons/")) {
             self.details.push(req.link("read-full-text", uri));
         } else if *uri != paths::documents(origin, group) {
             self.details.push(Text::uri(uri));

@@ -255,7 +255,10 @@ fn document_links(req: &RequestContext, group: &Group) -> Vec<Text> {
     let here = paths::documents(&req.site.settings.origin, group.address());
     let documents = texts::documents(req.services(), group);
     let documents = documents.iter().map(|one| {
+        // An upload moves with its group, so its link may name an earlier host.
+        let upload = paths::document(group.address(), &one.sha256.to_hex());
         let href = match one.uri == here {
+            _ if one.uri.ends_with(&upload) => upload,
             true => paths::proposal(group.address(), one.proposal),
             false => Text::uri(&one.uri).href,
         };

@@ -75,6 +75,7 @@ mod sessions;
 mod shared_address;
 mod shared_resources;
 mod sign_in;
+mod threads;
 mod transfer;
 mod turns;
 mod unsigned;

@@ -9,7 +9,7 @@ use super::coop::Coop;
 use super::inventory::{classified, contents};
 use super::{Browser, Config, Relay, Secret, between, ethereum};
 
-const IMPORT: [(&str, &str); 1] = [("form", "import-group")];
+pub(super) const IMPORT: [(&str, &str); 1] = [("form", "import-group")];
 
 /// Returns a group that has paid for flour and discussed it, with its archive.
 async fn exported() -> (Coop, String) {
@@ -70,7 +70,7 @@ async fn exported() -> (Coop, String) {
 }
 
 /// Starts a second host, on which another group has the first post. Returns it with Eve on the page for importing.
-async fn new_host(coop: &Coop, founder: &str) -> (Relay, Browser) {
+pub(super) async fn new_host(coop: &Coop, founder: &str) -> (Relay, Browser) {
     let club = &coop.club;
     let mut config = Config {
         pages: club.config.pages.clone(),

@@ -70,7 +70,17 @@ pub async fn list(
     proposal: ProposalId,
     query: &PageQuery,
 ) -> Result<Comments, Error> {
-    let posts = read_thread(cx, group, &proposal_thread(group, proposal)?).await?;
+    list_thread(cx, group, &proposal_thread(group, proposal)?, query).await
+}
+
+/// Like [`list`], in any thread.
+pub(super) async fn list_thread(
+    cx: Context<'_>,
+    group: &Group,
+    thread: &str,
+    query: &PageQuery,
+) -> Result<Comments, Error> {
+    let posts = read_thread(cx, group, thread).await?;
     let request = PageRequest::<i64>::new(query)?;
     let rest = posts.iter().filter(|post| {
         post.kind == Kind::Remark && !post.text.is_empty() && Some(post.id) > request.after
@@ -89,7 +99,7 @@ pub async fn list(
         }
     });
     Ok(Comments {
-        readers: readers_of(cx, group, &thread_of(proposal)),
+        readers: readers_of(cx, group, thread),
         comments: page.items,
         next: page.next,
     })

@@ -1,4 +1,4 @@
-//! Attachments in a proposal's discussion. A file is stored, hashed and offered for download, but never parsed.
+//! Attachments in a discussion. A file is stored, hashed and offered for download, but never parsed.
 
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
@@ -12,8 +12,12 @@ use super::comments::proposal_thread;
 use super::post::{Kind, Post};
 use super::store::{FileUsage, Posts};
 use super::text::{self, malformed};
+use super::threads;
 use crate::context::Context;
 use crate::error::Error;
+
+/// The thread that holds a group's shared documents. Only the quotas in bytes apply there.
+pub(super) const DOCUMENTS: &str = "documents";
 
 pub const MEGABYTE: u64 = 1_000_000;
 /// The largest file in bytes. The whole request is held in memory.
@@ -29,6 +33,13 @@ const MAX_OF_GROUP: u64 = 100 * MEGABYTE;
 pub struct NewFile<'a> {
     pub name: &'a str,
     pub content: &'a [u8],
+}
+
+impl NewFile<'_> {
+    /// Returns the content's hash, in hexadecimal.
+    pub fn sha256(self) -> String {
+        hex::encode(Sha256::digest(self.content))
+    }
 }
 
 pub struct Download {
@@ -66,6 +77,17 @@ pub async fn attach(
     store(cx, group, &proposal_thread(group, proposal)?, file).await
 }
 
+/// Like [`attach`], in a thread without a proposal.
+pub async fn attach_to_thread(
+    cx: Context<'_>,
+    group: &Group,
+    thread: i64,
+    file: NewFile<'_>,
+) -> Result<(), Error> {
+    threads::read(cx, group, thread).await?;
+    store(cx, group, &thread.to_string(), file).await
+}
+
 pub(super) async fn store(
     cx: Context<'_>,
     group: &Group,
@@ -73,7 +95,7 @@ pub(super) async fn store(
     file: NewFile<'_>,
 ) -> Result<(), Error> {
     let bytes = file.content.len() as u64;
-    let sha256 = hex::encode(Sha256::digest(file.content));
+    let sha256 = file.sha256();
     let details = json!(FileDetails { bytes, sha256 }).to_string();
     let mut post = new_post(cx, group, thread, Kind::File, String::new(), details)?;
     post.text = text::line("the file's name", file.name, MAX_TITLE)?;
@@ -82,7 +104,14 @@ pub(super) async fn store(
             "a file must have 1 to {MAX_FILE} bytes, and this one has {bytes}"
         )));
     }
-    Posts(cx.db).attach(&post, file.content, check_quota).await
+    let check = |usage: FileUsage| match thread {
+        DOCUMENTS => check_quota(FileUsage {
+            in_thread: 0,
+            ..usage
+        }),
+        _ => check_quota(usage),
+    };
+    Posts(cx.db).attach(&post, file.content, check).await
 }
 
 /// Returns a file to the members of its group, and to its author even after they have left.

@@ -1,4 +1,4 @@
-//! Comments, drafts, sharing rounds, polls and files, which are all stored as posts. So are meetings.
+//! Threads, comments, drafts, sharing rounds, polls and files, which are all stored as posts. So are meetings.
 //!
 //! A group's members read and write its posts. In a joint group, so do the members of its partners at any depth. The
 //! members of an oversight group take part only in the threads that the team shares with them.
@@ -7,6 +7,7 @@ mod access;
 pub mod anchors;
 mod authors;
 pub mod comments;
+pub mod documents;
 pub mod files;
 pub mod logos;
 pub mod polls;
@@ -17,6 +18,7 @@ mod search;
 mod sharing;
 mod store;
 pub(crate) mod text;
+pub mod threads;
 pub mod topics;
 
 pub(crate) use access::add_post;

@@ -59,9 +59,9 @@ pub enum Kind {
     Meeting,
     /// A member's single contribution to a sharing round.
     Share,
-    /// A comment on a proposal, a draft or a poll.
+    /// A comment, or the opening post of a thread.
     Remark,
-    /// An attachment in a proposal's discussion, or a group's logo.
+    /// An attachment in a discussion, a shared document, or a group's logo.
     File,
     /// The question of a poll, or the role of an election.
     Poll,

@@ -1,6 +1,6 @@
-//! Finds comments on proposals: the latest, those addressed to a member, and those that match a search.
+//! Finds comments on proposals and in threads: the latest, those addressed to a member, and those that match a search.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
 use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
@@ -12,6 +12,7 @@ use super::authors::PartnerAuthors;
 use super::post::{Author, Post};
 use super::search::search_comments;
 use super::store::Posts;
+use super::threads::{THREADS, Thread};
 use crate::context::Context;
 use crate::error::Error;
 use crate::membership::Membership;
@@ -27,16 +28,26 @@ const MAX_LATEST: usize = 10;
 /// The most comments of one group that a search returns.
 const MAX_FOUND: usize = 5_000;
 
-/// A comment, with the proposal that it is on.
+/// What a comment is about.
+pub enum Subject<'g> {
+    Proposal(&'g Proposal),
+    Thread {
+        id: i64,
+        title: String,
+        author: Author,
+    },
+}
+
+/// A comment, or in a search also a thread's opening post.
 pub struct Found<'g> {
     pub group: &'g Group,
-    pub proposal: &'g Proposal,
+    pub subject: Subject<'g>,
     pub post: Post,
     /// The name of a partner's member. Other names are looked up only if they are shown.
     pub partner_author: Option<String>,
 }
 
-/// Returns the latest comment of each discussion that replies to the caller, mentions them or is on their proposal,
+/// Returns the latest comment of each discussion that replies to the caller, mentions them or is on their proposal or thread,
 /// unless they have commented since. `mentions` receives a comment's text and the caller's name.
 pub async fn addressed_to_caller<'g>(
     cx: Context<'_>,
@@ -54,14 +65,20 @@ pub async fn addressed_to_caller<'g>(
         own_comments.extend(Posts(cx.db).comment_ids(group, &author).await?);
     }
     let mut settled = HashSet::new();
-    comments.retain(|Found { proposal, post, .. }| {
+    comments.retain(|Found { subject, post, .. }| {
         let is_own = post.author() == author;
-        let is_addressed = is_proposer(&member, proposal)
+        let has_started_it = match subject {
+            Subject::Proposal(proposal) => is_proposer(&member, proposal),
+            Subject::Thread {
+                author: starter, ..
+            } => *starter == author,
+        };
+        let is_addressed = has_started_it
             || post
                 .reply_to()
                 .is_some_and(|parent| own_comments.contains(&parent))
             || mentions(&post.text, &member.seat.name);
-        let is_latest = (is_own || is_addressed) && settled.insert(proposal.view.proposal);
+        let is_latest = (is_own || is_addressed) && settled.insert(post.thread.clone());
         is_latest && !is_own
     });
     with_names(cx, comments).await
@@ -79,12 +96,14 @@ fn is_proposer(member: &Membership<'_>, proposal: &Proposal) -> bool {
     seat.is_some_and(|own| proposal.view.origin == Origin::Own { seat: own.seat })
 }
 
-/// Returns the latest comment of each recent discussion.
+/// Returns the latest comment of each proposal that was discussed lately.
 pub async fn latest<'g>(cx: Context<'_>, group: &'g Group) -> Result<Vec<Found<'g>>, Error> {
     participant(cx, group, Operation::ReadDiscussion)?;
     let mut comments = recent(cx, group).await?;
     let mut seen = HashSet::new();
-    comments.retain(|found| seen.insert(found.proposal.view.proposal));
+    comments.retain(|found| {
+        matches!(found.subject, Subject::Proposal(_)) && seen.insert(found.post.thread.clone())
+    });
     comments.truncate(MAX_LATEST);
     with_names(cx, comments).await
 }
@@ -97,26 +116,56 @@ pub async fn matching<'g>(
 ) -> Result<Vec<Found<'g>>, Error> {
     participant(cx, group, Operation::ReadDiscussion)?;
     let posts = search_comments(cx.db, group, sought, MAX_FOUND).await?;
-    with_names(cx, readable(cx, group, posts)).await
+    with_names(cx, readable(cx, group, posts).await?).await
 }
 
 async fn recent<'g>(cx: Context<'_>, group: &'g Group) -> Result<Vec<Found<'g>>, Error> {
     let since = cx.clock.saturating_sub(RECENT.0);
     let posts = Posts(cx.db).comments(group, since, MAX_RECENT).await?;
-    Ok(readable(cx, group, posts))
+    readable(cx, group, posts).await
 }
 
-fn readable<'g>(cx: Context<'_>, group: &'g Group, mut posts: Vec<Post>) -> Vec<Found<'g>> {
+/// Leaves out the comments on polls and drafts.
+async fn readable<'g>(
+    cx: Context<'_>,
+    group: &'g Group,
+    mut posts: Vec<Post>,
+) -> Result<Vec<Found<'g>>, Error> {
     posts.retain(|post| is_readable(cx, group, post));
+    let mut threads = HashMap::new();
+    if posts.iter().any(|post| thread_id(post).is_some()) {
+        let mut openings = Posts(cx.db).thread(group, THREADS).await?;
+        openings.retain(|post| is_readable(cx, group, post));
+        threads.extend(openings.into_iter().map(|post| (post.id, Thread { post })));
+    }
     let found = posts.into_iter().filter_map(|post| {
+        let subject = match anchors::proposal_of(&post.thread) {
+            Some(id) => Subject::Proposal(group.proposal(id)?),
+            None => {
+                let thread = threads.get(&thread_id(&post)?)?;
+                Subject::Thread {
+                    id: thread.post.id,
+                    title: thread.title().to_owned(),
+                    author: thread.post.author(),
+                }
+            }
+        };
         Some(Found {
             group,
-            proposal: group.proposal(anchors::proposal_of(&post.thread)?)?,
+            subject,
             post,
             partner_author: None,
         })
     });
-    found.collect()
+    Ok(found.collect())
+}
+
+/// Returns the ID of the post that began a comment's thread, unless a proposal did.
+fn thread_id(post: &Post) -> Option<i64> {
+    match post.thread == THREADS {
+        true => Some(post.id),
+        false => post.thread.parse().ok(),
+    }
 }
 
 async fn with_names<'g>(

@@ -31,7 +31,7 @@ fn has_prefixes(dialect: Dialect, terms: &[String]) -> (&'static str, String) {
     }
 }
 
-/// Returns the newest `limit` of a group's comments on proposals that match a search.
+/// Returns the newest `limit` of a group's comments that match a search.
 pub(super) async fn search_comments(
     db: &Database,
     group: &Group,
@@ -46,7 +46,7 @@ pub(super) async fn search_comments(
     let (condition, pattern) = has_prefixes(db.dialect(), &terms);
     // Appending '' stops the planner from walking the whole group by another index.
     let sql = format!(
-        "SELECT * FROM posts WHERE grp || '' = $1 AND {condition} AND thread LIKE 'proposal-%' AND id < $3 \
+        "SELECT * FROM posts WHERE grp || '' = $1 AND {condition} AND thread != 'proposed' AND id < $3 \
          ORDER BY id DESC LIMIT $4"
     );
     let mut found = Vec::new();

@@ -32,7 +32,7 @@ from_row!(FileUsage { in_thread as i64, of_seat as i64, of_group as i64 });
 #[derive(Default)]
 pub struct PollAnswer {
     pub author: Author,
-    /// The index among the poll's choices.
+    /// The index among the poll's choices. In a poll for a date, bit `n` is set if the member can make choice `n`.
     pub choice: u32,
     pub wallet: String,
 }
@@ -226,12 +226,9 @@ impl Posts<'_> {
     }
 
     /// Returns the start of a query for answers, in the table `own`. Each is its poll's post, with the question as its
-    /// text and the choice as its details.
-    pub(crate) fn select_answers(self) -> String {
-        let details = self.0.dialect().pick(
-            "json_object('answer', details ->> 'choices' ->> choice ->> 'label')",
-            "json_build_object('answer', details::json -> 'choices' -> choice::int -> 'label')::text",
-        );
+    /// text. Its details have the stored `choice`, and the details of the `poll`.
+    pub(crate) fn select_answers() -> String {
+        let details = r#"'{"choice":' || choice || ',"poll":' || details || '}'"#;
         format!(
             "SELECT id, grp, thread, own.seat, own.wallet, own.at, text, kind, own.seat_since, opening, own.home, joint_since, \
              {details} AS details FROM answers own JOIN posts ON id = poll"
@@ -242,7 +239,7 @@ impl Posts<'_> {
     pub async fn answers_of(self, wallet: &str) -> Result<Vec<Post>, Error> {
         let sql = format!(
             "{} WHERE own.wallet = $1 ORDER BY id DESC",
-            self.select_answers()
+            Self::select_answers()
         );
         let answers = sqlx::query_as(AssertSqlSafe(sql));
         Ok(answers.bind(wallet).fetch_all(self.0.readers()).await?)
@@ -269,10 +266,10 @@ impl Posts<'_> {
         Ok(posts)
     }
 
-    /// Returns at most `limit` of a group's comments on proposals since a Unix time, newest first.
+    /// Returns at most `limit` of a group's comments since a Unix time, newest first.
     pub async fn comments(self, group: &Group, since: u64, limit: i64) -> Result<Vec<Post>, Error> {
         let posts = sqlx::query_as(
-            "SELECT * FROM posts WHERE grp = $1 AND thread LIKE 'proposal-%' AND kind = 'remark' AND text != '' AND at >= $2 \
+            "SELECT * FROM posts WHERE grp = $1 AND thread NOT IN ('threads', 'proposed') AND kind = 'remark' AND text != '' AND at >= $2 \
              ORDER BY at DESC, id DESC LIMIT $3",
         );
         let posts = posts

@@ -8,6 +8,7 @@ use super::subject::Subject;
 use super::{books, contact, notifications, posts, texts, tokens};
 use crate::api_tokens;
 use crate::context::Context;
+use crate::discussion::documents;
 use crate::error::Error;
 use crate::invitations::Invitee;
 use crate::permissions::Operation;
@@ -99,7 +100,8 @@ async fn erase_membership(
     }
     invitations.extend(invitation);
     let own_tokens = tokens::to_erase(cx.db, subject, &names, &email, browser).await?;
-    let own_posts = posts::posts(cx.db, subject).await?;
+    let mut own_posts = posts::posts(cx.db, subject).await?;
+    own_posts.retain(|post| !documents::is_group_record(cx, post));
     let mut withdrawals = Vec::new();
     for post in &own_posts {
         withdrawals.extend(Withdrawal::of(cx, post).await?);

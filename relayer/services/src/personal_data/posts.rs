@@ -1,5 +1,7 @@
 //! A member's posts and answers to polls, in their own group and in its joint groups.
 
+use serde::Deserialize;
+use serde_json::json;
 use sqlx::{AnyConnection, AssertSqlSafe};
 
 use super::inventory;
@@ -18,7 +20,8 @@ pub async fn posts_of_caller(cx: Context<'_>) -> Result<Vec<Post>, Error> {
 
 /// Returns the answers that the caller's key gave, each as a post with the poll's question.
 pub async fn answers_of_caller(cx: Context<'_>) -> Result<Vec<Post>, Error> {
-    Posts(cx.db).answers_of(cx.wallet()?).await
+    let stored = Posts(cx.db).answers_of(cx.wallet()?).await?;
+    Ok(stored.into_iter().map(with_labels).collect())
 }
 
 impl OwnPost {
@@ -60,7 +63,29 @@ pub(super) async fn posts(db: &Database, subject: Subject<'_>) -> sqlx::Result<V
 
 /// Returns each answer as its poll's post, with the member as its author and `{"answer": LABEL}` as its details.
 pub(super) async fn answers(db: &Database, subject: Subject<'_>) -> sqlx::Result<Vec<Post>> {
-    select(db, subject, &Posts(db).select_answers()).await
+    let stored = select(db, subject, &Posts::select_answers()).await?;
+    Ok(stored.into_iter().map(with_labels).collect())
+}
+
+/// Replaces a stored answer with the label of the choice, or with the labels of the dates.
+fn with_labels(mut answer: Post) -> Post {
+    #[derive(Deserialize)]
+    struct Stored {
+        choice: u32,
+        poll: Details,
+    }
+    let stored = serde_json::from_str::<Stored>(&answer.details);
+    let labels = stored.map(|Stored { choice, poll }| {
+        let indexes = poll.chosen(choice);
+        Vec::from_iter(
+            indexes
+                .iter()
+                .map(|&index| poll.choices[index].label.as_str()),
+        )
+        .join(", ")
+    });
+    answer.details = json!({ "answer": labels.ok() }).to_string();
+    answer
 }
 
 /// An answer that is about to be erased.

@@ -94,7 +94,7 @@ problem-body-too-large = That is too long. Go back, and shorten it.
 problem-signed-out = You've been signed out. Copy what you wrote, sign in, and send it again.
 problem-not-yours = Only the author can do that.
 problem-has-spoken = You've already spoken in this round.
-problem-files-of-thread = You can't attach more files to this proposal. Delete one first. Your files including this one, and the limit:
+problem-files-of-thread = You can't attach more files to this discussion. Delete one first. Your files including this one, and the limit:
 problem-files-of-seat = You don't have enough storage left. Delete some files first. Bytes used including this file, and the limit:
 problem-files-of-group = The group doesn't have enough storage left. Ask members to delete some files. Bytes used including this file, and the limit:
 problem-poll-closed = The poll has closed, so your answer wasn't counted.
@@ -136,6 +136,72 @@ fault-candidate = { $count ->
     }
 fault-file-too-large = This file is { $size }, and the limit is { $limit }. Choose a smaller file.
 fault-file-size = This file is { $bytes } bytes. It must be between 1 and { $limit } bytes.
+
+## Threads, announcements, polls for a date and shared documents
+
+page-thread = Start a discussion
+page-announcement = Make an announcement
+page-date-poll = Find a date
+page-documents = Documents
+table-threads = Discussions and announcements
+none-threads = Nothing yet. Ask a question or share an idea. It doesn't have to lead to a vote.
+about-thread = Ask a question or share an idea. Nobody votes on it, but it can become a proposal later.
+about-announcement = Members who get this group's emails will get the whole text, or its title in their daily summary. An email can't be taken back.
+about-unmailed-announcement = This site sends no email, so members will see your announcement only on their home page.
+field-thread-text = Message
+hint-thread-text = You can use **bold**, *italics*, lists and links.
+submit-thread = Start discussion
+submit-announcement = Send announcement
+is-announcement = announcement
+thread-replies = { $count ->
+        [one] { $count } reply
+       *[other] { $count } replies
+    }
+thread-decide = Ready to decide?
+thread-propose = Turn into a proposal
+thread-propose-other = Propose a payment, a rule change or something else
+thread-proposals = Proposals from this discussion
+earlier-discussion = Read the discussion that led to this proposal
+delete-thread = Delete my post
+submit-delete-thread = Permanently delete the title and message. Replies stay
+update-thread = New discussion: { $title }
+update-announcement = Announcement: { $title }
+mail-announcement = { $name } wrote to the members of { $group }:
+mail-announcement-reply = Reply on the site:
+problem-too-many-announcements = You can't make another announcement today. Start a discussion instead, or try again tomorrow. The limit for one day:
+
+about-date-poll = Suggest some dates. Each member ticks all that they can make, and everybody sees who can come.
+field-date-question = What is the date for?
+hint-date-question = For example: Annual meeting
+field-date-1 = First date
+field-date-2 = Second date
+field-date-3 = Third date
+field-date-4 = Fourth date
+field-date-5 = Fifth date
+field-date-6 = Sixth date
+fault-repeated-date = You have already suggested this time.
+field-dates = Which dates can you make?
+hint-dates = Tick all that suit you, or none. Other members see your name with your answer.
+dates-answered = { $count ->
+        [0] You can make none of these dates.
+       *[other] You can make { $count } of these dates.
+    }
+dates-others = { $count } more
+dates-nobody = Can't make any of the dates: { $names }
+poll-no-date = None of the dates suits anybody.
+table-availability = Who can come
+
+share-document = Share a document
+no-shared-documents = No documents yet.
+document-limits = Up to { $megabytes } MB. Files aren't scanned for viruses.
+upload-adopt = Propose to adopt
+upload-adopted = adopted
+upload-proposed = proposed
+download-document = Download the document
+field-document-file = Upload the document (optional)
+hint-document-file = It appears at once under Documents, where only members can download it.
+fault-file-and-link = Upload a file or enter a link, but not both.
+problem-document-adopted = The group has adopted this document or is deciding on it, so it can't be deleted.
 
 ## Buttons
 
@@ -376,7 +442,7 @@ col-own-fee = Your fee
 act-contribute = Add money to the common fund
 act-stake = Add a stake
 about-stake = A stake is still your money. You can withdraw it until you pledge it to a funding round.
-about-document = Enter the document as the description below. If it's stored elsewhere, enter its link and checksum instead.
+about-document = Upload the document, or enter its text as the description. If it's stored elsewhere, enter its link and checksum instead.
 about-subgroup = A subgroup has the same privacy level as this group. If this group was created on this site, the subgroup appears automatically. Otherwise, ask the site's administrator to add it.
 propose-committee = Create a committee
 about-committee = A committee makes its own decisions, and spends its budget without asking the group. Its money stays in the group's account, and whatever is left returns when it ends.

@@ -94,7 +94,7 @@ problem-body-too-large = Es demasiado largo. Vuelve atrás y acórtalo.
 problem-signed-out = Tu sesión ha terminado. Copia lo que escribiste, inicia sesión y envíalo de nuevo.
 problem-not-yours = Solo puede hacerlo quien lo escribió.
 problem-has-spoken = Ya has hablado en esta ronda.
-problem-files-of-thread = No puedes adjuntar más archivos a esta propuesta. Elimina uno antes. Tus archivos contando este, y el límite:
+problem-files-of-thread = No puedes adjuntar más archivos a esta conversación. Elimina uno antes. Tus archivos contando este, y el límite:
 problem-files-of-seat = No te queda espacio suficiente. Elimina algún archivo antes. Bytes usados contando este archivo, y el límite:
 problem-files-of-group = Al grupo no le queda espacio suficiente. Pide a los miembros que eliminen archivos. Bytes usados contando este archivo, y el límite:
 problem-poll-closed = La encuesta se ha cerrado, así que tu respuesta no se ha contado.
@@ -136,6 +136,73 @@ fault-candidate = { $count ->
     }
 fault-file-too-large = Este archivo ocupa { $size } y el límite es de { $limit }. Elige un archivo más pequeño.
 fault-file-size = Este archivo ocupa { $bytes } bytes. Debe ocupar entre 1 y { $limit } bytes.
+
+## Threads, announcements, polls for a date and shared documents
+
+page-thread = Iniciar una conversación
+page-announcement = Publicar un anuncio
+page-date-poll = Buscar una fecha
+page-documents = Documentos
+table-threads = Conversaciones y anuncios
+none-threads = Todavía no hay nada. Haz una pregunta o comparte una idea. No tiene por qué acabar en votación.
+about-thread = Haz una pregunta o comparte una idea. No se vota, pero más adelante puede convertirse en propuesta.
+about-announcement = Quienes reciben los correos de este grupo recibirán el texto entero, o su título en el resumen diario. Un correo no se puede retirar.
+about-unmailed-announcement = Este sitio no envía correos, así que los miembros solo verán tu anuncio en su página de inicio.
+field-thread-text = Mensaje
+hint-thread-text = Puedes usar **negrita**, *cursiva*, listas y enlaces.
+submit-thread = Iniciar conversación
+submit-announcement = Enviar anuncio
+is-announcement = anuncio
+thread-replies = { $count ->
+        [one] { $count } respuesta
+       *[other] { $count } respuestas
+    }
+thread-decide = ¿Es hora de decidir?
+thread-propose = Convertir en propuesta
+thread-propose-other = Proponer un pago, un cambio de reglas u otra cosa
+thread-proposals = Propuestas de esta conversación
+earlier-discussion = Leer la conversación que llevó a esta propuesta
+delete-thread = Borrar mi mensaje
+submit-delete-thread = Borrar para siempre el título y el mensaje. Las respuestas se quedan
+update-thread = Nueva conversación: { $title }
+update-announcement = Anuncio: { $title }
+mail-announcement = { $name } ha escrito a los miembros de { $group }:
+mail-announcement-reply = Responde en el sitio:
+problem-too-many-announcements = Hoy no puedes publicar otro anuncio. Inicia una conversación o vuelve a intentarlo mañana. El límite diario:
+
+about-date-poll = Sugiere varias fechas. Cada miembro marca todas las que le van bien, y todos ven quién puede ir.
+field-date-question = ¿Para qué es la fecha?
+hint-date-question = Por ejemplo: Asamblea anual
+field-date-1 = Primera fecha
+field-date-2 = Segunda fecha
+field-date-3 = Tercera fecha
+field-date-4 = Cuarta fecha
+field-date-5 = Quinta fecha
+field-date-6 = Sexta fecha
+fault-repeated-date = Ya has sugerido esta fecha y hora.
+field-dates = ¿Qué fechas te van bien?
+hint-dates = Marca todas las que te vayan bien, o ninguna. Los demás miembros ven tu nombre junto a tu respuesta.
+dates-answered = { $count ->
+        [0] No te va bien ninguna de estas fechas.
+        [one] Te va bien { $count } de estas fechas.
+       *[other] Te van bien { $count } de estas fechas.
+    }
+dates-others = { $count } más
+dates-nobody = No pueden en ninguna fecha: { $names }
+poll-no-date = Ninguna fecha le va bien a nadie.
+table-availability = Quién puede ir
+
+share-document = Compartir un documento
+no-shared-documents = Todavía no hay documentos.
+document-limits = Hasta { $megabytes } MB. Los archivos no pasan por un antivirus.
+upload-adopt = Proponer su aprobación
+upload-adopted = aprobado
+upload-proposed = propuesto
+download-document = Descargar el documento
+field-document-file = Sube el documento (opcional)
+hint-document-file = Aparece enseguida en Documentos, donde solo los miembros pueden descargarlo.
+fault-file-and-link = Sube un archivo o escribe un enlace, pero no las dos cosas.
+problem-document-adopted = El grupo ha aprobado este documento o lo está decidiendo, así que no se puede borrar.
 
 ## Buttons
 
@@ -376,7 +443,7 @@ col-own-fee = Tu comisión
 act-contribute = Añadir dinero al fondo común
 act-stake = Hacer una aportación
 about-stake = Una aportación sigue siendo tu dinero. Puedes retirarla mientras no la comprometas en una ronda de financiación.
-about-document = Escribe el documento en la descripción. Si está guardado en otro lugar, indica su enlace y su suma de verificación.
+about-document = Sube el documento o escribe su texto en la descripción. Si está guardado en otro lugar, indica su enlace y su suma de verificación.
 about-subgroup = Un subgrupo tiene el mismo nivel de privacidad que este grupo. Si este grupo se creó en este sitio, el subgrupo aparece automáticamente. Si no, pide a quien administra el sitio que lo añada.
 propose-committee = Crear un comité
 about-committee = Un comité toma sus propias decisiones y gasta su presupuesto sin consultar al grupo. Su dinero sigue en la cuenta del grupo, y lo que sobre vuelve cuando termina.

@@ -156,7 +156,7 @@ async fn election_form<'a>(page: &mut Page<'a>, group: &Group) -> Form<'a> {
 }
 
 /// Reads how many days a poll stays open.
-fn period(form: &mut Form<'_>) -> Option<u32> {
+pub(super) fn period(form: &mut Form<'_>) -> Option<u32> {
     form.preset("period", DEFAULT_DAYS);
     form.number("period", 1..=u64::from(MAX_DAYS))?
         .try_into()

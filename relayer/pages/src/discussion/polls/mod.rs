@@ -1,5 +1,6 @@
 //! The pages for polls and elections, and the proposal that a result can become.
 
+mod dates;
 mod list;
 mod screen;
 
@@ -15,6 +16,7 @@ use crate::register::Privacy;
 use crate::request::RequestContext;
 use crate::ui::{Form, Link, Page};
 
+pub(crate) use dates::ask_for_date;
 pub(crate) use list::{index, matching};
 pub(crate) use screen::show;
 

@@ -7,6 +7,7 @@ use folkmoot_services::discussion::is_own;
 use folkmoot_services::discussion::polls::{self, Poll};
 use folkmoot_words::say;
 
+use super::dates;
 use crate::discussion::names::Names;
 use crate::discussion::posts::require_author;
 use crate::discussion::thread::Discussion;
@@ -26,12 +27,22 @@ struct Screen<'a> {
     answered: Option<String>,
     form: Option<Form<'a>>,
     turnout: String,
-    /// Each choice with its count, highest first.
-    results: Vec<(String, usize, Bar)>,
+    /// Highest first, but dates stay in their order.
+    results: Vec<Row>,
+    /// Names the members who can make none of the dates.
+    absent: Option<String>,
     discussion: Discussion<'a>,
     /// The author's buttons.
     close: Option<Form<'a>>,
     delete: Option<Form<'a>>,
+}
+
+struct Row {
+    choice: String,
+    count: usize,
+    bar: Bar,
+    /// Who can make a date.
+    names: String,
 }
 
 struct Outcome {
@@ -63,8 +74,11 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let is_open = poll.details.is_open(req.now());
     let is_author = is_own(req.services(), &poll.post);
     let mut page = Page::new(req, title.clone());
-    let own_answer = poll.own_answer(req.services(), group);
-    let own_choice = own_answer.and_then(|index| poll.details.choices.get(index));
+    let own = poll.own_choices(req.services(), group);
+    let (names, absent) = match poll.details.is_for_date() {
+        true => dates::names(&mut page, group, &poll).await?,
+        false => (Vec::new(), None),
+    };
     let name = Names::of(req, group, &[&poll.post])
         .await?
         .full(&poll.post.author());
@@ -76,10 +90,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         deadline: deadline(req, &poll),
         byline: say!(words, "asked-by", name = name, day = day),
         outcome: (!is_open).then(|| Outcome::of(req, group, &poll)),
-        answered: own_choice
-            .map(|choice| say!(words, "you-answered", choice = words.quoted(&choice.label))),
-        results: results(&mut page, &poll),
-        form: answer_form(&mut page, group, &poll, own_answer).await,
+        answered: own.as_ref().and_then(|own| answered(req, &poll, own)),
+        results: results(&mut page, &poll, &names),
+        absent,
+        form: answer_form(&mut page, group, &poll, own.as_deref().unwrap_or_default()).await,
         turnout: say!(
             words,
             "poll-turnout",
@@ -94,6 +108,18 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     page.finish()
 }
 
+fn answered(req: &RequestContext, poll: &Poll, own: &[usize]) -> Option<String> {
+    if poll.details.is_for_date() {
+        return Some(dates::answered(req, own));
+    }
+    let choice = poll.details.choices.get(*own.first()?)?;
+    Some(say!(
+        req.words,
+        "you-answered",
+        choice = req.words.quoted(&choice.label)
+    ))
+}
+
 fn deadline(req: &RequestContext, poll: &Poll) -> Chip {
     if !poll.details.is_open(req.now()) {
         return Chip::new(req.t("poll-has-closed"), Tone::Neutral);
@@ -102,8 +128,8 @@ fn deadline(req: &RequestContext, poll: &Poll) -> Chip {
     Chip::new(say!(req.words, "closes", at = at), Tone::Warn).with_icon(Icon::Clock)
 }
 
-/// Returns each choice's label, count and bar, and offers them for export.
-fn results(page: &mut Page<'_>, poll: &Poll) -> Vec<(String, usize, Bar)> {
+/// Returns the result, and offers it for export. `names` has an entry for each date.
+fn results(page: &mut Page<'_>, poll: &Poll, names: &[String]) -> Vec<Row> {
     let req = page.req;
     let table = match poll.details.is_open(req.now()) {
         true => "interim",
@@ -118,10 +144,19 @@ fn results(page: &mut Page<'_>, poll: &Poll) -> Vec<(String, usize, Bar)> {
             [label.into(), Text::of(count)]
         },
     );
-    let rows = poll.result().into_iter().map(|(choice, count)| {
-        let bar = Bar::new(&[("yes", count as u128)], poll.turnout() as u128);
-        (req.words.foreign(&choice.label), count, bar)
-    });
+    let counts = match poll.details.is_for_date() {
+        true => poll.counts(),
+        false => poll.result(),
+    };
+    let rows = counts
+        .into_iter()
+        .enumerate()
+        .map(|(index, (choice, count))| Row {
+            choice: req.words.foreign(&choice.label),
+            count,
+            bar: Bar::new(&[("yes", count as u128)], poll.turnout() as u128),
+            names: names.get(index).cloned().unwrap_or_default(),
+        });
     rows.collect()
 }
 
@@ -130,24 +165,32 @@ async fn answer_form<'a>(
     page: &mut Page<'a>,
     group: &Group,
     poll: &Poll,
-    own_answer: Option<usize>,
+    own: &[usize],
 ) -> Option<Form<'a>> {
     let req = page.req;
     let mut form = Form::new(req, "answer");
     page.permitted(&form, polls::require_open(req.services(), &poll.details))?;
-    if let Some(index) = own_answer {
-        form.preset("poll-answer", index);
-    }
-    let choices = poll.details.choices.iter().enumerate();
-    let options =
-        choices.map(|(index, choice)| (index, index.to_string(), req.words.foreign(&choice.label)));
-    let choice = form.choice("poll-answer", options);
-    if let Some(choice) = form.submitted(choice) {
-        let answered = polls::answer(req.services(), group, poll.post.id, choice).await;
+    let chosen = match poll.details.is_for_date() {
+        true => Some(dates::read_answer(&mut form, poll, own)),
+        false => read_choice(&mut form, poll, own.first()).map(|choice| vec![choice]),
+    };
+    if let Some(chosen) = form.submitted(chosen) {
+        let answered = polls::answer_with(req.services(), group, poll.post.id, &chosen).await;
         page.redirect_after(answered.map(|()| req.local_url()));
     }
     page.check(&form);
     Some(form)
+}
+
+fn read_choice(form: &mut Form<'_>, poll: &Poll, own: Option<&usize>) -> Option<usize> {
+    if let Some(index) = own {
+        form.preset("poll-answer", index);
+    }
+    let words = &form.req.words;
+    let choices = poll.details.choices.iter().enumerate();
+    let options =
+        choices.map(|(index, choice)| (index, index.to_string(), words.foreign(&choice.label)));
+    form.choice("poll-answer", options)
 }
 
 impl Outcome {

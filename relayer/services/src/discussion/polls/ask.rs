@@ -5,10 +5,11 @@ use folkmoot_api::msg::SeatView;
 use folkmoot_chain::folded;
 use folkmoot_journal::Group;
 use folkmoot_rules::{SeatId, Seconds};
+use folkmoot_words::Words;
 use serde_json::json;
 
 use super::poll::{Choice, Details, Listed, POLLS, list};
-use super::routes::NewPoll;
+use super::routes::{NewDatePoll, NewPoll};
 use crate::context::Context;
 use crate::discussion::access::{add_post, is_own, participant};
 use crate::discussion::anchors;
@@ -33,8 +34,39 @@ pub async fn ask(cx: Context<'_>, group: &Group, poll: NewPoll) -> Result<i64, E
             label: text::line("a choice", label, MAX_NAME)?,
             seat: None,
             seat_since: None,
+            at: None,
         });
     }
+    open(cx, group, question, choices, poll.days).await
+}
+
+/// Like [`ask`], for a poll in which members say which dates they can make.
+pub async fn ask_for_date(
+    cx: Context<'_>,
+    group: &Group,
+    mut poll: NewDatePoll,
+) -> Result<i64, Error> {
+    participant(cx, group, Operation::AskOrAnswerPoll)?;
+    let question = text::line("the question", &poll.question, MAX_TITLE)?;
+    let first = cx.now() + 1;
+    let last = Seconds::days(MAX_DAYS).after(cx.now());
+    if let Some(date) = poll
+        .dates
+        .iter()
+        .find(|date| !(first..=last).contains(*date))
+    {
+        return Err(malformed(format!(
+            "a date must be from {first} to {last}, but is {date}"
+        )));
+    }
+    poll.dates.sort_unstable();
+    let choices = poll.dates.iter().map(|&at| Choice {
+        label: Words::default().instant(at),
+        seat: None,
+        seat_since: None,
+        at: Some(at),
+    });
+    let choices = Vec::from_iter(choices);
     open(cx, group, question, choices, poll.days).await
 }
 
@@ -99,6 +131,7 @@ fn candidate(group: &Group, number: SeatId) -> Result<Choice, Error> {
         label,
         seat: Some(number),
         seat_since: Some(anchors::seat_since(group, number)),
+        at: None,
     })
 }
 

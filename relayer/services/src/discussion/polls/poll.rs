@@ -29,7 +29,7 @@ pub struct Details {
     pub closes_at: u64,
     /// In an election, the question is the name of a role.
     pub is_election: bool,
-    /// The index of each answer's choice, if it was given on another host or its author has erased it. Who answered isn't known.
+    /// Each answer's stored choice, if it was given on another host or its author has erased it. Who answered isn't known.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) imported_answers: Vec<u32>,
 }
@@ -42,6 +42,9 @@ pub struct Choice {
     /// When the candidate was admitted. See [`anchors::seat_since`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) seat_since: Option<i64>,
+    /// The suggested time in a poll for a date, in Unix seconds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub at: Option<u64>,
 }
 
 /// A poll as it is stored, without its answers and without private candidates' names.
@@ -50,11 +53,11 @@ pub struct Listed {
     pub details: Details,
 }
 
-/// A poll with its answers. Who gave an answer is never revealed, except to that member.
+/// A poll with its answers. Only a poll for a date reveals who gave an answer.
 pub struct Poll {
     pub post: Post,
     pub details: Details,
-    answers: Vec<PollAnswer>,
+    pub(super) answers: Vec<PollAnswer>,
 }
 
 /// Returns a group's polls, newest first.
@@ -109,6 +112,25 @@ impl Details {
         self.imported_answers.extend(choices);
         self.imported_answers.sort_unstable();
         serde_json::json!(self).to_string()
+    }
+
+    /// Whether this is a poll for a date, in which each member chooses any number of the choices.
+    pub fn is_for_date(&self) -> bool {
+        self.choices
+            .first()
+            .is_some_and(|choice| choice.at.is_some())
+    }
+
+    /// Returns the indexes of the choices in a stored answer.
+    pub(crate) fn chosen(&self, stored: u32) -> Vec<usize> {
+        let is_chosen = |index: u32| match self.is_for_date() {
+            true => stored.checked_shr(index).is_some_and(|bits| bits & 1 == 1),
+            false => stored == index,
+        };
+        let indexes = (0..self.choices.len()).zip(0..);
+        indexes
+            .filter_map(|(index, bit)| is_chosen(bit).then_some(index))
+            .collect()
     }
 
     pub const fn is_open(&self, now: u64) -> bool {
@@ -170,6 +192,11 @@ impl Poll {
         } else {
             details.drop_member_numbers(cx.words, group);
         }
+        for choice in &mut details.choices {
+            if let Some(at) = choice.at {
+                choice.label = cx.words.moment(at, cx.now());
+            }
+        }
         let mut answers = counted_answers(cx, group, id, details.closes_at).await?;
         answers.extend(details.imported_answers.iter().map(|choice| PollAnswer {
             choice: *choice,
@@ -184,6 +211,9 @@ impl Poll {
 
     /// Returns a choice's label for exports, in which a public candidate keeps their member number.
     pub fn exported_label(&self, choice: &Choice) -> String {
+        if let Some(at) = choice.at {
+            return Words::default().instant(at);
+        }
         let stored = Details::of(&self.post).map(|details| details.choices);
         let candidate = stored.into_iter().flatten().find(|stored| {
             stored.seat.is_some() && stored.seat == choice.seat && !stored.label.is_empty()
@@ -193,13 +223,18 @@ impl Poll {
 
     /// Returns the index of the caller's choice. The answer of their seat's previous holder isn't theirs to see.
     pub fn own_answer(&self, cx: Context<'_>, group: &Group) -> Option<usize> {
+        self.own_choices(cx, group)?.first().copied()
+    }
+
+    /// Like [`Self::own_answer`], for a poll that takes several choices. Empty if the caller can make none of the dates.
+    pub fn own_choices(&self, cx: Context<'_>, group: &Group) -> Option<Vec<usize>> {
         let member = participant(cx, group, Operation::ReadDiscussion).ok()?;
         let author = Author::of(&member);
         let keys = member.seat.holder.keys();
         let mut answers = self.answers.iter();
         let own = answers
             .find(|answer| answer.author == author && keys.contains(&answer.wallet.as_str()))?;
-        Some(own.choice as usize)
+        Some(self.details.chosen(own.choice))
     }
 
     pub fn turnout(&self) -> usize {
@@ -236,8 +271,8 @@ impl Poll {
     pub fn counts(&self) -> Vec<(&Choice, usize)> {
         let mut counts = Vec::from_iter(self.details.choices.iter().map(|choice| (choice, 0)));
         for answer in &self.answers {
-            if let Some((_, count)) = counts.get_mut(answer.choice as usize) {
-                *count += 1;
+            for index in self.details.chosen(answer.choice) {
+                counts[index].1 += 1;
             }
         }
         counts
@@ -272,6 +307,7 @@ impl Poll {
         let leaders = self.leaders();
         let named = words.list(leaders.iter().map(|choice| words.quoted(&choice.label)));
         match leaders.len() {
+            0 if self.turnout() > 0 => say!(words, "poll-no-date"),
             0 => say!(words, "poll-unanswered"),
             1 => say!(words, "poll-won", choice = named),
             _ => say!(words, "poll-tied", choices = named),

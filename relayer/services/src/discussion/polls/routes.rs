@@ -14,6 +14,12 @@ pub const LIST: Route<PageQuery, Paged<PollSummary>> =
 
 pub const ASK: Route<NewPoll, PollResult> = Route::post(POLLS, "askPoll", "Open a poll");
 
+pub const ASK_FOR_DATE: Route<NewDatePoll, PollResult> = Route::post(
+    "/api/v1/groups/{group}/date-polls",
+    "askForDate",
+    "Open a poll for a date",
+);
+
 pub const SHOW: Route<(), PollResult> = Route::get(
     "/api/v1/groups/{group}/polls/{id}",
     "poll",
@@ -24,6 +30,13 @@ pub const ANSWER: Route<NewPollAnswer, PollResult> = Route::post(
     "/api/v1/groups/{group}/polls/{id}/answer",
     "answerPoll",
     "Answer a poll, or change your answer",
+)
+.session_only();
+
+pub const ANSWER_DATES: Route<NewDateAnswer, PollResult> = Route::post(
+    "/api/v1/groups/{group}/polls/{id}/dates",
+    "answerDatePoll",
+    "Say which dates you can make",
 )
 .session_only();
 
@@ -53,6 +66,25 @@ pub struct NewPollAnswer {
 }
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewDatePoll {
+    /// A single line.
+    pub question: String,
+    /// 2 to 20 different times within the next year, in Unix seconds. The poll lists them in order.
+    pub dates: Vec<u64>,
+    /// How long the poll stays open.
+    #[schemars(range(min = 1, max = 366))]
+    pub days: u32,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewDateAnswer {
+    /// Indexes in the poll's `choices`, from 0. Empty if you can make none. Other members see them with your name.
+    pub choices: Vec<usize>,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
 pub struct PollSummary {
     pub id: i64,
     /// In an election, the name of the role.
@@ -79,6 +111,9 @@ pub struct PollResult {
     /// The index of the caller's choice, if they have answered.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub own_answer: Option<usize>,
+    /// In a poll for a date, this takes the place of `own_answer`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub own_dates: Option<Vec<usize>>,
 }
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
@@ -89,4 +124,10 @@ pub struct PollChoice {
     pub seat: Option<SeatId>,
     /// The number of members who chose it.
     pub answers: usize,
+    /// The time, in a poll for a date, in Unix seconds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub at: Option<u64>,
+    /// Who can make it, in a poll for a date.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub names: Vec<String>,
 }

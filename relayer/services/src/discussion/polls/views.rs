@@ -30,21 +30,33 @@ pub async fn page(
 pub async fn show(cx: Context<'_>, group: &Group, id: i64) -> Result<PollResult, Error> {
     let poll = Poll::read(cx, group, id).await?;
     let authors = PartnerAuthors::of(cx, &[&poll.post]).await?;
-    let choices = poll
-        .counts()
-        .into_iter()
-        .map(|(choice, answers)| PollChoice {
-            // A private candidate's name is isolated for display.
-            label: choice.label.replace(['\u{2068}', '\u{2069}'], ""),
+    let available = poll.availability(cx, group, usize::MAX).await?;
+    let counts = poll.counts().into_iter().enumerate();
+    let choices = counts.map(|(index, (choice, answers))| {
+        let members = available
+            .iter()
+            .filter(|member| member.dates.contains(&index));
+        PollChoice {
+            label: plain(&choice.label),
             seat: choice.seat,
             answers,
-        });
+            at: choice.at,
+            names: members.map(|member| plain(&member.name)).collect(),
+        }
+    });
+    let is_for_date = poll.details.is_for_date();
     Ok(PollResult {
         poll: summary(cx, group, &authors, &poll.post, &poll.details),
         choices: choices.collect(),
         electorate: poll.electorate(cx.chain, group),
-        own_answer: poll.own_answer(cx, group),
+        own_answer: poll.own_answer(cx, group).filter(|_| !is_for_date),
+        own_dates: poll.own_choices(cx, group).filter(|_| is_for_date),
     })
+}
+
+/// Removes the marks that isolate a name for display.
+fn plain(shown: &str) -> String {
+    shown.replace(['\u{2068}', '\u{2069}'], "")
 }
 
 fn summary(

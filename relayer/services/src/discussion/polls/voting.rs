@@ -13,17 +13,39 @@ use crate::permissions::Operation;
 
 /// Stores the caller's choice by its index, in place of any earlier one.
 pub async fn answer(cx: Context<'_>, group: &Group, poll: i64, choice: usize) -> Result<(), Error> {
+    answer_with(cx, group, poll, &[choice]).await
+}
+
+/// Like [`answer`], with any number of choices in a poll for a date, and with one in any other poll.
+pub async fn answer_with(
+    cx: Context<'_>,
+    group: &Group,
+    poll: i64,
+    choices: &[usize],
+) -> Result<(), Error> {
     let member = participant(cx, group, Operation::AskOrAnswerPoll)?;
     let details = Listed::read(cx, group, poll).await?.details;
     require_open(cx, &details)?;
     let count = details.choices.len();
-    if choice >= count {
+    if let Some(choice) = choices.iter().find(|choice| **choice >= count) {
         return Err(malformed(format!(
             "choice must be below {count}, but is {choice}"
         )));
     }
+    let stored = match choices {
+        _ if details.is_for_date() => choices
+            .iter()
+            .fold(0_usize, |bits, index| bits | (1 << index)),
+        [only] => *only,
+        _ => {
+            let given = choices.len();
+            return Err(malformed(format!(
+                "this poll takes 1 choice, but got {given}"
+            )));
+        }
+    };
     Posts(cx.db)
-        .answer(&member, cx.wallet()?, poll, choice, cx.clock)
+        .answer(&member, cx.wallet()?, poll, stored, cx.clock)
         .await
 }
 

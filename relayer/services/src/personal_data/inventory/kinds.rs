@@ -41,7 +41,7 @@ pub const POST_KINDS: &[Class<Kind>] = &[
     (
         &[Kind::File],
         Treatment {
-            erasure: Partly("the logo is the group's"),
+            erasure: Partly("the logo and adopted documents are the group's"),
             ..EVERYWHERE
         },
     ),

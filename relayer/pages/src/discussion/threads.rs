@@ -1,0 +1,235 @@
+//! The pages for threads and announcements, and the proposal that a thread can become.
+
+use askama::Template;
+use folkmoot_api::limits::MAX_TITLE;
+use folkmoot_journal::Group;
+use folkmoot_services::deletion::delete_post;
+use folkmoot_services::discussion::comments::readers_of;
+use folkmoot_services::discussion::is_own;
+use folkmoot_services::discussion::threads::routes::NewThread;
+use folkmoot_services::discussion::threads::{self, MAX_TEXT, Thread};
+use folkmoot_services::member_names::is_member_name;
+use folkmoot_words::say;
+
+use super::files::{self, Destination};
+use super::names::{Names, shown_title};
+use super::posts::require_author;
+use super::thread::Discussion;
+use crate::error::Refusal;
+use crate::paths;
+use crate::request::{Answer, Reply, RequestContext};
+use crate::ui::{Chip, Form, FormScreen, Link, Page, Pager, ProposalCard, Prose, Text, Tone};
+
+/// The query parameter with which a proposal's form names the thread that it came from.
+pub(crate) const PARAMETER: &str = "thread";
+
+#[derive(Template)]
+#[template(path = "screens/thread.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    title: String,
+    chip: Option<Chip>,
+    byline: String,
+    text: Option<Prose>,
+    /// The proposals that came from the thread.
+    proposals: Vec<ProposalCard>,
+    /// The links to a plain motion, and to the other kinds of proposal.
+    propose: Option<(Link, Link)>,
+    discussion: Discussion<'a>,
+    upload: Form<'a>,
+    delete: Option<Form<'a>>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Purpose {
+    Discussion,
+    Announcement,
+}
+
+pub(crate) async fn start(req: &RequestContext) -> Reply {
+    compose(req, Purpose::Discussion).await
+}
+
+pub(crate) async fn announce(req: &RequestContext) -> Reply {
+    compose(req, Purpose::Announcement).await
+}
+
+async fn compose(req: &RequestContext, purpose: Purpose) -> Reply {
+    let group = req.group()?;
+    let (name, about) = match purpose {
+        Purpose::Discussion => ("thread", "about-thread"),
+        Purpose::Announcement if req.site.outbox.is_enabled() => {
+            ("announcement", "about-announcement")
+        }
+        Purpose::Announcement => ("announcement", "about-unmailed-announcement"),
+    };
+    let mut page = Page::named(req, name);
+    if require_author(&mut page, group).await?.is_none() {
+        return page.finish();
+    }
+    let mut form = Form::new(req, name);
+    let title = form.line("title", MAX_TITLE);
+    let text = form.lines("text", MAX_TEXT);
+    form.describe_as("thread-text");
+    if let Some((title, text)) = form.submitted(title.zip(text)) {
+        let thread = NewThread {
+            title,
+            text,
+            is_announcement: purpose == Purpose::Announcement,
+        };
+        let started = threads::start(req.services(), group, thread).await;
+        page.redirect_after(started.map(|id| paths::thread(group.address(), id)));
+    }
+    let intro = [req.t(about), readers_of(req.services(), group, "")];
+    FormScreen::new(form).intro(intro).show_on(&mut page);
+    page.finish()
+}
+
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let group = req.group()?;
+    let mut page = Page::named(req, "talk");
+    let Some(visitor) = require_author(&mut page, group).await? else {
+        return page.finish();
+    };
+    let thread = threads::read(req.services(), group, req.id()?).await?;
+    let post = &thread.post;
+    let delete = Form::new(req, "delete-thread");
+    if delete.is_sent() {
+        delete_post(req.services(), post.id).await?;
+        return Ok(Answer::redirect(paths::below(group.address(), "talk")));
+    }
+    let title = shown_title(req, thread.title());
+    let mut page = Page::new(req, title.clone());
+    let name = Names::of(req, group, &[post]).await?.full(&post.author());
+    let day = req.words.day(post.at, req.clock());
+    let proposals = threads::proposals_from(req.services(), group, &thread).await?;
+    let proposals = proposals.into_iter().map(|proposal| ProposalCard {
+        chip: Some(req.status_chip(proposal.view.status)),
+        ..ProposalCard::new(Link {
+            label: req.proposal_title(group, proposal),
+            href: paths::proposal(group.address(), proposal.view.proposal),
+        })
+    });
+    let proposals = Vec::from_iter(proposals);
+    let text = Some(thread.text()).filter(|text| !text.is_empty());
+    let text = text.map(|text| Prose::formatted(text, &|name| is_member_name(group, name)));
+    let screen = Screen {
+        req,
+        title,
+        chip: chip(req, &thread),
+        byline: say!(req.words, "started-by", name = name, day = day),
+        text,
+        proposals,
+        propose: propose_links(req, group, &thread),
+        discussion: Discussion::of_post(&mut page, group, &visitor, post).await?,
+        upload: files::upload_form(&mut page, group, Destination::Thread(post.id)).await,
+        delete: (!thread.is_deleted() && is_own(req.services(), post)).then_some(delete),
+    };
+    page.screen(&screen);
+    page.finish()
+}
+
+fn chip(req: &RequestContext, thread: &Thread) -> Option<Chip> {
+    let chip = || Chip::new(req.t("is-announcement"), Tone::Warn);
+    thread.is_announcement().then(chip)
+}
+
+/// The links have only the thread's ID, because its private text must not appear in a URL.
+fn propose_links(req: &RequestContext, group: &Group, thread: &Thread) -> Option<(Link, Link)> {
+    req.proposer_in(group).ok()?;
+    let id = thread.post.id.to_string();
+    let link = |label, page| {
+        let path = paths::below(group.address(), page);
+        req.nav_link(label, paths::with(&path, &[(PARAMETER, &id)]))
+    };
+    Some((
+        link("thread-propose", "propose/statement"),
+        link("thread-propose-other", "propose"),
+    ))
+}
+
+/// Returns one page of a group's threads, with the latest activity first.
+pub(super) async fn cards(
+    page: &mut Page<'_>,
+    group: &Group,
+) -> Result<(Vec<ProposalCard>, Pager), Refusal> {
+    let req = page.req;
+    let all = threads::by_activity(req.services(), group).await?;
+    let posts = Vec::from_iter(all.iter().map(|(thread, _)| &thread.post));
+    let names = Names::of(req, group, &posts).await?;
+    let link = |thread: &Thread| Link {
+        label: shown_title(req, thread.title()),
+        href: paths::thread(group.address(), thread.post.id),
+    };
+    page.export(
+        "threads",
+        ["title", "member", "when"],
+        &all,
+        |(thread, _)| {
+            let Link { label, href } = link(thread);
+            [
+                Text::link(label, href),
+                names.exported(&thread.post.author()),
+                req.instant(thread.post.at),
+            ]
+        },
+    );
+    let (shown, pager) = page.paginate("threads", all);
+    let cards = shown.iter().map(|(thread, activity)| {
+        let author = thread.post.author();
+        ProposalCard {
+            avatar: Some(names.avatar(&author)),
+            details: vec![
+                names.full(&author),
+                say!(req.words, "thread-replies", count = activity.replies),
+                req.words.day(activity.latest_at, req.clock()),
+            ],
+            chip: chip(req, thread),
+            ..ProposalCard::new(link(thread))
+        }
+    });
+    Ok((cards.collect(), pager))
+}
+
+/// Announces the threads that others have started since a Unix time, each with its own time.
+pub(crate) async fn recent(
+    req: &RequestContext,
+    group: &Group,
+    since: u64,
+) -> Result<Vec<(Link, u64)>, Refusal> {
+    let mut started = threads::started_since(req.services(), group, since).await?;
+    started.retain(|thread| !is_own(req.services(), &thread.post));
+    let announced = started.iter().map(|thread| {
+        let key = match thread.is_announcement() {
+            true => "update-announcement",
+            false => "update-thread",
+        };
+        let label = say!(req.words, key, title = req.words.quoted(thread.title()));
+        let href = paths::thread(group.address(), thread.post.id);
+        (Link { label, href }, thread.post.at)
+    });
+    Ok(announced.collect())
+}
+
+/// Prefills a proposal form from the thread that the query names, if any.
+pub(crate) async fn fill_in(form: &mut Form<'_>, group: &Group) -> Result<(), Refusal> {
+    let req = form.req;
+    if let Ok(id) = req.query_param(PARAMETER).parse() {
+        let thread = threads::read(req.services(), group, id).await?;
+        form.preset("title", thread.title());
+        form.preset("text", thread.text());
+    }
+    Ok(())
+}
+
+/// Links the proposal that is being prepared to the thread that the query names, if any.
+pub(crate) async fn note_proposal(
+    req: &RequestContext,
+    group: &Group,
+    title: &str,
+) -> Result<(), Refusal> {
+    if let Ok(id) = req.query_param(PARAMETER).parse() {
+        threads::note_proposal(req.services(), group, id, title).await?;
+    }
+    Ok(())
+}

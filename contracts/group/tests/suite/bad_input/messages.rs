@@ -258,7 +258,7 @@ fn every_message(world: &World, number: u64) -> Vec<ExecuteMsg> {
     .collect()
 }
 
-fn invitations_books_and_bylaws(world: &World, seat: SeatId) -> [ExecuteMsg; 22] {
+fn invitations_books_and_bylaws(world: &World, seat: SeatId) -> [ExecuteMsg; 25] {
     let hash = || HexBinary::from([1; 32]);
     let batch = || BatchSpec {
         count: 1,

@@ -42,8 +42,8 @@ export async function found(name, [founder, ...others], link) {
   await founder.follows(`Email ${rows.length} invitation`, 'Sign with my passkey');
   await Promise.all(
     others.map(async (member) => {
-      await member.opens(await linkFor(member));
-      await member.presses('Join with a passkey', `You have joined ${name}`);
+      await member.joins(await linkFor(member));
+      await member.sees(`You have joined ${name}`);
     }),
   );
   await founder.opens(linkIn(await mail.mailTo(founder.email, /Confirm/), '/confirm'));

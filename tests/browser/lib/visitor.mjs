@@ -115,8 +115,25 @@ export class Visitor {
     await this.follows(task);
   }
 
-  async signs() {
+  async joins(invitation) {
+    await this.opens(invitation);
+    await this.presses('Join with a passkey', 'You have joined');
+  }
+
+  /** A session ends after 30 days. */
+  async signsIn() {
+    await this.opens(`${this.person.site}/wallet`);
+    await this.follows('Sign in with a passkey');
+  }
+
+  /** Signs what the page shows, and arrives on the next one. */
+  async confirms() {
     await this.follows('Sign with my passkey');
+  }
+
+  /** Like `confirms`, for a message that gets a receipt. */
+  async signs() {
+    await this.confirms();
     const state = await this.page.locator('#live[data-state]:not([data-state=received])').getAttribute('data-state');
     assert.equal(state, 'counted', await this.person.text());
     await this.#read();

@@ -258,7 +258,7 @@ fault-guardians = Choose at least two different members, or none.
 
 page-recover = Get back in
 recover-lead = Your membership, roles and money stay yours. Getting back in takes at least a week, so that you can stop anybody who pretends to be you.
-recover-first = First, create a new passkey on this device.
+recover-first = First, create a new passkey on this device, or print a new voting card.
 create-new-passkey = Create a new passkey
 recover-by-members = Ask other members
 recover-by-members-about = You get a short code, and read it to your guardians. If you have none, read it to any member, who can ask the group.

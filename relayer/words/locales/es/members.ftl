@@ -258,7 +258,7 @@ fault-guardians = Elige al menos a dos miembros distintos, o a ninguno.
 
 page-recover = Recuperar el acceso
 recover-lead = Sigues siendo miembro y conservas tus cargos y tu dinero. Recuperar el acceso tarda al menos una semana, para que puedas detener a quien se haga pasar por ti.
-recover-first = Primero, crea una nueva llave de acceso en este dispositivo.
+recover-first = Primero, crea una nueva llave de acceso en este dispositivo, o imprime una tarjeta de voto nueva.
 create-new-passkey = Crear una nueva llave de acceso
 recover-by-members = Pide ayuda a otros miembros
 recover-by-members-about = Recibes un código corto y se lo lees a tus personas de confianza. Si no tienes, léeselo a cualquier miembro, que puede consultarlo al grupo.

@@ -117,6 +117,7 @@ fn totals(vote: &FormalVote) -> FormalVote {
         }
     });
     FormalVote {
+        motion: None,
         formalities: vote.formalities.clone(),
         period: vote.period,
         in_box,

@@ -13,8 +13,11 @@ use anyhow::{Context, Result, bail};
 
 /// The limit for files other than tests. `docs/development/style.md` must state the same number.
 const MAX_LINES: usize = 500;
-/// This file is a single enum, which can't be split without changing the contract's released messages.
-const SINGLE_ENUM: &str = "contracts/api/src/msg/execute.rs";
+/// Each of these files is a single enum, which can't be split without changing the contract's released messages.
+const SINGLE_ENUMS: [&str; 2] = [
+    "contracts/api/src/msg/execute.rs",
+    "contracts/api/src/msg/query.rs",
+];
 const TO_DO_MARKERS: [&str; 3] = ["TODO", "FIXME", "XXX"];
 const CODE: [&str; 6] = [
     "contracts",
@@ -76,7 +79,8 @@ fn check_code(root: &Path, file: &Path, problems: &mut Vec<String>) -> Result<()
     let text = fs::read_to_string(file)?;
     let name = file.strip_prefix(root).unwrap_or(file).display();
     let is_test = name.to_string().contains("tests");
-    if !is_test && !file.ends_with(SINGLE_ENUM) && text.lines().count() > MAX_LINES {
+    let is_single_enum = SINGLE_ENUMS.iter().any(|path| file.ends_with(path));
+    if !is_test && !is_single_enum && text.lines().count() > MAX_LINES {
         problems.push(format!("{name} has more than {MAX_LINES} lines"));
     }
     if !is_test {

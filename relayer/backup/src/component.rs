@@ -87,6 +87,7 @@ pub(crate) const COMPONENTS: [Component; 4] = [
             "join_requests",
             "venture_plans",
             "venture_partners",
+            "venture_pairings",
             "bank_details",
             "payments_made",
             "bank_statements",

@@ -19,7 +19,7 @@ use folkmoot_services::register::{AllowanceReasons, unsigned};
 use folkmoot_services::restores::{self, Restore};
 use folkmoot_services::sessions::MemberCredentials;
 use folkmoot_words::Denomination;
-use tokio::sync::{Mutex, mpsc, oneshot, watch};
+use tokio::sync::{Mutex, Notify, mpsc, oneshot, watch};
 
 use crate::database::{Database, DatabaseError};
 use crate::discussion::{LogoCache, anchor_older_posts};
@@ -141,6 +141,8 @@ pub(crate) struct Site {
     pub(crate) outbox: Arc<Outbox>,
     /// Locked for a whole round of notices, so that rounds never overlap.
     pub(crate) mail_round: Mutex<()>,
+    /// Signalled when a pairing with another site has news.
+    pub(crate) pairing_news: Notify,
     pub(crate) playground: OnceLock<mpsc::Sender<PlaygroundRequest>>,
     pub(crate) demo_visits: OnceLock<mpsc::Sender<DemoVisit>>,
     /// Set if wallets are asked to add the chain.
@@ -215,6 +217,7 @@ impl Pages {
             renderer: Renderer::new(),
             outbox,
             mail_round: Mutex::default(),
+            pairing_news: Notify::new(),
             settings,
             model,
             hub,
@@ -346,6 +349,10 @@ impl Site {
     pub(crate) fn listed_founders(&self) -> Vec<String> {
         let added = self.host.get().map(|host| host.founders());
         [self.settings.founders.clone(), added.unwrap_or_default()].concat()
+    }
+
+    pub(crate) fn proxy_code(&self) -> Option<cosmwasm_std::HexBinary> {
+        self.intake.links().map(|links| links.proxy_checksum())
     }
 
     pub(crate) fn may_found(&self, wallet: &str) -> bool {

@@ -30,7 +30,8 @@ pub fn schema() -> Schema {
                 "0015_invitation_lists.sql",
                 "0016_api_tokens.sql",
                 "0017_unsigned_texts.sql",
-                "0018_hosting.sql"
+                "0018_hosting.sql",
+                "0019_venture_pairings.sql"
             ]
         ),
         postgres: migrations!(
@@ -46,7 +47,8 @@ pub fn schema() -> Schema {
                 "0008_invitation_lists.sql",
                 "0009_api_tokens.sql",
                 "0010_unsigned_texts.sql",
-                "0011_hosting.sql"
+                "0011_hosting.sql",
+                "0012_venture_pairings.sql"
             ]
         ),
         // With a write-ahead log, a backup blocks nobody. `FULL`, because the chain may refer to a text as soon as it is

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use cosmwasm_std::HexBinary;
 use folkmoot_journal::{Group, Model};
 use folkmoot_rules::SeatId;
 use folkmoot_words::{Names, Words, say};
@@ -17,9 +18,15 @@ const CODE_LENGTH: usize = 8;
 pub struct SiteNames {
     pub model: Arc<Model>,
     pub chain: Arc<Model>,
+    /// The checksum of the standard proxy.
+    pub proxy_code: Option<HexBinary>,
 }
 
 impl Names for SiteNames {
+    fn is_proxy_code(&self, checksum: &[u8]) -> bool {
+        self.proxy_code.as_deref() == Some(checksum)
+    }
+
     fn of_seat(&self, group: &str, seat: SeatId) -> Option<&str> {
         self.model.of_seat(group, seat)
     }

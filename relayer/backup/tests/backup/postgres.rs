@@ -51,6 +51,7 @@ const ROWS: &str = r#"
     INSERT INTO join_requests VALUES ('g', 'id', 'Ben', 'b@example.org', 1);
     INSERT INTO venture_plans VALUES ('plan', '{}', 1);
     INSERT INTO venture_partners VALUES ('plan', 0, 'g', '');
+    INSERT INTO venture_pairings VALUES ('link', 'g', 1, 1, '{}');
     INSERT INTO bank_details VALUES ('g', 1, 1, 'DE89', 'w', '{}');
     INSERT INTO payments_made VALUES ('g', 'payment', 'TX-1', 1, 1);
     INSERT INTO bank_statements VALUES ('g', '[]');

@@ -8,13 +8,13 @@ mod start;
 
 use clap::{Args, Subcommand};
 use folkmoot_protocol::site_api::Done;
-use folkmoot_protocol::site_api::ventures::{self, PartnerLinkChange};
+use folkmoot_protocol::site_api::ventures::{self, PartnerLinkChange, PartnerSite};
 
-use self::select::{find_plan, secret_of};
+use self::select::{find_plan, open_link, secret_of};
 use crate::signing::web_app::{OnSite, SignInArgs, WebApp};
 use crate::{CliError, Output};
 
-/// Form a joint venture with other groups on your site, or start oversight
+/// Form a joint venture with other groups, on your site or on theirs, or start oversight
 #[derive(Args, Debug)]
 #[command(
     after_help = "One group sets the terms, each partner accepts its link, and then every group votes once.\n\nExample:\n  folkmoot venture start Hikers --name Barbecue --share 400 --partner Swimmers=200\n  folkmoot venture accept Swimmers https://vote.example.org/partner/3f9c --key sam\n  folkmoot venture propose Hikers Barbecue"
@@ -46,7 +46,7 @@ enum Command {
     Accept {
         #[command(flatten)]
         site: OnSite,
-        /// The link that the inviting group sent
+        /// The link that the inviting group sent, from your site or another
         link: String,
     },
     Propose(Box<propose::ProposeArgs>),
@@ -66,6 +66,18 @@ enum Command {
         #[command(flatten)]
         sign_in: Box<SignInArgs>,
     },
+    /// Send the terms to a partner's site, if that site can't reach yours
+    #[command(after_help = "Example:\n  folkmoot venture site Barbecue 1 https://swim.example.org")]
+    Site {
+        /// The plan's ID, or the venture's name
+        plan: String,
+        /// The partner's number, as `venture list` prints it
+        partner: usize,
+        /// The address of the partner's site
+        url: String,
+        #[command(flatten)]
+        sign_in: Box<SignInArgs>,
+    },
     /// Call a plan off, before the inviting group votes on it
     #[command(after_help = "Example:\n  folkmoot venture cancel Barbecue")]
     Cancel {
@@ -82,14 +94,16 @@ pub async fn run(args: VentureArgs, output: &mut Output) -> Result<(), CliError>
         Command::Invite(args) => start::invite(&args, output).await,
         Command::Oversight(args) => oversight::run(&args, output).await,
         Command::Read { link, sign_in } => {
-            let secret = secret_of(&link)?;
-            let read = async |app: &WebApp| app.call(&ventures::READ_LINK, &[], &secret).await;
+            secret_of(&link)?;
+            let read = async |app: &WebApp| open_link(app, &link).await;
             output.print(&WebApp::with(&sign_in, read).await?)
         }
         Command::Accept { site, link } => {
             let secret = secret_of(&link)?;
-            let accept =
-                async |app: &WebApp| app.call(&ventures::ACCEPT, &[&site.group], &secret).await;
+            let accept = async |app: &WebApp| {
+                open_link(app, &link).await?;
+                app.call(&ventures::ACCEPT, &[&site.group], &secret).await
+            };
             site.report(output, accept).await
         }
         Command::Propose(args) => output.print(&propose::run(&args).await?),
@@ -117,6 +131,19 @@ pub async fn run(args: VentureArgs, output: &mut Output) -> Result<(), CliError>
                 .await
             };
             output.print(&WebApp::with(&sign_in, change).await?)
+        }
+        Command::Site {
+            plan,
+            partner,
+            url,
+            sign_in,
+        } => {
+            let named = PartnerSite { partner, site: url };
+            let name = async |app: &WebApp| {
+                let id = find_plan(app, &plan).await?.id;
+                app.call(&ventures::NAME_SITE, &[&id], &named).await
+            };
+            output.print(&WebApp::with(&sign_in, name).await?)
         }
         Command::Cancel { plan, sign_in } => {
             let cancel = async |app: &WebApp| {

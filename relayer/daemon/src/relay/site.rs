@@ -110,12 +110,24 @@ pub(super) fn spawn(
         "suspensions",
         watch_suspensions(pages.clone(), stop.clone()),
     );
+    let pairing = run_pairings(engine.clone(), pages.clone(), stop.clone());
+    tasks.spawn("pairings", pairing);
     tasks.spawn("streams", close_streams(pages.clone(), stop.clone()));
     tasks.spawn("mail", mail(engine.clone(), pages, stop));
 }
 
 async fn watch_suspensions(pages: Pages, stop: CancellationToken) -> Result<(), Infallible> {
     stop.run_until_cancelled(pages.watch_suspensions()).await;
+    Ok(())
+}
+
+async fn run_pairings(
+    engine: Handle,
+    pages: Pages,
+    stop: CancellationToken,
+) -> Result<(), Infallible> {
+    let running = pages.run_pairings(|| engine.is_leader());
+    stop.run_until_cancelled(running).await;
     Ok(())
 }
 

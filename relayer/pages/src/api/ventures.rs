@@ -1,20 +1,26 @@
 //! The REST routes that form a joint venture, or start oversight.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_protocol::site_api::Done;
 use folkmoot_protocol::site_api::ventures::{
-    self as routes, NewOversight, NewPartner, NewVenture, PartnerInvitation, PartnerLinkChange,
-    PartnerSecret, VenturePlan, VenturePlans, VentureProposal, VentureProposalRequest,
+    self as routes, ForeignLink, NewOversight, NewPartner, NewVenture, PartnerInvitation,
+    PartnerLinkChange, PartnerSecret, PartnerSite, VenturePlan, VenturePlans, VentureProposal,
+    VentureProposalRequest,
 };
 use folkmoot_services::preflight::Mode;
-use folkmoot_services::ventures::{self, Issued, Plan};
+use folkmoot_services::ventures::{self, INVITER, Issued, Plan, SignedNote};
+use tokio::time::sleep;
 
 use super::operation::{Operation, operation};
 use super::prepare::prepare_in;
 use crate::error::Refusal;
 use crate::request::RequestContext;
+
+const READ_INTERVAL: Duration = Duration::from_millis(250);
+const MAX_READS: usize = 20;
 
 pub(super) fn operations() -> Vec<Operation> {
     vec![
@@ -23,6 +29,9 @@ pub(super) fn operations() -> Vec<Operation> {
         operation!(routes::INVITE, invite),
         operation!(routes::START_OVERSIGHT, start_oversight),
         operation!(routes::READ_LINK, read_link),
+        operation!(routes::OPEN_LINK, open_link),
+        operation!(routes::NAME_SITE, name_site),
+        operation!(ventures::EXCHANGE, exchange),
         operation!(routes::ACCEPT, accept),
         operation!(routes::CHANGE_LINK, change_link),
         operation!(routes::CANCEL, cancel),
@@ -80,14 +89,38 @@ async fn read_link(
     let invitation = ventures::invitation(req.services(), &link.secret).await?;
     let plan = &invitation.plan;
     let VenturePlan { name, terms, .. } = report(req, plan);
+    let remote = plan.remote(INVITER);
     Ok(PartnerInvitation {
         name,
-        inviter: plan.inviter().to_owned(),
-        site: None,
+        inviter: remote
+            .map_or(plan.inviter(), |remote| &remote.name)
+            .to_owned(),
+        site: remote.map(|remote| remote.site.clone()),
         terms,
         share: plan.share_of(invitation.number),
         expires: invitation.expires,
     })
+}
+
+async fn open_link(req: &RequestContext, link: ForeignLink) -> Result<PartnerInvitation, Refusal> {
+    let secret = ventures::open_link(req.services(), &*req.site, &link.link).await?;
+    // If the inviting site can't be reached, it calls this one in a moment.
+    for _ in 0..MAX_READS {
+        match ventures::invitation(req.services(), &secret).await {
+            Err(error) if error.code == "pairing-waiting" => sleep(READ_INTERVAL).await,
+            _ => break,
+        }
+    }
+    read_link(req, PartnerSecret { secret }).await
+}
+
+async fn name_site(req: &RequestContext, site: PartnerSite) -> Result<VenturePlan, Refusal> {
+    let plan = ventures::name_site(req.services(), &*req.site, req.segment("id"), site).await?;
+    Ok(report(req, &plan))
+}
+
+async fn exchange(req: &RequestContext, note: SignedNote) -> Result<SignedNote, Refusal> {
+    ventures::respond(req.services(), &*req.site, note).await
 }
 
 async fn accept(req: &RequestContext, link: PartnerSecret) -> Result<VenturePlan, Refusal> {

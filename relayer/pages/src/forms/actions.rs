@@ -54,9 +54,9 @@ pub(super) const KINDS: [(&str, &[Kind]); 6] = [
         ("end-committee", |_, _| None),
         ("subgroup", charter::found_subgroup),
         ("give", give),
-        ("stake", |form, own| above(form, own).zip(form.coin(own)).map(|(group, coin)| Action::Stake { group, amount: vec![coin] })),
-        ("pledge", |form, own| above(form, own).zip(form.coin(own)).map(|(group, amount)| Action::Pledge { group, amount })),
-        ("take-stake", |form, own| above(form, own).zip(form.coin(own)).map(|(group, amount)| Action::TakeStake { group, amount })),
+        ("stake", |form, own| above_here(form, own).zip(form.coin(own)).map(|(group, coin)| Action::Stake { group, amount: vec![coin] })),
+        ("pledge", |form, own| above_here(form, own).zip(form.coin(own)).map(|(group, amount)| Action::Pledge { group, amount })),
+        ("take-stake", |form, own| above_here(form, own).zip(form.coin(own)).map(|(group, amount)| Action::TakeStake { group, amount })),
         ("withdraw-upstream", withdraw_upstream),
         ("leave-group", |form, own| Some(Action::Leave { group: above(form, own)? })),
     ]),
@@ -83,6 +83,12 @@ pub(super) const KINDS: [(&str, &[Kind]); 6] = [
 
 fn above(form: &mut Form<'_>, own: &Group) -> Option<String> {
     form.group_among(own.state.about.uplinks.iter().map(|link| &link.group))
+}
+
+/// Like [`above`], without joint groups on other sites, because coins never cross sites.
+fn above_here(form: &mut Form<'_>, own: &Group) -> Option<String> {
+    let joint_groups = own.state.about.uplinks.iter().map(|link| &link.group);
+    form.group_among(joint_groups.filter(|address| own.proxy(address).is_none()))
 }
 
 /// A choice among the group's unfinished proposals that match `may_be`.
@@ -167,6 +173,11 @@ fn spend(form: &mut Form<'_>, group: &Group) -> Option<Action> {
 
 fn give(form: &mut Form<'_>, own: &Group) -> Option<Action> {
     let (group, coin, cycle) = (form.other_group(own), form.coin(own), pool(form, own));
+    let chain = &form.req.chain;
+    let is_remote = |address: &str| chain.group(address).and_then(Group::remote).is_some();
+    if group.as_deref().is_some_and(is_remote) {
+        form.add_error("group", form.req.t("fault-coins-other-site"));
+    }
     Some(Action::Contribute {
         group: group?,
         amount: vec![coin?],

@@ -211,7 +211,11 @@ fn applies(kind: &str, group: &Group) -> bool {
                 || about.roles.iter().any(|role| !role.holders.is_empty())
         }
         "representative" | "leave-group" => !about.uplinks.is_empty(),
-        "stake" | "pledge" | "take-stake" | "withdraw-upstream" => about
+        "stake" | "pledge" | "take-stake" => about
+            .uplinks
+            .iter()
+            .any(|link| link.state == LinkState::Linked && group.proxy(&link.group).is_none()),
+        "withdraw-upstream" => about
             .uplinks
             .iter()
             .any(|link| link.state == LinkState::Linked),

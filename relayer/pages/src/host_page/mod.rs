@@ -3,6 +3,7 @@
 mod access;
 mod backups;
 mod chain;
+pub(crate) mod federation;
 mod founders;
 mod groups;
 mod mail;

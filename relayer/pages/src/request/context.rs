@@ -94,6 +94,7 @@ impl RequestContext {
                 .unwrap_or(TimeZone::UTC),
             denominations: Arc::clone(&site.settings.denominations),
             names: Some(Arc::new(SiteNames {
+                proxy_code: site.proxy_code(),
                 model: Arc::clone(&model),
                 chain: Arc::clone(&chain),
             })),
@@ -202,6 +203,7 @@ impl RequestContext {
         }
         self.model = self.view_of(&self.chain);
         self.words.names = Some(Arc::new(SiteNames {
+            proxy_code: self.site.proxy_code(),
             model: Arc::clone(&self.model),
             chain: Arc::clone(&self.chain),
         }));

@@ -203,6 +203,10 @@ fn host_routes() -> Router<Pages> {
     Router::new()
         .route(paths::HOST, page!(host_page::show, await))
         .route("/host/close-chain", page!(host_page::close_chain, await))
+        .route(
+            host_page::federation::PATH,
+            page!(host_page::federation::show, await),
+        )
         .route("/host/mail", page!(host_page::mail_settings, await))
         .route("/host/link/{secret}", page!(host_page::use_link, await))
         .route(
@@ -212,11 +216,12 @@ fn host_routes() -> Router<Pages> {
 }
 
 fn venture_routes() -> Router<Pages> {
-    use crate::ventures::{invitation, new, oversight, status};
+    use crate::ventures::{invitation, new, other_site, oversight, status};
     Router::new()
         .route("/ventures/new", page!(new::start, await))
         .route("/ventures/invite", page!(new::invite, await))
         .route(paths::NEW_OVERSIGHT, page!(oversight::show, await))
+        .route(other_site::PASTE_PATH, page!(other_site::paste, await))
         .route("/ventures/{id}", page!(status::show, await))
         .route("/partner/{token}", page!(invitation::show, await))
 }

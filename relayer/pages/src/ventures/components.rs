@@ -8,9 +8,12 @@ use folkmoot_services::ventures::{self, Plan, PlanKind, Topic};
 use folkmoot_words::say;
 
 use crate::request::{Reply, RequestContext};
-use crate::ui::{Chip, Form, Icon, Layout, Link, Progress, ProposalCard, Timeline, Tone};
+use crate::ui::{
+    Chip, Form, Icon, Layout, Link, Live, Page, Progress, ProposalCard, Timeline, Tone,
+};
 use crate::{paths, signing};
 
+const POLL_SECONDS: u32 = 3;
 const REPRESENTATIVE: &str = "our-representative";
 
 pub(super) fn path(plan: &Plan) -> String {
@@ -30,13 +33,29 @@ impl Terms {
             Topic::Money => Icon::Money,
             Topic::Privacy => Icon::Lock,
             Topic::Leaving => Icon::Clock,
+            Topic::Sites => Icon::Joint,
+            Topic::Warning => Icon::Alert,
         };
-        let terms = ventures::terms(&req.words, &req.chain, plan);
+        let terms = ventures::terms(&req.words, &req.chain, plan).into_iter();
         Self(
             terms
                 .map(|(topic, sentence)| (icon(topic), sentence))
-                .into(),
+                .collect(),
         )
+    }
+}
+
+#[derive(Template)]
+#[template(source = "{{ self.0 }}", ext = "html")]
+struct LiveScreen(Live);
+
+/// Shows a screen, which updates itself for as long as it waits for another site.
+pub(super) fn show(page: &mut Page<'_>, screen: &impl Template, is_waiting: bool) {
+    if is_waiting || !page.req.query_param("shown").is_empty() {
+        let live = page.live_region(is_waiting.then_some(POLL_SECONDS), screen);
+        page.screen(&LiveScreen(live));
+    } else {
+        page.screen(screen);
     }
 }
 

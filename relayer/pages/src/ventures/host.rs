@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use folkmoot_api::joint_books::BooksTerms;
+use folkmoot_chain::Client;
 use folkmoot_founding::Founding;
 use folkmoot_journal::Model;
 use folkmoot_services::founding::Sponsor;
@@ -27,6 +28,14 @@ impl Host for Site {
 
     fn lets_partners_found(&self) -> bool {
         partners_may_found(&self.founders())
+    }
+
+    fn chain(&self) -> Option<&Client> {
+        self.intake.chain()
+    }
+
+    fn wake_pairings(&self) {
+        self.pairing_news.notify_one();
     }
 
     async fn sponsor(&self) -> Result<Sponsor, Refusal> {

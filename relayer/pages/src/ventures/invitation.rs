@@ -5,10 +5,11 @@ use folkmoot_api::books;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::OversightSide;
 use folkmoot_services::founding::links as founder_links;
-use folkmoot_services::ventures::{self, INVITER, Plan};
+use folkmoot_services::ventures::{self, INVITER, Invitation, Plan};
 use folkmoot_words::say;
 
 use super::components::{self, Terms, ask_to_vote, group_choice, propose};
+use super::other_site;
 use crate::error::Refusal;
 use crate::invitations::waiting_notice;
 use crate::paths;
@@ -31,16 +32,26 @@ struct Screen<'a> {
     /// The reason why each of the visitor's groups can't answer.
     obstacles: Vec<String>,
     new_group: Option<String>,
+    /// Asks for the address of the visitor's own site.
+    other_site: Option<Form<'a>>,
     expiry: String,
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
-    let words = &req.words;
-    let invitation = ventures::invitation(req.services(), req.segment("token")).await?;
-    let plan = &invitation.plan;
-    if invitation.is_answered {
-        return Ok(Answer::redirect(components::path(plan)));
+    if !req.query_param("from").is_empty() {
+        return other_site::arrive(req).await;
     }
+    match ventures::invitation(req.services(), req.segment("token")).await {
+        Ok(found) if found.is_answered => Ok(Answer::redirect(components::path(&found.plan))),
+        Ok(found) => render(req, &found).await,
+        Err(error) if error.code == "pairing-waiting" => other_site::wait(req),
+        Err(error) => Err(error.into()),
+    }
+}
+
+async fn render(req: &RequestContext, invitation: &Invitation) -> Reply {
+    let words = &req.words;
+    let plan = &invitation.plan;
     let inviter = plan.name_of(&req.chain, INVITER);
     let invited = plan.name_of(&req.chain, invitation.number);
     let heading = ventures::invitation_line(words, &req.chain, plan, invited);
@@ -52,11 +63,13 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         }
         None => None,
     };
-    let identity = plan
-        .group_of(&req.chain, INVITER)
-        .map(|group| ventures::identity(words, group));
+    let other_site = match plan.original.is_none() && ventures::can_pair(req.services()) {
+        true => Some(other_site::ask_for_site(&mut page).await),
+        false => None,
+    };
+    let identity = ventures::identity_of(words, &req.chain, plan, INVITER);
     let new_group = new_group_link(req, plan, invited).await?;
-    page.screen(&Screen {
+    let screen = Screen {
         req,
         avatars: [inviter, invited].map(|name| Avatar::group(name).large()),
         heading,
@@ -78,12 +91,14 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             .collect(),
         obstacles,
         new_group,
+        other_site,
         expiry: say!(
             words,
             "forming-expires",
             day = words.full_date(invitation.expires)
         ),
-    });
+    };
+    components::show(&mut page, &screen, false);
     page.finish()
 }
 
@@ -116,7 +131,10 @@ fn choose(req: &RequestContext, eligible: &[&Group], invited: &str) -> Option<us
 /// Shows and handles the form. The last partner to answer goes straight on to its proposal, unless another group votes first.
 async fn answer<'a>(page: &mut Page<'a>, plan: &Plan, number: usize, group: &Group) -> Form<'a> {
     let req = page.req;
-    let votes_second = plan.is_admission() || plan.side_of(number) == Some(OversightSide::Team);
+    // Across sites, the member first compares the fingerprint.
+    let votes_second = plan.is_admission()
+        || plan.side_of(number) == Some(OversightSide::Team)
+        || plan.original.is_some();
     let can_vote = plan.unanswered() == 1 && !votes_second && waiting_notice(req, group).is_none();
     let mut form = Form::new(req, "agree");
     form.post_to(paths::with(req.uri.path(), &[("group", group.address())]));

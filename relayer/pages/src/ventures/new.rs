@@ -124,7 +124,7 @@ async fn mail(page: &mut Page<'_>, plan: &Plan, link: &PartnerLink, email: &str)
             format!("{subject}: {}", words.foreign(&plan.name))
         }
     }];
-    paragraphs.extend(ventures::terms(words, &req.chain, plan).map(|(_, sentence)| sentence));
+    paragraphs.extend(ventures::sentences(words, &req.chain, plan));
     paragraphs.push(link.link.clone());
     paragraphs.push(say!(
         words,

@@ -5,7 +5,7 @@ use folkmoot_journal::Group;
 use folkmoot_services::membership::has_partners;
 use folkmoot_services::ventures::{self, Progress};
 
-use super::components;
+use super::{components, other_site};
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::RequestContext;
@@ -62,6 +62,10 @@ impl Collaboration {
             section
                 .actions
                 .push(link("oversight-start", paths::NEW_OVERSIGHT));
+            if ventures::can_pair(req.services()) {
+                let paste = req.nav_link("pairing-paste", other_site::PASTE_PATH);
+                section.actions.push(paste);
+            }
         }
         Ok(section)
     }

@@ -4,13 +4,14 @@ use askama::Template;
 use folkmoot_api::joint_books::VentureStage;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::{
-    PartnerLink, PartnerLinkChange, PartnerState, PlanStage,
+    PartnerLink, PartnerLinkChange, PartnerSite, PartnerState, PlanStage,
 };
 use folkmoot_services::oversight::ReviewState;
 use folkmoot_services::ventures::{self, INVITER, Issued, Plan, PlanKind, Progress, Sides};
 use folkmoot_words::say;
 
 use super::components::{self, Terms, ask_to_vote, propose, stage_chip, steps};
+use super::other_site::site_field;
 use crate::error::Refusal;
 use crate::invitations::waiting_notice;
 use crate::paths;
@@ -19,6 +20,7 @@ use crate::ui::{Avatar, Chip, Form, Link, Page, Text, Timeline, Tone};
 
 const NEW_LINK: &str = "new-partner-link";
 const REVOKE: &str = "revoke-partner-link";
+const NAME_SITE: &str = "name-partner-site";
 const CANCEL: &str = "cancel-plan";
 
 #[derive(Template)]
@@ -31,6 +33,10 @@ struct Screen<'a> {
     /// The heading, address and note of each link that was just made.
     links: Vec<(String, &'a str, String)>,
     partners: Vec<Partner<'a>>,
+    /// The heading and the fingerprint of each link with another site.
+    fingerprints: Vec<(String, String)>,
+    /// Says why the visitor's group can't vote yet, if that depends on another site.
+    waiting: Option<String>,
     terms: Terms,
     /// A form for each of the visitor's groups that has yet to vote, with a note on how the proposal gets there.
     proposals: Vec<(Form<'a>, Option<String>)>,
@@ -48,6 +54,7 @@ struct Partner<'a> {
     state: Option<Chip>,
     proposal: Option<Text>,
     change_link: Option<Form<'a>>,
+    name_site: Option<Form<'a>>,
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
@@ -102,6 +109,66 @@ pub(super) async fn render(mut page: Page<'_>, plan: &Plan, links: &[PartnerLink
     let progress = Progress::of(plan, &req.chain);
     let own = ventures::own_numbers(req.services(), plan);
     let is_inviter = own.contains(&INVITER);
+    let is_waiting = plan.crosses_sites()
+        && progress.stage == PlanStage::Voting
+        && (own.iter()).any(|number| progress.state_of(*number) == Some(PartnerState::Waiting));
+    let proposals = proposal_forms(&mut page, plan, &progress, own).await;
+    let mut partners = Vec::new();
+    for number in 0..plan.partners.len() {
+        let Some(mut partner) = Partner::new(req, plan, &progress, number, is_inviter) else {
+            continue;
+        };
+        let is_invited = progress.state_of(number) == Some(PartnerState::Invited);
+        if is_invited && partner.change_link.is_some() && ventures::can_pair(req.services()) {
+            partner.name_site = Some(site_form(&mut page, plan, number).await);
+        }
+        partners.push(partner);
+    }
+    let links = links.iter().map(|link| {
+        let heading = say!(words, "forming-link-for", group = words.foreign(&link.name));
+        let note = say!(
+            words,
+            "forming-link-once",
+            day = words.full_date(link.expires)
+        );
+        (heading, link.link.as_str(), note)
+    });
+    let started = plan
+        .venture
+        .as_deref()
+        .and_then(|venture| req.model.group(venture))
+        .or_else(|| plan.group_of(&req.model, plan.oversight?.team))
+        .filter(|_| progress.stage == PlanStage::Started);
+    let screen = Screen {
+        req,
+        name: ventures::title(words, &req.chain, plan),
+        stage: stage_chip(req, progress.stage),
+        note: note(req, plan, progress.stage),
+        links: links.collect(),
+        partners,
+        fingerprints: fingerprints(req, plan, &progress),
+        waiting: is_waiting.then(|| req.t("pairing-cannot-vote-yet")),
+        terms: Terms::of(req, plan),
+        proposals,
+        steps: steps(req, plan.kind(), progress.stage),
+        venture: started.map(|venture| Link {
+            label: say!(words, "forming-open", group = words.foreign(venture.name())),
+            href: paths::group(venture.address()),
+        }),
+        cancel: (is_inviter && progress.can_cancel()).then(|| form_for(req, plan, CANCEL, "")),
+    };
+    components::show(&mut page, &screen, is_waiting);
+    page.finish()
+}
+
+/// Shows and handles a form for each of the visitor's groups that has yet to vote.
+async fn proposal_forms<'a>(
+    page: &mut Page<'a>,
+    plan: &Plan,
+    progress: &Progress,
+    own: Vec<usize>,
+) -> Vec<(Form<'a>, Option<String>)> {
+    let req = page.req;
     let mut proposals = Vec::new();
     for number in own {
         let Some(group) = plan
@@ -122,39 +189,38 @@ pub(super) async fn render(mut page: Page<'_>, plan: &Plan, links: &[PartnerLink
         page.check(&form);
         proposals.push((form, req.proposing_note(group)));
     }
-    let links = links.iter().map(|link| {
-        let heading = say!(words, "forming-link-for", group = words.foreign(&link.name));
-        let note = say!(
-            words,
-            "forming-link-once",
-            day = words.full_date(link.expires)
+    proposals
+}
+
+/// Lets the inviter name a partner's site, for when nobody there can reach this one.
+async fn site_form<'a>(page: &mut Page<'a>, plan: &Plan, partner: usize) -> Form<'a> {
+    let req = page.req;
+    let mut form = form_for(req, plan, NAME_SITE, partner);
+    let site = site_field(&mut form, "partner-site");
+    if let Some(site) = form.submitted(site) {
+        let done = say!(
+            req.words,
+            "pairing-named",
+            site = ventures::site_name(&site)
         );
-        (heading, link.link.as_str(), note)
+        let named = PartnerSite { partner, site };
+        match ventures::name_site(req.services(), &*req.site, &plan.id, named).await {
+            Ok(_) => page.success(done),
+            Err(error) => page.refusal(&error.into()),
+        }
+    }
+    page.check(&form);
+    form
+}
+
+fn fingerprints(req: &RequestContext, plan: &Plan, progress: &Progress) -> Vec<(String, String)> {
+    let numbers = (0..plan.partners.len()).filter(|_| progress.is_open());
+    let codes = numbers.filter_map(|number| {
+        let group = req.words.foreign(plan.name_of(&req.chain, number));
+        let heading = say!(req.words, "pairing-compare", group = group);
+        Some((heading, plan.fingerprint(number)?))
     });
-    let numbers = 0..plan.partners.len();
-    let started = plan
-        .venture_in(&req.model)
-        .or_else(|| plan.group_of(&req.model, plan.oversight?.team))
-        .filter(|_| progress.stage == PlanStage::Started);
-    page.screen(&Screen {
-        req,
-        name: ventures::title(words, &req.chain, plan),
-        stage: stage_chip(req, progress.stage),
-        note: note(req, plan, progress.stage),
-        links: links.collect(),
-        partners: numbers
-            .filter_map(|number| Partner::new(req, plan, &progress, number, is_inviter))
-            .collect(),
-        terms: Terms::of(req, plan),
-        proposals,
-        steps: steps(req, plan.kind(), progress.stage),
-        venture: started.map(|venture| Link {
-            label: say!(words, "forming-open", group = words.foreign(venture.name())),
-            href: paths::group(venture.address()),
-        }),
-        cancel: (is_inviter && progress.can_cancel()).then(|| form_for(req, plan, CANCEL, "")),
-    });
-    page.finish()
+    codes.collect()
 }
 
 /// The screen also appears at the address of the terms' form, so its forms name their target.
@@ -221,9 +287,7 @@ impl<'a> Partner<'a> {
         Some(Self {
             avatar: Avatar::group(name),
             name: words.foreign(name),
-            identity: plan
-                .group_of(&req.chain, number)
-                .map(|group| ventures::identity(words, group)),
+            identity: ventures::identity_of(words, &req.chain, plan, number),
             warning: (invited.to_lowercase() != name.to_lowercase())
                 .then(|| say!(words, "forming-other-name", name = words.quoted(invited))),
             state: shows_state
@@ -239,6 +303,7 @@ impl<'a> Partner<'a> {
                 }
                 form
             }),
+            name_site: None,
         })
     }
 }

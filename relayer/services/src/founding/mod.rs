@@ -14,5 +14,6 @@ pub(crate) use invitees::SHUFFLED_SALT_PREFIX;
 pub use invitees::{FOUNDER_LIST, NewList, Person, check_people, founder_email};
 pub use new_group::{NewGroup, Sealed};
 pub use permission::{Permission, authorize};
+pub(crate) use planned::sponsored;
 pub use planned::{Planned, Sponsor};
 pub use subscription::extend_subscription;

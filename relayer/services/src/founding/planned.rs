@@ -98,12 +98,15 @@ fn private_names(names: &[String], secret: Option<&str>) -> Vec<PrivateText> {
     texts.collect()
 }
 
-fn founding(
-    cx: Context<'_>,
-    sponsor: Sponsor,
-    mut group: InstantiateMsg,
-) -> Result<Founding, Error> {
+fn founding(cx: Context<'_>, sponsor: Sponsor, group: InstantiateMsg) -> Result<Founding, Error> {
     let wallet = cx.wallet()?;
+    let mut founding = sponsored(cx, sponsor, group);
+    founding.salt = serde_json::json!([wallet, founding.group]).to_string();
+    Ok(founding)
+}
+
+/// Returns the founding of a group by the site's account. The caller must set its salt.
+pub(crate) fn sponsored(cx: Context<'_>, sponsor: Sponsor, mut group: InstantiateMsg) -> Founding {
     if !group.charter.group_accounts.contains(&sponsor.account) {
         group.charter.group_accounts.push(sponsor.account.clone());
     }
@@ -111,11 +114,11 @@ fn founding(
     if group.charter.heir.is_none() && !sponsor.inherits {
         group.charter.heir = folkmoot_words::nobody(cx.prefix);
     }
-    Ok(Founding {
-        salt: serde_json::json!([wallet, group]).to_string(),
+    Founding {
+        salt: String::new(),
         group,
         founder: sponsor.account,
         code: sponsor.code,
         deposit: Vec::new(),
-    })
+    }
 }

@@ -28,13 +28,23 @@ pub(super) fn require_voter(cx: Context<'_>, group: &str) -> Result<(), Error> {
     }
 }
 
+pub(super) fn require_inviter(cx: Context<'_>, plan: &Plan) -> Result<(), Error> {
+    let is_inviter = plan.original.is_none() && require_voter(cx, plan.inviter()).is_ok();
+    match is_inviter {
+        true => Ok(()),
+        false => Err(Error::forbidden("plan-inviter-only")),
+    }
+}
+
 /// Returns the groups for which the caller can start a venture or answer a link, nearest first.
 pub fn own_groups(cx: Context<'_>) -> Vec<&Group> {
     let all = all_memberships(cx.model, cx.caller.wallet().unwrap_or_default());
     let voting = all
         .iter()
         .filter(|membership| membership.seat.standing.is_core());
-    voting.map(Membership::group).collect()
+    let groups = voting.map(Membership::group);
+    // A joint group's plans are made on its own site.
+    groups.filter(|group| group.remote().is_none()).collect()
 }
 
 /// Returns the numbers of the partners for which the caller can act.

@@ -6,22 +6,112 @@ use folkmoot_api::charter::{Basis, CharterSpec, Stage};
 use folkmoot_api::joint_books::{BooksTerms, ShareRequest};
 use folkmoot_api::msg::{InstantiateMsg, SeatSpec, Standing};
 use folkmoot_api::wallet::Holder;
+use folkmoot_founding::Founding;
 use folkmoot_journal::{Group, Model};
 use folkmoot_presets::{Preset, Setting, deciding};
 use folkmoot_protocol::site_api::ventures::VentureVotes;
 use folkmoot_rules::Seconds;
 
 use super::host::Host;
+use super::pairing::site::{explain, links_of};
 use super::plan::{Plan, PlanKind};
 use super::store;
 use crate::context::Context;
 use crate::error::Error;
-use crate::founding::Planned;
+use crate::founding::sponsored;
 use crate::register::{Privacy, Profile};
 
 /// The time to make the proposal, in addition to the time that the slowest partner's rules need to decide it.
 const TIME_TO_PROPOSE: Seconds = Seconds::days(21);
 const MAX_TIME_TO_AGREE: Seconds = Seconds::days(360);
+
+/// A partner as its seat needs it, whichever site it is on.
+pub(super) struct Member<'a> {
+    pub name: &'a str,
+    address: &'a str,
+    pub lead_time: Seconds,
+    time_to_decide: Seconds,
+    weight: Option<u64>,
+}
+
+impl<'a> Member<'a> {
+    pub(super) fn of(plan: &'a Plan, chain: &'a Model, number: usize) -> Option<Self> {
+        let (lead_time, time_to_decide) = match plan.link_with(number) {
+            Some(link) => (link.terms.period, link.time_to_decide),
+            None => {
+                let group = plan.group_of(chain, number)?;
+                (lead_time(group), time_to_decide(group))
+            }
+        };
+        Some(Self {
+            name: plan.name_of(chain, number),
+            address: plan.address_of(number)?,
+            lead_time,
+            time_to_decide,
+            weight: plan.partners.get(number)?.weight,
+        })
+    }
+
+    pub(super) fn seat(&self) -> SeatSpec {
+        SeatSpec {
+            name: self.name.to_owned(),
+            holder: Holder::Group {
+                address: self.address.to_owned(),
+                lead_time: self.lead_time,
+            },
+            standing: Standing::Core,
+            weight: self.weight,
+        }
+    }
+}
+
+/// Creates the proxy of each partner that has answered from another site.
+pub(super) async fn ensure_proxies(cx: Context<'_>, plan: &mut Plan) -> Result<(), Error> {
+    if plan.has_proxies() {
+        return Ok(());
+    }
+    let before = plan.clone();
+    for number in 0..before.partners.len() {
+        if let Some(link) = before.link_with(number) {
+            let created = links_of(cx)?.create(&link.terms, link.salt.as_bytes());
+            created.await.map_err(explain)?;
+            plan.mark_ready(number);
+        }
+    }
+    store::save(cx.db, Some(&before), plan).await
+}
+
+/// Returns the address that the plan's venture will have, whoever its partners turn out to be.
+pub(super) async fn future_address<H: Host>(
+    cx: Context<'_>,
+    host: &H,
+    plan: &Plan,
+) -> Result<String, H::Error> {
+    Ok(address_of(&founding(cx, host, plan, &[]).await?)?)
+}
+
+async fn founding<H: Host>(
+    cx: Context<'_>,
+    host: &H,
+    plan: &Plan,
+    members: &[Member<'_>],
+) -> Result<Founding, H::Error> {
+    let mut group = instantiation(plan, members)?;
+    if plan.crosses_sites() {
+        let checksum = links_of(cx)?.proxy_checksum();
+        group.charter.trusted_code.push(checksum);
+    }
+    Ok(Founding {
+        // The address must be the same whichever request creates the venture.
+        salt: plan.id.clone(),
+        ..sponsored(cx, host.sponsor().await?, group)
+    })
+}
+
+fn address_of(founding: &Founding) -> Result<String, Error> {
+    let address = founding.address();
+    address.map_err(|error| Error::conflict("refused").because(error))
+}
 
 /// Returns a model that has the plan's venture. If the creation fails, the next call tries again.
 pub(super) async fn ensure_venture<H: Host>(
@@ -29,34 +119,34 @@ pub(super) async fn ensure_venture<H: Host>(
     host: &H,
     plan: &mut Plan,
 ) -> Result<Arc<Model>, H::Error> {
-    if plan.kind() != PlanKind::Venture || plan.venture_in(cx.chain).is_some() {
+    let is_elsewhere = plan.original.is_some();
+    if plan.kind() != PlanKind::Venture || is_elsewhere || plan.venture_in(cx.chain).is_some() {
         return Ok(Arc::clone(cx.chain));
     }
-    let groups = (0..plan.partners.len()).map(|number| plan.group_of(cx.chain, number));
-    let groups = groups
+    ensure_proxies(cx, plan).await?;
+    let before = plan.clone();
+    let members = (0..before.partners.len()).map(|number| Member::of(&before, cx.chain, number));
+    let members = members
         .collect::<Option<Vec<_>>>()
         .ok_or_else(Error::try_later)?;
-    let sponsor = host.sponsor().await?;
-    let mut planned = Planned::new(
-        cx,
-        sponsor,
-        &plan.id,
-        instantiation(plan, &groups)?,
-        Profile::default(),
-    )?;
-    // The address must be the same whichever member's request creates the venture.
-    planned.founding.salt.clone_from(&plan.id);
-    let address = planned.address()?;
+    let founding = founding(cx, host, &before, &members).await?;
+    let address = address_of(&founding)?;
+    // The address depends on the contract's code, so an upgrade since a remote partner's answer changes it.
+    let mut links = (0..members.len()).filter_map(|number| before.link_with(number));
+    if links.any(|link| link.terms.upper.group != address) {
+        plan.cancelled_at = Some(cx.now());
+        store::save(cx.db, Some(&before), plan).await?;
+        return Err(Error::conflict("plan-ended").into());
+    }
     if plan.venture.as_ref() != Some(&address) {
-        let before = plan.clone();
-        let slowest = groups.iter().map(|group| time_to_decide(group)).max();
+        let slowest = members.iter().map(|member| member.time_to_decide).max();
         let time = TIME_TO_PROPOSE.saturating_add(slowest.unwrap_or(Seconds::ZERO));
         plan.deadline = time.min(MAX_TIME_TO_AGREE).after(cx.now());
         plan.venture = Some(address.clone());
         store::save(cx.db, Some(&before), plan).await?;
     }
     store_profile(cx, plan, address).await?;
-    host.found_venture(&planned.founding, books_terms(plan), plan.deadline)
+    host.found_venture(&founding, books_terms(plan), plan.deadline)
         .await
 }
 
@@ -83,19 +173,16 @@ async fn store_profile(cx: Context<'_>, plan: &Plan, group: String) -> Result<()
     cx.registers.refresh(cx.db).await
 }
 
-fn instantiation(plan: &Plan, groups: &[&Group]) -> Result<InstantiateMsg, Error> {
-    let mut charter = charter(plan, groups.iter().map(|group| lead_time(group)).max())?;
+fn instantiation(plan: &Plan, members: &[Member<'_>]) -> Result<InstantiateMsg, Error> {
+    let mut charter = charter(plan, members.iter().map(|member| member.lead_time).max())?;
     if plan.denom.is_some() {
         // The books are shared out, so the heir gets only stray coins.
         charter.heir = plan.address_of(plan.account_holder).map(str::to_owned);
     }
-    let seats = groups.iter().zip(&plan.partners);
     Ok(InstantiateMsg {
         name: plan.name.clone(),
         charter,
-        seats: seats
-            .map(|(group, partner)| seat_for(group, partner.weight))
-            .collect(),
+        seats: members.iter().map(Member::seat).collect(),
         founded: false,
     })
 }
@@ -122,18 +209,6 @@ fn charter(plan: &Plan, max_lead_time: Option<Seconds>) -> Result<CharterSpec, E
     Ok(charter)
 }
 
-pub(super) fn seat_for(group: &Group, weight: Option<u64>) -> SeatSpec {
-    SeatSpec {
-        name: group.name().to_owned(),
-        holder: Holder::Group {
-            address: group.address().to_owned(),
-            lead_time: lead_time(group),
-        },
-        standing: Standing::Core,
-        weight,
-    }
-}
-
 /// Returns the time that a group needs to vote on a joint decision, rounded up to whole days.
 pub(super) fn lead_time(group: &Group) -> Seconds {
     Seconds(
@@ -148,7 +223,7 @@ pub(super) fn lead_time(group: &Group) -> Seconds {
 }
 
 /// Returns an upper bound for a decision that combines any of a group's procedures.
-fn time_to_decide(group: &Group) -> Seconds {
+pub(super) fn time_to_decide(group: &Group) -> Seconds {
     let procedures = &group.state.about.charter.charter.procedures;
     let mut vote = Seconds::ZERO;
     let mut later = Seconds::ZERO;

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use folkmoot_api::joint_books::BooksTerms;
+use folkmoot_chain::Client;
 use folkmoot_founding::Founding;
 use folkmoot_journal::Model;
 
@@ -22,6 +23,11 @@ pub trait Host: Sync {
 
     /// Whether a partner's link also lets its holder create a group.
     fn lets_partners_found(&self) -> bool;
+
+    fn chain(&self) -> Option<&Client>;
+
+    /// Reports that a pairing has news, so that the site acts on it without waiting.
+    fn wake_pairings(&self);
 
     /// Returns the account that creates groups, and the contract code that they run.
     async fn sponsor(&self) -> Result<Sponsor, Self::Error>;

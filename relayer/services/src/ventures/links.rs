@@ -6,8 +6,11 @@ use folkmoot_api::joint_books::VentureStage;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::{PartnerLink, PartnerLinkChange, PlanStage};
 
-use super::access::{self, own_numbers, require_voter};
+use super::access::{self, own_numbers, require_inviter, require_voter};
 use super::host::Host;
+use super::pairing::record::Pairing;
+use super::pairing::site::split_link;
+use super::pairing::{exchange, invited};
 use super::plan::{INVITER, Issued, LINK_LIFETIME, Plan};
 use super::progress::Progress;
 use super::{creation, oversight, store};
@@ -76,7 +79,15 @@ pub(super) async fn issue(
 /// Looks up a link without using it. The caller needn't be signed in.
 pub async fn invitation(cx: Context<'_>, secret: &str) -> Result<Invitation, Error> {
     let unknown = || Error::missing("partner-link-unknown");
-    let (plan, number) = store::by_link(cx.db, secret).await?.ok_or_else(unknown)?;
+    let link_hash = id_of(secret);
+    let (plan, number) = match store::by_link(cx.db, &link_hash).await? {
+        Some(found) => found,
+        None => {
+            let opened = Pairing::load(cx.db, &link_hash).await?;
+            let opened = opened.filter(|pairing| pairing.invited.is_some());
+            invited::plan_of(cx, &opened.ok_or_else(unknown)?).await?
+        }
+    };
     let expires = plan.partners.get(number).ok_or_else(unknown)?.link_expires;
     let is_answered = own_numbers(cx, &plan).contains(&number);
     if !is_answered {
@@ -98,8 +109,29 @@ pub async fn invitation(cx: Context<'_>, secret: &str) -> Result<Invitation, Err
     })
 }
 
+/// Makes a link of another site work on this one, and returns its secret. [`invitation`] then has its terms, or fails with
+/// `pairing-waiting` until the sites have reached each other.
+pub async fn open_link<H: Host>(cx: Context<'_>, host: &H, link: &str) -> Result<String, H::Error> {
+    let (site, secret) = split_link(link)?;
+    let is_own = site == host.origin() || store::by_link(cx.db, &id_of(&secret)).await?.is_some();
+    if !is_own {
+        invited::start(cx, host, site, &secret).await?;
+        call_inviter(cx, host, &secret).await;
+    }
+    Ok(secret)
+}
+
+/// If this call fails, the site calls again later, or is called.
+async fn call_inviter(cx: Context<'_>, host: &impl Host, secret: &str) {
+    drop(exchange::call_site(cx, host, &id_of(secret)).await);
+    host.wake_pairings();
+}
+
 /// Refuses a group that couldn't carry out a decision to join.
 pub fn check_ready(group: &Group) -> Result<(), Error> {
+    if group.remote().is_some() {
+        return Err(Error::forbidden("plan-other-host"));
+    }
     let contract = &group.state.about.group.contract;
     let version = contract.rsplit(' ').next().unwrap_or_default();
     let numbers = version
@@ -166,6 +198,12 @@ pub async fn accept<H: Host>(
     match before.address_of(number) {
         Some(answered) if answered == group.address() => {}
         Some(_) => return Err(Error::new(410, "partner-link-used").into()),
+        None if plan.original.is_some() => {
+            check_partner(cx, &plan, group)?;
+            invited::answer(cx, group, secret, plan).await?;
+            call_inviter(cx, host, secret).await;
+            return Ok(invitation(cx, secret).await?.plan);
+        }
         None => {
             check_partner(cx, &plan, group)?;
             if let Some(partner) = plan.partners.get_mut(number) {
@@ -179,6 +217,7 @@ pub async fn accept<H: Host>(
     }
     if Progress::of(&plan, cx.chain).stage == PlanStage::Voting {
         creation::ensure_venture(cx, host, &mut plan).await?;
+        host.wake_pairings();
     }
     Ok(plan)
 }
@@ -234,6 +273,7 @@ pub async fn change_link(
     let old_hash = std::mem::take(&mut partner.link_hash);
     partner.link_expires = 0;
     partner.group = None;
+    partner.remote = None;
     partner.answered_at = None;
     let renewed = if change.revoke {
         0..0
@@ -261,8 +301,4 @@ pub async fn cancel(cx: Context<'_>, id: &str) -> Result<Plan, Error> {
         founder_links::withdraw(cx.db, &partner.link_hash).await?;
     }
     Ok(plan)
-}
-
-fn require_inviter(cx: Context<'_>, plan: &Plan) -> Result<(), Error> {
-    require_voter(cx, plan.inviter()).map_err(|_| Error::forbidden("plan-inviter-only"))
 }

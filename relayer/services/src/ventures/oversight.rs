@@ -7,92 +7,153 @@ use folkmoot_api::action::{Action, ActionKind};
 use folkmoot_api::changes::apply_rules;
 use folkmoot_api::charter::{Refer, Stage};
 use folkmoot_api::limits::MAX_ACTIONS;
-use folkmoot_api::msg::{SeatSpec, SeatView, Standing};
+use folkmoot_api::msg::{HouseView, LinkState, SeatSpec, SeatView, Standing};
 use folkmoot_journal::{Group, Model};
 use folkmoot_protocol::changes::charter_action;
+use folkmoot_protocol::site_api::ventures::PartnerState;
 use folkmoot_rules::{ReviewMode, Seconds};
 use folkmoot_words::say;
 
-use super::plan::Plan;
+use super::plan::{INVITER, Plan};
 use crate::context::Context;
 use crate::error::Error;
 use crate::membership::has_partners;
 use crate::oversight::{
     ReviewState, add_review, names_overseer, response_time, review_state, rules_to_amend,
+    state_as_team,
 };
 use crate::register::Reference;
 
 /// The most funders that the team's decision can admit, besides making the link and changing the rules.
 const MAX_FUNDERS: usize = MAX_ACTIONS - 2;
 
-/// The two groups of a plan, once both are known.
+/// The two groups of a plan, once both are known. One of them can be on another site.
 #[derive(Clone, Copy)]
 pub struct Sides<'m> {
-    pub team: &'m Group,
-    pub overseer: &'m Group,
+    pub(super) team: Side<'m>,
+    pub(super) overseer: Side<'m>,
+    /// The response time in the terms of a link between two sites.
+    agreed_time: Option<Seconds>,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Side<'m> {
+    pub name: &'m str,
+    address: &'m str,
+    /// `None` on another site.
+    group: Option<&'m Group>,
+    /// Whether another site reports that its group has agreed.
+    has_agreed: bool,
+}
+
+impl<'m> Side<'m> {
+    fn of(plan: &'m Plan, chain: &'m Model, number: usize) -> Option<Self> {
+        let remote = plan.remote(number);
+        Some(Self {
+            name: plan.name_of(chain, number),
+            address: plan.address_of(number)?,
+            group: match remote {
+                Some(_) => None,
+                None => Some(plan.group_of(chain, number)?),
+            },
+            has_agreed: remote.is_some_and(|remote| remote.state == PartnerState::Agreed),
+        })
+    }
 }
 
 impl<'m> Sides<'m> {
     /// Returns `None` for a joint venture, and until the link has been answered.
-    pub fn of(plan: &Plan, chain: &'m Model) -> Option<Self> {
+    pub fn of(plan: &'m Plan, chain: &'m Model) -> Option<Self> {
         let oversight = plan.oversight?;
+        let link = (plan.link_with(oversight.team)).or(plan.link_with(oversight.overseer()));
         Some(Self {
-            team: plan.group_of(chain, oversight.team)?,
-            overseer: plan.group_of(chain, oversight.overseer())?,
+            team: Side::of(plan, chain, oversight.team)?,
+            overseer: Side::of(plan, chain, oversight.overseer())?,
+            agreed_time: link.map(|link| link.terms.period),
         })
     }
 
+    /// Returns the team's request for oversight, if the team is on this site.
+    fn asked(self) -> Option<&'m HouseView> {
+        let mut links = self.team.group?.state.about.houses.iter();
+        links.find(|link| link.group == self.overseer.address)
+    }
+
+    /// Returns the oversight group's offer, if that group is on this site.
+    fn offered(self) -> Option<&'m HouseView> {
+        let mut links = self.overseer.group?.state.about.reviewed.iter();
+        links.find(|link| link.group == self.team.address)
+    }
+
     pub fn state(self) -> Option<ReviewState> {
-        review_state(self.team, self.overseer)
+        if let Some((team, link)) = self.team.group.zip(self.asked()) {
+            return Some(state_as_team(team, link));
+        }
+        match self.offered() {
+            Some(link) if self.team.group.is_none() && link.state == LinkState::Linked => {
+                Some(match self.team.has_agreed {
+                    true => ReviewState::Running,
+                    false => ReviewState::NotInRules,
+                })
+            }
+            Some(_) => Some(ReviewState::AwaitsTeam),
+            None => self.overseer.has_agreed.then_some(ReviewState::AwaitsTeam),
+        }
+    }
+
+    pub(super) fn has_reviews(self) -> bool {
+        self.team.group.is_some_and(|team| {
+            names_overseer(&team.state.about.charter.charter, self.overseer.address)
+        })
     }
 
     /// Both groups must name the same time, so an offer that one of them has made comes first.
     pub(super) fn response_time(self) -> Seconds {
-        let mut asked = self.team.state.about.houses.iter();
-        let mut offered = self.overseer.state.about.reviewed.iter();
-        let link = offered
-            .find(|link| link.group == self.team.address())
-            .or_else(|| asked.find(|link| link.group == self.overseer.address()));
-        link.map_or_else(|| response_time(self.overseer), |link| link.response_time)
+        let offered = self.offered().or(self.asked());
+        let time = self.agreed_time.or(offered.map(|link| link.response_time));
+        let time = time.or_else(|| self.overseer.group.map(response_time));
+        time.unwrap_or(Seconds::ZERO)
     }
 
     pub(super) fn offer(self) -> Action {
         Action::BecomeHouse {
-            group: self.team.address().to_owned(),
+            group: self.team.address.to_owned(),
             response_time: self.response_time(),
         }
     }
 
     pub(super) fn appointment(self) -> Action {
         Action::AppointHouse {
-            group: self.overseer.address().to_owned(),
+            group: self.overseer.address.to_owned(),
             response_time: self.response_time(),
         }
     }
 
     /// Returns the change that sends every payment for review. It asks for no minimum number of blocks, so a review
     /// ends on the date that members see.
-    pub(super) fn rule_change(self, period: Seconds) -> Action {
+    pub(super) fn rule_change(self, period: Seconds) -> Option<Action> {
+        let team = self.team.group?;
         let review = Stage::Refer(Refer {
-            house: self.overseer.address().to_owned(),
+            house: self.overseer.address.to_owned(),
             mode: ReviewMode::Optimistic,
             window: period.max(self.response_time()),
             min_height_delta: 0,
         });
-        let about = &self.team.state.about;
-        let mut charter = rules_to_amend(self.team);
+        let about = &team.state.about;
+        let mut charter = rules_to_amend(team);
         add_review(&mut charter, ActionKind::Spend, "payments", &review);
-        charter_action(&about.group, &about.charter, charter)
+        Some(charter_action(&about.group, &about.charter, charter))
     }
 
     /// Whether an action of the team leaves the oversight group named in its rules, which didn't name it before.
     pub(super) fn adds_reviews(self, action: &Action) -> bool {
-        let overseer = self.overseer.address();
+        let overseer = self.overseer.address;
         let (Action::AmendCharter { version, .. } | Action::ChangeRules { version, .. }) = action
         else {
             return false;
         };
-        let before = self.team.state.about.charter_of(*version);
+        let team = self.team.group;
+        let before = team.and_then(|team| team.state.about.charter_of(*version));
         let before = before.filter(|before| !names_overseer(before, overseer));
         before.is_some_and(|before| match action {
             Action::AmendCharter { charter, .. } => names_overseer(charter, overseer),
@@ -105,27 +166,29 @@ impl<'m> Sides<'m> {
 
     /// Whether the team's one decision can admit all the funders. A joint group admits no people.
     pub(super) fn can_admit_funders(self) -> bool {
-        self.overseer.state.seats.held_count() <= MAX_FUNDERS && !has_partners(self.team)
+        let both = self.team.group.zip(self.overseer.group);
+        both.is_some_and(|(team, overseer)| {
+            overseer.state.seats.held_count() <= MAX_FUNDERS && !has_partners(team)
+        })
     }
 
     /// Gives each funder an observer's seat in the team, with the keys that they already use. The names come from the
     /// funders' register, so call this only after the funders have agreed. A public team would put a name on the chain, so
     /// it gets no private ones.
     pub(super) async fn admissions(self, cx: Context<'_>) -> Result<Vec<Action>, Error> {
-        if !self.can_admit_funders() {
+        let both = self.team.group.zip(self.overseer.group);
+        let Some((team, overseer)) = both.filter(|_| self.can_admit_funders()) else {
             return Ok(Vec::new());
-        }
-        let register = cx.registers.load(cx.db, self.overseer.address()).await?;
+        };
+        let register = cx.registers.load(cx.db, overseer.address()).await?;
         let is_newcomer = |seat: &&SeatView| {
             let keys = seat.holder.keys();
             !seat.holder.is_group()
-                && !self.overseer.is_frozen(seat.seat, cx.now())
-                && keys
-                    .iter()
-                    .all(|key| self.team.state.seats.of(key).is_none())
+                && !overseer.is_frozen(seat.seat, cx.now())
+                && keys.iter().all(|key| team.state.seats.of(key).is_none())
         };
-        let funders = self.overseer.state.seats.held().filter(is_newcomer);
-        let publishes_names = !cx.profile(self.team).privacy.hides_names();
+        let funders = overseer.state.seats.held().filter(is_newcomer);
+        let publishes_names = !cx.profile(team).privacy.hides_names();
         let name_of = |funder: &SeatView| {
             let name = register.name(&funder.name);
             let is_private = Reference::parse(&funder.name).is_some();
@@ -158,8 +221,14 @@ pub(super) fn check_overseer(group: &Group) -> Result<(), Error> {
 
 /// Checks that a group could take the side of a plan that its link offers.
 pub(super) fn check_answer(chain: &Model, plan: &Plan, group: &Group) -> Result<(), Error> {
-    let (Some(oversight), Some(inviter)) = (plan.oversight, chain.group(plan.inviter())) else {
+    let Some(oversight) = plan.oversight else {
         return Ok(());
+    };
+    let Some(inviter) = plan.group_of(chain, INVITER) else {
+        return match oversight.is_asked_by_team() {
+            true => check_overseer(group),
+            false => Ok(()),
+        };
     };
     let (team, overseer) = match oversight.is_asked_by_team() {
         true => (inviter, group),

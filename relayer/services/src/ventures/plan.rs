@@ -2,7 +2,10 @@
 
 use cosmwasm_std::{Coin, Uint128};
 use folkmoot_journal::{Group, Model};
-use folkmoot_protocol::site_api::ventures::{OversightSide, PartnerLink, VentureVotes};
+use folkmoot_protocol::links::{Party, Terms, fingerprint};
+use folkmoot_protocol::site_api::ventures::{
+    OversightSide, PartnerLink, PartnerState, PlanStage, VentureVotes,
+};
 use folkmoot_rules::Seconds;
 use serde::{Deserialize, Serialize};
 
@@ -33,9 +36,29 @@ pub struct Plan {
     /// Set if one of the two partners will oversee the other. Such a plan creates no venture.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub oversight: Option<Oversight>,
+    /// Set if this is a copy of a plan on the inviting group's site. `venture` is then the joint group's proxy.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub original: Option<Original>,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+/// What the inviting site last reported about its plan.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Original {
+    pub kind: PlanKind,
+    /// The number of this site's group.
+    pub number: usize,
+    pub stage: PlanStage,
+    /// When this site learned of the stage.
+    pub since: u64,
+    pub is_our_turn: bool,
+    /// The name and votes of each partner that a newcomer would join.
+    pub earlier: Vec<(String, u64)>,
+    /// The name of a running venture's account holder.
+    pub holder: Option<String>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
 pub enum PlanKind {
     Venture,
     Admission,
@@ -75,6 +98,61 @@ pub struct Partner {
     pub link_hash: String,
     pub link_expires: u64,
     pub links_issued: u32,
+    /// Set if the partner is on another site. `group` is then its proxy, if it has one here.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub remote: Option<Remote>,
+}
+
+impl Partner {
+    pub const fn has_answered(&self) -> bool {
+        self.group.is_some() || self.remote.is_some()
+    }
+}
+
+/// A partner on another site, as that site describes it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Remote {
+    pub name: String,
+    pub site: String,
+    pub members: u64,
+    pub state: PartnerState,
+    /// When this site learned of the state.
+    pub since: u64,
+    /// A copy of a plan has a link only with the inviting group's site.
+    pub link: Option<RemoteLink>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RemoteLink {
+    pub terms: Terms,
+    /// Whether this site has the joint group or the oversight group.
+    pub is_upper: bool,
+    /// Determines the address of this site's proxy.
+    pub salt: String,
+    /// The account that signs the other site's notes.
+    pub signer: String,
+    /// The time in the last note that changed anything.
+    pub heard_at: u64,
+    pub time_to_decide: Seconds,
+    /// Whether the proxy exists, and has all that a decision to link needs.
+    pub is_ready: bool,
+}
+
+impl RemoteLink {
+    /// Returns the address that the other group has on this site's chain.
+    pub fn proxy(&self) -> &str {
+        match self.is_upper {
+            true => &self.terms.upper.proxy,
+            false => &self.terms.lower.proxy,
+        }
+    }
+
+    pub const fn partner(&self) -> &Party {
+        match self.is_upper {
+            true => &self.terms.lower,
+            false => &self.terms.upper,
+        }
+    }
 }
 
 /// A plan with the links that were just made for it.
@@ -90,7 +168,10 @@ impl Plan {
 
     /// Whether an existing joint group is inviting a further partner.
     pub fn is_admission(&self) -> bool {
-        self.venture.as_deref() == Some(self.inviter())
+        match &self.original {
+            Some(original) => original.kind == PlanKind::Admission,
+            None => self.venture.as_deref() == Some(self.inviter()),
+        }
     }
 
     pub fn kind(&self) -> PlanKind {
@@ -120,8 +201,50 @@ impl Plan {
         self.partners.get(number)?.group.as_deref()
     }
 
+    /// Returns `None` for a partner on another site.
     pub fn group_of<'m>(&self, chain: &'m Model, number: usize) -> Option<&'m Group> {
-        chain.group(self.address_of(number)?)
+        let group = chain.group(self.address_of(number)?);
+        group.filter(|_| self.remote(number).is_none())
+    }
+
+    pub fn remote(&self, number: usize) -> Option<&Remote> {
+        self.partners.get(number)?.remote.as_ref()
+    }
+
+    pub fn link_with(&self, number: usize) -> Option<&RemoteLink> {
+        self.remote(number)?.link.as_ref()
+    }
+
+    /// Returns the code that this site and a partner's site both show.
+    pub fn fingerprint(&self, number: usize) -> Option<String> {
+        let id = self.link_with(number)?.terms.link_id().ok()?;
+        Some(fingerprint(&id))
+    }
+
+    pub fn crosses_sites(&self) -> bool {
+        self.partners.iter().any(|partner| partner.remote.is_some())
+    }
+
+    /// Whether a group of this site will itself link with a proxy. A new venture does that for its partners here.
+    pub fn links_with_proxy(&self) -> bool {
+        self.crosses_sites() && (self.original.is_some() || self.kind() != PlanKind::Venture)
+    }
+
+    /// Whether every proxy that the plan needs on this site is ready.
+    pub fn has_proxies(&self) -> bool {
+        let is_ready = |number| self.link_with(number).map(|link| link.is_ready);
+        match self.original {
+            Some(_) => is_ready(INVITER) == Some(true),
+            None => (0..self.partners.len()).all(|number| is_ready(number) != Some(false)),
+        }
+    }
+
+    pub(super) fn mark_ready(&mut self, number: usize) {
+        let partner = self.partners.get_mut(number);
+        let remote = partner.and_then(|partner| partner.remote.as_mut());
+        if let Some(link) = remote.and_then(|remote| remote.link.as_mut()) {
+            link.is_ready = true;
+        }
     }
 
     pub fn number_of(&self, group: &str) -> Option<usize> {
@@ -130,6 +253,9 @@ impl Plan {
 
     /// Returns the name of the group that answered, or else the name on the invitation.
     pub fn name_of<'a>(&'a self, chain: &'a Model, number: usize) -> &'a str {
+        if let Some(remote) = self.remote(number) {
+            return &remote.name;
+        }
         let invited = self
             .partners
             .get(number)
@@ -147,11 +273,13 @@ impl Plan {
     pub fn unanswered(&self) -> usize {
         self.partners
             .iter()
-            .filter(|partner| partner.group.is_none())
+            .filter(|partner| !partner.has_answered())
             .count()
     }
 
+    /// Returns `None` if the venture is on another site.
     pub fn venture_in<'m>(&self, chain: &'m Model) -> Option<&'m Group> {
-        chain.group(self.venture.as_deref()?)
+        let venture = chain.group(self.venture.as_deref()?);
+        venture.filter(|_| self.original.is_none())
     }
 }

@@ -1,15 +1,16 @@
 //! Computes how far a plan has come, from the groups' proposals.
 
 use folkmoot_api::action::Action;
+use folkmoot_api::changes::RuleChange;
 use folkmoot_api::joint_books::VentureStage;
 use folkmoot_journal::{Group, Model, Proposal};
 use folkmoot_protocol::site_api::ventures::{OversightSide, PartnerState, PlanStage};
 use folkmoot_rules::{ProposalId, Status};
 
 use super::oversight::Sides;
-use super::plan::{INVITER, Plan};
-use crate::membership::with_partners_at;
-use crate::oversight::{ReviewState, names_overseer};
+use super::plan::{INVITER, Plan, PlanKind, Remote};
+use crate::membership::{has_joined, with_partners_at};
+use crate::oversight::ReviewState;
 
 /// The number of the invited group in an admission.
 pub(super) const NEWCOMER: usize = 1;
@@ -62,10 +63,7 @@ impl Step {
         match self {
             Self::Oversee => state.is_some_and(|state| state != ReviewState::AwaitsOverseer),
             Self::AppointOverseer => state.is_some_and(|state| state != ReviewState::AwaitsTeam),
-            Self::AddReviews => {
-                let charter = &sides.team.state.about.charter.charter;
-                names_overseer(charter, sides.overseer.address())
-            }
+            Self::AddReviews => sides.has_reviews(),
             Self::Join | Self::PayShare | Self::Admit | Self::RequestShare => false,
         }
     }
@@ -138,7 +136,40 @@ pub(super) fn outstanding(plan: &Plan, chain: &Model, number: usize, group: &Gro
 }
 
 impl PartnerProgress {
+    /// Takes the other site's word, except that a seat here must show that its partner has joined.
+    fn of_remote(plan: &Plan, chain: &Model, number: usize, remote: &Remote) -> Self {
+        let seat = plan.venture_in(chain).zip(plan.address_of(number));
+        let seat = seat.and_then(|(joint, proxy)| joint.state.seats.last_of(proxy));
+        let state = match remote.state {
+            reported if plan.original.is_some() => reported,
+            PartnerState::Agreed if plan.oversight.is_none() && !seat.is_some_and(has_joined) => {
+                PartnerState::Voting
+            }
+            PartnerState::Invited
+            | PartnerState::NoLink
+            | PartnerState::Waiting
+            | PartnerState::ToPropose => {
+                let lacks_venture =
+                    plan.kind() == PlanKind::Venture && plan.venture_in(chain).is_none();
+                match lacks_venture || must_wait(plan, chain, number) {
+                    true => PartnerState::Waiting,
+                    false => PartnerState::ToPropose,
+                }
+            }
+            reported => reported,
+        };
+        let has_decided = matches!(state, PartnerState::Agreed | PartnerState::Refused);
+        Self {
+            state,
+            proposal: None,
+            decided_at: has_decided.then_some(remote.since),
+        }
+    }
+
     fn of(plan: &Plan, chain: &Model, number: usize) -> Self {
+        if let Some(remote) = plan.remote(number) {
+            return Self::of_remote(plan, chain, number, remote);
+        }
         let Some(group) = plan.group_of(chain, number) else {
             let state = match plan.partners.get(number) {
                 Some(partner) if partner.group.is_some() => PartnerState::Waiting,
@@ -168,6 +199,7 @@ impl PartnerProgress {
             Some(Status::ExecutionFailed) => PartnerState::Failed,
             Some(status) if !status.is_final() => PartnerState::Voting,
             _ if must_wait(plan, chain, number) => PartnerState::Waiting,
+            _ if plan.links_with_proxy() && is_voting_on_trust(group) => PartnerState::Voting,
             _ if is_requested(plan, chain, group, &steps) => PartnerState::Voting,
             _ => PartnerState::ToPropose,
         };
@@ -189,12 +221,26 @@ fn settled_at(proposal: &Proposal) -> Option<u64> {
 /// A newcomer votes after it has been admitted, because it can't pay a share that hasn't been requested. A team votes
 /// after its oversight group.
 fn must_wait(plan: &Plan, chain: &Model, number: usize) -> bool {
+    if !plan.has_proxies() {
+        return true;
+    }
+    if let Some(original) = &plan.original {
+        return !original.is_our_turn;
+    }
     if plan.side_of(number) == Some(OversightSide::Team) {
         return Sides::of(plan, chain).is_none_or(|sides| !Step::Oversee.is_in_effect(sides));
     }
     let is_undecided = |joint: &Group| !outstanding(plan, chain, INVITER, joint).is_empty();
     let is_newcomer = plan.is_admission() && number == NEWCOMER;
     plan.unanswered() > 0 || (is_newcomer && plan.venture_in(chain).is_none_or(is_undecided))
+}
+
+/// Whether a group is deciding to trust the proxy in a vote of its own, because its rules can't combine that with the link.
+fn is_voting_on_trust(group: &Group) -> bool {
+    let is_trust = |change: &RuleChange| matches!(change, RuleChange::TrustedCode(_));
+    group.unfinished().any(|proposal| {
+        matches!(&proposal.content.actions[..], [Action::ChangeRules { changes, .. }] if changes.iter().any(is_trust))
+    })
 }
 
 /// Whether one of a joint group's partners is voting on whether to make the proposal there.
@@ -225,6 +271,16 @@ impl Progress {
         let is_refused = count(PartnerState::Refused) > 0;
         let is_expired = chain.now.at >= plan.deadline;
         let created = plan.venture_in(chain).filter(|_| !plan.is_admission());
+        let reported = plan.original.as_ref();
+        let reported = reported
+            .filter(|original| matches!(original.stage, PlanStage::Started | PlanStage::CalledOff));
+        if let Some(original) = reported {
+            return Self {
+                stage: original.stage,
+                partners,
+                ended_at: Some(original.since),
+            };
+        }
         let stage = match created
             .and_then(Group::joint_books)
             .map(|books| books.stage)
@@ -232,7 +288,9 @@ impl Progress {
             Some(VentureStage::Running {} | VentureStage::Closed {}) => PlanStage::Started,
             Some(VentureStage::CalledOff {}) => PlanStage::CalledOff,
             None if plan.oversight.is_some() && plan.cancelled_at.is_some() => PlanStage::CalledOff,
-            None if count(PartnerState::Agreed) == partners.len() => PlanStage::Started,
+            None if plan.original.is_none() && count(PartnerState::Agreed) == partners.len() => {
+                PlanStage::Started
+            }
             _ if is_refused || is_expired || plan.cancelled_at.is_some() => PlanStage::CalledOff,
             _ if plan.unanswered() > 0 => PlanStage::Inviting,
             _ => PlanStage::Voting,

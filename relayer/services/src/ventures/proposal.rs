@@ -1,5 +1,6 @@
 //! Builds the proposal with which a group agrees to a plan.
 
+use cosmwasm_std::HexBinary;
 use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::charter::{CharterSpec, Round};
 use folkmoot_api::joint_books::ShareRequest;
@@ -7,19 +8,25 @@ use folkmoot_api::msg::{ProposalSpec, SeatView, Text};
 use folkmoot_api::wallet::Holder;
 use folkmoot_journal::{Group, Model};
 use folkmoot_presets::deciding;
+use folkmoot_protocol::changes::charter_action;
 use folkmoot_protocol::site_api::ventures::PartnerState;
 use folkmoot_rules::{SeatId, Seconds};
 use folkmoot_words::{Words, say};
 
 use super::access::{self, require_voter};
-use super::creation::{ensure_venture, lead_time, seat_for};
+use super::creation::{Member, ensure_venture};
 use super::host::Host;
 use super::oversight::Sides;
+use super::pairing::site::links_of;
 use super::plan::{INVITER, Plan};
 use super::progress::{NEWCOMER, Progress, Step, outstanding};
 use super::terms::proposal_text;
 use crate::context::Context;
 use crate::error::Error;
+use crate::oversight::rules_to_amend;
+
+/// The least time for a question and its answer to cross between two sites.
+const MIN_REMOTE_BUFFER: Seconds = Seconds::days(1);
 
 /// Returns a group's proposal to join, pay in and name its representative, who is the caller by default. For a joint group
 /// that has invited a partner, returns the next proposal that the admission needs.
@@ -49,41 +56,40 @@ pub async fn proposal<H: Host>(
         isolates: false,
         ..cx.words.clone()
     };
-    let title = if let Some(sides) = Sides::of(&plan, cx.chain) {
+    let untrusted = untrusted_proxy(cx, &plan, group)?;
+    let (key, named) = if let Some(sides) = Sides::of(&plan, cx.chain) {
         let has_funders = plan.oversight.is_some_and(|terms| terms.has_funders);
         if has_funders && steps.contains(&Step::AppointOverseer) {
             actions.extend(sides.admissions(cx).await?);
         }
-        keep_one_decision(group, &mut actions);
+        keep_one_decision(group, untrusted.as_ref(), &mut actions);
         match steps.contains(&Step::Oversee) {
-            true => say!(words, "oversight-title-oversee", group = sides.team.name()),
-            false => say!(
-                words,
-                "oversight-title-appoint",
-                group = sides.overseer.name()
-            ),
+            true => ("oversight-title-oversee", sides.team.name),
+            false => ("oversight-title-appoint", sides.overseer.name),
         }
     } else if plan.is_admission() && number == INVITER {
-        let newcomer = plan
-            .group_of(&chain, NEWCOMER)
-            .ok_or_else(Error::try_later)?;
-        actions = next_admission_actions(group, newcomer, actions);
+        let newcomer = Member::of(&plan, &chain, NEWCOMER).ok_or_else(Error::try_later)?;
+        let charter = rules_for(&plan, group, &newcomer);
+        actions = next_admission_actions(group, charter, untrusted.as_ref(), actions);
         let key = match actions.as_slice() {
             [Action::AmendCharter { .. }] => "forming-title-more-time",
             [Action::RequestShares { .. }] => "forming-title-request",
             _ => "forming-title-admit",
         };
-        say!(words, key, group = newcomer.name())
+        (key, newcomer.name)
     } else {
         if steps.contains(&Step::Join) {
             actions.extend(appointment(cx, group, representative)?);
         }
-        keep_one_decision(group, &mut actions);
-        let key = match steps.contains(&Step::Join) {
-            true => "forming-title-join",
-            false => "forming-title-pay",
-        };
-        say!(words, key, group = plan.name.as_str())
+        keep_one_decision(group, untrusted.as_ref(), &mut actions);
+        match steps.contains(&Step::Join) {
+            true => ("forming-title-join", plan.name.as_str()),
+            false => ("forming-title-pay", plan.name.as_str()),
+        }
+    };
+    let title = match actions.as_slice() {
+        [Action::ChangeRules { .. }] if untrusted.is_some() => say!(words, "pairing-title-trust"),
+        _ => say!(words, key, group = named),
     };
     Ok(ProposalSpec {
         title,
@@ -93,8 +99,41 @@ pub async fn proposal<H: Host>(
     })
 }
 
-/// Parts that the rules give to different voters, such as a board, need a decision each.
-fn keep_one_decision(group: &Group, actions: &mut Vec<Action>) {
+/// Returns the proxy's checksum, if the group must add it to its rules before it can link.
+fn untrusted_proxy(
+    cx: Context<'_>,
+    plan: &Plan,
+    group: &Group,
+) -> Result<Option<HexBinary>, Error> {
+    if !plan.links_with_proxy() {
+        return Ok(None);
+    }
+    let checksum = links_of(cx)?.proxy_checksum();
+    let trusted = &group.state.about.charter.charter.trusted_code;
+    Ok((!trusted.contains(&checksum)).then_some(checksum))
+}
+
+fn trust(group: &Group, checksum: &HexBinary) -> Action {
+    let about = &group.state.about;
+    let mut charter = rules_to_amend(group);
+    charter.trusted_code.push(checksum.clone());
+    charter_action(&about.group, &about.charter, charter)
+}
+
+/// Puts trusting the proxy first. Parts that the rules give to different voters, such as a board, need a decision each.
+fn keep_one_decision(group: &Group, untrusted: Option<&HexBinary>, actions: &mut Vec<Action>) {
+    if let Some(checksum) = untrusted {
+        let trust = trust(group, checksum);
+        // A second change of the rules must be a named one, and can follow only a change of the trusted code alone.
+        let is_only_trust =
+            matches!(&trust, Action::ChangeRules { changes, .. } if changes.len() == 1);
+        actions.retain(|action| match action {
+            Action::AmendCharter { .. } => false,
+            Action::ChangeRules { .. } => is_only_trust,
+            _ => true,
+        });
+        actions.insert(0, trust);
+    }
     let charter = &group.state.about.charter.charter;
     while actions.len() > 1 && matches!(charter.combined_procedure(actions), Some(Err(_))) {
         actions.pop();
@@ -119,7 +158,11 @@ fn action(plan: &Plan, chain: &Model, number: usize, step: Step) -> Option<Actio
     Some(match step {
         Step::Oversee => sides?.offer(),
         Step::AppointOverseer => sides?.appointment(),
-        Step::AddReviews => sides?.rule_change(plan.oversight?.review_period),
+        Step::AddReviews => sides?.rule_change(plan.oversight?.review_period)?,
+        Step::Join if plan.original.is_some() => Action::Join {
+            group: plan.venture.clone()?,
+            lead_time: plan.link_with(INVITER)?.terms.period,
+        },
         Step::Join => {
             let group = venture?.address().to_owned();
             let seat = venture?.state.seats.last_of(plan.address_of(number)?)?;
@@ -129,11 +172,11 @@ fn action(plan: &Plan, chain: &Model, number: usize, step: Step) -> Option<Actio
             Action::Join { group, lead_time }
         }
         Step::PayShare => Action::PayShare {
-            group: venture?.address().to_owned(),
+            group: plan.venture.clone()?,
             amount: plan.share_of(number)?,
         },
         Step::Admit => Action::AdmitSeat {
-            seat: seat_for(plan.group_of(chain, NEWCOMER)?, newcomer.weight),
+            seat: Member::of(plan, chain, NEWCOMER)?.seat(),
         },
         Step::RequestShare => {
             // A request replaces the earlier ones, so repeat those that are still open.
@@ -180,12 +223,13 @@ fn appointment(
 /// Puts longer voting periods first if the newcomer needs them, and keeps the actions that one procedure can decide.
 fn next_admission_actions(
     joint: &Group,
-    newcomer: &Group,
+    mut charter: CharterSpec,
+    untrusted: Option<&HexBinary>,
     mut actions: Vec<Action>,
 ) -> Vec<Action> {
     let current = &joint.state.about.charter;
-    let charter = with_time_for(&current.charter, lead_time(newcomer));
     if charter != current.charter {
+        charter.trusted_code.extend(untrusted.cloned());
         actions.insert(
             0,
             Action::AmendCharter {
@@ -193,6 +237,9 @@ fn next_admission_actions(
                 charter: Box::new(charter),
             },
         );
+    } else if untrusted.is_some() {
+        keep_one_decision(joint, untrusted, &mut actions);
+        return actions;
     }
     let procedure = |action: &Action| {
         let found = current
@@ -207,10 +254,23 @@ fn next_admission_actions(
         .collect()
 }
 
-fn with_time_for(current: &CharterSpec, lead_time: Seconds) -> CharterSpec {
-    let needed = lead_time.saturating_add(current.relay_buffer);
+/// Returns a joint group's rules with enough time for a newcomer's votes.
+fn rules_for(plan: &Plan, joint: &Group, newcomer: &Member<'_>) -> CharterSpec {
+    let mut charter = joint.state.about.charter.charter.clone();
+    let mut lead_time = newcomer.lead_time;
+    if plan.crosses_sites() && charter.relay_buffer < MIN_REMOTE_BUFFER {
+        charter.relay_buffer = MIN_REMOTE_BUFFER;
+        for seat in joint.state.seats.held_by_groups() {
+            if let Holder::Group {
+                lead_time: other, ..
+            } = seat.holder
+            {
+                lead_time = lead_time.max(other);
+            }
+        }
+    }
+    let needed = lead_time.saturating_add(charter.relay_buffer);
     let lengthen = |round: &mut Round| round.period = round.period.max(needed);
-    let mut charter = current.clone();
     let joint = charter
         .procedures
         .iter_mut()

@@ -5,17 +5,17 @@ use std::ops::RangeInclusive;
 use cosmwasm_std::Uint128;
 use folkmoot_api::charter::Basis;
 use folkmoot_api::limits::{MAX_NAME, MAX_WEIGHT};
-use folkmoot_input::members::has_full_email;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::{
     NewOversight, NewPartner, NewVenture, OversightSide, VentureVotes,
 };
-use folkmoot_rules::{Seconds, visible};
-use folkmoot_words::{Words, say};
+use folkmoot_rules::Seconds;
+use folkmoot_words::Words;
 
 use super::access::require_voter;
 use super::host::Host;
 use super::links::{check_ready, issue};
+use super::names::name_fault;
 use super::oversight::check_overseer;
 use super::plan::{INVITER, Issued, MAX_INVITED, Oversight, Partner, Plan};
 use super::store;
@@ -201,6 +201,7 @@ fn new_plan(
         deadline: TIME_TO_ANSWER.after(cx.now()),
         cancelled_at: None,
         oversight: None,
+        original: None,
     })
 }
 
@@ -278,30 +279,6 @@ fn newcomer_weight(joint: &Group, share: Uint128) -> u64 {
     u64::try_from(weight)
         .unwrap_or(MAX_WEIGHT)
         .clamp(1, MAX_WEIGHT)
-}
-
-/// Explains what is wrong with the name of a venture or a partner, if anything is.
-pub fn name_fault(words: &Words, name: &str) -> Option<String> {
-    if name.trim().is_empty() {
-        return Some(say!(words, "fault-empty"));
-    }
-    if name.len() > MAX_NAME {
-        return Some(say!(
-            words,
-            "fault-long",
-            limit = MAX_NAME,
-            bytes = name.len()
-        ));
-    }
-    let shown = visible(name, false);
-    if let Some(place) = name
-        .chars()
-        .zip(shown.chars())
-        .position(|(typed, seen)| typed != seen)
-    {
-        return Some(say!(words, "fault-unseen", place = place + 1));
-    }
-    has_full_email(name).then(|| say!(words, "fault-email-in-name"))
 }
 
 fn check_name(name: &str) -> Result<(), Error> {

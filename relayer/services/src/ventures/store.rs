@@ -6,7 +6,6 @@ use sqlx::AnyConnection;
 use super::plan::Plan;
 use crate::database::Database;
 use crate::error::Error;
-use crate::secret::id_of;
 
 const BY_ID: &str = "SELECT body FROM venture_plans WHERE id = $1";
 
@@ -20,18 +19,18 @@ pub(super) async fn by_id(db: &Database, id: &str) -> Result<Option<Plan>, sqlx:
     body.as_deref().map(decode).transpose()
 }
 
-/// Returns the plan of a link, and the invited partner's number.
+/// Returns the plan of a link, given the hash of its secret, and the invited partner's number.
 pub(super) async fn by_link(
     db: &Database,
-    secret: &str,
+    link_hash: &str,
 ) -> Result<Option<(Plan, usize)>, sqlx::Error> {
+    if link_hash.is_empty() {
+        return Ok(None);
+    }
     let query = sqlx::query_as(
         "SELECT body, number FROM venture_plans JOIN venture_partners ON plan = id WHERE link = $1",
     );
-    let row: Option<(String, i64)> = query
-        .bind(id_of(secret))
-        .fetch_optional(db.readers())
-        .await?;
+    let row: Option<(String, i64)> = query.bind(link_hash).fetch_optional(db.readers()).await?;
     let Some((body, number)) = row else {
         return Ok(None);
     };
@@ -56,13 +55,21 @@ pub(super) async fn of_group(
 /// answers to a link counts.
 pub(super) async fn save(db: &Database, before: Option<&Plan>, plan: &Plan) -> Result<(), Error> {
     let mut transaction = db.begin_write().await?;
+    save_in(transaction.connection(), before, plan).await?;
+    Ok(transaction.commit().await?)
+}
+
+pub(super) async fn save_in(
+    db: &mut AnyConnection,
+    before: Option<&Plan>,
+    plan: &Plan,
+) -> Result<(), Error> {
     let query = sqlx::query_scalar(BY_ID).bind(&plan.id);
-    let stored: Option<String> = query.fetch_optional(transaction.connection()).await?;
+    let stored: Option<String> = query.fetch_optional(&mut *db).await?;
     if stored.as_deref().map(decode).transpose()?.as_ref() != before {
         return Err(Error::conflict("plan-changed"));
     }
-    write(transaction.connection(), plan).await?;
-    Ok(transaction.commit().await?)
+    Ok(write(db, plan).await?)
 }
 
 async fn write(db: &mut AnyConnection, plan: &Plan) -> Result<(), sqlx::Error> {

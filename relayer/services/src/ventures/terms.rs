@@ -1,12 +1,14 @@
 //! Describes a plan in sentences. The invitation, the status page and the proposals all use the same ones.
 
 use cosmwasm_std::Coin;
+use folkmoot_api::msg::SeatView;
 use folkmoot_journal::{Group, Model};
 use folkmoot_protocol::site_api::ventures::{PlanPartner, VenturePlan, VentureVotes};
 use folkmoot_words::{Words, say};
 
 use super::oversight::Sides;
-use super::plan::{INVITER, Oversight, Plan};
+use super::pairing::site::site_name;
+use super::plan::{INVITER, Oversight, Plan, PlanKind};
 use super::progress::{NEWCOMER, Progress};
 use crate::group_names;
 use crate::membership::group_in_seat;
@@ -17,6 +19,8 @@ pub enum Topic {
     Money,
     Privacy,
     Leaving,
+    Sites,
+    Warning,
 }
 
 /// Returns the venture's name, or says who will oversee whom.
@@ -57,6 +61,7 @@ fn oversight_terms(
     let period = oversight.review_period;
     let period = sides.map_or(period, |sides| period.max(sides.response_time()));
     let (money, privacy) = match oversight.has_funders {
+        _ if plan.crosses_sites() => ("oversight-terms-no-money", "pairing-terms-reading"),
         false => ("oversight-terms-no-money", "oversight-terms-reading"),
         true if sides.is_none_or(Sides::can_admit_funders) => {
             ("oversight-terms-funders", "oversight-terms-observers")
@@ -81,10 +86,44 @@ fn oversight_terms(
     })
 }
 
-pub fn terms(words: &Words, chain: &Model, plan: &Plan) -> [(Topic, String); 4] {
-    if let Some(oversight) = plan.oversight {
-        return oversight_terms(words, chain, plan, oversight);
+pub fn terms(words: &Words, chain: &Model, plan: &Plan) -> Vec<(Topic, String)> {
+    let mut terms = Vec::from(match plan.oversight {
+        Some(oversight) => oversight_terms(words, chain, plan, oversight),
+        None => venture_terms(words, chain, plan),
+    });
+    if plan.crosses_sites() {
+        terms.extend(site_terms(words, chain, plan));
     }
+    terms
+}
+
+/// Says what the groups trust each other's hosts with, and what happens while a site is offline.
+fn site_terms(words: &Words, chain: &Model, plan: &Plan) -> Vec<(Topic, String)> {
+    let mut terms = vec![(Topic::Sites, say!(words, "pairing-terms-hosts"))];
+    for number in 0..plan.partners.len() {
+        if let Some(link) = plan.link_with(number)
+            && plan.votes == VentureVotes::Members
+        {
+            let capped = plan.original.as_ref().map_or(number, |own| own.number);
+            let cap = say!(
+                words,
+                "pairing-terms-cap",
+                group = words.foreign(plan.name_of(chain, capped)),
+                members = link.terms.max_members
+            );
+            terms.push((Topic::Votes, cap));
+        }
+    }
+    let are_two_equals = plan.votes == VentureVotes::Equal && plan.partners.len() == 2;
+    match plan.kind() {
+        PlanKind::Oversight => terms.push((Topic::Sites, say!(words, "pairing-terms-held"))),
+        PlanKind::Venture if are_two_equals => {}
+        _ => terms.push((Topic::Warning, say!(words, "pairing-terms-offline"))),
+    }
+    terms
+}
+
+fn venture_terms(words: &Words, chain: &Model, plan: &Plan) -> [(Topic, String); 4] {
     let privacy = match plan.is_public {
         true => "forming-terms-public",
         false => "forming-terms-private",
@@ -115,10 +154,9 @@ fn admitting<'m>(chain: &'m Model, plan: &Plan) -> Option<&'m Group> {
 
 fn votes(words: &Words, chain: &Model, plan: &Plan) -> String {
     let weights = plan.partners.iter().enumerate();
-    let mut weights = Vec::from_iter(
-        weights
-            .filter_map(|(number, partner)| Some((plan.name_of(chain, number), partner.weight?))),
-    );
+    let mut weights = Vec::from_iter(weights.filter_map(|(number, partner)| {
+        Some((plan.name_of(chain, number).to_owned(), partner.weight?))
+    }));
     match plan.votes {
         VentureVotes::Equal if plan.is_admission() => say!(words, "forming-terms-one-vote"),
         VentureVotes::Equal if plan.partners.len() == 2 => say!(words, "forming-terms-both"),
@@ -131,7 +169,7 @@ fn votes(words: &Words, chain: &Model, plan: &Plan) -> String {
                 say!(
                     words,
                     "forming-terms-weight",
-                    group = words.foreign(name),
+                    group = words.foreign(&name),
                     votes = votes
                 )
             });
@@ -141,15 +179,35 @@ fn votes(words: &Words, chain: &Model, plan: &Plan) -> String {
 }
 
 /// Returns the name and votes of each partner that a newcomer would join.
-fn earlier_partners<'m>(chain: &'m Model, plan: &Plan) -> Vec<(&'m str, u64)> {
+pub(super) fn earlier_partners(chain: &Model, plan: &Plan) -> Vec<(String, u64)> {
+    if let Some(original) = &plan.original {
+        return original.earlier.clone();
+    }
     let newcomer = plan.address_of(NEWCOMER).unwrap_or_default();
     let seats = admitting(chain, plan)
         .into_iter()
         .flat_map(|joint| joint.state.seats.held_by_groups());
     let others = seats.filter(|seat| !seat.holder.keys().contains(&newcomer));
     others
-        .filter_map(|seat| Some((group_in_seat(chain, seat)?.name(), seat.weight)))
+        .map(|seat| (partner_name(chain, seat), seat.weight))
         .collect()
+}
+
+fn partner_name(chain: &Model, seat: &SeatView) -> String {
+    let group = group_in_seat(chain, seat);
+    group.map_or(seat.name.as_str(), Group::name).to_owned()
+}
+
+/// Returns the name of the group whose bank account holds the money.
+pub(super) fn account_holder(chain: &Model, plan: &Plan) -> String {
+    let reported = plan.original.as_ref();
+    let reported = reported.and_then(|original| original.holder.clone());
+    let running = admitting(chain, plan).and_then(|joint| {
+        let seat = joint.state.seats.of(&joint.joint_books()?.account_holder)?;
+        Some(partner_name(chain, seat))
+    });
+    let planned = || plan.name_of(chain, plan.account_holder).to_owned();
+    reported.or(running).unwrap_or_else(planned)
 }
 
 fn setting(words: &Words, chain: &Model, plan: &Plan) -> String {
@@ -162,7 +220,7 @@ fn setting(words: &Words, chain: &Model, plan: &Plan) -> String {
     }
     let names = earlier_partners(chain, plan)
         .into_iter()
-        .map(|(name, _)| words.foreign(name));
+        .map(|(name, _)| words.foreign(&name));
     say!(words, "forming-terms-others", groups = words.list(names))
 }
 
@@ -185,43 +243,60 @@ fn money(words: &Words, chain: &Model, plan: &Plan) -> String {
                 amount = amount
             )
         });
-    let books = admitting(chain, plan).and_then(Group::joint_books);
-    let holder = books.and_then(|books| chain.group(&books.account_holder));
-    let holder = holder.map_or(plan.name_of(chain, plan.account_holder), Group::name);
     say!(
         words,
         "forming-terms-money",
         shares = words.list(shares),
-        holder = words.foreign(holder)
+        holder = words.foreign(&account_holder(chain, plan))
     )
 }
 
-/// Returns the public facts that tell a group from a namesake.
-pub fn identity(words: &Words, group: &Group) -> String {
-    let view = &group.state.about.group;
-    say!(
+/// Returns the public facts that tell a partner from a namesake, once a group has answered.
+pub fn identity_of(words: &Words, chain: &Model, plan: &Plan, number: usize) -> Option<String> {
+    let (members, identity) = match plan.remote(number) {
+        Some(remote) => {
+            let site = site_name(&remote.site);
+            (remote.members, say!(words, "pairing-on-site", site = site))
+        }
+        None => {
+            let group = plan.group_of(chain, number)?;
+            let members = group.state.about.group.core_seats;
+            (members, group_names::identity(words, group))
+        }
+    };
+    Some(say!(
         words,
         "forming-identity",
-        members = view.core_seats,
-        identity = group_names::identity(words, group)
-    )
+        members = members,
+        identity = identity
+    ))
+}
+
+pub fn sentences(words: &Words, chain: &Model, plan: &Plan) -> Vec<String> {
+    let terms = terms(words, chain, plan).into_iter();
+    terms.map(|(_, sentence)| sentence).collect()
 }
 
 pub(super) fn proposal_text(words: &Words, chain: &Model, plan: &Plan) -> String {
-    let groups = (0..plan.partners.len()).filter_map(|number| plan.group_of(chain, number));
-    let groups = groups.map(|group| {
-        format!(
-            "{} ({})",
-            words.foreign(group.name()),
-            identity(words, group)
-        )
+    let groups = (0..plan.partners.len()).filter_map(|number| {
+        let name = words.foreign(plan.name_of(chain, number));
+        let identity = identity_of(words, chain, plan, number)?;
+        Some(format!("{name} ({identity})"))
     });
     let mut paragraphs = vec![say!(
         words,
         "forming-terms-parties",
         groups = words.list(groups)
     )];
-    paragraphs.extend(terms(words, chain, plan).map(|(_, sentence)| sentence));
+    paragraphs.extend(sentences(words, chain, plan));
+    paragraphs.extend((0..plan.partners.len()).filter_map(|number| {
+        Some(say!(
+            words,
+            "pairing-terms-code",
+            group = words.foreign(plan.name_of(chain, number)),
+            code = plan.fingerprint(number)?
+        ))
+    }));
     if plan.denom.is_some() && !plan.is_admission() {
         paragraphs.push(say!(
             words,
@@ -246,8 +321,8 @@ pub fn report(words: &Words, chain: &Model, plan: &Plan) -> VenturePlan {
             share: plan.share_of(number),
             state: partner.state,
             side: plan.side_of(number),
-            site: None,
-            fingerprint: None,
+            site: plan.remote(number).map(|remote| remote.site.clone()),
+            fingerprint: plan.fingerprint(number),
         });
     VenturePlan {
         id: plan.id.clone(),
@@ -257,9 +332,7 @@ pub fn report(words: &Words, chain: &Model, plan: &Plan) -> VenturePlan {
         },
         stage: progress.stage,
         venture: plan.venture.clone(),
-        terms: terms(words, chain, plan)
-            .map(|(_, sentence)| sentence)
-            .into(),
+        terms: sentences(words, chain, plan),
         deadline: plan.deadline,
         partners: partners.collect(),
         links: Vec::new(),

@@ -2,6 +2,7 @@
 
 use clap::Args;
 use folkmoot_api::action::Action;
+use folkmoot_api::changes::RuleChange;
 use folkmoot_api::msg::{ExecuteMsg, ProposalId, ProposalSpec, SeatId, Standing};
 use folkmoot_protocol::site_api::ventures::{
     self, OversightSide, VenturePlan, VentureProposal, VentureProposalRequest,
@@ -110,6 +111,7 @@ fn is_about(
     let share = partner(deciding).and_then(|own| own.share.as_ref());
     let side = |group: &str| partner(group).and_then(|partner| partner.side);
     let is_team = side(deciding) == Some(OversightSide::Team);
+    let crosses_sites = plan.partners.iter().any(|partner| partner.site.is_some());
     let is_expected = |action: &Action| match action {
         Action::BecomeHouse { group, .. } => side(group) == Some(OversightSide::Team),
         Action::AppointHouse { group, .. } => side(group) == Some(OversightSide::Overseer),
@@ -129,6 +131,9 @@ fn is_about(
                     .all(|key| partner(key).is_some())
         }
         Action::AmendCharter { .. } | Action::RequestShares { .. } => is_venture(deciding),
+        Action::ChangeRules { changes, .. } => {
+            crosses_sites && matches!(changes[..], [RuleChange::TrustedCode(_)])
+        }
         _ => false,
     };
     deciding == args.group && proposal.actions.iter().all(is_expected)

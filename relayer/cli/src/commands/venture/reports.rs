@@ -19,8 +19,9 @@ impl Report for VenturePlan {
         lines.extend(self.terms.iter().map(|term| format!("  {}", line(term))));
         for partner in &self.partners {
             let address = partner
-                .group
+                .site
                 .as_ref()
+                .or(partner.group.as_ref())
                 .map(|address| format!(" ({})", line(address)));
             let state = words.term("forming-state", partner.state.as_str());
             lines.push(format!(
@@ -29,6 +30,12 @@ impl Report for VenturePlan {
                 line(&partner.name),
                 address.unwrap_or_default()
             ));
+            if let Some(code) = &partner.fingerprint {
+                let code = line(code);
+                lines.push(format!(
+                    "  Before you propose, check that their site shows the same code: {code}"
+                ));
+            }
         }
         for link in &self.links {
             lines.push(format!(
@@ -54,9 +61,11 @@ impl Report for VenturePlan {
 
 impl Report for PartnerInvitation {
     fn words(&self) -> String {
+        let site = self.site.as_ref().map(|site| format!(" on {}", line(site)));
         let mut lines = vec![format!(
-            "Group {} invites you to {}:",
+            "Group {}{} invites you to {}:",
             line(&self.inviter),
+            site.unwrap_or_default(),
             line(&self.name)
         )];
         lines.extend(self.terms.iter().map(|term| format!("  {}", line(term))));

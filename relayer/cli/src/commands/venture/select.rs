@@ -1,6 +1,8 @@
 //! Reads the arguments that name a plan or a link.
 
-use folkmoot_protocol::site_api::ventures::{self, PartnerSecret, PlanStage, VenturePlan};
+use folkmoot_protocol::site_api::ventures::{
+    self, ForeignLink, PartnerInvitation, PartnerSecret, PlanStage, VenturePlan,
+};
 
 use crate::CliError;
 use crate::signing::web_app::WebApp;
@@ -17,6 +19,19 @@ pub fn secret_of(link: &str) -> Result<PartnerSecret, CliError> {
         .take_while(char::is_ascii_alphanumeric)
         .collect();
     Ok(PartnerSecret { secret })
+}
+
+/// Returns a link's terms. A link that the site doesn't know may be another site's, so the site fetches them from there.
+pub async fn open_link(app: &WebApp, link: &str) -> Result<PartnerInvitation, CliError> {
+    let known = app.call(&ventures::READ_LINK, &[], &secret_of(link)?).await;
+    if known.is_ok() {
+        return known;
+    }
+    let link = link.to_owned();
+    let opened = app
+        .call_if_supported(&ventures::OPEN_LINK, &[], &ForeignLink { link })
+        .await?;
+    opened.map_or(known, Ok)
 }
 
 /// Returns the plan with this ID, or else the only unfinished plan with this name. Oversight has the names of both its groups.

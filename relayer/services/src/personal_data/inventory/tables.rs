@@ -110,6 +110,7 @@ pub const WEB_APP: &[Class<&str>] = &[
             "invitation_keys",
             "venture_plans",
             "venture_partners",
+            "venture_pairings",
             "restores",
         ],
         NAMES_NOBODY,

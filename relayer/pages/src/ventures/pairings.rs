@@ -1,0 +1,116 @@
+//! The task that keeps each unfinished pairing with another site moving.
+
+use std::collections::HashMap;
+use std::convert::Infallible;
+use std::time::Duration;
+
+use folkmoot_services::ventures::{call_site, prepare_pairing, unfinished_pairings};
+use tokio::task::JoinSet;
+use tokio::time::{Instant, sleep};
+
+use crate::request::RequestContext;
+use crate::site::Pages;
+
+/// How often the task looks for pairings that another process has started.
+const SEARCH_INTERVAL: Duration = Duration::from_secs(30);
+/// The bounds of the pause between two steps of a pairing, which grows while nothing happens.
+const MIN_PAUSE: Duration = Duration::from_secs(1);
+const MAX_LOCAL_PAUSE: Duration = Duration::from_secs(10);
+const MAX_CALL_PAUSE: Duration = Duration::from_secs(60);
+/// A pause is this fraction of the time since the last news.
+const PAUSE_DIVISOR: u32 = 20;
+
+struct Schedule {
+    /// The hash of the pairing's state at its last step.
+    state: String,
+    changed_at: Instant,
+    next_call: Instant,
+}
+
+impl Schedule {
+    fn new() -> Self {
+        Self {
+            state: String::new(),
+            changed_at: Instant::now(),
+            next_call: Instant::now(),
+        }
+    }
+
+    fn pause(&self, longest: Duration) -> Duration {
+        (self.changed_at.elapsed() / PAUSE_DIVISOR).clamp(MIN_PAUSE, longest)
+    }
+}
+
+impl Pages {
+    /// Internal. Exchanges the terms and progress of invitations with other sites, until the future is dropped.
+    #[doc(hidden)]
+    pub async fn run_pairings(&self, is_leader: impl Fn() -> bool + Send + Sync) -> Infallible {
+        // A pairing is `None` while its step runs. Steps run side by side, so a silent site delays no other.
+        let mut schedules: HashMap<String, Option<Schedule>> = HashMap::new();
+        let mut steps = JoinSet::new();
+        loop {
+            let links = match is_leader() {
+                true => self.unfinished_pairings().await,
+                false => Vec::new(),
+            };
+            schedules.retain(|link, schedule| schedule.is_none() || links.contains(link));
+            for link in links {
+                let entry = schedules.entry(link.clone());
+                if let Some(schedule) = entry.or_insert_with(|| Some(Schedule::new())).take() {
+                    steps.spawn(self.clone().step(link, schedule));
+                }
+            }
+            let start = Instant::now();
+            let mut pause = match steps.is_empty() {
+                true => SEARCH_INTERVAL,
+                false => MAX_LOCAL_PAUSE,
+            };
+            loop {
+                tokio::select! {
+                    Some(Ok((link, schedule))) = steps.join_next() => {
+                        let next = Schedule::pause(&schedule, MAX_LOCAL_PAUSE);
+                        pause = pause.min(start.elapsed() + next);
+                        schedules.insert(link, Some(schedule));
+                    }
+                    () = self.0.pairing_news.notified() => break,
+                    () = sleep(pause.saturating_sub(start.elapsed())) => break,
+                }
+            }
+        }
+    }
+
+    async fn unfinished_pairings(&self) -> Vec<String> {
+        let req = self.own_context();
+        let links = unfinished_pairings(req.services()).await;
+        links.unwrap_or_default()
+    }
+
+    fn own_context(&self) -> RequestContext {
+        let (head, ()) = axum::http::Request::new(()).into_parts();
+        RequestContext::new(self, &head)
+    }
+
+    /// Does what this site can, and calls the other site if there is news or a call is due. A failure waits for the next step.
+    async fn step(self, link: String, mut schedule: Schedule) -> (String, Schedule) {
+        let req = self.own_context();
+        match prepare_pairing(req.services(), &*self.0, &link).await {
+            Ok(state) if state != schedule.state => {
+                schedule = Schedule {
+                    state,
+                    ..Schedule::new()
+                };
+            }
+            Ok(_) => {}
+            Err(refusal) => tracing::debug!(?refusal, "a pairing couldn't be prepared"),
+        }
+        if schedule.next_call <= Instant::now() {
+            // The step may have created a venture, which only a newer model has.
+            let req = self.own_context();
+            if let Err(refusal) = call_site(req.services(), &*self.0, &link).await {
+                tracing::debug!(?refusal, "a pairing's other site couldn't be called");
+            }
+            schedule.next_call = Instant::now() + schedule.pause(MAX_CALL_PAUSE);
+        }
+        (link, schedule)
+    }
+}

@@ -81,6 +81,7 @@ pub(crate) const COMPONENTS: [Component; 4] = [
             "suspended_groups",
             "revoked_founders",
             "group_founders",
+            "link_evidence",
             "invitees",
             "invitation_keys",
             "invitation_lists",

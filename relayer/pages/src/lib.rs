@@ -24,6 +24,7 @@ mod intake;
 mod invitations;
 mod mail;
 mod notifications;
+mod partner_checks;
 mod paths;
 mod recovery;
 mod register;

@@ -266,6 +266,7 @@ impl Pages {
         }
         drop(unsigned::delete_expired(&self.0.db, &self.0.registers, &model).await);
         drop(forget_unclaimed(&self.0.db, &model).await);
+        self.0.review_partner_votes().await;
         self.0.db.scrub().await;
     }
 

@@ -31,7 +31,8 @@ pub fn schema() -> Schema {
                 "0016_api_tokens.sql",
                 "0017_unsigned_texts.sql",
                 "0018_hosting.sql",
-                "0019_venture_pairings.sql"
+                "0019_venture_pairings.sql",
+                "0020_link_evidence.sql"
             ]
         ),
         postgres: migrations!(
@@ -48,7 +49,8 @@ pub fn schema() -> Schema {
                 "0009_api_tokens.sql",
                 "0010_unsigned_texts.sql",
                 "0011_hosting.sql",
-                "0012_venture_pairings.sql"
+                "0012_venture_pairings.sql",
+                "0013_link_evidence.sql"
             ]
         ),
         // With a write-ahead log, a backup blocks nobody. `FULL`, because the chain may refer to a text as soon as it is

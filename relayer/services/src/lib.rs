@@ -43,6 +43,7 @@ pub mod secret;
 pub mod sessions;
 pub mod subscriptions;
 pub mod texts;
+pub mod trust;
 pub mod turns;
 pub mod updates;
 pub mod ventures;

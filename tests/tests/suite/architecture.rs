@@ -140,6 +140,8 @@ const ARROWS: &[(&str, &[&str])] = &[
         "folkmoot-services",
         &[
             "folkmoot-api",
+            "folkmoot-audit",
+            "folkmoot-booth",
             "folkmoot-chain",
             "folkmoot-database",
             "folkmoot-wallets",
@@ -277,6 +279,7 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-daemon",
             "folkmoot-embedded",
             "folkmoot-localnet",
+            "folkmoot-outbound",
             "folkmoot-plan",
             "folkmoot-presets",
             "folkmoot-rules",

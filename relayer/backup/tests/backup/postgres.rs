@@ -45,6 +45,7 @@ const ROWS: &str = r#"
     INSERT INTO suspended_groups VALUES ('g', 'g');
     INSERT INTO revoked_founders VALUES ('w');
     INSERT INTO group_founders VALUES ('g', 'w');
+    INSERT INTO link_evidence VALUES ('p', 'cursor', '', 0, '{}', 1);
     INSERT INTO invitees VALUES ('g', 'list', 0, 'token', 'Ann', 'core', 'a@example.org', '', '', 0);
     INSERT INTO invitation_keys VALUES ('g', 'root', 'list', '{}', 1);
     INSERT INTO invitation_lists VALUES ('g', 'list', 1, 0, 1);

@@ -86,6 +86,9 @@ impl<'a> Work<'a> {
                 false => work.debts.push(card),
             }
         }
+        for sentence in &status.unconfirmed {
+            page.warning(sentence.clone());
+        }
         if !req.query_param("paid").is_empty() {
             page.success(req.t("marked-paid"));
         }

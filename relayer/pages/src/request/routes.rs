@@ -143,6 +143,14 @@ fn group_routes() -> Router<Pages> {
             "/proposals/{id}/record.json",
             page!(proposal::record::download, await),
         )
+        .route(
+            "/proposals/{id}/partner-vote.json",
+            page!(proposal::partner_votes::download, await),
+        )
+        .route(
+            "/proposals/{id}/vote-record.json",
+            page!(proposal::partner_votes::download_own, await),
+        )
         .route("/proposals/{id}/talk", page!(discussion::thread, await))
         .merge(election_routes())
         .route("/meetings/{id}", page!(discussion::meeting::show, await))

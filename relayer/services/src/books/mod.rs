@@ -6,6 +6,7 @@
 mod access;
 mod after_restore;
 pub mod bank_details;
+mod confirmation;
 mod custody;
 mod debts;
 mod decisions;

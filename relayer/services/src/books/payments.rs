@@ -15,6 +15,7 @@ use tokio::sync::Mutex;
 use super::access::{
     belongs_to, has_own_account, is_running, keeper, not_the_treasurer, recorder, require_books,
 };
+use super::confirmation::Confirmation;
 use super::custody::{bank_for, is_same, with_held};
 use super::input::check_line;
 use super::lines::{self, Source};
@@ -73,6 +74,54 @@ async fn unmarked(cx: Context<'_>, group: &Group) -> Result<Vec<(String, Payment
 
 /// Returns a group's payments, and those that it makes for joint groups and committees.
 pub(super) async fn due<'a>(cx: Context<'a>, group: &'a Group) -> Result<Vec<Due<'a>>, Error> {
+    Ok(by_confirmation(cx, group).await?.0)
+}
+
+/// Returns a sentence for each payment that a joint group's site asks this group to make, and that this site can't confirm.
+pub(super) async fn unconfirmed(cx: Context<'_>, group: &Group) -> Result<Vec<String>, Error> {
+    let payers = with_held(cx.chain, group);
+    if payers.iter().all(|payer| payer.remote().is_none()) {
+        return Ok(Vec::new());
+    }
+    let words = cx.words;
+    let withheld = by_confirmation(cx, group).await?.1;
+    let sentences = withheld.iter().map(|payment| {
+        let venture = words.quoted(payment.payer.name());
+        let amount = words.money(&payment.movement.coin);
+        say!(
+            words,
+            "payment-unconfirmed",
+            venture = venture,
+            amount = amount
+        )
+    });
+    Ok(sentences.collect())
+}
+
+/// Returns the payments that may be made, and those that are withheld. Only the account holder's site checks them.
+async fn by_confirmation<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+) -> Result<(Vec<Due<'a>>, Vec<Due<'a>>), Error> {
+    let mut sorted = (Vec::new(), Vec::new());
+    let mut current: Option<(&Group, Confirmation<'_>)> = None;
+    for payment in reported(cx, group).await? {
+        let payer = payment.payer;
+        let known = current.take().filter(|(other, _)| is_same(other, payer));
+        let mut confirmation = match known {
+            Some((_, confirmation)) => confirmation,
+            None => Confirmation::of(cx, payer).await?,
+        };
+        match payment.bank.remote().is_some() || confirmation.take(&payment.key) {
+            true => sorted.0.push(payment),
+            false => sorted.1.push(payment),
+        }
+        current = Some((payer, confirmation));
+    }
+    Ok(sorted)
+}
+
+async fn reported<'a>(cx: Context<'a>, group: &'a Group) -> Result<Vec<Due<'a>>, Error> {
     let mut all = Vec::new();
     for payer in with_held(cx.chain, group) {
         let payer = cx.model.group(payer.address()).unwrap_or(payer);

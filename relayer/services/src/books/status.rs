@@ -10,7 +10,7 @@ use super::access::{recorder, require_books};
 use super::custody::{bank_of, is_same, with_held};
 use super::names::named;
 use super::types::{HeldBalance, PaymentToMake, Status};
-use super::{debts, entries, handovers, payments, reconcile, shares};
+use super::{confirmation, debts, entries, handovers, payments, reconcile, shares};
 use crate::context::Context;
 use crate::error::Error;
 use crate::restores;
@@ -19,19 +19,22 @@ pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
     let denom = require_books(cx, group)?;
     let restores = restores::all(cx.db).await?;
     let to_pay = payments::list(cx, group, &restores).await?;
-    Ok(Status {
+    let mut status = Status {
         currency: currency(&denom).unwrap_or_default().to_owned(),
         balance: group.common_fund(&denom),
         may_record: recorder(cx, group).is_some(),
         to_confirm: entries::list(cx, group),
         held: held(cx, group, &denom, &to_pay),
         to_pay,
+        unconfirmed: payments::unconfirmed(cx, group).await?,
         debts: debts::list(cx, group, &restores),
         share_requests: shares::requests(cx, group),
         handovers: handovers::list(cx, group, &restores),
         bank: reconcile::report(cx, group, &denom).await?,
         joint: shares::joint_summary(cx, group),
-    })
+    };
+    confirmation::add_warnings(cx, &mut status).await?;
+    Ok(status)
 }
 
 /// An approved payment has left the joint books, but stays in the account until it is made.

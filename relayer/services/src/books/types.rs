@@ -58,6 +58,9 @@ pub struct Status {
     pub to_confirm: Vec<EntryToConfirm>,
     /// Includes the payments of the joint groups and committees whose money this group holds.
     pub to_pay: Vec<PaymentToMake>,
+    /// A sentence for each payment that a joint group's site asks for, and that this site can't confirm. Omitted if empty.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unconfirmed: Vec<String>,
     pub debts: Vec<Debt>,
     pub share_requests: Vec<RequestToPayIn>,
     pub handovers: Vec<AccountHandover>,

@@ -77,6 +77,17 @@ registers-complete = No private group has lost its names and texts.
 registers-missing = This site doesn't have the names and private texts of { $groups }. Only members can see these groups.
 registers-missing-remedy = Restore a backup, or ask each group to import its archive.
 
+## Votes of partners on other sites
+
+checkup-partner-votes = Partners' votes
+partner-votes-agree = No vote or decision from another site has failed its check in the last 30 days.
+partner-votes-differ =
+    { $count ->
+        [one] A vote or decision from another site has failed its check.
+       *[other] { $count } votes or decisions from other sites have failed their check.
+    } Proposal { $proposal } with { $site }: { $reason }
+partner-votes-remedy = Tell the groups concerned, and ask the other site's host. `folkmoot verify` checks a vote that a member has downloaded from the proposal's page.
+
 ## Backups
 
 checkup-backups = Backups

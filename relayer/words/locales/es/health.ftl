@@ -79,6 +79,15 @@ registers-missing-remedy = Restaura una copia de seguridad, o pide a cada grupo 
 
 ## Backups
 
+checkup-partner-votes = Votos de los grupos socios
+partner-votes-agree = Ningún voto ni decisión de otro sitio ha fallado la comprobación en los últimos 30 días.
+partner-votes-differ =
+    { $count ->
+        [one] Un voto o una decisión de otro sitio ha fallado la comprobación.
+       *[other] { $count } votos o decisiones de otros sitios han fallado la comprobación.
+    } Propuesta { $proposal } con { $site }: { $reason }
+partner-votes-remedy = Avisa a los grupos afectados y pregunta a quien aloja el otro sitio. `folkmoot verify` comprueba un voto descargado de la página de la propuesta.
+
 checkup-backups = Copias de seguridad
 backups-off = Las copias diarias están desactivadas.
 backups-off-remedy = Inicia el sitio una vez con `--daily-backups 14`. Si haces copias de otra forma, usa `--daily-backups 0`.

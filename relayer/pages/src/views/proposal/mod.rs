@@ -4,6 +4,7 @@ mod aftermath;
 mod ballot;
 mod code_check;
 mod joint;
+pub(crate) mod partner_votes;
 pub(crate) mod record;
 mod results;
 mod tables;
@@ -19,6 +20,7 @@ use folkmoot_words::say;
 
 use self::aftermath::Aftermath;
 use self::ballot::VotePanel;
+use self::partner_votes::PartnerVotes;
 use self::results::Results;
 use super::description::Description;
 use super::effects::Effects;
@@ -58,6 +60,7 @@ struct Screen<'a> {
     secrecy: Option<Secrecy<'a>>,
     vote: Option<VotePanel<'a>>,
     results: Live,
+    partner_votes: PartnerVotes,
     voters: tables::Voters,
     aftermath: Aftermath<'a>,
     discussion: Discussion<'a>,
@@ -114,6 +117,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         secrecy: Secrecy::of_vote(req, group, proposal),
         vote,
         results,
+        partner_votes: PartnerVotes::of(&mut page, group, proposal).await?,
         voters: tables::voters(&mut page, group, proposal),
         aftermath: Aftermath::of(&mut page, group, proposal),
         discussion: Discussion::of_proposal(&mut page, group, proposal).await?,

@@ -97,6 +97,10 @@ pub const WEB_APP: &[Class<&str>] = &[
     ),
     (&["payments_made"], OF_THE_GROUP),
     (
+        &["link_evidence"],
+        only_in_backups("it has only groups' votes, with member numbers and keys but no names"),
+    ),
+    (
         &[
             "site_host",
             "suspended_groups",

@@ -1,0 +1,129 @@
+//! Adds the attachments that check partners' votes and joint payments to those that carry a link's content.
+
+use std::sync::{Arc, Weak};
+
+use async_trait::async_trait;
+use folkmoot_journal::Model;
+use folkmoot_protocol::links::{AttachmentPage, Attachments, LinkStatus};
+use folkmoot_services::trust::{Env, exchange, findings};
+
+use crate::site::{Pages, Site};
+
+/// Separates the content's cursor from the checks' cursor.
+const SEPARATOR: char = '|';
+
+struct WithChecks {
+    content: Arc<dyn Attachments>,
+    /// The relayer keeps this value, and the site keeps the relayer.
+    site: Weak<Site>,
+}
+
+impl Pages {
+    /// Internal. Wraps the attachments that carry a link's content.
+    #[doc(hidden)]
+    pub fn with_checks(&self, content: Arc<dyn Attachments>) -> Arc<dyn Attachments> {
+        let site = Arc::downgrade(&self.0);
+        Arc::new(WithChecks { content, site })
+    }
+}
+
+impl Site {
+    fn checks_env<'a>(&'a self, chain: &'a Model) -> Result<Env<'a>, String> {
+        Ok(Env {
+            db: &self.db,
+            client: self.intake.chain().ok_or("the web app has no node")?,
+            chain,
+            is_chain_closed: self.is_chain_closed(),
+        })
+    }
+
+    /// Updates the host's check of partners' votes. A site without links has none.
+    pub(crate) async fn review_partner_votes(&self) {
+        let links = self.intake.links();
+        if links.is_none_or(|links| links.statuses().is_empty()) {
+            return;
+        }
+        let chain = Arc::clone(&self.model.borrow());
+        if let Ok(check) = findings::health(&self.db, &chain).await {
+            self.checks.set(check);
+        }
+    }
+}
+
+fn split(cursor: Option<&str>) -> (Option<&str>, &str) {
+    let cursor = cursor.unwrap_or_default();
+    let (content, checks) = cursor.split_once(SEPARATOR).unwrap_or((cursor, ""));
+    (Some(content).filter(|content| !content.is_empty()), checks)
+}
+
+fn join(content: Option<&str>, checks: &str) -> String {
+    format!("{}{SEPARATOR}{checks}", content.unwrap_or_default())
+}
+
+impl WithChecks {
+    fn site(&self) -> Result<(Arc<Site>, Arc<Model>), String> {
+        let site = self.site.upgrade().ok_or("the web app has stopped")?;
+        let chain = Arc::clone(&site.model.borrow());
+        Ok((site, chain))
+    }
+}
+
+#[async_trait]
+impl Attachments for WithChecks {
+    async fn outgoing(
+        &self,
+        link: &LinkStatus,
+        after: Option<&str>,
+    ) -> Result<Option<AttachmentPage>, String> {
+        let (content, checks) = split(after);
+        let after = after.map(str::to_owned);
+        if let Some(page) = self.content.outgoing(link, content).await? {
+            return Ok(Some(AttachmentPage {
+                after,
+                cursor: join(Some(&page.cursor), checks),
+                items: page.items,
+            }));
+        }
+        let (site, chain) = self.site()?;
+        let next = exchange::outgoing(site.checks_env(&chain)?, link, checks).await;
+        let next = next.map_err(|error| error.to_string())?;
+        Ok(next.map(|(items, checks)| AttachmentPage {
+            after,
+            cursor: join(content, &checks),
+            items,
+        }))
+    }
+
+    /// Every message needs the cursor, so this is also where a vote without a record is noticed.
+    async fn cursor(&self, link: &LinkStatus) -> Result<Option<String>, String> {
+        let (site, chain) = self.site()?;
+        let env = site.checks_env(&chain)?;
+        let noted = exchange::note_votes(env, link).await;
+        noted.map_err(|error| error.to_string())?;
+        let content = self.content.cursor(link).await?;
+        let checks = exchange::cursor(env, link).await;
+        let checks = checks.map_err(|error| error.to_string())?;
+        Ok((content.is_some() || !checks.is_empty()).then(|| join(content.as_deref(), &checks)))
+    }
+
+    async fn accept(&self, link: &LinkStatus, page: AttachmentPage) -> Result<(), String> {
+        let (content_before, checks_before) = split(page.after.as_deref());
+        let (content, checks) = split(Some(&page.cursor));
+        if checks != checks_before {
+            let (site, chain) = self.site()?;
+            let env = site.checks_env(&chain)?;
+            let accepted = exchange::accept(env, link, &page.items, checks).await;
+            accepted.map_err(|error| error.to_string())?;
+            site.review_partner_votes().await;
+        }
+        let Some(cursor) = content.filter(|_| content != content_before) else {
+            return Ok(());
+        };
+        let content = AttachmentPage {
+            after: content_before.map(str::to_owned),
+            cursor: cursor.to_owned(),
+            items: page.items,
+        };
+        self.content.accept(link, content).await
+    }
+}

@@ -1,0 +1,104 @@
+//! Sends and receives the attachments that the checks need. They have a cursor of their own.
+
+use folkmoot_api::msg::LinkSide;
+use folkmoot_protocol::links::proxy::limits::MAX_PAGE;
+use folkmoot_protocol::links::{Attachment, LinkStatus};
+use serde::{Deserialize, Serialize};
+
+use super::env::Env;
+use super::items::Item;
+use super::store::{Changes, Kind, Store, damaged};
+use super::{decisions_in, decisions_out, index, records_in, records_out};
+use crate::error::Error;
+
+#[derive(Default, Serialize, Deserialize)]
+struct Cursor {
+    /// The sender's epoch. After a restore, it sends everything again.
+    epoch: u64,
+    records: records_out::Position,
+    decisions: decisions_out::Position,
+}
+
+fn store<'a>(env: Env<'a>, link: &'a LinkStatus) -> Store<'a> {
+    Store {
+        db: env.db,
+        proxy: &link.own().proxy,
+    }
+}
+
+/// Whether the partner's votes are counted on this site.
+const fn counts_votes(link: &LinkStatus) -> bool {
+    matches!(link.side, LinkSide::Above | LinkSide::Reviewed)
+}
+
+/// Notes the partner's new votes, so that one without a record is noticed too. Returns true if there were any.
+pub async fn note_votes(env: Env<'_>, link: &LinkStatus) -> Result<bool, Error> {
+    match counts_votes(link) {
+        true => index::refresh(env, &link.own().proxy, link.position.sent.epoch).await,
+        false => Ok(false),
+    }
+}
+
+/// Returns the next attachments for the partner and its next cursor, or `None` if it has everything.
+pub async fn outgoing(
+    env: Env<'_>,
+    link: &LinkStatus,
+    after: &str,
+) -> Result<Option<(Vec<Attachment>, String)>, Error> {
+    let epoch = link.position.sent.epoch;
+    let cursor = serde_json::from_str(after).ok();
+    let cursor = cursor.filter(|cursor: &Cursor| cursor.epoch == epoch);
+    let mut cursor = cursor.unwrap_or_else(|| Cursor {
+        epoch,
+        ..Cursor::default()
+    });
+    let before = (cursor.records, cursor.decisions.clone());
+    let items = match link.side {
+        LinkSide::Below | LinkSide::House => {
+            Vec::from_iter(records_out::next(env, link, &mut cursor.records).await?)
+        }
+        LinkSide::Above => decisions_out::next(env, link, &mut cursor.decisions).await?,
+        LinkSide::Reviewed => Vec::new(),
+    };
+    // An empty page now and then keeps the next search for votes short.
+    let searched = cursor.records.statement - before.0.statement;
+    if items.is_empty() && searched < u64::from(MAX_PAGE) && cursor.decisions == before.1 {
+        return Ok(None);
+    }
+    let attachments = items.iter().map(Item::attachment);
+    let attachments = attachments.collect::<Result<_, _>>().map_err(damaged)?;
+    let cursor = serde_json::to_string(&cursor).map_err(damaged)?;
+    Ok(Some((attachments, cursor)))
+}
+
+/// Returns the cursor of the last attachments that were stored, or an empty text.
+pub async fn cursor(env: Env<'_>, link: &LinkStatus) -> Result<String, Error> {
+    let stored = store(env, link).last(Kind::Cursor, "").await?;
+    Ok(stored.unwrap_or_default())
+}
+
+/// Checks and stores the partner's attachments. If one is malformed, nothing changes.
+pub async fn accept(
+    env: Env<'_>,
+    link: &LinkStatus,
+    attachments: &[Attachment],
+    cursor: &str,
+) -> Result<(), Error> {
+    let items = attachments.iter().map(Item::read);
+    let items: Result<Vec<_>, _> = items.filter_map(Result::transpose).collect();
+    let items = items.map_err(|reason| Error::invalid("refused").because(reason))?;
+    let (store, now) = (store(env, link), env.chain.now.at);
+    let mut changes = Changes::default();
+    if link.side == LinkSide::Below {
+        decisions_in::accept(env, link, items, &mut changes).await?;
+    } else if counts_votes(link) {
+        note_votes(env, link).await?;
+        for item in items {
+            if let Item::VoteRecord(piece) = item {
+                records_in::accept(store, link, piece, now).await?;
+            }
+        }
+    }
+    changes.put(Kind::Cursor, "", &cursor)?;
+    store.save(changes, now).await
+}

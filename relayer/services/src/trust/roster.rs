@@ -1,0 +1,196 @@
+//! A joint group's rules and partners, as far as a partner's site has established them.
+//!
+//! The first roster is taken on trust. Afterwards the joint group's host can't change the rules, add a voter, replace a
+//! partner's keys or drop a partner by saying so: that takes a checked decision, or the partner's own signature.
+
+use folkmoot_api::action::Action;
+use folkmoot_api::changes::apply_rules;
+use folkmoot_api::charter::CharterSpec;
+use folkmoot_protocol::links::proxy::limits::RETIRED_KEYS_LAST;
+use folkmoot_protocol::links::{SignedStatement, Terms};
+use folkmoot_rules::SeatId;
+use serde::{Deserialize, Serialize};
+
+use super::items::{MAX_SEATS, Roster, RosterSeat};
+use super::signed::{Change, is_signed};
+
+/// Times are this site's, in Unix seconds.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Established {
+    /// The address by which the joint group knows this site's group.
+    pub own: String,
+    pub charter: CharterSpec,
+    /// The charter before the latest change. A proposal that opened under it can still pass.
+    pub former_charter: Option<(CharterSpec, u64)>,
+    pub partners: Vec<Partner>,
+    /// The groups that a checked decision has admitted, and that no roster has listed yet.
+    pub admitted: Vec<String>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Partner {
+    pub seat: SeatId,
+    pub group: Option<String>,
+    /// False until a checked decision admits it, unless it was in the first roster.
+    pub is_admitted: bool,
+    /// When it was first reported to have a vote.
+    pub votes_since: Option<u64>,
+    pub has_left: bool,
+    /// `None` if the joint group's own site hosts it, and so speaks for it.
+    pub link: Option<PartnerLink>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PartnerLink {
+    pub terms: Terms,
+    pub accounts: Vec<String>,
+    /// Earlier accounts, each set with the time of its replacement.
+    pub retired: Vec<(Vec<String>, u64)>,
+    pub changes_read: usize,
+}
+
+impl Established {
+    pub fn first(own: &str, roster: &Roster) -> Self {
+        let mut first = Self {
+            own: own.to_owned(),
+            charter: roster.charter.clone(),
+            former_charter: None,
+            partners: Vec::new(),
+            admitted: Vec::new(),
+        };
+        first.update(roster, 0);
+        for partner in &mut first.partners {
+            partner.is_admitted = true;
+        }
+        // This site's own group always has a vote, even if the roster leaves it out.
+        let is_listed = |partner: &Partner| partner.group.as_deref() == Some(own);
+        if !first.partners.iter().any(is_listed) {
+            first.partners.push(Partner {
+                is_admitted: true,
+                ..Partner::new(SeatId(0), Some(own.to_owned()))
+            });
+        }
+        first
+    }
+
+    /// Takes in what a later roster proves, and ignores the rest.
+    pub fn update(&mut self, roster: &Roster, now: u64) {
+        for seat in &roster.seats {
+            let is_new = self.partners.iter().all(|known| known.seat != seat.seat);
+            if is_new && self.partners.len() < MAX_SEATS {
+                self.partners
+                    .push(Partner::new(seat.seat, seat.group.clone()));
+            }
+            let mut partners = self.partners.iter_mut();
+            if let Some(partner) = partners.find(|known| known.seat == seat.seat) {
+                partner.update(seat, now);
+            }
+        }
+        self.match_admissions();
+    }
+
+    /// Applies an action of a checked decision.
+    pub fn apply(&mut self, action: &Action, now: u64) {
+        let charter = match action {
+            Action::AmendCharter { charter, .. } => Some((**charter).clone()),
+            Action::ChangeRules { changes, .. } => apply_rules(&self.charter, changes).ok(),
+            _ => None,
+        };
+        if let Some(charter) = charter {
+            self.former_charter = Some((std::mem::replace(&mut self.charter, charter), now));
+        }
+        match action {
+            Action::AdmitSeat { seat } if seat.holder.is_group() => {
+                self.admitted.push(seat.holder.keys().concat());
+                self.match_admissions();
+            }
+            Action::RemoveSeat { seat } => self.excuse(*seat),
+            Action::ChangeSeat {
+                seat,
+                standing: Some(standing),
+                ..
+            } if !standing.is_core() => self.excuse(*seat),
+            _ => {}
+        }
+    }
+
+    fn excuse(&mut self, seat: SeatId) {
+        for partner in &mut self.partners {
+            partner.has_left |= partner.seat == seat;
+        }
+    }
+
+    fn match_admissions(&mut self) {
+        let waiting = self.partners.iter_mut();
+        for partner in waiting.filter(|partner| !partner.is_admitted) {
+            let mut admitted = self.admitted.iter();
+            if let Some(place) = admitted.position(|group| Some(group) == partner.group.as_ref()) {
+                self.admitted.remove(place);
+                partner.is_admitted = true;
+            }
+        }
+    }
+}
+
+impl Partner {
+    const fn new(seat: SeatId, group: Option<String>) -> Self {
+        Self {
+            seat,
+            group,
+            is_admitted: false,
+            votes_since: None,
+            has_left: false,
+            link: None,
+        }
+    }
+
+    fn update(&mut self, reported: &RosterSeat, now: u64) {
+        if reported.votes {
+            self.votes_since.get_or_insert(now);
+        }
+        let terms = reported.terms.as_ref();
+        let terms = terms.filter(|terms| Some(&terms.upper.proxy) == self.group.as_ref());
+        if let (None, Some(terms)) = (&self.link, terms) {
+            self.link = Some(PartnerLink {
+                terms: terms.clone(),
+                accounts: terms.lower.accounts.clone(),
+                retired: Vec::new(),
+                changes_read: 0,
+            });
+        }
+        match &mut self.link {
+            Some(link) => self.has_left |= link.read_changes(&reported.changes, now),
+            None => self.has_left = self.votes_since.is_some() && !reported.votes,
+        }
+    }
+}
+
+impl PartnerLink {
+    /// Follows the key changes that the current keys have signed. Returns true if the partner has signed its farewell.
+    fn read_changes(&mut self, changes: &[SignedStatement], now: u64) -> bool {
+        let mut has_left = false;
+        for signed in changes.iter().skip(self.changes_read) {
+            if !is_signed(&self.terms, &self.accounts, signed) {
+                break;
+            }
+            match Change::read(signed) {
+                Some(Change::Accounts(accounts)) => {
+                    let former = std::mem::replace(&mut self.accounts, accounts);
+                    self.retired.push((former, now));
+                }
+                Some(Change::Farewell) => has_left = true,
+                None => break,
+            }
+            self.changes_read += 1;
+        }
+        has_left
+    }
+
+    /// Whether keys that were valid when a vote opened, or later, signed the statement.
+    pub fn has_signed(&self, signed: &SignedStatement, opened_at: u64) -> bool {
+        let retired = self.retired.iter();
+        let recent = retired.filter(|(_, at)| opened_at <= RETIRED_KEYS_LAST.after(*at));
+        let mut all = recent.map(|(accounts, _)| accounts).chain([&self.accounts]);
+        all.any(|accounts| is_signed(&self.terms, accounts, signed))
+    }
+}

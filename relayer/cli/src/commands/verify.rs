@@ -2,6 +2,7 @@
 
 mod download;
 mod minutes;
+mod partner_vote;
 mod receipt;
 mod recount;
 mod repeated_fields;
@@ -15,16 +16,17 @@ use folkmoot_wallets::signs_typed_data;
 use serde::Serialize;
 
 use self::download::Trusted;
+use self::partner_vote::PartnerArgs;
 use self::receipt::Replayed;
 use self::recount::{Recount, RecountArgs};
 use crate::output::{Report, bad, good, indent};
 use crate::signing::file::SignedFile;
 use crate::{CliError, Output, display, runtime};
 
-/// Check signed orders, ballots, receipts, minutes, decision records, results and audit trails offline, and replay a site's chain
+/// Check signed orders, ballots, receipts, minutes, decision records, results and audit trails offline, check a partner's vote, and replay a site's chain
 #[derive(Args, Debug)]
 #[command(
-    after_help = "Files are checked offline, so this can't check that the wallets that signed an order belong to the member.\n\nExample:\n  folkmoot verify order.json ballot.json\n  folkmoot verify --chain chain.jsonl.gz receipt.json\n  folkmoot verify --group wasm1… --proposal 4 --save record.json"
+    after_help = "Files are checked offline, so this can't check that the wallets that signed an order belong to the member. Only a partner's vote is checked online, against the partner's chain.\n\nExample:\n  folkmoot verify order.json ballot.json\n  folkmoot verify --chain chain.jsonl.gz receipt.json\n  folkmoot verify --group wasm1… --proposal 4 --save record.json"
 )]
 pub struct VerifyArgs {
     /// The files to check
@@ -38,6 +40,8 @@ pub struct VerifyArgs {
     signed_by: Option<String>,
     #[command(flatten)]
     vote: RecountArgs,
+    #[command(flatten)]
+    partner: PartnerArgs,
 }
 
 #[derive(Debug, Serialize)]
@@ -75,6 +79,7 @@ pub fn run(args: VerifyArgs, output: &mut Output) -> Result<(), CliError> {
         chain,
         signed_by,
         vote,
+        partner,
     } = args;
     let tracking_code = vote.tracking_code.as_deref();
     if let (Some(group), Some(proposal)) = (&vote.group, vote.proposal) {
@@ -86,13 +91,14 @@ pub fn run(args: VerifyArgs, output: &mut Output) -> Result<(), CliError> {
         let index = files.iter().position(|file| receipt::is_export(file))?;
         Some(files.remove(index))
     });
-    let replay = export.map(|export| receipt::replay_for(&export, &files));
+    let votes = files.iter().filter_map(|file| partner_vote::height(file));
+    let replay = export.map(|export| receipt::replay_for(&export, &files, votes));
     let replay = replay.transpose()?;
     let trusted = Trusted {
         account: signed_by.as_deref(),
         chain: replay.as_ref(),
     };
-    let verdict = |file| verdict(file, trusted, tracking_code);
+    let verdict = |file| verdict(file, trusted, tracking_code, &partner);
     let files: Vec<Verdict> = files.into_iter().map(verdict).collect();
     let bad = files.iter().filter(|file| !file.good).count();
     let all = files.len();
@@ -110,7 +116,12 @@ pub fn run(args: VerifyArgs, output: &mut Output) -> Result<(), CliError> {
     }
 }
 
-fn verdict(path: PathBuf, trusted: Trusted<'_>, tracking_code: Option<&str>) -> Verdict {
+fn verdict(
+    path: PathBuf,
+    trusted: Trusted<'_>,
+    tracking_code: Option<&str>,
+    partner: &PartnerArgs,
+) -> Verdict {
     let mut verdict = Verdict {
         file: path,
         good: false,
@@ -142,6 +153,10 @@ fn verdict(path: PathBuf, trusted: Trusted<'_>, tracking_code: Option<&str>) -> 
     let receipt = receipt::read_receipt(&verdict.file);
     let receipt = receipt.map(|receipt| receipt::check(&receipt?, trusted.chain));
     let checked = receipt
+        .or_else(|| {
+            let file = partner_vote::read(&verdict.file)?;
+            Some(file.and_then(|file| partner_vote::check(&file, partner, trusted.chain)))
+        })
         .or_else(|| download::check(&verdict.file, trusted))
         .or_else(|| minutes::check(&verdict.file, trusted.account));
     if let Some(checked) = checked {

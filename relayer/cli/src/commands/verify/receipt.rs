@@ -1,11 +1,12 @@
 //! Checks members' receipts against a site's exported chain.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::io::Read;
 use std::path::Path;
 
 use cosmwasm_std::Event;
 use folkmoot_daemon::api::SignedReceipt;
-use folkmoot_localnet::{Checkpoint, Replay, replay_releases};
+use folkmoot_localnet::{Checkpoint, Replay, ReplayError, replay_releases};
 use serde::Serialize;
 
 use crate::CliError;
@@ -69,7 +70,7 @@ impl Replayed {
 /// Whether a file is gzipped, as an exported chain is and nothing else that `verify` reads.
 pub fn is_export(path: &Path) -> bool {
     let mut start = [0; 2];
-    let read = |mut file| std::io::Read::read_exact(&mut file, &mut start);
+    let read = |mut file| Read::read_exact(&mut file, &mut start);
     std::fs::File::open(path).and_then(read).is_ok() && start == [0x1f, 0x8b]
 }
 
@@ -88,19 +89,31 @@ pub fn read_receipt(path: &Path) -> Option<Result<SignedReceipt, String>> {
     Some(serde_json::from_value(file).map_err(|error| error.to_string()))
 }
 
-/// Replays an export, keeping the blocks that the receipts among `files` name.
-pub fn replay_for(export: &Path, files: &[impl AsRef<Path>]) -> Result<Replay, CliError> {
+/// Replays an export, keeping the blocks that the receipts among `files` name, and those at the `other` heights.
+pub fn replay_for(
+    export: &Path,
+    files: &[impl AsRef<Path>],
+    other: impl Iterator<Item = u64>,
+) -> Result<Replay, CliError> {
     let receipts = files.iter();
     let receipts = receipts.filter_map(|file| read_receipt(file.as_ref())?.ok());
-    let heights: BTreeSet<u64> = receipts.map(|receipt| receipt.height).collect();
+    let heights: BTreeSet<u64> = receipts
+        .map(|receipt| receipt.height)
+        .chain(other)
+        .collect();
     let file = std::fs::File::open(export).map_err(CliError::file(export))?;
+    replay(file, &heights)
+        .map_err(|error| CliError::Failed(format!("{}: {error}", export.display())))
+}
+
+/// Replays an export with the contracts of each release, keeping the blocks at these heights.
+pub fn replay(export: impl Read + Send, heights: &BTreeSet<u64>) -> Result<Replay, ReplayError> {
     let mut releases = vec![vec![
         folkmoot_embedded::group_code(),
         folkmoot_embedded::ballot_box_code(),
     ]];
     releases.extend(folkmoot_embedded::earlier_releases());
-    replay_releases(file, &releases, &heights)
-        .map_err(|error| CliError::Failed(format!("{}: {error}", export.display())))
+    replay_releases(export, &releases, heights)
 }
 
 /// Returns what a receipt shows, or what is wrong with it or with the chain.

@@ -7,7 +7,7 @@ use folkmoot_rules::ProposalId;
 pub(super) type Index = Vec<(u64, ProposalId)>;
 
 /// The number of keys by which proposals are indexed.
-pub(super) const KEYS: usize = 10;
+pub(super) const KEYS: usize = 11;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct MovementSummary {

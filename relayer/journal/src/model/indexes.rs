@@ -33,6 +33,8 @@ enum Key {
     Election,
     /// Its own number, if its result has reached a joint group.
     RolledUp,
+    /// The key of its meeting, if it is a motion.
+    Meeting,
     /// Its own number, if it adopts a statement of purpose.
     Purpose,
 }
@@ -70,6 +72,7 @@ impl Key {
                     .max()
             }
             Self::Election => formalities?.election.is_some().then_some(view.proposal.0),
+            Self::Meeting => Some(proposal.motion()?.meeting.key),
             Self::RolledUp => view.roll_up.is_some().then_some(view.proposal.0),
             Self::Purpose => {
                 let mut actions = proposal.content.actions.iter();
@@ -143,6 +146,12 @@ impl Group {
     /// Returns the open and past elections, including runoffs.
     pub fn elections(&self) -> impl DoubleEndedIterator<Item = &Proposal> {
         self.lookup(Key::Election, 0..=u64::MAX)
+    }
+
+    /// Internal. Returns the motions whose meeting has this key. Any proposer can name any key.
+    #[doc(hidden)]
+    pub fn motions_for(&self, key: u64) -> impl Iterator<Item = &Proposal> {
+        self.lookup(Key::Meeting, key..=key)
     }
 
     /// Returns the mirrors whose results have reached their joint groups.

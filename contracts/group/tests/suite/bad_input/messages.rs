@@ -314,7 +314,7 @@ fn invitations_books_and_bylaws(world: &World, seat: SeatId) -> [ExecuteMsg; 25]
         ExecuteMsg::DiscardStake { seat: SeatId(1) },
         ExecuteMsg::CountStake { seat: SeatId(1) },
         ExecuteMsg::ProposeMotion {
-            proposal: crate::world::spec("A motion", vec![]),
+            proposal: spec("A motion", vec![]),
             meeting: folkmoot_api::meetings::MeetingSpec::new(1, SeatId(1), 1, 2),
         },
         ExecuteMsg::PostponeMotions {

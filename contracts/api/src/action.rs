@@ -430,6 +430,13 @@ impl Action {
         matches!(self, Self::AmendCharter { .. } | Self::ChangeRules { .. })
     }
 
+    /// Internal. Returns true if the action changes the charter's `trusted_code`, and nothing else.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn only_trusts_code(&self) -> bool {
+        matches!(self, Self::ChangeRules { changes, .. } if matches!(changes[..], [RuleChange::TrustedCode(_)]))
+    }
+
     /// Returns true if the action replaces the bylaws or changes part of them.
     #[must_use]
     pub const fn changes_bylaws(&self) -> bool {

@@ -8,7 +8,7 @@ use crate::action::{Action, ActionError, Bill};
 
 impl CharterSpec {
     /// Returns the procedure that decides a combined decision, or `None` if one of the charter's procedures covers all the
-    /// actions. Only a proposal that joins a group, or that appoints an oversight group, can combine procedures.
+    /// actions. Only a proposal that links with another group can combine procedures.
     #[must_use]
     pub fn combined_procedure(&self, actions: &[Action]) -> Option<Result<Procedure, ActionError>> {
         let bill = Bill::of(actions).ok()?;
@@ -42,7 +42,7 @@ impl CharterSpec {
             if index == first_index || others.contains(&index) {
                 continue;
             }
-            if !only_joins(actions) && !only_starts_oversight(actions) {
+            if !only_links(actions) {
                 return Err(mixed(first, procedure));
             }
             others.push(index);
@@ -64,6 +64,19 @@ impl CharterSpec {
         }
         Ok(combined)
     }
+}
+
+/// Whether the actions make one link. They may first trust the other group's code, as a link to another site needs.
+fn only_links(actions: &[Action]) -> bool {
+    let rest = match actions {
+        [trust, Action::BecomeHouse { .. }] if trust.only_trusts_code() => return true,
+        [trust, Action::AdmitSeat { seat }] if trust.only_trusts_code() => {
+            return seat.holder.is_group();
+        }
+        [trust, rest @ ..] if trust.only_trusts_code() => rest,
+        _ => actions,
+    };
+    only_joins(rest) || only_starts_oversight(rest)
 }
 
 /// Whether the actions join one group, and otherwise only pay into it and name representatives. Unrelated matters keep

@@ -101,7 +101,11 @@ impl Outlook<'_> {
             .map_err(never)
     }
 
+    /// A proposal that starts by changing the trusted code is checked only when it is executed.
     pub(crate) fn trusted(&self, group: &str) -> Seen {
+        if self.actions.first().is_some_and(Action::only_trusts_code) {
+            return Ok(());
+        }
         check_trusted(self.deps, self.env, group).map_err(today(Hindrance::Contract))
     }
 
@@ -169,7 +173,11 @@ impl Outlook<'_> {
     }
 
     pub(crate) fn charter(&self, place: usize, version: u32, spec: &CharterSpec) -> Seen {
-        if self.earlier(place).any(Action::changes_charter) {
+        // Named changes are merged, so they can follow a change of the trusted code.
+        let is_named = matches!(self.actions.get(place), Some(Action::ChangeRules { .. }));
+        let outdates =
+            |action: &Action| action.changes_charter() && !(is_named && action.only_trusts_code());
+        if self.earlier(place).any(outdates) {
             return Err(never(ActionError::Outdated {
                 what: "charter version",
                 written: version,

@@ -1,6 +1,7 @@
 //! One decision joins, pays in and names a representative, and meets the requirements of each part.
 
 use folkmoot_api::bylaws::{Bylaws, Formalities};
+use folkmoot_api::changes::RuleChange;
 use folkmoot_group::action::{ActionKind, Ground};
 use folkmoot_group::charter::{Covers, ElectorateKind, Proposers};
 use folkmoot_presets::{House, Preset, Setting};
@@ -10,8 +11,10 @@ use super::*;
 use crate::bylaws::{ballot_box, bylaws};
 use crate::world::houses::{appoint_house, become_house};
 use crate::world::roles::role;
+use crate::world::{CODE, checksum};
 
 const SHARE: u128 = 40_000;
+const FORK: &[u8] = b"a fork";
 
 fn preset(name: &str, setting: &Setting) -> CharterSpec {
     name.parse::<Preset>().unwrap().charter(setting)
@@ -175,4 +178,74 @@ fn a_combined_decision_bypasses_no_proposer_or_voter_and_carries_nothing_else() 
     actions.push(venture.pay_caterer(1));
     club.group
         .can_not_do(&club.everybody(), actions, "two procedures");
+}
+
+fn trust(code: &[u8]) -> Action {
+    Action::ChangeRules {
+        version: 1,
+        changes: vec![RuleChange::TrustedCode(vec![checksum(code)])],
+    }
+}
+
+/// Returns a club whose rules and other decisions need these majorities, and a group that runs other code.
+fn club_and_fork(amending: Rule, other: Rule) -> (Club, Group) {
+    let world = World::new();
+    let week = Seconds::days(7);
+    let kinds = Covers::Kinds(vec![ActionKind::AmendCharter]);
+    let rules = charter()
+        .decides(other, week)
+        .procedure("foundations", kinds, amending, week);
+    let club = Club::new(&world, "Club", 5, rules.spec());
+    let fork = world
+        .group("Fork")
+        .people([&club.people[0]])
+        .charter(&joint_charter().trusts(checksum(CODE)))
+        .code(world.store_group_code(FORK), FORK)
+        .found();
+    (club, fork)
+}
+
+#[test]
+fn one_decision_trusts_code_and_links_under_the_stricter_procedure() {
+    let (strict, lenient) = (Rule::three_quarters(), Rule::majority());
+    for (amending, other) in [(strict, lenient), (lenient, strict)] {
+        let (club, fork) = club_and_fork(amending, other);
+        let actions = vec![trust(FORK), actions::join(&fork, LEAD), Action::appoint(1)];
+        let rejected = club.proposes(actions.clone());
+        assert_eq!(rejected.view().rule, strict);
+        rejected.is_voted(&club.people[..3], &club.people[3..]);
+        club.group.world().advance_to(rejected.deadline());
+        assert_eq!(rejected.status(), Status::Rejected);
+        club.decides(actions);
+    }
+    let (club, fork) = club_and_fork(strict, lenient);
+    club.decides(vec![trust(FORK), become_house(&fork, Seconds::days(30))]);
+}
+
+#[test]
+fn trusting_code_carries_no_other_change_and_must_name_the_right_code() {
+    let (club, fork) = club_and_fork(Rule::three_quarters(), Rule::majority());
+    let join = actions::join(&fork, LEAD);
+    let notice = RuleChange::KeyNotice(Seconds::days(9));
+    let change = |changes| Action::ChangeRules {
+        version: 1,
+        changes,
+    };
+    let both = vec![
+        RuleChange::TrustedCode(vec![checksum(FORK)]),
+        notice.clone(),
+    ];
+    for actions in [
+        vec![change(both), join.clone()],
+        vec![trust(FORK), join.clone(), change(vec![notice])],
+        vec![trust(FORK), Action::appoint(1)],
+    ] {
+        club.group
+            .can_not_do(&club.everybody(), actions, "two procedures");
+    }
+    let actions = vec![trust(b"other code"), join];
+    let proposal = club.group.passes(&club.everybody(), "Join", actions);
+    proposal.executes();
+    assert_eq!(proposal.status(), Status::ExecutionFailed);
+    assert_eq!(club.group.view().charter_version, 1);
 }

@@ -305,7 +305,7 @@ pub enum Grant {
     Wallet {
         /// The text of the challenge.
         text: String,
-        /// The wallet's signature, in any format that `docs/wallets.md` describes.
+        /// The wallet's signature, in any format that `docs/integrating/signing.md` describes.
         signature: Value,
         /// The cooperative to act for, if the wallet has seats in several.
         #[serde(default, skip_serializing_if = "Option::is_none")]

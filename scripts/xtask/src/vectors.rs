@@ -16,7 +16,7 @@ use sha2::{Digest, Sha256};
 use crate::key::{FORMATS, Key, SignatureFormat};
 
 const ABOUT: &str = "Orders and ballots signed in each form; written by `cargo xtask gen`. fields: what is signed, as \
-docs/wallets.md has it, integers of 64 bits as decimal strings. digest: what the key signs (of adr036 the sha-256 of the document, of a \
+docs/integrating/signing.md has it, integers of 64 bits as decimal strings. digest: what the key signs (of adr036 the sha-256 of the document, of a \
 passkey that of what its authenticator signs). answer: what the wallet answered. carried: base64, as carry_orders and \
 cast_ballots take it. The secret of a key is the sha-256 of its seed. other_signer: good signatures over something else.";
 const PREFIX: &str = "wasm";

@@ -1,5 +1,5 @@
-//! Responses in the cw3 format, which let tools read a group as a multisig. `docs/interop.md` describes the mapping. Use the
-//! group's own queries for anything that cw3 can't express.
+//! Responses in the cw3 format, which let tools read a group as a multisig. `docs/integrating/interop.md` describes the
+//! mapping. Use the group's own queries for anything that cw3 can't express.
 
 use cosmwasm_std::{Binary, Coin, Decimal, Timestamp};
 use folkmoot_rules::Choice;

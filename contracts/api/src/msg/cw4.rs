@@ -1,4 +1,5 @@
-//! Responses in the cw4 format, which let tools read a group as a weighted member list. `docs/interop.md` describes the mapping.
+//! Responses in the cw4 format, which let tools read a group as a weighted member list. `docs/integrating/interop.md`
+//! describes the mapping.
 
 use folkmoot_wire::{Decode, Encode};
 use schemars::JsonSchema;

@@ -1,5 +1,5 @@
 //! Checks the project's own signed orders and ballots in all four formats (`schema/vectors/orders.json`), and the
-//! worked examples in `docs/wallets.md`, which come from them.
+//! worked examples in `docs/integrating/signing.md`, which come from them.
 
 use base64::{
     Engine as _, engine::general_purpose::STANDARD, engine::general_purpose::URL_SAFE_NO_PAD,
@@ -12,7 +12,7 @@ use sha2::{Digest, Sha256};
 use crate::wallets::{account, bytes, verdict};
 
 const VECTORS: &str = include_str!("../../../../schema/vectors/orders.json");
-const PAGE: &str = include_str!("../../../../docs/wallets.md");
+const PAGE: &str = include_str!("../../../../docs/integrating/signing.md");
 
 fn vectors() -> Value {
     serde_json::from_str(VECTORS).expect("JSON")
@@ -211,7 +211,7 @@ fn the_pages_worked_examples_are_the_vectors() {
     let shown = |part: &str| {
         assert!(
             PAGE.contains(part),
-            "docs/wallets.md lacks what schema/vectors/orders.json has:\n{part}"
+            "docs/integrating/signing.md lacks what schema/vectors/orders.json has:\n{part}"
         );
     };
     for vector in [order, ballot] {

@@ -23,7 +23,7 @@ use crate::{CliError, input, parse};
 const ABOUT: &str = "A Folkmoot order or ballot. A wallet signs to_sign: an Ethereum wallet typed_data \
 (eth_signTypedData_v4) or text (personal_sign), a Cosmos wallet text (signArbitrary), a passkey challenge. Put what it \
 answers into signatures, as {\"wallet\": …, \"signature\": …}, or use `folkmoot sign add`; check it with `folkmoot verify`; \
-anybody may then carry it with `folkmoot carry`. docs/wallets.md has the details.";
+anybody may then carry it with `folkmoot carry`. docs/integrating/signing.md has the details.";
 
 /// An order or a ballot, with the messages to sign and the signatures collected so far.
 #[derive(Debug, Clone, Serialize, Deserialize)]

@@ -37,7 +37,7 @@ pub struct NewVote {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Signature {
-    /// The signature of the text or the typed data, in any format that `docs/wallets.md` describes.
+    /// The signature of the text or the typed data, in any format that `docs/integrating/signing.md` describes.
     pub signature: Value,
     /// Copied from the signing request.
     pub expires: u64,

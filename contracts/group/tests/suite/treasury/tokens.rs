@@ -130,7 +130,7 @@ fn transfer(to: &Addr, amount: u128) -> Cw20ExecuteMsg {
     }
 }
 
-/// Follows the recipe in docs/interop.md: a `call` with the token's own `transfer` message.
+/// Follows the recipe in docs/integrating/interop.md: a `call` with the token's own `transfer` message.
 #[test]
 fn a_decision_pays_tokens_by_a_call() {
     let club = Club::new();

@@ -99,6 +99,35 @@ fn another_story_can_be_selected_by_name() {
 }
 
 #[test]
+fn the_barbecue_is_told_on_two_chains_with_two_web_addresses() {
+    let told = folkmoot(&["demo", "--story", "two-sites", "--once", "--json"]);
+    let lines = String::from_utf8(told.stdout).unwrap();
+    let log = String::from_utf8_lossy(&told.stderr);
+    assert!(told.status.success(), "{lines}\n{log}");
+    let steps = lines
+        .lines()
+        .map(|line| serde_json::from_str(line).unwrap());
+    let steps: Vec<Value> = steps.collect();
+    let all = |name: &str| Vec::from_iter(steps.iter().filter(|step| step["step"] == name));
+    let started = all("started");
+    assert_ne!(started[0]["rpc"], started[1]["rpc"]);
+    assert_ne!(started[0]["api"], started[1]["api"]);
+    assert_eq!(all("decided_to_join").len(), 2);
+    let decided = all("decided").into_iter();
+    let tallies = decided.map(|step| json!([step["group"], step["yes"], step["no"]]));
+    assert_eq!(
+        Vec::from_iter(tallies),
+        [
+            json!(["Swim Buddies", 3, 1]),
+            json!(["Outdoor Enthusiasts", 4, 2])
+        ]
+    );
+    assert_eq!(all("rolled_up").len(), 2);
+    assert_eq!(all("paid")[0]["amount"], 500);
+    assert_eq!(steps.last().unwrap()["sums"], json!({ "committee": 100 }));
+}
+
+#[test]
 fn only_the_joint_venture_has_variations_and_unknown_stories_are_rejected() {
     let varied = folkmoot(&["demo", "--story", "fellowship", "--variations"]);
     assert_eq!(varied.status.code(), Some(1));

@@ -1,8 +1,9 @@
 //! Lets the demo's story call the services as its members, who have no browser to sign in with.
 
-use folkmoot_services::{Context, Error};
+use folkmoot_services::{Context, Error, ventures};
 use folkmoot_words::Words;
 
+use crate::error::Refusal;
 use crate::request::RequestContext;
 use crate::site::Pages;
 
@@ -13,6 +14,11 @@ impl DemoMember {
     /// Returns the context in which the member is the caller.
     pub fn services(&self) -> Context<'_> {
         self.0.services()
+    }
+
+    /// Returns the site, as the operations on ventures need it.
+    pub fn site(&self) -> &impl ventures::Host<Error = Refusal> {
+        &*self.0.site
     }
 }
 

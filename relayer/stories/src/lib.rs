@@ -26,6 +26,9 @@ pub mod playground;
 mod story;
 mod time_scale;
 pub mod two_houses;
+/// Internal.
+#[doc(hidden)]
+pub mod two_sites;
 pub mod variations;
 
 pub use catalog::UnknownStory;

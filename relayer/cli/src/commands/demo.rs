@@ -8,6 +8,7 @@ use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use folkmoot_chain::clock::{Clock, SystemClock};
 use folkmoot_stories::election::{self, OpenElection};
 use folkmoot_stories::food_coop::FoodCoop;
+use folkmoot_stories::two_sites::{self, TwoSites};
 use folkmoot_stories::variations::{Variation, all};
 use folkmoot_stories::{
     ChainConfig, HostError, Reporter, Rpc, Step, Story, StoryError, StoryResult, joint_venture,
@@ -30,7 +31,7 @@ const WIDTH: usize = 92;
     after_help = "Example:\n  folkmoot demo --story two-houses --once\n  folkmoot demo --node http://127.0.0.1:26657 --key NAME"
 )]
 pub struct Args {
-    /// The story to play: two clubs' barbecue, oversight by stakeholders, groups without leaders, shared resources, or a secret election
+    /// The story to play: two clubs' barbecue on one site or on two, oversight by stakeholders, groups without leaders, shared resources, or a secret election
     #[arg(long, value_name = "NAME", default_value = "joint-venture", value_parser = story_parser())]
     pub story: &'static Story,
     /// Exit when the story ends, instead of serving the web app
@@ -57,8 +58,13 @@ pub struct Args {
 
 /// Parses a story's name, and lists all the names in the help.
 fn story_parser() -> impl TypedValueParser<Value = &'static Story> {
-    PossibleValuesParser::new(Story::all().map(|story| PossibleValue::new(story.name)))
-        .try_map(|name| name.parse::<&'static Story>())
+    let stories = Story::all().chain([&two_sites::STORY]);
+    PossibleValuesParser::new(stories.map(|story| PossibleValue::new(story.name))).try_map(|name| {
+        match name == two_sites::STORY.name {
+            true => Ok(&two_sites::STORY),
+            false => name.parse::<&'static Story>(),
+        }
+    })
 }
 
 /// Runs the demo. Ctrl-C stops it, even in the middle of the story.
@@ -77,6 +83,9 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
             args.story
         )));
     }
+    if args.story.name == two_sites::STORY.name {
+        return play_on_two_sites(args, output).await;
+    }
     let chain_config = args.place.open(args.story).await?;
     let host = host(chain_config.clone()).await.map_err(failed)?;
     host.use_services(folkmoot_stories::Services {
@@ -86,11 +95,7 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
         admin_listen: args.admin_listen,
     })
     .await;
-    let open = Endpoints {
-        step: "started",
-        rpc: host.node_url().to_owned(),
-        api: host.api_url().await,
-    };
+    let open = Endpoints::of(&host).await;
     if output.is_json() {
         output.object(&open)?;
     }
@@ -104,6 +109,42 @@ async fn play(args: &Args, output: &mut Output) -> Result<(), CliError> {
         return Ok(());
     }
     serve(&host, args.story, chain_config.is_none(), &open, output).await
+}
+
+async fn play_on_two_sites(args: &Args, output: &mut Output) -> Result<(), CliError> {
+    if !args.place.is_built_in() {
+        return Err(CliError::refused(
+            "the two-sites story starts two chains of its own, so leave out --node",
+        ));
+    }
+    let sites = TwoSites::start().await;
+    let sites = sites.map_err(|error| CliError::other("the demo can't start", error))?;
+    let both = [&sites.outdoors, &sites.swimmers];
+    if output.is_json() {
+        for site in both {
+            output.object(&Endpoints::of(&site.host).await)?;
+        }
+    }
+    let narrator = Narrator::of(output, args.story);
+    let result = sites.play(&narrator).await;
+    narrator.end(result)?;
+    if args.once {
+        return Ok(());
+    }
+    if !output.is_json() {
+        let heading = bold("Explore the results on either site. Press Ctrl-C to stop.");
+        output.line(&format!("\n{heading}"))?;
+    }
+    for site in both {
+        let (group, url) = (site.club_name(), site.pages.url());
+        match output.is_json() {
+            true => output
+                .object(&serde_json::json!({ "step": "pages", "url": url, "group": group }))?,
+            false => output.line(&format!("{group}: {url}"))?,
+        }
+    }
+    sites.serve().await;
+    std::future::pending().await
 }
 
 /// Serves the web app until the command is stopped.
@@ -232,6 +273,14 @@ struct Endpoints {
 }
 
 impl Endpoints {
+    async fn of(host: &Rpc) -> Self {
+        Self {
+            step: "started",
+            rpc: host.node_url().to_owned(),
+            api: host.api_url().await,
+        }
+    }
+
     fn words(&self) -> String {
         let api = self.api.as_deref().unwrap_or("nowhere");
         let rpc = &self.rpc;

@@ -16,13 +16,13 @@ use crate::error::{Context, StoryError, StoryResult};
 use crate::host::{Host, submit_ballots};
 use crate::people::{Person, fund_accounts};
 
-pub(super) struct Coop<'h> {
-    pub(super) group: Group<'h>,
-    pub(super) people: Vec<Person>,
-    pub(super) site: Site,
+pub(crate) struct Coop<'h> {
+    pub(crate) group: Group<'h>,
+    pub(crate) people: Vec<Person>,
+    pub(crate) site: Site,
 }
 
-pub(super) fn described(title: &str, text: &str, actions: Vec<Action>) -> ProposalSpec {
+pub(crate) fn described(title: &str, text: &str, actions: Vec<Action>) -> ProposalSpec {
     ProposalSpec {
         text: Text::Stored(text.to_owned()),
         ..spec(title, actions)
@@ -31,7 +31,7 @@ pub(super) fn described(title: &str, text: &str, actions: Vec<Action>) -> Propos
 
 impl<'h> Coop<'h> {
     /// Creates a members-only group whose first members have chain accounts. The others sign their ballots.
-    pub(super) async fn create(
+    pub(crate) async fn create(
         host: &'h dyn Host,
         site: &Site,
         name: &str,
@@ -63,7 +63,7 @@ impl<'h> Coop<'h> {
     }
 
     /// Has the treasurer record income, and the first member confirm it.
-    pub(super) async fn earn(&self, description: &str, euros: u64) -> StoryResult<()> {
+    pub(crate) async fn earn(&self, description: &str, euros: u64) -> StoryResult<()> {
         let entry = self
             .site
             .income(self.member(TREASURER)?, &self.group, description, euros)
@@ -74,7 +74,7 @@ impl<'h> Coop<'h> {
     }
 
     /// Has the treasurer take a step in a joint group's books.
-    pub(super) async fn enter_in(
+    pub(crate) async fn enter_in(
         &self,
         joint: &Group<'_>,
         step: EntryStep,
@@ -94,14 +94,14 @@ impl<'h> Coop<'h> {
             .context(format!("keeping the books of {}", self.group.name))
     }
 
-    pub(super) fn member(&self, place: usize) -> StoryResult<&Person> {
+    pub(crate) fn member(&self, place: usize) -> StoryResult<&Person> {
         self.people.get(place).ok_or_else(|| StoryError::Missing {
             what: format!("member {place} of {}", self.group.name),
         })
     }
 
     /// Returns an action that gives a member a role, or makes them the group's representative.
-    pub(super) async fn appoint(&self, place: usize, role: Option<&str>) -> StoryResult<Action> {
+    pub(crate) async fn appoint(&self, place: usize, role: Option<&str>) -> StoryResult<Action> {
         let wallet = self.member(place)?.wallet();
         Ok(Action::Appoint {
             seat: self.group.seat_id_of(wallet.key()).await?,
@@ -110,7 +110,7 @@ impl<'h> Coop<'h> {
         })
     }
 
-    pub(super) async fn propose(
+    pub(crate) async fn propose(
         &self,
         proposer: usize,
         proposal: ProposalSpec,
@@ -121,7 +121,7 @@ impl<'h> Coop<'h> {
     }
 
     /// Sends a message that opens a proposal, and votes on that proposal.
-    pub(super) async fn open(
+    pub(crate) async fn open(
         &self,
         proposer: usize,
         message: ExecuteMsg,
@@ -137,7 +137,7 @@ impl<'h> Coop<'h> {
 
     /// Casts the signed ballots in one transaction, which is much quicker than handing each to the relayer. The minority
     /// votes first, because a proposal accepts no more ballots once its outcome is certain.
-    pub(super) async fn vote(&self, proposal: &Proposal<'h>, votes: &str) -> StoryResult<()> {
+    pub(crate) async fn vote(&self, proposal: &Proposal<'h>, votes: &str) -> StoryResult<()> {
         let marks = votes.chars().filter(|mark| *mark != ' ');
         let mut marked: Vec<_> = self.people.iter().zip(marks).collect();
         marked.sort_by_key(|(_, mark)| votes.matches(*mark).count());

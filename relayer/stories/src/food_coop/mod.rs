@@ -4,10 +4,10 @@
 //! Each visitor takes over one of the co-op's members, and gets a joint decision of their own: the farm has voted yes,
 //! the bakery has voted no, and Riverside is one vote short.
 
-mod coop;
+pub(crate) mod coop;
 mod founding;
-mod script;
-mod site;
+pub(crate) mod script;
+pub(crate) mod site;
 
 use folkmoot_pages::{DemoVisits, Pages};
 use folkmoot_rules::{Seconds, Status};

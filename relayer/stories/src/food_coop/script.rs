@@ -16,7 +16,7 @@ const GRACE: usize = 3;
 const SAM: usize = 4;
 const NOOR: usize = 5;
 /// The place of the member who keeps the books, in each co-op.
-pub(super) const TREASURER: usize = TOM;
+pub(crate) const TREASURER: usize = TOM;
 /// Each co-op's first members have chain accounts, so they can propose and keep the books.
 pub(super) const WITH_ACCOUNTS: usize = 3;
 /// The last members of Riverside, whose keys are given to visitors in turn.

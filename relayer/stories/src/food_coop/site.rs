@@ -13,22 +13,26 @@ use crate::client::group::Group;
 use crate::error::{Context, StoryResult, broken};
 use crate::people::Person;
 
-pub(super) const CURRENCY: &str = "EUR";
+pub(crate) const CURRENCY: &str = "EUR";
 
-pub(super) const fn cents(euros: u64) -> u64 {
+pub(crate) const fn cents(euros: u64) -> u64 {
     euros * 100
 }
 
-fn attempt<T>(what: &str, result: Result<T, Error>) -> StoryResult<T> {
+pub(crate) fn attempt<T>(what: &str, result: Result<T, Error>) -> StoryResult<T> {
     result.map_err(broken).context(what)
 }
 
 #[derive(Clone)]
-pub(super) struct Site(pub(super) Pages);
+pub(crate) struct Site(pub(crate) Pages);
 
 impl Site {
     /// Waits until the site has read the latest block.
-    async fn sign_in(&self, person: &Person, group: &Group<'_>) -> StoryResult<DemoMember> {
+    pub(crate) async fn sign_in(
+        &self,
+        person: &Person,
+        group: &Group<'_>,
+    ) -> StoryResult<DemoMember> {
         group
             .host
             .settle()
@@ -41,7 +45,7 @@ impl Site {
     }
 
     /// Makes a new group members-only, with books and these private names.
-    pub(super) async fn register(
+    pub(crate) async fn register(
         &self,
         founder: &Person,
         group: &Group<'_>,
@@ -66,7 +70,7 @@ impl Site {
     }
 
     /// Sends a message to the person's own group, with references in place of its texts.
-    pub(super) async fn send(
+    pub(crate) async fn send(
         &self,
         person: &Person,
         group: &Group<'_>,
@@ -82,7 +86,7 @@ impl Site {
     }
 
     /// Stores the details of a payment from a group's books, and returns the message that proposes it.
-    pub(super) async fn request_payment(
+    pub(crate) async fn request_payment(
         &self,
         person: &Person,
         group: &Group<'_>,
@@ -96,7 +100,7 @@ impl Site {
     }
 
     /// Stores the details of some income, and returns the entry to record.
-    pub(super) async fn income(
+    pub(crate) async fn income(
         &self,
         treasurer: &Person,
         group: &Group<'_>,
@@ -118,7 +122,7 @@ impl Site {
     }
 
     /// Marks all of a group's approved payments as paid.
-    pub(super) async fn pay_all(&self, treasurer: &Person, group: &Group<'_>) -> StoryResult<()> {
+    pub(crate) async fn pay_all(&self, treasurer: &Person, group: &Group<'_>) -> StoryResult<()> {
         let member = self.sign_in(treasurer, group).await?;
         let cx = member.services();
         let paying = async {

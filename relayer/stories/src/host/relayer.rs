@@ -102,6 +102,11 @@ impl Relayer {
         self.running.as_ref().map(Relay::api_url)
     }
 
+    /// Takes effect at the next restart.
+    pub(super) fn publish_by_address(&mut self) {
+        self.config.peers.own = self.api_url().unwrap_or_default();
+    }
+
     pub(super) fn is_running(&self) -> bool {
         self.running.is_some()
     }

@@ -19,7 +19,7 @@ use folkmoot_chain::{
 };
 use folkmoot_embedded::{BALLOT_BOX_WASM, chain_options};
 use folkmoot_founding::StandardBox;
-use folkmoot_localnet::{Handle, spawn_with};
+use folkmoot_localnet::{Config, Handle, spawn_with};
 use folkmoot_rules::{ProposalId, Seconds};
 use prost::{Message as _, Name};
 use serde_json::Value;
@@ -56,10 +56,28 @@ pub struct Rpc {
 impl Rpc {
     /// Starts an embedded chain on a free port. Its clock advances only with each block or on request.
     pub async fn embedded() -> Result<Self, HostError> {
-        let chain = spawn_with(embedded_config(), chain_options())
-            .await
-            .map_err(broken)?;
-        let host = Self::connect(ChainConfig::embedded(&chain)?).await?;
+        Self::start_chain(embedded_config(), "").await
+    }
+
+    /// Like [`Self::embedded`], for one of several chains. Their people and servers have different keys.
+    pub(crate) async fn embedded_as(chain_id: &str) -> Result<Self, HostError> {
+        let mut config = embedded_config();
+        chain_id.clone_into(&mut config.chain_id);
+        Self::start_chain(config, chain_id).await
+    }
+
+    /// Gives the web app its IP address instead of `localhost`. A browser shares cookies between one host's ports.
+    pub(crate) async fn publish_by_address(&self) {
+        self.relayer.lock().await.publish_by_address();
+    }
+
+    async fn start_chain(config: Config, edition: &str) -> Result<Self, HostError> {
+        let chain = spawn_with(config, chain_options()).await.map_err(broken)?;
+        let chain_config = ChainConfig {
+            edition: edition.to_owned(),
+            ..ChainConfig::embedded(&chain)?
+        };
+        let host = Self::connect(chain_config).await?;
         Ok(Self {
             chain: Some(chain),
             ..host

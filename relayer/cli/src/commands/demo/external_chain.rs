@@ -36,6 +36,10 @@ pub struct ChainChoiceArgs {
 }
 
 impl ChainChoiceArgs {
+    pub(super) fn is_built_in(&self) -> bool {
+        self.node.is_empty()
+    }
+
     /// Checks the funds and uploads the group contract's code. Returns `None` if no node was given.
     pub async fn open(&self, story: &Story) -> Result<Option<ChainConfig>, CliError> {
         if self.node.is_empty() {

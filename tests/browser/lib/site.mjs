@@ -55,6 +55,9 @@ export async function hosted() {
   }
   const stop = () => Promise.all([once(child, 'exit'), child.kill()]);
   const { url: site, setup_link_file: linkFile } = await serve(0);
+  /** Ends the process at once, as a power cut would. */
+  const kill = () => Promise.all([once(child, 'exit'), child.kill('SIGKILL')]);
+  const start = () => serve(new URL(site).port);
   async function skip(days) {
     await stop();
     ahead += days;
@@ -99,7 +102,7 @@ export async function hosted() {
     const file = join(folder, 'site.toml');
     writeFileSync(file, readFileSync(file, 'utf8').replace(/^public_url = .*/m, `public_url = "${url}"`));
   }
-  return { site, folder, setupLink: readFileSync(linkFile, 'utf8').trim(), skip, pass, stop, rename, restore };
+  return { site, folder, setupLink: readFileSync(linkFile, 'utf8').trim(), skip, pass, stop, kill, start, rename, restore };
 }
 
 /** A relayer on whose pages anybody may found, on wasmd if a network is named. */

@@ -110,6 +110,12 @@ pub(crate) fn sponsored(cx: Context<'_>, sponsor: Sponsor, mut group: Instantiat
     if !group.charter.group_accounts.contains(&sponsor.account) {
         group.charter.group_accounts.push(sponsor.account.clone());
     }
+    // Otherwise the first link with another site would also have to amend the rules, which is slower and harder.
+    if let Some(checksum) = cx.links.map(|links| links.proxy_checksum())
+        && !group.charter.trusted_code.contains(&checksum)
+    {
+        group.charter.trusted_code.push(checksum);
+    }
     // The contract's default heir is the account that creates the group.
     if group.charter.heir.is_none() && !sponsor.inherits {
         group.charter.heir = folkmoot_words::nobody(cx.prefix);

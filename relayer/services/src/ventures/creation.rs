@@ -96,11 +96,7 @@ async fn founding<H: Host>(
     plan: &Plan,
     members: &[Member<'_>],
 ) -> Result<Founding, H::Error> {
-    let mut group = instantiation(plan, members)?;
-    if plan.crosses_sites() {
-        let checksum = links_of(cx)?.proxy_checksum();
-        group.charter.trusted_code.push(checksum);
-    }
+    let group = instantiation(plan, members)?;
     Ok(Founding {
         // The address must be the same whichever request creates the venture.
         salt: plan.id.clone(),

@@ -6,6 +6,7 @@
 
 mod api;
 mod assets;
+mod attachments;
 mod books;
 mod closed_chain;
 mod commons;

@@ -16,6 +16,7 @@ use folkmoot_services::health::Checks;
 use folkmoot_services::invitations::{InvitationCache, forget_unclaimed};
 use folkmoot_services::ledger_cache::LedgerCache;
 use folkmoot_services::register::{AllowanceReasons, unsigned};
+use folkmoot_services::remote::{Copies, Exchange};
 use folkmoot_services::restores::{self, Restore};
 use folkmoot_services::sessions::MemberCredentials;
 use folkmoot_words::Denomination;
@@ -130,6 +131,9 @@ pub(crate) struct Site {
     pub(crate) seat_summaries: SeatSummaries,
     pub(crate) invitations: InvitationCache,
     pub(crate) registers: Arc<Registers>,
+    /// Read-only copies of the groups on other sites, which `model` lacks.
+    pub(crate) copies: Arc<Copies>,
+    pub(crate) exchange: Arc<Exchange>,
     allowance_reasons: AllowanceReasons,
     /// Read once: a restore needs the site to be stopped.
     pub(crate) restores: Vec<Restore>,
@@ -186,6 +190,9 @@ impl Pages {
         (registers.refresh(&db).await).map_err(DatabaseError::at(db.source()))?;
         let restrictions = registers.restrictions.refresh(&db).await;
         restrictions.map_err(DatabaseError::at(db.source()))?;
+        let copies = Arc::<Copies>::default();
+        (copies.refresh(&db).await).map_err(DatabaseError::at(db.source()))?;
+        let exchange = Exchange::new((*db).clone(), &registers, &copies, model.clone());
         let checks = Checks::default();
         checks.watch("registers", {
             let (registers, model) = (Arc::clone(&registers), model.clone());
@@ -211,6 +218,8 @@ impl Pages {
             seat_summaries: SeatSummaries::default(),
             invitations: InvitationCache::default(),
             registers,
+            copies,
+            exchange: Arc::new(exchange),
             allowance_reasons: AllowanceReasons::default(),
             streams: StreamLimits::new(settings.max_streams),
             is_stopping: watch::Sender::new(false),
@@ -252,7 +261,7 @@ impl Pages {
     /// were never signed, and the details of invited people who never joined. Errors are logged.
     pub async fn prune_sessions(&self) {
         let (tokens, now) = (&self.0.tokens, self.0.intake.now());
-        let model = Arc::clone(&self.0.model.borrow());
+        let model = self.0.exchange.chain();
         drop(tokens.prune(now).await);
         drop(tokens.review_sessions(&model, now).await);
         drop(api_tokens::prune(&self.0.db, &model, now).await);
@@ -389,6 +398,6 @@ impl Site {
     ) -> Arc<Model> {
         let mut model = self.model.clone();
         drop(tokio::time::timeout(timeout, model.wait_for(is_ready)).await);
-        Arc::clone(&model.borrow())
+        self.exchange.chain()
     }
 }

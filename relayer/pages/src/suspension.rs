@@ -53,6 +53,7 @@ impl Site {
             ["host" | "my-data", ..] | ["groups", _, "move" | "archive" | "my-data", ..]
         );
         let whole = self.model_with_dropped.get().filter(|_| has_dropped);
-        Arc::clone(&whole.unwrap_or(&self.model).borrow())
+        let journal = Arc::clone(&whole.unwrap_or(&self.model).borrow());
+        self.copies.add_to(journal)
     }
 }

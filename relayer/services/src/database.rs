@@ -32,7 +32,8 @@ pub fn schema() -> Schema {
                 "0017_unsigned_texts.sql",
                 "0018_hosting.sql",
                 "0019_venture_pairings.sql",
-                "0020_link_evidence.sql"
+                "0020_link_evidence.sql",
+                "0021_shared_items.sql"
             ]
         ),
         postgres: migrations!(
@@ -50,7 +51,8 @@ pub fn schema() -> Schema {
                 "0010_unsigned_texts.sql",
                 "0011_hosting.sql",
                 "0012_venture_pairings.sql",
-                "0013_link_evidence.sql"
+                "0013_link_evidence.sql",
+                "0014_shared_items.sql"
             ]
         ),
         // With a write-ahead log, a backup blocks nobody. `FULL`, because the chain may refer to a text as soon as it is

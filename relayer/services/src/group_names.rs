@@ -55,6 +55,10 @@ pub fn full_label(words: &Words, group: &Group) -> String {
 
 /// Returns the day of a group's founding and its code, which a founder can't choose.
 pub fn identity(words: &Words, group: &Group) -> String {
+    if let Some(remote) = group.remote() {
+        let site = words.foreign(host_of(&remote.site));
+        return say!(words, "remote-identity", site = site, code = code(group));
+    }
     say!(
         words,
         "group-identity",
@@ -63,8 +67,25 @@ pub fn identity(words: &Words, group: &Group) -> String {
     )
 }
 
+/// Returns a site's URL without its scheme.
+pub(crate) fn host_of(url: &str) -> &str {
+    let host = url.split_once("://").map_or(url, |(_, host)| host);
+    host.trim_end_matches('/')
+}
+
+/// Whether members can choose a group in a form. A group on another site needs a link of its own with this one.
+fn is_reachable(group: &Group) -> bool {
+    group
+        .remote()
+        .is_none_or(|remote| remote.proxy == group.address())
+}
+
 /// Returns when the first seat was admitted, in Unix seconds.
 pub fn founded_at(group: &Group) -> u64 {
+    // A copy lacks the seats of people.
+    if group.remote().is_some() {
+        return group.state.about.group.founded_at.unwrap_or_default();
+    }
     group.state.seats.iter().next().map_or(0, |seat| seat.since)
 }
 
@@ -87,7 +108,9 @@ pub fn needs_identity(chain: &Model, own: &str, other: &Group) -> bool {
 }
 
 pub fn has_namesake(chain: &Model, group: &Group) -> bool {
-    let mut all = chain.groups.values();
+    // Another site chooses its groups' names, so those never make a group of this site look doubtful.
+    let mut all = (chain.groups.values())
+        .filter(|other| other.remote().is_none() || group.remote().is_some());
     all.any(|other| other.address() != group.address() && is_alike(other.name(), group.name()))
 }
 
@@ -105,7 +128,13 @@ fn is_alike(name: &str, other: &str) -> bool {
 /// Returns the group with this [`full_label`], or else all groups with this name. A name that copies another group's
 /// label therefore never takes its place.
 pub fn find<'m>(chain: &'m Model, typed: &str) -> Vec<&'m Group> {
-    let all = || chain.groups.values().map(Arc::as_ref);
+    let all = || {
+        chain
+            .groups
+            .values()
+            .map(Arc::as_ref)
+            .filter(|group| is_reachable(group))
+    };
     let ending = typed.strip_suffix(')').unwrap_or_default();
     let labelled = Vec::from_iter(all().filter(|group| ending.ends_with(code(group))));
     if !labelled.is_empty() {
@@ -141,6 +170,7 @@ pub fn known(cx: Context<'_>) -> Vec<&Group> {
         );
         groups.extend(chain.seats_of(group.address()).map(|(joint, _)| joint));
     }
+    groups.retain(|group| is_reachable(group));
     let by_name = groups
         .into_iter()
         .map(|group| ((group.name(), group.address()), group));

@@ -36,6 +36,7 @@ pub mod personal_data;
 pub mod preflight;
 pub mod query;
 pub mod register;
+pub mod remote;
 pub mod restores;
 pub mod restrictions;
 pub mod seal;

@@ -53,6 +53,9 @@ const ROWS: &str = r#"
     INSERT INTO venture_plans VALUES ('plan', '{}', 1);
     INSERT INTO venture_partners VALUES ('plan', 0, 'g', '');
     INSERT INTO venture_pairings VALUES ('link', 'g', 1, 1, '{}');
+    INSERT INTO sent_items VALUES ('proxy', 'group/g', 'hash', 1);
+    INSERT INTO received_items VALUES ('proxy', 'post/1', 0, '', 4, 300);
+    INSERT INTO link_cursors VALUES ('proxy', '0:1:0:0', '', 1);
     INSERT INTO bank_details VALUES ('g', 1, 1, 'DE89', 'w', '{}');
     INSERT INTO payments_made VALUES ('g', 'payment', 'TX-1', 1, 1);
     INSERT INTO bank_statements VALUES ('g', '[]');

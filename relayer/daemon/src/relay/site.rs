@@ -112,6 +112,10 @@ pub(super) fn spawn(
     );
     let pairing = run_pairings(engine.clone(), pages.clone(), stop.clone());
     tasks.spawn("pairings", pairing);
+    tasks.spawn(
+        "attachments",
+        watch_attachments(pages.clone(), stop.clone()),
+    );
     tasks.spawn("streams", close_streams(pages.clone(), stop.clone()));
     tasks.spawn("mail", mail(engine.clone(), pages, stop));
 }
@@ -128,6 +132,11 @@ async fn run_pairings(
 ) -> Result<(), Infallible> {
     let running = pages.run_pairings(|| engine.is_leader());
     stop.run_until_cancelled(running).await;
+    Ok(())
+}
+
+async fn watch_attachments(pages: Pages, stop: CancellationToken) -> Result<(), Infallible> {
+    stop.run_until_cancelled(pages.watch_attachments()).await;
     Ok(())
 }
 

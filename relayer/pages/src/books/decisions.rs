@@ -33,7 +33,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         .map(|decision| books::decision(cx, group, decision))
         .transpose()?;
     let text = form.optional(|form| form.lines("text", MAX_TEXT));
-    if !own.is_direct() {
+    if !own.is_direct() && group.remote().is_none() {
         form.button("draft");
     }
     let mut page = Page::named(req, &format!("books-{kind}"));

@@ -53,7 +53,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         false => PayeeKind::Supplier,
     });
     let mut form = Form::new(req, "review").prefilled();
-    if !own.is_direct() {
+    if !own.is_direct() && group.remote().is_none() {
         form.button("draft");
     }
     threads::fill_in(&mut form, group).await?;

@@ -118,6 +118,9 @@ fn own_partners<'r>(
     if req.signed_in().is_none() || !req.ventures().iter().any(is_served) {
         return Vec::new();
     }
+    if folkmoot_services::remote::spans_sites(&req.chain, venture) {
+        return Vec::new();
+    }
     let mut own = Vec::new();
     for (group, seat) in req.seats() {
         let partner = venture.state.seats.of(group.address());

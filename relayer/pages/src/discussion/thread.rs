@@ -36,6 +36,8 @@ pub(crate) struct Discussion<'a> {
     tabs: Vec<(Link, bool)>,
     /// The thread that a proposal came from.
     origin: Option<Link>,
+    /// Files don't cross sites.
+    takes_files: bool,
 }
 
 impl askama::filters::HtmlSafe for Discussion<'_> {}
@@ -130,6 +132,7 @@ impl<'a> Discussion<'a> {
             thread,
             tabs,
             origin,
+            takes_files: group.remote().is_none(),
         })
     }
 
@@ -151,6 +154,7 @@ impl<'a> Discussion<'a> {
             thread: Some(thread),
             tabs: Vec::new(),
             origin: None,
+            takes_files: group.remote().is_none(),
         })
     }
 

@@ -26,7 +26,7 @@ use crate::{paths, signing};
 struct Index<'a> {
     req: &'a RequestContext,
     /// The links for starting something.
-    actions: [(Icon, Link); 4],
+    actions: Vec<(Icon, Link)>,
     /// The latest comment on each proposal that was discussed lately.
     recent: Vec<ProposalCard>,
     /// The ID, cards and pager of the drafts, and of the sharing rounds.
@@ -34,8 +34,9 @@ struct Index<'a> {
     threads: Vec<ProposalCard>,
     thread_pages: Pager,
     new_round: Form<'a>,
-    meetings: Meetings<'a>,
-    polls: String,
+    /// `None` for a group on another site, like `polls`.
+    meetings: Option<Meetings<'a>>,
+    polls: Option<String>,
 }
 
 #[derive(Template)]
@@ -68,21 +69,27 @@ pub(crate) async fn index(req: &RequestContext) -> Reply {
     let rounds = list(&mut page, group, "rounds", Kind::Round).await?;
     let (threads, thread_pages) = threads::cards(&mut page, group).await?;
     let link = |label, page| req.nav_link(label, paths::below(group.address(), page));
+    let is_here = group.remote().is_none();
+    let mut actions = vec![
+        (Icon::Comment, link("page-thread", "threads/new")),
+        (Icon::Bell, link("page-announcement", "threads/announce")),
+    ];
+    let mut meetings = None;
+    if is_here {
+        actions.push((Icon::Calendar, link("page-date-poll", "polls/dates")));
+        actions.push((Icon::Document, link("page-documents", "documents")));
+        meetings = Some(meetings::section(&mut page, group).await?);
+    }
     let screen = Index {
         req,
-        actions: [
-            (Icon::Comment, link("page-thread", "threads/new")),
-            (Icon::Bell, link("page-announcement", "threads/announce")),
-            (Icon::Calendar, link("page-date-poll", "polls/dates")),
-            (Icon::Document, link("page-documents", "documents")),
-        ],
+        actions,
         threads,
         thread_pages,
         recent: mentions::latest(req, group).await?,
         lists: [drafts, rounds],
         new_round: round_form(&mut page, group).await,
-        meetings: meetings::section(&mut page, group).await?,
-        polls: paths::below(group.address(), "polls"),
+        meetings,
+        polls: is_here.then(|| paths::below(group.address(), "polls")),
     };
     page.screen(&screen);
     page.finish()

@@ -2,6 +2,7 @@
 
 use askama::Template;
 use folkmoot_api::ballot_box::Request;
+use folkmoot_services::remote::require_content;
 use folkmoot_words::say;
 
 use super::ballot::proxies;
@@ -57,6 +58,8 @@ pub(crate) async fn vote(req: &RequestContext) -> Reply {
     let (id, mut booth) = (proposal.view.proposal, None);
     if !status::is_voting(proposal) {
         page.refusal(&Refusal::conflict("not-voting"));
+    } else if let Err(error) = require_content(req.services(), group, proposal) {
+        page.refusal(&error.into());
     } else if proposal.electorate.contains(own) {
         let form = orders::from_booth(&mut page, group, id, |one| {
             matches!(one, Request::SecretVote { .. })

@@ -11,6 +11,7 @@ use folkmoot_rules::{Choice, Outcome, Rule, SeatId, Signal, Status, Translation,
 pub(crate) use folkmoot_services::groups::progress::{
     election, has_tally, is_secret, result, stage, turnout,
 };
+use folkmoot_services::remote::held_by;
 use folkmoot_words::{Words, say};
 
 use crate::request::RequestContext;
@@ -121,7 +122,21 @@ fn status_key(proposal: &Proposal) -> Option<(&'static str, Tone)> {
     })
 }
 
+/// Like [`Proposal::until`], but `None` while a decision waits for another site, however long that takes.
+pub(crate) fn deadline(proposal: &Proposal) -> Option<u64> {
+    proposal.until().filter(|_| held_by(proposal).is_none())
+}
+
+/// Names the oversight group on another site that a decision waits for.
+pub(crate) fn waiting_for(req: &RequestContext, proposal: &Proposal) -> Option<String> {
+    let group = req.group_link(held_by(proposal)?).text;
+    Some(say!(req.words, "remote-waiting-for", group = group))
+}
+
 pub(crate) fn chip(req: &RequestContext, proposal: &Proposal) -> Chip {
+    if let Some(text) = waiting_for(req, proposal) {
+        return Chip::new(text, Tone::Warn);
+    }
     match status_key(proposal) {
         Some((key, tone)) => Chip::new(req.t(key), tone),
         None => req.status_chip(proposal.view.status),

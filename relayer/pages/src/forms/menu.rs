@@ -7,6 +7,7 @@ use folkmoot_protocol::site_api::ventures::OversightSide;
 use folkmoot_services::books::funding::can_start_round;
 use folkmoot_services::committees;
 use folkmoot_services::oversight::{ReviewState, state_as_team};
+use folkmoot_services::remote::{self, LinkNews};
 use folkmoot_services::ventures::check_ready;
 
 use super::actions::KINDS;
@@ -35,6 +36,19 @@ const TEMPLATES: [(&str, &str); 4] = [
 
 /// The kinds that are of no use on a chain that runs only Folkmoot's own contracts.
 const NEED_OTHER_CODE: [&str; 2] = ["upgrade", "call"];
+/// The kinds that members can propose to a joint group on another site. The others need its own site's data.
+const WORK_ACROSS_SITES: [&str; 10] = [
+    "statement",
+    "spend",
+    "rule",
+    "charter",
+    "rescind",
+    "remove",
+    "change",
+    "leave-group",
+    "withdraw-upstream",
+    "dismiss-house",
+];
 /// The kinds whose forms choose among things that come and go.
 const NEED_CHOICES: [&str; 5] = [
     "answer",
@@ -96,7 +110,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     });
     let templates = TEMPLATES
         .iter()
-        .filter(|_| amends.is_none())
+        .filter(|(_, kind)| amends.is_none() && can_work(req, kind, group))
         .map(|(name, kind)| {
             let [title, text] = ["template", "outline"].map(|part| words.term(part, name));
             let form = req.propose_link(group, kind, &[("title", &title), ("text", &text)]);
@@ -145,6 +159,9 @@ fn oversight_screen(group: &Group, kind: &str) -> Option<String> {
 /// Whether a kind of proposal suits a group's money and members.
 fn can_work(req: &RequestContext, kind: &str, group: &Group) -> bool {
     match kind {
+        _ if group.remote().is_some() && !WORK_ACROSS_SITES.contains(&kind) => false,
+        "spend" => req.uses_coins(group) || req.books_denom(group).is_some(),
+        "stake" | "pledge" | "take-stake" if has_only_remote_joint_groups(group) => false,
         "cycle" => req.uses_coins(group) || can_start_round(req.services(), group),
         "spend-several" | "give" | "stake" | "pledge" | "take-stake" => req.uses_coins(group),
         "subgroup" => req.uses_coins(group),
@@ -167,6 +184,12 @@ fn can_work(req: &RequestContext, kind: &str, group: &Group) -> bool {
     }
 }
 
+/// Coins don't cross sites.
+fn has_only_remote_joint_groups(group: &Group) -> bool {
+    let mut links = group.state.about.uplinks.iter();
+    links.all(|link| group.proxy(&link.group).is_some())
+}
+
 /// A member group needs time to vote within each of this group's votes.
 pub(crate) fn can_admit_groups(group: &Group) -> bool {
     let charter = &group.state.about.charter.charter;
@@ -176,8 +199,17 @@ pub(crate) fn can_admit_groups(group: &Group) -> bool {
 /// A team can withdraw a request, but can't dismiss an oversight group that is still able to decide.
 fn can_be_dismissed(req: &RequestContext, link: &HouseView) -> bool {
     let overseer = req.chain.group(&link.group);
-    link.state != LinkState::Linked
-        || overseer.is_none_or(|overseer| committees::has_ended(overseer, req.now()))
+    let proxy = req.chain.proxy(&link.group);
+    let news = proxy.map(|proxy| remote::news(proxy, req.now()));
+    let is_silent = news
+        .iter()
+        .flatten()
+        .any(|news| matches!(news, LinkNews::Silent(_)));
+    let has_ended = |overseer: &Group| {
+        let is_known = overseer.remote().is_none_or(|remote| remote.is_described);
+        is_known && committees::has_ended(overseer, req.now())
+    };
+    link.state != LinkState::Linked || is_silent || overseer.is_none_or(has_ended)
 }
 
 fn has_people(group: &Group) -> bool {

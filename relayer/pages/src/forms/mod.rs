@@ -58,7 +58,9 @@ impl RequestContext {
     /// False if all of a group's money is in its books, where it can't be sent to an address or staked in another group.
     pub(crate) fn uses_coins(&self, group: &Group) -> bool {
         let mut sums = group.state.treasury.sums.iter();
-        self.books_denom(group).is_none() || sums.any(|sum| !is_booked(&sum.balance))
+        let has_coins =
+            self.books_denom(group).is_none() || sums.any(|sum| !is_booked(&sum.balance));
+        has_coins && !folkmoot_services::remote::spans_sites(&self.chain, group)
     }
 
     /// Returns a link to a proposal form, with some fields prefilled.
@@ -124,7 +126,7 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     }
     intro.extend(req.proposing_note(group));
     signing::warn_unless_proposer(&mut page, group);
-    if req.signed_in().is_some() {
+    if req.signed_in().is_some() && group.remote().is_none() {
         form.button("draft");
     }
     let spec = keep_sources(&mut page, group, kind, form.submitted(spec)).await;

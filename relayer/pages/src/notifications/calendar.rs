@@ -78,7 +78,9 @@ fn dates(req: &RequestContext, group: &Group) -> Vec<CalendarEvent> {
         });
     };
     for proposal in group.unfinished() {
-        let Some(at) = proposal.until() else { continue };
+        let Some(at) = crate::elections::status::deadline(proposal) else {
+            continue;
+        };
         let view = &proposal.view;
         let title = say!(words, "quoted", text = req.proposal_title(group, proposal));
         let page = format!("proposals/{}", view.proposal);

@@ -8,7 +8,7 @@ use axum::http::StatusCode;
 use axum::http::request::Parts;
 use axum::response::sse::{Event, KeepAlive, Sse};
 use axum::response::{IntoResponse, Response};
-use folkmoot_journal::Model;
+use folkmoot_journal::{Group, Model};
 use futures::StreamExt;
 
 use crate::request::ClientAddr;
@@ -25,8 +25,11 @@ pub(crate) async fn stream(
         return StatusCode::NO_CONTENT.into_response();
     }
     let Pages(site) = pages;
-    if site.model.borrow().group(&group).is_none() {
-        return StatusCode::NOT_FOUND.into_response();
+    match site.exchange.chain().group(&group).map(Group::remote) {
+        None => return StatusCode::NOT_FOUND.into_response(),
+        // The journal doesn't report changes on another site, so those pages poll.
+        Some(Some(_)) => return StatusCode::NO_CONTENT.into_response(),
+        Some(None) => {}
     }
     // After a 204 the browser doesn't reconnect, and the page continues to poll.
     let Some(slot) = site.streams.reserve(from.unwrap_or_default().0) else {

@@ -83,6 +83,7 @@ impl RequestContext {
             .and_then(|code| Language::among(code))
             .or_else(|| Language::among(accepted?))
             .unwrap_or(Language::English);
+        site.registers.find_missing(&chain);
         let model = match site.is_chain_closed() {
             true => without_groups(&chain),
             false => site.registers.view(&chain, &Readable::new(), language),
@@ -371,8 +372,8 @@ impl RequestContext {
     /// Whether the visitor reads a members-only group from another one, such as its parent or its oversight group. They
     /// can't act in it, so pages offer them no forms.
     pub(crate) fn only_reads(&self, group: &Group) -> bool {
-        self.site.registers.profile(group.address()).privacy == Privacy::Members
-            && !self.belongs_to(group)
+        let privacy = self.site.registers.profile(group.address()).privacy;
+        (privacy == Privacy::Members || group.remote().is_some()) && !self.belongs_to(group)
     }
 
     /// Returns the seats that the visitor's wallet holds now, by the names of their groups.

@@ -9,6 +9,7 @@ use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{MethodFilter, MethodRouter, get, on};
 use folkmoot_http::PROBLEM_JSON;
+use folkmoot_services::remote::has_page;
 use futures::future::BoxFuture;
 
 use super::answer::Answer;
@@ -306,6 +307,10 @@ async fn render(req: RequestContext, page: Handler) -> Response {
     let is_action = !req.posted.is_empty() && req.form_value("form") != "sign-in";
     if is_action && let Err(error) = req.services().require_active(req.segment("group")) {
         return req.respond(Err(error.into()));
+    }
+    let group = req.model.group(req.segment("group"));
+    if group.is_some_and(|group| !has_page(&req.chain, group, req.section())) {
+        return req.respond(Err(Refusal::missing("on-other-site")));
     }
     let site = Arc::clone(&req.site);
     let permits = match site.renderer.admit(req.from, req.known_member).await {

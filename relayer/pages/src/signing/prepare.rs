@@ -7,6 +7,7 @@ use folkmoot_protocol::intake::{BallotRequest, Message};
 use folkmoot_rules::{Choice, ProposalId, Seconds};
 use folkmoot_services::preflight::{self, Mode, Relayer};
 use folkmoot_services::register::unsigned::Prepared;
+use folkmoot_services::remote::require_content;
 use folkmoot_services::seal::seal_reason;
 use folkmoot_wallets::SignInService;
 
@@ -32,6 +33,9 @@ pub(crate) async fn ballot(
         .wallet
         .as_ref()
         .ok_or_else(|| Refusal::forbidden("not-a-member"))?;
+    if let Some(proposal) = group.proposal(proposal) {
+        require_content(req.services(), group, proposal)?;
+    }
     let mut reason = reason.to_owned();
     seal_reason(req.services(), group, &mut reason).await?;
     let request = BallotRequest {

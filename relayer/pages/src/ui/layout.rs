@@ -8,6 +8,7 @@ use folkmoot_chain::clock::Pace;
 use folkmoot_journal::Group;
 use folkmoot_rules::Seconds;
 use folkmoot_services::membership::has_closed;
+use folkmoot_services::remote::has_page;
 use folkmoot_words::say;
 
 use super::components::{Avatar, Icon, Link};
@@ -154,15 +155,18 @@ impl Section {
             ("logo", is_member),
         ];
         let mut tabs = vec![req.nav_link("page-overview", paths::group(group.address()))];
-        let pages = pages.into_iter().filter(|(_, has_it)| *has_it);
+        let pages = pages.into_iter();
+        let pages = pages.filter(|(name, has_it)| *has_it && has_page(&req.chain, group, name));
         tabs.extend(pages.map(|(name, _)| link(name)));
         let mut documents = about.documents.iter();
         let purpose = documents.find(|one| one.kind == DocumentKind::Purpose);
         let action = link("propose");
         let is_active =
             !has_closed(group) && req.services().require_active(group.address()).is_ok();
-        let is_offered =
-            is_active && !req.only_reads(group) && !req.uri.path().starts_with(&action.href);
+        let is_offered = is_active
+            && has_page(&req.chain, group, "propose")
+            && !req.only_reads(group)
+            && !req.uri.path().starts_with(&action.href);
         Self {
             avatar: Some(req.group_avatar(group).large()),
             purpose: purpose.map(|purpose| words.foreign(&req.resolver().shown(&purpose.title))),

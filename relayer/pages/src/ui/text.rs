@@ -239,7 +239,10 @@ impl RequestContext {
     /// Counts a group's members, or its partners if it has no others.
     pub(crate) fn size_of(&self, group: &Group) -> String {
         let seats = &group.state.seats;
-        let count = seats.held_count();
+        let count = match group.remote() {
+            Some(_) => group.state.about.group.core_seats as usize,
+            None => seats.held_count(),
+        };
         let key = match seats.held_by_groups().count() == count {
             true => "count-groups",
             false => "count-members",
@@ -277,6 +280,11 @@ impl RequestContext {
 
     /// Returns a member's avatar, and their name as a link to their page.
     pub(crate) fn person(&self, group: &Group, seat: SeatId) -> (Avatar, Link) {
+        if group.remote().is_some() && group.state.seats.get(seat).is_none() {
+            let label = self.member_name(group, seat);
+            let href = paths::group(group.address());
+            return (self.group_avatar(group), Link { label, href });
+        }
         let name = group.state.seats.get(seat).map_or("", |seat| &seat.name);
         let (label, href) = (self.words.foreign(name), paths::seat(group.address(), seat));
         (Avatar::person(name), Link { label, href })

@@ -190,6 +190,11 @@ impl<'a> Effect<'a> {
                     effect.details = details;
                 }
             }
+            Action::DismissHouse { .. } | Action::WithdrawUpstream { .. } => {
+                if let Some((summary, details)) = super::other_sites::effect(req, group, action) {
+                    (effect.summary, effect.details) = (summary, details);
+                }
+            }
             Action::Join { group: joint, .. } => {
                 effect.details.extend(rules_link(req, group, joint))
             }

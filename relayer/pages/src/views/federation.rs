@@ -6,7 +6,7 @@ use folkmoot_api::msg::LinkState;
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 
-use super::review_state;
+use super::{other_sites, review_state};
 use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::{Avatar, Chip, Link, Page, ProposalCard, Tone};
@@ -71,7 +71,11 @@ impl MapNode {
         Self {
             avatar: req.group_avatar(group),
             name: req.group_link(group.address()).into(),
-            detail: req.size_of(group),
+            detail: match other_sites::whereabouts(req, group) {
+                Some(site) if group.remote().is_some_and(|remote| !remote.is_described) => site,
+                Some(site) => format!("{} · {site}", req.size_of(group)),
+                None => req.size_of(group),
+            },
             chip: req
                 .model
                 .group(group.address())
@@ -143,6 +147,11 @@ pub(super) fn related(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
             details: [req.words.term("relation", relation)]
                 .into_iter()
                 .chain(pending)
+                .chain(
+                    req.chain
+                        .group(other)
+                        .and_then(|other| other_sites::whereabouts(req, other)),
+                )
                 .collect(),
             bar: None,
             chip: None,

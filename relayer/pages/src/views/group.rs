@@ -4,7 +4,7 @@ use askama::Template;
 use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
 use folkmoot_services::membership::has_closed;
-use folkmoot_services::{group_names, texts};
+use folkmoot_services::{group_names, remote, texts};
 use folkmoot_words::say;
 
 use super::committees::Committees;
@@ -48,6 +48,8 @@ struct Screen<'a> {
     committees: Committees,
     has_closed: bool,
     only_reads: bool,
+    /// Set for a group on another site.
+    whereabouts: Option<String>,
 }
 
 /// A headline figure, which links to its page.
@@ -67,7 +69,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         page.warning(say!(words, "joint-group-ended", group = name));
     }
     super::outages::on_overview(&mut page);
-    crate::forms::offer_updates(&mut page, group).await;
+    super::other_sites::add_notices(&mut page, group);
+    if group.remote().is_none() {
+        crate::forms::offer_updates(&mut page, group).await;
+    }
     let open: Vec<_> = group
         .unfinished()
         .rev()
@@ -94,6 +99,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         committees: Committees::of(req, group),
         has_closed: has_closed(group),
         only_reads: req.only_reads(group),
+        whereabouts: super::other_sites::whereabouts(req, group),
         path: paths::group(group.address()),
         address: group.address(),
         identity: group_names::full_label(words, group),
@@ -166,7 +172,12 @@ fn tiles(req: &RequestContext, group: &Group) -> Vec<Tile> {
         tile("page-seats", "seats", members.to_string(), voting),
         tile("available", "treasury", funds, funds_note(req, group)),
     ];
-    first.into_iter().chain(turnout).collect()
+    let tiles = first.into_iter().chain(turnout);
+    let has_page = |tile: &Tile| {
+        let section = tile.title.href.rsplit('/').next();
+        remote::has_page(&req.chain, group, section.unwrap_or_default())
+    };
+    tiles.filter(has_page).collect()
 }
 
 /// Explains why less is available than the common fund holds.

@@ -46,6 +46,7 @@ pub(super) fn by_name(req: &RequestContext) -> Vec<&Group> {
         .keys()
         .filter_map(|address| req.model.group(address))
         .collect();
+    groups.retain(|group| group.remote().is_none() || req.belongs_to(group));
     groups.sort_by_key(|group| group.name());
     groups
 }

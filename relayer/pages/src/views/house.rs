@@ -13,6 +13,7 @@ use folkmoot_words::say;
 use super::effects::Effects;
 use super::{cards, review_state};
 use crate::discussion::meetings::{Meetings, shared_section};
+use crate::elections::status;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
@@ -73,6 +74,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let group = req.group()?;
     let mut page = Page::named(req, "house");
     let meetings = meetings(&mut page, group).await?;
+    super::other_sites::add_notices(&mut page, group);
     let links = review_state::links(req, group);
     let reviews_others = !group.state.about.reviewed.is_empty();
     let is_reviewed = !group.state.about.houses.is_empty();
@@ -127,7 +129,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 async fn meetings<'a>(page: &mut Page<'a>, group: &Group) -> Result<Vec<Meetings<'a>>, Refusal> {
     let req = page.req;
     let mut sections = Vec::new();
-    let own_overseers = overseers(&req.model, group);
+    // Meetings don't cross sites.
+    let mut own_overseers = overseers(&req.model, group);
+    own_overseers.retain(|overseer| overseer.remote().is_none());
     if !own_overseers.is_empty() {
         let names = Vec::from_iter(
             own_overseers
@@ -136,7 +140,8 @@ async fn meetings<'a>(page: &mut Page<'a>, group: &Group) -> Result<Vec<Meetings
         );
         sections.extend(shared_section(page, group, req.words.list(names)).await?);
     }
-    for team in overseen_by(&req.model, group) {
+    let teams = overseen_by(&req.model, group).into_iter();
+    for team in teams.filter(|team| team.remote().is_none()) {
         sections.extend(shared_section(page, team, req.group_label(team)).await?);
     }
     Ok(sections)
@@ -144,7 +149,11 @@ async fn meetings<'a>(page: &mut Page<'a>, group: &Group) -> Result<Vec<Meetings
 
 fn reviewed<'r>(req: &'r RequestContext, notice: &Notice) -> Option<(&'r Group, &'r Proposal)> {
     let group = req.model.group(&notice.view.group)?;
-    Some((group, group.proposal(notice.view.proposal)?))
+    let proposal = group.proposal(notice.view.proposal)?;
+    // After a restore, a group on another site can have other content under the same number.
+    let is_same =
+        group.remote().is_none() || proposal.view.content_hash == notice.view.content_hash;
+    is_same.then_some((group, proposal))
 }
 
 fn title(req: &RequestContext, notice: &Notice) -> Text {
@@ -200,7 +209,7 @@ fn referred(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
         let current = one.view.stages.iter().rfind(|it| it.begun.is_some())?;
         match (one.view.status, &current.stage) {
             (Status::Referred { until }, LaterStage::Refer(refer)) => {
-                Some((one, &refer.house, until))
+                Some((one, &refer.house, status::deadline(one).map(|_| until)))
             }
             _ => None,
         }
@@ -210,13 +219,15 @@ fn referred(page: &mut Page<'_>, group: &Group) -> Vec<ProposalCard> {
         [
             req.proposal_link(group, one),
             req.group_link(house),
-            req.when(*until),
+            until.map(|at| req.when(at)).unwrap_or_default(),
         ]
     });
     let cards = referred.into_iter().map(|(one, house, until)| {
-        let (name, time) = (req.group_link(house).text, req.instant(until).text);
+        let name = req.group_link(house).text;
         let avatar = Some(Avatar::group(&name));
-        let details = vec![name, say!(req.words, "oversight-until", time = time)];
+        let time = until.map(|at| req.instant(at).text);
+        let end = time.map(|time| say!(req.words, "oversight-until", time = time));
+        let details = [name].into_iter().chain(end).collect();
         ProposalCard {
             avatar,
             ..cards::with_details(req, group, one, details)

@@ -60,6 +60,7 @@ pub(super) async fn show(
         VentureStage::CalledOff {} => page.warning(req.t("books-called-off")),
         _ => page.warning(req.t("books-closed")),
     }
+    super::other_sites::add_notices(&mut page, group);
     let status = match books::status(req.services(), group).await {
         Err(error) if error == folkmoot_services::Error::members_only() => None,
         status => Some(status?),

@@ -56,7 +56,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     page.screen(&Screen {
         req,
         path: paths::group(group.address()),
-        only_reads: req.only_reads(group),
+        only_reads: req.only_reads(group) || group.remote().is_some(),
         admits_groups: crate::forms::can_admit_groups(group),
         keeps_register: req.services().may(group, Operation::DownloadRegister),
         heading,

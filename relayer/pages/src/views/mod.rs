@@ -28,6 +28,7 @@ pub(crate) mod members;
 pub(crate) mod money;
 mod new_members;
 mod offers;
+mod other_sites;
 mod outages;
 mod own_votes;
 pub(crate) mod playground;

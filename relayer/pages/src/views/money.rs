@@ -197,7 +197,9 @@ fn pending(req: &RequestContext, group: &Group) -> Vec<ProposalCard> {
         if details.is_empty() {
             return None;
         }
-        details.extend(one.until().map(|until| words.time_left(until, req.now())));
+        details.extend(
+            crate::elections::status::deadline(one).map(|until| words.time_left(until, req.now())),
+        );
         Some(cards::with_details(req, group, one, details))
     });
     let mut cards: Vec<_> = cards.collect();

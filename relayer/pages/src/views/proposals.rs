@@ -156,8 +156,7 @@ fn row(req: &RequestContext, group: &Group, proposal: &Proposal) -> [Text; 4] {
         req.proposal_link(group, proposal),
         status::cell(req, proposal),
         folkmoot_words::say!(req.words, "of", part = part, all = all).into(),
-        proposal
-            .until()
+        status::deadline(proposal)
             .or(decided)
             .map(|at| req.when(at))
             .unwrap_or_default(),

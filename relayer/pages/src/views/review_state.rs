@@ -50,6 +50,8 @@ impl OversightLink<'_> {
         if self.state != ReviewState::Running {
             details.push(req.words.term("oversight-state", self.state.as_str()));
         }
+        let remote = req.chain.group(self.other);
+        details.extend(remote.and_then(|other| super::other_sites::whereabouts(req, other)));
         let mut card = ProposalCard {
             avatar: Some(Avatar::group(&other.text)),
             details,

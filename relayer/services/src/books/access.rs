@@ -11,6 +11,7 @@ use crate::context::Context;
 use crate::error::Error;
 use crate::membership::{group_in_seat, has_joined, memberships};
 use crate::permissions::Operation;
+use crate::remote::address_to_partner;
 
 /// Returns the denomination of a group's books, if it keeps any.
 pub fn denom(cx: Context<'_>, group: &Group) -> Option<String> {
@@ -192,6 +193,7 @@ pub(super) fn joint_order(
     let mut path = Vec::from_iter(downwards.map(|group| group.address().to_owned()));
     let group = path.pop().unwrap_or_default();
     path.reverse();
-    let message = ExecuteMsg::JointEntry { path, step, entry };
+    let mut message = ExecuteMsg::JointEntry { path, step, entry };
+    address_to_partner(cx.chain, &mut message);
     Order { group, message }
 }

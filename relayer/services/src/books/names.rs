@@ -13,6 +13,9 @@ use crate::register::Reference;
 /// Returns a member's name, with their number only if another member's name could be mistaken for it.
 pub fn member_name(words: &Words, group: &Group, seat: SeatId) -> String {
     let member = group.state.seats.get(seat);
+    if member.is_none() && group.remote().is_some() {
+        return say!(words, "remote-member", group = words.foreign(group.name()));
+    }
     let name = member.map_or("", |member| &member.name);
     if Reference::parse(name).is_some() {
         return say!(words, "member-number", seat = seat.to_string());

@@ -38,7 +38,7 @@ impl Party {
             // Quotation marks keep a supplier from being mistaken for a member of the same name.
             Self::Named(_) => cx.words.quoted(&name),
             Self::PartnerMember { home, .. } => {
-                let home = cx.chain.group(home).map_or("", Group::name);
+                let home = cx.chain.group_known_as(home).map_or("", Group::name);
                 format!("{} ({})", cx.words.foreign(&name), cx.words.foreign(home))
             }
         }

@@ -151,14 +151,24 @@ fn answer(joint: &Group, partner: &Group) -> Option<(ProposalId, Status)> {
             |action| matches!(action, Action::PayShare { group, .. } if group == joint.address()),
         )
     };
-    let newest_first = partner.proposals().rev();
-    let latest = newest_first
-        .take_while(|proposal| proposal.view.opened_height.0 >= asked)
-        .find(pays)?;
+    let asked_at = joint.remote().map(|_| time_of(joint, asked));
+    let is_later = |proposal: &&Proposal| match asked_at {
+        Some(at) => proposal.view.opened_at >= at,
+        None => proposal.view.opened_height.0 >= asked,
+    };
+    let latest = partner.proposals().rev().take_while(is_later).find(pays)?;
     match latest.view.status {
         Status::Withdrawn | Status::ExecutionFailed => None,
         status => Some((latest.view.proposal, status)),
     }
+}
+
+/// Returns when a group on another site executed a decision at one of its own heights, or 0 if it executed none then.
+fn time_of(group: &Group, height: u64) -> u64 {
+    let timelines = group.history.timelines.values();
+    let mut steps = timelines.flat_map(|timeline| &timeline.steps);
+    let step = steps.find(|step| step.height == height);
+    step.map_or(0, |step| step.at)
 }
 
 /// Says what an action of a group would do to the books today: the refunds of a departure, or the income to confirm.

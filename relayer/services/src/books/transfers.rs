@@ -86,7 +86,7 @@ impl<'a> Transfer<'a> {
             true => payer.address(),
             false => reference.as_str(),
         };
-        let confirmation = find_incoming(payee, payment, source);
+        let confirmation = find_incoming(payee, payment, earliest(payer, payee, payment), source);
         Some(Self {
             payer,
             payee,
@@ -115,7 +115,7 @@ impl<'a> Transfer<'a> {
         let source = format!("{}/{}", self.payee.address(), self.entry.reference);
         self.confirmation.is_none()
             && self.payee.joint_books().is_some()
-            && find_incoming(self.payer, self.payment, &source).is_some()
+            && find_incoming(self.payer, self.payment, self.payment.height, &source).is_some()
     }
 
     /// Whether a partner is paying its joint group. It then records the entry, instead of marking the payment.
@@ -127,7 +127,8 @@ impl<'a> Transfer<'a> {
     /// Returns the payee's entry, if it is waiting or confirmed.
     pub(super) fn recorded(&self) -> Option<&'a RecordedEntry> {
         let entries = self.payee.history.entries();
-        let start = entries.partition_point(|recorded| recorded.height < self.payment.height);
+        let height = earliest(self.payer, self.payee, self.payment);
+        let start = entries.partition_point(|recorded| recorded.height < height);
         let latest = entries[start..]
             .iter()
             .rfind(|recorded| recorded.entry == self.entry)?;
@@ -146,10 +147,18 @@ impl<'a> Transfer<'a> {
     }
 }
 
+/// Returns the lowest height at which the payee can have answered a payment. Another site's heights say nothing.
+fn earliest(payer: &Group, payee: &Group, payment: &Movement) -> u64 {
+    match payer.remote().or(payee.remote()) {
+        Some(_) => 0,
+        None => payment.height,
+    }
+}
+
 /// Finds the movement that answers a payment. It can only follow the payment, and usually does so soon.
-fn find_incoming(group: &Group, payment: &Movement, source: &str) -> Option<usize> {
+fn find_incoming(group: &Group, payment: &Movement, height: u64, source: &str) -> Option<usize> {
     let movements = &group.history.movements;
-    let start = movements.partition_point(|movement| movement.height < payment.height);
+    let start = movements.partition_point(|movement| movement.height < height);
     let offset = movements[start..].iter().position(|movement| {
         movement.is_incoming && movement.other == source && movement.coin == payment.coin
     })?;

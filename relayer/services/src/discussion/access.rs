@@ -161,6 +161,9 @@ pub fn new_post(
     text: String,
     details: String,
 ) -> Result<Post, Error> {
+    if group.remote().is_some() && !matches!(kind, Kind::Remark | Kind::Round | Kind::Share) {
+        return Err(Error::conflict("on-other-site"));
+    }
     let operation = operation_of(thread, kind);
     let member = match kind {
         // The caller has read the meeting, or is calling one.

@@ -33,7 +33,10 @@ pub fn seat_since(group: &Group, seat: SeatId) -> i64 {
 
 /// Whether a stored number and admission time refer to a seat that the group has now, or has had.
 pub fn is_same_seat(group: &Group, seat: SeatId, since: i64) -> bool {
-    since == UNANCHORED || (since != NO_SEAT && since == seat_since(group, seat))
+    // A group on another site vouches for its own authors.
+    since == UNANCHORED
+        || group.remote().is_some()
+        || (since != NO_SEAT && since == seat_since(group, seat))
 }
 
 /// Identifies the proposal of a thread, across amendments. Empty for any other thread, and for an unreadable proposal.

@@ -73,6 +73,9 @@ impl PartnerAuthors {
         let Some(home) = cx.chain.group(&author.home) else {
             return Ok(());
         };
+        if home.remote().is_some() {
+            return self.add_remote(cx, author, home).await;
+        }
         let is_same_holder = home
             .successions()
             .get(&author.seat)
@@ -87,6 +90,26 @@ impl PartnerAuthors {
         };
         let group = label(cx.chain, cx.words, home);
         self.0.insert(author.clone(), PartnerAuthor { name, group });
+        Ok(())
+    }
+
+    /// The name of a member of another site is in her posts, and goes with the last of them.
+    async fn add_remote(
+        &mut self,
+        cx: Context<'_>,
+        author: &Author,
+        home: &Group,
+    ) -> Result<(), Error> {
+        let latest = sqlx::query_as(
+            "SELECT * FROM posts WHERE home = $1 AND home != '' AND seat = $2 AND text != '' ORDER BY id DESC LIMIT 1",
+        );
+        let latest = latest.bind(&author.home).bind(i64::from(author.seat.0));
+        let latest: Option<Post> = latest.fetch_optional(cx.db.readers()).await?;
+        let name = latest.and_then(|post| post.remote_author());
+        if let Some(name) = name.filter(|name| !name.is_empty()) {
+            let group = label(cx.chain, cx.words, home);
+            self.0.insert(author.clone(), PartnerAuthor { name, group });
+        }
         Ok(())
     }
 

@@ -133,6 +133,18 @@ impl Post {
         details.get("reply_to")?.as_i64()
     }
 
+    pub(crate) fn is_announcement(&self) -> bool {
+        let details = serde_json::from_str::<serde_json::Value>(&self.details);
+        details.is_ok_and(|details| details["is_announcement"] == true)
+    }
+
+    /// Returns the name that came with a post from another site. It is empty if it has been erased.
+    pub(crate) fn remote_author(&self) -> Option<String> {
+        let details: serde_json::Value = serde_json::from_str(&self.details).ok()?;
+        let name = details.get("author")?.as_str()?;
+        self.wallet.is_empty().then(|| name.to_owned())
+    }
+
     /// Whether the chain still has the group, seat and proposal that this post was written for.
     pub fn belongs_to(&self, group: &Group) -> bool {
         let is_same_proposal = || {

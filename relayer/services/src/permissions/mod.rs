@@ -14,6 +14,20 @@ pub use table::{Operation, Permission};
 use crate::context::Context;
 use crate::error::Error;
 
+impl Operation {
+    /// Whether members can perform it in a joint group on another site. Polls, meetings and logos stay there.
+    const fn crosses_sites(self) -> bool {
+        matches!(
+            self,
+            Self::ReadPrivateTexts
+                | Self::CreateToken
+                | Self::ReadBooks
+                | Self::ReadDiscussion
+                | Self::Comment
+        )
+    }
+}
+
 impl Context<'_> {
     /// Refuses the caller, with the reason, unless the table lets them perform an operation in a group.
     pub fn require(self, group: &Group, operation: Operation) -> Result<(), Error> {
@@ -21,6 +35,9 @@ impl Context<'_> {
         let permission = operation.permission();
         let role = Role::of(self, group, permission.office);
         if permission.roles.contains(&role) {
+            if group.remote().is_some() && !operation.crosses_sites() {
+                return Err(Error::conflict("on-other-site"));
+            }
             return match operation.outlasts_suspension() {
                 true => Ok(()),
                 false => self.require_active(group.address()),

@@ -1,5 +1,6 @@
 //! Turns an action into an order that is sealed, checked and ready to be signed.
 
+use folkmoot_api::ballot_box::Request;
 use folkmoot_api::msg::{ExecuteMsg, SignedOrder};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_chain::Client;
@@ -14,6 +15,7 @@ use super::wording::{needs_upgrade, warning_sentence, with_names};
 use crate::context::Context;
 use crate::error::Error;
 use crate::membership::proposer;
+use crate::remote::require_content;
 use crate::seal::conceal;
 
 /// The code of an error whose detail is the chain's log.
@@ -118,6 +120,15 @@ pub async fn prepare(
         is_checked: false,
         warnings: Vec::new(),
     };
+    if let ExecuteMsg::Vote { proposal, .. }
+    | ExecuteMsg::BallotBox {
+        proposal,
+        request: Request::SecretVote { .. },
+    } = &prepared.act
+        && let Some(proposal) = group.proposal(*proposal)
+    {
+        require_content(cx, group, proposal)?;
+    }
     if matches!(prepared.act, ExecuteMsg::Vote { .. }) {
         let texts = conceal(cx, group, &mut prepared.act);
         if mode == Mode::Store {

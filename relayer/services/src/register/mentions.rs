@@ -5,7 +5,7 @@
 use std::collections::{BTreeSet, HashSet};
 use std::sync::Arc;
 
-use folkmoot_api::msg::Origin;
+use folkmoot_api::msg::{ExecuteMsg, Origin};
 use folkmoot_journal::{Group, Model, Proposal};
 use folkmoot_protocol::reference::Reference;
 use folkmoot_rules::SeatId;
@@ -17,7 +17,7 @@ const HEX_LENGTH: usize = 64;
 const MIN_ADDRESS_LENGTH: usize = 60;
 
 /// Returns everything that could be a reference: with its prefix, as a plain hash, or as an address.
-pub(super) fn in_text(text: &str) -> impl Iterator<Item = Reference> {
+pub(crate) fn in_text(text: &str) -> impl Iterator<Item = Reference> {
     let words = text.split(|character: char| !character.is_ascii_alphanumeric());
     let long_words = words.filter(|word| word.len() >= MIN_ADDRESS_LENGTH);
     long_words.filter_map(|word| match word.len() {
@@ -43,6 +43,21 @@ impl Mentions {
     fn add(&mut self, references: impl IntoIterator<Item = Reference>, signer: Option<SeatId>) {
         let mention = |reference| Mention { reference, signer };
         self.0.extend(references.into_iter().map(mention));
+    }
+
+    /// Searches the proposals and entries that a group has sent to another site. They are only in its proxies.
+    fn sent_to_other_sites(&mut self, group: &Group, earlier: Option<&Group>) {
+        let known = earlier.map_or(&[][..], Group::proxies);
+        let proxies = group.proxies().iter();
+        let changed = proxies.filter(|proxy| !known.iter().any(|old| Arc::ptr_eq(old, proxy)));
+        for request in changed.flat_map(|proxy| &proxy.requests) {
+            if let ExecuteMsg::Propose { .. }
+            | ExecuteMsg::Amend { .. }
+            | ExecuteMsg::PartnerEntry { .. } = request.message
+            {
+                self.add(in_value(&request.message), None);
+            }
+        }
     }
 
     fn proposal(&mut self, group: &Group, proposal: &Proposal, earlier: Option<&Proposal>) {
@@ -94,6 +109,7 @@ pub(super) fn added(group: &Group, earlier: Option<&Group>) -> Vec<Mention> {
         found.add(in_value(&*group.state.notices), None);
     }
     found.add(in_value(&group.state.about.roles), None);
+    found.sent_to_other_sites(group, earlier);
     for batch in group.batches() {
         found.add(Reference::from_bytes(&batch.spec.list), None);
     }
@@ -128,6 +144,7 @@ pub(super) fn anywhere(chain: &Model, address: &str) -> Option<HashSet<Reference
     let oversight = about.houses.iter().chain(&about.reviewed);
     let mut waiting = Vec::from_iter(oversight.map(|link| link.group.as_str()));
     waiting.push(own.address());
+    waiting.extend(own.remote().map(|remote| remote.local_group.as_str()));
     let mut seen = BTreeSet::new();
     let mut found = HashSet::new();
     while let Some(address) = waiting.pop() {

@@ -20,7 +20,9 @@ const EARLIEST_SEATS: usize = 200;
 pub(super) struct Profiles {
     stored: BTreeMap<String, Profile>,
     missing: BTreeSet<String>,
-    /// The stored settings, with the groups in `missing` made members-only.
+    /// The privacy and the currency of each group on another site, which that site reports.
+    remote: BTreeMap<String, (Privacy, String)>,
+    /// The stored settings, with the groups in `missing` made members-only, and with those in `remote`.
     effective: Arc<BTreeMap<String, Profile>>,
     /// The model that `missing` was derived from.
     examined: Weak<Model>,
@@ -51,13 +53,18 @@ impl Profiles {
         // A request may hold an older model, which lacks a group.
         let mut missing = self.missing.clone();
         missing.retain(|group| chain.group(group).is_none());
+        let mut remote = self.remote.clone();
         for (address, group) in &chain.groups {
-            if !is_private(&self.stored, address) && self.looks_private(chain, group) {
+            if let Some(copy) = group.remote() {
+                let privacy = Privacy::from(copy.privacy.clone());
+                remote.insert(address.clone(), (privacy, copy.currency.clone()));
+            } else if !is_private(&self.stored, address) && self.looks_private(chain, group) {
                 missing.insert(address.clone());
             }
         }
-        if missing != self.missing {
+        if missing != self.missing || remote != self.remote {
             self.missing = missing;
+            self.remote = remote;
             self.combine();
         }
     }
@@ -88,6 +95,12 @@ impl Profiles {
             let profile = all.entry(group.clone()).or_default();
             profile.group.clone_from(group);
             profile.privacy = Privacy::Members;
+        }
+        for (group, (privacy, currency)) in &self.remote {
+            let profile = all.entry(group.clone()).or_default();
+            profile.group.clone_from(group);
+            profile.privacy = *privacy;
+            profile.currency.clone_from(currency);
         }
         self.effective = Arc::new(all);
     }

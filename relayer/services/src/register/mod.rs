@@ -29,6 +29,7 @@ pub use allowances::AllowanceReasons;
 pub use cache::{Readable, Registers};
 pub(crate) use drafts::Withdrawal;
 pub use folkmoot_protocol::reference::Reference;
+pub(crate) use mentions::in_text as references_in;
 pub use privacy::Privacy;
 pub use private_text::{PrivateText, TextKind};
 pub use resolver::Resolver;

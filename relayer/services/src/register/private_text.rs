@@ -70,6 +70,17 @@ impl PrivateText {
         }
     }
 
+    /// For a text from another site, which chose its salt.
+    pub(crate) const fn received(kind: TextKind, salt: String, body: String) -> Self {
+        Self {
+            kind,
+            salt,
+            body,
+            seat: 0,
+            expires: false,
+        }
+    }
+
     pub fn record(value: &impl Serialize) -> Self {
         Self::new(TextKind::Record, serde_json::json!(value).to_string())
     }

@@ -110,6 +110,11 @@ impl Register {
         (kind != TextKind::Record).then_some(body)
     }
 
+    /// Whether a signed title or description resolves.
+    pub(crate) fn has_text(&self, reference: Reference) -> bool {
+        self.text(None, reference).is_some()
+    }
+
     /// Returns a signed record. The operation must have checked that the caller may read it.
     pub fn record<T: DeserializeOwned>(&self, reference: Reference) -> Option<T> {
         self.record_for(&Reader::default(), reference)

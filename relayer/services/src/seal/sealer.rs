@@ -12,6 +12,7 @@ use super::walk;
 use crate::context::Context;
 use crate::error::Error;
 use crate::register::{Privacy, PrivateText, TextKind, unsigned};
+use crate::remote::address_to_partner;
 
 /// Stores the message's private texts. Each belongs to the group that decides on it, which may be a joint group.
 pub async fn seal(cx: Context<'_>, group: &Group, act: &mut ExecuteMsg) -> Result<(), Error> {
@@ -22,6 +23,7 @@ pub async fn seal(cx: Context<'_>, group: &Group, act: &mut ExecuteMsg) -> Resul
 pub(crate) fn conceal<'a>(cx: Context<'a>, group: &'a Group, act: &mut ExecuteMsg) -> Sealer<'a> {
     let mut sealer = Sealer::new(cx, group);
     walk::message(&mut sealer, group.address(), act);
+    address_to_partner(cx.chain, act);
     sealer
 }
 

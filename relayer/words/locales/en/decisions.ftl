@@ -122,6 +122,46 @@ delivery-counted = Counted { $at }
 delivery-late = Arrived too late, { $at }
 delivery-superseded = Arrived after the decision had ended, { $at }
 delivery-moot = Arrived when the group had no vote, { $at }
+delivery-sent = Sent { $at }, and not counted yet
+
+## Groups on other sites
+
+remote-identity = on { $site }, code { $code }
+remote-on-site = On { $site }
+remote-never-heard = On { $site } · not heard from yet
+remote-heard-now = On { $site } · last heard from just now
+remote-last-heard = On { $site } · last heard from { $when }
+remote-member = A member of { $group }
+remote-waiting-for = Waiting for { $group }
+remote-waits-for-answer = It goes ahead only once their site reports that they haven't stopped it.
+remote-restored = The site of { $group } was restored from a backup on { $at }, and may have lost recent proposals, votes and comments. Votes that it had already sent here still count. Check what is open, and propose again anything that is missing.
+remote-halted = The site of { $group } has sent messages that contradict each other. Nothing more from it counts until its host has fixed that.
+remote-silent = The site of { $group } hasn't answered since { $day }. Members can decide to end the link.
+remote-silent-overseer = The site of { $group } hasn't answered since { $day }. Members can decide to end the link. Decisions that are waiting for that group then lapse.
+remote-propose-end = Propose ending the link
+remote-end-title = End the link with { $group }
+remote-dismiss = End oversight by { $group }, if its site has been silent for 90 days or it has no voting members left
+remote-held-lapse = Decisions that are waiting for its review lapse. To go ahead with one, propose it again.
+remote-proposal = the proposal { $title }
+remote-withdrawal = the withdrawal of a proposal
+remote-entry = an entry of { $amount } in the books
+remote-on-its-way = Sent to { $group }: { $what }. Its site hasn't confirmed this yet.
+remote-refused = { $group } refused { $what }: { $reason }.
+remote-refused-quota = it has had too many requests from this group, so try again tomorrow
+remote-refused-ended = the link between the groups has ended
+remote-refused-repeated = it already has this
+remote-refused-unknown = its site doesn't know what this is about, perhaps because it was restored from a backup
+remote-refused-invalid = its site can't accept this from your group
+problem-content-not-arrived = This proposal comes from another site, and its wording hasn't arrived, or isn't what the group was asked about. You can vote as soon as it has arrived.
+problem-on-other-site = This group is on another site, so this isn't available here.
+plain-why-proxy-too-long = this is too long to send to a group on another site: shorten it, or split it into several proposals
+plain-why-proxy-not-carried = this can't be done with a group on another site
+plain-why-proxy-other-terms = this differs from what the two groups agreed in the invitation
+plain-why-proxy-ended = the link with the group on another site has ended, and a new one needs a new invitation
+plain-why-proxy-still-reviews = only the oversight group can end its reviews, unless its site has been silent for 90 days
+plain-why-proxy-unknown-proposal = the group on another site doesn't know this proposal, or your group didn't make it
+plain-why-proxy-no-books = the joint group's site hasn't sent its books yet: try again once it is back in touch
+plain-why-proxy-no-document = the other site hasn't reported that the group has this document
 
 ## Discussion and search
 

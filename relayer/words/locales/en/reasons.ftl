@@ -22,6 +22,19 @@ why-written-on-charter-version-but = written on charter version { $written }, bu
 why-word-revision = revision
 why-not-rescindable = proposal { $proposal } is { $status }: only a passed one can be rescinded
 
+## contracts/proxy/src/error.rs
+
+why-proxy-coins = coins can't be sent to a group on another site
+why-proxy-too-long = a statement has at most { $limit } bytes, not { $bytes }
+why-proxy-not-carried = this message can't be sent to a group on another site
+why-proxy-other-terms = the offer differs from the terms of the link
+why-proxy-ended = the link with the group on another site has ended
+why-proxy-still-reviews = only an oversight group on another site can end its review, unless it has been silent for 90 days
+why-proxy-silent = the oversight group on another site has been silent for 90 days
+why-proxy-unknown-proposal = the group on another site knows no proposal { $proposal }
+why-proxy-no-books = the partner has reported no books
+why-proxy-no-document = the partner has reported no such document
+
 ## contracts/api/src/charter/check.rs
 
 why-relay-buffer = relay buffer

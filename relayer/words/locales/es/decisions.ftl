@@ -122,6 +122,46 @@ delivery-counted = Contado: { $at }
 delivery-late = Llegó tarde: { $at }
 delivery-superseded = Llegó cuando la decisión ya había terminado: { $at }
 delivery-moot = Llegó cuando el grupo no tenía voto: { $at }
+delivery-sent = Enviado: { $at }. Aún no se ha contado
+
+## Grupos de otros sitios
+
+remote-identity = en { $site }, código { $code }
+remote-on-site = En { $site }
+remote-never-heard = En { $site } · aún sin noticias
+remote-heard-now = En { $site } · últimas noticias ahora mismo
+remote-last-heard = En { $site } · últimas noticias { $when }
+remote-member = Un miembro de { $group }
+remote-waiting-for = A la espera de { $group }
+remote-waits-for-answer = Solo sigue adelante cuando su sitio confirme que no la han detenido.
+remote-restored = El sitio de { $group } se restauró desde una copia de seguridad el { $at }, y puede haber perdido propuestas, votos y comentarios recientes. Los votos que ya había enviado aquí siguen contando. Revisa lo que está abierto y vuelve a proponer lo que falte.
+remote-halted = El sitio de { $group } ha enviado mensajes que se contradicen. Nada más de ese sitio contará hasta que su anfitrión lo arregle.
+remote-silent = El sitio de { $group } no responde desde el { $day }. Los miembros pueden decidir terminar el vínculo.
+remote-silent-overseer = El sitio de { $group } no responde desde el { $day }. Los miembros pueden decidir terminar el vínculo. Entonces caducan las decisiones que esperan a ese grupo.
+remote-propose-end = Proponer terminar el vínculo
+remote-end-title = Terminar el vínculo con { $group }
+remote-dismiss = Terminar la supervisión de { $group }, si su sitio lleva 90 días sin responder o ya no tiene miembros con voto
+remote-held-lapse = Las decisiones que esperan su revisión caducan. Para seguir adelante con alguna, vuelve a proponerla.
+remote-proposal = la propuesta { $title }
+remote-withdrawal = la retirada de una propuesta
+remote-entry = un apunte de { $amount } en las cuentas
+remote-on-its-way = Enviado a { $group }: { $what }. Su sitio aún no lo ha confirmado.
+remote-refused = { $group } rechazó { $what }: { $reason }.
+remote-refused-quota = ha recibido demasiadas solicitudes de este grupo, así que inténtalo mañana
+remote-refused-ended = el vínculo entre los grupos ha terminado
+remote-refused-repeated = ya lo tiene
+remote-refused-unknown = su sitio no sabe de qué se trata, quizá porque se restauró desde una copia de seguridad
+remote-refused-invalid = su sitio no puede aceptarlo de tu grupo
+problem-content-not-arrived = Esta propuesta viene de otro sitio, y su texto no ha llegado o no es el que se consultó al grupo. Podrás votar en cuanto llegue.
+problem-on-other-site = Este grupo está en otro sitio, así que esto no está disponible aquí.
+plain-why-proxy-too-long = esto es demasiado largo para enviarlo a un grupo de otro sitio: acórtalo o divídelo en varias propuestas
+plain-why-proxy-not-carried = esto no se puede hacer con un grupo de otro sitio
+plain-why-proxy-other-terms = esto difiere de lo que los dos grupos acordaron en la invitación
+plain-why-proxy-ended = el vínculo con el grupo de otro sitio ha terminado, y uno nuevo necesita otra invitación
+plain-why-proxy-still-reviews = solo el grupo de supervisión puede terminar sus revisiones, salvo que su sitio lleve 90 días sin responder
+plain-why-proxy-unknown-proposal = el grupo de otro sitio no conoce esta propuesta, o no la hizo tu grupo
+plain-why-proxy-no-books = el sitio del grupo conjunto aún no ha enviado sus cuentas: inténtalo cuando vuelva a dar noticias
+plain-why-proxy-no-document = el otro sitio no ha comunicado que el grupo tenga este documento
 
 ## Discussion and search
 

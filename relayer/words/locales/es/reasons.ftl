@@ -22,6 +22,19 @@ why-written-on-charter-version-but = se redactó sobre la versión { $written } 
 why-word-revision = la revisión
 why-not-rescindable = la propuesta { $proposal } figura como «{ $status }»: solo se puede revocar una aprobada
 
+## contracts/proxy/src/error.rs
+
+why-proxy-coins = no se pueden enviar monedas a un grupo de otro sitio
+why-proxy-too-long = un mensaje tiene como máximo { $limit } bytes, no { $bytes }
+why-proxy-not-carried = este mensaje no se puede enviar a un grupo de otro sitio
+why-proxy-other-terms = la oferta difiere de las condiciones del vínculo
+why-proxy-ended = el vínculo con el grupo de otro sitio ha terminado
+why-proxy-still-reviews = solo un grupo de supervisión de otro sitio puede terminar su revisión, salvo que lleve 90 días sin responder
+why-proxy-silent = el grupo de supervisión de otro sitio lleva 90 días sin responder
+why-proxy-unknown-proposal = el grupo de otro sitio no conoce la propuesta { $proposal }
+why-proxy-no-books = el socio no ha comunicado sus cuentas
+why-proxy-no-document = el socio no ha comunicado ese documento
+
 ## contracts/api/src/charter/check.rs
 
 why-relay-buffer = el margen de retransmisión

@@ -7,6 +7,7 @@ use folkmoot_api::msg::{Cast, ExecuteMsg};
 use folkmoot_api::wallet::Wallet;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Choice, SeatId, Status};
+use folkmoot_services::remote::awaits_content;
 use folkmoot_words::say;
 
 use crate::elections::Panel;
@@ -89,6 +90,11 @@ impl<'a> VotePanel<'a> {
         match open.min_by_key(|(_, one, seat)| {
             (!is_posted(one), !one.waits_for(*seat), !one.is_undecided())
         }) {
+            Some((own, one, _))
+                if one.is_undecided() && awaits_content(req.services(), own, one) =>
+            {
+                panel.refusal = Some(req.t("problem-content-not-arrived"));
+            }
             Some((own, one, seat)) if Panel::applies(one) => {
                 panel.formal = Some(Panel::handle(page, own, one, *seat).await)
             }

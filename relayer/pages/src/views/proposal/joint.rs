@@ -2,7 +2,7 @@
 
 use askama::Template;
 use folkmoot_api::ballot_box::VoteStage;
-use folkmoot_api::msg::{AskState, AskView, Verdict};
+use folkmoot_api::msg::{AskState, AskView, Cast};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Signal, UpstreamBallot};
 use folkmoot_words::say;
@@ -11,6 +11,7 @@ use crate::elections::status;
 use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::{Avatar, Chip, Icon, Link, Meter, Tone};
+use crate::views::other_sites;
 
 /// The most groups of a tree on one page. Each group's own page shows its branch.
 const MAX_SHOWN: usize = 200;
@@ -96,20 +97,20 @@ impl Builder<'_> {
         Node {
             avatar: req.group_avatar(group),
             name: link(req, group, proposal),
-            members: if is_own {
-                say!(words, "including-you", members = members)
-            } else {
-                members
+            members: match other_sites::whereabouts(req, group) {
+                Some(site) => format!("{members} · {site}"),
+                None if is_own => say!(words, "including-you", members = members),
+                None => members,
             },
             is_own,
-            chip: chip(req, proposal, is_own),
+            chip: chip(req, group, proposal, is_own),
             meter,
             notes: totals(req, proposal)
                 .into_iter()
                 .chain(status::abstention(words, proposal))
                 .chain(others)
                 .chain(status::kind(req, proposal))
-                .chain(delivery(req, proposal))
+                .chain(delivery(req, group, proposal))
                 .chain(hidden)
                 .collect(),
             translation: (view.translation.as_ref())
@@ -127,6 +128,7 @@ impl Builder<'_> {
             AskState::Asked { .. } => {
                 if let Some(below) = req.any_group(&ask.group)
                     && let Some(mirror) = below.mirror_of(group.address(), joint.view.proposal)
+                    && (below.remote().is_none() || agrees(group, joint, ask, mirror))
                 {
                     return self.node(below, mirror);
                 }
@@ -145,7 +147,10 @@ impl Builder<'_> {
                 label: name,
                 href: paths::seat(group.address(), ask.seat),
             },
-            members: req.t(key),
+            members: (req.chain.group(&ask.group))
+                .and_then(|below| other_sites::whereabouts(req, below))
+                .filter(|_| matches!(ask.state, AskState::Asked { .. }))
+                .unwrap_or_else(|| req.t(key)),
             is_own: false,
             chip: Chip::new(vote.unwrap_or_else(|| req.t("no-vote-yet")), Tone::Neutral),
             meter: None,
@@ -156,6 +161,16 @@ impl Builder<'_> {
             children: Vec::new(),
         }
     }
+}
+
+/// Whether another site's account of its vote is about this content, and has the vote that the joint group counted.
+fn agrees(group: &Group, joint: &Proposal, ask: &AskView, mirror: &Proposal) -> bool {
+    let reported = mirror.view.roll_up.as_ref().map(|vote| vote.ballot);
+    let is_same_vote = match group.ballot(joint, ask.seat).map(|ballot| ballot.cast) {
+        Some(Cast::Upstream { ballot, .. }) => reported == Some(ballot),
+        _ => true,
+    };
+    is_same_vote && mirror.view.content_hash == joint.view.content_hash
 }
 
 /// Names a group, with a link to its vote if the visitor may read that.
@@ -175,7 +190,7 @@ fn totals(req: &RequestContext, proposal: &Proposal) -> Option<String> {
 }
 
 /// Shows the vote that a group has cast, or that it is still voting. Only the visitor's own group shows how long.
-fn chip(req: &RequestContext, proposal: &Proposal, is_own: bool) -> Chip {
+fn chip(req: &RequestContext, group: &Group, proposal: &Proposal, is_own: bool) -> Chip {
     let words = &req.words;
     let is_uncounted = status::stage(proposal) == Some(VoteStage::NotCounted);
     let Some(up) = proposal.view.roll_up.as_ref().filter(|_| !is_uncounted) else {
@@ -187,7 +202,7 @@ fn chip(req: &RequestContext, proposal: &Proposal, is_own: bool) -> Chip {
         };
     };
     let tone = match up.ballot {
-        _ if up.verdict != Verdict::Counted => Tone::Neutral,
+        _ if !other_sites::is_counted(req, group, proposal) => Tone::Neutral,
         UpstreamBallot::Signal(Signal::Yes) => Tone::Good,
         UpstreamBallot::Signal(Signal::No) => Tone::Bad,
         _ => Tone::Neutral,
@@ -203,7 +218,7 @@ fn chip(req: &RequestContext, proposal: &Proposal, is_own: bool) -> Chip {
 }
 
 /// Says whether a group's vote was counted. It gives no deadline, which a member could take for their own.
-fn delivery(req: &RequestContext, proposal: &Proposal) -> Option<String> {
+fn delivery(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<String> {
     let (words, view, stage) = (&req.words, &proposal.view, status::stage(proposal));
     match &view.roll_up {
         _ if stage == Some(VoteStage::NotCounted) => Some(req.t("delivery-not-counted")),
@@ -211,10 +226,7 @@ fn delivery(req: &RequestContext, proposal: &Proposal) -> Option<String> {
             let at = words.moment(view.deadline, req.now());
             Some(say!(words, "delivery-after-count", at = at))
         }
-        Some(up) => {
-            let key = format!("delivery-{}", up.verdict.as_str());
-            Some(say!(words, key, at = words.moment(up.at, req.now())))
-        }
+        Some(_) => other_sites::delivery(req, group, proposal),
         None => None,
     }
 }

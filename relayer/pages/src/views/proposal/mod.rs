@@ -16,6 +16,7 @@ use folkmoot_api::limits::MAX_VERSIONS;
 use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
+use folkmoot_services::remote::{self, Delivery};
 use folkmoot_words::say;
 
 use self::aftermath::Aftermath;
@@ -89,8 +90,11 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     let vote = VotePanel::handle(&mut page, group, proposal).await;
     super::outages::on_proposal(&mut page, group, proposal).await;
-    warn_of_other_box(&mut page, group, proposal).await;
-    crate::forms::warn_of_other_code(&mut page, group, proposal).await;
+    super::other_sites::add_notices(&mut page, group);
+    if group.remote().is_none() {
+        warn_of_other_box(&mut page, group, proposal).await;
+        crate::forms::warn_of_other_code(&mut page, group, proposal).await;
+    }
     let panel = vote.as_ref().and_then(|vote| vote.formal.as_ref());
     let candidates = Candidates::handle(&mut page, group, proposal, panel).await;
     let mut effects = Effects::of(req, group, proposal);
@@ -132,6 +136,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 
 /// Polls for as long as the proposal, or the joint decision that it is part of, can change.
 fn polling(req: &RequestContext, group: &Group, proposal: &Proposal) -> Option<u32> {
+    // The other site's answer can come after both votes have closed.
+    if remote::delivery(&req.chain, group, proposal) == Some(Delivery::Sent) {
+        return Some(JOINT_POLL_SECONDS);
+    }
     let original = req.model.original(group, proposal);
     let until = original.and_then(|(_, original)| original.until());
     until.or(proposal.until())?;

@@ -73,13 +73,19 @@ fn deadlines(
         );
     let until = match status::is_voting(proposal) {
         true => Some(own_votes::deadline(req, group, proposal)),
-        false => proposal.until(),
+        false => status::deadline(proposal),
     };
     let all = [
         status::opens_at(proposal).map(|at| (req.t("next-notice"), when(at))),
         until
             .filter(|_| !has_closed)
-            .map(|at| (words.term("next", view.status.as_str()), when(at))),
+            .map(|at| (words.term("next", view.status.as_str()), when(at)))
+            .or_else(|| {
+                Some((
+                    status::waiting_for(req, proposal)?,
+                    req.t("remote-waits-for-answer"),
+                ))
+            }),
         awaits_count.then(|| {
             (
                 req.t("later-count"),

@@ -54,7 +54,7 @@ impl Thread {
     }
 
     pub fn is_announcement(&self) -> bool {
-        self.post.details == ANNOUNCEMENT
+        self.post.is_announcement()
     }
 
     pub fn is_deleted(&self) -> bool {

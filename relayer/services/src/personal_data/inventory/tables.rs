@@ -101,6 +101,12 @@ pub const WEB_APP: &[Class<&str>] = &[
         only_in_backups("it has only groups' votes, with member numbers and keys but no names"),
     ),
     (
+        &["sent_items", "received_items", "link_cursors"],
+        only_in_backups(
+            "it has hashes and summaries of groups, and other sites' texts and comments are in their usual tables",
+        ),
+    ),
+    (
         &[
             "site_host",
             "suspended_groups",

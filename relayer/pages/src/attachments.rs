@@ -1,0 +1,32 @@
+//! Connects the web app's private data to the relayer's links with other sites.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use folkmoot_protocol::links::Attachments;
+
+use crate::site::Pages;
+
+/// How long a new comment or result may wait before its link is woken.
+const INTERVAL: Duration = Duration::from_millis(500);
+
+impl Pages {
+    /// Internal. Returns the source and the store of the texts, summaries and comments that travel on links.
+    #[doc(hidden)]
+    pub fn attachments(&self) -> Arc<dyn Attachments> {
+        self.0.exchange.clone()
+    }
+
+    /// Internal. Wakes each link that has something new to share, until the future is dropped.
+    #[doc(hidden)]
+    pub async fn watch_attachments(&self) {
+        loop {
+            tokio::time::sleep(INTERVAL).await;
+            if let Some(links) = self.0.intake.links()
+                && let Err(error) = self.0.exchange.wake_changed(links).await
+            {
+                tracing::debug!(%error, "the changes for other sites can't be read");
+            }
+        }
+    }
+}

@@ -1,0 +1,174 @@
+//! The web app's end of each link: it sends the shared items, and stores the partner's.
+
+use std::collections::HashMap;
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use folkmoot_journal::Model;
+use folkmoot_protocol::links::{AttachmentPage, Attachments, LinkStatus, Links};
+use tokio::sync::{Mutex, watch};
+
+use super::copies::Copies;
+use super::outbox::Outbox;
+use super::scope::Scope;
+use super::{posts, receive};
+use crate::database::Database;
+use crate::register::Registers;
+
+pub struct Exchange {
+    db: Database,
+    registers: Arc<Registers>,
+    copies: Arc<Copies>,
+    journal: watch::Receiver<Arc<Model>>,
+    /// By proxy. It is locked while one is gathered, so that changes are numbered in order.
+    outboxes: Mutex<HashMap<String, Gathered>>,
+}
+
+/// An outbox, with what it was gathered from.
+struct Gathered {
+    outbox: Arc<Outbox>,
+    chain: Arc<Model>,
+    counts: Vec<i64>,
+    /// Whether it has changes that the transport hasn't been told of.
+    has_news: bool,
+}
+
+impl Exchange {
+    pub fn new(
+        db: Database,
+        registers: &Arc<Registers>,
+        copies: &Arc<Copies>,
+        journal: watch::Receiver<Arc<Model>>,
+    ) -> Self {
+        Self {
+            db,
+            registers: Arc::clone(registers),
+            copies: Arc::clone(copies),
+            journal,
+            outboxes: Mutex::default(),
+        }
+    }
+
+    /// Returns the latest model, with the copies of remote groups.
+    pub fn chain(&self) -> Arc<Model> {
+        let journal = Arc::clone(&self.journal.borrow());
+        self.copies.add_to(journal)
+    }
+
+    /// Wakes each link that has something new to send. A site without links doesn't use its database.
+    pub async fn wake_changed(&self, links: &dyn Links) -> sqlx::Result<()> {
+        let mut proxies = Vec::new();
+        for group in self.chain().groups.values() {
+            let own = group.proxies().iter();
+            proxies.extend(own.map(|proxy| proxy.address().to_owned()));
+        }
+        if !proxies.is_empty() {
+            self.copies.refresh(&self.db).await?;
+        }
+        for proxy in proxies {
+            self.outbox(&proxy).await?;
+            if let Some(gathered) = self.outboxes.lock().await.get_mut(&proxy)
+                && std::mem::take(&mut gathered.has_news)
+            {
+                links.wake(&proxy);
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns a link's items, gathered again if anything may have changed. Returns `None` while the journal lacks the link.
+    async fn outbox(&self, proxy: &str) -> sqlx::Result<Option<Arc<Outbox>>> {
+        let mut outboxes = self.outboxes.lock().await;
+        let chain = self.chain();
+        let Some(scope) = Scope::of(&chain, proxy) else {
+            return Ok(None);
+        };
+        let counts = self.counts(&chain, &scope).await?;
+        if let Some(known) = outboxes.get(proxy)
+            && known.counts == counts
+            && has_same_groups(&known.chain, &chain)
+        {
+            return Ok(Some(Arc::clone(&known.outbox)));
+        }
+        let outbox = Arc::new(Outbox::gather(&self.db, &self.registers, &scope).await?);
+        let has_changed = outbox.record(&self.db, proxy, chain.now.at).await?;
+        let gathered = Gathered {
+            outbox: Arc::clone(&outbox),
+            chain: Arc::clone(&chain),
+            counts,
+            has_news: has_changed || outboxes.get(proxy).is_none_or(|known| known.has_news),
+        };
+        outboxes.insert(proxy.to_owned(), gathered);
+        Ok(Some(outbox))
+    }
+
+    /// Publishes the texts that have been signed, and returns numbers that change with any text, post or mark.
+    async fn counts(&self, chain: &Arc<Model>, scope: &Scope<'_>) -> sqlx::Result<Vec<i64>> {
+        self.registers.refresh(&self.db).await?;
+        self.registers.find_missing(chain);
+        let mut counts = Vec::new();
+        for group in [scope.shared.clone(), scope.written_in()].concat() {
+            self.registers
+                .load_settled(&self.db, chain, group.address())
+                .await?;
+        }
+        for group in posts::groups(scope) {
+            let query = sqlx::query_as(
+                "SELECT count(*), CAST(coalesce(sum(length(text) + length(details)), 0) AS BIGINT), \
+                 (SELECT count(*) FROM payments_made WHERE grp = $1) FROM posts WHERE grp = $1",
+            );
+            let query = query.bind(group.address());
+            let (posts, length, marks): (i64, i64, i64) =
+                query.fetch_one(self.db.readers()).await?;
+            counts.extend([posts, length, marks]);
+        }
+        let profiles = self.registers.profiles();
+        counts.push(profiles.values().map(|profile| profile.version).sum());
+        Ok(counts)
+    }
+}
+
+fn has_same_groups(earlier: &Model, later: &Model) -> bool {
+    let earlier = earlier.groups.values().map(Arc::as_ptr);
+    earlier.eq(later.groups.values().map(Arc::as_ptr))
+}
+
+/// A database's error has no values, so the host may see it.
+fn reason(error: sqlx::Error) -> String {
+    format!("the web app's database failed: {error}")
+}
+
+#[async_trait]
+impl Attachments for Exchange {
+    async fn outgoing(
+        &self,
+        link: &LinkStatus,
+        after: Option<&str>,
+    ) -> Result<Option<AttachmentPage>, String> {
+        let proxy = &link.own().proxy;
+        self.copies.refresh(&self.db).await.map_err(reason)?;
+        let Some(outbox) = self.outbox(proxy).await.map_err(reason)? else {
+            return Ok(None);
+        };
+        let page = outbox.page(&self.db, proxy, link.position.sent.epoch, after);
+        page.await.map_err(reason)
+    }
+
+    async fn cursor(&self, link: &LinkStatus) -> Result<Option<String>, String> {
+        let cursor = receive::cursor(&self.db, &link.own().proxy);
+        cursor.await.map_err(reason)
+    }
+
+    async fn accept(&self, link: &LinkStatus, page: AttachmentPage) -> Result<(), String> {
+        let chain = self.chain();
+        // The cursor stays, so the page comes again once the group has a proposal to link, and the journal has read it.
+        let Some(scope) = Scope::of(&chain, &link.own().proxy) else {
+            return Ok(());
+        };
+        receive::page(&self.db, &scope, page)
+            .await
+            .map_err(reason)?;
+        self.registers.refresh(&self.db).await.map_err(reason)?;
+        self.copies.refresh(&self.db).await.map_err(reason)
+    }
+}

@@ -1,0 +1,185 @@
+//! The items that two sites share, and the attachments that carry them.
+//!
+//! An item has a key, and a later item replaces an earlier one with the same key. Addresses are those of the sender's
+//! site, except where noted.
+
+use std::collections::BTreeMap;
+
+use folkmoot_api::joint_books::JointBooks;
+use folkmoot_api::msg::{ContentView, SeatView, TreasurySum};
+use folkmoot_journal::{About, BooksHistory, Notice, Proposal, Step};
+use folkmoot_protocol::links::Attachment;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+use crate::discussion::Kind;
+
+/// The largest item, in bytes of JSON. The largest receipt fits.
+pub(super) const MAX_ITEM_BYTES: usize = 4_000_000;
+pub(super) const POST_KEY: &str = "post/";
+pub(super) const TEXT_KEY: &str = "text/";
+
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Item {
+    Group(Box<GroupSummary>),
+    Proposal(Box<ProposalSummary>),
+    Books {
+        group: String,
+        history: BooksHistory,
+    },
+    Text(SharedText),
+    Post(Box<SharedPost>),
+    Paid(PaidMark),
+}
+
+/// A group without its people.
+#[derive(Serialize, Deserialize)]
+pub(super) struct GroupSummary {
+    pub(super) about: About,
+    /// The seats that groups hold.
+    pub(super) partners: Vec<SeatView>,
+    pub(super) joint_books: Option<JointBooks>,
+    pub(super) sums: Vec<TreasurySum>,
+    /// An oversight group's reviews of the receiving group.
+    pub(super) notices: Vec<Notice>,
+    pub(super) privacy: String,
+    pub(super) currency: String,
+    /// Set if the group is on a third site.
+    pub(super) relayed: Option<Relayed>,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct Relayed {
+    pub(super) site: String,
+    pub(super) home_address: String,
+    /// The sender's address for each group address on the group's own chain.
+    pub(super) addresses: BTreeMap<String, String>,
+}
+
+/// The contents are exactly as their hashes cover them, so they have the addresses of the group's own chain.
+#[derive(Serialize, Deserialize)]
+pub(super) struct ProposalSummary {
+    pub(super) group: String,
+    pub(super) proposal: Proposal,
+    /// The earlier versions, by content hash.
+    pub(super) earlier: BTreeMap<String, ContentView>,
+    pub(super) steps: Vec<Step>,
+}
+
+/// The group that a text, a post or a mark belongs to.
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Place {
+    /// A group that the sender shares, by the sender's address.
+    Sender(String),
+    /// A group that the receiver shares, by the receiver's address.
+    Receiver(String),
+}
+
+/// The receiver computes the reference, so a changed text resolves nothing.
+#[derive(Serialize, Deserialize)]
+pub(super) struct SharedText {
+    pub(super) group: Place,
+    pub(super) kind: String,
+    pub(super) salt: String,
+    pub(super) body: String,
+    pub(super) at: u64,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct SharedPost {
+    pub(super) group: Place,
+    pub(super) thread: Thread,
+    /// Identifies the thread's proposal, because a restored group reuses numbers.
+    pub(super) opening: String,
+    /// When the group was founded, in Unix seconds.
+    pub(super) founded_at: i64,
+    pub(super) kind: Kind,
+    pub(super) at: u64,
+    pub(super) text: String,
+    #[serde(default)]
+    pub(super) is_announcement: bool,
+    /// The key of the post that this one replies to.
+    pub(super) reply_to: Option<String>,
+    pub(super) author: SharedAuthor,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Thread {
+    Named(String),
+    /// The replies to the post with this key.
+    Under(String),
+}
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct SharedAuthor {
+    pub(super) group: String,
+    /// Tells the group's authors apart. It isn't the member's number, which would reveal her open ballots.
+    pub(super) number: u32,
+    /// Empty once it has been erased.
+    pub(super) name: String,
+}
+
+/// The account holder's mark that it has made one of a joint group's payments.
+#[derive(Serialize, Deserialize)]
+pub(super) struct PaidMark {
+    pub(super) group: Place,
+    /// The payment's key, with the addresses of the site that shares the group.
+    pub(super) payment: String,
+    pub(super) reference: String,
+    pub(super) at: u64,
+}
+
+/// One attachment. Its variant is the attachment's kind.
+#[derive(Serialize, Deserialize)]
+#[serde(tag = "kind", content = "body", rename_all = "snake_case")]
+pub(super) enum Piece {
+    /// Starts each page. After a restore, the sender sends everything again in a new generation.
+    Generation {
+        generation: u64,
+    },
+    Item {
+        key: String,
+        item: Value,
+    },
+    /// Part of the JSON of an item that is too large for a page. `data` is in base64, and `offset` counts its characters.
+    Part {
+        key: String,
+        offset: usize,
+        data: String,
+        is_last: bool,
+    },
+    Removed {
+        key: String,
+    },
+    /// The receiver now has every item, so those of other generations no longer exist.
+    Complete {},
+}
+
+impl Piece {
+    pub(super) fn into_attachment(self) -> Attachment {
+        let mut tagged = json!(self);
+        Attachment {
+            kind: tagged["kind"].as_str().unwrap_or_default().to_owned(),
+            body: tagged["body"].take(),
+        }
+    }
+
+    /// Returns `None` for an unknown kind, and for a malformed body.
+    pub(super) fn parse(attachment: Attachment) -> Option<Self> {
+        let Attachment { kind, body } = attachment;
+        from_json(&json!({ "kind": kind, "body": body }).to_string())
+    }
+}
+
+pub(super) fn to_json(value: &impl Serialize) -> String {
+    serde_json::to_string(value).unwrap_or_default()
+}
+
+/// Drops the parser's error, which may quote a private text.
+pub(super) fn from_json<T: DeserializeOwned>(json: &str) -> Option<T> {
+    serde_json::from_str(json).ok()
+}

@@ -1,0 +1,105 @@
+//! Shares the account holder's marks that a joint group's payments have been made.
+
+use folkmoot_api::limits::MAX_NAME;
+use folkmoot_api::msg::LinkSide;
+use folkmoot_journal::Group;
+use sqlx::AnyConnection;
+
+use super::addresses::{local_address, partner_address, replace_in_text};
+use super::items::{Item, PaidMark, Place, to_json};
+use super::scope::Scope;
+use crate::database::Database;
+use crate::secret::id_of;
+
+/// In bytes. A key has an address and three numbers.
+const MAX_KEY: usize = 256;
+
+/// Returns the key and the JSON of each mark.
+pub(super) async fn to_send(
+    db: &Database,
+    scope: &Scope<'_>,
+) -> sqlx::Result<Vec<(String, String)>> {
+    let groups = match scope.proxy.side {
+        LinkSide::Above => scope.shared.clone(),
+        LinkSide::Below => scope.written_in(),
+        LinkSide::House | LinkSide::Reviewed => Vec::new(),
+    };
+    let mut all = Vec::new();
+    for group in groups {
+        let query = sqlx::query_as(
+            "SELECT payment, reference, at FROM payments_made WHERE grp = $1 AND at < $2 AND (seat > 0 OR $3 = 0)",
+        );
+        // A mark that came from another site has no seat, and isn't sent back to the group's site.
+        let query = query.bind(group.address()).bind(scope.until.cast_signed());
+        let query = query.bind(i64::from(scope.is_received(group) && !relays(scope)));
+        let rows: Vec<(String, String, i64)> = query.fetch_all(db.readers()).await?;
+        for (mut payment, reference, at) in rows {
+            let key = format!("paid/{}", id_of(&format!("{} {payment}", group.address())));
+            if scope.is_received(group) {
+                let replace = |word: &str| partner_address(scope.chain, scope.proxy, word);
+                payment = replace_in_text(&payment, &replace);
+            }
+            let mark = PaidMark {
+                group: scope.place(group),
+                payment,
+                reference,
+                at: at.cast_unsigned(),
+            };
+            all.push((key, to_json(&Item::Paid(mark))));
+        }
+    }
+    Ok(all)
+}
+
+/// Whether the link's own group may have its account holder on yet another site.
+fn relays(scope: &Scope<'_>) -> bool {
+    scope.local.joint_books().is_some()
+}
+
+/// Whether a partner holds a joint group's money, or has held it. It may do so through the link's own group.
+fn has_held(scope: &Scope<'_>, joint: &Group) -> bool {
+    let holds = |holder: &str, joint: &Group| {
+        let mut changes = joint.history.holder_changes().iter();
+        let books = joint.joint_books();
+        books.is_some_and(|books| books.account_holder == holder)
+            || changes.any(|change| change.from == holder)
+    };
+    let mut between = scope.shared.iter();
+    holds(scope.proxy.address(), scope.local)
+        && (joint.address() == scope.local.address()
+            || between.any(|holder| holds(holder.address(), joint)))
+}
+
+/// Stores a partner's mark. Returns false if it is refused.
+pub(super) async fn store(
+    db: &mut AnyConnection,
+    scope: &Scope<'_>,
+    mark: PaidMark,
+) -> sqlx::Result<bool> {
+    let is_valid = mark.payment.len() <= MAX_KEY
+        && mark.reference.chars().count() <= MAX_NAME
+        && ![&mark.payment, &mark.reference]
+            .iter()
+            .any(|text| text.contains('\0'));
+    let Some(address) = scope.writable(&mark.group).filter(|_| is_valid) else {
+        return Ok(false);
+    };
+    let payment = match mark.group {
+        Place::Sender(_) => replace_in_text(&mark.payment, &|word: &str| {
+            let local = local_address(scope.proxy, word);
+            scope.chain.group(&local).map(|_| local)
+        }),
+        Place::Receiver(_) => match scope.chain.group(&address) {
+            Some(joint) if has_held(scope, joint) => mark.payment,
+            _ => return Ok(false),
+        },
+    };
+    sqlx::query("INSERT INTO payments_made (grp, payment, reference, seat, at) VALUES ($1, $2, $3, 0, $4) ON CONFLICT DO NOTHING")
+        .bind(address)
+        .bind(payment)
+        .bind(mark.reference)
+        .bind(mark.at.min(scope.chain.now.at).cast_signed())
+        .execute(db)
+        .await?;
+    Ok(true)
+}

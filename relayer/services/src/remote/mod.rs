@@ -1,0 +1,29 @@
+//! Groups on other sites, as this site's members see them.
+//!
+//! Statements carry only hashes and references. Each site therefore also shares a set of [items](items::Item) with its
+//! partner: summaries of groups and proposals, private texts, and comments. [`Copies`] turns the summaries into read-only
+//! groups in the model, so that pages, mail and the inbox treat them like any other group.
+
+mod acts;
+mod addresses;
+mod copies;
+mod copy;
+mod exchange;
+mod items;
+mod marks;
+mod outbox;
+mod posts;
+mod receive;
+mod scope;
+mod status;
+mod summary;
+mod texts;
+
+pub(crate) use acts::address_to_partner;
+pub use acts::proposal_of_handle;
+pub use copies::Copies;
+pub use exchange::Exchange;
+pub use status::{
+    Delivery, LinkNews, Sending, SendingKind, awaits_content, delivery, has_page, held_by,
+    is_relayed, last_heard, news, require_content, sendings, site_of, spans_sites,
+};

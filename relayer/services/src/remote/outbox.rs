@@ -1,0 +1,244 @@
+//! Numbers the changes to the items that a link shares, and sends them in pages.
+//!
+//! The table `sent_items` has only each item's hash and number. An item's content is always read from its source, so an
+//! erased text leaves no copy here.
+
+use std::collections::HashMap;
+
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use folkmoot_protocol::links::{AttachmentPage, MAX_ATTACHMENT_BYTES};
+
+use super::items::{MAX_ITEM_BYTES, POST_KEY, Piece, TEXT_KEY, from_json};
+use super::scope::Scope;
+use super::texts::TextToSend;
+use super::{marks, posts, summary, texts};
+use crate::database::Database;
+use crate::register::Registers;
+use crate::secret::id_of;
+
+/// The bytes of items in a page. The rest is left for keys and cursors, and for other kinds of attachment.
+const PAGE_BYTES: usize = MAX_ATTACHMENT_BYTES * 5 / 8;
+/// What an attachment takes besides its item, roughly, in bytes.
+const PIECE_OVERHEAD: usize = 250;
+const MAX_PIECES: i64 = 300;
+
+enum Source {
+    Json(String),
+    Text(TextToSend),
+}
+
+/// Everything that a link's partner should have.
+#[derive(Default)]
+pub(super) struct Outbox {
+    /// Each item's key and hash, in the order of sending.
+    hashes: Vec<(String, String)>,
+    sources: HashMap<String, Source>,
+    /// A former partner keeps what it has received. Only erasures are passed on.
+    keeps_records: bool,
+}
+
+impl Outbox {
+    pub(super) async fn gather(
+        db: &Database,
+        registers: &Registers,
+        scope: &Scope<'_>,
+    ) -> sqlx::Result<Self> {
+        let mut outbox = Self {
+            keeps_records: scope.is_former(),
+            ..Self::default()
+        };
+        if !scope.has_agreed() {
+            return Ok(outbox);
+        }
+        let summaries = summary::summarise(scope, registers);
+        // Texts come first, so that a proposal is complete when it arrives.
+        for text in texts::to_send(db, scope, &summaries).await? {
+            outbox.add(text.key(), "text".to_owned(), Source::Text(text));
+        }
+        let last_version = scope.is_former().then(|| last_version(scope));
+        for summary in summaries {
+            let hash = last_version.clone().unwrap_or_else(|| id_of(&summary.json));
+            outbox.add(summary.key, hash, Source::Json(summary.json));
+        }
+        for (key, json) in marks::to_send(db, scope).await? {
+            outbox.add(key, "mark".to_owned(), Source::Json(json));
+        }
+        for group in posts::groups(scope) {
+            for post in posts::to_send(db, registers, scope, group).await? {
+                outbox.add(post.key, post.hash, Source::Json(post.json));
+            }
+        }
+        Ok(outbox)
+    }
+
+    fn add(&mut self, key: String, hash: String, source: Source) {
+        if self.sources.insert(key.clone(), source).is_none() {
+            self.hashes.push((key, hash));
+        }
+    }
+
+    /// Gives each new, changed or removed item the next number. Returns whether there was any.
+    ///
+    /// Numbers follow the chain's time `now`, so they still rise after the table has been lost.
+    pub(super) async fn record(&self, db: &Database, proxy: &str, now: u64) -> sqlx::Result<bool> {
+        let query = sqlx::query_as("SELECT item, hash FROM sent_items WHERE proxy = $1");
+        let rows: Vec<(String, String)> = query.bind(proxy).fetch_all(db.readers()).await?;
+        let known = HashMap::<String, String>::from_iter(rows);
+        let mut changes = Vec::new();
+        for (key, hash) in &known {
+            let is_erasure = key.starts_with(POST_KEY) || key.starts_with(TEXT_KEY);
+            if !hash.is_empty()
+                && !self.sources.contains_key(key)
+                && (is_erasure || !self.keeps_records)
+            {
+                changes.push((key.as_str(), ""));
+            }
+        }
+        for (key, hash) in &self.hashes {
+            if known.get(key) != Some(hash) {
+                changes.push((key.as_str(), hash.as_str()));
+            }
+        }
+        if changes.is_empty() {
+            return Ok(false);
+        }
+        let mut transaction = db.begin_write().await?;
+        let last =
+            sqlx::query_scalar("SELECT coalesce(max(number), 0) FROM sent_items WHERE proxy = $1");
+        let last: i64 = last.bind(proxy).fetch_one(transaction.connection()).await?;
+        let mut number = last.max(now.cast_signed());
+        for (key, hash) in changes {
+            number += 1;
+            let upsert = sqlx::query(
+                "INSERT INTO sent_items (proxy, item, hash, number) VALUES ($1, $2, $3, $4) \
+                 ON CONFLICT (proxy, item) DO UPDATE SET hash = $3, number = $4",
+            );
+            let upsert = upsert.bind(proxy).bind(key).bind(hash).bind(number);
+            upsert.execute(transaction.connection()).await?;
+        }
+        transaction.commit().await?;
+        Ok(true)
+    }
+
+    async fn json(&self, db: &Database, key: &str) -> sqlx::Result<Option<String>> {
+        let json = match self.sources.get(key) {
+            Some(Source::Json(json)) => Some(json.clone()),
+            Some(Source::Text(text)) => text.load(db).await?,
+            None => None,
+        };
+        Ok(json.filter(|json| json.len() <= MAX_ITEM_BYTES))
+    }
+
+    /// Returns the changes after the partner's cursor, or `None` if there are none.
+    pub(super) async fn page(
+        &self,
+        db: &Database,
+        proxy: &str,
+        generation: u64,
+        after: Option<&str>,
+    ) -> sqlx::Result<Option<AttachmentPage>> {
+        let known = after.and_then(Cursor::parse);
+        let known = known.filter(|cursor| cursor.generation == generation);
+        let mut cursor = known.unwrap_or(Cursor {
+            generation,
+            ..Cursor::default()
+        });
+        let query = sqlx::query_as(
+            "SELECT item, hash, number FROM sent_items WHERE proxy = $1 AND number > $2 ORDER BY number LIMIT $3",
+        );
+        let query = query.bind(proxy).bind(cursor.done).bind(MAX_PIECES + 1);
+        let rows: Vec<(String, String, i64)> = query.fetch_all(db.readers()).await?;
+        let Some(last) = rows.last().map(|(_, _, number)| *number) else {
+            return Ok(None);
+        };
+        let mut pieces = vec![Piece::Generation { generation }];
+        let mut bytes = 0;
+        for (key, hash, number) in rows.into_iter().take(MAX_PIECES as usize) {
+            let json = self.json(db, &key).await?;
+            let size = json.as_ref().map_or(0, String::len) + PIECE_OVERHEAD;
+            if bytes > 0 && bytes + size > PAGE_BYTES {
+                break;
+            }
+            bytes += size;
+            match json {
+                Some(json) if size > PAGE_BYTES => {
+                    pieces.push(cursor.next_part(key, number, &json));
+                    break;
+                }
+                Some(json) => pieces.extend(from_json(&json).map(|item| Piece::Item { key, item })),
+                None if hash.is_empty() => pieces.push(Piece::Removed { key }),
+                None => {}
+            }
+            cursor.done = number;
+        }
+        if cursor.done == last {
+            pieces.push(Piece::Complete {});
+        }
+        Ok(Some(AttachmentPage {
+            after: after.map(str::to_owned),
+            cursor: cursor.encode(),
+            items: pieces.into_iter().map(Piece::into_attachment).collect(),
+        }))
+    }
+}
+
+/// A former partner gets each summary once more, as it was at the departure. It also learns when the next account
+/// holder has accepted the money.
+fn last_version(scope: &Scope<'_>) -> String {
+    let books = scope.local.joint_books().into_iter();
+    let handovers = books.flat_map(|books| &books.handovers);
+    let waiting = handovers.filter(|handover| handover.from == scope.proxy.address());
+    format!("last-{}", waiting.count())
+}
+
+#[derive(Default)]
+struct Cursor {
+    generation: u64,
+    /// The number of the last change that the partner has in full.
+    done: i64,
+    /// The number of the change that is being sent in parts.
+    partial: i64,
+    /// How much of that item the partner has, in characters of base64.
+    offset: usize,
+}
+
+impl Cursor {
+    fn parse(text: &str) -> Option<Self> {
+        let mut fields = text.split(':');
+        Some(Self {
+            generation: fields.next()?.parse().ok()?,
+            done: fields.next()?.parse().ok()?,
+            partial: fields.next()?.parse().ok()?,
+            offset: fields.next()?.parse().ok()?,
+        })
+    }
+
+    fn encode(&self) -> String {
+        format!(
+            "{}:{}:{}:{}",
+            self.generation, self.done, self.partial, self.offset
+        )
+    }
+
+    fn next_part(&mut self, key: String, number: i64, json: &str) -> Piece {
+        let whole = BASE64_STANDARD.encode(json);
+        let offset = match self.partial == number {
+            true => self.offset.min(whole.len()),
+            false => 0,
+        };
+        let end = whole.len().min(offset + PAGE_BYTES);
+        let is_last = end == whole.len();
+        if is_last {
+            self.done = number;
+        }
+        self.partial = number;
+        self.offset = end;
+        Piece::Part {
+            key,
+            offset,
+            data: whole[offset..end].to_owned(),
+            is_last,
+        }
+    }
+}

@@ -1,0 +1,252 @@
+//! Summarises groups for a partner. A summary has rules, proposals, totals and books, but no people.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use folkmoot_api::limits::MAX_DEPTH;
+use folkmoot_api::msg::{ContentView, LinkSide};
+use folkmoot_journal::{About, BooksHistory, Group, Movement, Proposal, Step};
+
+use super::addresses::long_words;
+use super::items::{GroupSummary, Item, ProposalSummary, Relayed, to_json};
+use super::scope::Scope;
+use crate::group_names::founded_at;
+use crate::membership::group_in_seat;
+use crate::register::{Privacy, Registers};
+
+/// An item with its key.
+pub(super) struct Summary {
+    pub(super) key: String,
+    pub(super) json: String,
+    /// Whether the partner gets the texts that it refers to.
+    pub(super) has_texts: bool,
+}
+
+/// Summarises the shared groups in full. Their partners appear only with their votes and payments in those groups.
+pub(super) fn summarise(scope: &Scope<'_>, registers: &Registers) -> Vec<Summary> {
+    let mut all = Vec::new();
+    for group in &scope.shared {
+        let proposals = group.proposals();
+        let shared = proposals.filter(|proposal| scope.shares_proposal(group, proposal));
+        for proposal in shared {
+            // Another group chose a mirror's title, and could name any of this group's texts there.
+            let has_texts = scope.proxy.side == LinkSide::Above || proposal.mirrors().is_none();
+            all.push(proposal_summary(group, proposal, has_texts));
+        }
+        if scope.proxy.side == LinkSide::Above {
+            all.push(books_summary(group, whole_books(group, scope.until), true));
+        }
+    }
+    let partners = partners(scope);
+    for group in partners
+        .iter()
+        .filter(|group| !scope.shares(group.address()))
+    {
+        let votes = group.proposals().filter(|vote| is_joint_vote(scope, vote));
+        all.extend(votes.map(|vote| proposal_summary(group, vote, false)));
+        all.push(books_summary(group, joint_payments(scope, group), false));
+    }
+    let mut groups = BTreeMap::from_iter(partners.iter().map(|group| (group.address(), *group)));
+    let heads = Vec::from_iter(
+        scope
+            .shared
+            .iter()
+            .map(|group| to_json(&*group.state.about)),
+    );
+    let described = all.iter().filter(|summary| summary.has_texts);
+    let texts = described.map(|summary| &summary.json);
+    let heads = heads.iter().filter(|_| scope.proxy.side == LinkSide::Above);
+    for word in texts.chain(heads).flat_map(|json| long_words(json)) {
+        let named = scope.chain.group(word);
+        let named = named.filter(|group| !scope.is_received(group));
+        groups.extend(named.map(|group| (group.address(), group)));
+    }
+    let heads = groups.into_values();
+    let mut summaries = Vec::from_iter(heads.map(|group| group_summary(scope, registers, group)));
+    summaries.extend(all);
+    summaries
+}
+
+/// Returns the link's own group and the shared groups, with their partners at any depth.
+fn partners<'m>(scope: &Scope<'m>) -> Vec<&'m Group> {
+    let mut seen = BTreeSet::new();
+    let mut waiting = scope.shared.clone();
+    waiting.push(scope.local);
+    let mut found = Vec::new();
+    while let Some(group) = waiting.pop() {
+        if scope.is_received(group) || !seen.insert(group.address()) {
+            continue;
+        }
+        let seats = group.state.seats.of_groups();
+        let earlier = seats.filter(|seat| scope.until == 0 || seat.since < scope.until);
+        waiting.extend(earlier.filter_map(|seat| group_in_seat(scope.chain, seat)));
+        found.push(group);
+    }
+    found
+}
+
+/// Whether a proposal is a group's vote, at any depth, on something that the link's partner reads.
+fn is_joint_vote(scope: &Scope<'_>, vote: &Proposal) -> bool {
+    let mut mirror = vote;
+    for _ in 0..=MAX_DEPTH {
+        let Some((address, number)) = mirror.mirrors() else {
+            return false;
+        };
+        if address == scope.proxy.address() {
+            return true;
+        }
+        let asker = scope.chain.group(address);
+        let found = asker.and_then(|asker| Some((asker, asker.proposal(number)?)));
+        let Some((asker, question)) = found else {
+            return false;
+        };
+        if scope.shares(address) && scope.shares_proposal(asker, question) {
+            return vote.view.opened_at < scope.until;
+        }
+        mirror = question;
+    }
+    false
+}
+
+fn group_summary(scope: &Scope<'_>, registers: &Registers, group: &Group) -> Summary {
+    let is_shared = scope.shares(group.address());
+    let is_joint = is_shared && scope.proxy.side == LinkSide::Above;
+    let profile = registers.profile(group.address());
+    let mut notices = Vec::new();
+    if is_shared && scope.proxy.side == LinkSide::House {
+        let all = group.state.notices.iter();
+        let of_partner = all.filter(|notice| notice.view.group == scope.proxy.address());
+        notices.extend(of_partner.cloned());
+    }
+    let has_money = is_joint || (is_shared && scope.proxy.side == LinkSide::Reviewed);
+    let sums = group.state.treasury.sums.iter().filter(|_| has_money);
+    let has_books = is_joint || scope.proxy.side == LinkSide::Below;
+    let summary = GroupSummary {
+        about: about(scope, group, is_joint),
+        partners: group.state.seats.of_groups().cloned().collect(),
+        joint_books: group.joint_books().filter(|_| has_books).cloned(),
+        sums: sums.cloned().collect(),
+        notices,
+        privacy: match is_shared {
+            true => profile.privacy.as_str().to_owned(),
+            false => Privacy::Members.as_str().to_owned(),
+        },
+        currency: profile.currency,
+        relayed: group.remote().map(|remote| Relayed {
+            site: remote.site.clone(),
+            home_address: remote.home_address.clone(),
+            addresses: remote.addresses.clone(),
+        }),
+    };
+    Summary {
+        key: format!("group/{}", group.address()),
+        json: to_json(&Item::Group(Box::new(summary))),
+        has_texts: is_joint && scope.until != 0,
+    }
+}
+
+/// Leaves out everything about people. Only a shared joint group shows its documents and its links with outsiders.
+fn about(scope: &Scope<'_>, group: &Group, is_joint: bool) -> About {
+    let own = &group.state.about;
+    let is_shown = |other: &str| is_joint || other == scope.proxy.address() || scope.shares(other);
+    let mut about = About {
+        group: own.group.clone(),
+        charter: own.charter.clone(),
+        earlier_charters: Vec::new(),
+        uplinks: own.uplinks.clone(),
+        houses: own.houses.clone(),
+        reviewed: own.reviewed.clone(),
+        subgroups: Vec::new(),
+        representatives: Vec::new(),
+        roles: Vec::new(),
+        delegations: Vec::new(),
+        documents: Vec::new(),
+    };
+    about.group.founder.clear();
+    about.group.founded_at = Some(founded_at(group));
+    about.uplinks.retain(|link| is_shown(&link.group));
+    about.houses.retain(|link| is_shown(&link.group));
+    about.reviewed.retain(|link| is_shown(&link.group));
+    if is_joint {
+        about.earlier_charters.clone_from(&own.earlier_charters);
+        about.documents.clone_from(&own.documents);
+    }
+    about
+}
+
+fn proposal_summary(group: &Group, proposal: &Proposal, has_texts: bool) -> Summary {
+    let number = proposal.view.proposal;
+    let signed = |hash: &str, shown: &ContentView| {
+        let relayed = group.remote().and_then(|remote| remote.signed.get(hash));
+        relayed.map_or_else(|| shown.clone(), |signed| ContentView::clone(signed))
+    };
+    let timeline = group.timeline(number);
+    let earlier = timeline.into_iter().flat_map(|timeline| &timeline.contents);
+    let earlier = earlier.map(|(hash, content)| (hash.clone(), signed(hash, content)));
+    let steps = timeline.into_iter().flat_map(|timeline| &timeline.steps);
+    let steps = steps.map(|step| Step {
+        place: None,
+        ..step.clone()
+    });
+    let mut totals = proposal.without_people(group);
+    totals.content = signed(&proposal.view.content_hash.to_hex(), &proposal.content);
+    let summary = ProposalSummary {
+        group: group.address().to_owned(),
+        proposal: totals,
+        earlier: earlier.collect(),
+        steps: steps.collect(),
+    };
+    Summary {
+        key: format!("proposal/{}/{number}", group.address()),
+        json: to_json(&Item::Proposal(Box::new(summary))),
+        has_texts,
+    }
+}
+
+fn books_summary(group: &Group, history: BooksHistory, has_texts: bool) -> Summary {
+    let group = group.address().to_owned();
+    Summary {
+        key: format!("books/{group}"),
+        json: to_json(&Item::Books { group, history }),
+        has_texts,
+    }
+}
+
+/// Includes the moment `until` itself, at which a departing partner is refunded.
+fn whole_books(group: &Group, until: u64) -> BooksHistory {
+    let history = &group.history;
+    let movements = history.movements.iter();
+    let movements = movements.take_while(|movement| movement.at <= until);
+    let entries = history.entries().iter();
+    let changes = history.holder_changes().iter();
+    BooksHistory {
+        movements: Vec::from_iter(movements.map(|movement| Movement {
+            tx: None,
+            ..movement.clone()
+        })),
+        entries: Vec::from_iter(entries.take_while(|entry| entry.at <= until).cloned()),
+        holder_changes: Vec::from_iter(changes.take_while(|change| change.at <= until).cloned()),
+        shares_requested_height: history.shares_requested_height(),
+    }
+}
+
+/// Returns a partner's payments to and from the link's joint groups, without its balance.
+fn joint_payments(scope: &Scope<'_>, group: &Group) -> BooksHistory {
+    let is_joint = |address: &str| match scope.proxy.side {
+        LinkSide::Above => scope.shares(address),
+        LinkSide::Below => address == scope.proxy.address(),
+        LinkSide::House | LinkSide::Reviewed => false,
+    };
+    let movements = group.history.movements.iter().filter(|movement| {
+        let other = movement.other.split('/').next().unwrap_or_default();
+        is_joint(other) && movement.at <= scope.until
+    });
+    let movements = movements.map(|movement| Movement {
+        tx: None,
+        balance: None,
+        ..movement.clone()
+    });
+    BooksHistory {
+        movements: movements.collect(),
+        ..BooksHistory::default()
+    }
+}

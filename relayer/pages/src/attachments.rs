@@ -14,7 +14,7 @@ impl Pages {
     /// Internal. Returns the source and the store of the texts, summaries and comments that travel on links.
     #[doc(hidden)]
     pub fn attachments(&self) -> Arc<dyn Attachments> {
-        self.0.exchange.clone()
+        self.with_checks(self.0.exchange.clone())
     }
 
     /// Internal. Wakes each link that has something new to share, until the future is dropped.

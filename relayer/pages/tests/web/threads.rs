@@ -13,6 +13,7 @@ use super::venture::{Venture, at};
 use super::{Browser, DAY, between, ethereum};
 
 const KAYAK: [(&str, &str); 2] = [("title", "A <kayak>?"), ("text", "The lake is **close**")];
+const WITHOUT_ERASED: (&str, &str) = ("button", "import-anyway");
 const DATES: [(&str, &str); 5] = [
     ("poll-question", "Annual meeting"),
     ("date-1", "2026-06-09T19:00"),
@@ -32,7 +33,7 @@ async fn moved(coop: &mut Coop) -> (super::Relay, Browser) {
     let download = coop.at("move?download=archive");
     let archive = coop.eve.open(&download).await.html.clone();
     let (relay, mut eve) = new_host(coop, &ethereum("Eve").address()).await;
-    upload(&mut eve, &IMPORT, &archive)
+    upload(&mut eve, &[IMPORT[0], WITHOUT_ERASED], &archive)
         .await
         .shows(200, "have been imported");
     (relay, eve)

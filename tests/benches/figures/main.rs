@@ -9,6 +9,8 @@
 //! - `history PROPOSALS`: the web app for a group with a long history.
 //! - `group-size [SMALL LARGE [ROUNDS]]`: the same work in a small and a large private group, on the binary that
 //!   `FOLKMOOT` names.
+//! - `sites-delay [ROUNDS]`, `sites [SITES VOTERS]`, `sites-cost [SMALL LARGE]`: joint decisions between sites, on that
+//!   binary too.
 //! - `commons [EVENTS]`, `memory EVENTS`, `search [RESOURCES]`: the commons' event store, memory and search.
 //!
 //! Votes are measured end to end. A transaction is sent over JSON-RPC, decoded, verified, executed and included in a
@@ -23,6 +25,7 @@ mod group_size;
 mod pages;
 mod process;
 mod relayer;
+mod sites;
 mod votes;
 
 use std::time::Duration;
@@ -57,6 +60,12 @@ async fn main() -> Result<(), Failure> {
         ["group-size", small, large, rounds] => {
             group_size::measure([small.parse()?, large.parse()?], rounds.parse()?).await
         }
+        ["sites-delay"] => sites::measure_delay(sites::ROUNDS).await,
+        ["sites-delay", rounds] => sites::measure_delay(rounds.parse()?).await,
+        ["sites"] => sites::measure_federation(10, 5_000).await,
+        ["sites", count, voters] => sites::measure_federation(count.parse()?, voters.parse()?).await,
+        ["sites-cost"] => sites::measure_cost([5, 5_000]).await,
+        ["sites-cost", small, large] => sites::measure_cost([small.parse()?, large.parse()?]).await,
         ["commons"] => commons::measure(1_000_000).await,
         ["commons", events] => commons::measure(events.parse()?).await,
         ["memory", events] => commons::measure_memory(events.parse()?).await,
@@ -66,6 +75,6 @@ async fn main() -> Result<(), Failure> {
         ["ballots"] => ballots::measure_many().await,
         ["crowd"] => crowd::measure(STORM).await,
         ["crowd", seconds] => crowd::measure(Duration::from_secs(seconds.parse()?)).await,
-        _ => Err("say nothing, or: town, small, journal, pages, history PROPOSALS, group-size [SMALL LARGE [ROUNDS]], commons [EVENTS], memory EVENTS, search [RESOURCES], ballots, crowd [SECONDS]".into()),
+        _ => Err("say nothing, or: town, small, journal, pages, history PROPOSALS, group-size [SMALL LARGE [ROUNDS]], sites-delay [ROUNDS], sites [SITES VOTERS], sites-cost [SMALL LARGE], commons [EVENTS], memory EVENTS, search [RESOURCES], ballots, crowd [SECONDS]".into()),
     }
 }

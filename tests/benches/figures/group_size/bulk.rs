@@ -7,7 +7,7 @@ use folkmoot_chain::keystore::{Keystore, passphrase_of_file};
 use folkmoot_chain::{Client, LocalSigner, Signer, execute, instantiate};
 use folkmoot_group::action::{Action, ActionKind};
 use folkmoot_group::books::Entry;
-use folkmoot_group::charter::{Covers, Procedure, Round};
+use folkmoot_group::charter::{CharterSpec, Covers, Procedure, Round};
 use folkmoot_group::limits::{MAX_BATCH, MAX_PENDING_ENTRIES, MAX_SEATS_A_MESSAGE};
 use folkmoot_group::msg::{
     CharterView, ExecuteMsg, GroupView, InstantiateMsg, ProposalId, ProposalSpec, ProposalView,
@@ -57,6 +57,16 @@ fn now() -> Result<u64, Failure> {
 impl Bulk {
     /// Creates a members-only group with the rules and bylaws of the group `template`.
     pub async fn found(site: &Site, template: &str, members: usize) -> Result<Self, Failure> {
+        Self::found_with(site, template, members, |_| {}).await
+    }
+
+    /// Like [`Self::found`], with changes to the rules.
+    pub async fn found_with(
+        site: &Site,
+        template: &str,
+        members: usize,
+        adjust: fn(&mut CharterSpec),
+    ) -> Result<Self, Failure> {
         let passphrase = passphrase_of_file(&site.home.join("passphrase"))?;
         let keystore = Keystore::open(&site.home.join("keys"), passphrase)?;
         let database = site.home.join("folkmoot.pages.sqlite");
@@ -69,7 +79,7 @@ impl Bulk {
             unsaved: Vec::new(),
             sealed: 0,
         };
-        bulk.instantiate(template).await?;
+        bulk.instantiate(template, adjust).await?;
         let mut seats = Vec::new();
         for member in 1..=members {
             seats.push(bulk.seat(member)?);
@@ -89,7 +99,11 @@ impl Bulk {
         Ok(bulk)
     }
 
-    async fn instantiate(&mut self, template: &str) -> Result<(), Failure> {
+    async fn instantiate(
+        &mut self,
+        template: &str,
+        adjust: fn(&mut CharterSpec),
+    ) -> Result<(), Failure> {
         let query = QueryMsg::Charter { version: None };
         let CharterView { mut charter, .. } = self.client.smart(template, &query).await?;
         let mut rule = Rule::majority();
@@ -99,6 +113,7 @@ impl Bulk {
         let covers = Covers::Kinds(vec![ActionKind::Spend, ActionKind::Seats]);
         let quick = Procedure::new("quick", covers, Round::new(rule, SHORT_VOTE));
         charter.procedures.insert(0, quick);
+        adjust(&mut charter);
         let begin = InstantiateMsg {
             name: "Corner Shop".to_owned(),
             charter,
@@ -177,6 +192,11 @@ impl Bulk {
     /// Sends one transaction as member 1.
     pub async fn send(&mut self, messages: &[ExecuteMsg]) -> Result<(), Failure> {
         self.save_texts().await?;
+        self.send_public(messages).await
+    }
+
+    /// Like [`Self::send`], for messages without private texts.
+    pub async fn send_public(&self, messages: &[ExecuteMsg]) -> Result<(), Failure> {
         self.send_as(&self.operator, messages).await
     }
 

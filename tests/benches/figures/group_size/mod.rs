@@ -2,14 +2,14 @@
 //!
 //! Each site is a `folkmoot serve` process, so this program needn't be built like the one that it measures.
 
-mod bulk;
-mod data;
+pub mod bulk;
+pub mod data;
 mod member;
 mod pages;
 mod report;
 mod run;
-mod setup;
-mod site;
+pub mod setup;
+pub mod site;
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -30,14 +30,17 @@ const LATER_VIEWS: usize = 4;
 const MIN_MEMBERS: usize = 200;
 const MAX_ROUNDS: usize = MIN_MEMBERS / 2 / Work::ALL.len();
 
+pub fn binary() -> Result<PathBuf, Failure> {
+    let binary = std::env::var_os(BINARY).map(PathBuf::from);
+    Ok(binary.ok_or_else(|| format!("set {BINARY} to the absolute path of a folkmoot binary"))?)
+}
+
 pub async fn measure(sizes: [usize; 2], rounds: usize) -> Result<(), Failure> {
     if sizes.iter().any(|size| *size < MIN_MEMBERS) || !(1..=MAX_ROUNDS).contains(&rounds) {
         let limits = format!("at least {MIN_MEMBERS} members and 1 to {MAX_ROUNDS} rounds");
         return Err(format!("expected {limits}, got {sizes:?} and {rounds}").into());
     }
-    let binary = std::env::var_os(BINARY).map(PathBuf::from);
-    let binary =
-        binary.ok_or_else(|| format!("set {BINARY} to the absolute path of a folkmoot binary"))?;
+    let binary = binary()?;
     let scratch = tempfile::tempdir()?;
     let kept = std::env::var_os(SITES).map_or_else(|| scratch.path().to_owned(), PathBuf::from);
     let mut small = start(&binary, &kept, &scratch.path().join("small"), sizes[0]).await?;

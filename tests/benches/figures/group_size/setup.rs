@@ -107,7 +107,7 @@ async fn populate(site: &Site, members: usize) -> Result<Group, Failure> {
 }
 
 /// Creates a group of one in the wizard, so that the measured group can copy the rules that a founder gets.
-async fn template(site: &Site) -> String {
+pub async fn template(site: &Site) -> String {
     let fields = [
         ("name", "Template"),
         ("preset", "consumer-cooperative"),

@@ -67,8 +67,16 @@ impl Usage {
 impl Site {
     /// Starts the site, and waits until it has caught up with its chain. Its log goes to the file `log` in `home`.
     pub async fn start(binary: &Path, home: &Path) -> Result<Self, Failure> {
+        Self::start_with(binary, home, "").await
+    }
+
+    /// Like [`Self::start`], with more lines in `relay.toml`.
+    pub async fn start_with(binary: &Path, home: &Path, settings: &str) -> Result<Self, Failure> {
         fs::create_dir_all(home)?;
-        fs::write(home.join("relay.toml"), "founders = [\"anybody\"]\n")?;
+        fs::write(
+            home.join("relay.toml"),
+            format!("founders = [\"anybody\"]\n{settings}"),
+        )?;
         let process = Command::new(binary)
             .args(["serve", "--json", "--listen", "127.0.0.1:0", "--home"])
             .arg(home)

@@ -39,6 +39,9 @@ pub use error::ConfigError;
 pub use example::{Known, example};
 pub use file::ConfigFile;
 pub use folkmoot_engine::Fees;
+/// Internal.
+#[doc(hidden)]
+pub use folkmoot_engine::links::{ALL_SITES, site_name};
 pub use home::{HOME_VARIABLE, Home, HomeError};
 use layers::{environment, with_file};
 pub use limits::{Limits, ProxyHeader};
@@ -139,6 +142,15 @@ impl Config {
             dropped: self.dropped(),
             proposal_id: |group, number| folkmoot_hub::proposal_id(group, number).to_string(),
         })
+    }
+
+    /// Returns the web app's public address, given the address that it listens on.
+    pub(crate) fn origin(&self, listen: SocketAddr) -> String {
+        match self.peers.own.as_str() {
+            // Use a host name, because a passkey can't belong to an IP address.
+            "" => format!("{}://localhost:{}", self.tls.scheme(), listen.port()),
+            own => own.to_owned(),
+        }
     }
 
     /// Returns the groups that the operator has dropped from the web app.

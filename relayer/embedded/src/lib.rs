@@ -16,6 +16,7 @@ use folkmoot_group::contract::{
 use folkmoot_group::json::Json;
 use folkmoot_group::msg::MigrateMsg;
 use folkmoot_localnet::{NativeCode, Options};
+use folkmoot_proxy::contract as proxy;
 use sha2::{Digest, Sha256};
 
 #[doc(hidden)]
@@ -26,6 +27,10 @@ pub const GROUP_WASM: &[u8] = include_bytes!("../wasm/folkmoot_group.wasm");
 
 /// The ballot box, built like [`GROUP_WASM`]. It is uploaded when a group first needs it, on the embedded chain too.
 pub const BALLOT_BOX_WASM: &[u8] = include_bytes!("../wasm/folkmoot_ballot_box.wasm");
+
+/// Internal. The proxy, built like [`GROUP_WASM`]. It is uploaded for a site's first link, on the embedded chain too.
+#[doc(hidden)]
+pub const PROXY_WASM: &[u8] = include_bytes!("../wasm/folkmoot_proxy.wasm");
 
 /// The ballot box's name in its wasm file.
 pub const BALLOT_BOX_NAME: &str = ballot_box::CONTRACT_NAME;
@@ -62,11 +67,26 @@ pub fn ballot_box_code() -> NativeCode {
     }
 }
 
-/// Returns the options with which a chain accepts the upload of [`BALLOT_BOX_WASM`].
+/// Internal. The native code that runs in place of [`PROXY_WASM`].
+#[doc(hidden)]
+#[must_use]
+pub fn proxy_code() -> NativeCode {
+    NativeCode {
+        name: proxy::CONTRACT_NAME.to_owned(),
+        version: proxy::CONTRACT_VERSION.to_owned(),
+        checksum: Sha256::digest(PROXY_WASM).into(),
+        contract: || {
+            let contract = ContractWrapper::new(proxy::execute, proxy::instantiate, proxy::query);
+            Box::new(contract.with_reply(proxy::reply))
+        },
+    }
+}
+
+/// Returns the options with which a chain accepts the upload of [`BALLOT_BOX_WASM`] and of the proxy.
 #[must_use]
 pub fn chain_options() -> Options {
     let mut options = Options::default();
-    options.uploadable = vec![ballot_box_code()];
+    options.uploadable = vec![ballot_box_code(), proxy_code()];
     options
 }
 

@@ -3,13 +3,15 @@
 use std::sync::Arc;
 
 use folkmoot_chain::clock::Clock;
-use folkmoot_store::AdvisoryLock;
+use folkmoot_store::{AdvisoryLock, LinkStore};
 
 use crate::accounts::balances;
 use crate::error::EngineError;
 use crate::faults::Faults;
 use crate::handle::Handle;
 use crate::leadership::Leadership;
+use crate::links::signals::LinkSignals;
+use crate::links::{Transport, TransportSettings};
 use crate::maintenance::{orphaned_ballots, retention};
 use crate::orders::OrderSubmitter;
 use crate::peers::sync;
@@ -27,6 +29,8 @@ pub struct Engine {
     proposal_id: ProposalIdFn,
     start_height: u64,
     leader_lock: Option<AdvisoryLock>,
+    link_store: LinkStore,
+    link_signals: LinkSignals,
 }
 
 impl Engine {
@@ -48,6 +52,8 @@ impl Engine {
         let head = startup::head(&client, clock.as_ref()).await?;
         let start_height = startup::cursor(settings, &head, &store).await?;
         let mut leader_lock = store.leader_lock();
+        let link_store = store.links();
+        let link_signals = LinkSignals::default();
         let leadership = Leadership::begin(leader_lock.as_mut()).await;
         let mut context = startup::context(settings, client, Arc::new(store), keys, clock, faults)?;
         let operated = context.accounts.operated().into_iter().collect();
@@ -67,17 +73,30 @@ impl Engine {
                 settings.skip.clone(),
                 &orders,
                 leadership,
+                link_signals.clone(),
             ),
             orders,
             proposal_id: settings.proposal_id,
             start_height,
             leader_lock,
+            link_store,
+            link_signals,
         })
     }
 
     /// Returns a handle. Its requests are queued until the engine runs.
     pub fn handle(&self) -> Handle {
         self.handle.clone()
+    }
+
+    /// Internal. Loads the links with other sites. The caller starts their task.
+    #[doc(hidden)]
+    pub fn open_links(
+        &self,
+        settings: TransportSettings,
+    ) -> impl Future<Output = Transport> + Send + use<> {
+        let store = self.link_store.clone();
+        Transport::open(self.handle(), store, self.link_signals.clone(), settings)
     }
 
     /// Returns the height of the first block that the engine will read.

@@ -20,6 +20,7 @@
 //! | `contract` | Reads a group's contract, and caches its members |
 //! | `leadership` | Picks the one process on a shared database that sends transactions |
 //! | `peers` | Takes turns and shares messages with other relayers |
+//! | `links` | Exchanges statements with groups on other sites |
 //! | `maintenance` | Deletes old records, and closes orphaned ballots |
 
 pub mod accounts;
@@ -36,6 +37,8 @@ pub mod health;
 pub mod intake;
 pub mod jobs;
 mod leadership;
+#[doc(hidden)]
+pub mod links;
 mod maintenance;
 pub mod metrics;
 pub mod orders;

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use folkmoot_chain::Client;
+use folkmoot_protocol::links::LinkStatus;
 use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::encoding::text::encode;
 use prometheus_client::metrics::counter::Counter;
@@ -68,6 +69,16 @@ pub struct CheckLabels {
     check: &'static str,
 }
 
+/// Internal. The labels of a link with another site.
+#[doc(hidden)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, EncodeLabelSet)]
+pub struct LinkLabels {
+    /// The address of the link's proxy.
+    link: String,
+    /// The local group's address.
+    group: String,
+}
+
 /// Histogram buckets for a roll-up's lag in blocks.
 const LAG_BLOCKS: [f64; 8] = [1.0, 2.0, 3.0, 5.0, 10.0, 50.0, 500.0, 5_000.0];
 /// Histogram buckets for a roll-up's lag in seconds.
@@ -125,6 +136,21 @@ metrics! {
     /// The result of each health check: 0 if it passed, 1 for a warning, and 2 if it is failing.
     #[doc(hidden)]
     health_check_level: Family<CheckLabels, Gauge> = "health_check_level";
+    /// Whether a link with another site has a fault: 1 if so, and otherwise 0.
+    #[doc(hidden)]
+    link_fault: Family<LinkLabels, Gauge> = "link_fault";
+    /// Statements that a link's partner isn't known to have accepted.
+    #[doc(hidden)]
+    link_waiting: Family<LinkLabels, Gauge> = "link_waiting_statements";
+    /// How long the oldest of a link's statements has been waiting, in seconds.
+    #[doc(hidden)]
+    link_waiting_oldest: Family<LinkLabels, Gauge> = "link_waiting_oldest_seconds";
+    /// When a link's partner was last heard from, as a Unix timestamp in seconds, or 0 if never.
+    #[doc(hidden)]
+    link_last_heard: Family<LinkLabels, Gauge> = "link_last_heard_seconds";
+    /// The seconds by which the clock of a link's partner is ahead.
+    #[doc(hidden)]
+    link_skew: Family<LinkLabels, Gauge> = "link_clock_skew_seconds";
     /// Completed jobs, by kind.
     duties_done: Family<DutyLabels, Counter> = "duties_done";
     /// Failed attempts at jobs, by kind.
@@ -230,6 +256,27 @@ impl Metrics {
     pub fn checked(&self, check: &'static str, level: i64) {
         let labels = CheckLabels { check };
         self.health_check_level.get_or_create(&labels).set(level);
+    }
+
+    /// Internal. Sets the metrics of a link. `now` is the chain's time, in Unix seconds.
+    #[doc(hidden)]
+    pub fn link(&self, status: &LinkStatus, now: u64) {
+        let labels = LinkLabels {
+            link: status.own().proxy.clone(),
+            group: status.own().group.clone(),
+        };
+        let waited = status.waiting_since.map(|since| now.saturating_sub(since));
+        for (family, value) in [
+            (&self.link_fault, u64::from(status.fault.is_some())),
+            (&self.link_waiting, status.waiting),
+            (&self.link_waiting_oldest, waited.unwrap_or_default()),
+            (&self.link_last_heard, status.last_heard.unwrap_or_default()),
+        ] {
+            let value = i64::try_from(value).unwrap_or(i64::MAX);
+            family.get_or_create(&labels).set(value);
+        }
+        let skew = status.skew.unwrap_or_default();
+        self.link_skew.get_or_create(&labels).set(skew);
     }
 
     /// Counts a decided proposal.

@@ -246,6 +246,13 @@ impl Pages {
         self.0.backups.get_or_init(|| backups);
     }
 
+    /// Internal. Returns when the site's own chain was last restored from a backup, in Unix seconds.
+    #[doc(hidden)]
+    pub fn chain_restored_at(&self) -> Option<u64> {
+        let of_chain = self.0.restores.iter().filter(|restore| restore.has_chain);
+        of_chain.map(|restore| restore.restored_at).max()
+    }
+
     /// Internal. Returns the list of health checks.
     #[doc(hidden)]
     pub fn checks(&self) -> &Checks {

@@ -3,6 +3,8 @@
 //! Reading the list costs next to nothing. A part that needs time to examine itself does so in the background, and
 //! [sets](Checks::set) the result.
 
+pub mod links;
+
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -110,7 +112,7 @@ impl Check {
     }
 }
 
-type Probe = Arc<dyn Fn() -> Check + Send + Sync>;
+type Probe = Arc<dyn Fn() -> Vec<Check> + Send + Sync>;
 
 /// A list of checks. Clones share it.
 #[derive(Clone, Default)]
@@ -130,6 +132,15 @@ impl Checks {
 
     /// Calls `probe` whenever the list is read, so it must only read memory.
     pub fn watch(&self, name: &'static str, probe: impl Fn() -> Check + Send + Sync + 'static) {
+        self.watch_all(name, move || vec![probe()]);
+    }
+
+    /// Like [`Self::watch`], for any number of results with one name.
+    pub fn watch_all(
+        &self,
+        name: &'static str,
+        probe: impl Fn() -> Vec<Check> + Send + Sync + 'static,
+    ) {
         self.sources().probes.insert(name, Arc::new(probe));
     }
 
@@ -141,7 +152,7 @@ impl Checks {
     /// Returns the current results, the most serious first.
     pub fn list(&self) -> Vec<Check> {
         let sources = self.sources().clone();
-        let own = sources.probes.values().map(|probe| probe());
+        let own = sources.probes.values().flat_map(|probe| probe());
         let included = sources.included.iter().flat_map(Self::list);
         let mut checks: Vec<Check> = own.chain(included).collect();
         checks.sort_by_key(|check| (std::cmp::Reverse(check.level), check.name));

@@ -20,6 +20,7 @@ use tokio::sync::Notify;
 
 use crate::backups::SiteBackups;
 use crate::clock::{ChainSupervisor, ClockFiles, SiteClock, Sources, catch_up};
+use crate::contracts::proxy_code;
 use crate::file_checks::{FileChecks, check_before_start};
 use crate::keys::Keys;
 use crate::routes::routes;
@@ -340,7 +341,7 @@ pub(crate) fn chain_setup(
         ..Default::default()
     };
     let mut options = Options::default();
-    options.uploadable = vec![contracts.ballot_box.clone()];
+    options.uploadable = vec![contracts.ballot_box.clone(), proxy_code()];
     options.idle_blocks = Some(Options::USUAL_BLOCK_TIME);
     options.hosted = Some(Hosted { operators });
     (config, options)

@@ -115,26 +115,43 @@ impl World {
         Self::with_codes(names, BlockMode::PerTransaction, codes).await
     }
 
+    /// Like `with`, for one of several chains. Its clock and its relayers' clock start at `start`.
+    pub async fn on_chain(names: &[&str], chain_id: &str, start: u64) -> Self {
+        let config = ChainConfig {
+            chain_id: chain_id.to_owned(),
+            codes: vec![group_code()],
+            ..ChainConfig::default()
+        };
+        Self::with_config(names, config, start).await
+    }
+
     async fn with_codes(names: &[&str], block: BlockMode, codes: Vec<NativeCode>) -> Self {
+        let config = ChainConfig {
+            block,
+            codes,
+            ..ChainConfig::default()
+        };
+        Self::with_config(names, config, GENESIS).await
+    }
+
+    async fn with_config(names: &[&str], config: ChainConfig, start: u64) -> Self {
         let address = |name: &&str| account(name).address("wasm").unwrap();
         let folder = tempfile::tempdir().unwrap();
         let chain_config = ChainConfig {
             state: Some(folder.path().join("chain.json")),
-            block,
             clock: Clock::Manual {
-                start: GENESIS,
+                start,
                 step_millis: 1_000,
             },
-            codes,
             accounts: 1,
             extra_balances: names.iter().map(|name| (address(name), FUNDS)).collect(),
-            ..ChainConfig::default()
+            ..config
         };
         let mut options = chain_options();
         options.uploadable.push(group_code());
         let chain = spawn_with(chain_config.clone(), options).await.unwrap();
         let client = Client::connect(&chain.rpc_url()).await.unwrap();
-        let clock = Arc::new(ManualClock::at(GENESIS));
+        let clock = Arc::new(ManualClock::at(start));
         let mut writer_config = WriterConfig::new("wasm", format!("0{DENOM}").parse().unwrap());
         writer_config.poll = Duration::from_millis(5);
         // People pay whatever gas price the chain requires.

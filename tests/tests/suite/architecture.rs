@@ -205,6 +205,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-embedded",
         &[
+            "folkmoot-proxy",
             "folkmoot-ballot-box",
             "folkmoot-group",
             "folkmoot-localnet",
@@ -214,6 +215,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-engine",
         &[
+            "folkmoot-outbound",
             "folkmoot-api",
             "folkmoot-chain",
             "folkmoot-plan",
@@ -226,6 +228,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     (
         "folkmoot-daemon",
         &[
+            "folkmoot-outbound",
             "folkmoot-services",
             "folkmoot-http",
             "folkmoot-database",

@@ -121,11 +121,12 @@ pub async fn find(client: &Client, args: &CodeArgs) -> Result<Code, CliError> {
     choose(codes, args.wasm.as_deref())
 }
 
-/// Lists the chain's codes, except for the ballot box's.
+/// Lists the chain's codes, except for the ballot box's and the proxy's.
 async fn possible_codes(client: &Client) -> Result<Vec<CodeInfo>, CliError> {
     let ballot_box = StandardBox::new(folkmoot_embedded::BALLOT_BOX_WASM);
     let mut codes = client.codes().await?;
-    codes.retain(|code| !ballot_box.is_code(code));
+    let proxy = folkmoot_embedded::proxy_code().checksum;
+    codes.retain(|code| !ballot_box.is_code(code) && code.checksum.0 != proxy);
     Ok(codes)
 }
 

@@ -77,6 +77,11 @@ static FILES: &[File] = &[
         description: "the contract for elections and secret ballots, for real chains",
         content: folkmoot_embedded::BALLOT_BOX_WASM,
     },
+    File {
+        name: "folkmoot_proxy.wasm",
+        description: "the contract for links with other sites, for real chains",
+        content: folkmoot_embedded::PROXY_WASM,
+    },
 ];
 
 #[derive(Serialize)]

@@ -14,6 +14,7 @@ use folkmoot_engine::intake::problems::{node_error, refused, starting};
 use folkmoot_founding::{Batch, CodeInfo, Founding, FoundingError};
 use folkmoot_pages::{Call, Intake, Refusal};
 use folkmoot_protocol::intake::Service;
+use folkmoot_protocol::links::Links;
 use folkmoot_rules::SeatId;
 use serde_json::Value;
 
@@ -197,6 +198,10 @@ impl Intake for LocalClient {
 
     fn uptime(&self) -> Uptime {
         self.state.context.clock.uptime()
+    }
+
+    fn links(&self) -> Option<&dyn Links> {
+        Some(&self.state.links)
     }
 
     fn chain(&self) -> Option<&Client> {

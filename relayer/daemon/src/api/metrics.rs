@@ -4,6 +4,7 @@ use axum::extract::State;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use folkmoot_engine::metrics::Metrics;
+use folkmoot_protocol::links::Links;
 
 use super::AppState;
 
@@ -16,9 +17,13 @@ use super::AppState;
 )]
 pub(super) async fn show(State(state): State<AppState>) -> Response {
     state.context.metrics.requested(&state.context.client);
-    for check in state.checks.list() {
-        let metrics = &state.context.metrics;
+    let metrics = &state.context.metrics;
+    // Of several checks with one name, the most serious is set last.
+    for check in state.checks.list().into_iter().rev() {
         metrics.checked(check.name, check.level as i64);
+    }
+    for link in state.links.statuses() {
+        metrics.link(&link, state.context.stamp());
     }
     let commons = state
         .hub

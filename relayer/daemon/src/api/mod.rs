@@ -7,6 +7,7 @@ mod ballot_boxes;
 mod ballots;
 mod closed_chain;
 mod group_code;
+mod links;
 mod local_client;
 mod metrics;
 mod middleware;

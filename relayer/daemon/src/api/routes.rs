@@ -9,6 +9,7 @@ use axum::http::{Method, StatusCode, header};
 use axum::middleware::{from_fn_with_state, map_response};
 use axum::routing::any;
 use folkmoot_pages::Pages;
+use folkmoot_protocol::links::MAX_ENVELOPE_BYTES;
 use serde_json::Value;
 use tokio::net::TcpListener;
 use tokio_rustls::TlsAcceptor;
@@ -22,7 +23,7 @@ use utoipa_axum::routes;
 
 use super::openapi::document;
 use super::{
-    AppState, MAX_BODY, ballots, closed_chain, metrics, middleware, orders, probes, problem,
+    AppState, MAX_BODY, ballots, closed_chain, links, metrics, middleware, orders, probes, problem,
     receipts,
 };
 
@@ -97,6 +98,7 @@ fn member_router(state: AppState, pages: Option<Pages>) -> Router {
         let admit = from_fn_with_state(pages.clone(), closed_chain::admit);
         limited(hosting.routes.layer(admit).layer(limit), MAX_CHAIN_BODY)
     });
+    let links = limited(links::routes(state.links.clone()), MAX_ENVELOPE_BYTES);
     let api = Router::from(member_api())
         .route_layer(from_fn_with_state(
             pages.clone(),
@@ -109,6 +111,7 @@ fn member_router(state: AppState, pages: Option<Pages>) -> Router {
         .merge(commons.unwrap_or_default())
         .layer(cors)
         .merge(chain.unwrap_or_default())
+        .merge(links)
         .layer(TraceLayer::new_for_http().on_failure(log_failure));
     let private = folkmoot_pages::site_api_routes(pages.clone(), |routes| {
         guarded(routes.method_not_allowed_fallback(problem::no_such_method))

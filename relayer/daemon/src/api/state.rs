@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use folkmoot_engine::intake::{BatchWriterTask, Intake, IntakeSettings};
+use folkmoot_engine::links::Transport;
 use folkmoot_engine::{Context, Handle};
 use folkmoot_services::health::Checks;
 
@@ -15,6 +16,7 @@ pub(crate) struct AppState {
     pub context: Context,
     pub engine: Handle,
     pub intake: Intake,
+    pub links: Transport,
     pub limiter: Limiter,
     /// Set once the commons are open.
     pub hub: Option<Arc<folkmoot_hub::Hub>>,
@@ -28,6 +30,7 @@ impl AppState {
     pub(crate) fn new(
         config: &Config,
         engine: Handle,
+        links: Transport,
         hosting: Option<Hosting>,
     ) -> (Self, BatchWriterTask) {
         let context = engine.context().clone();
@@ -42,6 +45,7 @@ impl AppState {
             context,
             engine,
             intake,
+            links,
             hub: None,
             hosting,
             checks: Checks::default(),

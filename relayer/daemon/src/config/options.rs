@@ -6,6 +6,7 @@
 use std::path::Path;
 
 use figment::Figment;
+use folkmoot_engine::links::site_name;
 use folkmoot_hub::ProviderOptions;
 use folkmoot_pages::ChainEndpoints;
 
@@ -31,6 +32,15 @@ pub struct Options {
     pub oidc_client_secret: Option<Secret>,
     /// `None` accepts the provider's tokens for ten minutes.
     pub oidc_max_token_age_s: Option<u64>,
+    /// Internal. Whether groups may link with groups on other sites. `None` allows it.
+    #[doc(hidden)]
+    pub links: Option<bool>,
+    /// Internal. URLs or host names.
+    #[doc(hidden)]
+    pub blocked_sites: Vec<String>,
+    /// Internal. The URLs of partner sites that may have any address.
+    #[doc(hidden)]
+    pub private_sites: Vec<String>,
 }
 
 impl Options {
@@ -72,7 +82,18 @@ impl Options {
         {
             return Err(invalid("oidc_max_token_age_s", age, "60 to 86400"));
         }
+        let blocked_sites = written.blocked_sites.unwrap_or_default();
+        if let Some(site) = blocked_sites.iter().find(|site| site_name(site).is_err()) {
+            return Err(invalid("blocked_sites", site, "a host name or a URL"));
+        }
+        let private_sites = written.private_sites.unwrap_or_default();
+        if let Some(site) = private_sites.iter().find(|site| !is_http(site)) {
+            return Err(invalid("private_sites", site, HTTP));
+        }
         Ok(Self {
+            links: written.links,
+            blocked_sites,
+            private_sites,
             gas_percent: Some(written.gas_percent),
             endpoints,
             oidc_client_id: written.oidc_client_id,

@@ -219,6 +219,12 @@ settings! {
     public_rpc: Option<String>, Nothing "https://rpc.example.org";
     /// The chain's REST address for members' wallets.
     public_rest: Option<String>, Nothing "https://rest.example.org";
+    /// Set this to false to switch off all links with groups on other sites. Their messages wait meanwhile.
+    links: Option<bool>, Nothing false;
+    /// Sites that no group may link or exchange messages with. A name without a port blocks every port.
+    blocked_sites: Option<Vec<String>>, Nothing ["spam.example.org"];
+    /// Partner sites that the relayer may connect to although their addresses aren't on the public internet.
+    private_sites: Option<Vec<String>>, Nothing ["https://farm.lan"];
 }
 
 /// Every top-level setting.

@@ -6,6 +6,7 @@ mod error;
 mod hosted_groups;
 mod hosting;
 mod indexer;
+mod links;
 mod listener;
 mod running;
 mod signers;
@@ -21,6 +22,9 @@ pub use folkmoot_engine::contract::{Contract, Mismatch};
 pub use folkmoot_engine::orders::order_events;
 pub use folkmoot_engine::{Survey, heard, next_ballot, proposal_of};
 pub use hosting::Hosting;
+/// Internal.
+#[doc(hidden)]
+pub use links::PROXY_WASM;
 pub use running::Relay;
 pub use signers::Signers;
 pub use start::{start, start_hosted, start_with, start_with_options};

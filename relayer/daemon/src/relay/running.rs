@@ -5,8 +5,10 @@ use std::sync::Arc;
 
 use folkmoot_chain::Signer;
 use folkmoot_engine::Handle;
+use folkmoot_engine::links::Transport;
 use folkmoot_engine::metrics::Metrics;
 use folkmoot_pages::Pages;
+use folkmoot_protocol::links::Links;
 use folkmoot_store::{Lock, Store};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::AbortOnDropHandle;
@@ -20,6 +22,7 @@ pub struct Relay {
     pub(super) listen: SocketAddr,
     pub(super) admin: SocketAddr,
     pub(super) engine: Handle,
+    pub(super) links: Transport,
     pub(super) site: Option<(Pages, Indexer)>,
     pub(super) commons: Option<Serving>,
     pub(super) tasks: AbortOnDropHandle<Result<(), String>>,
@@ -54,6 +57,12 @@ impl Relay {
     /// Returns the web app, if it is enabled.
     pub fn pages(&self) -> Option<&Pages> {
         self.site.as_ref().map(|(pages, _)| pages)
+    }
+
+    /// Internal. Returns the links with groups on other sites.
+    #[doc(hidden)]
+    pub fn links(&self) -> &dyn Links {
+        &self.links
     }
 
     /// Returns the commons services, if they are enabled.

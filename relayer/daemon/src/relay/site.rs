@@ -29,11 +29,7 @@ pub(super) async fn open(
     let context = &state.context;
     let indexer = Indexer::new(config, config.journal()?, context.clone());
     let settings = Settings {
-        origin: match config.peers.own.as_str() {
-            // Use a host name, because a passkey can't belong to an IP address.
-            "" => format!("{}://localhost:{}", config.tls.scheme(), address.port()),
-            own => own.to_owned(),
-        },
+        origin: config.origin(address),
         chain_id: context.client.chain_id().to_owned(),
         prefix: config.prefix.clone(),
         denom: context.accounts.denom().to_owned(),

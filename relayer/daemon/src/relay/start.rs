@@ -11,7 +11,7 @@ use tokio_util::task::AbortOnDropHandle;
 use tracing::info;
 
 use super::listener::listen;
-use super::{Hosting, Relay, RelayError, Signers, commons, site, storage};
+use super::{Hosting, Relay, RelayError, Signers, commons, links, site, storage};
 use crate::api::{self, AppState};
 use crate::config::{Config, Options};
 
@@ -108,7 +108,11 @@ async fn assemble(
 
     let stop = handle.stop_token();
     let mut tasks = TaskGroup::new(stop.clone());
-    let (mut state, batch_writer) = AppState::new(config, handle.clone(), hosting);
+    let transport = engine
+        .open_links(links::settings(config, options, api)?)
+        .await;
+    let (mut state, batch_writer) =
+        AppState::new(config, handle.clone(), transport.clone(), hosting);
     let site = site::open(config, &mut state, api).await?;
     let commons = commons::launch(config, state.hub.clone(), &mut tasks, &stop).await?;
     if let Some((pages, indexer)) = site.clone() {
@@ -116,6 +120,7 @@ async fn assemble(
     }
     engine.spawn(&mut tasks);
     let pages = site.as_ref().map(|(pages, _)| pages.clone());
+    links::spawn(&state, pages.as_ref(), &mut tasks);
     let tls = api::acceptor(&config.tls)?;
     let serving = api::serve(members.listener, tls, state.clone(), pages, stop.clone());
     tasks.spawn("api", serving);
@@ -128,6 +133,7 @@ async fn assemble(
         listen: api,
         admin,
         engine: handle,
+        links: transport,
         site,
         commons,
         tasks: AbortOnDropHandle::new(tokio::spawn(tasks.run())),

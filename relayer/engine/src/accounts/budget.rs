@@ -1,8 +1,9 @@
 //! Enforces each group's daily budget for fees, and records what was spent.
 
+use async_trait::async_trait;
 use folkmoot_api::ballot_box::Request;
 use folkmoot_api::msg::ExecuteMsg;
-use folkmoot_chain::PendingTx;
+use folkmoot_chain::{BroadcastHook, PendingTx, TxHash};
 use folkmoot_plan::Kind;
 use folkmoot_store::{Payment, Repository, StoreError};
 use tracing::warn;
@@ -11,6 +12,8 @@ use crate::context::Context;
 
 /// The kind under which orders appear in budgets and metrics, alongside the kinds of job.
 pub const CARRY_ORDERS: &str = "carry_orders";
+/// The kind for statements from a partner that sends unusually many. Like orders, they leave a reserve for ballots.
+pub(crate) const LINK_EXCESS: &str = "link_excess";
 
 /// Returns the kind that an order is charged to. A seat's first ballot in the box and a teller's count can each succeed
 /// only once, so they may use the reserve for ballots. A member who keeps changing their vote can't spend it.
@@ -61,7 +64,7 @@ impl Context {
     pub fn over_budget(&self, group: &str, kind: &str, spent: u128, fee: u128) -> Option<String> {
         let budget = self.accounts.budget();
         let kept = match kind {
-            CARRY_ORDERS => 40,
+            CARRY_ORDERS | LINK_EXCESS => 40,
             _ if kind == Kind::RollUp.as_str() => 0,
             _ => 20,
         };
@@ -91,5 +94,43 @@ impl Context {
             }
             Err(error) => warn!(hash, %error, "can't record a paid fee in the budget"),
         }
+    }
+}
+
+/// Charges a transaction that belongs to no job to a group's budget.
+pub(crate) struct BudgetCharge {
+    context: Context,
+    group: String,
+    kind: &'static str,
+}
+
+impl BudgetCharge {
+    pub(crate) fn new(context: &Context, group: &str, kind: &'static str) -> Self {
+        Self {
+            context: context.clone(),
+            group: group.to_owned(),
+            kind,
+        }
+    }
+}
+
+#[async_trait]
+impl BroadcastHook for BudgetCharge {
+    async fn signed(&self, pending: &PendingTx) -> Result<(), String> {
+        let noting = async {
+            let mut store = self.context.store.begin().await?;
+            let allowed = self
+                .context
+                .record_fee(store.as_mut(), &self.group, self.kind, pending)
+                .await?;
+            store.save().await.map(|()| allowed)
+        };
+        noting
+            .await
+            .map_err(|error: StoreError| error.to_string())?
+    }
+
+    async fn included(&self, hash: TxHash) {
+        self.context.mark_paid(&hash.to_string()).await;
     }
 }

@@ -14,7 +14,7 @@ use folkmoot_chain::{BlockFeed, Client, Prices, Signer, SignerError, Writer, Wri
 
 use crate::settings::{Fees, SigningKeys};
 pub use budget::CARRY_ORDERS;
-pub(crate) use budget::budget_kind;
+pub(crate) use budget::{BudgetCharge, LINK_EXCESS, budget_kind};
 pub use fee_payers::FeePayers;
 
 /// One transaction writer for each account, even if the account signs for several groups. Clones share the writers.
@@ -198,6 +198,20 @@ impl Accounts {
                 .get(writers.of_groups.get(group)?.address())
                 .cloned()
         })
+    }
+
+    /// Returns the key of a current or former account, for signing texts.
+    pub(crate) fn key_of(&self, address: &str) -> Option<Arc<dyn Signer>> {
+        let current = self.read(|writers| writers.signers.get(address).cloned());
+        current.or_else(|| {
+            let has_address =
+                |key: &&Arc<dyn Signer>| key.address(self.prefix()).is_ok_and(|own| own == address);
+            self.former.iter().find(has_address).cloned()
+        })
+    }
+
+    pub(crate) fn prefix(&self) -> &str {
+        &self.config.prefix
     }
 
     // Each update leaves the maps consistent, so a poisoned lock is safe to use.

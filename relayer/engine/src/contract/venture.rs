@@ -2,11 +2,13 @@
 
 use folkmoot_api::action::Action;
 use folkmoot_api::joint_books::{JointBooks, PartnerShare, VentureStage};
-use folkmoot_api::msg::{ExecuteMsg, LinkState, Origin};
+use folkmoot_api::msg::{ExecuteMsg, LinkState, Origin, QueryMsg};
 use folkmoot_chain::{ChainError, Client};
 use folkmoot_protocol::reader::GroupReader;
 use folkmoot_rules::Status;
 use serde::{Deserialize, Serialize};
+
+use crate::links::proxy::ProxyReader;
 
 /// How many of a partner's latest proposals are searched for a refusal. A missed one only delays the end to the deadline.
 const SEARCHED_PROPOSALS: u32 = 30;
@@ -91,7 +93,14 @@ impl VentureEnd {
         invited_at: u64,
     ) -> Result<(), ChainError> {
         let contract = GroupReader::new(client, &partner.group);
-        for view in contract.latest_proposals(SEARCHED_PROPOSALS).await? {
+        let latest = match contract.latest_proposals(SEARCHED_PROPOSALS).await {
+            // A proxy has no list of proposals.
+            Err(ChainError::Refused { .. } | ChainError::Decode { .. }) => {
+                return self.find_remote_refusal(client, venture, partner).await;
+            }
+            latest => latest?,
+        };
+        for view in latest {
             if view.opened_at < invited_at || matches!(view.origin, Origin::Mirror { .. }) {
                 continue;
             }
@@ -108,6 +117,30 @@ impl VentureEnd {
                     Status::Resolving { until } => until,
                     _ => u64::MAX,
                 });
+            }
+        }
+        Ok(())
+    }
+
+    /// A partner on another site reports its refusal, and its proxy answers for that one proposal.
+    async fn find_remote_refusal(
+        &mut self,
+        client: &Client,
+        venture: &str,
+        partner: &PartnerShare,
+    ) -> Result<(), ChainError> {
+        #[derive(Deserialize)]
+        struct Content {
+            actions: Vec<Action>,
+        }
+        for declined in ProxyReader::new(client, &partner.group).declined().await? {
+            let proposal = declined.proposal;
+            let query = QueryMsg::Content { proposal };
+            let Content { actions } = client.smart(&partner.group, &query).await?;
+            if partner.has_refused(venture, declined.status, declined.outcome, &actions) {
+                let refusal = Some((partner.seat, proposal));
+                self.message = ExecuteMsg::CallOffVenture { refusal };
+                self.at = 0;
             }
         }
         Ok(())

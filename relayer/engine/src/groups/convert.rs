@@ -21,6 +21,7 @@ use folkmoot_store::Ballot;
 
 use super::former_seats::FormerSeats;
 use crate::contract::{Contract, Roster, VentureEnd, next_books_step};
+use crate::links::proxy::ProxyReader;
 
 /// Amendments, resolving and the fallback round all end within a year of the moment that fixed the electorate.
 const LONGEST_COURSE: Seconds = Seconds::days(366);
@@ -38,6 +39,8 @@ pub(super) struct Structure {
     pub reviewed: Vec<String>,
     /// Whether a group has ever held a seat, or been offered one.
     pub is_joint: bool,
+    /// Whether the contract only stands in for a group on another site.
+    pub is_proxy: bool,
     pub venture_end: Option<VentureEnd>,
     pub books_due_at: Option<u64>,
 }
@@ -49,11 +52,42 @@ pub(super) async fn structure(
     seats: SeatTable,
     changes: &SeatChanges,
 ) -> Result<Structure, ChainError> {
-    let view = contract.group().await?;
+    let view = match contract.group().await {
+        Ok(view) => view,
+        // A proxy answers with only some of a group's fields.
+        Err(error @ ChainError::Decode { .. }) => {
+            return proxy_structure(contract, height).await?.ok_or(error);
+        }
+        Err(error) => return Err(error),
+    };
     match structure_with(contract, height, &view, seats, changes).await {
         Err(error) => Err(contract.explain(error).await),
         read => read,
     }
+}
+
+/// A proxy has no seats or proposals. The planner needs only its member count, for the weight of its seat.
+async fn proxy_structure(
+    contract: Contract<'_>,
+    height: u64,
+) -> Result<Option<Structure>, ChainError> {
+    let proxy = ProxyReader::new(contract.client(), contract.address());
+    Ok(proxy.remote_group().await?.map(|remote| Structure {
+        group: Group {
+            address: contract.address().to_owned(),
+            height,
+            core_seats: remote.core_seats,
+            ..Group::default()
+        },
+        seats: SeatTable::default(),
+        roster: Roster::new(remote.name, ProposalId(0), SeatTable::default()),
+        neighbours: BTreeSet::new(),
+        reviewed: Vec::new(),
+        is_joint: false,
+        is_proxy: true,
+        venture_end: None,
+        books_due_at: None,
+    }))
 }
 
 async fn structure_with(
@@ -113,6 +147,7 @@ fn structure_of(
         neighbours: neighbours.collect(),
         reviewed: Vec::new(),
         is_joint,
+        is_proxy: false,
         venture_end: None,
         books_due_at: None,
         roster: Roster::new(

@@ -82,6 +82,9 @@ struct CachedGroup {
     neighbours: BTreeSet<String>,
     /// The neighbours that this group oversees.
     reviewed: Vec<String>,
+    /// Whether the contract only stands in for a group on another site.
+    #[serde(default)]
+    is_proxy: bool,
     venture_end: Option<VentureEnd>,
     /// When the books need their next step, in Unix seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -217,6 +220,12 @@ impl GroupCache {
         self.followed.iter().filter(is_there).cloned().collect()
     }
 
+    /// Returns the addresses of the followed proxies.
+    pub(crate) fn proxies(&self) -> BTreeSet<String> {
+        let proxies = self.groups.iter().filter(|(_, known)| known.is_proxy);
+        proxies.map(|(address, _)| address.clone()).collect()
+    }
+
     /// Builds the planner's input.
     pub(crate) fn view(&self, context: &Context) -> View {
         let own = |group: &Group| context.accounts.own(&group.address).is_some();
@@ -343,6 +352,7 @@ impl GroupCache {
                 former: FormerSeats::default(),
                 neighbours: fresh.neighbours,
                 reviewed: fresh.reviewed,
+                is_proxy: fresh.is_proxy,
                 venture_end: fresh.venture_end,
                 books_due_at: fresh.books_due_at,
                 newer: BTreeSet::new(),

@@ -2,17 +2,14 @@
 
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use cosmos_sdk_proto::Any;
 use folkmoot_api::msg::ExecuteMsg;
-use folkmoot_chain::{BroadcastHook, Job, PendingTx, TxHash, WriteError, Writer, execute};
+use folkmoot_chain::{Job, WriteError, Writer, execute};
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_rules::SeatId;
-use folkmoot_store::StoreError;
 
 use super::{Intake, admission, problems};
-use crate::Context;
-use crate::accounts::CARRY_ORDERS;
+use crate::accounts::{BudgetCharge, CARRY_ORDERS};
 
 impl Intake {
     /// Sends a message that anybody may send, and counts it against the seat that asked. Returns its block's height.
@@ -47,10 +44,7 @@ impl Intake {
         self.suspensions.check(group)?;
         let now = self.context.pulse.chain_time();
         admission::check_payer(self, group, CARRY_ORDERS, now).await?;
-        let charge = BudgetCharge {
-            context: self.context.clone(),
-            group: group.to_owned(),
-        };
+        let charge = BudgetCharge::new(&self.context, group, CARRY_ORDERS);
         let job = Job::of(messages).announced_to(Arc::new(charge));
         Ok(writer.write(job).await.map_err(unwritten)?.height)
     }
@@ -60,32 +54,5 @@ fn unwritten(error: WriteError) -> Problem {
     match error.refusal() {
         Some(refusal) => problems::refused(&refusal.log),
         None => Problem::new(Code::NotSent, error.to_string()),
-    }
-}
-
-/// Charges a transaction to a group's budget for orders.
-struct BudgetCharge {
-    context: Context,
-    group: String,
-}
-
-#[async_trait]
-impl BroadcastHook for BudgetCharge {
-    async fn signed(&self, pending: &PendingTx) -> Result<(), String> {
-        let noting = async {
-            let mut store = self.context.store.begin().await?;
-            let allowed = self
-                .context
-                .record_fee(store.as_mut(), &self.group, CARRY_ORDERS, pending)
-                .await?;
-            store.save().await.map(|()| allowed)
-        };
-        noting
-            .await
-            .map_err(|error: StoreError| error.to_string())?
-    }
-
-    async fn included(&self, hash: TxHash) {
-        self.context.mark_paid(&hash.to_string()).await;
     }
 }

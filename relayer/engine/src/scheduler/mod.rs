@@ -34,6 +34,7 @@ use crate::groups::{GroupCache, touched};
 use crate::handle::Command;
 use crate::jobs::JobError;
 use crate::leadership::Leadership;
+use crate::links::signals::{BlockNews, LinkSignals};
 use crate::orders::OrderSubmitter;
 use crate::peers::{HeightAndTime, Rotation};
 use crate::status::Rollback;
@@ -73,6 +74,7 @@ pub(crate) struct Scheduler {
     is_leading: bool,
     /// The pending ballots at the last poll of a shared database.
     polled_ballots: Vec<Waiting>,
+    links: LinkSignals,
 }
 
 impl Scheduler {
@@ -83,6 +85,7 @@ impl Scheduler {
         skip: BTreeSet<String>,
         orders: &OrderSubmitter,
         leadership: Leadership,
+        links: LinkSignals,
     ) -> Self {
         Self {
             follower: BlockFollower::new(context.clone(), reader),
@@ -102,6 +105,7 @@ impl Scheduler {
             is_leading: leadership.is_leader(),
             leadership,
             polled_ballots: Vec::new(),
+            links,
         }
     }
 
@@ -378,10 +382,18 @@ impl Scheduler {
         let now = self.context.clock.now();
         self.context.accounts.payers().read(&new.blocks);
         self.rechecks.mark_due(&mut self.tracker, &new.blocks, now);
+        let mut news = BlockNews {
+            is_partial: new.is_partial,
+            time: self.follower.last_time(),
+            ..BlockNews::default()
+        };
         for block in &new.blocks {
-            self.cache.touch(touched(block));
+            let touched = touched(block);
+            news.contracts.extend(touched.keys().cloned());
+            self.cache.touch(touched);
             self.cache.invalidate_in_turn(block.height);
         }
+        self.links.blocks_read(news);
         self.context.faults.reach(FaultPoint::BlockRead).await;
     }
 

@@ -16,6 +16,7 @@ impl Scheduler {
         let is_complete = self.cache.are_complete();
         let count = i64::try_from(unread.len()).unwrap_or(i64::MAX);
         self.context.metrics.groups_unread.set(count);
+        self.links.proxies_followed(self.cache.proxies());
         self.context.pulse.update(|now| {
             let blocks = next_height.saturating_sub(now.next_height);
             let passed = chain_time.saturating_sub(now.chain_time);

@@ -78,6 +78,7 @@ mod sign_in;
 mod threads;
 mod transfer;
 mod turns;
+mod two_sites;
 mod unsigned;
 mod updates;
 mod venture;

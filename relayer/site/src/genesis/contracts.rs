@@ -5,7 +5,9 @@ use base64::prelude::BASE64_STANDARD;
 use cosmos_sdk_proto::cosmwasm::wasm::v1::{
     AbsoluteTxPosition, ContractCodeHistoryEntry, ContractInfo,
 };
+use folkmoot_daemon::relay::PROXY_WASM;
 use folkmoot_localnet::ChainFile;
+use folkmoot_protocol::links::proxy::contract::CONTRACT_NAME as PROXY_NAME;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
@@ -14,16 +16,37 @@ use super::template::Template;
 use super::validators::Validator;
 use crate::Contracts;
 
-/// Returns the addresses of all contracts except ballot boxes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    Group,
+    BallotBox,
+    Proxy,
+}
+
+impl Kind {
+    fn of(chain: &ChainFile, built_in: &Contracts, code: u64) -> Self {
+        match chain.code_name(code).as_deref() {
+            Some(PROXY_NAME) => Self::Proxy,
+            Some(name) if name == built_in.ballot_box.name => Self::BallotBox,
+            _ => Self::Group,
+        }
+    }
+
+    fn wasm(self, built_in: &Contracts) -> &'static [u8] {
+        match self {
+            Self::Group => built_in.group_wasm,
+            Self::BallotBox => built_in.ballot_box_wasm,
+            Self::Proxy => PROXY_WASM,
+        }
+    }
+}
+
+/// Returns the addresses of all contracts except ballot boxes and proxies.
 pub(super) fn groups(chain: &ChainFile, built_in: &Contracts) -> impl Iterator<Item = String> {
     let contracts = chain.contracts().into_iter();
     contracts
-        .filter(|(_, info)| !is_ballot_box(chain, built_in, info.code_id))
+        .filter(|(_, info)| Kind::of(chain, built_in, info.code_id) == Kind::Group)
         .map(|(address, _)| address)
-}
-
-fn is_ballot_box(chain: &ChainFile, built_in: &Contracts, code: u64) -> bool {
-    chain.code_name(code).as_deref() == Some(built_in.ballot_box.name.as_str())
 }
 
 /// Writes every code and contract, and returns the number of groups.
@@ -33,7 +56,7 @@ pub(super) fn write(
     built_in: &Contracts,
     validators: &[Validator],
 ) -> Result<usize, GenesisError> {
-    let (codes, contracts) = (codes(chain, built_in), chain.contracts());
+    let (codes, contracts) = (codes(chain, built_in)?, chain.contracts());
     // Contracts are never deleted, so no address was derived from a higher instance number than their count.
     let sequences = json!([
         sequence("lastCodeId", codes.len() as u64 + 1),
@@ -55,22 +78,27 @@ fn sequence(name: &str, next: u64) -> Value {
     json!({"id_key": BASE64_STANDARD.encode(format!("\x04{name}")), "value": next.to_string()})
 }
 
-/// A site runs the current release of a contract under every code id, so each id gets the current wasm. The ballot box is
-/// added if the site never needed it, because only validators can upload code to the network.
-fn codes(chain: &ChainFile, built_in: &Contracts) -> Vec<Value> {
+/// A site runs the current release of a contract under every code id, so each id gets the current wasm. The ballot box and
+/// the proxy are added if the site never needed them, because only validators can upload code to the network.
+fn codes(chain: &ChainFile, built_in: &Contracts) -> Result<Vec<Value>, GenesisError> {
     let stored = chain.codes();
-    let codes = stored
-        .iter()
-        .map(|(id, info)| match is_ballot_box(chain, built_in, *id) {
-            true => code(*id, &info.creator, built_in.ballot_box_wasm),
-            false => code(*id, &info.creator, built_in.group_wasm),
-        });
-    let has_box = stored
-        .iter()
-        .any(|(id, _)| is_ballot_box(chain, built_in, *id));
-    let last = stored.last().filter(|_| !has_box);
-    let added = last.map(|(id, info)| code(id + 1, &info.creator, built_in.ballot_box_wasm));
-    codes.chain(added).collect()
+    let mut missing = vec![Kind::BallotBox, Kind::Proxy];
+    let mut codes = Vec::new();
+    for (id, info) in &stored {
+        let kind = Kind::of(chain, built_in, *id);
+        let wasm = kind.wasm(built_in);
+        // Groups trust a proxy by its checksum, so another wasm would cut their links.
+        if kind == Kind::Proxy && info.code_hash != Sha256::digest(wasm).to_vec() {
+            return Err(GenesisError::OtherProxy { code: *id });
+        }
+        missing.retain(|other| *other != kind);
+        codes.push(code(*id, &info.creator, wasm));
+    }
+    if let Some((last, info)) = stored.last() {
+        let added = (last + 1..).zip(missing);
+        codes.extend(added.map(|(id, kind)| code(id, &info.creator, kind.wasm(built_in))));
+    }
+    Ok(codes)
 }
 
 fn code(id: u64, creator: &str, wasm: &[u8]) -> Value {

@@ -32,6 +32,12 @@ pub enum GenesisError {
          their proofs stay in the site's blocks: start the site again, and move when the vote has been counted or has expired"
     )]
     SecretVote { group: String, proposal: u64 },
+    /// Internal.
+    #[doc(hidden)]
+    #[error(
+        "code {code} is the proxy of another release, whose checksum the groups trust: export with the release that uploaded it"
+    )]
+    OtherProxy { code: u64 },
     #[error("the site's chain can't be read: {0}")]
     Chain(#[from] FileError),
     #[error(transparent)]

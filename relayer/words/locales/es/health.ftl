@@ -77,6 +77,35 @@ registers-complete = Ningún grupo privado ha perdido sus nombres y textos.
 registers-missing = Este sitio no tiene los nombres ni los textos privados de { $groups }. Solo sus miembros pueden ver estos grupos.
 registers-missing-remedy = Restaura una copia de seguridad, o pide a cada grupo que importe su archivo.
 
+## Links with other sites
+
+checkup-links = Enlace con otro sitio
+link-health-offered = El enlace { $link } con { $site } espera el acuerdo de los dos grupos.
+link-health-linked = Enlace { $link } con { $site }.
+link-health-ended = El enlace { $link } con { $site } ha terminado.
+link-health-heard = Último contacto: { $at }.
+link-health-never-heard = Todavía no hay noticias del otro sitio.
+link-health-waiting =
+    { $count ->
+        [one] Hay 1 mensaje en espera desde { $since }.
+       *[other] Hay { $count } mensajes en espera, el más antiguo desde { $since }.
+    }
+link-health-off = Los enlaces con otros sitios están desactivados.
+link-health-blocked = Ese sitio está bloqueado.
+link-health-unreachable = Ninguno de los dos sitios llega al otro: { $detail }
+link-health-refused = El otro sitio rechaza los mensajes de este sitio: { $detail }
+link-health-partner-remedy = Este sitio sigue intentándolo y no se pierde ningún mensaje. Si continúa, habla con quien aloja el otro sitio.
+link-health-own-conflict = El otro sitio tiene mensajes de este sitio que este sitio no conoce. Este sitio ha vuelto a un estado anterior, o está funcionando dos veces.
+link-health-own-conflict-remedy = Asegúrate de que solo funciona una copia de este sitio. Después inicia una nueva época para el enlace.
+link-health-partner-conflict = El otro sitio ha enviado mensajes que se contradicen, así que el enlace se ha detenido.
+link-health-partner-conflict-remedy = Pide a quien aloja el otro sitio que inicie una nueva época para el enlace.
+link-health-no-key = Un mensaje necesita la firma de { $accounts }, y este sitio no tiene la clave.
+link-health-no-key-remedy = Inicia el sitio con una de esas claves, por ejemplo la de repuesto, hasta que el mensaje esté firmado.
+link-health-local = Este sitio no puede hacer su parte: { $detail }
+link-health-local-remedy = Corrige la causa. El sitio lo vuelve a intentar por sí solo.
+link-health-skew = Los relojes de los dos sitios difieren en { $difference }.
+link-health-skew-remedy = Corrige el reloj de este ordenador, o avisa a quien aloja el otro sitio. Cada sitio decide los plazos con su propio reloj.
+
 ## Backups
 
 checkup-partner-votes = Votos de los grupos socios

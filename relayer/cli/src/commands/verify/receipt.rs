@@ -111,6 +111,7 @@ pub fn replay(export: impl Read + Send, heights: &BTreeSet<u64>) -> Result<Repla
     let mut releases = vec![vec![
         folkmoot_embedded::group_code(),
         folkmoot_embedded::ballot_box_code(),
+        folkmoot_embedded::proxy_code(),
     ]];
     releases.extend(folkmoot_embedded::earlier_releases());
     replay_releases(export, &releases, heights)

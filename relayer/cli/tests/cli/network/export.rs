@@ -259,7 +259,7 @@ fn a_ballot_box_replays_and_moves_with_its_own_wasm_but_not_as_a_group() {
     let wasm = &genesis["app_state"]["wasm"];
     let codes = wasm["codes"].as_array().unwrap().iter();
     let codes = codes.map(|code| decoded(&code["code_bytes"]));
-    assert!(codes.eq([GROUP_WASM, BALLOT_BOX_WASM]));
+    assert!(codes.eq([GROUP_WASM, BALLOT_BOX_WASM, folkmoot_embedded::PROXY_WASM]));
     let contracts = wasm["contracts"].as_array().unwrap().iter();
     let boxes = contracts.filter(|one| one["contract_info"]["code_id"] == "2");
     assert_eq!(boxes.count(), 1);

@@ -1,0 +1,154 @@
+//! What a link keeps in memory. All of it can be learned again from the chain, the database and the partner.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use folkmoot_protocol::links::{Checkpoint, LinkFault, Position, Stage, SyncMessage};
+use folkmoot_rules::ProposalId;
+use folkmoot_store::LinkRecord;
+
+use super::allowance::DailyAllowance;
+use crate::status::Rollback;
+
+/// The partner's 200 requests and its 200 answers, with room for reading them again after a restore. The proxy refuses
+/// excess requests, but each refusal costs a fee.
+const STATEMENTS_A_DAY: u64 = 720;
+const ATTACHMENT_BYTES_A_DAY: u64 = 50_000_000;
+/// A change in the number of members is a new profile, and each counts towards the partner's quota of 200 requests.
+const PROFILES_A_DAY: u64 = 60;
+/// The seconds for which a waiting request shows that the partner reaches this site.
+const POLL_LASTS: u64 = 120;
+/// The seconds after which a link that the groups never agreed on is given up.
+const AGREEMENT_WAIT: u64 = 60 * 86_400;
+
+pub(super) struct State {
+    pub record: LinkRecord,
+    pub stage: Stage,
+    pub position: Position,
+    pub partner_accounts: Vec<String>,
+    /// The number and time of the oldest statement that the partner lacks.
+    pub oldest_waiting: Option<(u64, u64)>,
+    /// The partner's latest message, without its statements, probes and attachments.
+    pub partner: Option<SyncMessage>,
+    pub reply: Reply,
+    pub skew: Option<i64>,
+    /// The sequence of this site's latest request.
+    pub sequence: u64,
+    /// Whether this site's latest request succeeded.
+    pub reaches_partner: bool,
+    /// When the partner last sent a request that could be held.
+    pub polled_at: Option<u64>,
+    pub faults: Faults,
+    pub statements: DailyAllowance,
+    pub attachment_bytes: DailyAllowance,
+}
+
+/// What this site has to say about the partner's statements.
+#[derive(Clone, Default)]
+pub(super) struct Reply {
+    pub held: Option<Checkpoint>,
+    pub missing: Option<Checkpoint>,
+    pub refusal: Option<String>,
+}
+
+#[derive(Default)]
+pub(super) struct Faults {
+    pub has_two_histories: bool,
+    /// The accounts that must sign a waiting statement, if this site has too few of their keys.
+    pub missing_keys: Option<Vec<String>>,
+    pub upkeep: Option<String>,
+    pub delivery: Option<String>,
+    pub sending_attachments: Option<String>,
+    pub storing_attachments: Option<String>,
+    pub call: Option<LinkFault>,
+}
+
+impl State {
+    pub(super) fn new(record: LinkRecord) -> Self {
+        Self {
+            record,
+            stage: Stage::Created,
+            position: Position::default(),
+            partner_accounts: Vec::new(),
+            oldest_waiting: None,
+            partner: None,
+            reply: Reply::default(),
+            skew: None,
+            sequence: 0,
+            reaches_partner: false,
+            polled_at: None,
+            faults: Faults::default(),
+            statements: DailyAllowance::new(STATEMENTS_A_DAY),
+            attachment_bytes: DailyAllowance::new(ATTACHMENT_BYTES_A_DAY),
+        }
+    }
+
+    pub(super) const fn waiting(&self) -> u64 {
+        (self.position.sent.number).saturating_sub(self.record.delivered)
+    }
+
+    /// False for a link that has ended or was given up. It still carries what is left, but is checked less often.
+    pub(super) const fn is_active(&self, now: u64) -> bool {
+        match self.stage {
+            Stage::Linked => true,
+            Stage::Ended => false,
+            Stage::Created | Stage::Offered => {
+                now < self.record.served_since.saturating_add(AGREEMENT_WAIT)
+            }
+        }
+    }
+
+    /// Returns the fault that the host should look at first.
+    pub(super) fn fault(&self, now: u64) -> Option<LinkFault> {
+        let faults = &self.faults;
+        if faults.has_two_histories {
+            return Some(LinkFault::OwnConflict);
+        }
+        if self.position.halted {
+            return Some(LinkFault::PartnerConflict);
+        }
+        if let Some(accounts) = faults.missing_keys.clone() {
+            return Some(LinkFault::NoKey { accounts });
+        }
+        let local = [
+            &faults.upkeep,
+            &faults.delivery,
+            &faults.sending_attachments,
+            &faults.storing_attachments,
+        ];
+        if let Some(reason) = local.into_iter().find_map(Clone::clone) {
+            return Some(LinkFault::Local { reason });
+        }
+        let is_polled = self
+            .polled_at
+            .is_some_and(|at| now < at.saturating_add(POLL_LASTS));
+        if faults.call.is_some() && !is_polled {
+            return faults.call.clone();
+        }
+        let reason = self.partner.as_ref()?.refusal.clone()?;
+        (self.waiting() > 0).then_some(LinkFault::Refused { reason })
+    }
+}
+
+/// What the upkeep has done already. It is forgotten when the chain is rolled back.
+pub(super) struct UpkeepMemory {
+    pub rollback: Option<Rollback>,
+    /// This site's statements up to this number have been signed, and searched for notices.
+    pub read_through: u64,
+    /// The decisions that may still wait for the oversight group, each with the time of its first notice.
+    pub notices: BTreeMap<ProposalId, u64>,
+    /// The reviews that were cleared, or the rejected proposals that were examined.
+    pub reported: BTreeSet<ProposalId>,
+    pub profiles: DailyAllowance,
+}
+
+impl UpkeepMemory {
+    pub(super) const fn new(rollback: Option<Rollback>) -> Self {
+        Self {
+            rollback,
+            read_through: 0,
+            notices: BTreeMap::new(),
+            reported: BTreeSet::new(),
+            profiles: DailyAllowance::new(PROFILES_A_DAY),
+        }
+    }
+}

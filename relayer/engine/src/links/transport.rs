@@ -1,0 +1,327 @@
+//! The set of links that the relayer serves, and their tasks.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::Ordering;
+use std::sync::{Arc, OnceLock, PoisonError, RwLock};
+use std::time::Duration;
+
+use folkmoot_api::msg::{LinkSide, LinkState};
+use folkmoot_chain::ChainError;
+use folkmoot_chain::clock::wait_for;
+use folkmoot_outbound::GuardedClient;
+use folkmoot_protocol::intake::Problem;
+use folkmoot_protocol::links::proxy::msg::LinkView;
+use folkmoot_protocol::links::proxy::terms::opposite;
+use folkmoot_protocol::links::{Attachments, Envelope, LinkError};
+use folkmoot_store::{LinkRecord, LinkStore};
+use tokio::sync::Notify;
+use tokio::task::JoinSet;
+use tracing::{info, warn};
+
+use super::creation::ProxyCode;
+use super::error::{local, one_line, refusal};
+use super::link::Link;
+use super::proxy::ProxyReader;
+use super::shared::Shared;
+use super::signals::{BlockNews, LinkSignals};
+use super::sites::Sites;
+use crate::handle::Handle;
+
+/// How often to read what a command or another process has stored, or to retry a search for links. This is real time.
+const RELOAD_INTERVAL: Duration = Duration::from_secs(2);
+
+/// The settings of the [`Transport`].
+pub struct TransportSettings {
+    /// Where other sites reach this one, or an empty text.
+    pub own_url: String,
+    pub enabled: bool,
+    /// URLs or host names.
+    pub blocked: Vec<String>,
+    pub client: GuardedClient,
+    /// The uncompressed code of new proxies.
+    pub wasm: &'static [u8],
+}
+
+/// Serves the relayer's links. Clones share them.
+#[derive(Clone)]
+pub struct Transport {
+    pub(super) shared: Arc<Shared>,
+    pub(super) code: Arc<ProxyCode>,
+    /// By the address of their proxies.
+    links: Arc<RwLock<BTreeMap<String, Arc<Link>>>>,
+    added: Arc<Notify>,
+    signals: LinkSignals,
+}
+
+impl Transport {
+    /// Loads the stored links, and waits for a node or database that is down.
+    pub(crate) async fn open(
+        engine: Handle,
+        store: LinkStore,
+        signals: LinkSignals,
+        settings: TransportSettings,
+    ) -> Self {
+        let transport = Self {
+            shared: Arc::new(Shared {
+                engine,
+                store,
+                client: settings.client,
+                sites: Sites::new(settings.enabled, &settings.blocked),
+                own_url: settings.own_url,
+                attachments: OnceLock::new(),
+                restored_at: OnceLock::new(),
+            }),
+            code: Arc::new(ProxyCode::new(settings.wasm)),
+            links: Arc::default(),
+            added: Arc::default(),
+            signals,
+        };
+        let clock = transport.shared.context().clock.as_ref();
+        // Every error counts as transient, so there is none to handle.
+        drop(wait_for("the links", clock, |_| true, || transport.reload()).await);
+        transport
+    }
+
+    /// Returns the task that serves the links until the engine stops. Call this once, before the first request is answered.
+    ///
+    /// `restored_at` is the time of the chain's latest restore from a backup, in Unix seconds.
+    pub fn start(
+        &self,
+        attachments: Option<Arc<dyn Attachments>>,
+        restored_at: Option<u64>,
+    ) -> impl Future<Output = Result<(), String>> + Send + use<> {
+        let shared = &self.shared;
+        shared
+            .restored_at
+            .get_or_init(|| restored_at.unwrap_or_default());
+        if let Some(attachments) = &attachments {
+            shared
+                .attachments
+                .get_or_init(|| Arc::downgrade(attachments));
+        }
+        let transport = self.clone();
+        async move {
+            let stop = transport.shared.engine.stop_token();
+            let ended = stop.run_until_cancelled(transport.run()).await;
+            drop(attachments);
+            ended.map_or(Ok(()), Err)
+        }
+    }
+
+    /// Answers `POST /api/v1/links/{id}/sync`.
+    pub async fn answer(&self, id: &str, body: &[u8]) -> Result<Envelope, Problem> {
+        self.with_id(id)?.answer(body).await
+    }
+
+    /// Answers `POST /api/v1/links/{id}/revoke`.
+    pub async fn answer_revocation(&self, id: &str, body: &[u8]) -> Result<(), Problem> {
+        self.with_id(id)?.answer_revocation(body).await
+    }
+
+    fn with_id(&self, id: &str) -> Result<Arc<Link>, Problem> {
+        let link = self.all().into_iter().find(|link| link.id.to_hex() == id);
+        link.ok_or_else(|| {
+            let detail = format!("this site has no link {}", one_line(id));
+            refusal("/problems/link-unknown", 404, detail)
+        })
+    }
+
+    pub(super) fn all(&self) -> Vec<Arc<Link>> {
+        let links = self.links.read().unwrap_or_else(PoisonError::into_inner);
+        links.values().cloned().collect()
+    }
+
+    pub(super) fn link(&self, proxy: &str) -> Result<Arc<Link>, LinkError> {
+        let links = self.links.read().unwrap_or_else(PoisonError::into_inner);
+        links.get(proxy).cloned().ok_or_else(|| LinkError::Unknown {
+            link: proxy.to_owned(),
+        })
+    }
+
+    /// Returns only if a link's task panics, with the reason.
+    async fn run(&self) -> String {
+        let mut blocks = self.signals.blocks.subscribe();
+        let mut proxies = self.signals.proxies.subscribe();
+        proxies.mark_changed();
+        let mut tasks = JoinSet::new();
+        let mut running = BTreeSet::new();
+        let mut reloads = tokio::time::interval(RELOAD_INTERVAL);
+        reloads.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+        let is_shared = self.shared.engine.is_shared();
+        let mut has_failed = false;
+        loop {
+            for link in self.all() {
+                if running.insert(link.own().proxy.clone()) {
+                    tasks.spawn(async move {
+                        tokio::join!(link.keep_up(), link.keep_calling(), link.keep_polling());
+                    });
+                }
+            }
+            tokio::select! {
+                () = self.added.notified() => continue,
+                news = blocks.recv() => {
+                    self.notify(news.as_deref().ok());
+                    continue;
+                }
+                Some(Err(error)) = tasks.join_next() => return error.to_string(),
+                Ok(()) = proxies.changed() => {}
+                _ = reloads.tick() => {
+                    if !is_shared && !has_failed && self.reload_sites().await.is_ok() {
+                        continue;
+                    }
+                }
+            }
+            let followed = proxies.borrow_and_update().clone();
+            let found = self.find_links(followed, is_shared).await;
+            if let Err(error) = &found
+                && !has_failed
+            {
+                warn!(%error, "can't look for new links; will retry");
+            }
+            has_failed = found.is_err();
+        }
+    }
+
+    /// `None` stands for blocks that were missed.
+    fn notify(&self, news: Option<&BlockNews>) {
+        let is_touched = |address: &String| {
+            news.is_none_or(|news| news.is_partial || news.contracts.contains(address))
+        };
+        let time = news.map_or(0, |news| news.time);
+        for link in self.all() {
+            let own = link.own();
+            let is_due = time >= link.upkeep_at.load(Ordering::Relaxed);
+            if is_touched(&own.proxy) {
+                link.wake();
+            }
+            if is_due || is_touched(&own.proxy) || is_touched(&own.group) {
+                link.upkeep_due.notify_one();
+            }
+        }
+    }
+
+    /// Adds the links of groups that came from another relayer, or whose record was lost.
+    async fn find_links(
+        &self,
+        followed: BTreeSet<String>,
+        is_shared: bool,
+    ) -> Result<(), LinkError> {
+        match is_shared {
+            true => self.reload().await?,
+            false => self.reload_sites().await?,
+        }
+        let client = &self.shared.context().client;
+        for address in followed {
+            if self.link(&address).is_ok() {
+                continue;
+            }
+            let view = ProxyReader::new(client, &address).find().await;
+            if let Some(view) = view.map_err(local)?
+                && view.terms.party(view.side).proxy == address
+                && self.has_agreed(&view).await.map_err(local)?
+            {
+                // A restore may be what lost the record, so the link counts as older than any restore.
+                self.serve(view, 0).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Anybody can create a proxy that names a group and its accounts, so the group must have linked with it.
+    async fn has_agreed(&self, view: &LinkView) -> Result<bool, ChainError> {
+        let context = self.shared.context();
+        let own = view.terms.party(view.side);
+        if context.accounts.own(&own.group).is_none() {
+            return Ok(false);
+        }
+        let group = context.contract(&own.group);
+        let is_linked =
+            |address: &str, state: LinkState| address == own.proxy && state == LinkState::Linked;
+        let links = match view.side {
+            LinkSide::Above => {
+                let seat = group.seat_of(&own.proxy).await?;
+                return Ok(seat.is_some_and(|seat| seat.link == Some(LinkState::Linked)));
+            }
+            LinkSide::Below => {
+                let uplinks = group.uplinks().await?;
+                return Ok(uplinks
+                    .iter()
+                    .any(|link| is_linked(&link.group, link.state)));
+            }
+            LinkSide::House => group.reviewed().await?,
+            LinkSide::Reviewed => group.houses().await?,
+        };
+        Ok(links.iter().any(|link| is_linked(&link.group, link.state)))
+    }
+
+    /// Stores a link, and starts its task.
+    pub(super) async fn serve(
+        &self,
+        view: LinkView,
+        known_restore: u64,
+    ) -> Result<Arc<Link>, LinkError> {
+        let record = LinkRecord {
+            proxy: view.terms.party(view.side).proxy.clone(),
+            partner_url: view.terms.party(opposite(view.side)).url.clone(),
+            served_since: self.shared.context().clock.now(),
+            known_restore,
+            ..LinkRecord::default()
+        };
+        self.shared.store.add(&record).await.map_err(local)?;
+        self.add(view, record).await
+    }
+
+    async fn add(&self, view: LinkView, record: LinkRecord) -> Result<Arc<Link>, LinkError> {
+        let proxy = record.proxy.clone();
+        let link = Arc::new(Link::new(Arc::clone(&self.shared), view, record));
+        link.read_chain().await?;
+        let mut links = self.links.write().unwrap_or_else(PoisonError::into_inner);
+        let link = links.entry(proxy).or_insert_with_key(|proxy| {
+            info!(link = proxy, "serving a link with another site");
+            link
+        });
+        self.added.notify_one();
+        Ok(Arc::clone(link))
+    }
+
+    /// Applies the host's stored rules, and wakes every link if they have changed.
+    pub(super) async fn reload_sites(&self) -> Result<(), LinkError> {
+        let blocked = self.shared.store.blocked_sites().await.map_err(local)?;
+        if self.shared.sites.set_stored(blocked) {
+            for link in self.all() {
+                link.call_due.notify_one();
+                link.wake();
+            }
+        }
+        Ok(())
+    }
+
+    async fn reload(&self) -> Result<(), LinkError> {
+        self.reload_sites().await?;
+        let client = &self.shared.context().client;
+        for record in self.shared.store.list().await.map_err(local)? {
+            if let Ok(link) = self.link(&record.proxy) {
+                link.with(|state| {
+                    // This process may have started the epoch since the list was read.
+                    let known_restore = record.known_restore.max(state.record.known_restore);
+                    state.record = LinkRecord {
+                        known_restore,
+                        ..record
+                    };
+                });
+                continue;
+            }
+            // A rollback can undo a proxy.
+            let view = ProxyReader::new(client, &record.proxy).find().await;
+            if let Some(view) = view.map_err(local)?
+                && !self
+                    .shared
+                    .engine
+                    .is_dropped(&view.terms.party(view.side).group)
+            {
+                self.add(view, record).await?;
+            }
+        }
+        Ok(())
+    }
+}

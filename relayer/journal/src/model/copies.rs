@@ -121,6 +121,5 @@ fn totals(vote: &FormalVote) -> FormalVote {
         formalities: vote.formalities.clone(),
         period: vote.period,
         in_box,
-        motion: vote.motion.clone(),
     }
 }

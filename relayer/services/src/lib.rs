@@ -25,6 +25,7 @@ pub mod health;
 pub mod hosting;
 pub mod invitations;
 pub mod ledger_cache;
+pub mod link_vectors;
 pub mod mail;
 pub mod meetings;
 pub mod member_names;

@@ -97,6 +97,8 @@ fn schemas(root: &Path) -> Result<BTreeMap<String, String>> {
     put("vectors/orders.json", &crate::vectors::orders()?)?;
     let statements = folkmoot_proxy::vectors::generate()?;
     put("vectors/statements.json", &statements)?;
+    let messages = folkmoot_services::link_vectors::generate().map_err(anyhow::Error::msg)?;
+    put("vectors/site-protocol.json", &messages)?;
     put("relayer/openapi.json", &folkmoot_daemon::api::openapi())?;
     files.extend(folkmoot_gateway::schemas().map(|(name, text)| (format!("icn/{name}"), text)));
     Ok(files)

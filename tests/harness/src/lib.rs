@@ -13,4 +13,5 @@ pub mod backup;
 pub mod browser;
 pub mod builders;
 pub mod mailbox;
+pub mod mutation;
 pub mod world;

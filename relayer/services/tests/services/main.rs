@@ -2,6 +2,7 @@
 #![cfg(test)]
 
 mod discussion;
+mod links;
 mod sealing;
 mod site;
 mod unsigned;

@@ -208,7 +208,7 @@ impl SignedNote {
         })
     }
 
-    pub(super) fn open(self) -> Result<Heard, Error> {
+    pub fn open(self) -> Result<Heard, Error> {
         let malformed = |detail: String| Error::invalid("malformed").because(detail);
         if self.note.len() > MAX_NOTE_BYTES {
             return Err(malformed(format!(

@@ -1,0 +1,45 @@
+//! The checks of what other sites claim, starting from the published test vectors.
+
+mod fuzz;
+mod payments;
+mod records;
+
+use std::sync::LazyLock;
+
+use folkmoot_protocol::links::Attachment;
+use folkmoot_services::link_vectors;
+use folkmoot_services::trust::items::{Decision, Item, Roster};
+use folkmoot_services::trust::signed::PartnerVote;
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+
+static VECTORS: LazyLock<Value> = LazyLock::new(|| link_vectors::generate().unwrap());
+
+fn vector<T: DeserializeOwned>(pointer: &str) -> T {
+    serde_json::from_value(VECTORS.pointer(pointer).unwrap().clone()).unwrap()
+}
+
+fn item(place: usize) -> Item {
+    let attachment: Attachment = vector(&format!("/attachments/{place}"));
+    Item::read(&attachment).unwrap().unwrap()
+}
+
+fn partner_vote() -> PartnerVote {
+    vector("/partner_vote")
+}
+
+/// The bakery is on the joint group's site, the farm on a third one, and the dairy holds the account.
+fn roster() -> Roster {
+    let Item::JointRoster(roster) = item(1) else {
+        panic!("no roster");
+    };
+    *roster
+}
+
+/// The bakery and the farm agree to pay 50,000.
+fn decision() -> Decision {
+    let Item::JointDecision(decision) = item(2) else {
+        panic!("no decision");
+    };
+    *decision
+}

@@ -1,0 +1,253 @@
+//! What a joint group's host can't make the account holder's site approve.
+
+use cosmwasm_std::coin;
+use folkmoot_api::action::Action;
+use folkmoot_api::books::Entry;
+use folkmoot_api::charter::CharterSpec;
+use folkmoot_api::joint_books::EntryStep;
+use folkmoot_api::msg::{ExecuteMsg, LinkSide, SeatSpec};
+use folkmoot_api::wallet::Holder;
+use folkmoot_protocol::links::SignedStatement;
+use folkmoot_protocol::links::proxy::statement::{Body, Profile, Statement};
+use folkmoot_protocol::links::proxy::vectors::TestKey;
+use folkmoot_rules::{ProposalId, Rule, SeatId, Seconds, Signal, UpstreamBallot};
+use folkmoot_services::trust::funds::{Approval, Cause, Funds};
+use folkmoot_services::trust::items::{Decision, DecisionVoter, Roster, RosterSeat, Transfer};
+use folkmoot_services::trust::recount::{OwnVote, confirm};
+use folkmoot_services::trust::roster::Established;
+use serde_json::json;
+
+use super::{decision, partner_vote, roster};
+
+const OWN: &str = "wasm1dairy";
+const NOW: u64 = 1_800_000_000;
+const FARM: usize = 1;
+
+fn established() -> Established {
+    Established::first(OWN, &roster())
+}
+
+fn passes(known: &Established, decision: &Decision) -> bool {
+    confirm(known, decision, &[], NOW).is_ok()
+}
+
+/// Signs a statement on the farm's link with the key of this name.
+fn signed_by(key: &str, statement: &str) -> SignedStatement {
+    let file = partner_vote();
+    let mut signed = SignedStatement {
+        statement: statement.to_owned(),
+        ..file.vote
+    };
+    let text = signed.signed_text(&file.terms.link_id().unwrap(), &file.terms.lower.proxy);
+    signed.signatures = vec![TestKey::new(key).unwrap().sign(&text)];
+    signed
+}
+
+fn statement(body: Body) -> String {
+    let statement = Statement {
+        number: 5,
+        previous: None,
+        time: NOW,
+        height: 1,
+        reply_to: None,
+        body,
+    };
+    json!(statement).to_string()
+}
+
+fn with_farm_vote_by(key: &str) -> Decision {
+    let mut decision = decision();
+    let evidence = decision.voters[FARM].signed.as_mut().unwrap();
+    evidence.signed = signed_by(key, &evidence.signed.statement);
+    decision
+}
+
+/// Only the bakery, for which the joint group's host speaks, has voted.
+fn without_farm_vote() -> Decision {
+    let mut decision = decision();
+    decision.voters[FARM].signed = None;
+    decision
+}
+
+fn after(change: impl FnOnce(&mut Roster)) -> Established {
+    let mut later = roster();
+    change(&mut later);
+    let mut known = established();
+    known.update(&later, NOW - 10);
+    known
+}
+
+#[test]
+fn the_joint_host_cannot_vote_for_another_group() {
+    let known = established();
+    assert!(passes(&known, &decision()));
+    assert!(!passes(&known, &without_farm_vote()));
+    assert!(!passes(&known, &with_farm_vote_by("market")));
+
+    let mut for_the_holder = without_farm_vote();
+    for_the_holder.voters[2].cast = for_the_holder.voters[0].cast.clone();
+    assert!(!passes(&known, &for_the_holder));
+
+    let mut other_amount = decision();
+    other_amount.content.actions[0] = Action::Spend {
+        to: "wasm1supplier".to_owned(),
+        amount: vec![coin(900_000, "books~EUR")],
+        cycle: None,
+    };
+    assert!(!passes(&known, &other_amount));
+    let other_number = Decision {
+        proposal: ProposalId(8),
+        ..decision()
+    };
+    assert!(!passes(&known, &other_number));
+
+    let vote = partner_vote().check_signature().unwrap();
+    let own = |signal, deadline| OwnVote {
+        content_hash: vote.content_hash.clone(),
+        deadline,
+        is_fallback: false,
+        opened_at: NOW,
+        ballot: Some(UpstreamBallot::Signal(signal)),
+    };
+    let with_own_yes = confirm(
+        &known,
+        &without_farm_vote(),
+        &[own(Signal::Yes, vote.deadline)],
+        NOW,
+    );
+    assert_eq!(
+        with_own_yes,
+        confirm(&known, &decision(), &[], NOW),
+        "the same votes pay once"
+    );
+    let asked_again = [own(Signal::No, vote.deadline + 1)];
+    assert!(
+        confirm(&known, &decision(), &asked_again, NOW).is_err(),
+        "an old yes is reused"
+    );
+}
+
+#[test]
+fn the_joint_host_cannot_change_the_rules_the_partners_or_their_keys() {
+    let mut alone = without_farm_vote();
+    alone.voters.truncate(1);
+    alone.voters[0].weight = 100;
+    let easier =
+        after(|roster| roster.charter = CharterSpec::simple(Rule::majority(), Seconds::days(7)));
+    assert!(!passes(&easier, &alone));
+    let dropped = after(|roster| {
+        roster.seats[1..]
+            .iter_mut()
+            .for_each(|seat| seat.votes = false)
+    });
+    assert!(!passes(&dropped, &alone));
+    let called_local = after(|roster| roster.seats[FARM].terms = None);
+    assert!(!passes(&called_local, &without_farm_vote()));
+
+    let mut known = after(|roster| {
+        roster.seats.extend([4, 5].map(|seat| RosterSeat {
+            seat: SeatId(seat),
+            group: Some(format!("wasm1puppet{seat}")),
+            ..roster.seats[0].clone()
+        }));
+    });
+    let mut packed = without_farm_vote();
+    packed.voters.extend([4, 5].map(|seat| DecisionVoter {
+        seat: SeatId(seat),
+        ..packed.voters[0].clone()
+    }));
+    assert!(!passes(&known, &packed));
+    for seat in [4, 5] {
+        let holder = Holder::Group {
+            address: format!("wasm1puppet{seat}"),
+            lead_time: Seconds::days(3),
+        };
+        let seat = SeatSpec {
+            name: "Newcomer".to_owned(),
+            holder,
+            standing: Default::default(),
+            weight: None,
+        };
+        known.apply(&Action::AdmitSeat { seat }, NOW);
+    }
+    assert!(passes(&known, &packed), "the partners admitted them");
+
+    let new_account = TestKey::new("spare").unwrap().address;
+    let replaced = after(|roster| {
+        roster.seats[FARM].terms.as_mut().unwrap().lower.accounts = vec![new_account.clone()];
+    });
+    assert!(!passes(&replaced, &with_farm_vote_by("spare")));
+    let rotation = statement(Body::Profile(Box::new(Profile {
+        name: "farm".to_owned(),
+        members: 12,
+        lead_time: Seconds::days(3),
+        accounts: vec![new_account],
+        can_decide: true,
+        documents: Vec::new(),
+        books: None,
+    })));
+    for (key, is_accepted) in [("spare", false), ("farm", true)] {
+        let rotated = after(|roster| roster.seats[FARM].changes = vec![signed_by(key, &rotation)]);
+        assert_eq!(passes(&rotated, &with_farm_vote_by("spare")), is_accepted);
+    }
+    let sender = LinkSide::Below;
+    let farewell = statement(Body::Message(Box::new(ExecuteMsg::Unlink { sender })));
+    for (key, has_left) in [("market", false), ("farm", true)] {
+        let known = after(|roster| roster.seats[FARM].changes = vec![signed_by(key, &farewell)]);
+        assert_eq!(known.partners[FARM].has_left, has_left);
+    }
+}
+
+#[test]
+fn the_account_holder_never_pays_more_than_its_treasurer_has_seen_arrive() {
+    let entry = |cents: u128, reference: &str| Entry {
+        amount: coin(cents, "books~EUR"),
+        reference: reference.to_owned(),
+        reversal: false,
+    };
+    let payment = |cents: u128| Approval {
+        id: cents.to_string(),
+        cause: Cause::Decision(ProposalId(7)),
+        payee: "wasm1supplier".to_owned(),
+        amount: cents.into(),
+    };
+    let refund = |to: &str, cents: u128| Transfer {
+        to: to.to_owned(),
+        amount: cents.into(),
+    };
+    let mut forming = roster();
+    forming
+        .seats
+        .iter_mut()
+        .for_each(|seat| seat.paid_in = 0_u128.into());
+    let mut funds = Funds::default();
+    funds.update(OWN, &forming);
+    funds.note(EntryStep::Record, entry(300, "wasm1dairy/5/1"));
+    funds.note(EntryStep::Confirm, entry(100, "wasm1bakery/9/1"));
+    funds.note(EntryStep::Confirm, entry(100, "wasm1bakery/9/1"));
+    funds.note(EntryStep::Record, entry(900, "A mistake"));
+    funds.note(EntryStep::Discard, entry(900, "A mistake"));
+    funds.request(payment(401));
+    assert_eq!(funds.release(), []);
+    funds.note(EntryStep::Record, entry(201, "Cake sale"));
+    assert_eq!(funds.release(), [payment(401)]);
+
+    // The host's own claim about the shares changes nothing: the bakery has a quarter of the 200 that is left.
+    funds.update(OWN, &roster());
+    assert_eq!(funds.refund(&refund("wasm1bakery", 60)), None);
+    assert!(funds.refund(&refund("wasm1bakery", 50)).is_some());
+    assert_eq!(funds.refund(&refund("wasm1bakery", 1)), None);
+    assert_eq!(funds.hand_over(&refund("wasm1bakery", 151)), None);
+    assert!(funds.hand_over(&refund("wasm1bakery", 150)).is_some());
+
+    let mut not_the_holder = Funds::default();
+    not_the_holder.update("wasm1bakery", &forming);
+    not_the_holder.note(EntryStep::Record, entry(100, "wasm1bakery/9/1"));
+    not_the_holder.request(payment(100));
+    not_the_holder.update(OWN, &forming);
+    assert_eq!(
+        not_the_holder.release(),
+        [],
+        "its share is in another group's account"
+    );
+}

@@ -31,6 +31,7 @@ mod cli {
     mod offline;
     pub mod operator;
     mod orders;
+    mod other_sites;
     mod oversight;
     mod partner_links;
     mod platforms;

@@ -10,7 +10,7 @@ use super::harness::{Daemon, Net, assert_has, on_both_chains};
 use super::relay;
 use super::serve::site::Site;
 
-const NEW_LINK: [&str; 4] = ["site", "founder-link", "new", "--json"];
+pub const NEW_LINK: [&str; 4] = ["site", "founder-link", "new", "--json"];
 
 on_both_chains! {
     two_clubs_hold_a_barbecue_through_a_relayer => through_a_relayer, 1;
@@ -33,7 +33,7 @@ fn funders_start_oversight_on_the_default_site() {
     oversight::start(&funders, &team);
 }
 
-fn terminal_for(site: &Site) -> Terminal {
+pub fn terminal_for(site: &Site) -> Terminal {
     // A story is quicker than people are, and could exceed the rate limit of the public RPC.
     let running = std::fs::read(site.home().join("running.json")).unwrap();
     let running: Value = serde_json::from_slice(&running).unwrap();
@@ -41,6 +41,14 @@ fn terminal_for(site: &Site) -> Terminal {
 }
 
 fn through_a_relayer(net: Net) {
+    let (_relay, terminal) = start_relayer(&net);
+    play(&terminal, || {
+        text(&relay::run(&net, &NEW_LINK).json()["link"])
+    });
+}
+
+/// Starts `folkmoot relay` with the web app.
+pub fn start_relayer(net: &Net) -> (Daemon, Terminal) {
     // Creating any group stores the contract's code.
     let member = format!("Host={}", net.address(0));
     let first = net.json(
@@ -49,7 +57,7 @@ fn through_a_relayer(net: Net) {
     );
     let account = &net.started["accounts"][0];
     relay::import(
-        &net,
+        net,
         "carrier",
         &text(&account["mnemonic"]),
         &["--path", &text(&account["path"])],
@@ -61,14 +69,12 @@ fn through_a_relayer(net: Net) {
         first["code_id"]
     );
     std::fs::write(net.folder.path().join("relayer.toml"), config).unwrap();
-    let (_relay, started) = Daemon::start(relay::command(&net, &["relay", "--json"]));
+    let (relay, started) = Daemon::start(relay::command(net, &["relay", "--json"]));
     let terminal = Terminal::new(
         node,
         text(&started["api"]).replace("127.0.0.1", "localhost"),
     );
-    play(&terminal, || {
-        text(&relay::run(&net, &NEW_LINK).json()["link"])
-    });
+    (relay, terminal)
 }
 
 fn play(terminal: &Terminal, new_link: impl Fn() -> String) {

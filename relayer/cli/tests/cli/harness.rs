@@ -184,7 +184,12 @@ impl Net {
         let path = std::env::var(NETWORK).expect("run scripts/suite-wasmd");
         let network: Value = serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap();
         let first = NEXT.fetch_add(count, Ordering::Relaxed);
-        let accounts: Vec<Value> = (first..first + count)
+        Self::of_network(&network, first..first + count)
+    }
+
+    /// Uses these accounts of a wasmd network, given its description.
+    pub fn of_network(network: &Value, accounts: std::ops::Range<usize>) -> Self {
+        let accounts: Vec<Value> = accounts
             .map(|index| {
                 let mut account = network["accounts"][index].clone();
                 account["mnemonic"] = network["mnemonic"].clone();

@@ -4,6 +4,7 @@ mod export;
 mod four_validators;
 mod home;
 mod member;
+mod partners;
 
 use std::time::{Duration, Instant};
 

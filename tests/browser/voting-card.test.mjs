@@ -151,7 +151,7 @@ step('after she loses the card, her recovery code lets her back in with a new on
   await rosa.person.finds('/recover', 'Complete the recovery');
   await rosa.follows('Complete the recovery');
   await rosa.signs();
-  await rosa.follows(CLUB, /^Decisions/, 'Row on Sundays');
+  await rosa.follows(/^Home/, CLUB, /^Decisions/, 'Row on Sundays');
   await rosa.sees('You voted yes');
   await rosa.follows('Finish and sign out');
   await rosa.page.getByRole('button', { name: 'Sign in with a voting card' }).click();

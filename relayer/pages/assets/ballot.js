@@ -32,6 +32,7 @@ async function encrypt() {
   const paper = await readInput(`${proposal}/paper.json?for=${seat}`);
   const ballot = await inBooth((booth) => booth.encrypt(paper, choice));
   saved(`${proposal} ${seat} ${paper.revision}`, ballot.tracking_code);
+  form.dataset.trackingCode = ballot.tracking_code;
   setOutput(form, ballot.request);
 }
 

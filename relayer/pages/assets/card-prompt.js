@@ -66,7 +66,7 @@ async function scan(video, signal, report) {
 function build(say) {
   const camera = create('button', { type: 'button', className: 'primary full', textContent: say['card-scan'] });
   const video = create('video', { hidden: true, muted: true, playsInline: true });
-  const field = create('input', { id: 'card-code', autocomplete: 'off', autocapitalize: 'characters', spellcheck: false });
+  const field = create('textarea', { id: 'card-code', rows: 2, autocomplete: 'off', autocapitalize: 'characters', spellcheck: false });
   field.setAttribute('autocorrect', 'off');
   field.setAttribute('aria-describedby', 'card-code-hint');
   const label = create('label', { htmlFor: field.id, textContent: say['card-code'] });
@@ -80,6 +80,9 @@ function build(say) {
   const buttons = create('p', { className: 'buttons' }, confirm, cancel);
   const dialog = create('dialog', { className: 'card card-prompt stack' }, heading, camera, video, typing, status, buttons);
   dialog.setAttribute('aria-labelledby', heading.id);
+  // This device won't remember a secret ballot's tracking code.
+  const trackingCode = document.getElementById('form-ballot')?.dataset.trackingCode;
+  if (trackingCode) heading.after(create('p', { className: 'well', textContent: `${say['card-tracking']} ${trackingCode}` }));
   return { dialog, camera, video, field, status, confirm, cancel };
 }
 
@@ -117,7 +120,12 @@ export function askForCard(say, isExpected = () => true) {
       camera.hidden = false;
     });
     confirm.addEventListener('click', () => check(field.value));
-    field.addEventListener('keydown', ({ key }) => key === 'Enter' && check(field.value));
+    // A barcode scanner types the code, and presses Enter.
+    field.addEventListener('keydown', (event) => {
+      if (event.key !== 'Enter') return;
+      event.preventDefault();
+      check(field.value);
+    });
     cancel.addEventListener('click', () => close());
     dialog.addEventListener('close', () => close());
     addEventListener('pagehide', () => close(), { signal: closing.signal });

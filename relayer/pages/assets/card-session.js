@@ -21,4 +21,7 @@ const timer = setInterval(() => {
 addEventListener('pagehide', () => (document.body.hidden = true));
 addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
 
+// htmx notes the page's address there, which can name a receipt.
+addEventListener('pagehide', () => sessionStorage.clear());
+
 for (const form of document.forms) form.setAttribute('autocomplete', 'off');

@@ -18,6 +18,9 @@ if (setup.task === 'connect' && !form.action.includes('#')) form.action += locat
 
 const elsewhere = island.appendChild(otherBrowser(setup.say));
 
+// a voting card comes last, after any advice on passkeys, unless the member signed in with one
+const cards = setup.card && !setup.card.isOnly && island.appendChild(Object.assign(document.createElement('p'), { className: 'buttons cards' }));
+
 const sentence = (key, name = '') => (setup.say[key] ?? setup.say.failed).replace('%', () => name);
 
 function tell(key, name) {
@@ -53,12 +56,12 @@ function offer(key, name, act) {
     else if (setup.task === 'pay') tell();
     else send();
   });
+  if (cards && key.startsWith('card-')) return cards.append(button);
   // the sign-in screen keeps crypto wallets in a fold, which opens if the browser has one
   const list = (key === 'connect' && document.getElementById('crypto-wallets')) || buttons;
   list.append(button);
   list.closest('details')?.setAttribute('open', '');
-  // a member who came for a passkey still needs to know why there is none
-  if (!key.startsWith('card-') || setup.card.isOnly) tell();
+  tell();
 }
 
 const wantsPasskey = ['connect', 'create'].includes(setup.task) || setup.wallets.some((wallet) => wallet.passkey);

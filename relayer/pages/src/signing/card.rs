@@ -10,7 +10,7 @@ use crate::error::Refusal;
 use crate::request::RequestContext;
 
 /// The messages `card-{key}` that asking for a card can show.
-const PROMPT: [&str; 13] = [
+const PROMPT: [&str; 14] = [
     "use",
     "sign",
     "heading",
@@ -24,6 +24,7 @@ const PROMPT: [&str; 13] = [
     "cancelled",
     "mistyped",
     "other",
+    "tracking",
 ];
 /// The further messages for printing a new card.
 const SHEET: [&str; 8] = [

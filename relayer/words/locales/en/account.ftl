@@ -38,6 +38,7 @@ card-cancel = Cancel
 card-cancelled = Nothing was signed. Press the button to try again.
 card-mistyped = That code has a typing mistake. Compare it with your card, one group at a time.
 card-other = That card belongs to somebody else. Use your own, or sign out first.
+card-tracking = To check your ballot later, write down its tracking code:
 card-title = Voting card
 card-how = Go to { $site }, choose “Sign in with a voting card”, and scan or type this code.
 card-guard = Guard this card like a house key. Anybody who has it, or a photo of it, can vote in your name. Nobody can print it again. If you lose it, choose “Lost your device?” when signing in.

@@ -38,6 +38,7 @@ card-cancel = Cancelar
 card-cancelled = No se ha firmado nada. Pulsa el botón para volver a intentarlo.
 card-mistyped = Ese código tiene un error. Compáralo con tu tarjeta, grupo por grupo.
 card-other = Esa tarjeta es de otra persona. Usa la tuya o cierra antes la sesión.
+card-tracking = Para comprobar tu papeleta más tarde, apunta su código de seguimiento:
 card-title = Tarjeta de voto
 card-how = Abre { $site }, elige «Entrar con una tarjeta de voto» y escanea o escribe este código.
 card-guard = Guarda esta tarjeta como la llave de tu casa. Quien la tenga, o tenga una foto de ella, puede votar en tu nombre. Nadie puede volver a imprimirla. Si la pierdes, elige «¿Has perdido tu dispositivo?» al iniciar sesión.

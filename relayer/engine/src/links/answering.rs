@@ -50,7 +50,7 @@ impl Link {
         let may_hold = request.wait;
         if may_hold {
             let now = self.now();
-            self.with(|state| state.polled_at = Some(now));
+            self.with(|state| state.polled_at = (!state.reaches_partner).then_some(now));
             self.next_poll.send_replace(());
         }
         let mut next_poll = self.next_poll.subscribe();

@@ -141,8 +141,8 @@ impl Link {
         let before = self.compose().await?;
         let mut request = without_cargo(before.clone());
         request.wait = true;
-        // A page that can't be stored would be offered again at once. The usual requests retry it.
-        request.takes_attachments &= self.with(|state| state.faults.storing_attachments.is_none());
+        // A page that wasn't stored would be offered again at once. The usual requests retry it.
+        request.takes_attachments &= !self.with(|state| state.has_unstored_page);
         let refusal = || self.with(|state| state.partner.as_ref()?.refusal.clone());
         let was_refused = refusal().is_some();
         self.exchange(&request).await?;
@@ -226,6 +226,7 @@ impl Link {
         let fault = error.map(fault_of);
         let before = self.with(|state| {
             state.reaches_partner = fault.is_none();
+            state.polled_at = state.polled_at.filter(|_| fault.is_some());
             std::mem::replace(&mut state.faults.call, fault)
         });
         let link = &self.own().proxy;

@@ -333,15 +333,22 @@ impl Link {
             return;
         };
         let status = self.status();
-        let stored = match attachments.cursor(&status).await {
-            Ok(cursor) if cursor != page.after => return,
-            Ok(_) => {
-                let bytes = serde_json::to_vec(&page).map_or(0, |json| json.len() as u64);
-                let stored = attachments.accept(&status, page).await;
-                stored.map(|()| self.with(|state| state.attachment_bytes.spend(bytes, now)))
+        let bytes = serde_json::to_vec(&page).map_or(0, |json| json.len() as u64);
+        let storing = async {
+            let before = attachments.cursor(&status).await?;
+            if before != page.after {
+                return Ok(None);
             }
-            Err(error) => Err(error),
+            attachments.accept(&status, page).await?;
+            Ok::<_, String>(Some(attachments.cursor(&status).await? != before))
         };
+        let stored = storing.await;
+        match stored {
+            Ok(None) => return,
+            Ok(Some(true)) => self.with(|state| state.attachment_bytes.spend(bytes, now)),
+            Ok(Some(false)) | Err(_) => {}
+        }
+        self.with(|state| state.has_unstored_page = stored != Ok(Some(true)));
         let fault = stored.err().as_deref().map(one_line);
         if let Some(error) = &fault {
             warn!(link = self.own().proxy, %error, "can't store the partner's attachments");

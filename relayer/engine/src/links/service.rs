@@ -75,6 +75,10 @@ impl Links for Transport {
     fn wake(&self, proxy: &str) {
         if let Ok(link) = self.link(proxy) {
             link.wake();
+            // The change may be what the partner's page was waiting for.
+            if link.with(|state| state.has_unstored_page) {
+                link.call_due.notify_one();
+            }
         }
     }
 

@@ -35,8 +35,10 @@ pub(super) struct State {
     pub sequence: u64,
     /// Whether this site's latest request succeeded.
     pub reaches_partner: bool,
-    /// When the partner last sent a request that could be held.
+    /// When the partner last sent a request to be held, while this site couldn't reach it.
     pub polled_at: Option<u64>,
+    /// Whether the latest page of attachments left the cursor where it was.
+    pub has_unstored_page: bool,
     pub faults: Faults,
     pub statements: DailyAllowance,
     pub attachment_bytes: DailyAllowance,
@@ -76,6 +78,7 @@ impl State {
             sequence: 0,
             reaches_partner: false,
             polled_at: None,
+            has_unstored_page: false,
             faults: Faults::default(),
             statements: DailyAllowance::new(STATEMENTS_A_DAY),
             attachment_bytes: DailyAllowance::new(ATTACHMENT_BYTES_A_DAY),

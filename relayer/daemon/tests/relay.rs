@@ -25,6 +25,7 @@ mod relay {
     mod fees;
     mod journal;
     mod large_groups;
+    mod links;
     mod members;
     mod openapi;
     mod operator_requests;

@@ -1,0 +1,173 @@
+//! Rollbacks, lost keys, and a host who stops a link.
+
+use folkmoot_chain::Signer;
+use folkmoot_protocol::links::proxy::msg::{Conflict, LinkView, ProxyQuery};
+use folkmoot_protocol::links::{LinkError, LinkFault, Stage};
+use folkmoot_rules::Choice;
+use harness::builders::account;
+
+use super::gate::Mode;
+use super::sites::{settle, sync, until, wait};
+use super::venture::Venture;
+
+#[tokio::test]
+async fn a_rollback_halts_the_link_until_the_host_starts_an_epoch() {
+    let mut venture = Venture::linked().await;
+    let upper = venture.terms.upper.proxy.clone();
+    let lower = venture.terms.lower.proxy.clone();
+    let mut backup = venture.town.backup().await;
+    venture.bakery_proposes(500).await;
+    settle(&venture.sites()).await;
+    venture.country.answer(&venture.farm, Choice::Yes).await;
+    settle(&venture.sites()).await;
+
+    // The next proposal reuses the number of the one that the farm agreed to.
+    venture.town.roll_back(&mut backup).await;
+    venture.town.start().await;
+    venture.bakery_proposes(9_000).await;
+    settle(&venture.sites()).await;
+    venture.both_agree().await;
+    settle(&venture.sites()).await;
+    assert_eq!(
+        venture.town.status(&upper).fault,
+        Some(LinkFault::OwnConflict)
+    );
+    assert_eq!(
+        venture.country.status(&lower).fault,
+        Some(LinkFault::PartnerConflict)
+    );
+    assert!(!venture.is_farm_asked(9_000).await && !venture.is_paid(9_000).await);
+    let query = ProxyQuery::Conflicts {
+        start_after: None,
+        limit: None,
+    };
+    let evidence: Vec<Conflict> = venture
+        .country
+        .world
+        .client
+        .smart(&lower, &query)
+        .await
+        .unwrap();
+    assert_eq!(evidence.len(), 1);
+
+    // The site now has more than a page of statements that the partner lacks.
+    for _ in 0..32 {
+        wait(&[&venture.town], 1).await;
+        sync(&[&venture.town]).await;
+    }
+    wait(&[&venture.country], 32).await;
+    venture.town.links().start_epoch(&upper).await.unwrap();
+    let is_in_step = async || {
+        let links = [venture.town.status(&upper), venture.country.status(&lower)];
+        links
+            .iter()
+            .all(|link| link.fault.is_none() && link.waiting == 0)
+    };
+    until(&venture.sites(), "the link works again", is_in_step).await;
+    assert!(!venture.is_paid(9_000).await);
+    venture.pay(7).await;
+}
+
+#[tokio::test]
+async fn the_spare_key_takes_over_and_keys_rotate_while_statements_wait() {
+    let mut venture = Venture::linked().await;
+    let upper = venture.terms.upper.proxy.clone();
+    let lower = venture.terms.lower.proxy.clone();
+    let farm = venture.farm.clone();
+
+    // A new relayer has only the spare key, and finds the link on the chain.
+    venture
+        .country
+        .keys
+        .insert(farm.clone(), "spare".to_owned());
+    venture.country.config.database = venture.country.new_file();
+    venture.country.restart().await;
+    venture.pay(10).await;
+
+    venture.bakery_proposes(20).await;
+    settle(&venture.sites()).await;
+    venture.set_gates(Mode::Closed);
+    venture.both_agree().await;
+    settle(&venture.sites()).await;
+    let next = account("next").address("wasm").unwrap();
+    let accounts = vec![next.clone()];
+    venture
+        .country
+        .amend(&farm, |charter| charter.group_accounts = accounts)
+        .await;
+    settle(&venture.sites()).await;
+    assert!(venture.country.status(&lower).waiting >= 2);
+
+    // The spare is gone too, and the partner has never heard of the next key.
+    venture.country.keys.insert(farm, "next".to_owned());
+    venture.country.restart().await;
+    venture.town.gate.set(Mode::Open);
+    venture.agree_until_paid(20).await;
+    let query = ProxyQuery::Link {};
+    let link: LinkView = venture
+        .town
+        .world
+        .client
+        .smart(&upper, &query)
+        .await
+        .unwrap();
+    assert_eq!(link.partner_accounts, [next]);
+    venture.pay(30).await;
+
+    let refused = venture.country.links().revoke(&lower).await;
+    assert!(
+        matches!(refused, Err(LinkError::Refused { status: 409, .. })),
+        "{refused:?}"
+    );
+    venture.country.former_key = Some("spare");
+    venture.country.restart().await;
+    venture.country.links().revoke(&lower).await.unwrap();
+    assert_eq!(venture.town.status(&upper).stage, Stage::Ended);
+}
+
+#[tokio::test]
+async fn a_blocked_or_switched_off_link_carries_nothing_and_loses_nothing() {
+    let mut venture = Venture::linked().await;
+    let upper = venture.terms.upper.proxy.clone();
+    let lower = venture.terms.lower.proxy.clone();
+    let url = venture.country.gate.url.clone();
+    let assert_stopped = async |venture: &Venture, fault: LinkFault| {
+        settle(&venture.sites()).await;
+        let requests = venture.country.gate.requests();
+        settle(&venture.sites()).await;
+        assert_eq!(venture.country.gate.requests(), requests);
+        assert_eq!(venture.town.status(&upper).fault, Some(fault));
+        assert!(venture.town.links().check_site(&url).is_err());
+        assert!(venture.joint_payment(10).await.is_none());
+        assert!(!venture.is_farm_asked(20).await);
+        let fault = venture.country.status(&lower).fault;
+        assert!(format!("{fault:?}").contains("link-blocked"), "{fault:?}");
+    };
+
+    venture.town.links().set_blocked(&url, true).await.unwrap();
+    venture.farm_proposes(10).await;
+    venture.bakery_proposes(20).await;
+    assert_stopped(&venture, LinkFault::Blocked).await;
+    venture.town.links().set_enabled(false).await.unwrap();
+    venture.town.links().set_blocked(&url, false).await.unwrap();
+    venture.town.restart().await;
+    assert_stopped(&venture, LinkFault::SwitchedOff).await;
+
+    venture.town.options.blocked_sites = vec!["127.0.0.1".to_owned()];
+    venture.town.restart().await;
+    venture.town.links().set_enabled(true).await.unwrap();
+    assert!(
+        venture
+            .town
+            .links()
+            .set_blocked("127.0.0.1", false)
+            .await
+            .is_err()
+    );
+    assert_stopped(&venture, LinkFault::Blocked).await;
+
+    venture.town.options.blocked_sites.clear();
+    venture.town.restart().await;
+    venture.agree_until_paid(10).await;
+    venture.agree_until_paid(20).await;
+}

@@ -2,6 +2,8 @@
 
 use folkmoot_rules::{ProposalId, SeatId};
 
+/// The query parameter and form field that name the meeting at which a new proposal is voted on.
+pub(crate) const MEETING: &str = "meeting";
 /// The page on which a member gets a passkey for another host name.
 pub(crate) const NEW_ADDRESS: &str = "/new-address";
 

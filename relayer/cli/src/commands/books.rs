@@ -1,12 +1,12 @@
 //! `folkmoot books`.
 
-mod amounts;
+pub(super) mod amounts;
 mod bank_details;
 mod entries;
 mod export;
 mod income;
 mod joint;
-mod prepared;
+pub(super) mod prepared;
 mod request;
 mod stakes;
 mod status;

@@ -4,6 +4,7 @@ pub mod denominations;
 mod oversight;
 mod payees;
 mod upstream;
+mod voting_times;
 
 use std::path::{Path, PathBuf};
 
@@ -13,6 +14,7 @@ use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::bylaws::Formalities;
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::charter::Procedure;
+use folkmoot_api::meetings::MeetingSpec;
 use folkmoot_api::msg::{
     CharterView, ExecuteMsg, GroupView, ProposalSpec, SeatId, SeatSpec, Standing, Text,
 };
@@ -23,14 +25,15 @@ use serde::{Deserialize, Serialize};
 
 use self::oversight::HouseArgs;
 use self::payees::{Payee, aside, payees};
+use self::voting_times::schedule;
 use crate::args::ActingArgs;
-use crate::ballot_box::progress::Progress;
 use crate::chain::conflicts;
 use crate::chain::events;
 use crate::chain::events::ProposalWarning;
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
 use crate::chain::transaction::{Sent, Transaction};
+use crate::commands::meeting::signed::for_motions;
 use crate::names::NameCache;
 use crate::output::{Report, bold, indent};
 use crate::{CliError, Output, display, input, parse};
@@ -50,6 +53,9 @@ pub struct ProposeArgs {
     /// With --upstream, ask your group to vote on opening the proposal there
     #[arg(long, requires = "upstream")]
     by_decision: bool,
+    /// Hold the vote until the meeting with this number on the group's site
+    #[arg(long, value_name = "NUMBER", conflicts_with = "upstream")]
+    meeting: Option<i64>,
     #[command(flatten)]
     content: ContentArgs,
     #[command(flatten, next_help_heading = None)]
@@ -147,6 +153,18 @@ pub async fn run(args: ProposeArgs, output: &mut Output) -> Result<(), CliError>
     let target = args.upstream.as_deref().unwrap_or(&args.group);
     let reader = Reader::new(&session.client, target);
     let proposal = args.content.spec(&reader).await?;
+    if let Some(number) = args.meeting {
+        let meeting = Box::pin(for_motions(&args.sign, &args.group, number)).await?;
+        return output.print(
+            &open_in(
+                &session,
+                &args.group,
+                Destination::Meeting(meeting),
+                proposal,
+            )
+            .await?,
+        );
+    }
     let Some(target) = args.upstream.clone() else {
         return output.print(&open(&session, &args.group, None, proposal).await?);
     };
@@ -321,7 +339,33 @@ pub async fn open(
     upstream: Option<&str>,
     proposal: ProposalSpec,
 ) -> Result<Opened, CliError> {
-    let target = upstream.unwrap_or(group);
+    open_in(
+        session,
+        group,
+        upstream.map_or(Destination::Own, Destination::Joint),
+        proposal,
+    )
+    .await
+}
+
+/// Where a new proposal is decided.
+#[derive(Clone, Copy)]
+enum Destination<'a> {
+    Own,
+    Meeting(MeetingSpec),
+    Joint(&'a str),
+}
+
+async fn open_in(
+    session: &Session,
+    group: &str,
+    destination: Destination<'_>,
+    proposal: ProposalSpec,
+) -> Result<Opened, CliError> {
+    let target = match destination {
+        Destination::Joint(above) => above,
+        Destination::Own | Destination::Meeting(_) => group,
+    };
     let reader = Reader::new(&session.client, target);
     let view = reader.group().await?;
     let procedure = procedure(&reader, &proposal.actions).await?;
@@ -331,9 +375,10 @@ pub async fn open(
     for warning in conflicts::warnings(&reader, None, &actions).await? {
         crate::output::print_stderr(&warning);
     }
-    let message = match upstream {
-        None => ExecuteMsg::Propose { proposal },
-        Some(above) => ExecuteMsg::ProposeUpstream {
+    let message = match destination {
+        Destination::Own => ExecuteMsg::Propose { proposal },
+        Destination::Meeting(meeting) => ExecuteMsg::ProposeMotion { proposal, meeting },
+        Destination::Joint(above) => ExecuteMsg::ProposeUpstream {
             group: above.to_owned(),
             proposal,
         },
@@ -374,47 +419,6 @@ pub async fn open(
     })
 }
 
-/// Says when members can vote. The proposal is already open, so a failed query doesn't fail the command.
-async fn schedule(
-    reader: &Reader<'_>,
-    proposal: ProposalId,
-    deadline: Option<u64>,
-) -> (Option<Formalities>, Vec<String>) {
-    let Some(deadline) = deadline else {
-        return (None, Vec::new());
-    };
-    let progress = Progress::read(reader, proposal).await.ok().flatten();
-    let is_in_notice = progress.as_ref().is_some_and(Progress::is_in_notice);
-    let formalities = progress.map(|progress| progress.formalities);
-    let end = display::instant(
-        formalities
-            .as_ref()
-            .map_or(deadline, |found| found.closes_at),
-    );
-    let mut lines = vec![match &formalities {
-        Some(found) if is_in_notice => format!(
-            "Its notice period lasts until {}. Voting then runs until {end}.",
-            display::instant(found.opens_at)
-        ),
-        _ => format!("Voting is open until {end}."),
-    }];
-    if let Some(found) = &formalities {
-        lines.extend(found.secret.then(|| {
-            format!(
-                "Ballots are secret, and the tellers can count until {}.",
-                display::instant(deadline)
-            )
-        }));
-        lines.extend(found.election.iter().map(|_| {
-            format!(
-                "To stand: folkmoot election stand {} {proposal}",
-                reader.address()
-            )
-        }));
-    }
-    (formalities, lines)
-}
-
 fn number_and_deadline(
     sent: &Sent,
     group: &GroupView,
@@ -440,7 +444,13 @@ fn number_and_deadline(
 async fn procedure(reader: &Reader<'_>, actions: &[Action]) -> Result<Option<Procedure>, CliError> {
     let bill = Bill::of(actions)?;
     let charter = reader.charter().await?.charter;
-    let found = if let Some(Action::Rescind { proposal }) = actions.first() {
+    let found = if let Some(
+        Action::Rescind { proposal }
+        | Action::AmendMotion {
+            motion: proposal, ..
+        },
+    ) = actions.first()
+    {
         let name = reader.proposal(*proposal).await?.procedure;
         charter.procedures.iter().find(|found| found.name == name)
     } else {

@@ -29,6 +29,14 @@ pub fn action_in(words: &Words, action: &Action) -> String {
             });
             return lines.join(" ");
         }
+        Action::AmendMotion { wording, .. } => {
+            lines.extend(
+                wording
+                    .actions
+                    .iter()
+                    .map(|one| indent(&action_in(words, one))),
+            );
+        }
         Action::AdoptBylaws(next) => {
             return format!("adopt these bylaws:\n{}", indent(&bylaws(next).join("\n")));
         }

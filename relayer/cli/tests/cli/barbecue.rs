@@ -1,6 +1,7 @@
 //! Two private clubs run a joint venture from the command line, with their money in a bank. No member sends a transaction.
 
 pub mod clubs;
+mod meeting;
 mod oversight;
 
 use serde_json::{Value, json};
@@ -31,6 +32,16 @@ fn funders_start_oversight_on_the_default_site() {
     let funders = Club::found(&terminal, &link(), "Funders", &["fay", "fin"]);
     let team = Club::found(&terminal, &link(), "Gardeners", &["gus", "gil"]);
     oversight::start(&funders, &team);
+}
+
+#[test]
+fn a_club_moves_cancels_and_records_meetings_on_the_default_site() {
+    let site = Site::start();
+    let terminal = terminal_for(&site);
+    let link = text(&site.run(&NEW_LINK).json()["link"]);
+    let club = Club::found(&terminal, &link, "Gardeners", &["gus", "gil"]);
+    meeting::move_and_cancel(&club);
+    meeting::enter_afterwards(&club);
 }
 
 pub fn terminal_for(site: &Site) -> Terminal {

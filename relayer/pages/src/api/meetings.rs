@@ -1,16 +1,19 @@
 //! Meetings, with their agendas and minutes. Each change responds with the meeting as it is afterwards.
 
+use folkmoot_api::msg::ProposalSpec;
 use folkmoot_protocol::site_api::Done;
 use folkmoot_services::deletion::delete_post_in;
 use folkmoot_services::discussion::Kind;
-use folkmoot_services::meetings;
 use folkmoot_services::meetings::routes::{
-    self, MeetingDetails, MeetingSummary, MinutesSignatures, NewAgenda, NewMeeting, NewMinutes,
+    self, AttendanceChange, MeetingCancellation, MeetingChange, MeetingDetails, MeetingNotice,
+    MeetingSummary, MinutesSignatures, NewAgenda, NewAmendment, NewMeeting, NewMinutes,
 };
+use folkmoot_services::meetings::{self, Meeting};
 use folkmoot_services::paging::{PageQuery, Paged};
 use serde_json::Value;
 
 use super::operation::{Operation, operation};
+use crate::discussion::meeting::notice;
 use crate::discussion::minutes;
 use crate::error::Refusal;
 use crate::request::RequestContext;
@@ -22,6 +25,13 @@ pub(super) fn operations() -> Vec<Operation> {
         operation!(routes::LIST, list),
         operation!(routes::CALL, call),
         operation!(routes::SHOW, show),
+        operation!(routes::CHANGE, change),
+        operation!(routes::CANCEL, cancel),
+        operation!(routes::NOTICE, show_notice),
+        operation!(routes::SEND_NOTICE, send_notice),
+        operation!(routes::TAKE_ATTENDANCE, take_attendance),
+        operation!(routes::CHECK_IN, check_in),
+        operation!(routes::WORD_AMENDMENT, word_amendment),
         operation!(routes::SET_AGENDA, set_agenda),
         operation!(routes::DRAW_UP_MINUTES, draw_up_minutes),
         operation!(routes::MINUTES_FILE, minutes_file),
@@ -44,8 +54,56 @@ async fn show(req: &RequestContext, (): ()) -> Details {
     Ok(meetings::show(req.services(), req.group()?, req.id()?).await?)
 }
 
+async fn change(req: &RequestContext, change: MeetingChange) -> Details {
+    let act_to_sign = meetings::change(req.services(), req.group()?, req.id()?, change).await?;
+    Ok(MeetingDetails {
+        act_to_sign,
+        ..show(req, ()).await?
+    })
+}
+
+async fn cancel(req: &RequestContext, cancellation: MeetingCancellation) -> Details {
+    let reason = cancellation.reason.as_deref();
+    let act_to_sign = meetings::cancel(req.services(), req.group()?, req.id()?, reason).await?;
+    Ok(MeetingDetails {
+        act_to_sign,
+        ..show(req, ()).await?
+    })
+}
+
+async fn show_notice(req: &RequestContext, (): ()) -> Result<MeetingNotice, Refusal> {
+    let (group, id) = (req.group()?, req.id()?);
+    let heading = notice::heading(req, &Meeting::read(req.services(), group, id).await?);
+    let text = format!("{heading}\n\n{}\n", notice::text(req, group, id).await?);
+    Ok(MeetingNotice { text })
+}
+
+async fn send_notice(req: &RequestContext, _: Done) -> Result<MeetingNotice, Refusal> {
+    meetings::send_notice_again(req.services(), req.group()?, req.id()?).await?;
+    show_notice(req, ()).await
+}
+
+async fn take_attendance(req: &RequestContext, change: AttendanceChange) -> Details {
+    meetings::take_attendance(req.services(), req.group()?, req.id()?, change).await?;
+    show(req, ()).await
+}
+
+async fn check_in(req: &RequestContext, _: Done) -> Details {
+    meetings::check_in(req.services(), req.group()?, req.id()?).await?;
+    show(req, ()).await
+}
+
+async fn word_amendment(req: &RequestContext, new: NewAmendment) -> Result<ProposalSpec, Refusal> {
+    let (group, motion) = req.proposal()?;
+    Ok(meetings::amendment(req.services(), group, motion, new)?)
+}
+
 async fn set_agenda(req: &RequestContext, agenda: NewAgenda) -> Details {
-    meetings::set_agenda(req.services(), req.group()?, req.id()?, &agenda.proposals).await?;
+    let (cx, group, id) = (req.services(), req.group()?, req.id()?);
+    match &agenda.items {
+        Some(items) => meetings::replace_agenda(cx, group, id, items).await?,
+        None => meetings::set_agenda(cx, group, id, &agenda.proposals).await?,
+    }
     show(req, ()).await
 }
 

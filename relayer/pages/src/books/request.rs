@@ -13,6 +13,7 @@ use folkmoot_services::seal::seal;
 use folkmoot_words::say;
 
 use super::orders::sign;
+use crate::discussion::meeting::motions::add_meeting_field;
 use crate::discussion::threads;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Buttons, Form, FormScreen, Notice, Page, Text};
@@ -58,6 +59,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     threads::fill_in(&mut form, group).await?;
     let request = read(&mut form, &own, &denom, kind);
+    add_meeting_field(&mut form, group).await;
     if let Some(request) = form.submitted(request) {
         threads::note_proposal(req, group, &request.description).await?;
         page.attempt(submit(req, group, &denom, request).await);

@@ -1,19 +1,20 @@
 //! The list of a group's meetings, and the form for calling one.
 
 use askama::Template;
-use folkmoot_api::limits::{MAX_TITLE, MAX_URI};
+use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
 use folkmoot_services::discussion::attendee;
 use folkmoot_services::meetings::routes::NewMeeting;
-use folkmoot_services::meetings::{self, Meeting};
+use folkmoot_services::meetings::{self, MAX_AGENDA, Meeting, USUAL_MINUTES};
 use folkmoot_services::oversight::overseers;
 use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
 
+use super::meeting::fields;
 use crate::error::Refusal;
 use crate::paths;
 use crate::request::RequestContext;
-use crate::ui::{Control, Form, Page, Pager, Text};
+use crate::ui::{Form, Page, Pager, Text};
 
 /// The most meetings with oversight groups that the oversight page lists.
 const MAX_SHARED: usize = 20;
@@ -94,7 +95,10 @@ pub(crate) async fn shared_section<'a>(
 
 fn row(req: &RequestContext, group: &Group, meeting: &Meeting) -> [Text; 3] {
     let path = paths::meeting(group.address(), meeting.id);
-    let title = Text::link(req.words.foreign(&meeting.title), path);
+    let mut title = Text::link(req.words.foreign(&meeting.title), path);
+    if meeting.is_cancelled {
+        title = title.noted(req.t("meeting-is-cancelled"));
+    }
     [title, req.when(meeting.at), Text::uri(&meeting.link)]
 }
 
@@ -105,21 +109,32 @@ async fn call_form<'a>(page: &mut Page<'a>, group: &Group, scope: Scope) -> Form
         Scope::Shared => Form::about(req, "meeting", group.address()),
     };
     let title = form.line("title", MAX_TITLE);
-    let at = form.instant("when", Control::Minute);
-    let link = form.optional(|form| form.line("link", MAX_URI));
-    if link
-        .as_ref()
-        .is_some_and(|link| !link.starts_with("https://"))
-    {
-        form.add_error("link", req.t("fault-link"));
-    }
+    let already_held = !form.raw("already-held-yes").is_empty();
+    let at = fields::start(&mut form, already_held, None);
+    form.checkboxes(
+        "already-held",
+        [((), "yes".to_owned(), req.t("meeting-already-held"), false)],
+    );
+    let venue = fields::venue(&mut form);
+    let topics = form.optional(|form| {
+        form.rows("agenda-topics", 0..=MAX_AGENDA, |line, _| {
+            Ok(line.to_owned())
+        })
+    });
+    form.preset("meeting-minutes", USUAL_MINUTES);
+    let length = fields::length(&mut form);
     let with_oversight = scope == Scope::Shared || invites_overseers(&mut form, group);
     if let Some((title, at)) = form.submitted(title.zip(at)) {
         let meeting = NewMeeting {
             title,
             at,
-            link,
+            link: venue.link,
             with_oversight,
+            place: venue.place,
+            minutes: length.minutes,
+            voting_after_minutes: length.voting_after_minutes,
+            topics: topics.unwrap_or_default(),
+            already_held,
         };
         let called = meetings::call(req.services(), group, meeting).await;
         page.redirect_after(called.map(|_| req.local_url()));

@@ -1,11 +1,10 @@
 //! Words a meeting's minutes from the record of its votes, and links to those that await a signature.
 
-use folkmoot_api::action::Action;
 use folkmoot_journal::{Group, Proposal};
-use folkmoot_services::group_names::without_group_addresses;
 use folkmoot_services::meetings::{self, MinutesContent, Signature};
 use folkmoot_words::say;
 
+use super::meeting::wording::{self, effect_of_amendment};
 use crate::elections::{Count, status};
 use crate::error::Refusal;
 use crate::paths;
@@ -15,14 +14,8 @@ use crate::ui::Link;
 /// Returns the minutes as plain text in the visitor's language.
 pub(crate) fn write(req: &RequestContext, group: &Group, content: &MinutesContent<'_>) -> String {
     let words = &req.words;
-    let MinutesContent {
-        meeting,
-        agenda,
-        chair,
-        secretary,
-        notes,
-    } = content;
-    let head = [
+    let meeting = content.meeting;
+    let mut head = vec![
         say!(
             words,
             "minutes-title",
@@ -30,35 +23,113 @@ pub(crate) fn write(req: &RequestContext, group: &Group, content: &MinutesConten
         ),
         words.foreign(group.name()),
         words.full_moment(meeting.at),
-        format!("{}: {chair}", req.t("field-chair")),
-        format!("{}: {secretary}", req.t("field-secretary")),
     ];
-    let items = (1_usize..)
-        .zip(agenda)
-        .map(|(number, proposal)| format!("{number}. {}", item(req, group, proposal).join("\n")));
-    let notes = notes.map(|notes| format!("{}\n{notes}", req.t("minutes-notes-heading")));
-    Vec::from_iter([head.join("\n")].into_iter().chain(items).chain(notes)).join("\n\n") + "\n"
+    head.extend(wording::venue(req, meeting));
+    head.push(format!("{}: {}", req.t("field-chair"), content.chair));
+    head.push(format!(
+        "{}: {}",
+        req.t("field-secretary"),
+        content.secretary
+    ));
+    head.push(match content.present.as_slice() {
+        [] => req.t("minutes-no-attendance"),
+        names => say!(
+            words,
+            "minutes-present",
+            count = names.len(),
+            names = names.join(", ")
+        ),
+    });
+    head.extend(
+        meeting
+            .is_entered_afterwards()
+            .then(|| req.t("meeting-entered-afterwards")),
+    );
+    let mut parts = vec![head.join("\n")];
+    for (number, entry) in (1_usize..).zip(&content.agenda) {
+        let mut lines = vec![format!(
+            "{number}. {}",
+            wording::title_of(req, group, entry)
+        )];
+        if let Some(proposal) = entry.proposal() {
+            lines[0] = format!("{} (#{})", lines[0], proposal.view.proposal);
+            lines.extend(item(req, group, proposal));
+        }
+        if !entry.notes.is_empty() {
+            lines.push(say!(
+                words,
+                "minutes-item-notes",
+                text = words.aside(&entry.notes)
+            ));
+        }
+        parts.push(lines.join("\n"));
+        if let Some(motion) = entry.proposal() {
+            for (place, amendment) in (1_usize..).zip(meetings::amendments_to(group, motion)) {
+                parts.push(format!(
+                    "{number}.{place} {}",
+                    amendment_item(req, group, motion, amendment).join("\n")
+                ));
+            }
+        }
+    }
+    parts.extend(
+        content
+            .notes
+            .map(|notes| format!("{}\n{notes}", req.t("minutes-notes-heading"))),
+    );
+    parts.join("\n\n") + "\n"
 }
 
 fn item(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<String> {
     let words = &req.words;
-    let view = &proposal.view;
-    let mut lines = vec![format!(
-        "{} (#{})",
-        req.proposal_title(group, proposal),
-        view.proposal
-    )];
-    for action in &proposal.content.actions {
+    let proposer = wording::proposer(req, group, proposal);
+    let mut lines =
+        Vec::from_iter(proposer.map(|name| say!(words, "minutes-proposer", name = name)));
+    let is_amended = proposal
+        .motion()
+        .is_some_and(|motion| motion.adopted.is_some());
+    if let Some(first) = proposal.versions.first().filter(|_| is_amended) {
         lines.push(say!(
             words,
-            "minutes-action",
-            action = without_group_addresses(&req.chain, &words.action_summary(action))
+            "minutes-as-amended",
+            title = words.quoted(&first.title)
         ));
-        // The summary of a replacement only introduces the new rules.
-        if let Action::AmendCharter { .. } = action {
-            lines.extend(words.action_in_full(action).into_iter().skip(1));
-        }
     }
+    lines.extend(wording::of_proposal(req, group, proposal));
+    lines.extend(result(req, group, proposal));
+    lines
+}
+
+fn amendment_item(
+    req: &RequestContext,
+    group: &Group,
+    motion: &Proposal,
+    amendment: &Proposal,
+) -> Vec<String> {
+    let name = wording::proposer(req, group, amendment).unwrap_or_default();
+    let mut lines = vec![say!(
+        req.words,
+        "minutes-amendment",
+        name = name,
+        proposal = amendment.view.proposal
+    )];
+    if let Some((_, suggested)) = amendment.amends() {
+        lines.push(format!(
+            "{}: {}",
+            req.t("field-title"),
+            req.words.foreign(&suggested.title)
+        ));
+        lines.extend(wording::of_amendment(req, group, suggested));
+    }
+    lines.extend(result(req, group, amendment));
+    lines.extend(effect_of_amendment(req, motion, amendment));
+    lines
+}
+
+fn result(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<String> {
+    let words = &req.words;
+    let view = &proposal.view;
+    let mut lines = Vec::new();
     lines.extend(status::kind(req, proposal));
     lines.extend(status::recusal(req, group, proposal));
     if let Some(receipt) = &proposal.receipt {

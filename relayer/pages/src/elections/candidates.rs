@@ -43,7 +43,7 @@ struct Row {
     avatar: Avatar,
     name: String,
     statement: String,
-    /// Says who nominated a member who hasn't answered.
+    /// Says that the candidate has left, or who nominated a member who hasn't answered.
     pending: Option<String>,
     /// The mark or rank that was posted, or 0.
     posted: usize,
@@ -116,18 +116,24 @@ impl Row {
     fn new(req: &RequestContext, group: &Group, candidate: &Candidate) -> Self {
         let (seat, statement) = (candidate.seat, candidate.statement.as_deref());
         let nominator = candidate.nominated_by.filter(|_| statement.is_none());
+        let nominated = nominator.map(|by| {
+            say!(
+                req.words,
+                "nominee-pending",
+                name = req.member_name(group, by)
+            )
+        });
+        let has_left = group
+            .state
+            .seats
+            .get(seat)
+            .is_some_and(|seat| seat.left_at.is_some());
         Self {
             seat,
             avatar: req.person(group, seat).0,
             name: req.member_name(group, seat),
             statement: visible(statement.unwrap_or_default(), true),
-            pending: nominator.map(|by| {
-                say!(
-                    req.words,
-                    "nominee-pending",
-                    name = req.member_name(group, by)
-                )
-            }),
+            pending: has_left.then(|| req.t("candidate-has-left")).or(nominated),
             posted: req
                 .form_value(&format!("candidate-{seat}"))
                 .parse()

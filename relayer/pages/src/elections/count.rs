@@ -147,7 +147,17 @@ fn result_notes(
         (None, true) => "leaders-need-runoff",
         (None, false) => "tie-has-runoff",
     };
+    let mut gone = count.elected.clone();
+    gone.retain(|seat| {
+        let has_left = group
+            .state
+            .seats
+            .get(*seat)
+            .is_some_and(|seat| seat.left_at.is_some());
+        has_left && !result.elected.contains(seat)
+    });
     let notes = [
+        about("winner-has-left", &gone),
         about("took-office", &result.elected).filter(|_| is_done),
         about("left-office", &result.leaving).filter(|_| is_done),
         about("stay-in-office", &result.staying).filter(|_| is_done),

@@ -10,6 +10,7 @@ use folkmoot_rules::ProposalId;
 use folkmoot_words::say;
 
 use super::{charter, document, oversight, rule};
+use crate::discussion::meeting::motions;
 use crate::recovery::settlement;
 use crate::ui::{Control, Form};
 use crate::views::house::{concern_key, notice_key};
@@ -43,6 +44,7 @@ pub(super) const KINDS: [(&str, &[Kind]); 6] = [
     ("topic-rules", &[
         ("rule", rule::change),
         ("role", charter::add_role),
+        ("meeting-rules", motions::rules_form),
         ("charter", charter::replace_charter),
         ("cycle", |form, group| form.denom(group).zip(form.date("until")).map(|(denom, ends_at)| Action::OpenCycle { denom, ends_at })),
     ]),

@@ -79,8 +79,13 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         .map(|_| ("amends", req.query_param("amends")));
     let thread = req.query.get(threads::PARAMETER);
     let source = amends.or(thread.map(|id| (threads::PARAMETER, id.as_str())));
+    let meeting = req
+        .query
+        .get(paths::MEETING)
+        .map(|id| (paths::MEETING, id.as_str()));
+    let passed_on = Vec::from_iter(source.into_iter().chain(meeting));
     let link = |kind| {
-        let form = req.propose_link(group, kind, source.as_slice());
+        let form = req.propose_link(group, kind, &passed_on);
         match oversight_screen(group, kind).filter(|_| amends.is_none()) {
             Some(href) => Text::link(form.text, href),
             None => form,
@@ -92,7 +97,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             "poll" | "election" if amends.is_some() => return None,
             "election" => req.link(
                 "menu-hold-election",
-                paths::below(group.address(), "propose/election"),
+                req.propose_link(group, "election", meeting.as_slice()).href,
             ),
             "poll" => req.link("menu-start-poll", paths::below(group.address(), "polls")),
             // A partner's member has no seat from which to send invitations.
@@ -113,7 +118,15 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         .filter(|(_, kind)| amends.is_none() && can_work(req, kind, group))
         .map(|(name, kind)| {
             let [title, text] = ["template", "outline"].map(|part| words.term(part, name));
-            let form = req.propose_link(group, kind, &[("title", &title), ("text", &text)]);
+            let form = req.propose_link(
+                group,
+                kind,
+                &[
+                    &[("title", title.as_str()), ("text", text.as_str())],
+                    meeting.as_slice(),
+                ]
+                .concat(),
+            );
             Text {
                 text: title,
                 ..form
@@ -175,6 +188,7 @@ fn can_work(req: &RequestContext, kind: &str, group: &Group) -> bool {
         "representative" | "committee" | "appoint" | "apprentice" | "become-house" => {
             has_people(group)
         }
+        "meeting-rules" => elections::forms::has_only_people_as_voters(group) && has_people(group),
         "admit-group" => can_admit_groups(group),
         "dismiss-house" => {
             let mut links = group.state.about.houses.iter();

@@ -22,6 +22,7 @@ use folkmoot_words::say;
 use serde_json::json;
 
 use self::updates::Update;
+use crate::discussion::meeting::motions::add_meeting_field;
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Form, FormScreen, Page, Text};
@@ -116,6 +117,7 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
     discussion::threads::fill_in(&mut form, group).await?;
     document::fill_in(&mut form, group).await?;
     let spec = spec(&mut form, group, kind)?;
+    add_meeting_field(&mut form, group).await;
     let mut intro = introduction(req, group, kind);
     if req.proposer_in(group).is_err() {
         signing::ask_for_wallet(&mut page);
@@ -205,11 +207,18 @@ pub(crate) async fn offer_updates(page: &mut Page<'_>, group: &Group) {
 }
 
 fn tabs(req: &RequestContext, group: &Group, kind: &str) -> Vec<(Text, bool)> {
-    match kind {
+    let mut tabs = match kind {
         "rule" => rule::tabs(req, group),
         "election" => elections::forms::tabs(req, group),
         _ => Vec::new(),
+    };
+    if let Ok(meeting) = req.query_param(paths::MEETING).parse::<i64>() {
+        // Each link has a query already.
+        for (link, _) in &mut tabs {
+            link.href = format!("{}&{}={meeting}", link.href, paths::MEETING);
+        }
     }
+    tabs
 }
 
 /// Returns a redirect if the group has no use for this form now.
@@ -255,6 +264,7 @@ fn request_form(req: &RequestContext, group: &Group) -> Option<Answer> {
         ("text", "text"),
         ("pay-from", "role"),
         ("thread", "thread"),
+        (paths::MEETING, paths::MEETING),
     ];
     let fields = fields.map(|(name, source)| (name, req.query_param(source)));
     let fields = Vec::from_iter(fields.into_iter().filter(|(_, value)| !value.is_empty()));
@@ -292,6 +302,8 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
         form.preset("title", rule::title(form.req, group));
     } else if let Some(title) = elections::forms::title(form.req, group, kind) {
         form.preset("title", title);
+    } else if kind == "meeting-rules" {
+        form.preset("title", form.req.t("propose-meeting-rules"));
     } else if Update::of_kind(kind).is_some() {
         form.preset("title", form.req.words.term("title", kind));
     } else if kind == "admit" && !form.req.query_param("wallet").is_empty() {

@@ -7,7 +7,7 @@ use folkmoot_services::oversight::overseen_by;
 use folkmoot_services::subscriptions::links::{self, Owner};
 use folkmoot_words::say;
 
-use super::icalendar::{CalendarEvent, calendar};
+use super::icalendar::{CalendarEvent, EventStatus, calendar};
 use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
 use crate::{commons, paths};
@@ -50,6 +50,8 @@ async fn meeting_dates(req: &RequestContext, group: &Group) -> Result<Vec<Calend
     let events = all.into_iter().map(|meeting| CalendarEvent {
         key: format!("{}/meeting/{}", group.address(), meeting.id),
         at: meeting.at,
+        until: Some(meeting.ends_at()),
+        status: meeting.is_cancelled.then_some(EventStatus::Cancelled),
         summary: req
             .words
             .foreign(&format!("{}: {}", group.name(), meeting.title)),

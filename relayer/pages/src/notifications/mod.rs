@@ -5,6 +5,7 @@ mod calendar;
 mod feed;
 mod icalendar;
 mod mail;
+mod meetings;
 mod reminders;
 mod stream;
 mod stream_limits;

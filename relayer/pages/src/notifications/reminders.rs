@@ -12,6 +12,7 @@ use folkmoot_services::subscriptions::mailed::{self, Mailed};
 use folkmoot_words::{Words, say};
 
 use super::announcements::send_announcements;
+use super::meetings::send_notices;
 use crate::error::Refusal;
 use crate::mail::Round;
 use crate::request::RequestContext;
@@ -123,7 +124,9 @@ impl Site {
         round: &mut Round<'_>,
     ) -> Result<(), Refusal> {
         let reader = RequestContext::on_behalf_of(self, &to.wallet, &to.words()).await?;
-        if !send_announcements(&reader, to, round).await? {
+        if !send_announcements(&reader, to, round).await?
+            || !Box::pin(send_notices(&reader, to, round)).await?
+        {
             return Ok(());
         }
         let model = &reader.model;

@@ -154,7 +154,7 @@ fn group_routes() -> Router<Pages> {
         )
         .route("/proposals/{id}/talk", page!(discussion::thread, await))
         .merge(election_routes())
-        .route("/meetings/{id}", page!(discussion::meeting::show, await))
+        .merge(meeting_routes())
         .route("/house", page!(house::show, await))
         .route("/treasury", page!(money::show, await))
         .route("/sharing", page!(crate::commons::start::show, await))
@@ -233,6 +233,14 @@ fn venture_routes() -> Router<Pages> {
         .route(other_site::PASTE_PATH, page!(other_site::paste, await))
         .route("/ventures/{id}", page!(status::show, await))
         .route("/partner/{token}", page!(invitation::show, await))
+}
+
+fn meeting_routes() -> Router<Pages> {
+    use discussion::meeting::{self, motions, notice};
+    Router::new()
+        .route("/meetings/{id}", page!(meeting::show, await))
+        .route("/meetings/{id}/notice", page!(notice::show, await))
+        .route("/proposals/{id}/amend", page!(motions::amend, await))
 }
 
 fn election_routes() -> Router<Pages> {

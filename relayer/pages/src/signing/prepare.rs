@@ -5,6 +5,7 @@ use folkmoot_api::wallet::{Holder, Wallet};
 use folkmoot_journal::Group;
 use folkmoot_protocol::intake::{BallotRequest, Message};
 use folkmoot_rules::{Choice, ProposalId, Seconds};
+use folkmoot_services::meetings::hold_for_meeting;
 use folkmoot_services::preflight::{self, Mode, Relayer};
 use folkmoot_services::register::unsigned::Prepared;
 use folkmoot_services::remote::require_content;
@@ -78,7 +79,8 @@ impl RequestContext {
     }
 }
 
-/// Prepares an order, and redirects to the page for signing it. Fails if the contract would refuse it.
+/// Prepares an order, and redirects to the page for signing it. Fails if the contract would refuse it. If the form names a
+/// meeting, a proposal becomes a motion for it.
 pub(crate) async fn order(
     req: &RequestContext,
     group: &Group,
@@ -90,6 +92,10 @@ pub(crate) async fn order(
     if matches!(act, ExecuteMsg::Propose { .. }) && waiting_notice(req, group).is_some() {
         return Err(Refusal::conflict("founders-awaited"));
     }
+    let act = match req.form_value(paths::MEETING).parse() {
+        Ok(meeting) => hold_for_meeting(req.services(), group, meeting, act).await?,
+        Err(_) => act,
+    };
     let relayer = req.relayer();
     // A record, such as a payment's, has been stored before its order is checked.
     let records = Prepared::of(req.services(), &act).await?;

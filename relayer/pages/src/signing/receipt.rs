@@ -118,7 +118,7 @@ const fn state_of(receipt: &Receipt) -> State {
 /// Describes an order that was carried out. Its `name` is enough unless the member would wonder what happens next.
 fn outcome(req: &RequestContext, group: Option<&Group>, act: &ExecuteMsg, name: &str) -> String {
     match act {
-        ExecuteMsg::Propose { proposal } => {
+        ExecuteMsg::Propose { proposal } | ExecuteMsg::ProposeMotion { proposal, .. } => {
             let title = req
                 .words
                 .quoted(&req.resolver().shown(&req.draft_title(proposal)));
@@ -208,6 +208,9 @@ fn next_step(req: &RequestContext, request: &SigningRequest, state: State) -> Op
                 "to-the-proposal",
                 paths::proposal(&request.group, *proposal),
             ));
+        }
+        ExecuteMsg::PostponeMotions { .. } | ExecuteMsg::CancelMotions { .. } => {
+            return Some(req.nav_link("to-the-meeting", form));
         }
         ExecuteMsg::JointEntry { .. } => return Some(req.nav_link("wizard-continue", form)),
         ExecuteMsg::Invite(_) => "invitations".to_owned(),

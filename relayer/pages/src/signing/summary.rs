@@ -129,6 +129,14 @@ fn describe_order<'v>(
             let preview = Preview::new(req, req.group_at(&request.group)?, spec);
             (Facts::default(), Some(preview))
         }
+        ExecuteMsg::ProposeMotion { proposal, meeting } => {
+            let preview = Preview::new(req, req.group_at(&request.group)?, proposal);
+            let opens = req.words.full_moment(meeting.opens_at);
+            (
+                Facts(vec![(req.t("motion-voting-opens"), opens.into())]),
+                Some(preview),
+            )
+        }
         ExecuteMsg::ProposeUpstream { group, proposal }
         | ExecuteMsg::AmendUpstream {
             group,

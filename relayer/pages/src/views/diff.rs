@@ -69,6 +69,10 @@ impl Changes {
         (say!(words, heading), Self::new(words, lines))
     }
 
+    pub(super) fn into_lines(self) -> impl Iterator<Item = String> {
+        self.0.into_iter().map(|(_, sentence)| sentence.text)
+    }
+
     pub(super) fn of_charter(words: &Words, before: &CharterSpec, after: &CharterSpec) -> Self {
         Self::new(words, words.charter_changes(before, after))
     }

@@ -1,5 +1,7 @@
 //! What a proposal does if it passes, and what it costs.
 
+mod plain;
+
 use askama::Template;
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
@@ -169,6 +171,10 @@ impl<'a> Effect<'a> {
             Action::ProposeUpstream { group, proposal } => {
                 let effects = Effects::listing(req, group, &proposal.actions);
                 effect.proposes = Some((Description::quoted(req, &proposal.text), effects));
+            }
+            Action::AmendMotion { wording, .. } => {
+                let effects = Effects::listing(req, group, &wording.actions);
+                effect.proposes = Some((Description::quoted(req, &wording.text), effects));
             }
             Action::FoundSubgroup(subgroup) => {
                 effect.members = founding_members(req, &subgroup.seats);

@@ -244,7 +244,7 @@ async fn upcoming_meetings(req: &RequestContext, group: &Group) -> Result<Vec<It
     let all = meetings::list(req.services(), group).await?;
     let items = all
         .iter()
-        .filter(|one| !one.has_begun(req.services()))
+        .filter(|one| one.is_upcoming(req.services()))
         .map(|one| {
             let (label, href) = (
                 words.foreign(&one.title),
@@ -252,7 +252,7 @@ async fn upcoming_meetings(req: &RequestContext, group: &Group) -> Result<Vec<It
             );
             Item {
                 kind: Kind::Meeting,
-                key: format!("meeting/{}/{}", one.id, one.at),
+                key: one.notice_key(),
                 group: Some(group.address().to_owned()),
                 since: Some(one.announced_at),
                 until: one.at,

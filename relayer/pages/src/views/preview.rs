@@ -41,6 +41,7 @@ impl<'a> Preview<'a> {
             .unwrap_or_default();
         let requirements = match first {
             Some(Action::Rescind { .. }) => vec![req.t("execution-rescind")],
+            Some(Action::AmendMotion { .. }) => vec![req.t("amendment-requirements")],
             Some(Action::Elect(_)) => bylaws,
             _ => [procedure().unwrap_or_default(), bylaws].concat(),
         };

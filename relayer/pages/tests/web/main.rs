@@ -43,6 +43,7 @@ mod large_mailing;
 mod logos;
 mod lost_devices;
 mod mail;
+mod meetings;
 mod minutes;
 mod names;
 mod new_group;

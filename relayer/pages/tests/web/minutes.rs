@@ -28,7 +28,7 @@ async fn minutes_come_from_the_record_and_are_final_once_chair_and_secretary_hav
         .await
         .send("agenda", &[("agenda-1", "on")])
         .await
-        .lacks("No proposals")
+        .lacks("Nothing is on the agenda")
         .lacks("form-minutes");
     club.world
         .vote("Ann", &club.group, ProposalId(1), Choice::Yes)

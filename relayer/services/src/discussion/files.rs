@@ -58,7 +58,9 @@ pub struct FileDetails {
 impl FileDetails {
     /// Returns `None` if the post isn't a file, or was deleted.
     pub fn of(post: &Post) -> Option<Self> {
-        serde_json::from_str(&post.details).ok()
+        serde_json::from_str(&post.details)
+            .ok()
+            .filter(|_| post.kind == Kind::File)
     }
 }
 

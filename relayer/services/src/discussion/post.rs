@@ -55,7 +55,7 @@ pub enum Kind {
     /// The opening question of a sharing round.
     Round,
     Draft,
-    /// A meeting, or in its thread its agenda, its minutes or a signature of them.
+    /// A meeting, or in its thread its agenda, its attendance, its minutes or a signature of them.
     Meeting,
     /// A member's single contribution to a sharing round.
     Share,

@@ -1,21 +1,37 @@
-//! Meetings, with their agendas and signed minutes. They are stored as posts.
+//! Meetings, with their agendas, attendance and signed minutes. They are stored as posts, and their motions on the chain.
 //!
 //! Any member calls a meeting. Its organiser, chair and secretary can edit it until both officers have signed the minutes.
 
-mod announcement;
+mod agenda;
+mod attendance;
 mod editing;
+mod meeting;
+mod motions;
+mod notice;
 mod record;
 pub mod routes;
+mod scheduling;
 mod signers;
 mod signing;
 mod views;
 
-pub use announcement::{Meeting, call, list};
+pub use agenda::{AgendaEntry, MAX_AGENDA, Subject};
+pub use attendance::{arriving, check_in, has_quorum, require_roll_keeper, take_attendance};
 pub(crate) use editing::erase;
 pub use editing::{
-    MAX_NOTES, MinutesContent, draw_up_minutes, require_editor, require_minutes_editor, set_agenda,
+    ItemEdit, MAX_NOTES, MinutesContent, add_topic, draw_up_minutes, edit_item, replace_agenda,
+    require_editor, require_minutes_editor, set_agenda,
 };
+pub use meeting::{Meeting, USUAL_MINUTES, list};
+pub use motions::{
+    amendment, amendments_to, hold_for_meeting, lowerable_amount, meeting_of, open_to_motions,
+    parts_of, require_amendable,
+};
+pub use notice::members_without_mail;
 pub use record::{MeetingRecord, Minutes, Office, Signature, imported_details};
-pub use signers::{SignerChoices, signer_choices, signer_names};
+pub use scheduling::{
+    MAX_DISTANCE, MAX_MINUTES, MAX_REASON, call, cancel, change, send_notice_again,
+};
+pub use signers::{SignerChoices, attendee_names, signer_choices, signer_names};
 pub use signing::{ToSign, add_signature, sign, to_sign, unsigned};
 pub use views::{minutes_file, page, show};

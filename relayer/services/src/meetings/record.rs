@@ -1,13 +1,17 @@
-//! A meeting's agenda, minutes and signatures, which are stored as posts in the meeting's thread.
+//! A meeting's agenda, attendance, minutes and signatures, which are stored as posts in the meeting's thread.
+
+use std::collections::BTreeSet;
 
 use folkmoot_api::msg::WalletSignature;
-use folkmoot_journal::{Group, Proposal};
+use folkmoot_journal::Group;
 use folkmoot_protocol::minutes::signed_text;
 use folkmoot_rules::{ProposalId, SeatId};
+use folkmoot_words::say;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
-use super::announcement::Meeting;
+use super::agenda::{AgendaEntry, Item, StoredSubject, Subject};
+use super::meeting::Meeting;
 use crate::context::Context;
 use crate::discussion::{Author, Kind, Post, Posts, add_post};
 use crate::error::Error;
@@ -16,8 +20,17 @@ use crate::error::Error;
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Entry {
-    /// Each proposal with the time it opened, because a rollback can give its number to another.
+    /// An agenda of an earlier release: each proposal with the time it opened.
     Agenda(Vec<(ProposalId, u64)>),
+    Items(Vec<Item>),
+    /// The post's author is present. The number keeps a later arrival from being taken for a repeated form.
+    Arrival(usize),
+    Attendance {
+        present: Vec<SeatId>,
+        absent: Vec<SeatId>,
+        /// As the number in `Arrival`.
+        sequence: usize,
+    },
     /// The post's text is the minutes.
     Minutes {
         chair: SeatId,
@@ -73,7 +86,10 @@ pub struct Minutes {
 #[derive(Default)]
 pub struct MeetingRecord {
     meeting: i64,
-    agenda: Vec<(ProposalId, u64)>,
+    agenda: Vec<Item>,
+    pub present: BTreeSet<Author>,
+    /// How often an editor has changed the attendance.
+    pub(super) attendance_changes: usize,
     pub minutes: Option<Minutes>,
     signatures: Vec<Signature>,
     /// The posts that a new agenda or new minutes replace.
@@ -107,8 +123,28 @@ impl MeetingRecord {
     fn apply(&mut self, post: Post, entry: Entry) {
         match entry {
             Entry::Agenda(agenda) => {
-                self.agenda = agenda;
+                let item = |(id, opened_at)| Item {
+                    subject: StoredSubject::Proposal(id, opened_at),
+                    notes: String::new(),
+                };
+                self.agenda = agenda.into_iter().map(item).collect();
                 self.agenda_posts.push(post.id);
+            }
+            Entry::Items(items) => {
+                self.agenda = items;
+                self.agenda_posts.push(post.id);
+            }
+            Entry::Arrival(_) => {
+                self.present.insert(post.author());
+            }
+            Entry::Attendance {
+                present, absent, ..
+            } => {
+                self.present.extend(present.into_iter().map(Author::direct));
+                for seat in absent {
+                    self.present.remove(&Author::direct(seat));
+                }
+                self.attendance_changes += 1;
             }
             Entry::Minutes {
                 chair,
@@ -149,9 +185,9 @@ impl MeetingRecord {
         let details = json!(entry).to_string();
         let new = add_post(cx, group, &thread, Kind::Meeting, text, details).await?;
         let replaced = match entry {
-            Entry::Agenda(_) => &self.agenda_posts,
+            Entry::Agenda(_) | Entry::Items(_) => &self.agenda_posts,
             Entry::Minutes { .. } => &self.minutes_posts,
-            Entry::Signature(_) => return Ok(()),
+            Entry::Signature(_) | Entry::Arrival(_) | Entry::Attendance { .. } => return Ok(()),
         };
         for old in replaced {
             if *old != new {
@@ -166,13 +202,26 @@ impl MeetingRecord {
         self.minutes_posts.last().copied().unwrap_or_default()
     }
 
-    pub fn agenda<'g>(&self, group: &'g Group) -> Vec<&'g Proposal> {
-        let proposals = self.agenda.iter().filter_map(|(id, opened_at)| {
-            group
-                .proposal(*id)
-                .filter(|proposal| proposal.view.opened_at == *opened_at)
-        });
-        proposals.collect()
+    pub(super) async fn save_agenda(
+        &self,
+        cx: Context<'_>,
+        group: &Group,
+        items: Vec<Item>,
+    ) -> Result<(), Error> {
+        let text = say!(cx.words, "meeting-agenda");
+        self.save(cx, group, text, &Entry::Items(items)).await
+    }
+
+    /// Returns the items in order. Every motion for the meeting is among them, and comes last until an editor places it.
+    pub fn agenda<'g>(&self, group: &'g Group, meeting: &Meeting) -> Vec<AgendaEntry<'g>> {
+        let mut agenda = Vec::from_iter(self.agenda.iter().filter_map(|item| item.resolve(group)));
+        for motion in meeting.motions(group) {
+            let entry = AgendaEntry::new(Subject::Proposal(motion));
+            if agenda.iter().all(|listed| listed.key() != entry.key()) {
+                agenda.push(entry);
+            }
+        }
+        agenda
     }
 
     /// Returns the text that a member signs, if they are the chair or the secretary.

@@ -1,5 +1,8 @@
 //! The REST routes for meetings, with their bodies.
 
+use cosmwasm_std::Coin;
+use folkmoot_api::meetings::MeetingSpec;
+use folkmoot_api::msg::{ExecuteMsg, ProposalSpec};
 use folkmoot_protocol::site_api::{Done, Route};
 use folkmoot_rules::{ProposalId, SeatId};
 use schemars::JsonSchema;
@@ -10,6 +13,7 @@ use crate::discussion::Author;
 use crate::paging::{PageQuery, Paged};
 
 const MEETINGS: &str = "/api/v1/groups/{group}/meetings";
+const NOTICE_PATH: &str = "/api/v1/groups/{group}/meetings/{id}/notice";
 const MINUTES: &str = "/api/v1/groups/{group}/meetings/{id}/minutes";
 
 pub const LIST: Route<PageQuery, Paged<MeetingSummary>> = Route::get(
@@ -26,6 +30,49 @@ pub const SHOW: Route<(), MeetingDetails> = Route::get(
     "meeting",
     "Get a meeting with its agenda and minutes",
 );
+
+pub const CHANGE: Route<MeetingChange, MeetingDetails> = Route::post(
+    "/api/v1/groups/{group}/meetings/{id}/change",
+    "changeMeeting",
+    "Move a meeting to another time or place",
+);
+
+pub const CANCEL: Route<MeetingCancellation, MeetingDetails> = Route::post(
+    "/api/v1/groups/{group}/meetings/{id}/cancel",
+    "cancelMeeting",
+    "Cancel a meeting",
+);
+
+pub const NOTICE: Route<(), MeetingNotice> = Route::get(
+    NOTICE_PATH,
+    "meetingNotice",
+    "Get a meeting's notice as plain text",
+);
+
+pub const SEND_NOTICE: Route<Done, MeetingNotice> = Route::post(
+    NOTICE_PATH,
+    "sendMeetingNotice",
+    "Mail a meeting's notice again",
+);
+
+pub const TAKE_ATTENDANCE: Route<AttendanceChange, MeetingDetails> = Route::post(
+    "/api/v1/groups/{group}/meetings/{id}/attendance",
+    "takeAttendance",
+    "Mark members as present or absent",
+);
+
+pub const CHECK_IN: Route<Done, MeetingDetails> = Route::post(
+    "/api/v1/groups/{group}/meetings/{id}/check-in",
+    "checkIn",
+    "Record that you are present at a meeting",
+);
+
+pub const WORD_AMENDMENT: Route<NewAmendment, ProposalSpec> = Route::post(
+    "/api/v1/groups/{group}/motions/{id}/amendment",
+    "wordAmendment",
+    "Build the proposal that suggests an amendment to a motion. Prepare and sign it like any other",
+)
+.large();
 
 pub const SET_AGENDA: Route<NewAgenda, MeetingDetails> = Route::post(
     "/api/v1/groups/{group}/meetings/{id}/agenda",
@@ -58,12 +105,12 @@ pub const DELETE: Route<Done, Done> = Route::post(
 )
 .session_only();
 
-#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewMeeting {
     /// A single line.
     pub title: String,
-    /// When it begins, in Unix seconds. It must be within the next 366 days.
+    /// When it begins, in Unix seconds. It must be within the next 366 days, or the last 366 if it was already held.
     pub at: u64,
     /// The `https://` address of an online meeting.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -71,13 +118,103 @@ pub struct NewMeeting {
     /// Whether the group's oversight groups are invited. They always are if the caller belongs to one.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub with_oversight: bool,
+    /// A single line.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub place: Option<String>,
+    /// How long it lasts. Default: 120.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub minutes: Option<u32>,
+    /// How long after the start voting on motions opens, at least 30 minutes before the end. Default: 0.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub voting_after_minutes: Option<u32>,
+    /// The agenda's items without a vote, in order.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub topics: Vec<String>,
+    /// Records a past meeting, so that it can have minutes. It has no notice and no motions.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub already_held: bool,
 }
 
-#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+/// Omitted fields keep their values. A meeting with motions can only move later, and keeps its length.
+#[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct MeetingChange {
+    /// The new start, in Unix seconds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub at: Option<u64>,
+    /// An empty text removes it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub place: Option<String>,
+    /// An empty text removes it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub link: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub minutes: Option<u32>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub voting_after_minutes: Option<u32>,
+}
+
+#[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct MeetingCancellation {
+    /// A single line for the members.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
+}
+
+#[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct AttendanceChange {
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub present: Vec<SeatId>,
+    /// Members who were marked as present by mistake.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub absent: Vec<SeatId>,
+}
+
+/// Omitted fields keep the motion's values.
+#[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewAmendment {
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub title: Option<String>,
+    /// The motion's description. An empty text removes it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub text: Option<String>,
+    /// Replaces the amount of the first payment, and must not be higher.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub amount: Option<Coin>,
+    /// The parts to leave out, counted from 1. Each action is a part, and so is each change within a rule change.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub leave_out: Vec<usize>,
+    /// Why members should adopt the amendment.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
+}
+
+/// Motions stay on the agenda even if they aren't listed.
+#[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewAgenda {
-    /// At most 100 of the group's proposals, in order.
+    /// The proposals to list besides the other items. Ignored if `items` is given.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub proposals: Vec<ProposalId>,
+    /// The whole agenda: at most 100 items, in order.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub items: Option<Vec<NewAgendaItem>>,
+}
+
+#[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewAgendaItem {
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub proposal: Option<ProposalId>,
+    /// Required unless the item is a proposal.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub title: Option<String>,
+    /// Appear under the item in the minutes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub notes: Option<String>,
 }
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
@@ -134,6 +271,14 @@ pub struct MeetingSummary {
     pub title: String,
     /// When it begins, in Unix seconds.
     pub at: u64,
+    /// In Unix seconds.
+    pub ends_at: u64,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub place: Option<String>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_cancelled: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_entered_afterwards: bool,
     /// The address of an online meeting.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,
@@ -149,14 +294,41 @@ pub struct MeetingDetails {
     #[serde(flatten)]
     pub meeting: MeetingSummary,
     pub agenda: Vec<AgendaItem>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub present: Vec<Attendee>,
+    /// The `meeting` of a `propose_motion` message, while the meeting takes motions.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub for_motions: Option<MeetingSpec>,
+    /// After a request to move or cancel a meeting with motions: the message with which the organiser completes that.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub act_to_sign: Option<ExecuteMsg>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub minutes: Option<MeetingMinutes>,
 }
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
 pub struct AgendaItem {
-    pub proposal: ProposalId,
+    /// Omitted for an item without a vote.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub proposal: Option<ProposalId>,
     pub title: String,
+    /// Whether the proposal's vote waits for a meeting.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_motion: bool,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub notes: Option<String>,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct Attendee {
+    pub id: MinutesSignerId,
+    pub name: String,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct MeetingNotice {
+    /// The time, the place and the agenda with each motion's wording, in the caller's language.
+    pub text: String,
 }
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]

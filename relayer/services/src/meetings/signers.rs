@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 
 use folkmoot_journal::Group;
 
+use super::meeting::Meeting;
 use super::record::MeetingRecord;
 use crate::context::Context;
 use crate::discussion::{Author, PartnerAuthors, SHARED_MEETINGS, as_overseer, attendee};
@@ -33,6 +34,25 @@ pub async fn signer_names(
     let mut names = PartnerAuthors::default();
     add_signers(cx, record, &mut names).await?;
     Ok(names)
+}
+
+/// Returns the first `limit` people who were present, with their names, ready for display.
+pub async fn attendee_names(
+    cx: Context<'_>,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+    limit: usize,
+) -> Result<Vec<(Author, String)>, Error> {
+    let mut names = PartnerAuthors::default();
+    let mut attendees = Vec::new();
+    for person in record.present.iter().take(limit) {
+        if !person.is_direct() {
+            names.add(cx, person, meeting.at).await?;
+        }
+        attendees.push((person.clone(), names.full_name(cx.words, group, person)));
+    }
+    Ok(attendees)
 }
 
 async fn add_signers(

@@ -7,7 +7,7 @@ use folkmoot_wallets::normalize_text_signature;
 use folkmoot_words::say;
 use serde_json::Value;
 
-use super::announcement::{Meeting, list};
+use super::meeting::{Meeting, list};
 use super::record::{Entry, MeetingRecord, Signature};
 use crate::context::Context;
 use crate::discussion::text::malformed;

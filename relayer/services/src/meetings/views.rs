@@ -3,13 +3,14 @@
 use folkmoot_journal::Group;
 use serde_json::{Value, json};
 
-use super::announcement::{Meeting, list};
+use super::agenda::Subject;
+use super::meeting::{Meeting, list};
 use super::record::{MeetingRecord, Minutes};
 use super::routes::{
-    AgendaItem, MeetingDetails, MeetingMinutes, MeetingSummary, MinutesSignatureState,
+    AgendaItem, Attendee, MeetingDetails, MeetingMinutes, MeetingSummary, MinutesSignatureState,
     MinutesSigner,
 };
-use super::signers::signer_names;
+use super::signers::{attendee_names, signer_names};
 use super::signing::to_sign;
 use crate::context::Context;
 use crate::discussion::{Author, PartnerAuthors};
@@ -39,16 +40,38 @@ pub async fn page(
 
 pub async fn show(cx: Context<'_>, group: &Group, id: i64) -> Result<MeetingDetails, Error> {
     let (meeting, record) = MeetingRecord::read(cx, group, id).await?;
-    let meeting = summary(cx, group, meeting).await?;
     let names = signer_names(cx, &record).await?;
-    let agenda = record.agenda(group).into_iter().map(|proposal| AgendaItem {
-        proposal: proposal.view.proposal,
-        title: proposal.view.title.clone(),
-    });
+    let agenda = record
+        .agenda(group, &meeting)
+        .into_iter()
+        .map(|entry| AgendaItem {
+            proposal: entry.proposal().map(|proposal| proposal.view.proposal),
+            is_motion: entry
+                .proposal()
+                .is_some_and(|proposal| proposal.motion().is_some()),
+            title: match entry.subject {
+                Subject::Topic(title) => title,
+                Subject::Proposal(proposal) => proposal.view.title.clone(),
+            },
+            notes: Some(entry.notes).filter(|notes| !notes.is_empty()),
+        });
+    let agenda = agenda.collect();
+    let present = attendee_names(cx, group, &meeting, &record, usize::MAX).await?;
+    let attendee = |(person, name): (Author, String)| Attendee {
+        id: person.into(),
+        name,
+    };
+    let for_motions = meeting
+        .require_open_to_motions(cx, group)
+        .ok()
+        .map(|()| meeting.spec());
     let minutes = record.minutes.as_ref();
     Ok(MeetingDetails {
-        meeting,
-        agenda: agenda.collect(),
+        meeting: summary(cx, group, meeting).await?,
+        agenda,
+        present: present.into_iter().map(attendee).collect(),
+        for_motions,
+        act_to_sign: None,
         minutes: minutes.map(|minutes| describe(cx, group, &record, minutes, &names)),
     })
 }
@@ -77,6 +100,10 @@ async fn summary(
     let (organiser, organiser_group) = names.as_fields(cx.words, group, &meeting.organiser);
     Ok(MeetingSummary {
         id: meeting.id,
+        ends_at: meeting.ends_at(),
+        is_cancelled: meeting.is_cancelled,
+        is_entered_afterwards: meeting.is_entered_afterwards(),
+        place: Some(meeting.place).filter(|place| !place.is_empty()),
         title: meeting.title,
         at: meeting.at,
         link: Some(meeting.link).filter(|link| !link.is_empty()),

@@ -46,6 +46,11 @@ impl Mailed {
         self.0.get(key)?.pending_id.as_deref()
     }
 
+    /// Whether anything was mailed under a key that starts with `prefix`.
+    pub fn has_any(&self, prefix: &str) -> bool {
+        self.0.keys().any(|key| key.starts_with(prefix))
+    }
+
     pub fn is_pending_in(&self, key: &str, id: &str) -> bool {
         self.0
             .get(key)

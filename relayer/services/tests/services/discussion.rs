@@ -81,7 +81,7 @@ fn meeting(at: u64, link: Option<&str>) -> NewMeeting {
         title: "Assembly".to_owned(),
         at,
         link: link.map(str::to_owned),
-        with_oversight: false,
+        ..NewMeeting::default()
     }
 }
 

@@ -29,6 +29,7 @@ use super::{cards, own_votes};
 use crate::books::Unpaid;
 use crate::commons::motion::Terms;
 use crate::discussion::Discussion;
+use crate::discussion::meeting::motions::MotionPanel;
 use crate::elections::{Candidates, Secrecy, status, warn_of_other_box};
 use crate::paths;
 use crate::request::{Reply, RequestContext};
@@ -57,6 +58,7 @@ struct Screen<'a> {
     description: Description,
     terms: Option<Terms>,
     recusal: Option<String>,
+    motion: Option<MotionPanel<'a>>,
     candidates: Option<Candidates<'a>>,
     secrecy: Option<Secrecy<'a>>,
     vote: Option<VotePanel<'a>>,
@@ -117,6 +119,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         description: Description::of(req, group, proposal),
         terms: Terms::of(req, group, proposal).await,
         recusal: status::recusal(req, group, proposal),
+        motion: MotionPanel::of(req, group, proposal).await,
         candidates,
         secrecy: Secrecy::of_vote(req, group, proposal),
         vote,
@@ -235,12 +238,13 @@ fn action_buttons(req: &RequestContext, group: &Group, proposal: &Proposal) -> V
         is_resolving || view.status == Status::Open,
     );
     let acts = [
-        (is_own && is_resolving && view.version < MAX_VERSIONS).then(|| {
-            req.link(
-                "propose-amend",
-                paths::below(group.address(), &format!("propose?amends={id}")),
-            )
-        }),
+        (is_own && is_resolving && view.version < MAX_VERSIONS && proposal.amends().is_none())
+            .then(|| {
+                req.link(
+                    "propose-amend",
+                    paths::below(group.address(), &format!("propose?amends={id}")),
+                )
+            }),
         (is_own && is_undecided && (proposal.is_in_notice() || !proposal.uses_box()))
             .then(|| req.action_link(group, "withdraw", &[("proposal", &id)])),
         (is_undecided && proposal.has_objection_of(seat))

@@ -121,6 +121,7 @@ pub(super) const CASES: &[Case] = &[
     case("propose/admit", &[("name", "Nia"), ("wallet", "{key}"), ("standing", "observer")], More("seats", "\"observer\"")),
     case("propose/change", &[NEWCOMER, ("standing", "contributor")], More("seats", "\"contributor\"")),
     case("propose/role", &[("name", "board"), ("filling", "decision"), ("term", "366")], More("roles", "\"board\"")),
+    case("propose/meeting-rules", &[], More("meetings", "\"notice\"")),
     case("propose/apprentice", &[NEWCOMER, BOARD], Fewer("roles", "\"apprentices\":[]")),
     case("propose/appoint", &[NEWCOMER, BOARD], More("roles", HOLDERS)),
     case("propose/release", &[NEWCOMER, BOARD], Fewer("roles", HOLDERS)),

@@ -1,0 +1,103 @@
+//! The forms that move and cancel a meeting.
+
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_journal::Group;
+use folkmoot_services::Error;
+use folkmoot_services::meetings::routes::MeetingChange;
+use folkmoot_services::meetings::{self, MAX_REASON, Meeting, MeetingRecord};
+
+use super::fields;
+use crate::error::Refusal;
+use crate::request::{Answer, Reply, RequestContext};
+use crate::signing;
+use crate::ui::{Form, Page};
+
+pub(super) async fn change<'a>(
+    page: &mut Page<'a>,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+) -> Option<Form<'a>> {
+    let req = page.req;
+    let mut form = Form::new(req, "change-meeting");
+    page.permitted(
+        &form,
+        meetings::require_editor(req.services(), group, meeting, record),
+    )?;
+    form.preset("when", fields::time_value(req, meeting.at));
+    form.preset("meeting-place", &meeting.place);
+    form.preset("link", &meeting.link);
+    form.preset("meeting-minutes", meeting.minutes());
+    form.preset("voting-after", meeting.voting_after_minutes());
+    let at = fields::start(&mut form, meeting.is_entered_afterwards(), Some(meeting.at));
+    let has_motions = !meeting.standing_motions(group).is_empty();
+    if has_motions {
+        form.describe_as("when-with-motions");
+    }
+    let venue = fields::venue(&mut form);
+    let length = (!has_motions).then(|| fields::length(&mut form));
+    if let Some(at) = form.submitted(at) {
+        let change = MeetingChange {
+            at: Some(at),
+            place: Some(venue.place.unwrap_or_default()),
+            link: Some(venue.link.unwrap_or_default()),
+            minutes: length.as_ref().and_then(|length| length.minutes),
+            voting_after_minutes: length
+                .map(|length| length.voting_after_minutes.unwrap_or_default()),
+        };
+        let changed = meetings::change(req.services(), group, meeting.id, change).await;
+        let summary = vec![
+            ("title", req.words.foreign(&meeting.title)),
+            ("when", req.words.full_moment(at)),
+        ];
+        page.attempt(finish(req, group, changed, "act-move-meeting", summary).await);
+    }
+    page.check(&form);
+    Some(form)
+}
+
+pub(super) async fn cancel<'a>(
+    page: &mut Page<'a>,
+    group: &Group,
+    meeting: &Meeting,
+    record: &MeetingRecord,
+) -> Option<Form<'a>> {
+    let req = page.req;
+    let mut form = Form::new(req, "cancel-meeting");
+    page.permitted(
+        &form,
+        meetings::require_editor(req.services(), group, meeting, record),
+    )?;
+    let reason = form.optional(|form| form.line("cancellation-reason", MAX_REASON));
+    if let Some(reason) = form.submitted(Some(reason)) {
+        let cancelled =
+            meetings::cancel(req.services(), group, meeting.id, reason.as_deref()).await;
+        let summary = vec![("title", req.words.foreign(&meeting.title))];
+        page.attempt(finish(req, group, cancelled, "act-cancel-meeting", summary).await);
+    }
+    page.check(&form);
+    Some(form).filter(|_| record.minutes.is_none())
+}
+
+/// Returns to the meeting, or first asks for the signature that its motions need.
+async fn finish(
+    req: &RequestContext,
+    group: &Group,
+    result: Result<Option<ExecuteMsg>, Error>,
+    name: &str,
+    summary: Vec<(&'static str, String)>,
+) -> Reply {
+    let Some(act) = result? else {
+        return Ok(Answer::redirect(req.uri.path()));
+    };
+    let wallet = req.wallet.as_ref().ok_or_else(Refusal::members_only)?;
+    Box::pin(signing::order(
+        req,
+        group,
+        wallet,
+        act,
+        name.to_owned(),
+        summary,
+    ))
+    .await
+}

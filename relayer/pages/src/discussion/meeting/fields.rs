@@ -1,0 +1,76 @@
+//! The fields that the forms for calling and for changing a meeting share.
+
+use folkmoot_api::limits::{MAX_TITLE, MAX_URI};
+use folkmoot_api::meetings::MIN_VOTING;
+use folkmoot_services::meetings::{MAX_DISTANCE, MAX_MINUTES};
+use folkmoot_words::say;
+use jiff::Timestamp;
+
+use crate::request::RequestContext;
+use crate::ui::{Control, Form};
+
+pub(crate) struct Venue {
+    pub(crate) place: Option<String>,
+    pub(crate) link: Option<String>,
+}
+
+pub(crate) struct Length {
+    pub(crate) minutes: Option<u32>,
+    pub(crate) voting_after_minutes: Option<u32>,
+}
+
+/// Formats a Unix time as the value of a field, in the visitor's zone.
+pub(super) fn time_value(req: &RequestContext, at: u64) -> String {
+    let time = Timestamp::from_second(at.cast_signed()).unwrap_or_default();
+    time.to_zoned(req.words.zone.clone())
+        .strftime("%Y-%m-%dT%H:%M")
+        .to_string()
+}
+
+/// Adds the field for a meeting's start. `current` is accepted unchanged, even if it has passed.
+pub(crate) fn start(form: &mut Form<'_>, is_past: bool, current: Option<u64>) -> Option<u64> {
+    let req = form.req;
+    let now = req.now();
+    let (first, last) = match is_past {
+        true => (now.saturating_sub(MAX_DISTANCE.0), now),
+        false => (now + 1, MAX_DISTANCE.after(now)),
+    };
+    let error = say!(
+        req.words,
+        "fault-date",
+        first = req.words.full_moment(first),
+        last = req.words.full_moment(last)
+    );
+    form.field("when", Control::Minute, |typed| {
+        let unchanged = current.filter(|at| time_value(req, *at) == typed);
+        let entered = req
+            .words
+            .read_date(typed)
+            .filter(|at| (first..=last).contains(at));
+        unchanged.or(entered).ok_or(error)
+    })
+}
+
+pub(crate) fn venue(form: &mut Form<'_>) -> Venue {
+    let place = form.optional(|form| form.line("meeting-place", MAX_TITLE));
+    let link = form.optional(|form| form.line("link", MAX_URI));
+    if link
+        .as_ref()
+        .is_some_and(|link| !link.starts_with("https://"))
+    {
+        form.add_error("link", form.req.t("fault-link"));
+    }
+    Venue { place, link }
+}
+
+pub(crate) fn length(form: &mut Form<'_>) -> Length {
+    let shortest = MIN_VOTING / 60;
+    let minutes =
+        form.optional(|form| form.number("meeting-minutes", shortest..=MAX_MINUTES.into()));
+    let latest = minutes.unwrap_or(MAX_MINUTES.into()) - shortest;
+    let delay = form.optional(|form| form.number("voting-after", 0..=latest));
+    Length {
+        minutes: minutes.and_then(|minutes| minutes.try_into().ok()),
+        voting_after_minutes: delay.and_then(|minutes| minutes.try_into().ok()),
+    }
+}

@@ -1,0 +1,12 @@
+//! The screen of one meeting, with its agenda, attendance and minutes.
+
+mod agenda;
+mod attendance;
+mod changes;
+pub(super) mod fields;
+pub(crate) mod motions;
+pub(crate) mod notice;
+mod screen;
+pub(super) mod wording;
+
+pub(crate) use screen::show;

@@ -1,0 +1,141 @@
+// The steps of a meeting on the default site: calling it, its motions, attendance and minutes.
+import { inDays } from './site.mjs';
+
+/** @typedef {import('./visitor.mjs').Visitor} Visitor */
+
+/**
+ * Opens a meeting's page from anywhere.
+ * @param {Visitor} member
+ * @param {string} club
+ * @param {string} title
+ */
+export async function openMeeting(member, club, title) {
+  await member.follows(club, /^Discussion/);
+  await member.followsInContent(title);
+}
+
+/**
+ * Opens a fold, unless it is open already.
+ * @param {Visitor} member
+ * @param {string} label
+ */
+async function unfold(member, label) {
+  const summary = member.page.locator('details:not([open]) > summary').filter({ hasText: label });
+  if ((await summary.count()) > 0) await summary.first().click();
+}
+
+/**
+ * Calls a meeting from 7 to 9 pm, and opens its page.
+ * @param {Visitor} organiser
+ * @param {string} club
+ * @param {{ title: string, days: number, place: string, topics: string[] }} meeting `days` counts from the real today.
+ */
+export async function callMeeting(organiser, club, { title, days, place, topics }) {
+  await organiser.follows(club, /^Discussion/);
+  await unfold(organiser, 'Schedule a meeting');
+  const form = organiser.page.locator('#form-meeting');
+  await form.getByLabel('Title').fill(title);
+  await form.getByLabel('When').fill(`${inDays(days)}T19:00`);
+  await form.getByLabel(/^Place/).fill(place);
+  await form.getByLabel(/^Agenda/).fill(topics.join('\n'));
+  await organiser.follows('Schedule meeting');
+  await organiser.followsInContent(title);
+}
+
+/**
+ * From a meeting's page, proposes that voting closes with meetings. It is a rule change, which must have passed before
+ * any motion is proposed, and motions then need 14 days of notice.
+ * @param {Visitor} member
+ */
+export async function proposeMeetingRules(member) {
+  await member.follows('Let voting close with the meeting', /^Review/);
+  await member.signs();
+}
+
+/**
+ * From a meeting's page, proposes a motion.
+ * @param {Visitor} member
+ * @param {(string | RegExp)[]} links The links from the menu of proposals to the form.
+ * @param {Record<string, string>} values The form's fields, by label.
+ */
+export async function proposeMotion(member, links, values) {
+  await member.follows('Propose a motion', ...links);
+  await member.types(values);
+  await member.follows(/^Review/);
+  await member.sees('Voting opens at the meeting');
+  await member.signs();
+}
+
+/**
+ * From a meeting's page, suggests an amendment.
+ * @param {Visitor} member
+ * @param {string} motion The motion's title.
+ * @param {Record<string, string>} values The new wording, by label.
+ */
+export async function suggestAmendment(member, motion, values) {
+  await member.followsInContent(motion);
+  await member.follows('Suggest an amendment');
+  await member.types(values);
+  await member.follows(/^Review/);
+  await member.signs();
+}
+
+/**
+ * From its page, postpones a meeting that has motions.
+ * @param {Visitor} organiser
+ * @param {number} days From the real today.
+ */
+export async function moveMeeting(organiser, days) {
+  await unfold(organiser, 'Change the time or place');
+  await organiser.types({ When: `${inDays(days)}T19:00` });
+  await organiser.follows('Save and notify members');
+  await organiser.signs();
+  await organiser.follows('Back to the meeting');
+  await organiser.waitsFor('Moved from');
+}
+
+/**
+ * On a meeting's page, marks members as present.
+ * @param {Visitor} secretary
+ * @param {Visitor[]} members
+ */
+export async function takeAttendance(secretary, members) {
+  await unfold(secretary, 'Take attendance');
+  for (const member of members) await secretary.ticks(member.name);
+  await secretary.follows('Save attendance');
+}
+
+/**
+ * On a meeting's page, prepares the minutes. Both officers then sign them.
+ * @param {Visitor} editor
+ * @param {Visitor} chair
+ * @param {Visitor} secretary
+ * @param {string} notes
+ */
+export async function signMinutes(editor, chair, secretary, notes) {
+  for (const [office, { name }] of /** @type {[string, Visitor][]} */ ([['Chair', chair], ['Secretary', secretary]])) {
+    await editor.page.getByRole('group', { name: `${office} of the meeting` }).getByLabel(name).check();
+  }
+  await editor.types({ 'Other notes': notes });
+  await editor.follows('Prepare minutes');
+  for (const signer of [chair, secretary]) {
+    await signer.takesUp('Sign the minutes of a meeting');
+    await signer.follows(/^Sign the minutes$/);
+    await signer.confirms();
+  }
+}
+
+/**
+ * Lets time pass, with the site up, until some minutes after a meeting's start. Amendments are voted on in the first 29
+ * minutes, their motions from minute 30, and the meeting ends at minute 120.
+ * @param {{ site: string, pass: (days: number) => Promise<void> }} host
+ * @param {Visitor} member Their browser's time zone is the meeting's.
+ * @param {number} days The meeting's day, from the real today.
+ * @param {number} minutes
+ */
+export async function waitForMeeting(host, member, days, minutes) {
+  const start = await member.page.evaluate((local) => new Date(local).getTime(), `${inDays(days)}T19:00`);
+  const status = await (await fetch(`${host.site}/rpc/status`)).json();
+  const now = Date.parse(status.result.sync_info.latest_block_time);
+  await host.pass((start + minutes * 60_000 - now) / 86_400_000);
+}

@@ -26,7 +26,8 @@ pub fn currencies_of_symbol(text: &str) -> &'static [&'static str] {
 /// What an amount is counted in, and how its writer marks decimals.
 ///
 /// `12.50`, `12,50`, `1,234.50`, `1.234,50` and `1 234,50` are read in every language. `1,500` could be either 1500 or 1.5.
-/// It is read as 1.5 only if the comma is the writer's decimal mark and the unit has three decimals or more.
+/// It is read as 1.5 only if the comma is the writer's decimal mark and the unit has three decimals or more. In a
+/// currency without decimals, it is 1500 if the comma isn't the writer's decimal mark.
 #[derive(Debug, Clone, Copy)]
 pub struct AmountFormat<'a> {
     unit: &'a str,
@@ -131,10 +132,19 @@ impl<'a> AmountFormat<'a> {
         }
         let may_be_thousands = fraction.len() == 3 && is_first_group(whole);
         let is_own_mark = decimal_mark.is_some_and(|(_, mark)| mark.starts_with(self.decimal_mark));
+        // The site writes 1500 yen as `¥1,500`, and yen have no decimals.
+        if may_be_thousands && self.decimals == 0 && !is_own_mark && self.is_currency() {
+            return Ok((format!("{whole}{fraction}"), ""));
+        }
         if may_be_thousands && !(is_own_mark && self.decimals >= 3) {
             return Err(self.ambiguous(whole, fraction));
         }
         Ok((ungrouped(whole).ok_or(AmountError::Malformed)?, fraction))
+    }
+
+    /// Whether the unit looks like a currency's code. A chain's denomination has no decimals only because they are unknown.
+    fn is_currency(self) -> bool {
+        self.unit.len() == 3 && self.unit.bytes().all(|byte| byte.is_ascii_uppercase())
     }
 
     fn ambiguous(self, whole: &str, fraction: &str) -> AmountError {

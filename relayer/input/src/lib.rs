@@ -7,12 +7,18 @@ pub mod blt;
 mod clean;
 pub mod document;
 mod file;
+mod fold;
 pub mod members;
 pub mod statement;
+mod workbook;
+mod xml;
 
 pub use amount::{AmountError, AmountFormat, currencies_of_symbol};
 pub use clean::clean;
 pub use file::{DecodeError, Decoded, decode, read_file};
+/// Internal.
+#[doc(hidden)]
+pub use workbook::WorkbookError;
 
 /// Whether a line opens or closes a Markdown code block, which is often copied along with its content.
 fn is_code_fence(line: &str) -> bool {

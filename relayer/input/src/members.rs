@@ -1,10 +1,14 @@
 //! Reads lists of members from files and from cells pasted out of a spreadsheet.
 //!
-//! A list is a table with headings, a table without headings, or lines of `NAME=WALLET`. Every row becomes a [`Member`], a
-//! [`Problem`] or a [`Notice`], and every column is either read or named in a notice.
+//! A list is a table with headings, a table without headings, lines of `NAME=WALLET`, vCards or the To line of an email.
+//! Every row becomes a [`Member`], a [`Problem`] or a [`Notice`], and every column is either read or named in a notice.
 
 pub(crate) mod cells;
-pub(crate) mod headings;
+mod contacts;
+mod content;
+mod file;
+mod headings;
+mod lapse;
 mod lines;
 mod list;
 mod problem;
@@ -12,6 +16,9 @@ mod table;
 mod values;
 
 use crate::clean;
+/// Internal.
+#[doc(hidden)]
+pub use file::{ListFileError, decode_list};
 use headings::Headings;
 pub use list::{Member, MemberList};
 pub use problem::{Column, Fault, Notice, Problem};
@@ -22,10 +29,26 @@ impl MemberList {
     pub fn parse(text: &str) -> Self {
         let text = clean(text).replace("\r\n", "\n");
         let mut list = Self::default();
+        if contacts::read(&text, &mut list) {
+            return list;
+        }
         let is_pairs = lines::is_pairs(&text);
-        match Headings::find(&text).filter(|_| !is_pairs) {
+        // A list of wallets needs known headings, because its other cells could become a public name.
+        let has_wallets = values::has_wallet_cell(&text);
+        let by_content = || Headings::above_addresses(&text).filter(|_| !has_wallets);
+        match Headings::find(&text)
+            .or_else(by_content)
+            .filter(|_| !is_pairs)
+        {
             Some(headings) => table::read(&text, &headings, &mut list),
             None => lines::read(&text, is_pairs, &mut list),
+        }
+        if !has_wallets
+            && list.unclear_rows() * 2 > list.row_count()
+            && let Some(headings) = Headings::absent(&text)
+        {
+            list = Self::default();
+            table::read(&text, &headings, &mut list);
         }
         list
     }

@@ -4,6 +4,10 @@ mod input {
     mod amounts;
     mod blt;
     mod documents;
+    mod exports;
     mod members;
+    mod statement_formats;
+    mod statements;
     mod text;
+    mod workbooks;
 }

@@ -14,7 +14,7 @@ pub struct Candidate {
     pub number: usize,
     /// Never empty, but not necessarily unique.
     pub name: String,
-    /// Present if the line has the form `"Name" "Party"`.
+    /// Present if the line has the form `"Name" "Party"`, or if most names end in a quoted party.
     pub party: Option<String>,
 }
 
@@ -47,7 +47,28 @@ pub(super) fn read(lines: &[Line], count: usize) -> Result<(Vec<Candidate>, Stri
     let candidates = (1..=count)
         .zip(&rows)
         .map(|(number, (line, fields))| candidate(number, line, fields));
-    Ok((candidates.collect::<Result<_, _>>()?, title.join(" ")))
+    let mut candidates = candidates.collect::<Result<Vec<_>, _>>()?;
+    split_parties(&mut candidates);
+    Ok((candidates, title.join(" ")))
+}
+
+/// Reads `Ada LANE "Green"` as a name and a party, if most candidates have a party. Otherwise it could be a nickname.
+fn split_parties(candidates: &mut [Candidate]) {
+    let split = |candidate: &Candidate| {
+        let (name, party) = candidate.name.strip_suffix('"')?.rsplit_once(" \"")?;
+        let party = Some(party.trim().to_owned()).filter(|party| !party.is_empty());
+        (candidate.party.is_none()).then(|| (name.to_owned(), party))
+    };
+    let has_party = |one: &&Candidate| one.party.is_some() || split(one).is_some();
+    if candidates.iter().filter(has_party).count() * 2 <= candidates.len() {
+        return;
+    }
+    for candidate in candidates {
+        if let Some((name, party)) = split(candidate) {
+            candidate.name = name;
+            candidate.party = party;
+        }
+    }
 }
 
 fn candidate(number: usize, line: &Line, fields: &[String]) -> Result<Candidate, BltError> {

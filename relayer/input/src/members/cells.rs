@@ -107,3 +107,24 @@ fn unguarded(cell: &str) -> &str {
     let guarded = cell.strip_prefix('\'').filter(needs_guard);
     guarded.or_else(formula).unwrap_or(cell)
 }
+
+/// A row under a list's headings.
+pub struct Row {
+    pub line: usize,
+    /// Whether the line starts with a `#` outside quotes.
+    pub has_hash: bool,
+    pub cells: Vec<String>,
+}
+
+impl Row {
+    pub fn cell(&self, column: usize) -> Option<&str> {
+        let cell = self.cells.get(column).map(String::as_str);
+        cell.filter(|cell| !cell.is_empty())
+    }
+
+    /// Returns the cells that name a contributor or an observer, with their columns.
+    pub fn non_voting(&self) -> impl Iterator<Item = (usize, &str)> {
+        let cells = self.cells.iter().map(String::as_str).enumerate();
+        cells.filter(|(_, cell)| super::values::is_non_voting(cell))
+    }
+}

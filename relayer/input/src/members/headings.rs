@@ -2,6 +2,7 @@
 
 use super::cells::{Cursor, DELIMITERS};
 use super::values::{emails, has_wallet};
+use crate::fold;
 
 /// How many lines of titles may come before the headings.
 const MAX_TITLE_LINES: usize = 100;
@@ -15,11 +16,24 @@ pub const NAME: &[&str] = &[
     "names",
     "nombrecompleto",
     "nombreyapellidos",
+    "yourname",
+    "contactname",
+    "nomcomplet",
+    "nometprenom",
+    "vollstandigername",
+    "nomecompleto",
+    "nom",
+    "naam",
+    "namn",
+    "navn",
 ];
-/// The headings in [`NAME`] that mean the first name if the list also has a last name.
-pub const SHORT_NAME: &[&str] = &["name", "names"];
+/// The headings in [`NAME`] that mean the first name beside a last name, and the last name beside a first name.
+pub const SHORT_NAME: &[&str] = &["name", "names", "nom", "naam", "namn", "navn"];
 /// Used only if there is no other name column, because such a column may hold member numbers.
-pub const PERSON: &[&str] = &["member", "members", "person", "miembro", "socio", "socia"];
+pub const PERSON: &[&str] = &[
+    "member", "members", "person", "miembro", "socio", "socia", "mitglied", "membre", "adherent",
+    "username", "contact",
+];
 pub const FIRST_NAME: &[&str] = &[
     "firstname",
     "givenname",
@@ -27,7 +41,22 @@ pub const FIRST_NAME: &[&str] = &[
     "first",
     "nombre",
     "nombres",
+    "firstnames",
+    "givennames",
+    "forenames",
+    "fname",
+    "vorname",
+    "prenom",
+    "voornaam",
+    "nome",
+    "fornamn",
+    "fornavn",
+    "etunimi",
+    "imie",
+    "jmeno",
 ];
+/// The `van der` of a Dutch surname.
+pub const SURNAME_PREFIX: &[&str] = &["tussenvoegsel", "tussenvoegsels"];
 pub const LAST_NAME: &[&str] = &[
     "lastname",
     "surname",
@@ -38,6 +67,21 @@ pub const LAST_NAME: &[&str] = &[
     "primerapellido",
     "apellido1",
     "apellidopaterno",
+    "lname",
+    "nachname",
+    "familienname",
+    "nomdefamille",
+    "achternaam",
+    "cognome",
+    "cognoms",
+    "sobrenome",
+    "apelido",
+    "efternamn",
+    "etternavn",
+    "efternavn",
+    "sukunimi",
+    "nazwisko",
+    "prijmeni",
 ];
 pub const SECOND_LAST_NAME: &[&str] = &["segundoapellido", "apellido2", "apellidomaterno"];
 pub const WALLET: &[&str] = &[
@@ -58,6 +102,11 @@ pub const EMAIL: &[&str] = &[
     "mail",
     "correo",
     "correoelectronico",
+    "courriel",
+    "emailadresse",
+    "adresseemail",
+    "emailadres",
+    "epost",
 ];
 pub const STANDING: &[&str] = &["standing"];
 /// Read as the standing only if the column names a contributor or an observer.
@@ -80,6 +129,7 @@ pub struct Headings<'a> {
     pub delimiter: char,
     /// The headings as written.
     pub cells: Vec<String>,
+    keys: Vec<String>,
     /// Where the rows start.
     pub body: Cursor<'a>,
 }
@@ -102,14 +152,19 @@ impl<'a> Headings<'a> {
         None
     }
 
-    fn at(mut body: Cursor<'a>, delimiter: char) -> Option<Self> {
-        let (line, cells) = (body.line, body.row(delimiter).ok()?);
-        let headings = Self {
+    pub fn new(line: usize, delimiter: char, cells: Vec<String>, body: Cursor<'a>) -> Self {
+        Self {
             line,
             delimiter,
+            keys: cells.iter().map(|cell| key(cell)).collect(),
             cells,
             body,
-        };
+        }
+    }
+
+    fn at(mut body: Cursor<'a>, delimiter: char) -> Option<Self> {
+        let (line, cells) = (body.line, body.row(delimiter).ok()?);
+        let headings = Self::new(line, delimiter, cells, body);
         let has = |kinds: &[&[&str]]| {
             kinds
                 .iter()
@@ -120,20 +175,61 @@ impl<'a> Headings<'a> {
         is_complete.then_some(headings)
     }
 
+    /// Finds the headings of a table of email addresses, in any language: the row above the first address.
+    pub fn above_addresses(text: &'a str) -> Option<Self> {
+        let (first, delimiter, width) = first_address(text)?;
+        let mut cursor = Cursor::new(text);
+        let mut found: Option<Self> = None;
+        while cursor.line < first.line {
+            let mut body = cursor;
+            let cells = body.row(delimiter).unwrap_or_default();
+            let filled = |cells: &[String]| cells.iter().filter(|cell| !cell.is_empty()).count();
+            // A member without an address leaves a cell empty, and so has fewer than the headings.
+            let best = found.as_ref().map_or(0, |found| filled(&found.cells));
+            let is_other =
+                cursor.rest.starts_with("# ") || cells.iter().any(|cell| cell.contains('@'));
+            if filled(&cells) >= width && filled(&cells) > best && !is_other {
+                found = Some(Self::new(cursor.line, delimiter, cells, body));
+            }
+            cursor.skip_line();
+        }
+        found
+    }
+
+    /// Gives empty headings to a table that starts with its first member.
+    pub fn absent(text: &'a str) -> Option<Self> {
+        let (_, delimiter, _) = first_address(text)?;
+        Some(Self::new(0, delimiter, Vec::new(), Cursor::new(text)))
+    }
+
     /// Returns the columns that have one of these headings, the best first.
     pub fn columns(&self, headings: &[&str]) -> impl Iterator<Item = usize> {
         headings.iter().flat_map(move |heading| {
-            (0..self.cells.len())
-                .filter(move |column| key(&self.cells[*column]).eq(heading.chars()))
+            (0..self.cells.len()).filter(move |column| self.keys[*column] == *heading)
         })
     }
 }
 
+/// Returns the first row that has an email address as a whole cell, its delimiter, and how many cells it fills.
+fn first_address(text: &str) -> Option<(Cursor<'_>, char, usize)> {
+    let mut cursor = Cursor::new(text);
+    while cursor.line <= MAX_TITLE_LINES {
+        cursor.peek_line()?;
+        for delimiter in DELIMITERS {
+            let mut row = cursor;
+            let mut cells = row.row(delimiter).unwrap_or_default();
+            cells.retain(|cell| !cell.is_empty());
+            let is_address = |cell: &String| emails(cell).next() == Some(cell);
+            if cells.len() >= 2 && cells.iter().any(is_address) {
+                return Some((cursor, delimiter, cells.len()));
+            }
+        }
+        cursor.skip_line();
+    }
+    None
+}
+
 /// Reduces `E-mail *` or `Wallet (required)` to the letters that identify it.
-pub fn key(heading: &str) -> impl Iterator<Item = char> {
-    let heading = heading.split('(').next().unwrap_or_default();
-    let letters = heading.chars().flat_map(char::to_lowercase);
-    letters
-        .filter(|letter| letter.is_alphanumeric())
-        .map(|letter| if letter == 'ó' { 'o' } else { letter })
+fn key(heading: &str) -> String {
+    fold::key(heading.split('(').next().unwrap_or_default())
 }

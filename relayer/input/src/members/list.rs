@@ -6,9 +6,13 @@ use folkmoot_api::limits::MAX_NAME;
 use folkmoot_api::msg::{SeatSpec, Standing};
 use folkmoot_api::wallet::Holder;
 use folkmoot_rules::check_line;
+use jiff::Timestamp;
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
 
 use super::problem::{Fault, Notice, Problem};
 use super::values::{self, has_email, has_full_email};
+use crate::fold;
 
 /// A list as it was read. Use [`MemberList::seats`] or [`MemberList::members`] to get its rows.
 #[derive(Debug, Clone, Default)]
@@ -37,6 +41,12 @@ pub struct Member {
     pub standing: Standing,
     /// Counts only in groups with fixed weights.
     pub weight: Option<u64>,
+    /// Internal. The cell that says that the person is no longer a member, such as `Expired`.
+    #[doc(hidden)]
+    pub lapsed: Option<String>,
+    /// Internal. The day in a column such as `Expires`.
+    #[doc(hidden)]
+    pub last_day: Option<Date>,
 }
 
 impl MemberList {
@@ -101,6 +111,24 @@ impl MemberList {
         self.members().map(|(_, notices)| (seats, notices))
     }
 
+    /// Internal. Warns of the people to invite who share a name or an address. Call it before any rows are taken.
+    #[doc(hidden)]
+    pub fn repeated_invitees(&self) -> Vec<Notice> {
+        let rows = self.members.iter().chain(&self.without_email);
+        let invitees = Vec::from_iter(rows.filter(|row| row.wallet.is_none()).cloned());
+        let mut list = Self::default();
+        list.note(Notice::RepeatedNames, repeated_names(&invitees));
+        let address = |member: &Member| member.email.as_deref().map(str::to_lowercase);
+        list.note(Notice::SharedAddresses, repeated(&invitees, address));
+        list.notices
+    }
+
+    /// Counts the rows whose name can't be told from their other cells.
+    pub(super) fn unclear_rows(&self) -> usize {
+        let is_unclear = |problem: &&Problem| problem.fault == Fault::NeedsHeadings;
+        self.problems.iter().filter(is_unclear).count()
+    }
+
     pub(super) fn add(&mut self, line: usize, row: Result<Member, Fault>) {
         let row = row.and_then(|member| match (&member.wallet, &member.email) {
             (None, None) => Err(Fault::NoWallet),
@@ -125,15 +153,23 @@ impl MemberList {
     }
 }
 
-/// Returns the lines of the members who share a name, ignoring case and extra spaces.
+/// Returns the lines of the members who share a name, ignoring case, accents and punctuation.
 fn repeated_names(members: &[Member]) -> Vec<usize> {
-    let mut by_name: HashMap<String, Vec<usize>> = HashMap::new();
+    repeated(members, |member| {
+        let name = Some(fold::key(&member.name)).filter(|key| !key.is_empty());
+        name.or_else(|| Some(member.name.clone()))
+    })
+}
+
+/// Returns the lines of the members who share a key. Those with the same key are adjacent.
+fn repeated(members: &[Member], key: impl Fn(&Member) -> Option<String>) -> Vec<usize> {
+    let mut by_key: HashMap<String, Vec<usize>> = HashMap::new();
     for member in members {
-        let words: Vec<&str> = member.name.split_whitespace().collect();
-        let name = words.join(" ").to_lowercase();
-        by_name.entry(name).or_default().push(member.line);
+        if let Some(key) = key(member) {
+            by_key.entry(key).or_default().push(member.line);
+        }
     }
-    let mut repeated: Vec<Vec<usize>> = by_name
+    let mut repeated: Vec<Vec<usize>> = by_key
         .into_values()
         .filter(|lines| lines.len() > 1)
         .collect();
@@ -142,6 +178,15 @@ fn repeated_names(members: &[Member]) -> Vec<usize> {
 }
 
 impl Member {
+    /// Internal. Returns the cell that says that the person's membership ended before `now`, in Unix seconds.
+    #[doc(hidden)]
+    pub fn lapse(&self, now: u64) -> Option<String> {
+        let now = Timestamp::from_second(now.cast_signed()).unwrap_or_default();
+        let today = TimeZone::UTC.to_datetime(now).date();
+        let ended = self.last_day.filter(|day| *day < today);
+        (self.lapsed.clone()).or_else(|| ended.map(|day| day.to_string()))
+    }
+
     fn checked(self) -> Result<Self, Fault> {
         let parts = self.name.split(['\n', '\t']).map(str::trim);
         let parts: Vec<&str> = parts.filter(|part| !part.is_empty()).collect();

@@ -63,6 +63,9 @@ pub enum Fault {
         /// The cell as written.
         value: String,
     },
+    /// Internal. Neither the headings nor the cells show which column holds the names. It is reported once.
+    #[doc(hidden)]
+    UnknownColumns,
 }
 
 /// How a message refers to a column.
@@ -103,4 +106,13 @@ pub enum Notice {
     RepeatedNames(Vec<usize>),
     /// The list has email addresses, which seats don't use.
     UnusedEmails,
+    /// Internal. These columns were read as the name because of what they hold.
+    #[doc(hidden)]
+    ReadAsName(Vec<Column>),
+    /// Internal. These lines say that the person has left, lapsed or died.
+    #[doc(hidden)]
+    Lapsed(Vec<usize>),
+    /// Internal. Each of these lines has the same email address as another.
+    #[doc(hidden)]
+    SharedAddresses(Vec<usize>),
 }

@@ -4,21 +4,16 @@ use std::collections::BTreeSet;
 
 use folkmoot_api::msg::Standing;
 
-use super::cells::{is_blank, is_declaration};
+use super::cells::{Row, is_blank, is_declaration};
+use super::content;
 use super::headings::{
     EMAIL, FIRST_NAME, Headings, LAST_NAME, MAYBE_STANDING, MAYBE_WALLET, MAYBE_WEIGHT, NAME,
-    PERSON, SECOND_LAST_NAME, SHORT_NAME, STANDING, WALLET, WEIGHT,
+    PERSON, SECOND_LAST_NAME, SHORT_NAME, STANDING, SURNAME_PREFIX, WALLET, WEIGHT,
 };
+use super::lapse::Lapses;
 use super::list::{Member, MemberList};
 use super::problem::{Column, Fault, Notice};
 use super::values::{self, emails, has_wallet, is_wallet};
-
-struct Row {
-    line: usize,
-    /// Whether the line starts with a `#` outside quotes.
-    has_hash: bool,
-    cells: Vec<String>,
-}
 
 /// The position of each column that is read.
 struct Columns {
@@ -37,7 +32,12 @@ pub fn read(text: &str, headings: &Headings<'_>, list: &mut MemberList) {
     let rows = rows(headings, &mut skipped, list);
     list.note(Notice::SkippedLines, skipped);
     let columns = Columns::of(headings, &rows, &mut list.notices);
+    if columns.name.is_empty() {
+        list.add(headings.line.max(1), Err(Fault::UnknownColumns));
+        return;
+    }
     let mut ignored = columns.ignored(&rows);
+    let lapses = Lapses::of(headings, &ignored);
     if let Some(fault) = columns.second_table(headings, &rows, &ignored) {
         list.add(headings.line, Err(fault));
         return;
@@ -55,13 +55,21 @@ pub fn read(text: &str, headings: &Headings<'_>, list: &mut MemberList) {
     }
     // `#1`, `#2` and so on in a column of their own are member numbers.
     let is_numbered = !columns.name.contains(&0) && rows.iter().all(|row| row.has_hash);
+    let mut lapsed = Vec::new();
     for row in &rows {
         let member = match row.has_hash && !is_numbered {
             true => Err(Fault::Commented),
             false => columns
                 .member(headings, row)
-                .and_then(|member| check_standing(member, headings, row)),
+                .and_then(|member| check_standing(member, headings, row))
+                .map(|member| lapses.mark(member, row)),
         };
+        lapsed.extend(
+            member
+                .iter()
+                .filter(|one| one.lapsed.is_some())
+                .map(|one| one.line),
+        );
         if let Ok(member) = &member
             && columns.wallet.is_none()
             && columns.email.is_some()
@@ -71,6 +79,7 @@ pub fn read(text: &str, headings: &Headings<'_>, list: &mut MemberList) {
         }
         list.add(row.line, member);
     }
+    list.note(Notice::Lapsed, lapsed);
 }
 
 fn name_column(headings: &Headings<'_>, column: usize) -> Column {
@@ -152,17 +161,28 @@ fn rows(headings: &Headings<'_>, skipped: &mut Vec<usize>, list: &mut MemberList
     rows
 }
 
-impl Row {
-    fn cell(&self, column: usize) -> Option<&str> {
-        let cell = self.cells.get(column).map(String::as_str);
-        cell.filter(|cell| !cell.is_empty())
-    }
-
-    /// Returns the cells that name a contributor or an observer, with their columns.
-    fn non_voting(&self) -> impl Iterator<Item = (usize, &str)> {
-        let cells = self.cells.iter().map(String::as_str).enumerate();
-        cells.filter(|(_, cell)| values::is_non_voting(cell))
-    }
+/// Returns the column of whole names, or those of the first and last names.
+fn name_by_heading(headings: &Headings<'_>, rows: &[Row]) -> Vec<usize> {
+    let named = |kind| headings.columns(kind).next();
+    let is_short = named(NAME).is_some() && named(SHORT_NAME) == named(NAME);
+    let (first, last) = match (named(NAME), named(FIRST_NAME), named(LAST_NAME)) {
+        (name, None, Some(last)) if is_short => (name, Some(last)),
+        (name, Some(first), None) if is_short => (Some(first), name),
+        (Some(name), ..) => return vec![name],
+        (None, None, None) => {
+            let has_letters = |column: &usize| {
+                let mut cells = rows.iter().filter_map(|row| row.cell(*column));
+                cells.any(|cell| cell.contains(char::is_alphabetic))
+            };
+            let person = headings.columns(PERSON).find(has_letters);
+            return Vec::from_iter(
+                person.or_else(|| named(PERSON).filter(|_| named(WALLET).is_some())),
+            );
+        }
+        (None, first, last) => (first, last),
+    };
+    let parts = [first, named(SURNAME_PREFIX), last, named(SECOND_LAST_NAME)];
+    parts.into_iter().flatten().collect()
 }
 
 impl Columns {
@@ -175,25 +195,27 @@ impl Columns {
             };
             headings.columns(kind).find(holds)
         };
+        let wallet = named(WALLET).or_else(|| holding(MAYBE_WALLET, is_wallet));
+        let email = match wallet {
+            Some(_) => named(EMAIL),
+            None => content::email_column(headings, rows).or_else(|| named(EMAIL)),
+        };
+        let mut name = name_by_heading(headings, rows);
+        if name.is_empty() {
+            name = content::name_columns(headings, rows, email);
+            let columns = name.iter().map(|column| name_column(headings, *column));
+            notices.push(Notice::ReadAsName(columns.collect()));
+        }
         let mut assumed = |column: Option<usize>, notice: fn(String) -> Notice| {
             notices.extend(column.map(|column| notice(headings.cells[column].clone())));
             column
         };
         let is_weight = |cell: &str| values::weight(cell).is_some();
-        let second_last = named(SECOND_LAST_NAME);
-        let name = match (named(NAME), named(FIRST_NAME), named(LAST_NAME)) {
-            (Some(name), None, Some(last)) if named(SHORT_NAME) == Some(name) => {
-                [name, last].into_iter().chain(second_last).collect()
-            }
-            (Some(name), ..) => vec![name],
-            (None, None, None) => named(PERSON).into_iter().collect(),
-            (None, first, last) => first.into_iter().chain(last).chain(second_last).collect(),
-        };
         Self {
             name,
-            wallet: named(WALLET).or_else(|| holding(MAYBE_WALLET, is_wallet)),
+            wallet,
             other_wallets: headings.columns(WALLET).skip(1).collect(),
-            email: named(EMAIL),
+            email,
             standing: named(STANDING).or_else(|| {
                 assumed(
                     holding(MAYBE_STANDING, values::is_non_voting),
@@ -289,15 +311,25 @@ impl Columns {
         let name = match name[..] {
             // The first column already holds the whole name.
             [whole, last] if whole.ends_with(&format!(" {last}")) => whole.to_owned(),
+            [first, whole]
+                if whole.starts_with(&format!("{first} "))
+                    || whole.ends_with(&format!(", {first}")) =>
+            {
+                whole.to_owned()
+            }
             _ => name.join(" "),
         };
         Ok(Member {
             line: row.line,
             name,
             wallet: cell(self.wallet_in(row)).map(str::to_owned),
-            email: cell(self.email).map(str::to_owned),
+            // Google Contacts joins a person's addresses with `:::`.
+            email: cell(self.email)
+                .and_then(|cell| cell.split(" ::: ").next())
+                .map(str::to_owned),
             standing,
             weight,
+            ..Member::default()
         })
     }
 

@@ -31,6 +31,13 @@ pub fn has_wallet(line: &str) -> bool {
         .any(is_wallet)
 }
 
+/// Whether any cell of a list is a wallet. The long ids in the exports of other programs aren't.
+pub fn has_wallet_cell(text: &str) -> bool {
+    let is_id = |word: &str| word.bytes().all(|byte| byte.is_ascii_hexdigit());
+    let mut words = text.split(|one: char| one.is_whitespace() || ",;|=\"'".contains(one));
+    words.any(|word| is_wallet(word) && !is_id(word))
+}
+
 /// Finds the email addresses in a text.
 pub fn emails(text: &str) -> impl Iterator<Item = &str> {
     let is_email = |word: &&str| {

@@ -64,3 +64,11 @@ fn nothing_is_rounded_or_guessed() {
     assert_eq!(euros.read("0.001"), Err(AmountError::TooPrecise));
     assert_eq!(euros.read(&"9".repeat(40)), Err(AmountError::TooLarge));
 }
+
+#[test]
+fn yen_are_read_as_the_site_writes_them() {
+    assert_eq!(AmountFormat::new("JPY", 0, '.').read("¥1,500"), Ok(1_500));
+    assert_eq!(AmountFormat::new("CLP", 0, ',').read("1.500"), Ok(1_500));
+    assert!(AmountFormat::new("JPY", 0, '.').read("1.500").is_err());
+    assert!(AmountFormat::new("uatom", 0, '.').read("1,500").is_err());
+}

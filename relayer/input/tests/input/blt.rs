@@ -133,3 +133,19 @@ fn a_damaged_file_never_yields_an_unknown_candidate() {
         }
     }
 }
+
+#[test]
+fn a_party_that_is_quoted_inside_every_name_is_split_off() {
+    let names = "\"Ida ROSS \"\"Green\"\"\"\n\"Al \"\"Sandy\"\" BELL \"\"Labour, Co-op\"\"\"\n\"Jo KERR \"\"\"\"\"";
+    let election = parse(&format!("3 1\n2 1 0\n0\n{names}\nWard 9")).unwrap();
+    let read = election
+        .candidates
+        .iter()
+        .map(|one| (&*one.name, one.party.as_deref()));
+    let expected = [
+        ("Ida ROSS", Some("Green")),
+        ("Al \"Sandy\" BELL", Some("Labour, Co-op")),
+        ("Jo KERR", None),
+    ];
+    assert_eq!(Vec::from_iter(read), expected);
+}

@@ -1,0 +1,131 @@
+//! How one bank's files are read. The treasurer's corrections are stored in this form.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+/// Internal. How to read the files that have the same headings.
+///
+/// The reader works out every setting that is `None`, and asks if it can't. It still checks a file against the running
+/// balance, the currency and the order of dates when it is given a layout.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct Layout {
+    /// Identifies the headings in 16 hexadecimal digits. Store one layout for each id.
+    pub id: String,
+    /// The role of each column, from the left. OFX, CAMT.053 and MT940 have none.
+    pub roles: Vec<Role>,
+    /// How `03/04/2027` is read.
+    pub date_order: Option<DateOrder>,
+    /// What the sign of an amount means.
+    pub signs: Option<Signs>,
+    /// `.` or `,`. It decides whether `1,500` is 1500 or 1.5.
+    pub decimal_mark: Option<char>,
+    /// The meaning of words in the direction and status columns, by [`Doubt::Word`](super::Doubt::Word)'s `word`.
+    pub words: BTreeMap<String, Meaning>,
+    /// The account to read from a file that has several.
+    pub account: Option<String>,
+}
+
+/// Internal. What a column holds. Only `Description` and `Party` can be given to several columns.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Role {
+    /// The column isn't used.
+    Ignored,
+    /// The day on which the bank booked the row.
+    Date,
+    /// Money in and out, told apart by a sign or by the direction column.
+    Amount,
+    /// Used with `MoneyOut`, in place of `Amount`.
+    MoneyIn,
+    /// A negative amount here is a refund, unless the bank writes every payment with a minus sign.
+    MoneyOut,
+    /// Words such as `Debit` and `Credit`.
+    Direction,
+    /// A charge that the amount doesn't include. It becomes a transaction of its own.
+    Fee,
+    /// The balance after the row.
+    Balance,
+    /// The currency of the amount.
+    Currency,
+    /// Words such as `Completed` and `Pending`.
+    Status,
+    /// The name of the payer or payee. It starts the description.
+    Party,
+    /// A reference or other text.
+    Description,
+}
+
+impl Role {
+    /// Every role, in the order in which a form offers them.
+    pub const ALL: [Self; 12] = [
+        Self::Ignored,
+        Self::Date,
+        Self::Amount,
+        Self::MoneyIn,
+        Self::MoneyOut,
+        Self::Direction,
+        Self::Fee,
+        Self::Balance,
+        Self::Currency,
+        Self::Status,
+        Self::Party,
+        Self::Description,
+    ];
+
+    /// Returns the name in JSON, such as `money-in`.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Ignored => "ignored",
+            Self::Date => "date",
+            Self::Amount => "amount",
+            Self::MoneyIn => "money-in",
+            Self::MoneyOut => "money-out",
+            Self::Direction => "direction",
+            Self::Fee => "fee",
+            Self::Balance => "balance",
+            Self::Currency => "currency",
+            Self::Status => "status",
+            Self::Party => "party",
+            Self::Description => "description",
+        }
+    }
+}
+
+/// Internal. The order of the numbers in a date.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum DateOrder {
+    /// `31/01/27`
+    DayFirst,
+    /// `01/31/27`
+    MonthFirst,
+    /// `27/01/31`
+    YearFirst,
+}
+
+/// Internal. What a positive number in the amount column means.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Signs {
+    /// Money came in, as on most bank statements.
+    PositiveIsIn,
+    /// Money went out, as on many card statements.
+    PositiveIsOut,
+}
+
+/// Internal. What a word in the direction or status column says about its row.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Meaning {
+    /// A direction: money came in.
+    In,
+    /// A direction: money went out.
+    Out,
+    /// A status: the bank has booked the row.
+    Booked,
+    /// The row moved no money, and is left out.
+    NotBooked,
+}

@@ -1,0 +1,279 @@
+//! What the reader returns: a reading, a question or an error. Lines are counted from 1, and columns from 0.
+//!
+//! Amounts are in the currency's smallest unit.
+
+use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+use thiserror::Error;
+
+use super::layout::{DateOrder, Layout, Meaning};
+use crate::file::DecodeError;
+use crate::workbook::WorkbookError;
+
+/// One row of a statement. Amounts are in the currency's smallest unit.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Transaction {
+    /// The day on which the bank booked it.
+    pub date: Date,
+    /// Negative for money that left the account.
+    pub amount: i64,
+    /// The cells that describe it, on one line.
+    pub description: String,
+    /// The account's balance afterwards, if the statement gives it.
+    pub balance: Option<i64>,
+    /// Internal. The payer or payee, if the file names them apart. The description starts with it.
+    #[doc(hidden)]
+    pub party: String,
+    /// Internal. Whether it is the charge in the fee column of the previous transaction's row.
+    #[doc(hidden)]
+    pub is_fee: bool,
+}
+
+/// Internal. The result of reading a file that has no error.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Outcome {
+    /// The file passed every check.
+    Read(Reading),
+    /// The file can be read in more than one way, or failed a check that other columns may pass.
+    Ask(Question),
+}
+
+/// Internal. The kind of file.
+#[expect(missing_docs, reason = "each variant is the name of a file format")]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Format {
+    Csv,
+    Workbook,
+    Ofx,
+    Camt,
+    Mt940,
+}
+
+/// Internal. What the reader understood.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Reading {
+    /// The kind of file, which is recognised by its content.
+    pub format: Format,
+    /// Oldest first. There is at least one. If the file has any balance, every transaction has one.
+    pub transactions: Vec<Transaction>,
+    /// The columns of a CSV file or workbook. `layout.roles` has a role for each.
+    pub columns: Vec<Column>,
+    /// The settings that were used. Store them, so that they settle the doubts of the bank's next file.
+    pub layout: Layout,
+    /// Whether one of the caller's layouts was used.
+    pub is_remembered: bool,
+    /// The rows under the headings that aren't transactions.
+    pub left_out: Vec<LeftOut>,
+    /// The first day that the statement covers. Most CSV files only show it by their first transaction.
+    pub first_day: Date,
+    /// The last day that the statement covers.
+    pub last_day: Date,
+    /// The sum of the positive amounts.
+    pub money_in: i64,
+    /// The sum of the negative amounts, as a positive number.
+    pub money_out: i64,
+    /// The balance before the first transaction.
+    pub opening_balance: Option<i64>,
+    /// The balance after the last transaction.
+    pub closing_balance: Option<i64>,
+    /// Whether the file's own balances confirm the amounts. That takes at least two balances.
+    pub is_balance_checked: bool,
+}
+
+impl Reading {
+    /// Sorts the transactions by date, and counts their balances from `opening`.
+    pub(super) fn new(
+        format: Format,
+        mut transactions: Vec<Transaction>,
+        opening: Option<i64>,
+    ) -> Result<Self, ReadError> {
+        transactions.sort_by_key(|transaction| transaction.date);
+        let (Some(first), Some(last)) = (transactions.first(), transactions.last()) else {
+            return Err(ReadError::Empty);
+        };
+        let mut reading = Self {
+            format,
+            transactions: Vec::new(),
+            columns: Vec::new(),
+            layout: Layout::default(),
+            is_remembered: false,
+            left_out: Vec::new(),
+            first_day: first.date,
+            last_day: last.date,
+            money_in: 0,
+            money_out: 0,
+            opening_balance: opening,
+            closing_balance: opening,
+            is_balance_checked: false,
+        };
+        for transaction in &mut transactions {
+            let amount = transaction.amount;
+            reading.money_in = reading.money_in.saturating_add(amount.max(0));
+            reading.money_out = reading.money_out.saturating_sub(amount.min(0));
+            transaction.balance = (reading.closing_balance).map(|sum| sum.saturating_add(amount));
+            reading.closing_balance = transaction.balance;
+        }
+        reading.transactions = transactions;
+        Ok(reading)
+    }
+}
+
+impl Transaction {
+    /// Joins the party and the texts into the description, without repeating any.
+    pub(super) fn new(date: Date, amount: i64, party: &str, texts: &[&str]) -> Self {
+        let on_one_line = |text: &str| {
+            let words = text.split(|one: char| one.is_whitespace() || one.is_control());
+            Vec::from_iter(words.filter(|word| !word.is_empty())).join(" ")
+        };
+        let party = on_one_line(party);
+        let mut parts = vec![party.clone()];
+        for text in texts.iter().map(|text| on_one_line(text)) {
+            if !parts.contains(&text) {
+                parts.pop_if(|last| text.starts_with(&format!("{last} ")));
+                parts.push(text);
+            }
+        }
+        parts.retain(|part| !part.is_empty());
+        Self {
+            date,
+            amount,
+            description: parts.join(" "),
+            balance: None,
+            party,
+            is_fee: false,
+        }
+    }
+}
+
+/// Internal. A column as the treasurer sees it in the file.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Column {
+    /// Empty if the file has no headings.
+    pub heading: String,
+    /// Up to three different cells, each cut to 40 characters.
+    pub examples: Vec<String>,
+}
+
+/// Internal. A row that isn't a transaction.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct LeftOut {
+    /// The line of a text file, or the row of a workbook.
+    pub line: usize,
+    /// Why the row was left out.
+    pub reason: Reason,
+    /// The row's cells, cut to 120 characters.
+    pub text: String,
+}
+
+impl LeftOut {
+    pub(super) fn new(line: usize, reason: Reason, text: &str) -> Self {
+        let text = Vec::from_iter(text.split_whitespace()).join(" ");
+        Self {
+            line,
+            reason,
+            text: text.chars().take(120).collect(),
+        }
+    }
+}
+
+/// Internal. Why a row isn't a transaction.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Reason {
+    /// It is pending, or it failed or was cancelled.
+    NotBooked,
+    /// It states a balance.
+    Balance,
+    /// It states a total.
+    Total,
+    /// It has no amount, or an amount of zero.
+    NoAmount,
+}
+
+/// Internal. A question for the treasurer. Change `layout` to answer it, and read the file again with that layout.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Question {
+    /// What the reader can't settle.
+    pub doubt: Doubt,
+    /// The columns of a CSV file or workbook. `layout.roles` has a role for each.
+    pub columns: Vec<Column>,
+    /// What the reader has understood so far, including earlier answers.
+    pub layout: Layout,
+}
+
+/// Internal. What the reader can't settle. Each variant names the field of [`Layout`] that answers it.
+#[expect(missing_docs, reason = "each variant explains its fields")]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "kind", rename_all = "kebab-case")]
+pub enum Doubt {
+    /// Which columns hold the date and the amounts? Set `roles`.
+    Columns,
+    /// Which day is `cell`? Set `date_order` to one of the choices, which come with the day as `2027-01-31`.
+    DateOrder {
+        cell: String,
+        choices: Vec<(DateOrder, String)>,
+    },
+    /// Did the positive `amount` of this row come in or go out? Set `signs`.
+    Signs {
+        line: usize,
+        description: String,
+        amount: i64,
+    },
+    /// Does the mark in `cell` separate decimals or thousands? Set `decimal_mark`.
+    DecimalMark { cell: String },
+    /// What does `word` in this column mean? Add it to `words` with one of the choices.
+    Word {
+        column: usize,
+        word: String,
+        choices: Vec<Meaning>,
+    },
+    /// The amounts lead to the balance `expected`, but this line has `found`. Correct `roles`. If the file leaves out
+    /// transactions, set the balance column to `Ignored`.
+    Balance {
+        line: usize,
+        expected: i64,
+        found: i64,
+    },
+    /// Which of these accounts is the group's? Set `account`.
+    Account { choices: Vec<String> },
+}
+
+/// Internal. Why a statement can't be read, whatever the treasurer answers.
+#[expect(missing_docs, reason = "each message explains its variant and fields")]
+#[derive(Debug, Clone, PartialEq, Eq, Error)]
+pub enum ReadError {
+    #[error(transparent)]
+    Decode(#[from] DecodeError),
+    #[error(transparent)]
+    Workbook(#[from] WorkbookError),
+    #[error("no row has a date and an amount")]
+    NotAStatement,
+    #[error("it has no transactions")]
+    Empty,
+    #[error("it has amounts in {found}, but the books are in another currency")]
+    Currency { found: String },
+    #[error("line {line} has a broken quotation, or more cells than there are headings")]
+    Cells { line: usize },
+    #[error("line {line}: {cell:?} isn't a date")]
+    Date { line: usize, cell: String },
+    #[error("line {line}: {cell:?} is in the future, or before 1990")]
+    DateRange { line: usize, cell: String },
+    #[error("line {line}: {cell:?} isn't an amount in this currency")]
+    Amount { line: usize, cell: String },
+    /// An OFX, CAMT.053 or MT940 file is cut short or breaks its format's rules.
+    #[error("it is incomplete or damaged at line {line}")]
+    Damaged { line: usize },
+    /// The file's own balances or totals show that transactions are missing.
+    #[error("the transactions add up to {expected}, but line {line} states {found}")]
+    Unbalanced {
+        line: usize,
+        expected: i64,
+        found: i64,
+    },
+}

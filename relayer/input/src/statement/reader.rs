@@ -1,0 +1,170 @@
+//! Recognises the kind of a file, and reads it with the layout that the treasurer chose for it.
+
+use encoding_rs::Encoding;
+use jiff::civil::Date;
+
+use super::context::{Books, Stop, layout_id};
+use super::layout::Layout;
+use super::outcome::{Column, Doubt, Format, Outcome, Question, ReadError, Reading};
+use super::table::Table;
+use super::{accounts, camt, mt940, ofx, tabular};
+use crate::clean;
+use crate::file::{DecodeError, decode};
+use crate::fold::is_listed;
+use crate::workbook::{self, is_workbook};
+
+/// The encodings that banks use in place of Unicode, where that isn't Windows-1252.
+const LEGACY_ENCODINGS: [(&str, &str); 9] = [
+    ("BAM CZK HUF PLN RON", "windows-1250"),
+    ("BGN BYN KZT MKD RUB UAH", "windows-1251"),
+    ("TRY", "windows-1254"),
+    ("ILS", "windows-1255"),
+    ("THB", "windows-874"),
+    ("JPY", "shift_jis"),
+    ("CNY", "gbk"),
+    ("TWD", "big5"),
+    ("KRW", "euc-kr"),
+];
+
+/// Internal. Reads statements in CSV, `.xlsx`, `.ods`, OFX, CAMT.053 and MT940.
+#[derive(Debug, Clone, Copy)]
+pub struct Reader<'a> {
+    books: Books<'a>,
+}
+
+/// What is known about a file, whether or not it can be read.
+struct Progress<'a> {
+    saved: &'a [Layout],
+    layout: Layout,
+    is_remembered: bool,
+    columns: Vec<Column>,
+}
+
+impl Progress<'_> {
+    fn recognise(&mut self, id: String) {
+        let saved = self.saved.iter().find(|layout| layout.id == id);
+        self.is_remembered = saved.is_some();
+        self.layout = saved.cloned().unwrap_or_default();
+        self.layout.id = id;
+    }
+}
+
+impl<'a> Reader<'a> {
+    /// `currency` is the code of the books' currency, such as `EUR`. A date long after `today` is refused.
+    pub const fn new(currency: &'a str, decimals: usize, today: Date) -> Self {
+        let books = Books {
+            currency,
+            decimals,
+            today,
+        };
+        Self { books }
+    }
+
+    /// Reads a file with the first of `layouts` that was made for its headings, or else works out its layout.
+    ///
+    /// # Errors
+    /// The file isn't a statement in this currency, or has a row that can't be read.
+    pub fn read(self, file: &[u8], layouts: &[Layout]) -> Result<Outcome, ReadError> {
+        let mut progress = Progress {
+            saved: layouts,
+            layout: Layout::default(),
+            is_remembered: false,
+            columns: Vec::new(),
+        };
+        let result = match is_workbook(file) {
+            true => self.read_workbook(file, &mut progress),
+            false => self.read_text(&self.decode(file)?, &mut progress),
+        };
+        match result {
+            Ok(reading) => Ok(Outcome::Read(Reading {
+                columns: progress.columns,
+                layout: progress.layout,
+                is_remembered: progress.is_remembered,
+                ..reading
+            })),
+            Err(Stop::Ask(doubt)) => Ok(Outcome::Ask(Question {
+                doubt,
+                columns: progress.columns,
+                layout: progress.layout,
+            })),
+            Err(Stop::Currency { found, .. }) => Err(ReadError::Currency { found }),
+            Err(Stop::Fail(error)) => Err(error),
+        }
+    }
+
+    fn decode(self, file: &[u8]) -> Result<String, DecodeError> {
+        let decoded = decode(file);
+        let is_legacy = match &decoded {
+            Ok(decoded) => decoded.is_guessed,
+            Err(error) => *error != DecodeError::NotText && !file.contains(&0),
+        };
+        let mut encodings = LEGACY_ENCODINGS.into_iter();
+        let local = encodings
+            .find(|(currencies, _)| is_legacy && is_listed(currencies, self.books.currency))
+            .and_then(|(_, label)| Encoding::for_label(label.as_bytes()))
+            .and_then(|encoding| {
+                encoding.decode_without_bom_handling_and_without_replacement(file)
+            });
+        match local {
+            Some(text) => Ok(text.replace("\r\n", "\n").replace('\r', "\n")),
+            None => decoded.map(|decoded| decoded.text),
+        }
+    }
+
+    fn read_text(self, text: &str, progress: &mut Progress<'_>) -> Result<Reading, Stop> {
+        let text = clean(text);
+        let id = |accounts: Vec<String>| layout_id(&format!("accounts {}", accounts.join("|")));
+        let (format, parts) = if ofx::is_ofx(&text) {
+            let parsed = ofx::parse(&text, self.books)?;
+            progress.recognise(id(parsed
+                .iter()
+                .map(|(part, _)| part.account.clone())
+                .collect()));
+            (Format::Ofx, ofx::settle_signs(parsed, &progress.layout)?)
+        } else if camt::is_camt(&text) {
+            (Format::Camt, camt::parse(&text, self.books)?)
+        } else if mt940::is_mt940(&text) {
+            (Format::Mt940, mt940::parse(&text, self.books)?)
+        } else {
+            let table = Table::of_text(&text).ok_or(ReadError::NotAStatement)?;
+            progress.recognise(table.id());
+            progress.columns = table.columns();
+            return tabular::read(&table, Format::Csv, self.books, &mut progress.layout);
+        };
+        if format != Format::Ofx {
+            progress.recognise(id(accounts::names(&parts)));
+        }
+        accounts::read(parts, format, &progress.layout)
+    }
+
+    /// If several sheets look like statements, the treasurer chooses one as she would an account.
+    fn read_workbook(self, file: &[u8], progress: &mut Progress<'_>) -> Result<Reading, Stop> {
+        let sheets = workbook::sheets(file).map_err(ReadError::from)?;
+        let tables = sheets
+            .into_iter()
+            .filter_map(|sheet| Some((sheet.name, Table::of_sheet(sheet.rows)?)));
+        let tables = Vec::from_iter(tables);
+        let table = match &tables[..] {
+            [] => return Err(ReadError::NotAStatement.into()),
+            [(_, table)] => {
+                progress.recognise(table.id());
+                table
+            }
+            _ => {
+                let ids = Vec::from_iter(
+                    tables
+                        .iter()
+                        .map(|(name, table)| format!("{name} {}", table.id())),
+                );
+                progress.recognise(layout_id(&ids.join("|")));
+                let chosen = tables
+                    .iter()
+                    .find(|(name, _)| progress.layout.account.as_ref() == Some(name));
+                let choices = tables.iter().map(|(name, _)| name.clone()).collect();
+                &chosen.ok_or(Doubt::Account { choices })?.1
+            }
+        };
+        progress.columns = table.columns();
+        tabular::read(table, Format::Workbook, self.books, &mut progress.layout)
+    }
+}

@@ -1,0 +1,312 @@
+//! Lists the ways in which a table's amounts can be signed. The balance chooses among them, or else the treasurer.
+
+use std::collections::BTreeSet;
+
+use super::balance::{self, Stated, Step};
+use super::layout::{Layout, Meaning, Role, Signs};
+use super::money::Mark;
+use super::outcome::Doubt;
+use super::rows::Entry;
+use super::table::Table;
+use super::vocabulary as known;
+use crate::fold::{is_listed, key, mentions, words};
+
+/// A few amounts without signs are ordinary in a quiet month. More suggest that the file leaves out its signs.
+const MAX_UNSIGNED_ROWS: usize = 3;
+
+pub struct Options {
+    /// Each has a signed amount for every entry. The most likely is first.
+    pub amounts: Vec<Vec<i64>>,
+    /// What to ask unless the balance confirms one of them.
+    pub doubt: Option<Doubt>,
+}
+
+impl Options {
+    fn certain(amounts: Vec<i64>) -> Self {
+        Self {
+            amounts: vec![amounts],
+            doubt: None,
+        }
+    }
+}
+
+pub struct Signer<'a> {
+    pub table: &'a Table,
+    pub entries: &'a [Entry<'a>],
+    pub stated: Stated,
+}
+
+/// Returns the meaning of a word in the direction column, if it has only one.
+pub fn meaning(word: &str, layout: &Layout) -> Option<Meaning> {
+    match layout.words.get(word) {
+        Some(meaning) => Some(*meaning),
+        None if word == "+" || is_listed(known::IN, &key(word)) => Some(Meaning::In),
+        None if word == "-" || is_listed(known::OUT, &key(word)) => Some(Meaning::Out),
+        None => None,
+    }
+}
+
+fn column(layout: &Layout, role: Role) -> Option<usize> {
+    layout.roles.iter().position(|other| *other == role)
+}
+
+fn ask_word(column: usize, word: &str) -> Doubt {
+    Doubt::Word {
+        column,
+        word: word.to_owned(),
+        choices: vec![Meaning::In, Meaning::Out],
+    }
+}
+
+fn negated(amounts: &[i64]) -> Vec<i64> {
+    amounts.iter().map(|amount| -amount).collect()
+}
+
+impl Signer<'_> {
+    /// Adds the direction words that it works out to the layout.
+    pub fn options(&self, layout: &mut Layout) -> Result<Options, Doubt> {
+        let written = Vec::from_iter(self.entries.iter().map(|entry| entry.transaction.amount));
+        let Some(amount_column) = column(layout, Role::Amount) else {
+            let money_out = Vec::from_iter(self.entries.iter().map(|entry| entry.money_out));
+            return Ok(self.two_sides(&written, &money_out, layout));
+        };
+        if let Some(direction) = column(layout, Role::Direction) {
+            return self.by_words(direction, &written, layout);
+        }
+        let count = |marks: &[Mark]| {
+            self.entries
+                .iter()
+                .filter(|entry| marks.contains(&entry.mark))
+                .count()
+        };
+        let has_negatives = written.iter().any(|amount| *amount < 0);
+        if count(&[Mark::Credit, Mark::Plus]) > 0 && !has_negatives && count(&[Mark::None]) > 0 {
+            // Only money in is marked.
+            let signed = self.entries.iter().zip(&written);
+            let signed = signed.map(|(entry, amount)| {
+                if entry.mark == Mark::None {
+                    -amount
+                } else {
+                    *amount
+                }
+            });
+            return Ok(Options {
+                amounts: vec![signed.collect(), written.clone()],
+                doubt: None,
+            });
+        }
+        if count(&[Mark::Credit, Mark::Debit]) > 0
+            || count(&[Mark::Plus]) > 0 && layout.signs.is_none()
+        {
+            return Ok(Options::certain(written));
+        }
+        if layout.signs.is_none() && self.is_card(&written) {
+            return Err(self.ask_signs(&written));
+        }
+        let mut options = match layout.signs {
+            Some(Signs::PositiveIsOut) => Options::certain(negated(&written)),
+            Some(Signs::PositiveIsIn) => Options::certain(written.clone()),
+            None => Options {
+                doubt: self
+                    .is_doubtful(&written, layout)
+                    .then(|| self.ask_signs(&written)),
+                amounts: vec![written.clone()],
+            },
+        };
+        let is_explained =
+            |amounts: &[i64]| balance::fit(&self.steps(amounts), self.stated).is_ok();
+        if !has_negatives && !is_explained(&written) && !is_explained(&options.amounts[0]) {
+            options
+                .amounts
+                .extend(self.by_balance(amount_column, &written, layout)?);
+        }
+        Ok(options)
+    }
+
+    pub fn steps(&self, amounts: &[i64]) -> Vec<Step> {
+        let step = |(entry, change): (&Entry<'_>, &i64)| Step {
+            line: entry.row.line,
+            date: entry.transaction.date,
+            change: *change,
+            balance: entry.transaction.balance,
+        };
+        self.entries.iter().zip(amounts).map(step).collect()
+    }
+
+    /// Asks about the first positive amount.
+    pub fn ask_signs(&self, amounts: &[i64]) -> Doubt {
+        let index = amounts
+            .iter()
+            .position(|amount| *amount > 0)
+            .unwrap_or_default();
+        Doubt::Signs {
+            line: self.entries[index].row.line,
+            description: self.entries[index].transaction.description.clone(),
+            amount: amounts[index],
+        }
+    }
+
+    /// Signs amounts that are split into money in and money out. A bank may write either side with minus signs, and an
+    /// amount with the other sign is then a reversal.
+    fn two_sides(&self, money_in: &[i64], money_out: &[i64], layout: &Layout) -> Options {
+        let count =
+            |side: &[i64], sign| side.iter().filter(|amount| amount.signum() == sign).count();
+        let (positive, negative) = (count(money_out, 1), count(money_out, -1));
+        let mut doubt = None;
+        let mut out_factor = if negative > positive { 1 } else { -1 };
+        if positive.min(negative) * 3 > positive.max(negative) {
+            match layout.signs {
+                Some(Signs::PositiveIsIn) => out_factor = 1,
+                Some(Signs::PositiveIsOut) => out_factor = -1,
+                None => doubt = Some(self.ask_signs(money_out)),
+            }
+        }
+        let mut in_factor = 1;
+        let in_column = column(layout, Role::MoneyIn).or(column(layout, Role::Amount));
+        let has_both_sides =
+            layout.roles.contains(&Role::MoneyOut) || layout.roles.contains(&Role::Direction);
+        if has_both_sides && out_factor == -1 && count(money_in, -1) > count(money_in, 1) {
+            match layout.words.get("-") {
+                Some(Meaning::In) => in_factor = -1,
+                Some(_) => {}
+                None => doubt = doubt.or(in_column.map(|column| ask_word(column, "-"))),
+            }
+        }
+        let signed = |in_factor: i64, out_factor: i64| {
+            let rows = money_in.iter().zip(money_out);
+            Vec::from_iter(rows.map(|(came, went)| came * in_factor + went * out_factor))
+        };
+        let mut amounts = vec![signed(in_factor, out_factor)];
+        amounts.extend((negative > 0).then(|| signed(in_factor, -out_factor)));
+        amounts.extend((count(money_in, -1) > 0).then(|| signed(-in_factor, out_factor)));
+        Options { amounts, doubt }
+    }
+
+    fn by_words(
+        &self,
+        column: usize,
+        written: &[i64],
+        layout: &mut Layout,
+    ) -> Result<Options, Doubt> {
+        self.learn_words(column, written, layout);
+        let mut money_in = vec![0; written.len()];
+        let mut money_out = money_in.clone();
+        for (index, entry) in self.entries.iter().enumerate() {
+            match meaning(&entry.word, layout) {
+                Some(Meaning::In) => money_in[index] = written[index],
+                Some(Meaning::Out) => money_out[index] = written[index],
+                _ => return Err(ask_word(column, &entry.word)),
+            }
+        }
+        Ok(self.two_sides(&money_in, &money_out, layout))
+    }
+
+    /// Works out single letters from each other, a blank from the only mark, and any word from the balance.
+    fn learn_words(&self, column: usize, written: &[i64], layout: &mut Layout) {
+        let used = BTreeSet::from_iter(self.entries.iter().map(|entry| entry.word.as_str()));
+        let is_explicit = is_listed(known::DIRECTION, &key(&self.table.headings[column]));
+        let mut learned = Vec::new();
+        for [money_in, money_out] in known::LETTER_PAIRS {
+            let has_both = used.contains(money_in) && used.contains(money_out);
+            let has_no_other = used.iter().all(|word| [money_in, money_out].contains(word));
+            if has_both || is_explicit && has_no_other {
+                learned.extend([(money_in, Meaning::In), (money_out, Meaning::Out)]);
+            }
+        }
+        match Vec::from_iter(used.iter().copied())[..] {
+            ["", "cr" | "credit" | "+"] => learned.push(("", Meaning::Out)),
+            ["", "dr" | "debit" | "-"] => learned.push(("", Meaning::In)),
+            _ => {}
+        }
+        // A word that goes both ways is learned wrongly here, and then fails the check of the balance.
+        let raised = balance::directions(&self.steps(written), self.stated).unwrap_or_default();
+        for (entry, is_raised) in self.entries.iter().zip(raised) {
+            let meaning =
+                is_raised.map(|is_raised| if is_raised { Meaning::In } else { Meaning::Out });
+            learned.extend(meaning.map(|meaning| (entry.word.as_str(), meaning)));
+        }
+        for (word, learned) in learned {
+            if meaning(word, layout).is_none() {
+                layout.words.insert(word.to_owned(), learned);
+            }
+        }
+    }
+
+    /// Takes each sign from the change of the balance. Only the treasurer can say which way the oldest row went.
+    fn by_balance(
+        &self,
+        column: usize,
+        written: &[i64],
+        layout: &Layout,
+    ) -> Result<Option<Vec<i64>>, Doubt> {
+        let Some(raised) = balance::directions(&self.steps(written), self.stated) else {
+            return Ok(None);
+        };
+        let signed = self.entries.iter().zip(raised).map(|(entry, is_raised)| {
+            let transaction = &entry.transaction;
+            let word = format!("{} {}", transaction.date, entry.row.cell(column));
+            let answer = layout
+                .words
+                .get(&word)
+                .map(|meaning| *meaning == Meaning::In);
+            match is_raised.or(answer) {
+                Some(true) => Ok(transaction.amount),
+                Some(false) => Ok(-transaction.amount),
+                None => Err(ask_word(column, &word)),
+            }
+        });
+        signed.collect::<Result<_, _>>().map(Some)
+    }
+
+    fn has_heading(&self, list: &str) -> bool {
+        (self.table.headings.iter()).any(|heading| mentions(&words(heading), list))
+    }
+
+    /// Whether the file looks like a card statement with positive purchases. Its balance, being a debt, would agree.
+    fn is_card(&self, written: &[i64]) -> bool {
+        let positive = written.iter().filter(|amount| **amount > 0).count();
+        let is_repayment = |entry: &Entry<'_>| {
+            entry.transaction.amount < 0
+                && mentions(&words(&entry.transaction.description), known::REPAYMENT)
+        };
+        positive * 2 >= written.len()
+            && (self.has_heading(known::CARD) || self.entries.iter().any(is_repayment))
+    }
+
+    /// Whether anything suggests that a positive amount isn't money in.
+    fn is_doubtful(&self, written: &[i64], layout: &Layout) -> bool {
+        let mut agreeing = 0;
+        let mut disagreeing = 0;
+        for entry in self.entries {
+            let words = words(&entry.transaction.description);
+            let is_positive = entry.transaction.amount > 0;
+            // A group also pays dues and salaries, so a negative row with such a word shows nothing.
+            if mentions(&words, known::INCOME) {
+                agreeing += usize::from(is_positive);
+            } else if mentions(&words, known::SPENDING) {
+                agreeing += usize::from(!is_positive);
+                disagreeing += usize::from(is_positive);
+            }
+        }
+        if written.iter().any(|amount| *amount < 0) {
+            return disagreeing >= 2 && disagreeing > agreeing;
+        }
+        if self.has_heading(known::RECEIPTS) && layout.roles.contains(&Role::Fee) {
+            return false;
+        }
+        let says_out = |entry: &Entry<'_>| {
+            entry
+                .row
+                .cells
+                .iter()
+                .any(|cell| is_listed(known::OUT, &key(cell)))
+        };
+        let heading =
+            column(layout, Role::Amount).map(|column| words(&self.table.headings[column]));
+        let is_named = heading.is_some_and(|heading| mentions(&heading, known::AMOUNT));
+        !is_named
+            || disagreeing > 0
+            || self.entries.iter().any(says_out)
+            || agreeing == 0 && written.len() > MAX_UNSIGNED_ROWS
+    }
+}

@@ -1,0 +1,236 @@
+//! Reads a CSV file or a sheet, from its columns to a checked list of transactions.
+
+use super::balance::{self, Fit, Mismatch, Stated};
+use super::columns;
+use super::context::{Books, Stop, sum};
+use super::layout::{Layout, Meaning, Role, Signs};
+use super::outcome::{Doubt, Format, LeftOut, ReadError, Reading, Reason, Transaction};
+use super::rows::{self, Entry, Label};
+use super::signs::{Signer, meaning};
+use super::table::Table;
+
+/// Signed amounts and fees for every entry, which agree with the balances.
+struct Solution {
+    amounts: Vec<i64>,
+    fees: Vec<i64>,
+    fit: Fit,
+}
+
+/// Completes `layout` with what it works out, even if it then has to ask.
+pub fn read(
+    table: &Table,
+    format: Format,
+    books: Books<'_>,
+    layout: &mut Layout,
+) -> Result<Reading, Stop> {
+    if table.rows.is_empty() {
+        return Err(ReadError::Empty.into());
+    }
+    let mut is_sure = true;
+    if layout.roles.len() != table.headings.len() {
+        (layout.roles, is_sure) = columns::infer(table, books);
+    }
+    if !is_sure || !columns::is_complete(&layout.roles) {
+        return Err(Doubt::Columns.into());
+    }
+    let (all, mut left_out) = rows::read(table, books, layout)?;
+    let mut leave_out = |entry: &Entry<'_>, reason| {
+        left_out.push(LeftOut::new(entry.row.line, reason, &entry.row.text()));
+    };
+    let mut entries = Vec::new();
+    for entry in &all {
+        match entry.label {
+            Some(Label::Opening | Label::Closing | Label::Balance) => {
+                leave_out(entry, Reason::Balance)
+            }
+            _ if [entry.transaction.amount, entry.money_out, entry.fee] == [0; 3] => {
+                leave_out(entry, Reason::NoAmount)
+            }
+            _ => entries.push(entry.clone()),
+        }
+    }
+    // `Total` is also a petrol station, so a dated total must add up.
+    let (totals, others): (Vec<_>, Vec<_>) = entries
+        .iter()
+        .cloned()
+        .partition(|entry| entry.label.is_some());
+    let without_totals =
+        (!totals.is_empty() && !others.is_empty()).then(|| solve(table, &others, &all, layout));
+    let solution = match without_totals {
+        Some(Ok(solution))
+            if totals
+                .iter()
+                .all(|total| is_total(total, &solution.amounts)) =>
+        {
+            totals
+                .iter()
+                .for_each(|total| leave_out(total, Reason::Total));
+            entries = others;
+            solution
+        }
+        Some(Err(Stop::Ask(doubt))) if !matches!(doubt, Doubt::Balance { .. }) => {
+            return Err(doubt.into());
+        }
+        _ => solve(table, &entries, &all, layout)?,
+    };
+    let transactions = transactions(table, layout, &entries, &solution);
+    let mut reading = Reading::new(format, transactions, solution.fit.opening)?;
+    left_out.sort_by_key(|row| row.line);
+    reading.left_out = left_out;
+    reading.is_balance_checked = solution.fit.is_checked;
+    Ok(reading)
+}
+
+fn is_total(entry: &Entry<'_>, amounts: &[i64]) -> bool {
+    let money_in = sum(amounts.iter().map(|amount| *amount.max(&0)));
+    let money_out = sum(amounts.iter().map(|amount| -amount.min(&0)));
+    let totals = [0, money_in, money_out, (money_in - money_out).abs()];
+    [entry.transaction.amount, entry.money_out]
+        .iter()
+        .all(|stated| totals.contains(&stated.abs()))
+}
+
+/// Returns the opening and closing balances that have rows of their own. A file that repeats them on each page has none.
+fn stated(all: &[Entry<'_>], layout: &Layout) -> Stated {
+    let only = |label| {
+        let mut labelled = all.iter().filter(|entry| entry.label == Some(label));
+        let entry = labelled.next().filter(|_| labelled.next().is_none())?;
+        let amount = entry.transaction.amount - entry.money_out.abs();
+        let is_debit = entry.word == "d"
+            || meaning(&entry.word, layout) == Some(Meaning::Out) && !entry.word.is_empty();
+        let amount = if is_debit { -amount.abs() } else { amount };
+        Some((entry.row.line, entry.transaction.balance.unwrap_or(amount)))
+    };
+    Stated {
+        opening: only(Label::Opening),
+        closing: only(Label::Closing),
+    }
+}
+
+fn solve(
+    table: &Table,
+    entries: &[Entry<'_>],
+    all: &[Entry<'_>],
+    layout: &mut Layout,
+) -> Result<Solution, Stop> {
+    if entries.is_empty() {
+        return Err(ReadError::Empty.into());
+    }
+    let signer = Signer {
+        table,
+        entries,
+        stated: stated(all, layout),
+    };
+    let options = signer.options(layout)?;
+    let mut mismatch = None;
+    for amounts in &options.amounts {
+        match check(&signer, amounts, layout) {
+            Ok(solution) if solution.fit.is_checked || options.doubt.is_none() => {
+                return Ok(solution);
+            }
+            Ok(_) => break,
+            Err(found) => mismatch = mismatch.or(Some(found)),
+        }
+    }
+    let likely = &options.amounts[0];
+    let opposite = Vec::from_iter(likely.iter().map(|amount| -amount));
+    let has_plain_signs =
+        layout.roles.contains(&Role::Amount) && !layout.roles.contains(&Role::Direction);
+    if has_plain_signs && layout.signs.is_none() && check(&signer, &opposite, layout).is_ok() {
+        return Err(signer.ask_signs(likely).into());
+    }
+    Err(match (options.doubt, mismatch) {
+        (Some(doubt), _) => doubt.into(),
+        (
+            None,
+            Some(Mismatch {
+                line,
+                expected,
+                found,
+                ..
+            }),
+        ) => match layout.roles.contains(&Role::Balance) {
+            true => Doubt::Balance {
+                line,
+                expected,
+                found,
+            }
+            .into(),
+            false => ReadError::Unbalanced {
+                line,
+                expected,
+                found,
+            }
+            .into(),
+        },
+        (None, None) => Doubt::Columns.into(),
+    })
+}
+
+/// Checks amounts against the balances. Fees may or may not be part of the amounts.
+fn check(signer: &Signer<'_>, amounts: &[i64], layout: &mut Layout) -> Result<Solution, Mismatch> {
+    // Banks write fees with either sign. The rarer sign is a refund.
+    let written = Vec::from_iter(signer.entries.iter().map(|entry| entry.fee));
+    let factor = if sum(written.iter().map(|fee| fee.signum())) < 0 {
+        1
+    } else {
+        -1
+    };
+    let fees = Vec::from_iter(written.iter().map(|fee| fee * factor));
+    let changes = Vec::from_iter(amounts.iter().zip(&fees).map(|(amount, fee)| amount + fee));
+    let solution = |fees, fit| Solution {
+        amounts: amounts.to_vec(),
+        fees,
+        fit,
+    };
+    let mut steps = signer.steps(&changes);
+    let mismatch = match balance::fit(&steps, signer.stated) {
+        Ok(fit) => return Ok(solution(fees, fit)),
+        Err(mismatch) => mismatch,
+    };
+    if let Ok(fit) = balance::fit(&signer.steps(amounts), signer.stated) {
+        let columns = layout.roles.iter_mut().filter(|role| **role == Role::Fee);
+        columns.for_each(|role| *role = Role::Ignored);
+        return Ok(solution(vec![0; fees.len()], fit));
+    }
+    let mut stated = signer.stated;
+    if layout.signs == Some(Signs::PositiveIsOut) {
+        // A card's balance is a debt.
+        steps
+            .iter_mut()
+            .for_each(|step| step.balance = step.balance.map(|debt| -debt));
+        let balances = stated.opening.iter_mut().chain(&mut stated.closing);
+        balances.for_each(|(_, debt)| *debt = -*debt);
+    } else if steps.iter().any(|step| step.date != steps[0].date) {
+        // Some banks give the balance before each row.
+        steps
+            .iter_mut()
+            .for_each(|step| step.balance = step.balance.map(|before| before + step.change));
+    }
+    let fit = balance::fit(&steps, stated).map_err(|_| mismatch)?;
+    Ok(solution(fees, fit))
+}
+
+fn transactions(
+    table: &Table,
+    layout: &Layout,
+    entries: &[Entry<'_>],
+    solution: &Solution,
+) -> Vec<Transaction> {
+    let fee_column = layout.roles.iter().position(|role| *role == Role::Fee);
+    let fee_heading = fee_column.map_or("", |column| table.headings[column].as_str());
+    let mut transactions = Vec::new();
+    for &index in &solution.fit.order {
+        let transaction = Transaction {
+            amount: solution.amounts[index],
+            ..entries[index].transaction.clone()
+        };
+        let texts = [fee_heading, transaction.description.as_str()];
+        let fee = Transaction {
+            is_fee: true,
+            ..Transaction::new(transaction.date, solution.fees[index], "", &texts)
+        };
+        transactions.extend([transaction, fee].into_iter().filter(|one| one.amount != 0));
+    }
+    transactions
+}

@@ -5,7 +5,8 @@ use std::path::Path;
 
 use folkmoot_api::charter::CharterSpec;
 use folkmoot_input::document::{Document, DocumentError, Format};
-use folkmoot_input::{clean, read_file};
+use folkmoot_input::members::{MemberList, decode_list};
+use folkmoot_input::{Decoded, clean, read_file};
 use serde::de::DeserializeOwned;
 use zeroize::Zeroizing;
 
@@ -22,6 +23,20 @@ pub fn read_text(path: &Path) -> Result<String, CliError> {
 /// Reads a text file in any common encoding, and keeps its invisible characters.
 pub fn read_exact(path: &Path) -> Result<String, CliError> {
     let file = read_file(path).map_err(CliError::file(path))?;
+    Ok(checked_text(path, file))
+}
+
+/// Reads a list of people from a text file or a workbook.
+pub fn read_list(path: &Path) -> Result<MemberList, CliError> {
+    let bytes = std::fs::read(path).map_err(CliError::file(path))?;
+    let file =
+        decode_list(&bytes).map_err(|error| io::Error::new(io::ErrorKind::InvalidData, error));
+    let text = checked_text(path, file.map_err(CliError::file(path))?);
+    Ok(MemberList::parse(&text))
+}
+
+/// Warns if the file's encoding was guessed.
+fn checked_text(path: &Path, file: Decoded) -> String {
     if file.is_guessed {
         let mut words = file
             .text
@@ -37,7 +52,7 @@ pub fn read_exact(path: &Path) -> Result<String, CliError> {
             ),
         );
     }
-    Ok(file.text)
+    file.text
 }
 
 /// Reads a JSON file that a person may have written. `what` names its content in errors.

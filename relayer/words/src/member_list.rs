@@ -33,17 +33,24 @@ impl Words {
     /// Explains what the parser skipped or assumed.
     pub fn list_notice(&self, notice: &Notice) -> String {
         let rows = |lines: &[usize]| self.abridged(lines, usize::to_string);
+        let columns = |all: &[Column]| {
+            self.abridged(all, |column| match column {
+                Column::Heading(heading) => self.quoted(heading),
+                Column::Number(number) => say!(self, "list-column", number = number),
+            })
+        };
         match notice {
             Notice::SkippedLines(lines) => say!(self, "list-skipped-lines", rows = rows(lines)),
             Notice::JoinedNames(lines) => say!(self, "list-joined-names", rows = rows(lines)),
             Notice::RepeatedNames(lines) => say!(self, "list-repeated-names", rows = rows(lines)),
-            Notice::IgnoredColumns(columns) => {
-                let columns = self.abridged(columns, |column| match column {
-                    Column::Heading(heading) => self.quoted(heading),
-                    Column::Number(number) => say!(self, "list-column", number = number),
-                });
-                say!(self, "list-ignored-columns", columns = columns)
+            Notice::SharedAddresses(lines) => {
+                say!(self, "list-shared-addresses", rows = rows(lines))
             }
+            Notice::Lapsed(lines) => say!(self, "list-lapsed", rows = rows(lines)),
+            Notice::IgnoredColumns(all) => {
+                say!(self, "list-ignored-columns", columns = columns(all))
+            }
+            Notice::ReadAsName(all) => say!(self, "list-read-as-name", columns = columns(all)),
             Notice::SkippedWallets(lines) => say!(self, "list-skipped-wallets", rows = rows(lines)),
             Notice::IgnoredStanding {
                 line,
@@ -71,6 +78,12 @@ impl Words {
     pub fn list_without_email(&self, people: &[Member]) -> String {
         let names = self.abridged(people, |one| self.quoted(&one.name));
         say!(self, "list-without-email", names = names)
+    }
+
+    /// Internal. Puts a person's row and name before a note about them.
+    #[doc(hidden)]
+    pub fn list_row(&self, row: usize, name: &str, note: &str) -> String {
+        say!(self, "list-row", row = row, name = name, note = note)
     }
 
     fn list_fault(&self, fault: &Fault) -> String {
@@ -110,6 +123,7 @@ impl Words {
                 column = column,
                 value = self.quoted(value)
             ),
+            Fault::UnknownColumns => say!(self, "list-unknown-columns"),
             _ => say!(self, "list-unreadable"),
         }
     }

@@ -7,6 +7,7 @@ mod list;
 mod people;
 mod published;
 mod requests;
+mod review;
 pub(crate) mod sending;
 mod status;
 
@@ -61,8 +62,11 @@ enum Command {
         /// The group, by its address or name
         #[arg(value_parser = parse::address)]
         group: String,
-        /// CSV with the columns name and email
+        /// Names and email addresses, as CSV, .xlsx, .ods or vCard. Members and invited people are left out
         file: PathBuf,
+        /// Invite the people in these rows although they look repeated or lapsed
+        #[arg(long, value_name = "ROW", value_delimiter = ',')]
+        include: Vec<usize>,
         #[command(flatten)]
         sign: Box<ActingArgs>,
     },
@@ -202,9 +206,12 @@ struct Joined {
 
 pub async fn run(args: InvitationArgs, output: &mut Output) -> Result<(), CliError> {
     match args.command {
-        Command::Upload { group, file, sign } => {
-            output.print(&hosted::upload(&group, &file, &sign).await?)
-        }
+        Command::Upload {
+            group,
+            file,
+            include,
+            sign,
+        } => output.print(&hosted::upload(&group, &file, &include, &sign).await?),
         Command::Send(args) => hosted::send(&args, output).await,
         Command::Requests { site, link } => {
             let work = async |app: &WebApp| requests::list(app, &site.group, link.as_deref()).await;

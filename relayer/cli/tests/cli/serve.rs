@@ -4,6 +4,7 @@ mod clock;
 mod closed_chain;
 mod crashes;
 mod founders;
+mod lists;
 mod host;
 pub mod in_process;
 mod lost_files;

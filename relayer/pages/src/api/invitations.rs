@@ -3,9 +3,9 @@
 use folkmoot_protocol::site_api::Done;
 use folkmoot_services::founding::{Person, check_people};
 use folkmoot_services::invitations::routes::{
-    self, BatchDetails, BatchSummary, InvitedPerson, JoinRequest, JoinRequestIds, JoinRequestLink,
-    JoinRequestSwitch, LinkAction, LinkRequest, LinkSignature, PeopleQuery, PeopleToInvite,
-    PreparedLinks, PreparedList,
+    self, BatchDetails, BatchSummary, Finding, InvitedPerson, JoinRequest, JoinRequestIds,
+    JoinRequestLink, JoinRequestSwitch, LinkAction, LinkRequest, LinkSignature, ListReview,
+    ListToReview, PeopleQuery, PeopleToInvite, PreparedLinks, PreparedList,
 };
 use folkmoot_services::invitations::{self, Medium, ProposedList, requests};
 use folkmoot_services::paging::{PageQuery, Paged};
@@ -23,6 +23,7 @@ use crate::request::RequestContext;
 pub(super) fn operations() -> Vec<Operation> {
     vec![
         operation!(routes::PROPOSE_LIST, propose_list),
+        operation!(routes::REVIEW_LIST, review_list),
         operation!(routes::BATCHES, batches),
         operation!(routes::BATCH, details),
         operation!(routes::PEOPLE, people),
@@ -44,6 +45,7 @@ async fn prepare_list(req: &RequestContext, list: ProposedList) -> Result<Prepar
         hands_over_register: invitations::hands_over_register(group, &list.spec, req.now()),
         prepared: prepare_with_records(req, group.address(), list.message).await?,
         spec: list.spec,
+        warnings: Vec::new(),
     })
 }
 
@@ -59,9 +61,29 @@ async fn propose_list(req: &RequestContext, list: PeopleToInvite) -> Result<Prep
         });
     }
     check_people(&people)?;
-    invitations::leave_out_invited(req.services(), group, &mut people).await?;
+    let warnings = invitations::leave_out_invited(req.services(), group, &mut people).await?;
     let list = invitations::propose_list(req.services(), group, people).await?;
-    prepare_list(req, list).await
+    let prepared = prepare_list(req, list).await?;
+    Ok(PreparedList {
+        warnings,
+        ..prepared
+    })
+}
+
+async fn review_list(req: &RequestContext, mut list: ListToReview) -> Result<ListReview, Refusal> {
+    let mut invalid = Vec::new();
+    for (position, person) in list.people.iter_mut().enumerate() {
+        match person.email.as_deref().map(read_email).transpose() {
+            Ok(email) => person.email = email,
+            Err(_) => invalid.push(position),
+        }
+    }
+    let mut review = invitations::review_list(req.services(), req.group()?, &list.people).await?;
+    for position in invalid {
+        review.people[position].finding = Finding::InvalidEmail;
+        review.people[position].note = req.t("fault-invitee-email");
+    }
+    Ok(review)
 }
 
 async fn batches(req: &RequestContext, query: PageQuery) -> Result<Paged<BatchSummary>, Refusal> {

@@ -14,6 +14,7 @@ pub(crate) mod overview;
 pub(crate) mod print;
 mod propose;
 pub(crate) mod requests;
+mod review;
 
 use folkmoot_journal::Group;
 use folkmoot_words::say;

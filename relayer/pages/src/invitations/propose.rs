@@ -5,13 +5,13 @@ use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::Group;
 use folkmoot_protocol::site::StoredList;
-use folkmoot_services::founding::Person;
 use folkmoot_services::invitations::routes::JoinRequest;
 use folkmoot_services::invitations::{self, ProposedList, requests};
 use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
 
 use super::edit::restore_long_list;
+use super::review::{Review, Step, next_step};
 use crate::error::Refusal;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::signing;
@@ -26,6 +26,8 @@ pub(super) struct Invite<'a> {
     req: &'a RequestContext,
     /// Says whether the list needs a vote.
     about: String,
+    /// Who on the list that was sent is new.
+    review: Option<Review>,
     form: Form<'a>,
     requests: Vec<JoinRequest>,
     /// Says how many more requests are waiting.
@@ -51,7 +53,11 @@ impl<'a> Invite<'a> {
             return Ok(None);
         }
         let mut form = Form::new(req, "invite");
-        let people = read(&mut form, group).await?;
+        let (people, review) = match read(&mut form, group).await? {
+            Some(Step::Invite(people)) => (Some(people), None),
+            Some(Step::Review(review)) => (None, Some(review)),
+            None => (None, None),
+        };
         if let Some(people) = form.submitted(people) {
             let list = invitations::propose_list(cx, group, people).await?;
             page.attempt(ask_to_sign(req, group, list).await);
@@ -71,6 +77,7 @@ impl<'a> Invite<'a> {
                 true => "invite-as-officer",
                 false => "invite-by-vote",
             }),
+            review,
             form,
             requests: waiting,
             more_requests: (more > 0).then(|| say!(req.words, "more-join-requests", count = more)),
@@ -96,8 +103,8 @@ async fn switch_link(req: &RequestContext, group: &Group) -> Reply {
     Ok(Answer::redirect(req.uri.path()))
 }
 
-/// Reads the list, without the people who are members or invited already. The member has to confirm leaving those out.
-async fn read(form: &mut Form<'_>, group: &Group) -> Result<Option<Vec<Person>>, Refusal> {
+/// Reads the list, and compares it with the people who are members or invited already.
+async fn read(form: &mut Form<'_>, group: &Group) -> Result<Option<Step>, Refusal> {
     let req = form.req;
     let people = form.people();
     form.describe_as("invitees");
@@ -108,19 +115,17 @@ async fn read(form: &mut Form<'_>, group: &Group) -> Result<Option<Vec<Person>>,
     };
     if !people.seats.is_empty() {
         form.add_error("members", req.t("fault-invitee-wallet"));
+        return Ok(None);
     }
-    let count = invitations::leave_out_invited(req.services(), group, &mut people.invitees).await?;
+    if !req.wants_json() {
+        return next_step(form, group, people).await.map(Some);
+    }
+    // A released command line can't show a review.
+    invitations::leave_out_invited(req.services(), group, &mut people.invitees).await?;
     if people.invitees.is_empty() {
         form.add_error("members", req.t("fault-all-invited"));
     }
-    people
-        .notices
-        .extend((count > 0).then(|| say!(req.words, "already-invited", count = count)));
-    // The command line prints its own notices.
-    if !req.wants_json() {
-        form.confirm_notices(&people.notices);
-    }
-    Ok(Some(people.invitees))
+    Ok(Some(Step::Invite(people.invitees)))
 }
 
 async fn ask_to_sign(req: &RequestContext, group: &Group, list: ProposedList) -> Reply {

@@ -5,8 +5,10 @@ use std::collections::HashSet;
 use folkmoot_api::limits::{MAX_INVITATIONS, MAX_SEATS_A_MESSAGE, MAX_WALLETS};
 use folkmoot_api::msg::SeatSpec;
 use folkmoot_api::wallet::Holder;
-use folkmoot_input::members::{Fault, MemberList, split_wallets};
-use folkmoot_input::{DecodeError, decode};
+use folkmoot_input::members::{
+    Fault, ListFileError, Member, MemberList, decode_list, split_wallets,
+};
+use folkmoot_input::{DecodeError, WorkbookError};
 use folkmoot_words::{csv, say};
 use sha2::{Digest, Sha256};
 
@@ -29,7 +31,11 @@ pub(crate) struct People {
     /// The rows with a wallet.
     pub(crate) seats: Vec<SeatSpec>,
     pub(crate) invitees: Vec<Person>,
+    /// The row of each invitee.
+    pub(crate) rows: Vec<Member>,
     pub(crate) notices: Vec<String>,
+    /// Warnings about invitees who share a name or an address.
+    pub(crate) repeats: Vec<String>,
 }
 
 impl From<Vec<SeatSpec>> for People {
@@ -53,12 +59,15 @@ impl Form<'_> {
     pub(crate) fn people(&mut self) -> Option<People> {
         let req = self.req;
         let people = self.cells(FIELD, |text| read_people(req, text));
-        if let Err(error) = decode(&req.file) {
-            let key = match error {
-                DecodeError::NotText => "fault-not-text",
-                _ => "fault-encoding",
+        if let Err(error) = decode_list(&req.file) {
+            let fault = match error {
+                ListFileError::Workbook(WorkbookError::TooLarge { limit_mb }) => {
+                    say!(req.words, "list-workbook-too-large", limit = *limit_mb)
+                }
+                ListFileError::Decode(DecodeError::Encoding { .. }) => req.t("fault-encoding"),
+                _ => req.t("list-unknown-file"),
             };
-            self.replace_error(FIELD, req.t(key));
+            self.replace_error(FIELD, fault);
         }
         people
     }
@@ -77,14 +86,19 @@ impl Form<'_> {
         if notices.is_empty() || !self.is_sent() {
             return;
         }
-        let notices = notices.join("\n");
-        let hash = format!("{:x}", Sha256::digest(&notices));
-        if self.hidden_field(NOTICES_SEEN, &hash) != hash {
+        if !self.has_seen(notices) {
+            let notices = notices.join("\n");
             self.add_error(
                 FIELD,
                 format!("{notices}\n{}", say!(req.words, "list-confirm")),
             );
         }
+    }
+
+    /// Whether the form was sent from a page that showed these same notices.
+    pub(crate) fn has_seen(&mut self, notices: &[String]) -> bool {
+        let hash = format!("{:x}", Sha256::digest(notices.join("\n")));
+        self.hidden_field(NOTICES_SEEN, &hash) == hash
     }
 }
 
@@ -92,7 +106,7 @@ impl RequestContext {
     /// Treats a file that was uploaded with a list of members as if it had been pasted.
     pub(crate) fn paste_uploaded_list(&mut self) {
         if let Some(list) = self.posted.get_mut(FIELD)
-            && let Ok(file) = decode(&self.file)
+            && let Ok(file) = decode_list(&self.file)
             && !file.text.is_empty()
         {
             *list = file.text;
@@ -104,8 +118,9 @@ impl Page<'_> {
     /// Warns of anything that was left out of the posted list of members, or assumed about it.
     pub(crate) fn member_notices(&mut self) {
         let text = self.req.form_value(FIELD).trim_start_matches(['\r', '\n']);
-        let notices = read_people(self.req, text).unwrap_or_default().notices;
-        notices.into_iter().for_each(|notice| self.warning(notice));
+        let people = read_people(self.req, text).unwrap_or_default();
+        let notices = people.notices.into_iter().chain(people.repeats);
+        notices.for_each(|notice| self.warning(notice));
     }
 }
 
@@ -148,6 +163,7 @@ fn read_people(req: &RequestContext, text: &str) -> Result<People, String> {
         }
         _ => {}
     }
+    let repeats = list.repeated_invitees();
     let (mut rows, on_paper) = (list.take_invitees(), list.take_without_email());
     let (seats, mut notices) = seats(req, text, list, "list-no-email")?;
     if !on_paper.is_empty() {
@@ -156,7 +172,7 @@ fn read_people(req: &RequestContext, text: &str) -> Result<People, String> {
     rows.extend(on_paper);
     rows.sort_by_key(|row| row.line);
     let (mut seen, mut invitees, mut errors) = (HashSet::new(), Vec::new(), Vec::new());
-    for row in rows {
+    for row in &rows {
         let email = match row.email.as_deref() {
             Some(cell) => public_address(cell).map(|one| one.to_string()),
             None => Some(String::new()),
@@ -169,7 +185,7 @@ fn read_people(req: &RequestContext, text: &str) -> Result<People, String> {
                 "fault-invitee-twice"
             }
             Some(email) => {
-                let (name, standing) = (row.name, row.standing);
+                let (name, standing) = (row.name.clone(), row.standing);
                 invitees.push(Person {
                     name,
                     email,
@@ -186,7 +202,9 @@ fn read_people(req: &RequestContext, text: &str) -> Result<People, String> {
         true => Ok(People {
             seats,
             invitees,
+            rows,
             notices,
+            repeats: repeats.iter().map(|one| words.list_notice(one)).collect(),
         }),
         false => Err(errors.join("\n")),
     }

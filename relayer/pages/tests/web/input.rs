@@ -50,7 +50,7 @@ async fn notices_about_a_subgroups_members_must_be_confirmed() {
         .await
         .send("review", &form)
         .await;
-    eve.shows(422, "joined into the public name")
+    eve.shows(422, "joined into the name")
         .shows(422, "send the form again");
     let seen = between(&eve.html, "name=\"members-notices\" value=\"", "\"").to_owned();
     let confirmed = [&form[..], &[("members-notices", &seen)]].concat();

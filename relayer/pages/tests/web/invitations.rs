@@ -144,7 +144,7 @@ async fn a_later_list_and_requests_to_join_each_take_one_decision() {
     coop.eve
         .send("invite", &[("members", &list)])
         .await
-        .shows(422, "3 people are members");
+        .shows(200, "Members or invited already (3)");
     let seen = between(&coop.eve.html, "name=\"members-notices\" value=\"", "\"").to_owned();
     coop.eve
         .send("invite", &[("members", &list), ("members-notices", &seen)])
@@ -260,18 +260,21 @@ async fn a_person_without_an_email_address_is_invited_on_paper() {
     let link = format!("/join/{}", between(&coop.eve.html, "/join/", "<"));
     coop.eve.open("/").await.lacks(task);
     let mut di = coop.join(&link, "Di").await;
-    for (list, answer) in [
+    for (list, status, answer) in [
         (
             "Name,Email\nEd Roy,",
+            200,
             "There is no email address for “Ed Roy”",
         ),
         (
             "nombre,correo\nEd Roy",
+            200,
             "There is no email address for “Ed Roy”",
         ),
-        ("Name,Email\nEd Roy,\ned roy,", "in the list twice"),
+        ("Name,Email\nEd Roy,\ned roy,", 422, "in the list twice"),
         (
             "Flo,flo@example.org\nEd Roy",
+            422,
             "This row has no email address",
         ),
     ] {
@@ -279,6 +282,6 @@ async fn a_person_without_an_email_address_is_invited_on_paper() {
             .await
             .send("invite", &[("members", list)])
             .await
-            .shows(422, answer);
+            .shows(status, answer);
     }
 }

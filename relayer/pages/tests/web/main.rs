@@ -30,6 +30,7 @@ mod input;
 mod inventory;
 mod invitation_privacy;
 mod invitations;
+mod list_review;
 mod joint;
 mod joint_books;
 mod joint_books_setups;

@@ -261,7 +261,14 @@ async fn erasure_spares_a_namesake_on_a_list_that_awaits_its_signature() {
     coop.wait(1).await;
     let list = [("members", "Name\tEmail\nAda Quill\tnamesake@example.org")];
     bo.open(&coop.at("invitations")).await;
-    bo.send("invite", &list)
+    bo.send("invite", &list).await;
+    let seen = between(&bo.html, "name=\"members-notices\" value=\"", "\"").to_owned();
+    let ticked = [
+        list[0],
+        ("members-notices", &seen),
+        ("invite-anyway-0", "on"),
+    ];
+    bo.send("invite", &ticked)
         .await
         .shows(200, "namesake@example.org");
     coop.erase(&mut ada, 2).await;

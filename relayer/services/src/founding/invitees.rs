@@ -40,7 +40,7 @@ fn invalid(detail: String) -> Error {
 }
 
 /// The contract can't check a private name, because it sees only the reference.
-pub(super) fn check_name(name: &str) -> Result<(), Error> {
+pub(crate) fn check_name(name: &str) -> Result<(), Error> {
     if name.trim().is_empty() || name.len() > MAX_NAME {
         return Err(invalid(format!(
             "a member's name must have 1 to {MAX_NAME} bytes, but one has {}",
@@ -55,14 +55,18 @@ pub(super) fn check_name(name: &str) -> Result<(), Error> {
     check_line("member's name", name).map_err(|error| invalid(error.to_string()))
 }
 
-/// Checks a list that no form has validated.
-pub fn check_people(people: &[Person]) -> Result<(), Error> {
-    if people.len() > MAX_INVITATIONS as usize {
+pub(crate) fn check_length(count: usize) -> Result<(), Error> {
+    if count > MAX_INVITATIONS as usize {
         return Err(invalid(format!(
-            "a list can have {MAX_INVITATIONS} people, but this has {}",
-            people.len()
+            "a list can have {MAX_INVITATIONS} people, but this has {count}"
         )));
     }
+    Ok(())
+}
+
+/// Checks a list that no form has validated.
+pub fn check_people(people: &[Person]) -> Result<(), Error> {
+    check_length(people.len())?;
     let mut seen = HashSet::new();
     for Person { name, email, .. } in people {
         check_name(name)?;

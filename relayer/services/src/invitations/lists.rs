@@ -1,7 +1,5 @@
 //! Stores a list of people, and returns the message that approves it or proposes to.
 
-use std::collections::HashSet;
-
 use folkmoot_api::action::Action;
 use folkmoot_api::invitation::BatchSpec;
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
@@ -9,7 +7,6 @@ use folkmoot_journal::Group;
 use folkmoot_words::say;
 
 use super::invitee::Invitee;
-use super::members::retain_invited;
 use crate::context::Context;
 use crate::error::Error;
 use crate::founding::{NewList, Person, SHUFFLED_SALT_PREFIX};
@@ -29,29 +26,6 @@ pub fn is_membership_officer(cx: Context<'_>, group: &Group) -> bool {
     let officers = group.membership_officers(cx.now());
     cx.member_of(group)
         .is_ok_and(|own| officers.contains(&own.seat))
-}
-
-/// Removes the people who are members or invited already, and returns their number.
-pub async fn leave_out_invited(
-    cx: Context<'_>,
-    group: &Group,
-    people: &mut Vec<Person>,
-) -> Result<usize, Error> {
-    cx.require(group, Operation::ProposeInvitations)?;
-    let mut invited: Vec<Invitee> = sqlx::query_as("SELECT * FROM invitees WHERE grp = $1")
-        .bind(group.address())
-        .fetch_all(cx.db.readers())
-        .await?;
-    retain_invited(cx, group, &mut invited);
-    let resolver = cx.resolver();
-    let key = |name: &str, email: &str| (name.to_lowercase(), email.to_lowercase());
-    let invited: HashSet<_> = invited
-        .iter()
-        .map(|invitee| key(&resolver.shown(&invitee.name), &invitee.email))
-        .collect();
-    let before = people.len();
-    people.retain(|person| !invited.contains(&key(&person.name, &person.email)));
-    Ok(before - people.len())
 }
 
 /// Stores a list whose inviter is the caller. It expires unless they sign the message.

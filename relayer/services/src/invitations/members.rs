@@ -1,6 +1,6 @@
 //! Connects the rows of lists to the members who joined through them.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use folkmoot_api::action::Action;
 use folkmoot_journal::Group;
@@ -28,6 +28,31 @@ impl Invitee {
         let mut found = Self::at_places(db, group.address(), &list, &[place]).await?;
         Ok(found.pop())
     }
+}
+
+/// Returns the seat of each invitee who has joined and of the founder, by the token of their row.
+pub(super) fn seat_of(
+    cx: Context<'_>,
+    group: &Group,
+    invitees: &[Invitee],
+) -> HashMap<String, SeatId> {
+    let Some(group) = cx.chain.groups.get(group.address()) else {
+        return HashMap::new();
+    };
+    let mut claims = BTreeMap::new();
+    let seats = invitees.iter().filter_map(|invitee| {
+        let seat = match invitee.list.as_str() {
+            FOUNDER_LIST => SeatId(invitee.place),
+            list => {
+                let claimed = claims
+                    .entry(list)
+                    .or_insert_with(|| Some(cx.invitations.claims(group, invitee.batch(group)?)));
+                *claimed.as_ref()?.get(&invitee.place)?
+            }
+        };
+        Some((invitee.token.clone(), seat))
+    });
+    seats.collect()
 }
 
 /// Keeps the invitees who are members, can still join, or are the subject of a vote.

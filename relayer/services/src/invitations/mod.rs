@@ -15,6 +15,7 @@ mod mailings;
 mod members;
 pub mod requests;
 mod retention;
+mod review;
 mod roster;
 pub mod routes;
 
@@ -26,9 +27,10 @@ pub use invitee::{Invitee, Outcome, record_delivery};
 pub use issuing::{Draft, Medium, choose, issue};
 pub use keys::Seed;
 pub use lists::{
-    ProposedList, hands_over_register, is_membership_officer, leave_out_invited, names_on_list,
+    ProposedList, hands_over_register, is_membership_officer, names_on_list,
     order_may_reveal_names, own_list, propose_list,
 };
 pub use mailings::{Mailings, Registration};
 pub use retention::forget_unclaimed;
+pub use review::{leave_out_invited, review_list};
 pub use roster::SIGNING_TIMEOUT;

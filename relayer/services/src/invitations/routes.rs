@@ -18,6 +18,13 @@ pub const PROPOSE_LIST: Route<PeopleToInvite, PreparedList> = Route::post(
 )
 .large();
 
+pub const REVIEW_LIST: Route<ListToReview, ListReview> = Route::post(
+    "/api/v1/groups/{group}/invitation-lists/review",
+    "reviewInvitationList",
+    "Find who on a list is new, a member already, repeated or lapsed",
+)
+.large();
+
 pub const BATCHES: Route<PageQuery, Paged<BatchSummary>> = Route::get(
     "/api/v1/groups/{group}/invitations",
     "listInvitationBatches",
@@ -105,6 +112,79 @@ pub struct PersonToInvite {
     pub standing: Standing,
 }
 
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ListToReview {
+    /// Up to 10,000. Nothing is stored.
+    pub people: Vec<PersonToReview>,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PersonToReview {
+    pub name: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// The row in your file. The default is the person's position, counted from 1.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub row: Option<usize>,
+    /// The words with which your file says that the membership has ended, such as `Expired`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub lapsed: Option<String>,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct ListReview {
+    /// One for each person, in the same order.
+    pub people: Vec<ReviewedPerson>,
+    /// The names of the members who aren't on the list, if at least half of the members are.
+    pub absent: Vec<String>,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct ReviewedPerson {
+    pub row: usize,
+    pub name: String,
+    pub finding: Finding,
+    /// The finding as a sentence in your language. Empty for a new person.
+    pub note: String,
+}
+
+/// How a row compares with the members, the invited people and the earlier rows. Case and accents don't matter.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum Finding {
+    New,
+    /// New, with the address of another person on the list, as in a household.
+    SharedAddress,
+    /// A member has this name and address.
+    Member,
+    /// Somebody with this name and address can still join, or is the subject of a vote.
+    Invited,
+    /// The name or the address suggests somebody who is a member, invited or on an earlier row.
+    Repeated,
+    /// Not a member, and the list says that the membership has ended.
+    Lapsed,
+    /// Still a member, although the list says that the membership has ended.
+    LapsedMember,
+    InvalidEmail,
+}
+
+impl Finding {
+    pub const fn is_invited_by_default(self) -> bool {
+        matches!(self, Self::New | Self::SharedAddress)
+    }
+
+    /// Whether the person is invited only if the inviter says so.
+    pub const fn needs_answer(self) -> bool {
+        matches!(self, Self::Repeated | Self::Lapsed)
+    }
+
+    pub const fn may_be_invited(self) -> bool {
+        self.is_invited_by_default() || self.needs_answer()
+    }
+}
+
 /// A stored list. The site deletes its people after 180 days, unless its action has been signed.
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
 pub struct PreparedList {
@@ -116,6 +196,9 @@ pub struct PreparedList {
     pub hands_over_register: bool,
     /// A membership officer's approval, or anybody else's proposal.
     pub prepared: PreparedAct,
+    /// The people who aren't plainly new. Those who are `repeated` are on the list: check them before you sign.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<ReviewedPerson>,
 }
 
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]

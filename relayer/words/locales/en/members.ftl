@@ -90,17 +90,32 @@ remove-summary = Remove { $name } from the group
 appoint-summary = Give { $name } the role { $role }
 field-invitees = People to invite
 hint-invitees = One person per line: their name and email address. You can paste cells straight from a spreadsheet.
-or-upload-list = Or upload the list as a CSV file
+or-upload-list = Or upload a spreadsheet or contacts file
 submit-invite = Review the list
 invite-by-vote = The group votes once on the whole list. You then send everybody a link.
 invite-as-officer = As the membership officer, you approve the list yourself. You then send everybody a link.
 act-invite = Approve invitations
 admit-one-by-one = Admit people one at a time
-already-invited = { $count ->
-        [one] { $count } person is a member or has been invited already, and will be left out.
-       *[other] { $count } people are members or have been invited already, and will be left out.
-    }
 fault-all-invited = Everybody on this list is a member or has been invited already.
+review-title = Check the list
+review-continue = Continue
+review-new = New
+review-known = Members or invited already
+review-count-repeated = Look repeated
+review-count-lapsed = Look lapsed
+review-absent = Members who aren't on this list
+field-invite-anyway = Invite these people anyway?
+hint-invite-anyway = They are left out unless you tick them. Somebody who joins twice gets two votes.
+review-member = Already a member.
+review-invited = Already invited.
+review-lapsed = The list says { $cell }.
+review-lapsed-member = The list says { $cell }, but this person is still a member.
+review-name-of-member = May be { $name }, who is already a member.
+review-name-of-invited = May be { $name }, who is already invited.
+review-name-of-row = May be { $name } in row { $row }.
+review-address-of-row = Has the same email address as { $name } in row { $row }.
+review-address-of = Has the same email address as { $name }, who is already a member or invited.
+review-address-known = Has the same email address as somebody who is already a member or invited.
 fault-invitee-email = Enter a full email address, such as ann@example.org.
 fault-invitee-weight = An invited member has one vote. The group can change that after they have joined.
 fault-invitee-twice = This person is in the list twice.
@@ -350,8 +365,8 @@ receipt-recovered = You are back in, with your roles and your money. Any recover
 receipt-recovery-plan = Saved. The next page says when it takes effect.
 data-is-erased = Your name has been erased.
 recover-another = Get back into another group
-field-invitee-file = Or upload the list as a CSV file
-hint-invitee-file = With a column of names and a column of email addresses.
+field-invitee-file = Or upload a spreadsheet or contacts file
+hint-invitee-file = Excel, OpenDocument, CSV or vCard. It can be this year's whole list: you will see who is new.
 problem-founders-awaited = The group can't vote yet, because it is waiting for its founding members to join.
 
 # A passkey for a new host name

@@ -90,17 +90,32 @@ remove-summary = Dar de baja a { $name }
 appoint-summary = Dar a { $name } el cargo { $role }
 field-invitees = Personas a invitar
 hint-invitees = Una persona por línea: su nombre y su correo. Puedes pegar celdas directamente desde una hoja de cálculo.
-or-upload-list = O sube la lista como archivo CSV
+or-upload-list = O sube una hoja de cálculo o un archivo de contactos
 submit-invite = Revisar la lista
 invite-by-vote = El grupo vota una sola vez sobre toda la lista. Después envías un enlace a cada persona.
 invite-as-officer = Como responsable de admisiones, apruebas tú la lista. Después envías un enlace a cada persona.
 act-invite = Aprobar invitaciones
 admit-one-by-one = Admitir a personas de una en una
-already-invited = { $count ->
-        [one] { $count } persona ya es miembro o ya ha sido invitada, y se omitirá.
-       *[other] { $count } personas ya son miembros o ya han sido invitadas, y se omitirán.
-    }
 fault-all-invited = Todas las personas de la lista ya son miembros o ya han sido invitadas.
+review-title = Revisa la lista
+review-continue = Continuar
+review-new = Personas nuevas
+review-known = Ya son miembros o están invitadas
+review-count-repeated = Parecen repetidas
+review-count-lapsed = Parecen de baja
+review-absent = Miembros que no están en esta lista
+field-invite-anyway = ¿Invitar igualmente a estas personas?
+hint-invite-anyway = Se omitirán si no las marcas. Quien se une dos veces tiene dos votos.
+review-member = Ya es miembro.
+review-invited = Ya tiene invitación.
+review-lapsed = La lista dice { $cell }.
+review-lapsed-member = La lista dice { $cell }, pero esta persona sigue siendo miembro.
+review-name-of-member = Puede ser { $name }, que ya es miembro.
+review-name-of-invited = Puede ser { $name }, que ya tiene invitación.
+review-name-of-row = Puede ser { $name }, de la fila { $row }.
+review-address-of-row = Tiene el mismo correo que { $name }, de la fila { $row }.
+review-address-of = Tiene el mismo correo que { $name }, que ya es miembro o tiene invitación.
+review-address-known = Tiene el mismo correo que alguien que ya es miembro o tiene invitación.
 fault-invitee-email = Escribe una dirección de correo completa, como ana@example.org.
 fault-invitee-weight = Un miembro invitado tiene un voto. El grupo puede cambiarlo cuando se haya unido.
 fault-invitee-twice = Esta persona aparece dos veces en la lista.
@@ -350,8 +365,8 @@ receipt-recovered = Has vuelto a entrar, con tus cargos y tu dinero. Si tenías 
 receipt-recovery-plan = Guardado. La página siguiente dice cuándo entra en vigor.
 data-is-erased = Tu nombre se ha borrado.
 recover-another = Volver a entrar en otro grupo
-field-invitee-file = O sube la lista como archivo CSV
-hint-invitee-file = Con una columna de nombres y otra de direcciones de correo.
+field-invitee-file = O sube una hoja de cálculo o un archivo de contactos
+hint-invitee-file = Excel, OpenDocument, CSV o vCard. Puede ser la lista completa de este año: verás quién es nuevo.
 problem-founders-awaited = El grupo aún no puede votar, porque espera a que se unan sus miembros fundadores.
 
 # A passkey for a new host name

@@ -24,7 +24,7 @@ const COLUMNS: [&str; 8] = [
 
 /// Reads a list of members, and prints its notices as warnings. With a `prefix`, addresses of other chains are refused.
 pub fn read_members(path: &Path, prefix: Option<&str>) -> Result<Vec<SeatSpec>, CliError> {
-    let list = MemberList::parse(&input::read_text(path)?);
+    let list = input::read_list(path)?;
     if list.row_count() == 0 {
         input::warn(path, &say!(display::locale(), "list-empty"));
     }
@@ -42,9 +42,12 @@ pub struct People {
 /// Like [`read_members`], for a site, which can invite the people who have no wallet.
 pub fn read_people(path: &Path, prefix: &str) -> Result<People, CliError> {
     let words = display::locale();
-    let mut list = MemberList::parse(&input::read_text(path)?);
+    let mut list = input::read_list(path)?;
     if list.row_count() == 0 {
         input::warn(path, &say!(words, "list-empty"));
+    }
+    for notice in list.repeated_invitees() {
+        input::warn(path, &words.list_notice(&notice));
     }
     let mut invitees = list.take_invitees();
     let on_paper = list.take_without_email();

@@ -6,6 +6,7 @@ use folkmoot_api::action::Action;
 use folkmoot_api::charter::Filling;
 use folkmoot_api::invitation::{BatchSpec, MEMBERSHIP_ROLE};
 use folkmoot_api::msg::{ExecuteMsg, Origin, SeatId};
+use folkmoot_services::invitations::routes::ReviewedPerson;
 use folkmoot_words::say;
 use serde::Serialize;
 
@@ -25,6 +26,9 @@ pub struct Created {
     #[serde(skip_serializing_if = "Option::is_none")]
     folder: Option<PathBuf>,
     count: u32,
+    /// Every row of an uploaded list, unless all were plainly new.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub review: Vec<ReviewedPerson>,
     #[serde(flatten)]
     approval: Approval,
     #[serde(skip)]
@@ -72,6 +76,7 @@ pub async fn ask_for_approval(
         next_command: (!session.dry_run).then_some(next_command),
         folder,
         count,
+        review: Vec::new(),
         approval,
     })
 }

@@ -16,7 +16,8 @@ use serde::Serialize;
 
 use super::create::{Created, ask_for_approval};
 use super::issue::print_links;
-use super::people::read_people;
+use super::people::{Row, read_rows};
+use super::review;
 use super::sending::{check_mail, only_match};
 use crate::args::ActingArgs;
 use crate::chain::reader::Reader;
@@ -86,28 +87,51 @@ async fn store(app: &WebApp, group: &str, list: &PeopleToInvite) -> Result<Store
     }
 }
 
-pub async fn upload(group: &str, file: &Path, sign: &ActingArgs) -> Result<Created, CliError> {
-    let people = read_people(file)?;
+fn list_of(rows: &[Row]) -> PeopleToInvite {
+    let people = rows.iter().map(|Row { person, .. }| PersonToInvite {
+        name: person.name.clone(),
+        email: Some(person.email.clone()).filter(|email| !email.is_empty()),
+        standing: person.standing,
+    });
+    PeopleToInvite {
+        people: people.collect(),
+    }
+}
+
+/// `include` has the rows of people to invite although they look repeated or lapsed.
+pub async fn upload(
+    group: &str,
+    file: &Path,
+    include: &[usize],
+    sign: &ActingArgs,
+) -> Result<Created, CliError> {
+    let mut rows = read_rows(file)?;
     let session = Session::acting(sign).await?;
     let reader = Reader::new(&session.client, group);
     let own = reader.require_seat(&session.address).await?;
+    let mut reviewed = Vec::new();
+    let work = async |app: &WebApp| {
+        if let Some(found) = review::fetch(app, group, &rows).await? {
+            review::apply(file, &found, include, &mut rows)?;
+            reviewed = found.people;
+        }
+        match session.dry_run {
+            true => Ok(None),
+            false => store(app, group, &list_of(&rows)).await.map(Some),
+        }
+    };
+    // A dry run needs no site.
+    let stored = match session.dry_run && sign.relayer.is_none() {
+        true => None,
+        false => Box::pin(WebApp::with(&SignInArgs::from(sign), work)).await?,
+    };
     let mut spec = BatchSpec {
-        count: people.len().try_into().unwrap_or(u32::MAX),
+        count: rows.len().try_into().unwrap_or(u32::MAX),
         inviter: own.seat,
-        voting: people.iter().any(|one| one.standing.is_core()),
+        voting: rows.iter().any(|row| row.person.standing.is_core()),
         list: HexBinary::from([0_u8; 32]),
     };
-    if !session.dry_run {
-        let people = people.into_iter().map(|person| PersonToInvite {
-            name: person.name,
-            email: Some(person.email),
-            standing: person.standing,
-        });
-        let list = PeopleToInvite {
-            people: people.collect(),
-        };
-        let work = async |app: &WebApp| store(app, group, &list).await;
-        let stored = WebApp::with(&SignInArgs::from(sign), work).await?;
+    if let Some(stored) = stored {
         if !stored.hides_names {
             input::warn(file, NAMES_ARE_PUBLIC);
         }
@@ -124,7 +148,14 @@ pub async fn upload(group: &str, file: &Path, sign: &ActingArgs) -> Result<Creat
         spec.list = stored.spec.list;
     }
     let next = format!("folkmoot invitation send {group} BATCH");
-    ask_for_approval(&session, group, spec, None, next).await
+    let mut created = ask_for_approval(&session, group, spec, None, next).await?;
+    if reviewed
+        .iter()
+        .any(|person| person.finding != routes::Finding::New)
+    {
+        created.review = reviewed;
+    }
+    Ok(created)
 }
 
 pub async fn send(args: &SendArgs, output: &mut Output) -> Result<(), CliError> {

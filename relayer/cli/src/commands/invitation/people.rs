@@ -2,10 +2,11 @@
 
 use std::collections::HashMap;
 use std::path::Path;
+use std::time::UNIX_EPOCH;
 
 use folkmoot_api::limits::MAX_INVITATIONS;
 use folkmoot_api::msg::Standing;
-use folkmoot_input::members::{Fault, MemberList};
+use folkmoot_input::members::{Fault, Member, MemberList};
 use serde::{Deserialize, Serialize};
 
 use crate::{CliError, display, input};
@@ -17,16 +18,43 @@ pub struct Person {
     pub standing: Standing,
 }
 
-/// Prints the file's notices as warnings.
+/// A person and where the file has them.
+pub struct Row {
+    pub person: Person,
+    pub line: usize,
+    /// The cell that says that their membership has ended.
+    pub lapsed: Option<String>,
+}
+
+/// Reads a list that no site will review. Prints the file's notices as warnings.
 pub fn read_people(path: &Path) -> Result<Vec<Person>, CliError> {
+    let list = input::read_list(path)?;
+    let repeats = list.repeated_invitees();
+    let rows = rows_of(list, Vec::new(), path)?;
+    for notice in &repeats {
+        input::warn(path, &display::locale().list_notice(notice));
+    }
+    Ok(rows.into_iter().map(|row| row.person).collect())
+}
+
+/// Reads a list for a site, which can print the link of somebody whose address is empty.
+pub fn read_rows(path: &Path) -> Result<Vec<Row>, CliError> {
+    let mut list = input::read_list(path)?;
+    let on_paper = list.take_without_email();
+    if !on_paper.is_empty() {
+        input::warn(path, &display::locale().list_without_email(&on_paper));
+    }
+    rows_of(list, on_paper, path)
+}
+
+fn rows_of(list: MemberList, on_paper: Vec<Member>, path: &Path) -> Result<Vec<Row>, CliError> {
     let words = display::locale();
     let invalid = |reason| CliError::Content {
         path: path.to_owned(),
         what: "list of people to invite",
         reason,
     };
-    let read = MemberList::parse(&input::read_text(path)?).members();
-    let (rows, notices) = read.map_err(|problems| {
+    let (mut rows, notices) = list.members().map_err(|problems| {
         invalid(
             words.list_problems(&problems, |problem, fault| match problem.fault {
                 Fault::NoWallet => format!("line {}: it has no email address", problem.line),
@@ -34,6 +62,9 @@ pub fn read_people(path: &Path) -> Result<Vec<Person>, CliError> {
             }),
         )
     })?;
+    rows.extend(on_paper);
+    rows.sort_by_key(|row| row.line);
+    let now = UNIX_EPOCH.elapsed().unwrap_or_default().as_secs();
     let count = rows.len();
     if !(1..=MAX_INVITATIONS as usize).contains(&count) {
         return Err(invalid(format!(
@@ -43,7 +74,8 @@ pub fn read_people(path: &Path) -> Result<Vec<Person>, CliError> {
     let (mut people, mut lines) = (Vec::new(), HashMap::new());
     for row in rows {
         let fail = |fault: &str| Err(invalid(format!("line {}: {fault}", row.line)));
-        let (Some(email), None) = (row.email, row.wallet) else {
+        let lapsed = row.lapse(now);
+        let (email, None) = (row.email.unwrap_or_default(), row.wallet) else {
             return fail(
                 "a person who has a wallet needs no invitation: add them with --members-file",
             );
@@ -58,10 +90,15 @@ pub fn read_people(path: &Path) -> Result<Vec<Person>, CliError> {
         {
             return fail(&format!("the same person is on line {first}"));
         }
-        people.push(Person {
+        let person = Person {
             name: row.name,
             email,
             standing: row.standing,
+        };
+        people.push(Row {
+            person,
+            line: row.line,
+            lapsed,
         });
     }
     for notice in &notices {

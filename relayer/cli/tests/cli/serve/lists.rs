@@ -1,0 +1,61 @@
+//! Lists of people that are uploaded to a group that already has members.
+
+use super::site::Site;
+use crate::cli::harness::assert_has;
+
+#[test]
+fn an_upload_names_and_leaves_out_repeated_and_lapsed_rows() {
+    let site = Site::start();
+    site.text(&["keys", "new", "ann"]);
+    let run = |list: &str, line: &str| {
+        std::fs::write(site.folder.path().join("list.csv"), list).unwrap();
+        site.run(&Vec::from_iter(line.split(' ')))
+    };
+    let founders = "Name,Email\nAnn Quill,ann@example.org\nCy Núñez,cy@example.org";
+    let create =
+        "group create --name Choir --members-file list.csv --key ann --me ann@example.org --json";
+    let created = run(founders, create).json();
+    let group = created["address"].as_str().unwrap();
+    let issued = site.json(&["invitation", "send", group, "1", "--print", "--key", "ann"]);
+    let upload = format!("invitation upload {group} list.csv --key ann");
+
+    let again = "Name,Email\nCy Nunez,cy@example.org\nAnn Quill,quill@example.org";
+    assert_has(
+        &run(again, &upload).error(),
+        &[
+            "already invited: Cy Nunez (row 2)",
+            "Row 3, Ann Quill: May be Ann Quill",
+            "--include 3",
+        ],
+    );
+    let typos = run(
+        "Name,Email\nDi,di park@example.org\nEd,\"ed,roy@example.org\"",
+        &upload,
+    )
+    .error();
+    let lines = Vec::from_iter(
+        typos
+            .lines()
+            .filter(|line| line.contains("full email address")),
+    );
+    assert_eq!(lines.len(), 2, "{typos}");
+
+    site.text(&["keys", "new", "cy"]);
+    let link = issued["links"][0]["link"].as_str().unwrap();
+    site.text(&["invitation", "claim", link, "--key", "cy"]);
+    let whole = "Name,Email,Status\nAnn Quill,ann@example.org,\nDi Park,di@example.org,\n\
+                 Ed Roy,ed@example.org,Expired\nFlo Reyes,flo@example.org,Deceased\nGus Lind,,";
+    let tried = run(whole, &format!("{upload} --dry-run --json"));
+    assert_eq!(tried.json()["count"], 2);
+    assert_has(
+        &tried.stderr,
+        &[
+            "members already: Ann Quill (row 2)",
+            "on this list: Cy Núñez",
+            "Row 5, Flo Reyes",
+        ],
+    );
+    let uploaded = run(whole, &format!("{upload} --include 4 --json")).json();
+    assert_eq!(uploaded["count"], 3);
+    assert_eq!(uploaded["review"][3]["finding"], "lapsed");
+}

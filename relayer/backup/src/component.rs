@@ -95,6 +95,7 @@ pub(crate) const COMPONENTS: [Component; 4] = [
             "bank_details",
             "payments_made",
             "bank_statements",
+            "books_settings",
         ],
     },
 ];

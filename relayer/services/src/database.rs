@@ -33,7 +33,8 @@ pub fn schema() -> Schema {
                 "0018_hosting.sql",
                 "0019_venture_pairings.sql",
                 "0020_link_evidence.sql",
-                "0021_shared_items.sql"
+                "0021_shared_items.sql",
+                "0022_treasurer.sql"
             ]
         ),
         postgres: migrations!(
@@ -52,7 +53,8 @@ pub fn schema() -> Schema {
                 "0011_hosting.sql",
                 "0012_venture_pairings.sql",
                 "0013_link_evidence.sql",
-                "0014_shared_items.sql"
+                "0014_shared_items.sql",
+                "0015_treasurer.sql"
             ]
         ),
         // With a write-ahead log, a backup blocks nobody. `FULL`, because the chain may refer to a text as soon as it is

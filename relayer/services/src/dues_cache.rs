@@ -68,6 +68,14 @@ impl DuesReport {
         }
     }
 
+    /// Returns the total that a member has paid.
+    pub(crate) fn paid_by(&self, seat: SeatId) -> Uint256 {
+        self.payers
+            .get(&seat)
+            .map(|row| row.paid)
+            .unwrap_or_default()
+    }
+
     /// Returns the first members who owe dues, by number. `seats` must be those that the report was made from.
     pub fn members(&self, seats: &Seats, limit: usize) -> Vec<MemberDues> {
         let unpaid = DuesPayments::new(seats, &[], &self.amount, &self.period);

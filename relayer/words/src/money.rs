@@ -48,7 +48,10 @@ impl Words {
 
     /// Formats an amount given in the smallest unit, without the denomination: `12.50`.
     pub fn amount(&self, amount: impl Into<Uint256>, denom: &str) -> String {
-        self.decimal(&amount.into().to_string(), self.decimals(denom), 2)
+        let decimals = self.decimals(denom);
+        // A bank writes all three decimals of a dinar, but nobody wants all six of a token.
+        let least = folkmoot_api::books::currency(denom).map_or(2, |_| decimals);
+        self.decimal(&amount.into().to_string(), decimals, least)
     }
 
     /// Formats a coin as `12.50 EUR`, or as `500 ustake` if the denomination is unknown.

@@ -57,8 +57,9 @@ const ROWS: &str = r#"
     INSERT INTO received_items VALUES ('proxy', 'post/1', 0, '', 4, 300);
     INSERT INTO link_cursors VALUES ('proxy', '0:1:0:0', '', 1);
     INSERT INTO bank_details VALUES ('g', 1, 1, 'DE89', 'w', '{}');
-    INSERT INTO payments_made VALUES ('g', 'payment', 'TX-1', 1, 1);
-    INSERT INTO bank_statements VALUES ('g', '[]');
+    INSERT INTO payments_made VALUES ('g', 'payment', 'TX-1', 1, 1, 0);
+    INSERT INTO bank_statements VALUES ('g', '[]', '{}', 'AA==');
+    INSERT INTO books_settings VALUES ('g', 'layouts', '[]');
     INSERT INTO bookmarks VALUES ('checkpoints', '[]');
     INSERT INTO member_keys VALUES ('member', 'private', 'secret', NULL);
     INSERT INTO identities VALUES ('account', 'private', 'member', 'wallet');

@@ -2,13 +2,18 @@
 
 pub(super) mod amounts;
 mod bank_details;
+mod cancel;
+mod charge;
+mod dues;
 mod entries;
 mod export;
 mod income;
 mod joint;
 pub(super) mod prepared;
+mod report;
 mod request;
 mod stakes;
+mod statement;
 mod status;
 
 use std::path::PathBuf;
@@ -83,7 +88,7 @@ enum Command {
     Import {
         #[command(flatten)]
         site: OnSite,
-        /// The bank's CSV file. It replaces the previous statement
+        /// The bank's CSV, .xlsx, .ods, OFX, CAMT.053 or MT940 file. It replaces the previous statement
         file: PathBuf,
     },
     /// Print the ledger as CSV, for a bookkeeper
@@ -102,6 +107,11 @@ enum Command {
         #[arg(long, conflicts_with = "details")]
         keep: bool,
     },
+    Statement(Box<statement::StatementArgs>),
+    Charge(Box<charge::ChargeArgs>),
+    Cancel(Box<cancel::CancelArgs>),
+    Dues(Box<dues::DuesArgs>),
+    Report(Box<report::ReportArgs>),
     RecordTransfer(Box<entries::TransferArgs>),
     Reverse(Box<entries::ReverseArgs>),
     Stake(Box<stakes::StakeArgs>),
@@ -166,6 +176,11 @@ pub async fn run(args: BooksArgs, output: &mut Output) -> Result<(), CliError> {
             return output.print(&entries::record_transfer(&args).await?);
         }
         Command::Reverse(args) => return entries::reverse(&args, output).await,
+        Command::Statement(args) => return Box::pin(statement::run(*args, output)).await,
+        Command::Charge(args) => return Box::pin(charge::run(&args, output)).await,
+        Command::Cancel(args) => return Box::pin(cancel::run(&args, output)).await,
+        Command::Dues(args) => return Box::pin(dues::run(*args, output)).await,
+        Command::Report(args) => return Box::pin(report::run(&args, output)).await,
         Command::Stake(args) => return stakes::run(*args, output).await,
         Command::Joint(command) => return joint::run(command, output).await,
         Command::Request(args) => {

@@ -8,7 +8,9 @@ use folkmoot_services::books::routes::{
     StakeStepToPrepare,
 };
 use folkmoot_services::books::{
-    self, LedgerRow, NewIncome, Order, PaymentRequest, ReversibleIncome, Status, bank_details,
+    self, Correction, DraftEntry, DuesAccount, LedgerRow, NewCharge, NewDues, NewIncome, Order,
+    OwnDues, PaymentRequest, ReportQuery, ReversibleIncome, RowSelection, RowUpdate, StatementView,
+    Status, YearReport, bank_details,
 };
 use folkmoot_services::paging::{PageQuery, Paged};
 use folkmoot_services::preflight::Mode;
@@ -38,6 +40,18 @@ pub(super) fn operations() -> Vec<Operation> {
         operation!(routes::RECEIPT, receipt),
         operation!(routes::MARK_PAID, mark_paid),
         operation!(routes::IMPORT_STATEMENT, import_statement),
+        operation!(routes::STATEMENT, statement),
+        operation!(routes::CORRECT_READING, correct_reading),
+        operation!(routes::UPDATE_ROW, update_row),
+        operation!(routes::RECORD_ROWS, record_rows),
+        operation!(routes::RECORD_CHARGE, record_charge),
+        operation!(routes::CANCEL_OWN, cancel_own),
+        operation!(routes::PROPOSE_CANCELLATION, propose_cancellation),
+        operation!(routes::RETURN_PAYMENT, return_payment),
+        operation!(routes::OWN_DUES, own_dues),
+        operation!(routes::SET_DUES, set_dues),
+        operation!(routes::ARREARS, arrears),
+        operation!(routes::REPORT, report),
         operation!(routes::PROPOSE, propose),
         operation!(routes::FUNDING, funding_summary),
         operation!(routes::OWN_MONEY, own_money),
@@ -63,7 +77,7 @@ async fn ledger(req: &RequestContext, query: PageQuery) -> Result<Paged<LedgerRo
 
 async fn record_income(req: &RequestContext, income: NewIncome) -> Prepared {
     let draft = books::record_income(req.services(), req.group()?, income, &random_token()).await?;
-    prepare_with_records(req, &draft.order.group, draft.order.message).await
+    prepare_entry(req, draft).await
 }
 
 async fn reversible(
@@ -80,7 +94,7 @@ async fn reversible(
 async fn reverse(req: &RequestContext, item: BooksItemId) -> Prepared {
     let draft =
         books::reverse_income(req.services(), req.group()?, &item.id, &random_token()).await?;
-    prepare_with_records(req, &draft.order.group, draft.order.message).await
+    prepare_entry(req, draft).await
 }
 
 async fn confirm(req: &RequestContext, step: BooksStep) -> Prepared {
@@ -105,7 +119,10 @@ async fn accept_handover(req: &RequestContext, step: BooksStep) -> Prepared {
 
 async fn request_payment(req: &RequestContext, request: PaymentRequest) -> Prepared {
     let order = books::request_payment(req.services(), req.group()?, request).await?;
-    prepare_with_records(req, &order.group, order.message).await
+    let repeats = books::receipt_warnings(req.services(), req.group()?, &order.message);
+    let mut prepared = prepare_with_records(req, &order.group, order.message).await?;
+    prepared.warnings.extend(repeats);
+    Ok(prepared)
 }
 
 async fn receipt(req: &RequestContext, (): ()) -> Result<FileContent, Refusal> {
@@ -129,6 +146,71 @@ async fn mark_paid(req: &RequestContext, payment: PaymentMade) -> Result<Done, R
 async fn import_statement(req: &RequestContext, file: FileContent) -> Result<Done, Refusal> {
     books::import_statement(req.services(), req.group()?, &file.content).await?;
     Ok(Done {})
+}
+
+async fn statement(req: &RequestContext, (): ()) -> Result<StatementView, Refusal> {
+    Ok(books::statement_view(req.services(), req.group()?).await?)
+}
+
+async fn correct_reading(
+    req: &RequestContext,
+    correction: Correction,
+) -> Result<StatementView, Refusal> {
+    books::correct_reading(req.services(), req.group()?, &correction).await?;
+    statement(req, ()).await
+}
+
+async fn update_row(req: &RequestContext, update: RowUpdate) -> Result<StatementView, Refusal> {
+    books::update_row(req.services(), req.group()?, &update).await?;
+    statement(req, ()).await
+}
+
+async fn prepare_entry(req: &RequestContext, draft: DraftEntry) -> Prepared {
+    prepare_with_records(req, &draft.order.group, draft.order.message).await
+}
+
+async fn record_rows(req: &RequestContext, selection: RowSelection) -> Prepared {
+    let draft =
+        books::record_rows(req.services(), req.group()?, &selection, &random_token()).await?;
+    prepare_entry(req, draft).await
+}
+
+async fn record_charge(req: &RequestContext, charge: NewCharge) -> Prepared {
+    let draft = books::record_charge(req.services(), req.group()?, charge, &random_token()).await?;
+    prepare_entry(req, draft).await
+}
+
+async fn cancel_own(req: &RequestContext, payment: BooksItemId) -> Result<Done, Refusal> {
+    books::cancel_own(req.services(), req.group()?, &payment.id).await?;
+    Ok(Done {})
+}
+
+async fn propose_cancellation(req: &RequestContext, step: BooksStep) -> Prepared {
+    let order = books::propose_cancellation(req.services(), req.group()?, &step.id).await?;
+    prepare(req, order, mode(step.dry_run)).await
+}
+
+async fn return_payment(req: &RequestContext, payment: BooksItemId) -> Prepared {
+    let draft =
+        books::return_payment(req.services(), req.group()?, &payment.id, &random_token()).await?;
+    prepare_entry(req, draft).await
+}
+
+async fn own_dues(req: &RequestContext, (): ()) -> Result<OwnDues, Refusal> {
+    Ok(books::own_dues(req.services(), req.group()?).await?)
+}
+
+async fn set_dues(req: &RequestContext, dues: NewDues) -> Result<OwnDues, Refusal> {
+    books::set_dues(req.services(), req.group()?, dues).await?;
+    own_dues(req, ()).await
+}
+
+async fn arrears(req: &RequestContext, query: PageQuery) -> Result<Paged<DuesAccount>, Refusal> {
+    Ok(books::arrears_page(req.services(), req.group()?, &query).await?)
+}
+
+async fn report(req: &RequestContext, query: ReportQuery) -> Result<YearReport, Refusal> {
+    Ok(books::year_report(req.services(), req.group()?, &query)?)
 }
 
 async fn propose(req: &RequestContext, input: BooksProposal) -> Prepared {

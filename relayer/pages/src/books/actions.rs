@@ -3,15 +3,16 @@
 //! Permission is checked before the fields, so that a member without the role learns that first.
 
 use folkmoot_journal::Group;
-use folkmoot_services::books::{self, DebtStep, DraftEntry, Status};
+use folkmoot_services::books::{self, DebtStep, DraftEntry, RowSelection, Status};
 
 use super::forms;
 use super::orders::{entry_summary, sign};
 use crate::error::Refusal;
-use crate::request::{Answer, Reply, RequestContext};
+use crate::paths;
+use crate::request::{Answer, RequestContext};
 
 /// `Ok(None)` if no form was posted, or if its fields have errors. The screen is then shown.
-type Outcome = Result<Option<Answer>, Refusal>;
+pub(super) type Outcome = Result<Option<Answer>, Refusal>;
 
 pub(crate) async fn handle(req: &RequestContext, group: &Group, status: &Status) -> Outcome {
     let form = req.form_value("form");
@@ -20,27 +21,51 @@ pub(crate) async fn handle(req: &RequestContext, group: &Group, status: &Status)
         forms::RECORD_INCOME => record_income(req, group).await,
         forms::REVERSE => reverse(req, group).await,
         forms::IMPORT_STATEMENT => import_statement(req, group).await,
-        forms::RECORD_MISSING => {
-            let draft = books::record_missing(req.services(), group, &req.csrf).await?;
-            sign_entry(req, draft).await.map(Some)
+        forms::RECORD_CHARGE => record_charge(req, group).await,
+        forms::RECORD_MISSING => record_rows(req, group, &RowSelection::default()).await,
+        _ => {
+            if let Some(payment) = form.strip_prefix(forms::MARK_PAID) {
+                mark_paid(req, group, payment).await
+            } else if let Some(payment) = form.strip_prefix(forms::RETURN_PAYMENT) {
+                let draft =
+                    books::return_payment(req.services(), group, payment, &req.csrf).await?;
+                sign_entry(req, draft, "submit-return-payment").await
+            } else {
+                take_step(req, group, status).await
+            }
         }
-        _ => match form.strip_prefix(forms::MARK_PAID) {
-            Some(payment) => mark_paid(req, group, payment).await,
-            None => take_step(req, group, status).await,
-        },
     }
 }
 
-async fn sign_entry(req: &RequestContext, draft: DraftEntry) -> Reply {
-    if req.wants_json() {
-        return Ok(Answer::json(draft.entry));
-    }
-    let name = match draft.entry.reversal {
-        true => "submit-reverse",
+pub(super) async fn record_rows(
+    req: &RequestContext,
+    group: &Group,
+    selection: &RowSelection,
+) -> Outcome {
+    let draft = books::record_rows(req.services(), group, selection, &req.csrf).await?;
+    let name = match selection.charges {
+        true => "submit-record-charge",
         false => "submit-record-income",
     };
+    sign_entry(req, draft, name).await
+}
+
+/// `name` is the key of the signing page's subject.
+async fn sign_entry(req: &RequestContext, draft: DraftEntry, name: &str) -> Outcome {
+    if req.wants_json() {
+        return Ok(Some(Answer::json(draft.entry)));
+    }
     let summary = entry_summary(req, &draft.entry.amount, &draft.details);
-    sign(req, Ok(draft.order), name, summary).await
+    sign(req, Ok(draft.order), name, summary).await.map(Some)
+}
+
+async fn record_charge(req: &RequestContext, group: &Group) -> Outcome {
+    books::require_recorder(req.services(), group)?;
+    let Some(charge) = forms::charge(req, group).1 else {
+        return Ok(None);
+    };
+    let draft = books::record_charge(req.services(), group, charge, &req.csrf).await?;
+    sign_entry(req, draft, "submit-record-charge").await
 }
 
 async fn record_income(req: &RequestContext, group: &Group) -> Outcome {
@@ -49,7 +74,7 @@ async fn record_income(req: &RequestContext, group: &Group) -> Outcome {
         return Ok(None);
     };
     let draft = books::record_income(req.services(), group, income, &req.csrf).await?;
-    sign_entry(req, draft).await.map(Some)
+    sign_entry(req, draft, "submit-record-income").await
 }
 
 async fn reverse(req: &RequestContext, group: &Group) -> Outcome {
@@ -58,16 +83,19 @@ async fn reverse(req: &RequestContext, group: &Group) -> Outcome {
         return Ok(None);
     };
     let draft = books::reverse_income(req.services(), group, &id, &req.csrf).await?;
-    sign_entry(req, draft).await.map(Some)
+    sign_entry(req, draft, "submit-reverse").await
 }
 
-async fn import_statement(req: &RequestContext, group: &Group) -> Outcome {
+pub(super) async fn import_statement(req: &RequestContext, group: &Group) -> Outcome {
     books::require_statement(req.services(), group)?;
     let Some(content) = forms::statement(req).1 else {
         return Ok(None);
     };
     books::import_statement(req.services(), group, content).await?;
-    Ok(Some(Answer::redirect(format!("{}#bank", req.uri.path()))))
+    Ok(Some(Answer::redirect(paths::below(
+        group.address(),
+        "statement",
+    ))))
 }
 
 async fn mark_paid(req: &RequestContext, group: &Group, payment: &str) -> Outcome {

@@ -2,7 +2,7 @@
 
 use folkmoot_api::msg::WalletSignature;
 use folkmoot_rules::SeatId;
-use folkmoot_services::books::{MAX_DETAILS, bank_details};
+use folkmoot_services::books::bank_details;
 use folkmoot_words::say;
 
 use crate::request::{Answer, Reply, RequestContext};
@@ -39,7 +39,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         return Ok(Answer::json(saved));
     }
     form.preset("bank-details", saved.current.as_deref().unwrap_or_default());
-    let details = form.lines("bank-details", MAX_DETAILS);
+    let details = form.bank_details("bank-details");
     if let Some(details) = form.submitted(details) {
         let prepared = signing::bank_details::prepare(req, group, details).await;
         page.attempt(prepared.map(|form| Answer::redirect(format!("/sign/{}", form.request))));

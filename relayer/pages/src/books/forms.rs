@@ -3,7 +3,7 @@
 use cosmwasm_std::Uint128;
 use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
 use folkmoot_journal::Group;
-use folkmoot_services::books::{self, Debt, DebtStep, EntryToConfirm, NewIncome};
+use folkmoot_services::books::{self, Debt, DebtStep, EntryToConfirm, NewCharge, NewIncome};
 use folkmoot_words::say;
 
 use crate::request::RequestContext;
@@ -14,13 +14,15 @@ use folkmoot_services::discussion::files::MAX_FILE;
 pub(super) const RECORD_INCOME: &str = "record-income";
 pub(super) const REVERSE: &str = "reverse";
 pub(super) const RECORD_MISSING: &str = "record-missing";
+pub(super) const RECORD_CHARGE: &str = "record-charge";
+/// The payment's ID follows this in the form's ID.
+pub(super) const RETURN_PAYMENT: &str = "return-payment";
 pub(super) const IMPORT_STATEMENT: &str = "import-statement";
 /// The payment's ID follows this in the form's ID.
 pub(super) const MARK_PAID: &str = "mark-paid";
 pub(super) const DISCARD_ENTRY: &str = "discard-entry";
 
 pub(super) fn income<'a>(req: &'a RequestContext, group: &Group) -> (Form<'a>, Option<NewIncome>) {
-    let cx = req.services();
     let mut form = Form::new(req, RECORD_INCOME);
     let amount = form.booked_amount(&req.usual_denom(group));
     let description = form.line("income-for", MAX_TITLE);
@@ -28,11 +30,7 @@ pub(super) fn income<'a>(req: &'a RequestContext, group: &Group) -> (Form<'a>, O
         Some(_) => None,
         None => form.optional(|form| form.seat_in("payer", group, |_| true)),
     };
-    form.preset("date", books::date_of(cx, req.now()));
-    let date = form.field("date", Control::Date, |text| {
-        let date = books::past_date(cx, text).map(|date| date.to_string());
-        date.ok_or_else(|| req.t("fault-past-day"))
-    });
+    let date = past_day(&mut form);
     let submitted = form.submitted(amount.zip(description));
     let income = submitted.map(|(amount, description)| NewIncome {
         amount,
@@ -41,6 +39,30 @@ pub(super) fn income<'a>(req: &'a RequestContext, group: &Group) -> (Form<'a>, O
         date,
     });
     (form, income)
+}
+
+fn past_day(form: &mut Form<'_>) -> Option<String> {
+    let req = form.req;
+    let cx = req.services();
+    form.preset("date", books::date_of(cx, req.now()));
+    form.field("date", Control::Date, |text| {
+        let date = books::past_date(cx, text).map(|date| date.to_string());
+        date.ok_or_else(|| req.t("fault-past-day"))
+    })
+}
+
+pub(super) fn charge<'a>(req: &'a RequestContext, group: &Group) -> (Form<'a>, Option<NewCharge>) {
+    let mut form = Form::new(req, RECORD_CHARGE);
+    let amount = form.booked_amount(&req.usual_denom(group));
+    let description = form.line("income-for", MAX_TITLE);
+    let date = past_day(&mut form);
+    let submitted = form.submitted(amount.zip(description));
+    let charge = submitted.map(|(amount, description)| NewCharge {
+        amount,
+        description,
+        date,
+    });
+    (form, charge)
 }
 
 /// The input is the ID of the income to reverse, which needn't be among the listed `items`. Returns `None` if there is
@@ -112,6 +134,15 @@ pub(super) fn handover<'a>(req: &'a RequestContext, id: &str) -> Form<'a> {
 }
 
 impl Form<'_> {
+    /// A text that says where to send money. A mistyped IBAN in it is an error.
+    pub(super) fn bank_details(&mut self, name: &'static str) -> Option<String> {
+        let details = self.lines(name, books::MAX_DETAILS)?;
+        if let Some(fault) = books::iban_fault(self.req.services(), &details) {
+            self.add_error(name, fault);
+        }
+        Some(details)
+    }
+
     /// An amount above zero in the currency of the books. Returns it in the smallest unit.
     pub(super) fn booked_amount(&mut self, denom: &str) -> Option<u64> {
         let words = &self.req.words;

@@ -1,5 +1,6 @@
 //! Links into the books, for other pages.
 
+use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_services::books::{self, ReceiptFile, TaskKind};
 use folkmoot_words::say;
@@ -8,6 +9,36 @@ use crate::error::Refusal;
 use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::{Link, Text};
+
+/// A receipt that a page shows as a picture.
+#[derive(Template)]
+#[template(path = "components/receipt_photo.html")]
+pub(crate) struct Photo {
+    link: Text,
+}
+
+impl askama::filters::HtmlSafe for Photo {}
+
+impl Photo {
+    pub(crate) fn of(req: &RequestContext, group: &str, file: &ReceiptFile) -> Option<Self> {
+        file.is_photo().then(|| Self {
+            link: receipt_link(req, group, file),
+        })
+    }
+}
+
+/// Returns the key, the linked sentence and the Unix time of each recent charge and reversal.
+pub(crate) fn announcements(req: &RequestContext, group: &Group) -> Vec<(String, Link, u64)> {
+    let all = books::announcements(req.services(), group).into_iter();
+    let links = all.map(|announcement| {
+        let link = Link {
+            label: announcement.sentence,
+            href: paths::below(group.address(), "treasury#movements"),
+        };
+        (announcement.key, link, announcement.at)
+    });
+    links.collect()
+}
 
 pub(crate) fn receipt_link(req: &RequestContext, group: &str, file: &ReceiptFile) -> Text {
     let path = paths::below(group, &format!("payments/receipts/{}", file.id));
@@ -29,6 +60,7 @@ pub(crate) async fn tasks(
         let is_joint = task.group.address() != home.address();
         let page = match task.kind {
             TaskKind::BankDetails => "bank-details",
+            TaskKind::PayDues => "dues",
             _ if is_joint => "treasury",
             _ => "books",
         };

@@ -2,20 +2,25 @@
 
 pub(crate) mod actions;
 pub(crate) mod bank_details;
+pub(crate) mod cancelling;
 pub(crate) mod decisions;
+pub(crate) mod dues;
 mod forms;
 pub(crate) mod funding;
 mod links;
 mod orders;
+pub(crate) mod report;
 pub(crate) mod request;
 pub(crate) mod screen;
+pub(crate) mod statement;
+pub(crate) mod statement_row;
 mod unpaid;
 mod work;
 
 use folkmoot_journal::Group;
 use folkmoot_services::books;
 pub(crate) use folkmoot_services::books::{Line, Payment, consequences, latest_lines};
-pub(crate) use links::{receipt_link, tasks};
+pub(crate) use links::{Photo, announcements, receipt_link, tasks};
 pub(crate) use unpaid::Unpaid;
 pub(crate) use work::Work;
 
@@ -25,6 +30,22 @@ impl RequestContext {
     /// Returns the denomination of a group's books, if it keeps any.
     pub(crate) fn books_denom(&self, group: &Group) -> Option<String> {
         books::denom(self.services(), group)
+    }
+
+    /// Formats an amount of a currency such as `EUR`, given in its smallest unit.
+    fn price(&self, units: i64, currency: &str) -> String {
+        let denom = folkmoot_api::books::denom(currency);
+        self.words.price(
+            units,
+            self.words.decimals(&denom),
+            &self.words.denomination(&denom),
+        )
+    }
+
+    /// Formats a day that is written as `2027-01-04`, with its year.
+    fn full_day(&self, day: &str) -> String {
+        self.words
+            .full_date(self.words.read_date(day).unwrap_or_default())
     }
 
     /// Returns the denomination in which a group usually counts.

@@ -5,7 +5,7 @@ use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
 use folkmoot_journal::Group;
 use folkmoot_services::books::funding::running_round;
 use folkmoot_services::books::{
-    self, MAX_DETAILS, MAX_RECEIPT, MAX_TEXT, NewReceipt, Payee, PaymentRequest, bank_details,
+    self, MAX_RECEIPT, MAX_TEXT, NewReceipt, Payee, PaymentRequest, bank_details,
 };
 use folkmoot_services::membership::Membership;
 use folkmoot_services::permissions::Operation;
@@ -16,7 +16,7 @@ use super::orders::sign;
 use crate::discussion::meeting::motions::add_meeting_field;
 use crate::discussion::threads;
 use crate::request::{Answer, Reply, RequestContext};
-use crate::ui::{Buttons, Form, FormScreen, Notice, Page, Text};
+use crate::ui::{Buttons, Form, FormScreen, Layout, Notice, Page, Text};
 use crate::{discussion, paths};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -164,7 +164,7 @@ fn read_from_round(form: &mut Form<'_>, group: &Group, denom: &str) -> bool {
 
 fn read_supplier(form: &mut Form<'_>) -> Option<Payee> {
     let name = form.line("supplier", MAX_NAME);
-    let details = form.optional(|form| form.lines("supplier-bank", MAX_DETAILS));
+    let details = form.optional(|form| form.bank_details("supplier-bank"));
     Some(Payee::Supplier {
         name: name?,
         bank_details: details.unwrap_or_default(),
@@ -188,7 +188,7 @@ fn read_receipt(form: &mut Form<'_>) -> Option<NewReceipt> {
     let req = form.req;
     let name = form.optional(|form| form.file(MAX_TITLE));
     form.describe_as("receipt");
-    form.limit_file_size(MAX_RECEIPT as u64);
+    form.lay_out(Layout::Photo(MAX_RECEIPT as u64));
     let name = name?;
     let bytes = req.file.len();
     if !(1..=MAX_RECEIPT).contains(&bytes) {
@@ -258,13 +258,19 @@ async fn submit(
         Payee::Supplier { name, .. } => req.words.quoted(name),
         Payee::Group(address) => req.group_link(address).text,
     };
-    let summary = vec![
+    let mut summary = vec![
         ("payment-for", req.words.foreign(&request.description)),
         ("amount", req.words.money(&Coin::new(request.amount, denom))),
         ("to", payee),
     ];
-    let order = books::request_payment(cx, group, request).await;
-    sign(req, order, "act-spend-allowance", summary).await
+    let order = books::request_payment(cx, group, request).await?;
+    let repeats = books::receipt_warnings(cx, group, &order.message);
+    summary.extend(
+        repeats
+            .into_iter()
+            .map(|warning| ("repeated-receipt", warning)),
+    );
+    sign(req, Ok(order), "act-spend-allowance", summary).await
 }
 
 pub(crate) async fn receipt(req: &RequestContext) -> Reply {

@@ -3,12 +3,13 @@
 use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_services::books::{
-    self, LEDGER_COLUMNS, LedgerRow, Reconciliation, Status, UNREADABLE_STATEMENT,
+    self, HeldBalance, LEDGER_COLUMNS, LedgerRow, Reconciliation, Status, UNREADABLE_STATEMENT,
 };
 use folkmoot_words::say;
 
 use super::work::Work;
 use super::{actions, forms};
+use crate::paths;
 use crate::request::{Answer, Reply, RequestContext};
 use crate::ui::{Form, Page, Pager, Text};
 
@@ -17,6 +18,8 @@ use crate::ui::{Form, Page, Pager, Text};
 struct Screen<'a> {
     req: &'a RequestContext,
     lead: String,
+    /// The path of the group's overview.
+    base: String,
     work: Work<'a>,
     /// False for a joint group, whose money is on its account holder's statement.
     has_account: bool,
@@ -27,23 +30,23 @@ struct Screen<'a> {
     forms: Option<Forms<'a>>,
 }
 
-/// The comparison with the bank's statement, with one page of each of its lists.
+/// The outcome of the comparison with the bank's statement. The treasurer works through its rows on their own page.
 struct Bank {
     agrees: bool,
     summary: String,
-    missing: (Vec<String>, Pager),
+    /// How many rows need the treasurer.
+    open_rows: Option<String>,
     absent: (Vec<String>, Pager),
-    unexplained: (Vec<String>, Pager),
 }
 
 impl Bank {
     fn new(page: &Page<'_>, report: Reconciliation) -> Self {
+        let count = report.missing.len() + report.unexplained.len() + report.questions.len();
         Self {
             agrees: report.agrees,
             summary: report.summary,
-            missing: page.paginate("missing", report.missing),
+            open_rows: (count > 0).then(|| say!(page.req.words, "bank-open-rows", count = count)),
             absent: page.paginate("absent", report.absent),
-            unexplained: page.paginate("unexplained", report.unexplained),
         }
     }
 }
@@ -51,7 +54,7 @@ impl Bank {
 struct Forms<'a> {
     income: Form<'a>,
     import: Form<'a>,
-    record_missing: Form<'a>,
+    charge: Form<'a>,
     reverse: Option<Form<'a>>,
     reverse_pager: Pager,
 }
@@ -61,6 +64,7 @@ impl<'a> Forms<'a> {
     fn new(page: &mut Page<'a>, group: &Group, file_error: Option<String>) -> Self {
         let req = page.req;
         let (income, _) = forms::income(req, group);
+        let (charge, _) = forms::charge(req, group);
         let (mut import, _) = forms::statement(req);
         if let Some(error) = file_error {
             import.add_error("file", error);
@@ -68,13 +72,13 @@ impl<'a> Forms<'a> {
         let items = books::reversible(req.services(), group);
         let (items, reverse_pager) = page.paginate_lazily("reversible", items);
         let reverse = forms::reversal(req, group, items).map(|(form, _)| form);
-        for form in [&income, &import].into_iter().chain(&reverse) {
+        for form in [&income, &charge, &import].into_iter().chain(&reverse) {
             page.check(form);
         }
         Self {
             income,
             import,
-            record_missing: Form::new(req, forms::RECORD_MISSING),
+            charge,
             reverse,
             reverse_pager,
         }
@@ -107,8 +111,9 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         req,
         work: Work::new(&mut page, group, &status),
         lead: lead(req, group, &status),
+        base: paths::group(group.address()),
         has_account: status.joint.is_none() && group.budget().is_none(),
-        held: held(req, &status),
+        held: held(req, &status.held),
         forms: status
             .may_record
             .then(|| Forms::new(&mut page, group, file_error)),
@@ -139,9 +144,9 @@ fn lead(req: &RequestContext, group: &Group, status: &Status) -> String {
     }
 }
 
-fn held(req: &RequestContext, status: &Status) -> Vec<String> {
+pub(super) fn held(req: &RequestContext, balances: &[HeldBalance]) -> Vec<String> {
     let words = &req.words;
-    let sentences = status.held.iter().map(|held| {
+    let sentences = balances.iter().map(|held| {
         let budget = req
             .chain
             .group(&held.venture.address)

@@ -3,12 +3,13 @@
 use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_services::books::{
-    AccountHandover, Debt, DebtStep, EntryToConfirm, PaymentToMake, RequestToPayIn, Status,
+    AccountHandover, Debt, DebtStep, EntryToConfirm, PaymentToMake, PaymentToReturn,
+    RequestToPayIn, Status,
 };
 use folkmoot_words::say;
 
 use super::forms;
-use super::links::receipt_link;
+use super::links::{Photo, receipt_link};
 use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::{Buttons, Form, Page, Pager, Text};
@@ -22,6 +23,7 @@ pub(crate) struct Work<'a> {
     confirming: String,
     to_pay: Vec<Card<'a>>,
     to_pay_pager: Pager,
+    to_return: Vec<Card<'a>>,
     requests: Vec<Card<'a>>,
     debts: Vec<Card<'a>>,
 }
@@ -32,6 +34,7 @@ struct Card<'a> {
     heading: String,
     items: Vec<String>,
     lines: Vec<Text>,
+    photo: Option<Photo>,
     note: Option<String>,
     bank_details: Option<String>,
     warning: Option<String>,
@@ -39,6 +42,8 @@ struct Card<'a> {
     is_own: bool,
     form: Option<Form<'a>>,
     buttons: Buttons,
+    /// Leads to the ways of cancelling a payment.
+    cancel: Option<Text>,
 }
 
 impl askama::filters::HtmlSafe for Work<'_> {}
@@ -58,6 +63,11 @@ impl<'a> Work<'a> {
             }),
             to_pay: Vec::new(),
             to_pay_pager,
+            to_return: status
+                .to_return
+                .iter()
+                .map(|payment| return_card(req, group, payment))
+                .collect(),
             requests: Vec::new(),
             debts: Vec::new(),
         };
@@ -65,7 +75,7 @@ impl<'a> Work<'a> {
             work.to_confirm.push(entry_card(req, entry));
         }
         for payment in payments {
-            work.to_pay.push(payment_card(page, payment));
+            work.to_pay.push(payment_card(page, group, payment));
         }
         for request in &status.share_requests {
             work.requests.push(request_card(req, request));
@@ -92,6 +102,9 @@ impl<'a> Work<'a> {
         if !req.query_param("paid").is_empty() {
             page.success(req.t("marked-paid"));
         }
+        if !req.query_param("cancelled").is_empty() {
+            page.success(req.t("payment-cancelled"));
+        }
         work
     }
 }
@@ -110,7 +123,7 @@ fn entry_card<'a>(req: &'a RequestContext, entry: &EntryToConfirm) -> Card<'a> {
     }
 }
 
-fn payment_card<'a>(page: &mut Page<'a>, payment: &PaymentToMake) -> Card<'a> {
+fn payment_card<'a>(page: &mut Page<'a>, group: &Group, payment: &PaymentToMake) -> Card<'a> {
     let req = page.req;
     let words = &req.words;
     let (form, _) = forms::mark_paid(req, &payment.id);
@@ -152,6 +165,34 @@ fn payment_card<'a>(page: &mut Page<'a>, payment: &PaymentToMake) -> Card<'a> {
         warning: payment.warning.clone(),
         is_own: payment.may_pay,
         form: payment.may_pay.then_some(form),
+        photo: payment
+            .receipt
+            .as_ref()
+            .and_then(|file| Photo::of(req, payer, file)),
+        cancel: (payment.may_cancel || payment.may_propose_cancelling)
+            .then(|| req.link("page-cancel-payment", cancel_path(group, &payment.id))),
+        ..Card::default()
+    }
+}
+
+fn cancel_path(group: &Group, payment: &str) -> String {
+    paths::with(
+        &paths::below(group.address(), "payments/cancel"),
+        &[("id", payment)],
+    )
+}
+
+fn return_card<'a>(req: &'a RequestContext, group: &Group, payment: &PaymentToReturn) -> Card<'a> {
+    let vote = req.link("books-put-to-vote", cancel_path(group, &payment.id));
+    let takes_entry = payment.may_return && !payment.needs_decision;
+    Card {
+        heading: payment.heading.clone(),
+        note: payment
+            .needs_decision
+            .then(|| req.t("problem-return-needs-decision")),
+        is_own: payment.may_return,
+        form: takes_entry.then(|| Form::about(req, forms::RETURN_PAYMENT, &payment.id)),
+        buttons: Buttons::new(payment.needs_decision.then_some(vote)),
         ..Card::default()
     }
 }

@@ -32,7 +32,7 @@ impl Upload {
     pub(crate) fn group(head: &Parts) -> Option<&str> {
         let (group, page) = head.uri.path().strip_prefix("/groups/")?.split_once('/')?;
         let takes_files = ["logo", "invitations", "books", "payments/new", "move"].contains(&page)
-            || ["documents", "propose/document"].contains(&page)
+            || ["statement", "documents", "propose/document"].contains(&page)
             || page.starts_with("threads/")
             || page.starts_with("proposals/") && page.ends_with("/talk");
         (takes_files && head.method == Method::POST).then_some(group)

@@ -158,7 +158,7 @@ fn group_routes() -> Router<Pages> {
         .route("/house", page!(house::show, await))
         .route("/treasury", page!(money::show, await))
         .route("/sharing", page!(crate::commons::start::show, await))
-        .route("/dues", page!(dues::show))
+        .route("/dues", page!(dues::show, await))
         .route("/delegations", page!(delegations::show))
         .route("/health", page!(health::show))
         .route("/seats/{id}/restore", page!(recovery::restore::show, await))
@@ -167,9 +167,13 @@ fn group_routes() -> Router<Pages> {
         .route("/move", page!(transfer::show, await))
         .route("/books", page!(books::screen::show, await))
         .route("/books/{kind}", page!(books::decisions::show, await))
+        .route("/statement", page!(books::statement::show, await))
+        .route("/statement/{id}", page!(books::statement_row::show, await))
+        .route("/report", page!(books::report::show))
         .route("/bank-details", page!(books::bank_details::show, await))
         .route("/funding/{kind}", page!(books::funding::steps::show, await))
         .route("/own-money", page!(books::funding::show, await))
+        .route("/payments/cancel", page!(books::cancelling::show, await))
         .route("/payments/new", page!(books::request::show, await))
         .route(
             "/payments/receipts/{id}",

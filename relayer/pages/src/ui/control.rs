@@ -13,6 +13,8 @@ pub(crate) enum Layout {
     Sentence(String, String),
     /// A file input that refuses a file of more bytes than this before it is sent.
     SizeLimit(u64),
+    /// Like `SizeLimit`, but a large photo is shrunk instead of being refused.
+    Photo(u64),
 }
 
 /// The HTML control of a field.

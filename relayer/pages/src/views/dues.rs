@@ -5,8 +5,10 @@ use cosmwasm_std::Coin;
 use folkmoot_journal::Group;
 use folkmoot_services::books;
 use folkmoot_services::dues_cache::DuesReport;
+use folkmoot_services::permissions::Operation;
 use folkmoot_words::say;
 
+use crate::books::dues::StandingDues;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Bar, Control, Form, Page, Table};
 
@@ -15,6 +17,9 @@ use crate::ui::{Bar, Control, Form, Page, Table};
 struct Screen<'a> {
     req: &'a RequestContext,
     filter: Form<'a>,
+    /// Set for a visitor who reads the group's books.
+    standing: Option<StandingDues<'a>>,
+    may_compare: bool,
     report: Option<Report>,
 }
 
@@ -25,9 +30,14 @@ struct Report {
     others: Table,
 }
 
-pub(crate) fn show(req: &RequestContext) -> Reply {
+pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, words) = (req.group()?, &req.words);
     let mut page = Page::named(req, "dues");
+    let may_read = req.services().may(group, Operation::ReadBooks);
+    let standing = match req.books_denom(group).filter(|_| may_read) {
+        Some(denom) => Some(StandingDues::new(&mut page, group, &denom).await?),
+        None => None,
+    };
     let mut form = Form::filter(req);
     let held = group
         .state
@@ -65,6 +75,8 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
     page.screen(&Screen {
         req,
         filter: form,
+        standing,
+        may_compare: req.services().may(group, Operation::ReadArrears),
         report,
     });
     page.finish()

@@ -50,6 +50,7 @@ struct Effect<'a> {
     exact: Option<String>,
     changes: Option<Changes>,
     details: Vec<Text>,
+    receipt: Option<books::Photo>,
     /// The founding members of a subgroup.
     members: Vec<Sentence>,
     /// The proposal that this action makes in a joint group.
@@ -430,6 +431,9 @@ impl<'a> Effect<'a> {
             let name = payment.payee.name(req.services(), group);
             return Some(Self {
                 summary: say!(words, "pay-member", coins = coins, name = name),
+                receipt: payment
+                    .receipt_file()
+                    .and_then(|file| books::Photo::of(req, group.address(), &file)),
                 details: Vec::from_iter(
                     payment
                         .receipt_file()

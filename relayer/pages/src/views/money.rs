@@ -171,8 +171,10 @@ fn other_actions(req: &RequestContext, group: &Group) -> Vec<Text> {
         let may_record = take_back_limit(cx, group).is_ok() && cx.may(group, Operation::KeepBooks);
         let href = paths::below(group.address(), "funding/record");
         let record = may_record.then(|| req.link("page-funding-record", href));
+        let report = cx.may(group, Operation::ReadBooks) && req.books_denom(group).is_some();
         return [page("bank-details"), page("dues")]
             .into_iter()
+            .chain(report.then(|| page("report")))
             .chain(record)
             .collect();
     }

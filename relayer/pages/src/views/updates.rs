@@ -24,6 +24,7 @@ pub(super) async fn of(
         all.push((update.key, describe(req, group, &update.event), update.at));
     }
     if req.signed_in().is_some() {
+        all.extend(crate::books::announcements(req, group));
         let since = req.clock().saturating_sub(RECENT.0);
         for (link, at) in recent_topics(req, group, since).await? {
             all.push((format!("update{}", link.href), link, at));

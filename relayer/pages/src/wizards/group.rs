@@ -13,8 +13,7 @@ use folkmoot_presets::Preset;
 use folkmoot_services::founding::{NewGroup, Permission};
 use folkmoot_words::{Words, say};
 
-use super::group_fields::{self, CURRENCIES};
-use super::{founder_link, partner};
+use super::{founder_link, group_fields, partner};
 use crate::error::Refusal;
 use crate::forms::{JOINT_PRESETS, JointRule};
 use crate::founding;
@@ -281,6 +280,10 @@ impl Screen<'_> {
             .filter(|(_, value)| !value.is_empty())
             .chain([id])
             .collect()
+    }
+
+    fn currencies(&self) -> Vec<(&'static str, String)> {
+        group_fields::currencies(&self.req.words)
     }
 
     /// Whether an option is chosen. Private is the default, and so are books on a site whose own coins have no value.

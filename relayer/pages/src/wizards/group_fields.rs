@@ -10,17 +10,36 @@ use folkmoot_presets::{Adjustment, Setting, deciding};
 use folkmoot_rules::{Preset, Ratio};
 use folkmoot_services::founding::{NewGroup, Person};
 use folkmoot_words::{Language, Words, say};
+use iso_currency::Currency;
 
 use crate::forms::{JOINT_PRESETS, JointRule, preset};
 use crate::mail::public_address;
 use crate::register::{Privacy, Profile};
 use crate::ui::{Control, Form, People};
 
-/// The currencies that the wizard offers. A group can record income in any other with the command line.
-pub(super) const CURRENCIES: [&str; 24] = [
-    "EUR", "USD", "GBP", "ARS", "AUD", "BRL", "CAD", "CHF", "CLP", "COP", "CZK", "DKK", "INR",
-    "JPY", "KES", "KRW", "MXN", "NOK", "NZD", "PEN", "PLN", "SEK", "UYU", "ZAR",
-];
+/// The currencies that the wizard offers first.
+const COMMON_CURRENCIES: [&str; 3] = ["EUR", "USD", "GBP"];
+
+/// Returns the code and the label of every ISO 4217 currency. Metals and other codes without a smallest unit aren't money
+/// that books can count. The standard has names only in English.
+pub(super) fn currencies(words: &Words) -> Vec<(&'static str, String)> {
+    let all = (1..1_000).filter_map(Currency::from_numeric);
+    let mut all = Vec::from_iter(all.filter(|currency| currency.exponent().is_some()));
+    all.sort_by_key(|currency| {
+        let place = COMMON_CURRENCIES
+            .iter()
+            .position(|code| *code == currency.code());
+        (place.unwrap_or(COMMON_CURRENCIES.len()), currency.code())
+    });
+    let labelled = all.into_iter().map(|currency| match words.language {
+        Language::English => (
+            currency.code(),
+            format!("{} · {}", currency.code(), currency.name()),
+        ),
+        Language::Spanish => (currency.code(), currency.code().to_owned()),
+    });
+    labelled.collect()
+}
 
 /// Reads the fields of every step. All the members of a partner in a joint venture need a wallet. With
 /// `skips_summary`, notices about its list of members count as errors until they are confirmed.
@@ -30,7 +49,10 @@ pub(super) const CURRENCIES: [&str; 24] = [
 pub(super) fn read(form: &mut Form<'_>, is_partner: bool, skips_summary: bool) -> Option<NewGroup> {
     let name = form.line("name", MAX_NAME);
     let purpose = form.optional(|form| form.line("purpose", MAX_TITLE));
-    let currency = form.optional(|form| form.name_among("currency", CURRENCIES));
+    let codes = currencies(&form.req.words)
+        .into_iter()
+        .map(|(code, _)| code);
+    let currency = form.optional(|form| form.name_among("currency", codes));
     let privacy = form.optional(|form| form.term("privacy", &Privacy::ALL, Privacy::as_str));
     let denom = currency.as_deref().map(books::denom);
     let preset = preset(form, |name| !JOINT_PRESETS.contains(&name));

@@ -8,7 +8,7 @@ use sqlx::{AnyConnection, AnyExecutor, FromRow};
 
 use super::discussion::{ArchivedDiscussion, PostFilter};
 use crate::context::Context;
-use crate::database::{Database, insert_rows};
+use crate::database::{Database, Flag, insert_rows};
 use crate::error::Error;
 use crate::register::Profile;
 use crate::secret::random_token;
@@ -27,6 +27,8 @@ pub struct Archive {
     pub(super) texts: Vec<TextRow>,
     pub(super) invitees: Vec<InviteeRow>,
     payments_made: Vec<PaymentRow>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    books_settings: Vec<SettingRow>,
     pub(super) discussion: ArchivedDiscussion,
 }
 
@@ -67,14 +69,19 @@ struct PaymentRow {
     reference: String,
     seat: i64,
     at: i64,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    cancelled: bool,
 }
 
-from_row!(PaymentRow {
-    payment,
-    reference,
-    seat,
-    at
-});
+from_row!(PaymentRow { payment, reference, seat, at, cancelled as Flag });
+
+#[derive(Serialize, Deserialize)]
+struct SettingRow {
+    name: String,
+    value: String,
+}
+
+from_row!(SettingRow { name, value });
 
 /// Whether this site has a register or a discussion for the group. An empty register counts only beside erased posts,
 /// which a second import would bring back.
@@ -124,6 +131,7 @@ impl Archive {
             invitees: rows(cx.db, group, "SELECT * FROM invitees WHERE grp = $1 AND list NOT IN (SELECT hash FROM private_texts WHERE grp = $1 AND hidden = 1)").await?,
             texts: rows(cx.db, group, "SELECT * FROM private_texts WHERE grp = $1 AND hidden = 0").await?,
             payments_made: rows(cx.db, group, "SELECT * FROM payments_made WHERE grp = $1").await?,
+            books_settings: rows(cx.db, group, "SELECT * FROM books_settings WHERE grp = $1").await?,
             discussion: ArchivedDiscussion::read(cx, group, includes).await?,
         })
     }
@@ -189,13 +197,22 @@ impl Archive {
                 .await?;
         }
         for row in &self.payments_made {
-            let columns = ["grp", "payment", "reference", "seat", "at"];
+            let columns = ["grp", "payment", "reference", "seat", "at", "cancelled"];
             sqlx::query(insert_rows("payments_made", &columns, 1))
                 .bind(&self.group)
                 .bind(&row.payment)
                 .bind(&row.reference)
                 .bind(row.seat)
                 .bind(row.at.max(0))
+                .bind(i64::from(row.cancelled))
+                .execute(&mut *db)
+                .await?;
+        }
+        for row in &self.books_settings {
+            sqlx::query(insert_rows("books_settings", &["grp", "name", "value"], 1))
+                .bind(&self.group)
+                .bind(&row.name)
+                .bind(&row.value)
                 .execute(&mut *db)
                 .await?;
         }

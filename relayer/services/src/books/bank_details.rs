@@ -7,7 +7,7 @@ use folkmoot_protocol::site::BankDetails;
 use folkmoot_rules::SeatId;
 use serde_json::json;
 
-use super::input::{MAX_DETAILS, check_text, invalid};
+use super::input::{check_bank_details, invalid};
 use crate::context::Context;
 use crate::error::Error;
 use crate::permissions::Operation;
@@ -119,7 +119,7 @@ pub fn check_change<'g>(
     if details.trim().is_empty() {
         return Err(invalid("the bank details are empty".to_owned()));
     }
-    check_text("text of the bank details", details, MAX_DETAILS)?;
+    check_bank_details(cx, details)?;
     Ok(seat)
 }
 

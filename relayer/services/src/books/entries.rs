@@ -12,7 +12,7 @@ use super::access::{
 };
 use super::decisions::{proposal_of, propose};
 use super::names::member_name;
-use super::records::{Income, describe};
+use super::records::{EntryKind, Income, describe};
 use super::types::{EntryToConfirm, Order};
 use crate::context::Context;
 use crate::error::Error;
@@ -95,9 +95,13 @@ fn details(cx: Context<'_>, group: &Group, recorded: &RecordedEntry) -> Vec<Stri
 pub(super) fn list(cx: Context<'_>, group: &Group) -> Vec<EntryToConfirm> {
     let items = group.history.pending_entries().map(|recorded| {
         let entry = &recorded.entry;
-        let key = match entry.reversal {
-            true => "pending-reversal",
-            false => "pending-income",
+        let record = Income::find(cx, group, &entry.reference, &entry.amount);
+        let key = match (record.map(|record| record.kind), entry.reversal) {
+            (Some(EntryKind::Charge), true) => "pending-charge",
+            (Some(EntryKind::Charge), false) => "pending-charge-reversal",
+            (Some(EntryKind::Return(_)), false) => "pending-return",
+            (_, true) => "pending-reversal",
+            (_, false) => "pending-income",
         };
         EntryToConfirm {
             id: entry.reference.clone(),

@@ -1,21 +1,24 @@
-//! Records income and reversals.
+//! Records income, charges and reversals.
 //!
 //! Each operation takes a secret `key`. The same key and input give the same entry, and the contract lets only one such
 //! entry wait, so a request that is sent twice records once.
 
 use std::collections::HashSet;
 
-use cosmwasm_std::Coin;
+use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::Entry;
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
+use folkmoot_rules::SeatId;
+use folkmoot_words::say;
 
 use super::access::{denom, record_order, require_books, require_recorder, require_running};
 use super::input::{check_amount, check_line, date_of, invalid, past_date};
 use super::lines::{Source, latest_entry_lines};
 use super::position::LinePosition;
-use super::records::{Income, IncomeItem, ItemId};
-use super::types::{DraftEntry, NewIncome, ReversibleIncome};
+use super::records::{EntryKind, Income, IncomeItem, ItemId};
+use super::shares::unspent;
+use super::types::{DraftEntry, NewCharge, NewIncome, ReversibleIncome};
 use crate::context::Context;
 use crate::error::Error;
 use crate::paging::{PageQuery, PageRequest, Paged};
@@ -30,12 +33,15 @@ pub(super) async fn draft(
 ) -> Result<DraftEntry, Error> {
     let denom = require_running(cx, group)?;
     let recorder = require_recorder(cx, group)?;
+    if income.kind == EntryKind::Charge && income.lowers_balance() {
+        check_covered(cx, group, &Coin::new(income.total(), &denom))?;
+    }
     let secret = format!("{key} {}", group.history.entries().len());
     let text = PrivateText::record(income).salted_by(&secret);
     let entry = Entry {
         amount: Coin::new(income.total(), &denom),
         reference: text.reference().to_string(),
-        reversal: income.reverses.is_some(),
+        reversal: income.lowers_balance(),
     };
     cx.keep_private(group.address(), &[text]).await?;
     Ok(DraftEntry {
@@ -45,21 +51,39 @@ pub(super) async fn draft(
     })
 }
 
-pub async fn record_income(
-    cx: Context<'_>,
-    group: &Group,
-    new: NewIncome,
-    key: &str,
-) -> Result<DraftEntry, Error> {
+/// Refuses a charge that the contract would refuse even after all waiting income has been confirmed.
+fn check_covered(cx: Context<'_>, group: &Group, charge: &Coin) -> Result<(), Error> {
+    let waiting = group
+        .history
+        .pending_entries()
+        .map(|recorded| &recorded.entry);
+    let income = waiting.filter(|entry| !entry.reversal && entry.amount.denom == charge.denom);
+    let limit = income
+        .map(|entry| entry.amount.amount)
+        .fold(unspent(group, &charge.denom), Uint256::saturating_add);
+    if charge.amount <= limit {
+        return Ok(());
+    }
+    Err(Error::conflict("charge-too-large").because(say!(
+        cx.words,
+        "charge-limit",
+        amount = cx.words.money(charge),
+        limit = cx.words.money(&Coin::new(limit, &charge.denom))
+    )))
+}
+
+pub(super) fn check_payer(group: &Group, payer: Option<SeatId>) -> Result<(), Error> {
+    match payer.filter(|seat| group.state.seats.get(*seat).is_none()) {
+        Some(seat) => Err(invalid(format!("the group has no member {seat}"))),
+        None => Ok(()),
+    }
+}
+
+fn checked_item(cx: Context<'_>, group: &Group, new: NewIncome) -> Result<IncomeItem, Error> {
     require_recorder(cx, group)?;
     check_amount(new.amount)?;
     check_line("description", &new.description, MAX_TITLE)?;
-    if let Some(seat) = new
-        .payer
-        .filter(|seat| group.state.seats.get(*seat).is_none())
-    {
-        return Err(invalid(format!("the group has no member {seat}")));
-    }
+    check_payer(group, new.payer)?;
     let today = date_of(cx, cx.now());
     let date = match &new.date {
         Some(text) => past_date(cx, text).ok_or_else(|| {
@@ -69,25 +93,47 @@ pub async fn record_income(
         })?,
         None => today,
     };
-    let item = IncomeItem {
+    Ok(IncomeItem {
         date: date.to_string(),
         amount: new.amount,
         payer: new.payer,
         description: new.description,
         is_imported: false,
-    };
-    let income = Income {
-        items: vec![item],
-        reverses: None,
-    };
-    draft(cx, group, &income, key).await
+    })
 }
 
-/// Returns the confirmed items that have no reversal, not even a waiting one, newest first.
+pub async fn record_income(
+    cx: Context<'_>,
+    group: &Group,
+    new: NewIncome,
+    key: &str,
+) -> Result<DraftEntry, Error> {
+    let items = vec![checked_item(cx, group, new)?];
+    draft(cx, group, &Income::of(EntryKind::Income, items), key).await
+}
+
+/// Records money that the bank has taken without a transfer. A second member confirms it, instead of a vote.
+pub async fn record_charge(
+    cx: Context<'_>,
+    group: &Group,
+    charge: NewCharge,
+    key: &str,
+) -> Result<DraftEntry, Error> {
+    let new = NewIncome {
+        amount: charge.amount,
+        description: charge.description,
+        payer: None,
+        date: charge.date,
+    };
+    let items = vec![checked_item(cx, group, new)?];
+    draft(cx, group, &Income::of(EntryKind::Charge, items), key).await
+}
+
+/// Returns the confirmed income and charges that have no reversal, not even a waiting one, newest first.
 fn items_in_force<'a>(
     cx: Context<'a>,
     group: &'a Group,
-) -> impl Iterator<Item = (LinePosition, ItemId, IncomeItem)> {
+) -> impl Iterator<Item = (LinePosition, ItemId, IncomeItem, EntryKind)> {
     let waiting = group.history.pending_entries().filter_map(|recorded| {
         Income::find(cx, group, &recorded.entry.reference, &recorded.entry.amount)?.reverses
     });
@@ -95,15 +141,38 @@ fn items_in_force<'a>(
     let mut reversed: HashSet<ItemId> = waiting.collect();
     latest_entry_lines(cx, group).filter_map(move |line| {
         let position = LinePosition::of(&line);
-        let Source::Item { id, item, reverses } = line.source else {
+        let is_incoming = line.movement.is_incoming;
+        let Source::Item {
+            id,
+            item,
+            reverses,
+            kind,
+        } = line.source
+        else {
             return None;
         };
-        if !line.movement.is_incoming {
-            reversed.extend(reverses);
-            return None;
-        }
-        (!reversed.contains(&id)).then_some((position, id, item))
+        reversed.extend(reverses);
+        let is_original = match kind {
+            EntryKind::Income => is_incoming,
+            EntryKind::Charge => !is_incoming,
+            EntryKind::Return(_) => false,
+        };
+        (is_original && !reversed.contains(&id)).then_some((position, id, item, kind))
     })
+}
+
+fn heading(
+    cx: Context<'_>,
+    group: &Group,
+    denom: &str,
+    item: &IncomeItem,
+    kind: &EntryKind,
+) -> String {
+    let item = item.in_words(cx, group, denom);
+    match kind {
+        EntryKind::Charge => format!("{item} · {}", say!(cx.words, "charge")),
+        EntryKind::Income | EntryKind::Return(_) => item,
+    }
 }
 
 fn public_id((entry, place): ItemId) -> String {
@@ -115,7 +184,7 @@ fn public_id((entry, place): ItemId) -> String {
 pub fn reversible<'a>(cx: Context<'a>, group: &'a Group) -> impl Iterator<Item = (String, String)> {
     let denom = denom(cx, group).unwrap_or_default();
     items_in_force(cx, group)
-        .map(move |(_, id, item)| (public_id(id), item.in_words(cx, group, &denom)))
+        .map(move |(_, id, item, kind)| (public_id(id), heading(cx, group, &denom, &item, &kind)))
 }
 
 /// Returns a page of the income that can be reversed, newest first.
@@ -129,12 +198,12 @@ pub fn reversible_page(
     let items = items_in_force(cx, group);
     let rest = items.filter(|(position, ..)| page.after.is_none_or(|after| *position < after));
     let found = page.take(rest, |(position, ..)| *position);
-    Ok(found.map(|(_, id, item)| ReversibleIncome {
+    Ok(found.map(|(_, id, item, kind)| ReversibleIncome {
         id: public_id(id),
-        heading: item.in_words(cx, group, &denom),
+        heading: heading(cx, group, &denom, &item, &kind),
         money: (&Coin::new(item.amount, &denom)).into(),
+        description: item.shown_description(cx, group),
         date: item.date,
-        description: item.description,
     }))
 }
 
@@ -145,8 +214,8 @@ pub async fn reverse_income(
     key: &str,
 ) -> Result<DraftEntry, Error> {
     require_recorder(cx, group)?;
-    let found = items_in_force(cx, group).find(|(_, id, _)| public_id(*id) == item);
-    let (_, id, item) = found.ok_or_else(|| Error::missing("not-waiting"))?;
+    let found = items_in_force(cx, group).find(|(_, id, ..)| public_id(*id) == item);
+    let (_, id, item, kind) = found.ok_or_else(|| Error::missing("not-waiting"))?;
     let reversal = IncomeItem {
         is_imported: false,
         date: date_of(cx, cx.now()).to_string(),
@@ -155,6 +224,7 @@ pub async fn reverse_income(
     let income = Income {
         items: vec![reversal],
         reverses: Some(id),
+        kind,
     };
     draft(cx, group, &income, key).await
 }

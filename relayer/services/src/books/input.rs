@@ -1,8 +1,10 @@
 //! Checks the texts, amounts and dates that callers put into the books.
 
 use folkmoot_rules::visible;
+use folkmoot_words::say;
 use jiff::civil::Date;
 
+use super::iban::wrong_iban;
 use crate::context::Context;
 use crate::error::Error;
 
@@ -38,6 +40,21 @@ pub(super) fn check_text(field: &str, text: &str, limit: usize) -> Result<(), Er
         true => Ok(()),
         false => Err(invalid(format!("the {field} has an invisible character"))),
     }
+}
+
+/// Checks the text that says where to send money.
+pub(super) fn check_bank_details(cx: Context<'_>, details: &str) -> Result<(), Error> {
+    check_text("text of the bank details", details, MAX_DETAILS)?;
+    match iban_fault(cx, details) {
+        Some(fault) => Err(Error::invalid("wrong-iban").because(fault)),
+        None => Ok(()),
+    }
+}
+
+/// Returns a sentence that points out a mistyped IBAN.
+pub fn iban_fault(cx: Context<'_>, details: &str) -> Option<String> {
+    let iban = cx.words.foreign(&wrong_iban(details)?);
+    Some(say!(cx.words, "fault-iban", iban = iban))
 }
 
 pub(super) fn check_amount(amount: u64) -> Result<(), Error> {

@@ -8,7 +8,7 @@ use super::access::require_books;
 use super::input::date_of;
 use super::lines::{Line, itemise, lines_from};
 use super::position::LinePosition;
-use super::records::Party;
+use super::records::{EntryKind, Party};
 use super::store::{self, Made};
 use super::transfers::{ENTRY, key};
 use super::types::{LedgerKind, LedgerRow};
@@ -43,6 +43,7 @@ pub async fn ledger_page(
 fn row(cx: Context<'_>, group: &Group, marks: &HashMap<String, Made>, line: Line<'_>) -> LedgerRow {
     let movement = line.movement.as_ref();
     let mark = marks.get(&key(movement, line.position));
+    let mark = mark.filter(|mark| !mark.cancelled);
     let paid_at = mark
         .map(|mark| mark.at)
         .or_else(|| line.transfer(cx, group)?.paid_at());
@@ -50,17 +51,12 @@ fn row(cx: Context<'_>, group: &Group, marks: &HashMap<String, Made>, line: Line
         let seat = group.state.seats.last_of(&movement.other)?;
         Some(Party::Member(seat.seat).name(cx, group))
     };
+    let kind = kind_of(&line);
     let party = line.party.or_else(member);
     LedgerRow {
         at: movement.at,
         date: date_of(cx, movement.at).to_string(),
-        kind: match (movement.is_incoming, movement.cause.as_str()) {
-            (true, Movement::SHARE_RETURNED) | (false, ENTRY) => LedgerKind::Reversal,
-            (_, Movement::STAKE_RECEIVED) => LedgerKind::Stake,
-            (_, Movement::STAKE_RETURNED | Movement::CLAIM_PAID) => LedgerKind::Repayment,
-            (true, _) => LedgerKind::Income,
-            (false, _) => LedgerKind::Payment,
-        },
+        kind,
         is_incoming: movement.is_incoming,
         party: party.unwrap_or_else(|| movement.other.clone()),
         description: line.description.unwrap_or_default(),
@@ -69,5 +65,18 @@ fn row(cx: Context<'_>, group: &Group, marks: &HashMap<String, Made>, line: Line
         paid_on: paid_at.map(|at| date_of(cx, at).to_string()),
         bank_reference: mark.map(|mark| mark.reference.clone()).unwrap_or_default(),
         proposal: movement.proposal,
+    }
+}
+
+fn kind_of(line: &Line<'_>) -> LedgerKind {
+    let is_charge = line.entry_kind() == Some(&EntryKind::Charge);
+    match (line.movement.is_incoming, line.movement.cause.as_str()) {
+        (false, _) if is_charge => LedgerKind::Payment,
+        (true, _) if is_charge || line.is_return() => LedgerKind::Reversal,
+        (false, ENTRY) => LedgerKind::Reversal,
+        (_, Movement::STAKE_RECEIVED) => LedgerKind::Stake,
+        (_, Movement::STAKE_RETURNED | Movement::CLAIM_PAID) => LedgerKind::Repayment,
+        (true, _) => LedgerKind::Income,
+        (false, _) => LedgerKind::Payment,
     }
 }

@@ -8,12 +8,13 @@ use cosmwasm_std::{Coin, Uint256};
 use folkmoot_api::books::is_booked;
 use folkmoot_api::funding::payee_seat;
 use folkmoot_journal::{Group, Movement};
+use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
 use super::custody::share_budget;
 use super::names::quoted;
-use super::records::{Income, IncomeItem, ItemId, Party, Payment, describe, payer_of};
-use super::transfers::{Transfer, is_payment, positioned};
+use super::records::{EntryKind, Income, IncomeItem, ItemId, Party, Payment, describe, payer_of};
+use super::transfers::{Transfer, find_payment, is_payment, positioned};
 use crate::context::Context;
 use crate::ledger_cache::PaymentPosition;
 use crate::register::Reference;
@@ -35,6 +36,7 @@ pub(super) enum Source {
         id: ItemId,
         item: IncomeItem,
         reverses: Option<ItemId>,
+        kind: EntryKind,
     },
 }
 
@@ -47,6 +49,23 @@ impl<'a> Line<'a> {
             source: Source::Other,
             position,
         }
+    }
+
+    /// Returns the kind of the entry that the line is an item of.
+    pub(super) const fn entry_kind(&self) -> Option<&EntryKind> {
+        match &self.source {
+            Source::Item { kind, .. } => Some(kind),
+            Source::Payment(_) | Source::Other => None,
+        }
+    }
+
+    /// Whether it gives the money of a cancelled payment or share back to the books.
+    pub(super) fn is_return(&self) -> bool {
+        let cause = self.movement.cause.as_str();
+        matches!(
+            cause,
+            Movement::PAYMENT_CANCELLED | Movement::SHARE_RETURNED
+        ) || matches!(self.entry_kind(), Some(EntryKind::Return(_)))
     }
 
     /// Returns `None` unless the line is a payment to another group.
@@ -159,6 +178,7 @@ fn repayment(cx: Context<'_>, movement: &Movement) -> Option<Payment> {
         description: say!(cx.words, key),
         bank_details: String::new(),
         receipt: None,
+        receipt_digest: None,
     })
 }
 
@@ -192,9 +212,13 @@ fn without_record<'a>(cx: Context<'_>, group: &'a Group, position: PaymentPositi
     let mut line = Line::plain(group, position);
     line.description = Some(match line.movement.cause.as_str() {
         Movement::SHARE_RETURNED => say!(cx.words, "books-share-cancelled"),
+        Movement::PAYMENT_CANCELLED => cancelled_description(cx, group, &line.movement.other),
         _ => describe(cx, &line.movement.other),
     });
-    line.party = Some(say!(cx.words, "income"));
+    line.party = Some(match line.movement.cause.as_str() {
+        Movement::PAYMENT_CANCELLED => say!(cx.words, "cancelled-payment"),
+        _ => say!(cx.words, "income"),
+    });
     if let Some(payer) = payer_of(cx, &line.movement.other) {
         line.party = Some(quoted(cx, payer));
         payer
@@ -204,53 +228,82 @@ fn without_record<'a>(cx: Context<'_>, group: &'a Group, position: PaymentPositi
     line
 }
 
+/// Returns what a cancelled payment was for.
+fn cancelled_description(cx: Context<'_>, group: &Group, key: &str) -> String {
+    let found = find_payment(group, key).map(|position| payment(cx, group, position));
+    found.and_then(|line| line.description).unwrap_or_default()
+}
+
 fn items<'a>(cx: Context<'_>, group: &Group, position: PaymentPosition) -> Option<Vec<Line<'a>>> {
     let whole = &group.history.movements[position.index];
-    let Income { items, reverses } = Income::find(cx, group, &whole.other, &whole.coin)?;
+    let record = Income::find(cx, group, &whole.other, &whole.coin)?;
+    // An entry could move money the other way than its record says. It is then plain income, or a plain correction.
+    let (kind, reverses) = match record.lowers_balance() == whole.is_incoming {
+        true => (EntryKind::Income, None),
+        false => (record.kind, record.reverses),
+    };
     let entry = Reference::parse(&whole.other)?;
     let mut later = whole.coin.amount;
-    let lines = items.into_iter().enumerate().map(|(place, item)| {
+    let lines = record.items.into_iter().enumerate().map(|(place, item)| {
         later = later.saturating_sub(Uint256::from(item.amount));
-        let payer = item.payer.and_then(|seat| group.state.seats.get(seat));
+        let payer = item.payer.filter(|_| !item.is_confidential(cx, group));
         let movement = Movement {
             at: cx.words.read_date(&item.date).unwrap_or(whole.at),
-            other: payer
-                .and_then(|seat| Some((*seat.holder.keys().first()?).to_owned()))
-                .unwrap_or_default(),
+            other: payer_key(group, payer),
             coin: Coin::new(item.amount, &whole.coin.denom),
-            balance: whole.balance.map(|balance| balance.saturating_sub(later)),
+            balance: whole.balance.map(|balance| match whole.is_incoming {
+                true => balance.saturating_sub(later),
+                false => balance.saturating_add(later),
+            }),
             ..whole.clone()
         };
-        let party = match item.payer {
-            _ if !whole.is_incoming => say!(cx.words, "reversal"),
-            Some(seat) => Party::Member(seat).name(cx, group),
-            None => say!(cx.words, "income"),
+        let party = match (&kind, payer) {
+            (EntryKind::Charge, _) if !whole.is_incoming => say!(cx.words, "charge"),
+            (EntryKind::Return(_), _) if whole.is_incoming => say!(cx.words, "cancelled-payment"),
+            _ if !whole.is_incoming || reverses.is_some() => say!(cx.words, "reversal"),
+            (_, Some(seat)) => Party::Member(seat).name(cx, group),
+            (_, None) => say!(cx.words, "income"),
         };
         Line {
             movement: Cow::Owned(movement),
             position,
             party: Some(party),
-            description: Some(item.description.clone()),
+            description: Some(item.shown_description(cx, group)),
             source: Source::Item {
                 id: (entry, place),
                 item,
                 reverses,
+                kind: kind.clone(),
             },
         }
     });
     Some(lines.collect())
 }
 
-/// Removes the items that have been reversed, together with their reversals, and the shares that came back unpaid.
-pub fn in_force(mut lines: Vec<Line<'_>>) -> Vec<Line<'_>> {
+/// Returns a key of the member who paid, or an empty text.
+pub(super) fn payer_key(group: &Group, payer: Option<SeatId>) -> String {
+    let seat = payer.and_then(|seat| group.state.seats.get(seat));
+    let key = seat.and_then(|seat| seat.holder.keys().first().copied());
+    key.unwrap_or_default().to_owned()
+}
+
+/// Removes the items that have been reversed, together with their reversals.
+pub(super) fn without_reversed(mut lines: Vec<Line<'_>>) -> Vec<Line<'_>> {
     let reverses = |line: &Line<'_>| match line.source {
-        Source::Item { reverses, .. } if !line.movement.is_incoming => reverses,
+        Source::Item { reverses, .. } => reverses,
         _ => None,
     };
     let reversed: HashSet<_> = lines.iter().filter_map(reverses).collect();
     lines.retain(|line| match &line.source {
         Source::Item { id, .. } => !reversed.contains(id) && reverses(line).is_none(),
-        _ => line.movement.cause != Movement::SHARE_RETURNED,
+        _ => true,
     });
+    lines
+}
+
+/// Removes the items that have been reversed, together with their reversals, and the shares that came back unpaid.
+pub fn in_force(lines: Vec<Line<'_>>) -> Vec<Line<'_>> {
+    let mut lines = without_reversed(lines);
+    lines.retain(|line| line.movement.cause != Movement::SHARE_RETURNED);
     lines
 }

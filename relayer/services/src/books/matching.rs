@@ -1,108 +1,227 @@
 //! Pairs the rows of a bank statement with the transactions that the books expect.
 
-use std::ops::RangeInclusive;
+use std::cmp::Reverse;
+use std::collections::{HashMap, HashSet};
 
-use jiff::civil::Date;
+use super::expected::Expected;
+use super::payer::words_in_order;
+use super::statement::{Choice, Row};
 
-use super::records::IncomeItem;
-use super::statement::Row;
+/// Shorter words, such as "to", say nothing about a match.
+const MIN_WORD: usize = 3;
+/// How many pairs may be moved to make room for one more.
+const MAX_MOVES: usize = 20;
 
-/// How many days the bank's date may differ from the recorded one.
-pub(super) const TOLERANCE: i32 = 5;
-/// How many days after a transfer a treasurer may still mark it as made.
-pub(super) const MAX_DELAY: i32 = 60;
-/// How many days usually pass at most between a stake's arrival and the end of its notice or vote.
-const STAKE_DELAY: i32 = 30;
-
-/// Something in the books that the bank should show.
-pub(super) struct Expected {
-    pub(super) date: Date,
-    /// The days on which the bank may show it, counted from `date`.
-    pub(super) window: RangeInclusive<i32>,
-    /// Negative for money that leaves the account.
-    pub(super) amount: i64,
-    pub(super) item: Option<IncomeItem>,
-    /// Until then it explains a row, but isn't part of the balance.
-    pub(super) is_confirmed: bool,
-    /// Within this many days of a statement's start, it may be on the previous statement.
-    pub(super) usual_delay: i32,
+/// Why a row and a transaction of the same amount belong together, weakest first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Evidence {
+    NearDate,
+    SameParty,
+    SameReference,
+    /// The transaction was imported from a row of the same day, which the bank has reworded since.
+    Reworded,
+    Copy,
+    CopyWithPayer,
 }
 
-impl Expected {
-    pub(super) const fn new(date: Date, amount: i64) -> Self {
-        let before = if amount < 0 { MAX_DELAY } else { TOLERANCE };
+/// How well a row fits a transaction. The greater fit is the better one.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Fit {
+    evidence: Evidence,
+    shared_words: usize,
+    distance: Reverse<i32>,
+}
+
+/// The words by which a transaction can be recognised.
+struct Clues {
+    party: Vec<String>,
+    reference: Vec<String>,
+    all: HashSet<String>,
+}
+
+impl Clues {
+    fn of(expected: &Expected) -> Self {
+        let party = words_in_order(&expected.party);
+        let all = words_in_order(&expected.description)
+            .into_iter()
+            .chain(party.clone());
         Self {
-            date,
-            window: -before..=TOLERANCE,
-            amount,
-            item: None,
-            is_confirmed: true,
-            usual_delay: TOLERANCE,
+            all: all.filter(|word| word.len() >= MIN_WORD).collect(),
+            reference: words_in_order(&expected.reference),
+            party,
         }
     }
 
-    pub(super) fn of_item(item: IncomeItem, is_confirmed: bool) -> Self {
-        let date = item.date.parse().unwrap_or_default();
-        let amount = item.amount.try_into().unwrap_or(i64::MAX);
-        Self {
-            item: Some(item),
-            is_confirmed,
-            ..Self::new(date, amount)
-        }
-    }
-
-    /// A stake counts long after it has arrived, and its owner may record it before the transfer.
-    pub(super) fn of_stake(item: IncomeItem, is_confirmed: bool) -> Self {
-        let after = if is_confirmed { TOLERANCE } else { MAX_DELAY };
-        Self {
-            window: -(MAX_DELAY + STAKE_DELAY)..=after,
-            usual_delay: STAKE_DELAY,
-            ..Self::of_item(item, is_confirmed)
-        }
-    }
-
-    fn is_copy_of(&self, row: &Row) -> bool {
-        let item = self.item.as_ref();
-        item.is_some_and(|item| item.date == row.date && item.description == row.description)
-    }
-
-    fn is_near(&self, row: &Row) -> bool {
-        let days = row
-            .date
-            .parse()
-            .map(|date: Date| (date - self.date).get_days());
-        // An imported item has the bank's own date and words, so a row that is merely close is another transaction.
-        !self.item.as_ref().is_some_and(|item| item.is_imported)
-            && days.is_ok_and(|days| self.window.contains(&days))
-    }
-
-    fn has_same_payer(&self, row: &Row) -> bool {
-        let payer = self.item.as_ref().and_then(|item| item.payer);
-        payer.is_some() && payer == row.payer && self.is_near(row)
-    }
-
-    fn has_no_other_payer(&self, row: &Row) -> bool {
-        let payer = self.item.as_ref().and_then(|item| item.payer);
-        payer.and(row.payer).is_none() && self.is_near(row)
+    /// Whole words must match, so that `TX-1` isn't found in `TX-17`.
+    fn has_reference(&self, words: &[String]) -> bool {
+        let joined = self.reference.concat();
+        joined.len() >= MIN_WORD
+            && (words.contains(&joined)
+                || words
+                    .windows(self.reference.len())
+                    .any(|part| part == self.reference))
     }
 }
 
-/// Pairs equal amounts, the surest matches first. Returns the rows that are left, and which expectations were met.
-pub(super) fn pair<'r>(rows: &'r [Row], expected: &[Expected]) -> (Vec<&'r Row>, Vec<bool>) {
-    let mut left = Vec::from_iter(rows.iter().filter(|row| row.amount != 0));
-    let mut is_matched = vec![false; expected.len()];
-    for fits in [
-        Expected::is_copy_of,
-        Expected::has_same_payer,
-        Expected::has_no_other_payer,
-    ] {
-        left.retain(|row| {
-            let mut candidates = expected.iter().zip(&mut is_matched);
-            let found = candidates.find(|(candidate, is_matched)| {
-                !**is_matched && candidate.amount == row.amount && fits(candidate, row)
-            });
-            found.map(|(_, is_matched)| *is_matched = true).is_none()
+pub(super) fn has_other_payer(row: &Row, expected: &Expected) -> bool {
+    row.payer
+        .zip(expected.payer())
+        .is_some_and(|(named, recorded)| named != recorded)
+}
+
+/// `days` are from the transaction to the row.
+fn fit(row: &Row, words: &[String], days: i32, expected: &Expected, clues: &Clues) -> Option<Fit> {
+    let is_copy = days == 0 && expected.item.is_some() && expected.description == row.description;
+    let evidence = if is_copy && row.item().payer == expected.payer() {
+        Evidence::CopyWithPayer
+    } else if is_copy && (expected.is_imported() || !has_other_payer(row, expected)) {
+        Evidence::Copy
+    } else if has_other_payer(row, expected) {
+        return None;
+    } else if expected.is_imported() {
+        Evidence::Reworded
+    } else if clues.has_reference(words) {
+        Evidence::SameReference
+    } else if row.payer.is_some() && row.payer == expected.payer()
+        || !clues.party.is_empty() && clues.party.iter().all(|word| words.contains(word))
+    {
+        Evidence::SameParty
+    } else {
+        Evidence::NearDate
+    };
+    // A row that the treasurer has called new matches only the entry that was then made from it.
+    let is_refused = matches!(row.choice, Some(Choice::New | Choice::LeftOut))
+        && !(is_copy && expected.is_imported());
+    (!is_refused).then(|| Fit {
+        evidence,
+        shared_words: words
+            .iter()
+            .filter(|word| clues.all.contains(*word))
+            .count(),
+        distance: Reverse(days.abs()),
+    })
+}
+
+/// Which row accounts for which transactions, both by index.
+pub(super) struct Pairing {
+    pub(super) of_row: Vec<Vec<usize>>,
+    pub(super) of_expected: Vec<Option<usize>>,
+    /// Each row's possible transactions, best first.
+    fits: Vec<Vec<(Fit, usize)>>,
+    /// Whether only the date speaks for a row's pair, so that another pair would do as well.
+    is_movable: Vec<bool>,
+}
+
+impl Pairing {
+    /// The treasurer's own matches come first, and then the best fits, whatever the order of the rows.
+    pub(super) fn new(rows: &[&Row], expected: &[Expected]) -> Self {
+        let mut pairing = Self {
+            of_row: vec![Vec::new(); rows.len()],
+            of_expected: vec![None; expected.len()],
+            fits: all_fits(rows, expected),
+            is_movable: vec![false; rows.len()],
+        };
+        pairing.add_chosen(rows, expected);
+        let fits = pairing.fits.iter().enumerate();
+        let pairs = fits.flat_map(|(row, fits)| {
+            fits.iter()
+                .map(move |(fit, index)| (Reverse(*fit), *index, row))
         });
+        let mut pairs = Vec::from_iter(pairs);
+        pairs.sort_unstable();
+        for (Reverse(fit), index, row) in pairs {
+            if pairing.of_row[row].is_empty() && pairing.of_expected[index].is_none() {
+                pairing.pair(row, index, fit);
+            }
+        }
+        for row in 0..rows.len() {
+            if pairing.of_row[row].is_empty() {
+                pairing.make_room(row, &mut HashSet::new());
+            }
+        }
+        pairing
     }
-    (left, is_matched)
+
+    fn pair(&mut self, row: usize, index: usize, fit: Fit) {
+        self.of_row[row] = vec![index];
+        self.of_expected[index] = Some(row);
+        self.is_movable[row] = fit.evidence == Evidence::NearDate;
+    }
+
+    /// A match lapses if one of its entries has been reversed or discarded.
+    fn add_chosen(&mut self, rows: &[&Row], expected: &[Expected]) {
+        let mut by_id: Option<HashMap<String, usize>> = None;
+        // The current statement's rows come last, and their answers are the newest.
+        for (row, found) in rows.iter().enumerate().rev() {
+            let Some(Choice::Matches(ids)) = &found.choice else {
+                continue;
+            };
+            let by_id =
+                by_id.get_or_insert_with(|| expected.iter().map(Expected::id).zip(0..).collect());
+            let indices: Option<Vec<usize>> = ids.iter().map(|id| by_id.get(id).copied()).collect();
+            if let Some(indices) =
+                indices.filter(|all| all.iter().all(|index| self.of_expected[*index].is_none()))
+            {
+                for index in &indices {
+                    self.of_expected[*index] = Some(row);
+                }
+                self.of_row[row] = indices;
+            }
+        }
+    }
+
+    /// Finds a row a transaction by moving other rows to their next best. The nearest date isn't always the right one:
+    /// entries of the 5th and the 10th can be the rows of the 9th and the 14th.
+    fn make_room(&mut self, row: usize, tried: &mut HashSet<usize>) -> bool {
+        for place in 0..self.fits[row].len() {
+            let (fit, index) = self.fits[row][place];
+            let is_free = match self.of_expected[index] {
+                None => true,
+                Some(other) => {
+                    other != row
+                        && self.is_movable[other]
+                        && tried.len() < MAX_MOVES
+                        && tried.insert(index)
+                        && self.make_room(other, tried)
+                }
+            };
+            if is_free {
+                self.pair(row, index, fit);
+                return true;
+            }
+        }
+        false
+    }
+}
+
+fn all_fits(rows: &[&Row], expected: &[Expected]) -> Vec<Vec<(Fit, usize)>> {
+    let mut by_amount: HashMap<i64, Vec<usize>> = HashMap::new();
+    for (index, transaction) in expected.iter().enumerate() {
+        by_amount.entry(transaction.amount).or_default().push(index);
+    }
+    let mut clues = HashMap::new();
+    let all = rows.iter().map(|row| {
+        let day = row.day();
+        let words = words_in_order(&row.description);
+        let candidates = by_amount.get(&row.amount).into_iter().flatten();
+        let fits = candidates.filter_map(|index| {
+            let transaction = &expected[*index];
+            let days = day - transaction.day;
+            let is_near = match transaction.is_imported() {
+                true => days == 0,
+                false => transaction.window.contains(&days),
+            };
+            if !is_near {
+                return None;
+            }
+            let clues = clues
+                .entry(*index)
+                .or_insert_with(|| Clues::of(transaction));
+            Some((fit(row, &words, days, transaction, clues)?, *index))
+        });
+        let mut fits = Vec::from_iter(fits);
+        fits.sort_unstable_by_key(|(fit, index)| (Reverse(*fit), *index));
+        fits
+    });
+    all.collect()
 }

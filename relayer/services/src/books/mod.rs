@@ -5,54 +5,78 @@
 
 mod access;
 mod after_restore;
+mod announcements;
 pub mod bank_details;
+mod cancellations;
+mod cancelling;
 mod confirmation;
 mod custody;
 mod debts;
 mod decisions;
+mod doubts;
 mod dues;
+mod dues_plan;
+mod dues_reference;
 mod entries;
+mod expected;
 pub mod funding;
 mod handovers;
+mod iban;
+mod import;
 mod income;
 mod input;
 mod ledger;
 mod lines;
 mod matching;
 mod names;
+mod payer;
 mod payments;
+mod photos;
 mod position;
 mod reconcile;
 mod records;
+mod repeats;
+mod report;
 mod request;
+mod review;
 pub mod routes;
 mod shares;
 mod statement;
+mod statement_types;
 mod status;
 mod store;
+mod suggestions;
 mod tasks;
 mod transfers;
 mod types;
 
 pub use access::{denom, require_recorder, require_running, require_statement};
+pub use announcements::{Announcement, announcements};
+pub use cancelling::{cancel_own, cancellation_notices, propose_cancellation, return_payment};
 pub use debts::{record_debt, unconfirmed_payments};
 pub use decisions::{decision, partners_denom, propose};
-pub use dues::dues;
+pub use dues::{
+    DuesAccount, DuesAccounts, DuesTerms, NewDues, OwnDues, arrears_page, dues, own_dues, set_dues,
+};
+pub use dues_plan::{DuesRate, Frequency};
 pub use entries::{confirm_entry, discard_entry};
 pub use handovers::accept_handover;
-pub use income::{record_income, reverse_income, reversible, reversible_page};
-pub use input::{MAX_DETAILS, MAX_RECEIPT, MAX_TEXT, date_of, past_date};
+pub use import::{UNREADABLE_STATEMENT, correct_reading, import_statement};
+pub use income::{record_charge, record_income, reverse_income, reversible, reversible_page};
+pub use input::{MAX_DETAILS, MAX_RECEIPT, MAX_TEXT, date_of, iban_fault, past_date};
 pub use ledger::{ledger, ledger_page};
 pub use lines::{Line, in_force, itemise, latest_lines};
 pub use names::member_name;
 pub use payments::{is_unpaid, mark_paid, receipt, require_payer};
-pub use reconcile::record_missing;
 pub use records::Payment;
+pub use report::{ReportMonth, ReportQuery, ReportRow, YearReport, year_report};
 pub use request::{
-    allowances, can_pay_group, erase_payee_names, payment_proposal, request_payment,
+    allowances, can_pay_group, erase_payee_names, payment_proposal, receipt_warnings,
+    request_payment,
 };
+pub use review::{record_rows, statement_view, update_row};
 pub use shares::{consequences, joint_summary, partners};
-pub use statement::{UNREADABLE_STATEMENT, import_statement};
-pub use status::{released_status, status};
+pub use statement_types::*;
+pub use status::{held_balances, released_status, status};
 pub use tasks::{Task, TaskKind, tasks};
 pub use types::*;

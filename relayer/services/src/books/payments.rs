@@ -1,5 +1,7 @@
 //! The approved payments that a treasurer makes at the bank, and then marks as paid.
 
+use std::collections::HashMap;
+
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use cosmwasm_std::Uint256;
@@ -17,37 +19,67 @@ use super::access::{
 };
 use super::confirmation::Confirmation;
 use super::custody::{bank_for, is_same, with_held};
-use super::input::check_line;
+use super::input::{check_line, iban_fault};
 use super::lines::{self, Source};
 use super::names::named;
 use super::records::Payment;
+use super::repeats::Receipts;
 use super::store::{self, Made};
-use super::transfers::{Transfer, all_payments, is_payment, key, positioned};
+use super::transfers::{
+    Transfer, all_payments, is_cancellable, is_cancelled, is_payment, key, positioned,
+};
 use super::types::PaymentToMake;
-use super::{after_restore, bank_details};
+use super::{after_restore, bank_details, cancellations};
 use crate::context::Context;
 use crate::error::Error;
 use crate::ledger_cache::PaymentPosition;
 use crate::permissions::Operation;
+use crate::preflight::require_proposer;
 use crate::register::Reference;
 use crate::restores::Restore;
 
 /// An approved payment that is waiting for its mark.
 pub(super) struct Due<'a> {
-    payer: &'a Group,
+    pub(super) payer: &'a Group,
     bank: &'a Group,
     pub(super) movement: &'a Movement,
-    position: PaymentPosition,
-    key: String,
+    pub(super) position: PaymentPosition,
+    pub(super) key: String,
+}
+
+/// One list can have the payments of several groups, so a joint group's or a committee's ID includes its address.
+pub(super) fn id(payer: &Group, key: &str) -> String {
+    match has_own_account(payer) {
+        true => key.to_owned(),
+        false => format!("{key}-{}", payer.address()),
+    }
 }
 
 impl Due<'_> {
-    /// One list can have the payments of several groups, so a joint group's or a committee's ID includes its address.
     pub(super) fn id(&self) -> String {
-        match has_own_account(self.payer) {
-            true => self.key.clone(),
-            false => format!("{}-{}", self.key, self.payer.address()),
-        }
+        id(self.payer, &self.key)
+    }
+
+    /// False once another group has recorded that the money has arrived.
+    pub(super) fn can_be_cancelled(&self, cx: Context<'_>) -> bool {
+        let transfer = Transfer::of(cx, self.payer, self.position);
+        is_running(self.payer)
+            && is_cancellable(cx, self.payer, self.movement)
+            && transfer.is_none_or(|transfer| transfer.recorded().is_none())
+    }
+
+    /// Returns the caller's seat in their own group, if they are the payee and can cancel the payment.
+    pub(super) fn own_seat(&self, cx: Context<'_>) -> Option<SeatId> {
+        let record = Payment::find(cx, self.payer, &self.movement.other);
+        let (home, payee) = match record {
+            Some(record) => record.payee.member(cx, self.payer)?,
+            None => (self.payer, self.payer.state.seats.of(&self.movement.other)?),
+        };
+        let own = cx.member_of(home).ok()?.seat;
+        let is_own = own == payee.seat && !home.is_frozen(own, cx.now());
+        // The mark is kept on this site, so a treasurer on another site would never see it.
+        let is_paid_here = self.bank.remote().is_none();
+        (is_own && is_paid_here && self.can_be_cancelled(cx)).then_some(own)
     }
 }
 
@@ -62,7 +94,10 @@ fn keyed(movements: &[Movement]) -> Mutex<Vec<(String, PaymentPosition)>> {
 
 /// Returns the payments that neither this nor another process has marked. A mark is permanent, so only the payments
 /// that had none at the last check are looked up.
-async fn unmarked(cx: Context<'_>, group: &Group) -> Result<Vec<(String, PaymentPosition)>, Error> {
+pub(super) async fn unmarked(
+    cx: Context<'_>,
+    group: &Group,
+) -> Result<Vec<(String, PaymentPosition)>, Error> {
     let cached = cx.ledgers.outstanding.get(group, keyed);
     let mut payments = cached.lock().await.clone();
     let keys = payments.iter().map(|(key, _)| key.as_str()).collect();
@@ -129,6 +164,7 @@ async fn reported<'a>(cx: Context<'a>, group: &'a Group) -> Result<Vec<Due<'a>>,
             let bank = bank_for(cx.chain, payer, position.index);
             let needs_mark = Transfer::of(cx, payer, position)
                 .is_none_or(|transfer| !transfer.is_from_partner() && !transfer.is_settled());
+            let needs_mark = needs_mark && !is_cancelled(cx, payer, position);
             if needs_mark && (is_same(payer, group) || is_same(bank, group)) {
                 let movement = &payer.history.movements[position.index];
                 all.push(Due {
@@ -162,6 +198,7 @@ pub(super) async fn owed_to(
     };
     let movements = unpaid
         .iter()
+        .filter(|(_, position)| !is_cancelled(cx, group, *position))
         .map(|(_, position)| &group.history.movements[position.index]);
     let own = movements.filter(|payment| payment.coin.denom == denom && is_own(&payment.other));
     Ok(own.fold(Uint256::zero(), |sum, payment| {
@@ -178,12 +215,31 @@ pub(super) async fn list(
     let readable = &cx.readable.including_former();
     let cx = Context { readable, ..cx };
     let mut all = Vec::new();
+    let mut receipts = HashMap::new();
     for payment in due(cx, group).await? {
         let mut item = describe(cx, &payment).await?;
-        let due_at = after_restore::earliest_due(payment.payer, payment.movement);
-        let maybe_paid = after_restore::warning(cx, restores, due_at);
-        let warnings = maybe_paid.into_iter().chain(item.warning.take());
-        item.warning = warnings.reduce(|first, second| format!("{first} {second}"));
+        let payer = payment.payer;
+        if item.receipt.is_some() && !receipts.contains_key(payer.address()) {
+            let cancelled = store::cancelled(cx.db, payer.address()).await?;
+            receipts.insert(payer.address(), Receipts::of(cx, payer, &cancelled));
+        }
+        let due_at = after_restore::earliest_due(payer, payment.movement);
+        let warnings = [
+            after_restore::warning(cx, restores, due_at),
+            item.warning.take(),
+            cancellations::is_proposed(payer, &payment.key)
+                .then(|| say!(cx.words, "cancel-is-proposed")),
+            receipts
+                .get(payer.address())
+                .and_then(|used| used.of_payment(cx, payment.position.index)),
+            item.bank_details
+                .as_deref()
+                .and_then(|details| iban_fault(cx, details)),
+        ];
+        item.warning = warnings
+            .into_iter()
+            .flatten()
+            .reduce(|first, second| format!("{first} {second}"));
         all.push(item);
     }
     Ok(all)
@@ -214,6 +270,10 @@ async fn describe(cx: Context<'_>, due: &Due<'_>) -> Result<PaymentToMake, Error
         bank_details: None,
         warning: None,
         may_pay: keeper(cx, due.bank, Operation::MarkPaid).is_some(),
+        may_cancel: due.own_seat(cx).is_some(),
+        may_propose_cancelling: due.can_be_cancelled(cx)
+            && !cancellations::is_proposed(due.payer, &due.key)
+            && require_proposer(cx, due.payer).is_ok(),
     };
     let Source::Payment(payment) = line.source else {
         return Ok(item);
@@ -279,13 +339,21 @@ pub async fn mark_paid(
         payment: payment.key,
         reference: reference.to_owned(),
         at: cx.now(),
+        cancelled: false,
     };
-    Ok(store::mark(cx.db, payment.payer.address(), treasurer, made).await?)
+    match store::mark(cx.db, payment.payer.address(), treasurer, made).await? {
+        true => Ok(()),
+        false => Err(Error::missing("not-waiting")),
+    }
 }
 
-/// Returns the keys of an executed proposal's payments that need a transfer. It reads only the movements between the
-/// proposal's opening and its execution.
-fn keys_of(cx: Context<'_>, group: &Group, proposal: &Proposal) -> Vec<String> {
+/// Returns the keys and positions of an executed proposal's payments from the books. It reads only the movements between
+/// the proposal's opening and its execution.
+pub(super) fn positions_of(group: &Group, proposal: &Proposal) -> Vec<(String, PaymentPosition)> {
+    let pays = |action: &Action| action.coins().iter().any(is_booked);
+    if proposal.view.status != Status::Executed || !proposal.content.actions.iter().any(pays) {
+        return Vec::new();
+    }
     let all = &group.history.movements;
     let is_own = |movement: &Movement| {
         movement.proposal == Some(proposal.view.proposal) && is_payment(movement)
@@ -295,27 +363,24 @@ fn keys_of(cx: Context<'_>, group: &Group, proposal: &Proposal) -> Vec<String> {
     let Some(first) = later.find(|movement| is_own(movement)) else {
         return Vec::new();
     };
-    let needs_transfer = |position| {
-        Transfer::of(cx, group, position)
-            .is_none_or(|transfer| is_running(transfer.payee) && !transfer.is_settled())
-    };
     positioned(all, start_of(first.height)..start_of(first.height + 1))
-        .filter(|(movement, position)| is_own(movement) && needs_transfer(*position))
-        .map(|(movement, position)| key(movement, position))
+        .filter(|(movement, _)| is_own(movement))
+        .map(|(movement, position)| (key(movement, position), position))
         .collect()
 }
 
 /// Whether an executed proposal is waiting for a transfer. The books are private, so this is false for a non-member.
 pub async fn is_unpaid(cx: Context<'_>, group: &Group, proposal: &Proposal) -> Result<bool, Error> {
-    let pays = |action: &Action| action.coins().iter().any(is_booked);
-    if proposal.view.status != Status::Executed
-        || !proposal.content.actions.iter().any(pays)
-        || !belongs_to(cx, group)
-    {
+    let mut keys = positions_of(group, proposal);
+    if keys.is_empty() || !belongs_to(cx, group) {
         return Ok(false);
     }
-    let keys = keys_of(cx, group, proposal);
-    let wanted = keys.iter().map(String::as_str).collect();
+    keys.retain(|(_, position)| {
+        let transfer = Transfer::of(cx, group, *position);
+        !is_cancelled(cx, group, *position)
+            && transfer.is_none_or(|transfer| is_running(transfer.payee) && !transfer.is_settled())
+    });
+    let wanted = keys.iter().map(|(key, _)| key.as_str()).collect();
     Ok(store::made_among(cx.db, group.address(), wanted)
         .await?
         .len()

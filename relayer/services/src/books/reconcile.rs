@@ -1,33 +1,55 @@
 //! Compares a bank statement with the books of every group whose money is in that account.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashSet;
 
-use cosmwasm_std::{Coin, Uint128};
-use folkmoot_api::funding::payee_seat;
-use folkmoot_journal::{Group, Movement};
-use folkmoot_rules::SeatId;
+use folkmoot_journal::Group;
 use folkmoot_words::say;
-use jiff::civil::Date;
 
-use super::access::{is_running, keeper, require_statement};
-use super::custody::{bank_for, bank_of, is_same, with_held};
-use super::input::date_of;
-use super::lines::{Line, Source, in_force, itemise};
-use super::matching::{Expected, MAX_DELAY, TOLERANCE, pair};
-use super::records::{Income, IncomeItem};
-use super::statement::{self, Row};
-use super::store::{self, Made};
-use super::transfers::{self, Transfer, is_payment, key};
-use super::types::{DraftEntry, Reconciliation};
-use super::{handovers, income};
+use super::access::keeper;
+use super::doubts::{self, price};
+use super::expected::{self, Expected, TOLERANCE};
+use super::matching::Pairing;
+use super::records::IncomeItem;
+use super::statement::{Choice, Row, Statement, parse_day};
+use super::statement_types::{OpenEntry, RowState};
+use super::suggestions::Suggester;
+use super::types::Reconciliation;
 use crate::context::Context;
 use crate::error::Error;
 use crate::permissions::Operation;
 
-struct Comparison {
-    report: Reconciliation,
-    /// The income that the bank shows and the books lack.
-    missing: Income,
+/// The ID of the row that stands for the opening balance.
+const OPENING_BALANCE: &str = "opening";
+/// How many days after a statement's end an entry can still be matched by hand.
+const MATCHING_MARGIN: i32 = 60;
+
+/// One of the statement's own rows, and what the books say about it.
+pub(super) struct Checked {
+    pub(super) row: Row,
+    pub(super) state: RowState,
+    /// The indices of the transactions that it is, or may be.
+    pub(super) entries: Vec<usize>,
+}
+
+pub(super) struct Comparison<'a> {
+    cx: Context<'a>,
+    bank: &'a Group,
+    denom: &'a str,
+    pub(super) rows: Vec<Checked>,
+    pub(super) expected: Vec<Expected>,
+    /// For each transaction, whether a row of this statement accounts for it, or one of another statement.
+    seen: Vec<Option<Seen>>,
+    last_day: String,
+    start: i32,
+    covered_from: i32,
+    opening_balance: Option<i64>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Seen {
+    Here,
+    Before,
+    After,
 }
 
 /// Returns `None` until a statement has been imported. Only those who keep the books see its rows.
@@ -36,284 +58,245 @@ pub(super) async fn report(
     group: &Group,
     denom: &str,
 ) -> Result<Option<Reconciliation>, Error> {
-    let Some(Comparison { mut report, .. }) = compare(cx, group, denom).await? else {
+    let statement = Statement::load(cx, group).await?;
+    let is_keeper = keeper(cx, group, Operation::KeepBooks).is_some();
+    let understood = &statement.understood;
+    if let Some(doubt) = understood.doubt.as_ref().filter(|_| is_keeper) {
+        let question = doubts::question(
+            cx.words,
+            denom,
+            doubt,
+            &understood.columns,
+            &understood.layout,
+        );
+        return Ok(Some(Reconciliation {
+            summary: say!(cx.words, "bank-needs-answer", question = question.text),
+            ..Reconciliation::default()
+        }));
+    }
+    let Some(comparison) = Comparison::new(cx, group, denom, &statement).await? else {
         return Ok(None);
     };
-    if keeper(cx, group, Operation::KeepBooks).is_none() {
+    let mut report = comparison.report();
+    if !is_keeper {
         report.missing.clear();
         report.unexplained.clear();
+        report.questions.clear();
     }
     Ok(Some(report))
 }
 
-/// Records all the income that only the bank shows, as one entry in the group's own books.
-pub async fn record_missing(
-    cx: Context<'_>,
-    group: &Group,
-    key: &str,
-) -> Result<DraftEntry, Error> {
-    let denom = require_statement(cx, group)?;
-    match compare(cx, group, &denom).await? {
-        Some(found) if !found.missing.items.is_empty() => {
-            income::draft(cx, group, &found.missing, key).await
-        }
-        _ => Err(Error::missing("not-waiting")),
-    }
-}
-
-async fn compare(cx: Context<'_>, bank: &Group, denom: &str) -> Result<Option<Comparison>, Error> {
-    let rows = statement::load(cx, bank).await?;
-    if rows.is_empty() {
-        return Ok(None);
-    }
-    let readable = &cx.readable.including_former();
-    let account = Account {
-        cx: Context { readable, ..cx },
-        bank,
-        denom,
-    };
-    let mut expected = Vec::new();
-    for group in with_held(cx.chain, bank) {
-        let made = store::made(cx.db, group.address()).await?;
-        expected.extend(account.expected_of(group, &made));
-    }
-    expected.extend(account.handovers());
-    // A debt that may not have been paid yet mustn't take the row of a transaction that is certain.
-    expected.sort_by_key(|transaction| (!transaction.is_confirmed, transaction.item.is_none()));
-    Ok(account.comparison(&rows, &expected))
-}
-
-fn units(coin: &Coin) -> i64 {
-    let units = Uint128::try_from(coin.amount).ok();
-    units
-        .and_then(|units| units.u128().try_into().ok())
-        .unwrap_or(i64::MAX)
-}
-
-/// One group's bank account.
-struct Account<'a> {
-    cx: Context<'a>,
-    bank: &'a Group,
-    denom: &'a str,
-}
-
-impl Account<'_> {
-    /// Returns the transactions that one group's books expect in this account.
-    fn expected_of(&self, group: &Group, made: &HashMap<String, Made>) -> Vec<Expected> {
-        let cx = self.cx;
-        let incoming = transfers::incoming(cx, group);
-        let from_groups: HashSet<usize> = incoming
-            .iter()
-            .filter_map(|transfer| transfer.confirmation)
-            .collect();
-        let mut all = Vec::from_iter(
-            incoming
-                .iter()
-                .filter_map(|transfer| self.arrival(transfer)),
-        );
-        for line in in_force(itemise(cx, group)) {
-            let index = line.position.index;
-            if line.movement.coin.denom == self.denom
-                && is_same(bank_for(cx.chain, group, index), self.bank)
-                && !from_groups.contains(&index)
-            {
-                all.extend(self.of_line(group, line, made));
-            }
-        }
-        if is_same(bank_of(cx.chain, group), self.bank) {
-            let waiting = group
-                .history
-                .pending_entries()
-                .map(|recorded| &recorded.entry);
-            let items = waiting
-                .filter(|entry| !entry.reversal)
-                .filter_map(|entry| Income::find(cx, group, &entry.reference, &entry.amount))
-                .flat_map(|income| income.items);
-            all.extend(items.map(|item| Expected::of_item(item, false)));
-            // Otherwise its row would be offered as income, and be counted twice.
-            let stakes = group.pending_stakes().iter();
-            for pending in stakes.filter(|pending| pending.stake.amount.denom == self.denom) {
-                let stake = &pending.stake;
-                let item = self.stake(Some(stake.seat), &stake.amount, pending.recorded_at);
-                all.push(Expected::of_stake(item, false));
-            }
-        }
-        if !is_same(group, self.bank) {
-            // A seat's number means somebody else in the account holder's group.
-            for item in all.iter_mut().filter_map(|expected| expected.item.as_mut()) {
-                item.payer = None;
-            }
-        }
-        all
-    }
-
-    fn stake(&self, payer: Option<SeatId>, amount: &Coin, at: u64) -> IncomeItem {
-        IncomeItem {
-            date: date_of(self.cx, at).to_string(),
-            amount: units(amount).cast_unsigned(),
-            payer,
-            description: say!(self.cx.words, "books-stake"),
-            is_imported: false,
-        }
-    }
-
-    /// Returns `None` for a payment whose money is still in the account.
-    fn of_line(
-        &self,
-        group: &Group,
-        line: Line<'_>,
-        made: &HashMap<String, Made>,
-    ) -> Option<Expected> {
-        let transfer = line.transfer(self.cx, group);
-        let movement = line.movement.as_ref();
-        let at = match line.source {
-            Source::Item { item, .. } if movement.is_incoming => {
-                return Some(Expected::of_item(item, true));
-            }
-            _ if movement.cause == Movement::STAKE_RECEIVED => {
-                let item = self.stake(payee_seat(&movement.other), &movement.coin, movement.at);
-                return Some(Expected::of_stake(item, true));
-            }
-            _ if movement.cause == Movement::BUDGET_RECEIVED => return None,
-            _ if transfer.as_ref().is_some_and(Transfer::is_internal) => return None,
-            _ if is_payment(movement) => match made.get(&key(movement, line.position)) {
-                Some(mark) => mark.at,
-                None => transfer?.paid_at()?,
-            },
-            _ => movement.at,
+impl<'a> Comparison<'a> {
+    /// Returns `None` if the statement has no rows.
+    pub(super) async fn new(
+        cx: Context<'a>,
+        bank: &'a Group,
+        denom: &'a str,
+        statement: &Statement,
+    ) -> Result<Option<Self>, Error> {
+        let Some((first_day, last_day)) = statement.period() else {
+            return Ok(None);
         };
-        let sign = if movement.is_incoming { 1 } else { -1 };
-        Some(Expected::new(
-            date_of(self.cx, at),
-            sign * units(&movement.coin),
-        ))
-    }
-
-    /// Another group's payment arrives between its approval and its entry. Even an unrecorded one explains a row, which
-    /// would otherwise be offered as ordinary income and be counted twice.
-    fn arrival(&self, transfer: &Transfer<'_>) -> Option<Expected> {
-        let is_confirmed = transfer.confirmation.is_some();
-        let arrives_here = is_same(transfer.to_bank, self.bank)
-            && !transfer.is_internal()
-            && transfer.payment.coin.denom == self.denom;
-        if !arrives_here || !(is_confirmed || is_running(transfer.payee)) {
-            return None;
-        }
-        let recorded_at = transfer
-            .recorded()
-            .map_or(self.cx.now(), |recorded| recorded.at);
-        let date = date_of(self.cx, recorded_at);
-        let approved = (date_of(self.cx, transfer.payment.at) - date).get_days();
-        Some(Expected {
-            window: approved - TOLERANCE..=TOLERANCE,
-            is_confirmed,
-            ..Expected::new(date, units(&transfer.payment.coin))
-        })
-    }
-
-    fn handovers(&self) -> Vec<Expected> {
-        let all = handovers::concerning(self.cx.chain, self.bank).into_iter();
-        let transferred = all.filter(|handover| {
-            !is_same(handover.from_bank, handover.to_bank)
-                && handover.amount.denom == self.denom
-                && !handover.amount.amount.is_zero()
-        });
-        let expected = transferred.map(|handover| {
-            let sign = if is_same(handover.to_bank, self.bank) {
-                1
-            } else {
-                -1
+        let expected = expected::in_account(cx, bank, denom).await?;
+        let start = parse_day(&first_day);
+        let covered_from = statement.covered_from(start);
+        let known = statement.known_rows();
+        let pairing = Pairing::new(&known, &expected);
+        let suggester = Suggester {
+            rows: &known,
+            expected: &expected,
+            pairing: &pairing,
+            covered_from,
+            continues_previous: statement.continues_previous(start),
+        };
+        let suggestions = suggester.all();
+        let all = known.iter().zip(&pairing.of_row).zip(suggestions);
+        let own = all.filter(|((row, _), _)| !row.is_earlier && row.amount != 0);
+        let rows = own.map(|((row, matched), suggested)| {
+            let (state, entries) = match row.choice {
+                _ if !matched.is_empty() => (RowState::Matched, matched.clone()),
+                _ if !suggested.is_empty() => (RowState::Question, suggested),
+                Some(Choice::LeftOut) => (RowState::LeftOut, Vec::new()),
+                _ => (RowState::New, Vec::new()),
             };
-            Expected {
-                window: -TOLERANCE..=MAX_DELAY,
-                is_confirmed: handover.waiting.is_none(),
-                ..Expected::new(
-                    date_of(self.cx, handover.at),
-                    sign * units(&handover.amount),
-                )
+            Checked {
+                row: Row::clone(row),
+                state,
+                entries,
             }
         });
-        expected.collect()
+        let seen = pairing.of_expected.iter().map(|row| {
+            row.map(|row| match known[row] {
+                row if !row.is_earlier => Seen::Here,
+                row if row.date < first_day => Seen::Before,
+                _ => Seen::After,
+            })
+        });
+        let mut comparison = Self {
+            cx,
+            bank,
+            denom,
+            rows: rows.collect(),
+            seen: seen.collect(),
+            expected,
+            last_day,
+            start,
+            covered_from,
+            opening_balance: statement.opening_balance(),
+        };
+        comparison.offer_opening_balance();
+        Ok(Some(comparison))
     }
 
-    fn money(&self, units: i64) -> String {
-        let words = self.cx.words;
-        words.price(
-            units,
-            words.decimals(self.denom),
-            &words.denomination(self.denom),
-        )
+    /// Empty books can begin with the balance before the first row.
+    fn offer_opening_balance(&mut self) {
+        let mut expected = self.expected.iter();
+        let has_begun =
+            expected.any(|transaction| transaction.is_confirmed || transaction.item.is_some());
+        let amount = self
+            .opening_balance
+            .filter(|amount| *amount > 0 && !has_begun);
+        if let Some((amount, first)) = amount.zip(self.rows.first()) {
+            let row = Row {
+                id: OPENING_BALANCE.to_owned(),
+                amount,
+                description: say!(self.cx.words, "opening-balance"),
+                balance: Some(amount),
+                payer: None,
+                ..first.row.clone()
+            };
+            let opening = Checked {
+                row,
+                state: RowState::OpeningBalance,
+                entries: Vec::new(),
+            };
+            self.rows.insert(0, opening);
+        }
     }
 
-    fn describe(&self, item: &IncomeItem) -> String {
+    pub(super) fn heading(&self, item: &IncomeItem) -> String {
         item.in_words(self.cx, self.bank, self.denom)
     }
 
-    fn comparison(&self, rows: &[Row], expected: &[Expected]) -> Option<Comparison> {
-        let first = rows.first()?;
-        let last = rows.last()?;
-        let start: Date = first.date.parse().unwrap_or_default();
-        let end: Date = last.date.parse().unwrap_or_default();
-        let (unmatched, is_matched) = pair(rows, expected);
+    pub(super) fn entry(&self, index: usize) -> OpenEntry {
+        let (words, transaction) = (self.cx.words, &self.expected[index]);
+        let described = || {
+            let day = words
+                .read_date(&transaction.date.to_string())
+                .unwrap_or_default();
+            let mut parts = vec![
+                price(words, self.denom, transaction.amount),
+                transaction.party.clone(),
+                words.foreign(&transaction.description),
+                words.day(day, self.cx.now()),
+            ];
+            parts.retain(|part| !part.is_empty());
+            parts.join(" · ")
+        };
+        OpenEntry {
+            id: transaction.id(),
+            heading: transaction
+                .item
+                .as_ref()
+                .map_or_else(described, |item| self.heading(item)),
+            amount: transaction.amount,
+        }
+    }
+
+    /// Returns the indices of the transactions that a row could be matched with by hand.
+    pub(super) fn open_entries(&self) -> impl Iterator<Item = usize> {
+        let days = self.start - MATCHING_MARGIN..=parse_day(&self.last_day) + MATCHING_MARGIN;
+        (0..self.expected.len()).filter(move |index| {
+            self.seen[*index].is_none()
+                && days.contains(&self.expected[*index].day)
+                && !self.is_opening(*index)
+        })
+    }
+
+    /// No row accounts for the money that was in the bank when the books began.
+    fn is_opening(&self, index: usize) -> bool {
+        let transaction = &self.expected[index];
+        transaction
+            .item
+            .as_ref()
+            .is_some_and(IncomeItem::is_opening_balance)
+            || Some(transaction.amount) == self.opening_balance
+                && transaction.day <= self.start + TOLERANCE
+    }
+
+    fn headings(&self, is_wanted: impl Fn(&Checked) -> bool) -> Vec<String> {
+        let rows = self.rows.iter().filter(|checked| is_wanted(checked));
+        rows.map(|checked| self.heading(&checked.row.item()))
+            .collect()
+    }
+
+    pub(super) fn report(&self) -> Reconciliation {
+        let end = parse_day(&self.last_day);
+        let in_question: HashSet<&usize> = self
+            .rows
+            .iter()
+            .flat_map(|checked| &checked.entries)
+            .collect();
         let mut balance = 0_i64;
-        let mut absent = Vec::new();
-        for (transaction, is_matched) in expected.iter().zip(is_matched) {
-            let date = transaction.date;
-            if !transaction.is_confirmed || !is_matched && date > end {
+        let (mut absent, mut unseen) = (Vec::new(), Vec::new());
+        for (index, transaction) in self.expected.iter().enumerate() {
+            let (seen, day) = (self.seen[index], transaction.day);
+            if !transaction.is_confirmed || seen.map_or(day > end, |seen| seen == Seen::After) {
                 continue;
             }
             balance = balance.saturating_add(transaction.amount);
-            // Near either end, the transaction may be on the neighbouring statement.
-            let is_inside = (date - start).get_days() > transaction.usual_delay
-                && (end - date).get_days() > TOLERANCE;
-            if !is_matched && is_inside {
-                let item = transaction.item.as_ref().map(|item| self.describe(item));
-                absent.push(item.unwrap_or_else(|| self.money(transaction.amount)));
+            if seen.is_some()
+                || in_question.contains(&index)
+                || day < self.covered_from - TOLERANCE
+                || self.is_opening(index)
+            {
+                continue;
+            }
+            // Near either end of the known statements, the transaction may be on the neighbouring one.
+            let is_at_start = day - self.covered_from <= transaction.usual_delay;
+            if !is_at_start && end - day > TOLERANCE {
+                absent.push(self.entry(index).heading);
+            } else if transaction.amount > 0 {
+                unseen.push(self.entry(index).heading);
             }
         }
-        let is_complete = unmatched.is_empty() && absent.is_empty();
-        let (incoming, outgoing): (Vec<&Row>, Vec<&Row>) =
-            unmatched.into_iter().partition(|row| row.amount > 0);
-        let has_begun = expected
-            .iter()
-            .any(|transaction| transaction.is_confirmed || transaction.item.is_some());
-        let mut items = Vec::from_iter(first.opening_balance(self.cx).filter(|_| !has_begun));
-        items.extend(incoming.into_iter().map(Row::item));
-        let report = Reconciliation {
-            agrees: is_complete && last.balance.is_none_or(|bank| bank == balance),
-            summary: self.summary(last, balance, is_complete),
-            bank_balance: last.balance,
+        let is_settled = |checked: &Checked| {
+            matches!(checked.state, RowState::Matched | RowState::OpeningBalance)
+        };
+        let is_complete = absent.is_empty() && self.rows.iter().all(is_settled);
+        let bank_balance = self.rows.last().and_then(|checked| checked.row.balance);
+        let is_new =
+            |checked: &Checked| matches!(checked.state, RowState::New | RowState::OpeningBalance);
+        Reconciliation {
+            agrees: is_complete && bank_balance.is_none_or(|bank| bank == balance),
+            summary: self.summary(bank_balance, balance, is_complete),
+            bank_balance,
             expected_balance: balance,
-            missing: items.iter().map(|item| self.describe(item)).collect(),
-            unexplained: outgoing
-                .iter()
-                .map(|row| self.describe(&row.item()))
-                .collect(),
+            missing: self.headings(|checked| is_new(checked) && checked.row.amount > 0),
+            unexplained: self.headings(|checked| is_new(checked) && checked.row.amount < 0),
+            questions: self.headings(|checked| checked.state == RowState::Question),
             absent,
-        };
-        let missing = Income {
-            items,
-            reverses: None,
-        };
-        Some(Comparison { report, missing })
+            unseen,
+        }
     }
 
-    fn summary(&self, last: &Row, books: i64, is_complete: bool) -> String {
+    fn summary(&self, bank: Option<i64>, books: i64, is_complete: bool) -> String {
         let words = self.cx.words;
         let day = words.day(
-            words.read_date(&last.date).unwrap_or_default(),
+            words.read_date(&self.last_day).unwrap_or_default(),
             self.cx.now(),
         );
-        match last.balance {
+        let money = |units| price(words, self.denom, units);
+        match bank {
             Some(bank) if bank == books => {
-                say!(words, "bank-agrees", day = day, amount = self.money(bank))
+                say!(words, "bank-agrees", day = day, amount = money(bank))
             }
             Some(bank) => say!(
                 words,
                 "bank-differs",
                 day = day,
-                bank = self.money(bank),
-                books = self.money(books)
+                bank = money(bank),
+                books = money(books)
             ),
             None if is_complete => say!(words, "bank-all-found", day = day),
             None => say!(words, "bank-some-missing", day = day),

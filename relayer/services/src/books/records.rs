@@ -5,12 +5,13 @@ use folkmoot_api::action::Action;
 use folkmoot_api::msg::SeatView;
 use folkmoot_journal::{Group, Model};
 use folkmoot_rules::{SeatId, Status};
-use folkmoot_words::say;
+use folkmoot_words::{Language, Words, say};
 use serde::{Deserialize, Serialize};
 
 use super::names::member_name;
 use super::types::ReceiptFile;
 use crate::context::Context;
+use crate::permissions::Operation;
 use crate::register::Reference;
 
 /// A payer or a payee. A member is named by number, so that erasing their name leaves the books whole.
@@ -105,6 +106,9 @@ pub struct Payment {
     pub(super) bank_details: String,
     /// The receipt's file name, and its content.
     pub receipt: Option<(String, Reference)>,
+    /// The start of the receipt's unsalted hash, by which a repeated receipt is recognised.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) receipt_digest: Option<String>,
 }
 
 impl Payment {
@@ -124,12 +128,32 @@ impl Payment {
 /// An entry, and an item's place in it.
 pub(super) type ItemId = (Reference, usize);
 
+/// What the items of an entry are.
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum EntryKind {
+    #[default]
+    Income,
+    /// Money that the bank has taken without a transfer: its own fees, and direct debits.
+    Charge,
+    /// The money of the cancelled payment with this key.
+    Return(String),
+}
+
+impl EntryKind {
+    pub(super) fn is_income(&self) -> bool {
+        *self == Self::Income
+    }
+}
+
 /// The details of an entry: one sum of income, or all that a bank statement added.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Income {
     pub(super) items: Vec<IncomeItem>,
     /// For a reversal, the entry and the item that it takes back.
     pub(super) reverses: Option<ItemId>,
+    #[serde(default, skip_serializing_if = "EntryKind::is_income")]
+    pub(super) kind: EntryKind,
 }
 
 #[derive(Clone, Serialize, Deserialize)]
@@ -146,12 +170,41 @@ pub(super) struct IncomeItem {
 }
 
 impl IncomeItem {
+    /// Whether the payer and the description are kept from the caller, who could otherwise work out who owes dues.
+    pub(super) fn is_confidential(&self, cx: Context<'_>, group: &Group) -> bool {
+        self.payer.is_some_and(|payer| {
+            let is_own = cx.member_of(group).is_ok_and(|own| own.seat == payer);
+            !is_own && !cx.may(group, Operation::ReadArrears)
+        })
+    }
+
+    /// Returns the description as the caller may see it.
+    pub(super) fn shown_description(&self, cx: Context<'_>, group: &Group) -> String {
+        match self.is_confidential(cx, group) {
+            true => say!(cx.words, "income-from-member"),
+            false => self.description.clone(),
+        }
+    }
+
+    /// Whether it brought the money that was in the bank into new books, so that no statement has a row for it.
+    pub(super) fn is_opening_balance(&self) -> bool {
+        Language::ALL.into_iter().any(|language| {
+            let words = Words {
+                language,
+                ..Words::default()
+            };
+            say!(words, "opening-balance").eq_ignore_ascii_case(&self.description)
+        })
+    }
+
     pub(super) fn in_words(&self, cx: Context<'_>, group: &Group, denom: &str) -> String {
         let words = cx.words;
+        let payer = self.payer.filter(|_| !self.is_confidential(cx, group));
+        let description = words.foreign(&self.shown_description(cx, group));
         let parts = [
             Some(words.money(&Coin::new(self.amount, denom))),
-            self.payer.map(|seat| member_name(words, group, seat)),
-            Some(words.foreign(&self.description)).filter(|text| !text.is_empty()),
+            payer.map(|seat| member_name(words, group, seat)),
+            Some(description).filter(|text| !text.is_empty()),
             words
                 .read_date(&self.date)
                 .map(|at| words.day(at, cx.now())),
@@ -161,6 +214,19 @@ impl IncomeItem {
 }
 
 impl Income {
+    pub(super) const fn of(kind: EntryKind, items: Vec<IncomeItem>) -> Self {
+        Self {
+            items,
+            reverses: None,
+            kind,
+        }
+    }
+
+    /// True for a charge and for the reversal of income.
+    pub(super) fn lowers_balance(&self) -> bool {
+        (self.kind == EntryKind::Charge) != self.reverses.is_some()
+    }
+
     pub(super) fn in_words(&self, cx: Context<'_>, group: &Group, denom: &str) -> Vec<String> {
         self.items
             .iter()

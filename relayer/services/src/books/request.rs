@@ -1,6 +1,6 @@
 //! Requests a payment from the books, by a vote or from an allowance.
 
-use cosmwasm_std::Coin;
+use cosmwasm_std::{Binary, Coin};
 use folkmoot_api::action::Action;
 use folkmoot_api::limits::{MAX_NAME, MAX_TITLE};
 use folkmoot_api::msg::{ExecuteMsg, ProposalSpec, Text};
@@ -13,11 +13,11 @@ use super::custody::{is_same, share_budget};
 use super::decisions::propose;
 use super::funding::running_round;
 use super::input::{
-    MAX_DETAILS, MAX_RECEIPT, MAX_TEXT, check_amount, check_line, check_text, invalid,
+    MAX_RECEIPT, MAX_TEXT, check_amount, check_bank_details, check_line, check_text, invalid,
 };
 use super::records::{Party, Payment};
-use super::store;
 use super::types::{NewReceipt, Order, Payee, PaymentRequest};
+use super::{photos, repeats, store};
 use crate::context::Context;
 use crate::error::Error;
 use crate::membership::proposer;
@@ -92,6 +92,27 @@ pub async fn request_payment(
     ))
 }
 
+/// Returns the warnings about the receipt of a message that [`request_payment`] has built.
+pub fn receipt_warnings(cx: Context<'_>, group: &Group, message: &ExecuteMsg) -> Vec<String> {
+    let mut actions = match message {
+        ExecuteMsg::SpendAllowance { to, .. } => {
+            return Vec::from_iter(repeats::of_request(cx, group, to));
+        }
+        ExecuteMsg::Propose { proposal } | ExecuteMsg::ProposeUpstream { proposal, .. } => {
+            &proposal.actions
+        }
+        _ => return Vec::new(),
+    };
+    while let [Action::ProposeUpstream { proposal, .. }] = actions.as_slice() {
+        actions = &proposal.actions;
+    }
+    let warnings = actions.iter().filter_map(|action| match action {
+        Action::Spend { to, .. } => repeats::of_request(cx, group, to),
+        _ => None,
+    });
+    warnings.collect()
+}
+
 /// Stores a request and its receipt, and returns a proposal to submit or to share as a draft.
 pub async fn payment_proposal(
     cx: Context<'_>,
@@ -138,7 +159,7 @@ async fn store_request(
         Payee::Member(seat) => member(cx, group, Some(*seat), &mut texts)?,
         Payee::Supplier { name, bank_details } => {
             check_line("supplier's name", name, MAX_NAME)?;
-            check_text("text of the bank details", bank_details, MAX_DETAILS)?;
+            check_bank_details(cx, bank_details)?;
             details.clone_from(bank_details);
             Party::Named(name.clone())
         }
@@ -159,10 +180,13 @@ async fn store_request(
         description: request.description.clone(),
         bank_details: details,
         receipt: None,
+        receipt_digest: None,
     };
     if let Some(receipt) = &request.receipt {
         check_receipt(cx, group, receipt).await?;
-        let file = PrivateText::new(TextKind::File, receipt.content.to_base64());
+        let content = Binary::new(photos::without_location(&receipt.content)?);
+        let file = PrivateText::new(TextKind::File, content.to_base64());
+        payment.receipt_digest = Some(repeats::digest(&content));
         payment.receipt = Some((receipt.name.clone(), file.reference()));
         texts.push(file);
     }

@@ -7,8 +7,13 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use super::dues::{DuesAccount, NewDues, OwnDues};
 use super::funding::{FundingSummary, OwnMoney, StakeStep};
-use super::types::{Decision, LedgerRow, NewIncome, PaymentRequest, ReversibleIncome, Status};
+use super::report::{ReportQuery, YearReport};
+use super::statement_types::{Correction, RowSelection, RowUpdate, StatementView};
+use super::types::{
+    Decision, LedgerRow, NewCharge, NewIncome, PaymentRequest, ReversibleIncome, Status,
+};
 use crate::paging::{PageQuery, Paged};
 use crate::preflight::routes::PreparedAct;
 
@@ -28,6 +33,12 @@ pub const RECORD_INCOME: Route<NewIncome, PreparedAct> = Route::post(
     "/api/v1/groups/{group}/books/income",
     "recordIncome",
     "Prepare an entry for income",
+);
+
+pub const RECORD_CHARGE: Route<NewCharge, PreparedAct> = Route::post(
+    "/api/v1/groups/{group}/books/charges",
+    "recordCharge",
+    "Prepare an entry for a bank charge or a direct debit",
 );
 
 pub const REVERSIBLE: Route<PageQuery, Paged<ReversibleIncome>> = Route::get(
@@ -85,12 +96,78 @@ pub const MARK_PAID: Route<PaymentMade, Done> = Route::post(
     "Mark an approved payment as paid",
 );
 
+pub const CANCEL_OWN: Route<BooksItemId, Done> = Route::post(
+    "/api/v1/groups/{group}/books/cancel",
+    "cancelOwnPayment",
+    "As its payee, cancel an approved payment",
+);
+
+pub const PROPOSE_CANCELLATION: Route<BooksStep, PreparedAct> = Route::post(
+    "/api/v1/groups/{group}/books/propose-cancellation",
+    "proposeCancellation",
+    "Prepare a proposal to cancel an approved payment",
+);
+
+pub const RETURN_PAYMENT: Route<BooksItemId, PreparedAct> = Route::post(
+    "/api/v1/groups/{group}/books/return",
+    "returnPayment",
+    "Prepare the entry that puts a cancelled payment's money back into the books",
+);
+
 pub const IMPORT_STATEMENT: Route<FileContent, Done> = Route::post(
     "/api/v1/groups/{group}/books/statement",
     "importStatement",
-    "Replace the bank statement with a CSV file",
+    "Replace the bank statement with a CSV, .xlsx, .ods, OFX, CAMT.053 or MT940 file",
 )
 .large();
+
+pub const STATEMENT: Route<(), StatementView> = Route::get(
+    "/api/v1/groups/{group}/books/statement",
+    "bankStatement",
+    "Get the last statement: how it was read, and what each row is in the books",
+);
+
+pub const CORRECT_READING: Route<Correction, StatementView> = Route::post(
+    "/api/v1/groups/{group}/books/statement/reading",
+    "correctReading",
+    "Answer the reader's question, or correct the statement's columns",
+);
+
+pub const UPDATE_ROW: Route<RowUpdate, StatementView> = Route::post(
+    "/api/v1/groups/{group}/books/statement/rows",
+    "updateStatementRow",
+    "Match a row of the statement, leave it out, or give it a payer",
+);
+
+pub const RECORD_ROWS: Route<RowSelection, PreparedAct> = Route::post(
+    "/api/v1/groups/{group}/books/statement/record",
+    "recordStatementRows",
+    "Prepare an entry for the statement's new income, or for its charges",
+);
+
+pub const OWN_DUES: Route<(), OwnDues> = Route::get(
+    "/api/v1/groups/{group}/books/dues",
+    "ownDues",
+    "Get the dues, what you owe, and the reference for your transfer",
+);
+
+pub const SET_DUES: Route<NewDues, OwnDues> = Route::post(
+    "/api/v1/groups/{group}/books/dues",
+    "setDues",
+    "Set the dues from a day on",
+);
+
+pub const ARREARS: Route<PageQuery, Paged<DuesAccount>> = Route::get(
+    "/api/v1/groups/{group}/books/arrears",
+    "duesArrears",
+    "As an officer, list the members who owe dues",
+);
+
+pub const REPORT: Route<ReportQuery, YearReport> = Route::get(
+    "/api/v1/groups/{group}/books/report",
+    "yearReport",
+    "Get a year's income and spending",
+);
 
 pub const PROPOSE: Route<BooksProposal, PreparedAct> = Route::post(
     "/api/v1/groups/{group}/books/decisions",

@@ -13,6 +13,7 @@ use super::funding::proposals;
 use super::names::{named, partner_named};
 use super::records::Income;
 use super::types::{JointSummary, NamedGroup, PartnerSummary, RequestToPayIn};
+use super::{cancellations, repeats};
 use crate::context::Context;
 use crate::membership::has_joined;
 
@@ -57,10 +58,13 @@ pub(super) fn with_all_partners(joint: &Group) -> Option<JointBooks> {
 }
 
 /// Returns the balance after the payments that have passed. Like the contract, it skips any that the balance can't cover.
-fn unspent(joint: &Group, denom: &str) -> Uint256 {
+pub(super) fn unspent(joint: &Group, denom: &str) -> Uint256 {
     let mut left = joint.common_fund(denom);
     for proposal in Vec::from_iter(joint.approved()).into_iter().rev() {
-        let coins = proposal.content.actions.iter().flat_map(Action::coins);
+        let actions = proposal.content.actions.iter();
+        let coins = actions
+            .filter(|action| action.cycle().is_none())
+            .flat_map(Action::coins);
         let amounts = coins
             .filter(|coin| coin.denom == denom)
             .map(|coin| coin.amount);
@@ -184,6 +188,10 @@ pub fn consequences(cx: Context<'_>, group: &Group, action: &Action) -> Vec<Stri
         }
         Action::AcceptStake(stake) => Some(Vec::from_iter(proposals::doubts(cx, group, stake))),
         Action::OpenCycle { denom, .. } => Some(Vec::from_iter(proposals::round_terms(cx, denom))),
+        Action::Spend { to, .. } => Some(Vec::from_iter(repeats::of_request(cx, group, to))),
+        Action::CancelPayment(cancellation) => {
+            Some(vec![cancellations::describe(cx, group, cancellation)])
+        }
         Action::CloseVenture {} => refunds(cx, group, None),
         Action::ConfirmEntry(entry) => Income::find(cx, group, &entry.reference, &entry.amount)
             .map(|income| income.in_words(cx, group, &entry.amount.denom)),

@@ -1,141 +1,190 @@
-//! Imports a bank statement.
+//! The stored bank statement, with the treasurer's answers about its rows.
+//!
+//! The rows of the statements before and after it are kept for a few months. They aren't shown, but they account for the
+//! entries near either end.
 
-use std::collections::HashSet;
+use std::collections::HashMap;
 
-use folkmoot_api::books::currency;
-use folkmoot_api::limits::MAX_TITLE;
-use folkmoot_input::statement::{Statement, StatementError};
-use folkmoot_input::{DecodeError, decode};
+use folkmoot_input::statement::{Column, Doubt, Layout, LeftOut};
 use folkmoot_journal::Group;
 use folkmoot_rules::SeatId;
-use folkmoot_words::say;
+use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
-use super::access::require_statement;
 use super::records::IncomeItem;
 use super::store;
 use crate::context::Context;
 use crate::error::Error;
-use crate::query::words_of;
+use crate::secret::id_of;
 
-/// The most transactions in one statement. The comparison takes time in proportion to their square.
-const MAX_ROWS: usize = 2_000;
-/// The code of an error whose detail says, in the caller's language, what is wrong with the file.
-pub const UNREADABLE_STATEMENT: &str = "statement-unreadable";
+/// How many days before a statement the books are still checked against earlier ones.
+const LOOK_BACK: i32 = 100;
+/// A row can belong to an entry that is up to 90 days younger, so rows are kept for longer than they are checked.
+pub(super) const KEEP_DAYS: i32 = 2 * LOOK_BACK;
+/// With more days than this between two rows, a statement is probably missing.
+const MAX_GAP: i32 = 31;
 
-/// A transaction of the stored statement. Amounts are in the currency's smallest unit.
-#[derive(Serialize, Deserialize)]
+/// Counts days, so that dates can be compared cheaply.
+pub(super) fn day_number(date: Date) -> i32 {
+    (date - Date::default()).get_days()
+}
+
+pub(super) fn parse_day(date: &str) -> i32 {
+    day_number(date.parse().unwrap_or_default())
+}
+
+/// Returns an ID that is short enough to type.
+pub(super) fn short_id(source: &str) -> String {
+    id_of(source)[..12].to_owned()
+}
+
+/// What the treasurer has said that a row is.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Choice {
+    /// It is none of the entries that it resembles.
+    New,
+    /// It isn't to be recorded.
+    LeftOut,
+    /// It is the sum of the entries with these IDs.
+    Matches(Vec<String>),
+}
+
+/// A transaction at the bank. Amounts are in the currency's smallest unit.
+#[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Row {
+    /// The same in every statement that has the transaction in the same words.
+    #[serde(default)]
+    pub(super) id: String,
     pub(super) date: String,
     pub(super) amount: i64,
     pub(super) description: String,
     pub(super) balance: Option<i64>,
-    /// The only member whose name is in the description.
     pub(super) payer: Option<SeatId>,
+    /// Whether the treasurer chose the payer, or chose to have none.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) is_payer_chosen: bool,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) choice: Option<Choice>,
+    /// Whether it came from an earlier import.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) is_earlier: bool,
 }
 
 impl Row {
-    /// Returns the balance before this transaction as income, with which empty books can begin.
-    pub(super) fn opening_balance(&self, cx: Context<'_>) -> Option<IncomeItem> {
-        let amount = self.balance?.saturating_sub(self.amount);
-        (amount > 0).then(|| IncomeItem {
-            amount: amount.unsigned_abs(),
-            payer: None,
-            description: say!(cx.words, "opening-balance"),
-            ..self.item()
-        })
+    pub(super) fn day(&self) -> i32 {
+        parse_day(&self.date)
     }
 
     pub(super) fn item(&self) -> IncomeItem {
         IncomeItem {
             date: self.date.clone(),
             amount: self.amount.unsigned_abs(),
-            payer: self.payer,
+            payer: self.payer.filter(|_| self.amount > 0),
             description: self.description.clone(),
             is_imported: true,
         }
     }
 }
 
-/// Replaces the stored statement with a CSV file. It changes nothing in the books.
-pub async fn import_statement(cx: Context<'_>, group: &Group, file: &[u8]) -> Result<(), Error> {
-    let denom = require_statement(cx, group)?;
-    let rows = read(cx, group, &denom, file);
-    let rows = rows.map_err(|fault| Error::new(422, UNREADABLE_STATEMENT).because(fault))?;
-    let json = serde_json::json!(rows).to_string();
-    Ok(store::replace_statement(cx.db, group.address(), json).await?)
-}
-
-fn read(cx: Context<'_>, group: &Group, denom: &str, file: &[u8]) -> Result<Vec<Row>, String> {
-    let words = cx.words;
-    let file = decode(file).map_err(|error| match error {
-        DecodeError::NotText => say!(cx.words, "fault-not-text"),
-        _ => say!(cx.words, "fault-encoding"),
-    })?;
-    let statement = Statement::parse(
-        &file.text,
-        currency(denom).unwrap_or_default(),
-        words.decimals(denom),
-    );
-    let transactions = statement
-        .map(|one| one.transactions)
-        .map_err(|error| match error {
-            StatementError::Cells { line } => say!(words, "fault-statement-cells", line = line),
-            StatementError::Date { line, cell } => say!(
-                words,
-                "fault-statement-date",
-                line = line,
-                cell = words.quoted(&cell)
-            ),
-            StatementError::Amount { line, cell } => {
-                say!(
-                    words,
-                    "fault-statement-amount",
-                    line = line,
-                    cell = words.quoted(&cell),
-                    currency = words.denomination(denom)
-                )
-            }
-            StatementError::Empty => say!(cx.words, "fault-statement-empty"),
-            _ => say!(cx.words, "fault-statement-headings"),
-        })?;
-    if transactions.len() > MAX_ROWS {
-        return Err(say!(
-            words,
-            "fault-rows",
-            limit = MAX_ROWS,
-            count = transactions.len()
-        ));
+/// Gives the rows of one statement their IDs. Identical rows are numbered.
+pub(super) fn assign_ids(rows: &mut [Row]) {
+    let mut counts = HashMap::new();
+    for row in rows {
+        let text = format!("{} {} {}", row.date, row.amount, row.description);
+        let count: &mut usize = counts.entry(text.clone()).or_default();
+        *count += 1;
+        row.id = short_id(&format!("{count} {text}"));
     }
-    let members = Vec::from_iter(
-        group
-            .state
-            .seats
-            .held()
-            .map(|seat| (seat.seat, words_of(&seat.name))),
-    );
-    let payer = |description: &str| {
-        let words: HashSet<String> = words_of(description);
-        let mut named = members
-            .iter()
-            .filter(|(_, name)| !name.is_empty() && name.is_subset(&words));
-        named
-            .next()
-            .filter(|_| named.next().is_none())
-            .map(|(seat, _)| *seat)
-    };
-    let rows = transactions.into_iter().map(|one| Row {
-        date: one.date.to_string(),
-        amount: one.amount,
-        payer: payer(&one.description),
-        description: one.description.chars().take(MAX_TITLE).collect(),
-        balance: one.balance,
-    });
-    Ok(rows.collect())
 }
 
-pub(super) async fn load(cx: Context<'_>, group: &Group) -> Result<Vec<Row>, Error> {
-    let stored = store::statement(cx.db, group.address()).await?;
-    let rows = stored.and_then(|json| serde_json::from_str(&json).ok());
-    Ok(rows.unwrap_or_default())
+/// What the reader understood. It is empty for a statement that an earlier release imported.
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct Understood {
+    pub(super) columns: Vec<Column>,
+    pub(super) layout: Layout,
+    /// While this is set, the statement has no rows of its own.
+    pub(super) doubt: Option<Doubt>,
+    pub(super) left_out: Vec<LeftOut>,
+    /// The first and the last day.
+    pub(super) period: Option<(String, String)>,
+    pub(super) is_balance_checked: bool,
+}
+
+#[derive(Default)]
+pub(super) struct Statement {
+    /// The earlier imports' rows and then this statement's, each oldest first.
+    pub(super) rows: Vec<Row>,
+    pub(super) understood: Understood,
+    /// The rows as they are stored, to detect a concurrent change.
+    pub(super) json: String,
+}
+
+impl Statement {
+    pub(super) async fn load(cx: Context<'_>, group: &Group) -> Result<Self, Error> {
+        let stored = store::statement(cx.db, group.address()).await?;
+        let (json, reading) = stored.unwrap_or_default();
+        let mut rows: Vec<Row> = serde_json::from_str(&json).unwrap_or_default();
+        if reading.is_empty() {
+            assign_ids(&mut rows);
+        }
+        Ok(Self {
+            rows,
+            understood: serde_json::from_str(&reading).unwrap_or_default(),
+            json,
+        })
+    }
+
+    pub(super) fn own_rows(&self) -> impl DoubleEndedIterator<Item = &Row> {
+        self.rows.iter().filter(|row| !row.is_earlier)
+    }
+
+    /// Returns the first and the last day, unless the statement has no rows.
+    pub(super) fn period(&self) -> Option<(String, String)> {
+        let first = self.own_rows().next()?;
+        let last = self.own_rows().next_back()?;
+        let of_rows = || (first.date.clone(), last.date.clone());
+        Some(self.understood.period.clone().unwrap_or_else(of_rows))
+    }
+
+    /// Returns this statement's rows, and the earlier imports' rows for other days.
+    pub(super) fn known_rows(&self) -> Vec<&Row> {
+        let period = self.period();
+        let is_replaced = |row: &Row| {
+            let mut period = period.iter();
+            row.is_earlier && period.any(|(first, last)| (first..=last).contains(&&row.date))
+        };
+        self.rows.iter().filter(|row| !is_replaced(row)).collect()
+    }
+
+    pub(super) fn opening_balance(&self) -> Option<i64> {
+        let first = self.own_rows().next()?;
+        Some(first.balance?.saturating_sub(first.amount))
+    }
+
+    fn rows_before(&self, start: i32) -> impl Iterator<Item = &Row> {
+        self.rows
+            .iter()
+            .rev()
+            .filter(move |row| row.is_earlier && row.day() < start)
+    }
+
+    /// Returns the first day from which the known rows have no long gap. `start` is this statement's first day.
+    pub(super) fn covered_from(&self, start: i32) -> i32 {
+        let mut covered = start;
+        for day in self.rows_before(start).map(Row::day) {
+            if covered - day > MAX_GAP {
+                break;
+            }
+            covered = day;
+        }
+        covered.max(start - LOOK_BACK)
+    }
+
+    /// Whether the balances prove that no row of the previous statement appears here again.
+    pub(super) fn continues_previous(&self, start: i32) -> bool {
+        let closing = self.rows_before(start).next().and_then(|row| row.balance);
+        closing.is_some() && closing == self.opening_balance()
+    }
 }

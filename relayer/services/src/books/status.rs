@@ -10,7 +10,7 @@ use super::access::{recorder, require_books};
 use super::custody::{bank_of, is_same, with_held};
 use super::names::named;
 use super::types::{HeldBalance, PaymentToMake, Status};
-use super::{confirmation, debts, entries, handovers, payments, reconcile, shares};
+use super::{cancelling, confirmation, debts, entries, handovers, payments, reconcile, shares};
 use crate::context::Context;
 use crate::error::Error;
 use crate::restores;
@@ -27,6 +27,7 @@ pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
         held: held(cx, group, &denom, &to_pay),
         to_pay,
         unconfirmed: payments::unconfirmed(cx, group).await?,
+        to_return: cancelling::to_return(cx, group).await?,
         debts: debts::list(cx, group, &restores),
         share_requests: shares::requests(cx, group),
         handovers: handovers::list(cx, group, &restores),
@@ -35,6 +36,13 @@ pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
     };
     confirmation::add_warnings(cx, &mut status).await?;
     Ok(status)
+}
+
+/// Returns the joint groups and committees whose money is in this group's bank account.
+pub async fn held_balances(cx: Context<'_>, group: &Group) -> Result<Vec<HeldBalance>, Error> {
+    let denom = require_books(cx, group)?;
+    let to_pay = payments::list(cx, group, &[]).await?;
+    Ok(held(cx, group, &denom, &to_pay))
 }
 
 /// An approved payment has left the joint books, but stays in the account until it is made.

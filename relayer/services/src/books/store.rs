@@ -1,29 +1,33 @@
-//! The queries for payments that have been made, receipts and bank statements.
+//! The queries for payments that have been made, receipts, bank statements and settings.
 
 use std::collections::{HashMap, HashSet};
 
 use folkmoot_database::internal::from_row;
 use folkmoot_rules::SeatId;
+use serde::de::DeserializeOwned;
 use serde_json::Value;
 use sqlx::{AnyConnection, AssertSqlSafe};
 
-use crate::database::Database;
+use crate::database::{Database, Flag};
 use crate::register::Reference;
 
-/// A treasurer's mark that a payment has been made.
+/// A treasurer's mark that a payment has been made, or its payee's that it won't be.
 pub(super) struct Made {
     /// The payment's key.
     pub(super) payment: String,
     /// The bank's reference for the transfer.
     pub(super) reference: String,
     pub(super) at: u64,
+    pub(super) cancelled: bool,
 }
 
-from_row!(Made { payment, reference, at as i64 });
+from_row!(Made { payment, reference, at as i64, cancelled as Flag });
 
 /// Returns a group's marks, by the payment's key.
 pub(super) async fn made(db: &Database, group: &str) -> sqlx::Result<HashMap<String, Made>> {
-    let query = sqlx::query_as("SELECT payment, reference, at FROM payments_made WHERE grp = $1");
+    let query = sqlx::query_as(
+        "SELECT payment, reference, at, cancelled FROM payments_made WHERE grp = $1",
+    );
     let marks: Vec<Made> = query.bind(group).fetch_all(db.readers()).await?;
     Ok(marks
         .into_iter()
@@ -52,17 +56,31 @@ pub(super) async fn made_among(
     Ok(HashSet::from_iter(made))
 }
 
-/// `seat` is the treasurer's, in the group that has the bank account. An earlier mark is kept.
-pub(super) async fn mark(db: &Database, group: &str, seat: SeatId, made: Made) -> sqlx::Result<()> {
-    sqlx::query("INSERT INTO payments_made (grp, payment, reference, seat, at) VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING")
+/// Returns the keys of the payments that their payees have cancelled.
+pub(super) async fn cancelled(db: &Database, group: &str) -> sqlx::Result<HashSet<String>> {
+    let query =
+        sqlx::query_scalar("SELECT payment FROM payments_made WHERE grp = $1 AND cancelled = 1");
+    let keys: Vec<String> = query.bind(group).fetch_all(db.readers()).await?;
+    Ok(HashSet::from_iter(keys))
+}
+
+/// `seat` is the caller's, in their own group. Returns false if the payment has a mark already, which is kept.
+pub(super) async fn mark(
+    db: &Database,
+    group: &str,
+    seat: SeatId,
+    made: Made,
+) -> sqlx::Result<bool> {
+    let result = sqlx::query("INSERT INTO payments_made (grp, payment, reference, seat, at, cancelled) VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING")
         .bind(group)
         .bind(made.payment)
         .bind(made.reference)
         .bind(i64::from(seat.0))
         .bind(made.at.cast_signed())
+        .bind(i64::from(made.cancelled))
         .execute(db.writer())
-        .await
-        .map(drop)
+        .await?;
+    Ok(result.rows_affected() > 0)
 }
 
 /// Returns the size of a group's signed receipts, in bytes of base64.
@@ -138,24 +156,79 @@ pub(super) async fn delete_name(
         .map(drop)
 }
 
-/// Returns the rows of the last statement, as JSON.
-pub(super) async fn statement(db: &Database, group: &str) -> sqlx::Result<Option<String>> {
-    let query = sqlx::query_scalar("SELECT lines FROM bank_statements WHERE grp = $1");
+/// Returns the rows of the last statement and how it was read, both as JSON.
+pub(super) async fn statement(
+    db: &Database,
+    group: &str,
+) -> sqlx::Result<Option<(String, String)>> {
+    let query = sqlx::query_as("SELECT lines, reading FROM bank_statements WHERE grp = $1");
+    query.bind(group).fetch_optional(db.readers()).await
+}
+
+/// Returns the last statement's file in base64.
+pub(super) async fn statement_file(db: &Database, group: &str) -> sqlx::Result<Option<String>> {
+    let query = sqlx::query_scalar("SELECT file FROM bank_statements WHERE grp = $1");
     query.bind(group).fetch_optional(db.readers()).await
 }
 
 pub(super) async fn replace_statement(
     db: &Database,
     group: &str,
-    rows: String,
+    (rows, reading): (String, String),
+    file: String,
 ) -> sqlx::Result<()> {
     let query = sqlx::query(
-        "INSERT INTO bank_statements (grp, lines) VALUES ($1, $2) ON CONFLICT (grp) DO UPDATE SET lines = $2",
+        "INSERT INTO bank_statements (grp, lines, reading, file) VALUES ($1, $2, $3, $4) \
+         ON CONFLICT (grp) DO UPDATE SET lines = $2, reading = $3, file = $4",
     );
-    query
-        .bind(group)
-        .bind(rows)
-        .execute(db.writer())
-        .await
-        .map(drop)
+    let query = query.bind(group).bind(rows).bind(reading).bind(file);
+    query.execute(db.writer()).await.map(drop)
+}
+
+/// Returns false if the rows are no longer `before`, because somebody else has changed them meanwhile.
+pub(super) async fn update_rows(
+    db: &Database,
+    group: &str,
+    before: &str,
+    after: String,
+) -> sqlx::Result<bool> {
+    let query = sqlx::query("UPDATE bank_statements SET lines = $3 WHERE grp = $1 AND lines = $2");
+    let query = query.bind(group).bind(before).bind(after);
+    Ok(query.execute(db.writer()).await?.rows_affected() > 0)
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum Setting {
+    Dues,
+    Layouts,
+}
+
+impl Setting {
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Dues => "dues",
+            Self::Layouts => "layouts",
+        }
+    }
+
+    pub(super) async fn load<T: DeserializeOwned>(
+        self,
+        db: &Database,
+        group: &str,
+    ) -> sqlx::Result<Option<T>> {
+        let query =
+            sqlx::query_scalar("SELECT value FROM books_settings WHERE grp = $1 AND name = $2");
+        let query = query.bind(group).bind(self.name());
+        let json: Option<String> = query.fetch_optional(db.readers()).await?;
+        Ok(json.and_then(|json| serde_json::from_str(&json).ok()))
+    }
+
+    pub(super) async fn save(self, db: &Database, group: &str, value: Value) -> sqlx::Result<()> {
+        let query = sqlx::query(
+            "INSERT INTO books_settings (grp, name, value) VALUES ($1, $2, $3) \
+             ON CONFLICT (grp, name) DO UPDATE SET value = $3",
+        );
+        let query = query.bind(group).bind(self.name()).bind(value.to_string());
+        query.execute(db.writer()).await.map(drop)
+    }
 }

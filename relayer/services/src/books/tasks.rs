@@ -6,7 +6,7 @@ use folkmoot_words::say;
 use super::access::{acts_for, denom, keeper, own_partners};
 use super::custody::{bank_of, is_same, joint_groups};
 use super::types::DebtStep;
-use super::{bank_details, debts, entries, handovers, payments, shares};
+use super::{bank_details, cancelling, debts, dues, entries, handovers, payments, shares};
 use crate::context::Context;
 use crate::error::Error;
 use crate::permissions::Operation;
@@ -25,6 +25,8 @@ pub struct Task<'a> {
 pub enum TaskKind {
     ConfirmEntry,
     Pay,
+    ReturnPayment,
+    PayDues,
     PayShare,
     RecordDebt,
     AnswerRequest,
@@ -39,6 +41,8 @@ impl TaskKind {
         match self {
             Self::ConfirmEntry => "confirm-entry",
             Self::Pay => "pay",
+            Self::ReturnPayment => "return-payment",
+            Self::PayDues => "pay-dues",
             Self::PayShare => "pay-share",
             Self::RecordDebt => "record-debt",
             Self::AnswerRequest => "answer-share-request",
@@ -71,8 +75,15 @@ pub async fn tasks<'a>(cx: Context<'a>, home: &'a Group) -> Result<Vec<Task<'a>>
         for payment in payments::due(cx, home).await? {
             all.push(TaskKind::Pay.task(home, payment.id(), words.money(&payment.movement.coin)));
         }
+        for payment in cancelling::to_return(cx, home).await? {
+            let label = words.money(&payment.money.coin());
+            all.push(TaskKind::ReturnPayment.task(home, payment.id, label));
+        }
     } else if home.joint_books().is_none() {
         all = to_confirm(cx, home);
+    }
+    if let Some((period, owed)) = dues::reminder(cx, home).await? {
+        all.push(TaskKind::PayDues.task(home, period, words.money(&owed)));
     }
     if let Some(from) = bank_details::load(cx, home, seat).await?.changes_at {
         let label = say!(words, "backup-from", at = words.moment(from, cx.now()));

@@ -3,9 +3,11 @@
 use std::collections::HashMap;
 use std::ops::Range;
 
+use folkmoot_api::action::Action;
 use folkmoot_api::books::{Entry, is_booked};
 use folkmoot_api::joint_books::payment_reference;
 use folkmoot_journal::{Group, Movement, RecordedEntry};
+use folkmoot_rules::Status;
 
 use super::access::denom;
 use super::custody::{bank_for, bank_of, is_same, share_budget};
@@ -30,6 +32,40 @@ pub(super) fn key(payment: &Movement, position: PaymentPosition) -> String {
         0 => first,
         repeat => format!("{first}-{repeat}"),
     }
+}
+
+/// Finds a payment by its [`key`], which contains its height.
+pub(super) fn find_payment(group: &Group, wanted: &str) -> Option<PaymentPosition> {
+    let height: u64 = wanted.split('-').nth(1)?.parse().ok()?;
+    let all = &group.history.movements;
+    let start = all.partition_point(|movement| movement.height < height);
+    let end = all.partition_point(|movement| movement.height <= height);
+    let mut block = positioned(all, start..end);
+    let found = block
+        .find(|(movement, position)| is_payment(movement) && key(movement, *position) == wanted);
+    found.map(|(_, position)| position)
+}
+
+/// Whether a payment is of a kind that can be cancelled. A member's own money, a share, a refund and a budget are not.
+pub(super) fn is_cancellable(cx: Context<'_>, payer: &Group, payment: &Movement) -> bool {
+    let is_bound = |payee: &Group| payee.joint_books().is_some() || share_budget(payer, payee);
+    payment.cause == "coins_paid" && !cx.chain.group(&payment.other).is_some_and(is_bound)
+}
+
+/// Whether a decision has cancelled a payment.
+pub(super) fn is_cancelled(cx: Context<'_>, payer: &Group, position: PaymentPosition) -> bool {
+    let payment = &payer.history.movements[position.index];
+    let key = key(payment, position);
+    // A copy of a group on another site has its decisions, but not their events.
+    let is_in_copy = || {
+        let executed = payer
+            .proposals()
+            .filter(|proposal| proposal.view.status == Status::Executed);
+        let mut actions = executed.flat_map(|proposal| &proposal.content.actions);
+        actions.any(|action| matches!(action, Action::CancelPayment(cancellation) if cancellation.payment == key))
+    };
+    (payer.history.is_cancelled(&key) || payer.remote().is_some() && is_in_copy())
+        && is_cancellable(cx, payer, payment)
 }
 
 /// Returns the movements in a range of whole blocks, each with its position.
@@ -68,6 +104,7 @@ pub(super) struct Transfer<'a> {
     pub(super) confirmation: Option<usize>,
     pub(super) from_bank: &'a Group,
     pub(super) to_bank: &'a Group,
+    is_cancelled: bool,
 }
 
 impl<'a> Transfer<'a> {
@@ -97,6 +134,7 @@ impl<'a> Transfer<'a> {
                 reversal: false,
             },
             confirmation,
+            is_cancelled: is_cancelled(cx, payer, position),
             from_bank: bank_for(cx.chain, payer, position.index),
             to_bank: match confirmation {
                 Some(index) => bank_for(cx.chain, payee, index),
@@ -110,12 +148,14 @@ impl<'a> Transfer<'a> {
         is_same(self.from_bank, self.to_bank)
     }
 
-    /// Whether it was a share that has been cancelled.
+    /// Whether it was a share or a payment that has been cancelled.
     pub(super) fn is_returned(&self) -> bool {
         let source = format!("{}/{}", self.payee.address(), self.entry.reference);
-        self.confirmation.is_none()
-            && self.payee.joint_books().is_some()
-            && find_incoming(self.payer, self.payment, self.payment.height, &source).is_some()
+        let is_returned_share = || {
+            self.payee.joint_books().is_some()
+                && find_incoming(self.payer, self.payment, self.payment.height, &source).is_some()
+        };
+        self.confirmation.is_none() && (self.is_cancelled || is_returned_share())
     }
 
     /// Whether a partner is paying its joint group. It then records the entry, instead of marking the payment.

@@ -61,6 +61,8 @@ pub struct Status {
     /// A sentence for each payment that a joint group's site asks for, and that this site can't confirm. Omitted if empty.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unconfirmed: Vec<String>,
+    /// The cancelled payments whose money has yet to return to the books.
+    pub to_return: Vec<PaymentToReturn>,
     pub debts: Vec<Debt>,
     pub share_requests: Vec<RequestToPayIn>,
     pub handovers: Vec<AccountHandover>,
@@ -109,12 +111,38 @@ pub struct PaymentToMake {
     pub bank_details: Option<String>,
     pub warning: Option<String>,
     pub may_pay: bool,
+    /// Whether the caller is the payee, and can cancel it alone.
+    pub may_cancel: bool,
+    pub may_propose_cancelling: bool,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct PaymentToReturn {
+    pub id: String,
+    pub heading: String,
+    #[serde(flatten)]
+    pub money: Money,
+    /// The address of the group whose books get the money.
+    pub books: String,
+    /// Whether a funding round paid, so that only a decision can return the money.
+    pub needs_decision: bool,
+    pub may_return: bool,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 pub struct ReceiptFile {
     pub id: String,
     pub name: String,
+}
+
+impl ReceiptFile {
+    /// Whether a page can show it as a picture.
+    pub fn is_photo(&self) -> bool {
+        let name = self.name.to_lowercase();
+        [".jpg", ".jpeg", ".png", ".webp"]
+            .iter()
+            .any(|ending| name.ends_with(ending))
+    }
 }
 
 /// A payment between groups that the payee hasn't confirmed, such as a share or a refund.
@@ -184,7 +212,7 @@ pub struct HeldBalance {
 }
 
 /// The differences between the books and the bank's statement.
-#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize, JsonSchema)]
 pub struct Reconciliation {
     pub agrees: bool,
     pub summary: String,
@@ -197,6 +225,10 @@ pub struct Reconciliation {
     pub unexplained: Vec<String>,
     /// Entries that only the books show.
     pub absent: Vec<String>,
+    /// Income that no statement has shown yet. Its date is so near either end that another statement may have it.
+    pub unseen: Vec<String>,
+    /// The rows that may be in the books already. Empty unless the caller keeps the books.
+    pub questions: Vec<String>,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
@@ -293,6 +325,17 @@ pub struct NewIncome {
     pub description: String,
     /// The member whose dues it counts towards.
     pub payer: Option<SeatId>,
+    /// Such as `2027-01-04`. By default, today.
+    pub date: Option<String>,
+}
+
+/// A bank's fee or a direct debit.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewCharge {
+    /// In the currency's smallest unit.
+    pub amount: u64,
+    pub description: String,
     /// Such as `2027-01-04`. By default, today.
     pub date: Option<String>,
 }

@@ -22,7 +22,7 @@ const STORAGE: &str = "SELECT grp, CAST(sum(bytes) AS BIGINT) FROM ( \
     UNION ALL SELECT posts.grp, octet_length(content) FROM files JOIN posts ON posts.id = files.post \
     UNION ALL SELECT grp, octet_length(name) + octet_length(email) FROM invitees \
     UNION ALL SELECT grp, octet_length(leaves) FROM invitation_keys \
-    UNION ALL SELECT grp, octet_length(lines) FROM bank_statements \
+    UNION ALL SELECT grp, octet_length(lines) + octet_length(file) FROM bank_statements \
     ) AS stored GROUP BY grp";
 
 /// Each takes the group's address. The row in `registers` stays, so that a private group never becomes public.
@@ -37,6 +37,7 @@ const DELETIONS: &[&str] = &[
     "DELETE FROM join_requests WHERE grp = $1",
     "DELETE FROM bank_details WHERE grp = $1",
     "DELETE FROM bank_statements WHERE grp = $1",
+    "DELETE FROM books_settings WHERE grp = $1",
     "UPDATE payments_made SET reference = '' WHERE grp = $1",
     "DELETE FROM api_tokens WHERE grp = $1",
     // Those that also cover another group stay.

@@ -48,6 +48,7 @@ impl Context<'_> {
             (Role::Frozen, _) => Error::forbidden("account-frozen"),
             (_, Some(Office::Treasurer)) => Error::forbidden("treasurer-only"),
             (_, Some(Office::Secretary)) => Error::forbidden("secretary-only"),
+            (_, Some(Office::Any)) => Error::forbidden("officers-only"),
             (_, Some(Office::Inviter)) => Error::forbidden("cannot-send-invitations"),
             (Role::Observer, None) => Error::forbidden("voting-members-only"),
             (_, None) => Error::forbidden("own-members-only"),

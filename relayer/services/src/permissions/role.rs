@@ -40,6 +40,8 @@ pub enum Office {
     Secretary,
     /// The inviter of a batch that is still open.
     Inviter,
+    /// The holder of any role, and anybody who keeps the books.
+    Any,
 }
 
 impl Role {
@@ -99,6 +101,9 @@ fn is_invited(cx: Context<'_>, wallet: &str, joint: &str) -> bool {
 
 impl Office {
     pub fn is_held_by(self, group: &Group, seat: &SeatView, now: u64) -> bool {
+        if self == Self::Any && Self::Treasurer.is_held_by(group, seat, now) {
+            return true;
+        }
         let holders = self.holders(group, now);
         match holders.is_empty() {
             true => self != Self::Inviter && seat.standing.is_core(),
@@ -116,6 +121,12 @@ impl Office {
                     holders.extend(latest_inviter(group));
                 }
                 holders
+            }
+            Self::Any => {
+                let roles = group.state.about.roles.iter();
+                roles
+                    .flat_map(|view| group.holders_of(&view.role.name, now))
+                    .collect()
             }
             Self::Inviter => {
                 let batches = group.batches().iter();

@@ -13,6 +13,7 @@ impl Operation {
             Self::ReadPrivateTexts
                 | Self::ReadBooks
                 | Self::ReadOwnMoney
+                | Self::ReadArrears
                 | Self::ReadInvitations
                 | Self::ReadDiscussion
                 | Self::DownloadRegister

@@ -75,6 +75,8 @@ table! {
     ContestStake => OWN_MEMBERS,
     /// Read the money that the group holds for the caller, or owes them.
     ReadOwnMoney => anyone_of(&[Observer, Member, Officer, Frozen, Former]),
+    /// See who is behind with their dues, and so also which member paid an item of income.
+    ReadArrears => only(Office::Any),
 
     // Invitations
     ReadInvitations => OWN_MEMBERS,

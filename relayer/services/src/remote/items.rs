@@ -131,6 +131,9 @@ pub(super) struct PaidMark {
     pub(super) payment: String,
     pub(super) reference: String,
     pub(super) at: u64,
+    /// Whether the payee cancelled the payment instead.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) cancelled: bool,
 }
 
 /// One attachment. Its variant is the attachment's kind.

@@ -27,13 +27,13 @@ pub(super) async fn to_send(
     let mut all = Vec::new();
     for group in groups {
         let query = sqlx::query_as(
-            "SELECT payment, reference, at FROM payments_made WHERE grp = $1 AND at < $2 AND (seat > 0 OR $3 = 0)",
+            "SELECT payment, reference, at, cancelled FROM payments_made WHERE grp = $1 AND at < $2 AND (seat > 0 OR $3 = 0)",
         );
         // A mark that came from another site has no seat, and isn't sent back to the group's site.
         let query = query.bind(group.address()).bind(scope.until.cast_signed());
         let query = query.bind(i64::from(scope.is_received(group) && !relays(scope)));
-        let rows: Vec<(String, String, i64)> = query.fetch_all(db.readers()).await?;
-        for (mut payment, reference, at) in rows {
+        let rows: Vec<(String, String, i64, i64)> = query.fetch_all(db.readers()).await?;
+        for (mut payment, reference, at, cancelled) in rows {
             let key = format!("paid/{}", id_of(&format!("{} {payment}", group.address())));
             if scope.is_received(group) {
                 let replace = |word: &str| partner_address(scope.chain, scope.proxy, word);
@@ -44,6 +44,7 @@ pub(super) async fn to_send(
                 payment,
                 reference,
                 at: at.cast_unsigned(),
+                cancelled: cancelled != 0,
             };
             all.push((key, to_json(&Item::Paid(mark))));
         }
@@ -94,11 +95,12 @@ pub(super) async fn store(
             _ => return Ok(false),
         },
     };
-    sqlx::query("INSERT INTO payments_made (grp, payment, reference, seat, at) VALUES ($1, $2, $3, 0, $4) ON CONFLICT DO NOTHING")
+    sqlx::query("INSERT INTO payments_made (grp, payment, reference, seat, at, cancelled) VALUES ($1, $2, $3, 0, $4, $5) ON CONFLICT DO NOTHING")
         .bind(address)
         .bind(payment)
         .bind(mark.reference)
         .bind(mark.at.min(scope.chain.now.at).cast_signed())
+        .bind(i64::from(mark.cancelled))
         .execute(db)
         .await?;
     Ok(true)

@@ -19,6 +19,12 @@ pub fn read_amount(amount: &str, currency: &str) -> Result<Coin, CliError> {
     coin.map_err(|why| CliError::refused(format!("amount {}: {why}", display::line(amount))))
 }
 
+/// Formats an amount of a currency such as `EUR`, given in its smallest unit.
+pub fn price(units: i64, currency: &str) -> String {
+    let (words, denom) = (display::locale(), books::denom(currency));
+    words.price(units, words.decimals(&denom), &words.denomination(&denom))
+}
+
 /// Fails unless the site has read the amount in the same way, and in the same currency.
 pub fn check_amount(asked: &Coin, prepared: &[Coin]) -> Result<(), CliError> {
     let asked = std::slice::from_ref(asked);

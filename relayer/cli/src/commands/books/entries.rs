@@ -11,7 +11,6 @@ use super::prepared::{self, Outcome, entry_for, unexpected};
 use crate::args::ActingArgs;
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
-use crate::chain::transaction::Transaction;
 use crate::output::Report;
 use crate::signing::web_app::WebApp;
 use crate::{CliError, Output, display, parse};
@@ -29,7 +28,7 @@ pub struct TransferArgs {
     sign: ActingArgs,
 }
 
-/// Take back confirmed income, or list the income that can be taken back
+/// Take back confirmed income or a charge, or list what can be taken back
 #[derive(Args, Debug)]
 #[command(after_help = "Example:\n  folkmoot books reverse wasm1…")]
 pub struct ReverseArgs {
@@ -141,23 +140,15 @@ pub async fn reverse(args: &ReverseArgs, output: &mut Output) -> Result<(), CliE
         ))
     })?;
     if args.sign.sign.dry_run {
-        return output.print(&Outcome {
-            group: args.group.clone(),
-            proposal: None,
-            warnings: Vec::new(),
-            transaction: Transaction::Unsigned { dry_run: true },
-            group_name: String::new(),
-            heading: Some(format!(
-                "You would take back: {}",
-                display::line(&income.heading)
-            )),
-        });
+        let heading = format!("You would take back: {}", display::line(&income.heading));
+        return output.print(&prepared::untried(&args.group, heading));
     }
     let session = Session::acting(&args.sign).await?;
     let input = BooksItemId { id: id.clone() };
     let work = async |app: &WebApp| app.call(&routes::REVERSE, &[&args.group], &input).await;
     let prepared = WebApp::with(&site, work).await?;
-    let entry = entry_for(&prepared, &args.group, EntryStep::Record).filter(|entry| entry.reversal);
+    let entry = entry_for(&prepared, &args.group, EntryStep::Record)
+        .filter(|entry| entry.amount == income.money.coin());
     let amount = display::locale().money(&entry.ok_or_else(unexpected)?.amount);
     let mut outcome = prepared::send(&session, &prepared.group, prepared.act).await?;
     outcome.heading = Some(format!(

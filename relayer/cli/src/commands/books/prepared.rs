@@ -1,5 +1,6 @@
 //! Checks and sends the actions that a site has prepared. Without the check, a site could obtain any signature.
 
+use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
 use folkmoot_api::books::Entry;
 use folkmoot_api::joint_books::EntryStep;
@@ -9,6 +10,7 @@ use folkmoot_services::preflight::routes::PreparedAct;
 use serde::Serialize;
 
 use crate::CliError;
+use crate::args::ActingArgs;
 use crate::chain::events::{self, ProposalWarning};
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
@@ -87,6 +89,38 @@ pub async fn send(session: &Session, own: &str, act: ExecuteMsg) -> Result<Outco
         group_name: display::line(&group_name),
         heading: None,
     })
+}
+
+/// The outcome of a dry run that can't be tried, because the site would have to store the entry's details.
+pub fn untried(group: &str, heading: String) -> Outcome {
+    Outcome {
+        group: group.to_owned(),
+        proposal: None,
+        warnings: Vec::new(),
+        transaction: Transaction::Unsigned { dry_run: true },
+        group_name: String::new(),
+        heading: Some(heading),
+    }
+}
+
+/// Signs a prepared entry, if it changes the books of `group` by exactly this amount, in this direction.
+pub async fn record(
+    sign: &ActingArgs,
+    prepared: PreparedAct,
+    group: &str,
+    (amount, lowers): (&Coin, bool),
+) -> Result<Outcome, CliError> {
+    let entry = entry_for(&prepared, group, EntryStep::Record);
+    if entry.is_none_or(|entry| entry.amount != *amount || entry.reversal != lowers) {
+        return Err(unexpected());
+    }
+    let session = Session::acting(sign).await?;
+    let mut outcome = send(&session, &prepared.group, prepared.act).await?;
+    let amount = display::locale().money(amount);
+    outcome.heading = Some(format!(
+        "You recorded {amount}. It counts once it is confirmed."
+    ));
+    Ok(outcome)
 }
 
 impl Report for Outcome {

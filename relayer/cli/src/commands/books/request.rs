@@ -21,7 +21,7 @@ use crate::chain::events::ProposalWarning;
 use crate::chain::reader::Reader;
 use crate::chain::session::Session;
 use crate::compat::books::{PaymentForm, request_payment};
-use crate::output::Report;
+use crate::output::{Report, warn};
 use crate::signing::web_app::{SignInArgs, WebApp};
 use crate::{CliError, display, parse};
 
@@ -67,6 +67,9 @@ pub struct Requested {
     amount: Coin,
     #[serde(flatten)]
     outcome: Outcome,
+    /// What the site found, such as a receipt that was used before.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    notices: Vec<String>,
     /// Whether the member's own group first votes on passing it on to a joint group.
     #[serde(skip)]
     is_indirect: bool,
@@ -74,10 +77,11 @@ pub struct Requested {
 
 pub async fn run(args: &RequestArgs, amount: Coin) -> Result<Requested, CliError> {
     let session = Session::acting(&args.sign).await?;
+    let mut notices = Vec::new();
     let (own, act) = if session.dry_run {
         placeholder(&session, args, &amount).await?
     } else {
-        let work = async |app: &WebApp| store(app, args, &amount).await;
+        let work = async |app: &WebApp| store(app, args, &amount, &mut notices).await;
         WebApp::with(&SignInArgs::from(&args.sign), work).await?
     };
     let outcome = prepared::send(&session, &own, act).await?;
@@ -85,6 +89,7 @@ pub async fn run(args: &RequestArgs, amount: Coin) -> Result<Requested, CliError
         amount,
         is_indirect: outcome.group != args.group,
         outcome,
+        notices,
     })
 }
 
@@ -127,6 +132,7 @@ async fn store(
     app: &WebApp,
     args: &RequestArgs,
     coin: &Coin,
+    notices: &mut Vec<String>,
 ) -> Result<(String, ExecuteMsg), CliError> {
     let payee = match (args.member, &args.supplier) {
         (Some(seat), _) => Payee::Member(seat),
@@ -153,6 +159,7 @@ async fn store(
         from_round: args.from_round,
     };
     let prepared = app.call(&REQUEST_PAYMENT, &[&args.group], &request).await?;
+    notices.clone_from(&prepared.warnings);
     match (&prepared.act, action_for(&prepared, &args.group)) {
         (ExecuteMsg::SpendAllowance { to, reason, .. }, _) if args.role.is_some() => Ok((
             args.group.clone(),
@@ -240,7 +247,15 @@ impl Report for Requested {
                 outcome.group_name
             ));
         }
-        lines.extend(outcome.warnings.iter().map(ProposalWarning::words));
+        // The site's notices include the contract's warnings.
+        match self.notices.is_empty() {
+            true => lines.extend(outcome.warnings.iter().map(ProposalWarning::words)),
+            false => lines.extend(
+                self.notices
+                    .iter()
+                    .map(|notice| warn(&display::line(notice))),
+            ),
+        }
         lines.push(outcome.transaction.words());
         lines.join("\n")
     }

@@ -6,12 +6,13 @@ use std::path::Path;
 use cosmwasm_std::Binary;
 use folkmoot_protocol::site::BooksStatus;
 use folkmoot_services::books::routes::{
-    FileContent, IMPORT_STATEMENT, MARK_PAID, PaymentMade, STATUS,
+    FileContent, IMPORT_STATEMENT, MARK_PAID, PaymentMade, STATEMENT, STATUS,
 };
-use folkmoot_services::books::{Status, released_status};
+use folkmoot_services::books::{StatementView, Status, released_status};
 use serde::{Serialize, Serializer};
 use serde_json::json;
 
+use super::statement;
 use crate::output::{Report, indent};
 use crate::signing::web_app::WebApp;
 use crate::{CliError, compat, display, private_texts};
@@ -23,6 +24,8 @@ pub struct StatusReport {
     sentences: BooksStatus,
     /// `None` on a site without the REST routes.
     data: Option<Status>,
+    /// Set after an import.
+    statement: Option<StatementView>,
 }
 
 pub async fn read(app: &WebApp, group: &str) -> Result<StatusReport, CliError> {
@@ -34,7 +37,11 @@ pub async fn read(app: &WebApp, group: &str) -> Result<StatusReport, CliError> {
     for entry in &sentences.to_confirm {
         private_texts::keep_as_id(&entry.id);
     }
-    Ok(StatusReport { sentences, data })
+    Ok(StatusReport {
+        sentences,
+        data,
+        statement: None,
+    })
 }
 
 pub async fn mark_paid(
@@ -73,7 +80,9 @@ pub async fn import(app: &WebApp, group: &str, file: &Path) -> Result<StatusRepo
     if imported.is_none() {
         compat::books::import(app, group, file).await?;
     }
-    read(app, group).await
+    let mut report = read(app, group).await?;
+    report.statement = app.call_if_supported(&STATEMENT, &[group], &()).await?;
+    Ok(report)
 }
 
 pub fn read_upload(path: &Path) -> Result<Binary, CliError> {
@@ -100,6 +109,9 @@ impl Serialize for StatusReport {
         let mut all = json!(data);
         all["transfers"] = json!(data.debts);
         all["debts"] = json!(self.sentences.debts);
+        if let Some(statement) = &self.statement {
+            all["statement"] = json!(statement);
+        }
         let payments = all["to_pay"].as_array_mut().into_iter().flatten();
         for (payment, described) in payments.zip(&self.sentences.to_pay) {
             payment["details"] = json!(described.details);
@@ -112,6 +124,23 @@ impl Report for StatusReport {
     fn words(&self) -> String {
         let mut lines = vec![self.sentences.words()];
         if let Some(data) = &self.data {
+            if let Some(bank) = &data.bank {
+                for (label, items) in [
+                    ("May be in the books already", &bank.questions),
+                    ("Not seen at the bank yet", &bank.unseen),
+                ] {
+                    lines.extend(
+                        items
+                            .iter()
+                            .map(|item| indent(&format!("{label}: {}", display::line(item)))),
+                    );
+                }
+            }
+            lines.extend(self.statement.iter().flat_map(statement::reading));
+            for payment in &data.to_return {
+                lines.push(format!("To put back: {}", display::line(&payment.heading)));
+                lines.push(indent(&format!("ID: {}", payment.id)));
+            }
             let debts = data.debts.iter().filter(|debt| debt.step.is_some());
             let handovers = data.handovers.iter().filter(|handover| handover.may_accept);
             let debts = debts.map(|debt| (&debt.money, &debt.payer, &debt.id));

@@ -90,6 +90,11 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         page.screen(&results);
         return page.finish();
     }
+    for notice in
+        folkmoot_services::books::cancellation_notices(req.services(), group, proposal).await?
+    {
+        page.warning(notice);
+    }
     let vote = VotePanel::handle(&mut page, group, proposal).await;
     super::outages::on_proposal(&mut page, group, proposal).await;
     super::other_sites::add_notices(&mut page, group);

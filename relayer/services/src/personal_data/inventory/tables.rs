@@ -75,7 +75,7 @@ pub const WEB_APP: &[Class<&str>] = &[
     (
         &["bank_statements"],
         Treatment {
-            erasure: No("the group must keep its books, and the next statement replaces it"),
+            erasure: No("the group must keep its books, and later statements replace it"),
             archive: No("the treasurer imports the statement again"),
             ..EVERYWHERE
         },
@@ -95,7 +95,7 @@ pub const WEB_APP: &[Class<&str>] = &[
             ..OF_THE_GROUP
         },
     ),
-    (&["payments_made"], OF_THE_GROUP),
+    (&["payments_made", "books_settings"], OF_THE_GROUP),
     (
         &["link_evidence"],
         only_in_backups("it has only groups' votes, with member numbers and keys but no names"),

@@ -1,0 +1,61 @@
+//! `folkmoot books report`.
+
+use clap::Args;
+use folkmoot_services::books::routes::REPORT;
+use folkmoot_services::books::{ReportQuery, YearReport};
+
+use super::amounts::price;
+use crate::output::{Report, indent};
+use crate::signing::web_app::{OnSite, WebApp};
+use crate::{CliError, Output, display};
+
+/// Show a year's income and spending
+#[derive(Args, Debug)]
+#[command(after_help = "Example:\n  folkmoot books report wasm1… --year 2027")]
+pub struct ReportArgs {
+    #[command(flatten)]
+    site: OnSite,
+    /// The year in which the twelve months begin [default: the current one]
+    #[arg(long)]
+    year: Option<i16>,
+    /// The first month of the financial year, from 1 to 12 [default: 1]
+    #[arg(long, value_name = "MONTH")]
+    first_month: Option<i8>,
+}
+
+pub async fn run(args: &ReportArgs, output: &mut Output) -> Result<(), CliError> {
+    let query = ReportQuery {
+        year: args.year,
+        first_month: args.first_month,
+    };
+    let work = async |app: &WebApp| app.call(&REPORT, &[&args.site.group], &query).await;
+    args.site.report(output, work).await
+}
+
+impl Report for YearReport {
+    fn words(&self) -> String {
+        let line = |label: &str, amount: i64| {
+            format!(
+                "{}: {}",
+                display::line(label),
+                price(amount, &self.currency)
+            )
+        };
+        let mut lines = vec![
+            display::line(&format!("From {} to {}", self.first_day, self.last_day)),
+            line("Opening balance", self.opening_balance),
+        ];
+        for (label, total, rows) in [
+            ("Income", self.income, &self.income_by_source),
+            ("Spending", self.spending, &self.spending_by_payee),
+        ] {
+            lines.push(line(label, total));
+            lines.extend(rows.iter().map(|row| indent(&line(&row.label, row.amount))));
+        }
+        if self.members_money != 0 {
+            lines.push(line("Members' own money", self.members_money));
+        }
+        lines.push(line("Closing balance", self.closing_balance));
+        lines.join("\n")
+    }
+}

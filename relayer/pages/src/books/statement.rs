@@ -1,0 +1,279 @@
+//! The page on which the treasurer checks how a bank statement was read, and records its new rows.
+
+use askama::Template;
+use folkmoot_journal::Group;
+use folkmoot_services::books::{
+    self, Correction, RowChange, RowSelection, RowState, RowUpdate, StatementRow, StatementTotals,
+    StatementView, UNREADABLE_STATEMENT,
+};
+use folkmoot_words::say;
+
+use super::actions::{self, Outcome};
+use super::{forms, screen};
+use crate::paths;
+use crate::request::{Answer, Reply, RequestContext};
+use crate::ui::{Form, Page, Pager};
+
+/// The roles that a column can be given, and the other choices of the form that corrects a reading.
+const ROLES: [&str; 12] = [
+    "ignored",
+    "date",
+    "amount",
+    "money-in",
+    "money-out",
+    "direction",
+    "fee",
+    "balance",
+    "currency",
+    "status",
+    "party",
+    "description",
+];
+const DATE_ORDERS: [&str; 3] = ["day-first", "month-first", "year-first"];
+const SIGNS: [&str; 2] = ["positive-is-in", "positive-is-out"];
+
+#[derive(Template)]
+#[template(path = "screens/statement.html")]
+struct Screen<'a> {
+    req: &'a RequestContext,
+    view: &'a StatementView,
+    /// The page's own path.
+    path: String,
+    period: Option<String>,
+    /// The label and the amount of each total.
+    tiles: Vec<(String, String)>,
+    /// A sentence for each joint group and committee whose money is in this account.
+    held: Vec<String>,
+    questions: Rows,
+    income: Rows,
+    payments: Rows,
+    left_out: Rows,
+    matched: Rows,
+    absent: (Vec<String>, Pager),
+    unseen: (Vec<String>, Pager),
+    import: Form<'a>,
+}
+
+/// One page of the rows in one state.
+struct Rows {
+    shown: Vec<Row>,
+    pager: Pager,
+    count: usize,
+}
+
+struct Row {
+    id: String,
+    heading: String,
+    description: String,
+    /// The day, and the member whose dues it is.
+    details: String,
+    amount: String,
+    /// What it is in the books, or may be.
+    entries: Vec<String>,
+    can_change: bool,
+}
+
+impl Rows {
+    fn new(
+        page: &Page<'_>,
+        id: &str,
+        group: &Group,
+        view: &StatementView,
+        is_wanted: impl Fn(&StatementRow) -> bool,
+    ) -> Self {
+        let req = page.req;
+        let all = Vec::from_iter(view.rows.iter().filter(|row| is_wanted(row)));
+        let count = all.len();
+        let (shown, pager) = page.paginate(id, all);
+        let shown = shown.into_iter().map(|row| {
+            let payer = row.payer.map(|seat| req.member_name(group, seat));
+            let payer = payer.map(|name| say!(req.words, "statement-dues-from", name = name));
+            let details = [req.full_day(&row.date)].into_iter().chain(payer);
+            let sign = if row.amount > 0 { '+' } else { '−' };
+            Row {
+                id: row.id.clone(),
+                heading: row.heading.clone(),
+                description: match row.description.is_empty() {
+                    true => req.t("statement-no-description"),
+                    false => req.words.foreign(&row.description),
+                },
+                details: Vec::from_iter(details).join(" · "),
+                amount: format!(
+                    "{sign}{}",
+                    req.price(row.amount.saturating_abs(), &view.currency)
+                ),
+                entries: row
+                    .entries
+                    .iter()
+                    .map(|entry| entry.heading.clone())
+                    .collect(),
+                can_change: row.state != RowState::OpeningBalance,
+            }
+        });
+        Self {
+            shown: shown.collect(),
+            pager,
+            count,
+        }
+    }
+
+    /// The form posts these, so that a row on another page doesn't count as unticked.
+    fn ids(&self) -> String {
+        Vec::from_iter(self.shown.iter().map(|row| row.id.as_str())).join(" ")
+    }
+}
+
+impl Screen<'_> {
+    fn count(&self, key: &str, rows: &Rows) -> String {
+        say!(self.req.words, key, count = rows.count)
+    }
+
+    /// Returns the name, the options and the current value of each choice that applies to the whole file.
+    fn settings(&self) -> [(&'static str, &'static [&'static str], &str); 2] {
+        [
+            (
+                "date-order",
+                &DATE_ORDERS,
+                self.view.date_order.as_deref().unwrap_or_default(),
+            ),
+            (
+                "signs",
+                &SIGNS,
+                self.view.signs.as_deref().unwrap_or_default(),
+            ),
+        ]
+    }
+
+    /// Returns the value, the label and the state of each option of a drop-down list.
+    fn options(
+        &self,
+        topic: &str,
+        all: &[&'static str],
+        chosen: &str,
+    ) -> Vec<(&'static str, String, bool)> {
+        let option =
+            |value: &&'static str| (*value, self.req.words.term(topic, value), *value == chosen);
+        all.iter().map(option).collect()
+    }
+
+    fn roles(&self, chosen: &str) -> Vec<(&'static str, String, bool)> {
+        self.options("column-role", &ROLES, chosen)
+    }
+}
+
+fn tiles(req: &RequestContext, totals: &StatementTotals, currency: &str) -> Vec<(String, String)> {
+    let all = [
+        ("opening-balance", totals.opening_balance),
+        ("statement-money-in", Some(totals.money_in)),
+        ("statement-money-out", Some(totals.money_out)),
+        ("closing-balance", totals.closing_balance),
+    ];
+    let known = all
+        .into_iter()
+        .filter_map(|(key, amount)| Some((req.t(key), req.price(amount?, currency))));
+    known.collect()
+}
+
+/// Returns the IDs of the rows that the form showed, and that are ticked or not.
+fn rows_where_ticked(req: &RequestContext, is_ticked: bool) -> Vec<String> {
+    let shown = req.form_value("shown").split_whitespace();
+    let rows = shown.filter(|id| req.form_value(&format!("row-{id}")).is_empty() != is_ticked);
+    rows.map(str::to_owned).collect()
+}
+
+fn correction(req: &RequestContext) -> Correction {
+    let given =
+        |name: &str| Some(req.form_value(name).to_owned()).filter(|value| !value.is_empty());
+    let roles = Vec::from_iter((0..).map_while(|place| given(&format!("role-{place}"))));
+    Correction {
+        answer: given("answer"),
+        roles: Some(roles).filter(|roles| !roles.is_empty()),
+        date_order: given("date-order"),
+        signs: given("signs"),
+    }
+}
+
+async fn handle(req: &RequestContext, group: &Group) -> Outcome {
+    let cx = req.services();
+    let mut selection = RowSelection::default();
+    match req.form_value("form") {
+        forms::IMPORT_STATEMENT => return actions::import_statement(req, group).await,
+        forms::RECORD_MISSING => {
+            selection.except = rows_where_ticked(req, false);
+            return actions::record_rows(req, group, &selection).await;
+        }
+        "record-charges" => {
+            selection.rows = Some(rows_where_ticked(req, true));
+            selection.charges = true;
+            return actions::record_rows(req, group, &selection).await;
+        }
+        "correct-reading" | "answer-reader" => {
+            books::correct_reading(cx, group, &correction(req)).await?
+        }
+        "answer-row" => {
+            let update = RowUpdate {
+                id: req.form_value("row").to_owned(),
+                change: match req.form_value("button") {
+                    "same" => RowChange::Same,
+                    _ => RowChange::New,
+                },
+            };
+            books::update_row(cx, group, &update).await?;
+        }
+        _ => return Ok(None),
+    }
+    Ok(Some(Answer::redirect(req.uri.path())))
+}
+
+pub(crate) async fn show(req: &RequestContext) -> Reply {
+    let (cx, group) = (req.services(), req.group()?);
+    books::require_statement(cx, group)?;
+    let mut page = Page::named(req, "statement");
+    let (mut import, _) = forms::statement(req);
+    match handle(req, group).await {
+        Ok(Some(answer)) => return Ok(answer),
+        Ok(None) => {}
+        Err(refusal) if import.is_sent() && refusal.has_code(UNREADABLE_STATEMENT) => {
+            import.add_error("file", refusal.detail);
+        }
+        Err(refusal) => page.refusal(&refusal),
+    }
+    page.check(&import);
+    let view = books::statement_view(cx, group).await?;
+    let totals = view.totals.as_ref();
+    let rows =
+        |id: &str, state: RowState| Rows::new(&page, id, group, &view, |row| row.state == state);
+    let is_new = |row: &StatementRow| matches!(row.state, RowState::New | RowState::OpeningBalance);
+    let comparison = view.comparison.clone().unwrap_or_default();
+    let held = screen::held(req, &books::held_balances(cx, group).await?);
+    let screen = Screen {
+        req,
+        view: &view,
+        path: paths::below(group.address(), "statement"),
+        period: totals.map(|totals| {
+            let (first, last) = (
+                req.full_day(&totals.first_day),
+                req.full_day(&totals.last_day),
+            );
+            say!(req.words, "books-period", first = first, last = last)
+        }),
+        tiles: totals
+            .map(|totals| tiles(req, totals, &view.currency))
+            .unwrap_or_default(),
+        held,
+        questions: rows("questions", RowState::Question),
+        income: Rows::new(&page, "missing", group, &view, |row| {
+            is_new(row) && row.amount > 0
+        }),
+        payments: Rows::new(&page, "unexplained", group, &view, |row| {
+            is_new(row) && row.amount < 0
+        }),
+        left_out: rows("left-out", RowState::LeftOut),
+        matched: rows("matched", RowState::Matched),
+        absent: page.paginate("absent", comparison.absent),
+        unseen: page.paginate("unseen", comparison.unseen),
+        import,
+    };
+    page.screen(&screen);
+    page.finish()
+}

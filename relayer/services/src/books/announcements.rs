@@ -1,0 +1,57 @@
+//! Announces the money that has left the books without a vote. That is what keeps two members from hiding a payment.
+
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+
+use super::access::require_books;
+use super::records::{EntryKind, Income, describe};
+use super::transfers::ENTRY;
+use crate::context::Context;
+use crate::updates::RECENT;
+
+/// The most items of one entry that an announcement names.
+const MAX_ITEMS: usize = 3;
+
+pub struct Announcement {
+    /// Identifies the entry permanently.
+    pub key: String,
+    pub sentence: String,
+    /// When the entry was confirmed, in Unix seconds.
+    pub at: u64,
+}
+
+/// Returns the recent charges and reversals, newest first. A reversal lowers the balance just as a charge does.
+pub fn announcements(cx: Context<'_>, group: &Group) -> Vec<Announcement> {
+    let latest = group.history.movements.iter().enumerate().rev();
+    let recent = latest.take_while(|(_, movement)| RECENT.after(movement.at) > cx.now());
+    let taken_out = recent.filter(|(_, movement)| !movement.is_incoming && movement.cause == ENTRY);
+    let all = taken_out.filter_map(|(index, movement)| {
+        require_books(cx, group).ok()?;
+        let record = Income::find(cx, group, &movement.other, &movement.coin);
+        let key = match record.as_ref().map(|record| &record.kind) {
+            Some(EntryKind::Charge) => "update-charge",
+            _ => "update-reversal",
+        };
+        let mut reasons: Vec<String> = match record {
+            Some(record) => {
+                let items = record.items.iter();
+                items
+                    .map(|item| item.shown_description(cx, group))
+                    .collect()
+            }
+            None => vec![describe(cx, &movement.other)],
+        };
+        if reasons.len() > MAX_ITEMS {
+            reasons.truncate(MAX_ITEMS);
+            reasons.push("…".to_owned());
+        }
+        let amount = cx.words.money(&movement.coin);
+        let reason = cx.words.quoted(&reasons.join(", "));
+        Some(Announcement {
+            key: format!("charge/{}/{index}", group.address()),
+            sentence: say!(cx.words, key, amount = amount, reason = reason),
+            at: movement.at,
+        })
+    });
+    all.collect()
+}

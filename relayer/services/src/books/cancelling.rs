@@ -1,0 +1,269 @@
+//! Cancels a payment that hasn't been transferred, and puts its money back into the books.
+//!
+//! The payee can cancel it alone. The contract knows neither the payee nor the bank account, so the money then returns
+//! by an entry, which takes the treasurer and a second member. A decision does both at once, except in joint books and
+//! a committee's, where only the group with the bank account can vouch that no transfer was made.
+
+use folkmoot_api::action::Action;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_words::say;
+
+use super::access::{belongs_to, has_own_account, is_running, recorder, require_books};
+use super::custody::{NOW, holders, is_same, with_held};
+use super::decisions::{proposal_of, propose};
+use super::expected::units;
+use super::input::date_of;
+use super::payments::{self, Due};
+use super::records::{EntryKind, Income, IncomeItem};
+use super::store::{self, Made};
+use super::transfers::{find_payment, is_cancelled};
+use super::types::{DraftEntry, Order, PaymentToReturn};
+use super::{cancellations, income, lines};
+use crate::context::Context;
+use crate::error::Error;
+use crate::ledger_cache::PaymentPosition;
+use crate::preflight::require_proposer;
+
+async fn find_due<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+    id: &str,
+) -> Result<Option<Due<'a>>, Error> {
+    require_books(cx, group)?;
+    let mut payments = payments::due(cx, group).await?.into_iter();
+    Ok(payments.find(|payment| payment.id() == id))
+}
+
+/// Cancels a payment to the caller. From then on it can't be marked as paid.
+pub async fn cancel_own(cx: Context<'_>, group: &Group, id: &str) -> Result<(), Error> {
+    let payment = find_due(cx, group, id).await?;
+    let payment = payment.ok_or_else(|| Error::missing("not-waiting"))?;
+    let seat = payment
+        .own_seat(cx)
+        .ok_or_else(|| Error::forbidden("not-the-payee"))?;
+    cx.require_active(payment.payer.address())?;
+    let made = Made {
+        payment: payment.key,
+        reference: String::new(),
+        at: cx.now(),
+        cancelled: true,
+    };
+    match store::mark(cx.db, payment.payer.address(), seat, made).await? {
+        true => Ok(()),
+        false => Err(Error::missing("not-waiting")),
+    }
+}
+
+/// Drafts the proposal that cancels a payment, or that returns a cancelled one to its funding round.
+pub async fn propose_cancellation(
+    cx: Context<'_>,
+    group: &Group,
+    id: &str,
+) -> Result<Order, Error> {
+    let (payer, position) = match find_due(cx, group, id).await? {
+        Some(payment) if payment.can_be_cancelled(cx) => (payment.payer, payment.position),
+        Some(_) => return Err(Error::conflict("not-cancellable")),
+        None => {
+            let cancelled = find_cancelled(cx, group, id).await?;
+            if !cancelled.needs_decision() {
+                return Err(Error::missing("not-waiting"));
+            }
+            (cancelled.payer, cancelled.position)
+        }
+    };
+    require_proposer(cx, payer)?;
+    let cancellation = cancellations::of(payer, position);
+    if cancellations::is_proposed(payer, &cancellation.payment) {
+        return Err(Error::conflict("cancellation-proposed"));
+    }
+    let description = lines::payment(cx, payer, position).description;
+    let title = say!(
+        cx.words,
+        "books-title-cancel",
+        title = description.unwrap_or_default()
+    );
+    propose(
+        cx,
+        payer,
+        proposal_of(&title, Action::CancelPayment(cancellation.into())),
+    )
+}
+
+/// A cancelled payment whose money hasn't returned.
+struct Cancelled<'a> {
+    payer: &'a Group,
+    /// The group whose books get the money. A committee records no entries, so this is then its parent.
+    books: &'a Group,
+    position: PaymentPosition,
+    key: String,
+}
+
+impl Cancelled<'_> {
+    fn id(&self) -> String {
+        payments::id(self.payer, &self.key)
+    }
+
+    /// An entry would give the funders' money to the common fund.
+    fn needs_decision(&self) -> bool {
+        cancellations::of(self.payer, self.position).cycle.is_some()
+    }
+
+    /// Whether an entry or a decision has returned the money, or is about to.
+    fn is_returned(&self, cx: Context<'_>) -> bool {
+        let payment = &self.payer.history.movements[self.position.index];
+        let is_decided = self.payer.history.is_cancelled(&self.key)
+            || cancellations::is_proposed(self.payer, &self.key);
+        if is_decided && has_own_account(self.payer) {
+            return true;
+        }
+        let history = &self.books.history;
+        let since = history
+            .movements
+            .partition_point(|movement| movement.height < payment.height);
+        let confirmed = history.movements[since..]
+            .iter()
+            .filter(|movement| movement.is_incoming);
+        let confirmed = confirmed.map(|movement| (&movement.other, &movement.coin));
+        let waiting = history
+            .pending_entries()
+            .map(|recorded| (&recorded.entry.reference, &recorded.entry.amount));
+        let kind = EntryKind::Return(self.id());
+        confirmed
+            .chain(waiting)
+            .filter(|(_, amount)| **amount == payment.coin)
+            .filter_map(|(reference, amount)| Income::find(cx, self.books, reference, amount))
+            .any(|record| record.kind == kind)
+    }
+}
+
+/// Returns a group's cancelled payments that await their return, and those of the groups whose money it holds.
+async fn unreturned<'a>(cx: Context<'a>, group: &'a Group) -> Result<Vec<Cancelled<'a>>, Error> {
+    let mut all = Vec::new();
+    for payer in with_held(cx.chain, group) {
+        let payer = cx.model.group(payer.address()).unwrap_or(payer);
+        let books = holders(cx.chain, payer, NOW).find(|holder| holder.budget().is_none());
+        let Some(books) = books.and_then(|books| cx.model.group(books.address())) else {
+            continue;
+        };
+        let mut positions = Vec::new();
+        for key in store::cancelled(cx.db, payer.address()).await? {
+            positions.extend(find_payment(payer, &key).map(|position| (key, position)));
+        }
+        if !has_own_account(payer) {
+            let unmarked = payments::unmarked(cx, payer).await?.into_iter();
+            positions.extend(unmarked.filter(|(_, position)| is_cancelled(cx, payer, *position)));
+        }
+        positions.sort_by_key(|(_, position)| position.index);
+        let cancelled = positions.into_iter().map(|(key, position)| Cancelled {
+            payer,
+            books,
+            position,
+            key,
+        });
+        all.extend(cancelled.filter(|payment| is_running(books) && !payment.is_returned(cx)));
+    }
+    Ok(all)
+}
+
+async fn find_cancelled<'a>(
+    cx: Context<'a>,
+    group: &'a Group,
+    id: &str,
+) -> Result<Cancelled<'a>, Error> {
+    require_books(cx, group)?;
+    let mut all = unreturned(cx, group).await?.into_iter();
+    all.find(|payment| payment.id() == id)
+        .ok_or_else(|| Error::missing("not-waiting"))
+}
+
+pub(super) async fn to_return(
+    cx: Context<'_>,
+    group: &Group,
+) -> Result<Vec<PaymentToReturn>, Error> {
+    let words = cx.words;
+    let all = unreturned(cx, group).await?.into_iter().map(|payment| {
+        let line = lines::payment(cx, payment.payer, payment.position);
+        let key = match is_same(payment.payer, payment.books) {
+            true => "return-heading",
+            false => "return-heading-committee",
+        };
+        PaymentToReturn {
+            id: payment.id(),
+            heading: say!(
+                words,
+                key,
+                amount = words.money(&line.movement.coin),
+                title = words.quoted(&line.description.unwrap_or_default()),
+                group = words.quoted(payment.books.name())
+            ),
+            money: (&line.movement.coin).into(),
+            books: payment.books.address().to_owned(),
+            needs_decision: payment.needs_decision(),
+            may_return: recorder(cx, payment.books).is_some(),
+        }
+    });
+    Ok(all.collect())
+}
+
+/// Records the entry that puts a cancelled payment's money back into the books.
+pub async fn return_payment(
+    cx: Context<'_>,
+    group: &Group,
+    id: &str,
+    key: &str,
+) -> Result<DraftEntry, Error> {
+    let payment = find_cancelled(cx, group, id).await?;
+    if payment.needs_decision() {
+        return Err(Error::conflict("return-needs-decision"));
+    }
+    let line = lines::payment(cx, payment.payer, payment.position);
+    let item = IncomeItem {
+        date: date_of(cx, cx.now()).to_string(),
+        amount: units(&line.movement.coin).unsigned_abs(),
+        payer: None,
+        description: line.description.unwrap_or_default(),
+        is_imported: false,
+    };
+    let record = Income::of(EntryKind::Return(payment.id()), vec![item]);
+    income::draft(cx, payment.books, &record, key).await
+}
+
+/// Returns what a proposal's page must say about cancellations: that its payment has been cancelled, or that the payment
+/// that it would cancel has been made.
+pub async fn cancellation_notices(
+    cx: Context<'_>,
+    group: &Group,
+    proposal: &Proposal,
+) -> Result<Vec<String>, Error> {
+    let mut notices = Vec::new();
+    if proposal.content.actions.is_empty() || !belongs_to(cx, group) {
+        return Ok(notices);
+    }
+    let own = payments::positions_of(group, proposal);
+    let targets = proposal
+        .content
+        .actions
+        .iter()
+        .filter_map(|action| match action {
+            Action::CancelPayment(cancellation) => Some(cancellation.payment.as_str()),
+            _ => None,
+        });
+    let targets = Vec::from_iter(targets);
+    if own.is_empty() && targets.is_empty() {
+        return Ok(notices);
+    }
+    let by_payees = store::cancelled(cx.db, group.address()).await?;
+    for (key, position) in own {
+        if by_payees.contains(&key) || is_cancelled(cx, group, position) {
+            let amount = cx
+                .words
+                .money(&group.history.movements[position.index].coin);
+            notices.push(say!(cx.words, "payment-was-cancelled", amount = amount));
+        }
+    }
+    let marked = store::made_among(cx.db, group.address(), targets).await?;
+    if !marked.is_subset(&by_payees) {
+        notices.push(say!(cx.words, "cancel-already-paid"));
+    }
+    Ok(notices)
+}

@@ -1,0 +1,217 @@
+//! A year's income and spending.
+
+use std::collections::BTreeMap;
+
+use folkmoot_api::books::currency;
+use folkmoot_journal::{Group, Movement};
+use folkmoot_words::say;
+use jiff::Span;
+use jiff::civil::Date;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::access::require_books;
+use super::expected::units;
+use super::input::{date_of, invalid};
+use super::lines::{Line, Source, itemise, without_reversed};
+use super::records::EntryKind;
+use super::transfers::ENTRY;
+use crate::context::Context;
+use crate::error::Error;
+
+const MONTHS: usize = 12;
+/// The most rows for income and for spending, so that the report fits on a page.
+const MAX_ROWS: usize = 10;
+
+#[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ReportQuery {
+    /// The year in which the twelve months begin. By default, the months include today.
+    pub year: Option<i16>,
+    /// The first month of the group's financial year, from 1 to 12. By default, January.
+    pub first_month: Option<i8>,
+}
+
+/// Amounts are in the currency's smallest unit. The opening balance, the income and members' own money, less the spending,
+/// give the closing balance.
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct YearReport {
+    pub currency: String,
+    /// Such as `2027-01-01`.
+    pub first_day: String,
+    pub last_day: String,
+    pub opening_balance: i64,
+    pub income: i64,
+    /// A payment counts on the day of its approval.
+    pub spending: i64,
+    /// The stakes that members paid in, less the repayments.
+    pub members_money: i64,
+    pub closing_balance: i64,
+    pub months: Vec<ReportMonth>,
+    /// Largest first.
+    pub income_by_source: Vec<ReportRow>,
+    pub spending_by_payee: Vec<ReportRow>,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct ReportMonth {
+    /// Such as `2027-01`.
+    pub month: String,
+    pub income: i64,
+    pub spending: i64,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub struct ReportRow {
+    pub label: String,
+    pub amount: i64,
+}
+
+/// Where a line of the ledger counts.
+enum Part {
+    Opening,
+    MembersMoney,
+    Income(String),
+    Spending(String),
+}
+
+fn part_of(cx: Context<'_>, line: &Line<'_>) -> Part {
+    let words = cx.words;
+    let movement = line.movement.as_ref();
+    let party = || {
+        line.party
+            .clone()
+            .unwrap_or_else(|| say!(words, "money-outside"))
+    };
+    let description = words.foreign(line.description.as_deref().unwrap_or_default());
+    match (&line.source, movement.cause.as_str()) {
+        (_, Movement::STAKE_RECEIVED | Movement::STAKE_RETURNED | Movement::CLAIM_PAID) => {
+            Part::MembersMoney
+        }
+        _ if line.is_return() => Part::Spending(say!(words, "report-cancelled")),
+        (
+            Source::Item {
+                kind: EntryKind::Charge,
+                ..
+            },
+            _,
+        ) => Part::Spending(say!(words, "report-charges")),
+        (_, ENTRY) if !movement.is_incoming => Part::Income(say!(words, "reversal")),
+        _ if !movement.is_incoming => Part::Spending(party()),
+        (Source::Item { item, .. }, _) if item.payer.is_some() => {
+            Part::Income(say!(words, "report-dues"))
+        }
+        (Source::Item { item, .. }, _) if item.is_opening_balance() => Part::Opening,
+        _ if cx.chain.group(&movement.other).is_some() || description.is_empty() => {
+            Part::Income(party())
+        }
+        _ => Part::Income(description),
+    }
+}
+
+fn add(total: &mut i64, amount: i64) {
+    *total = total.saturating_add(amount);
+}
+
+/// Keeps the largest rows, and adds up the others.
+fn largest(cx: Context<'_>, totals: BTreeMap<String, i64>) -> Vec<ReportRow> {
+    let mut rows = Vec::from_iter(
+        totals
+            .into_iter()
+            .map(|(label, amount)| ReportRow { label, amount }),
+    );
+    rows.sort_by_key(|row| std::cmp::Reverse(row.amount));
+    if rows.len() > MAX_ROWS {
+        let rest = rows.split_off(MAX_ROWS - 1);
+        rows.push(ReportRow {
+            label: say!(cx.words, "report-others", count = rest.len()),
+            amount: rest
+                .iter()
+                .map(|row| row.amount)
+                .fold(0, i64::saturating_add),
+        });
+    }
+    rows
+}
+
+fn first_day(cx: Context<'_>, query: &ReportQuery) -> Result<Date, Error> {
+    let today = date_of(cx, cx.now());
+    let month = query.first_month.unwrap_or(1);
+    let year = query
+        .year
+        .unwrap_or(today.year() - i16::from(today.month() < month));
+    let first = Date::new(year, month, 1).ok();
+    first
+        .filter(|_| (1970..=today.year()).contains(&year))
+        .ok_or_else(|| {
+            let (year, last) = (year.to_string(), today.year().to_string());
+            invalid(say!(
+                cx.words,
+                "fault-report-year",
+                year = year,
+                month = month.to_string(),
+                last = last
+            ))
+        })
+}
+
+pub fn year_report(
+    cx: Context<'_>,
+    group: &Group,
+    query: &ReportQuery,
+) -> Result<YearReport, Error> {
+    let denom = require_books(cx, group)?;
+    let first = first_day(cx, query)?;
+    let after = |months: usize| first.saturating_add(Span::new().months(months as i64));
+    let months = (0..MONTHS).map(|count| ReportMonth {
+        month: after(count).strftime("%Y-%m").to_string(),
+        income: 0,
+        spending: 0,
+    });
+    let mut months = Vec::from_iter(months);
+    let (mut opening_balance, mut members_money, mut closing_balance) = (0, 0, 0);
+    let (mut sources, mut payees) = (BTreeMap::new(), BTreeMap::new());
+    let lines = without_reversed(itemise(cx, group));
+    for line in lines
+        .iter()
+        .filter(|line| line.movement.coin.denom == denom)
+    {
+        let day = date_of(cx, line.movement.at);
+        if day >= after(MONTHS) {
+            continue;
+        }
+        let amount = units(&line.movement.coin) * if line.movement.is_incoming { 1 } else { -1 };
+        add(&mut closing_balance, amount);
+        let month =
+            &mut months[usize::from((day.month() - first.month()).rem_euclid(12).unsigned_abs())];
+        match if day < first {
+            Part::Opening
+        } else {
+            part_of(cx, line)
+        } {
+            Part::Opening => add(&mut opening_balance, amount),
+            Part::MembersMoney => add(&mut members_money, amount),
+            Part::Income(source) => {
+                add(&mut month.income, amount);
+                add(sources.entry(source).or_default(), amount);
+            }
+            Part::Spending(payee) => {
+                add(&mut month.spending, -amount);
+                add(payees.entry(payee).or_default(), -amount);
+            }
+        }
+    }
+    Ok(YearReport {
+        currency: currency(&denom).unwrap_or_default().to_owned(),
+        first_day: first.to_string(),
+        last_day: after(MONTHS - 1).last_of_month().to_string(),
+        opening_balance,
+        income: sources.values().copied().fold(0, i64::saturating_add),
+        spending: payees.values().copied().fold(0, i64::saturating_add),
+        members_money,
+        closing_balance,
+        months,
+        income_by_source: largest(cx, sources),
+        spending_by_payee: largest(cx, payees),
+    })
+}

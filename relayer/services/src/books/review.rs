@@ -1,0 +1,245 @@
+//! The treasurer's review of a statement: she reads its rows, answers for them one by one, and records the new ones.
+
+use std::collections::HashSet;
+
+use folkmoot_api::books::currency;
+use folkmoot_journal::Group;
+use folkmoot_words::say;
+use serde_json::json;
+
+use super::access::require_statement;
+use super::doubts::{self, DATE_ORDERS, SIGNS, name_in, price};
+use super::income::{self, check_payer};
+use super::input::invalid;
+use super::reconcile::{Checked, Comparison};
+use super::records::{EntryKind, Income};
+use super::statement::{Choice, Statement};
+use super::statement_types::{
+    RowChange, RowSelection, RowState, RowUpdate, StatementColumn, StatementRow, StatementTotals,
+    StatementView,
+};
+use super::store;
+use super::types::DraftEntry;
+use crate::context::Context;
+use crate::error::Error;
+
+fn totals(statement: &Statement) -> Option<StatementTotals> {
+    let (first_day, last_day) = statement.period()?;
+    let sum = |sign: i64| {
+        let amounts = statement
+            .own_rows()
+            .map(|row| row.amount.saturating_mul(sign).max(0));
+        amounts.fold(0, i64::saturating_add)
+    };
+    Some(StatementTotals {
+        first_day,
+        last_day,
+        opening_balance: statement.opening_balance(),
+        money_in: sum(1),
+        money_out: sum(-1),
+        closing_balance: statement.own_rows().next_back()?.balance,
+        is_balance_checked: statement.understood.is_balance_checked,
+    })
+}
+
+fn shown(comparison: &Comparison<'_>, checked: &Checked) -> StatementRow {
+    let item = checked.row.item();
+    StatementRow {
+        id: checked.row.id.clone(),
+        heading: comparison.heading(&item),
+        date: item.date,
+        amount: checked.row.amount,
+        description: item.description,
+        payer: item.payer,
+        state: checked.state,
+        entries: checked
+            .entries
+            .iter()
+            .map(|index| comparison.entry(*index))
+            .collect(),
+    }
+}
+
+/// Returns the last statement. It has neither rows nor a question until one has been imported.
+pub async fn statement_view(cx: Context<'_>, group: &Group) -> Result<StatementView, Error> {
+    let denom = require_statement(cx, group)?;
+    let statement = Statement::load(cx, group).await?;
+    let comparison = Comparison::new(cx, group, &denom, &statement).await?;
+    let (words, understood) = (cx.words, &statement.understood);
+    let layout = &understood.layout;
+    let columns = understood
+        .columns
+        .iter()
+        .enumerate()
+        .map(|(place, column)| StatementColumn {
+            name: doubts::column_name(words, &understood.columns, place),
+            examples: column.examples.clone(),
+            role: layout
+                .roles
+                .get(place)
+                .map_or("ignored", |role| role.name())
+                .to_owned(),
+        });
+    let rows = comparison.iter().flat_map(|comparison| {
+        comparison
+            .rows
+            .iter()
+            .map(move |checked| shown(comparison, checked))
+    });
+    let open = comparison.iter().flat_map(|comparison| {
+        comparison
+            .open_entries()
+            .map(move |index| comparison.entry(index))
+    });
+    Ok(StatementView {
+        currency: currency(&denom).unwrap_or_default().to_owned(),
+        question: understood
+            .doubt
+            .as_ref()
+            .map(|doubt| doubts::question(words, &denom, doubt, &understood.columns, layout)),
+        columns: columns.collect(),
+        date_order: layout
+            .date_order
+            .map(|order| name_in(&DATE_ORDERS, &order).to_owned()),
+        signs: layout.signs.map(|signs| name_in(&SIGNS, &signs).to_owned()),
+        left_out: understood
+            .left_out
+            .iter()
+            .map(|row| doubts::left_out(words, row))
+            .collect(),
+        totals: totals(&statement),
+        rows: rows.collect(),
+        open_entries: open.collect(),
+        comparison: comparison.as_ref().map(Comparison::report),
+    })
+}
+
+/// Checks a match by hand, and returns the entries' IDs.
+fn checked_match(
+    cx: Context<'_>,
+    denom: &str,
+    comparison: &Comparison<'_>,
+    checked: &Checked,
+    ids: &[String],
+) -> Result<Vec<String>, Error> {
+    let wanted: HashSet<&String> = ids.iter().collect();
+    let open: HashSet<usize> = comparison
+        .open_entries()
+        .chain(checked.entries.iter().copied())
+        .collect();
+    let entries = open.into_iter().map(|index| &comparison.expected[index]);
+    let chosen = Vec::from_iter(entries.filter(|entry| wanted.contains(&entry.id())));
+    if chosen.len() != wanted.len() {
+        return Err(Error::missing("not-waiting"));
+    }
+    let total = chosen
+        .iter()
+        .map(|entry| entry.amount)
+        .fold(0, i64::saturating_add);
+    if total != checked.row.amount {
+        let total = price(cx.words, denom, total);
+        let amount = price(cx.words, denom, checked.row.amount);
+        return Err(invalid(say!(
+            cx.words,
+            "fault-match-total",
+            total = total,
+            amount = amount
+        )));
+    }
+    Ok(wanted.into_iter().cloned().collect())
+}
+
+/// Stores the treasurer's answer about one row. It applies to the same row in later statements too.
+pub async fn update_row(cx: Context<'_>, group: &Group, update: &RowUpdate) -> Result<(), Error> {
+    let denom = require_statement(cx, group)?;
+    let mut statement = Statement::load(cx, group).await?;
+    let comparison = Comparison::new(cx, group, &denom, &statement).await?;
+    let comparison = comparison.ok_or_else(|| Error::missing("no-statement"))?;
+    let checked = comparison
+        .rows
+        .iter()
+        .find(|checked| checked.row.id == update.id);
+    let row = statement
+        .rows
+        .iter_mut()
+        .find(|row| !row.is_earlier && row.id == update.id);
+    let (checked, row) = checked
+        .zip(row)
+        .ok_or_else(|| Error::missing("no-such-row"))?;
+    match &update.change {
+        RowChange::Payer(_) if checked.state == RowState::Matched || row.amount < 0 => {
+            return Err(Error::conflict("row-has-no-payer"));
+        }
+        RowChange::Payer(payer) => {
+            check_payer(group, *payer)?;
+            row.payer = *payer;
+            row.is_payer_chosen = true;
+        }
+        RowChange::Same if checked.entries.is_empty() => return Err(Error::missing("not-waiting")),
+        RowChange::Same => {
+            let ids = checked
+                .entries
+                .iter()
+                .map(|index| comparison.expected[*index].id());
+            row.choice = Some(Choice::Matches(ids.collect()));
+        }
+        RowChange::Matches(ids) => {
+            row.choice = Some(Choice::Matches(checked_match(
+                cx,
+                &denom,
+                &comparison,
+                checked,
+                ids,
+            )?));
+        }
+        RowChange::New => row.choice = Some(Choice::New),
+        RowChange::LeaveOut => row.choice = Some(Choice::LeftOut),
+        RowChange::Reset => row.choice = None,
+    }
+    let rows = json!(statement.rows).to_string();
+    match store::update_rows(cx.db, group.address(), &statement.json, rows).await? {
+        true => Ok(()),
+        false => Err(Error::try_later()),
+    }
+}
+
+/// Records new rows as one entry in the group's own books.
+pub async fn record_rows(
+    cx: Context<'_>,
+    group: &Group,
+    selection: &RowSelection,
+    key: &str,
+) -> Result<DraftEntry, Error> {
+    let denom = require_statement(cx, group)?;
+    let statement = Statement::load(cx, group).await?;
+    let comparison = Comparison::new(cx, group, &denom, &statement).await?;
+    let mut new = comparison
+        .map(|comparison| comparison.rows)
+        .unwrap_or_default();
+    new.retain(|checked| {
+        matches!(checked.state, RowState::New | RowState::OpeningBalance)
+            && (checked.row.amount < 0) == selection.charges
+    });
+    match &selection.rows {
+        Some(ids) => {
+            let wanted: HashSet<&String> = ids.iter().collect();
+            new.retain(|checked| wanted.contains(&checked.row.id));
+            if new.len() != wanted.len() {
+                return Err(Error::missing("no-such-row"));
+            }
+        }
+        // Money out is usually a payment, which needs a vote. Each charge must be picked.
+        None if selection.charges => new.clear(),
+        None => {}
+    }
+    new.retain(|checked| !selection.except.contains(&checked.row.id));
+    if new.is_empty() {
+        return Err(Error::missing("no-rows-chosen"));
+    }
+    let kind = match selection.charges {
+        true => EntryKind::Charge,
+        false => EntryKind::Income,
+    };
+    let items = new.iter().map(|checked| checked.row.item()).collect();
+    income::draft(cx, group, &Income::of(kind, items), key).await
+}

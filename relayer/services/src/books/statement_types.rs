@@ -1,0 +1,151 @@
+//! The inputs and results of the operations on a bank statement.
+//!
+//! Amounts are in the currency's smallest unit, and negative for money that left the account. Days are written `2027-01-04`.
+
+use folkmoot_rules::SeatId;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::types::Reconciliation;
+
+/// The last statement, as it was understood and compared with the books.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct StatementView {
+    pub currency: String,
+    /// Set while the file can't be read without an answer. There are no rows until then.
+    pub question: Option<ReaderQuestion>,
+    /// Empty for OFX, CAMT.053 and MT940, which say what each value is.
+    pub columns: Vec<StatementColumn>,
+    /// `day-first`, `month-first` or `year-first`.
+    pub date_order: Option<String>,
+    /// `positive-is-in` or `positive-is-out`.
+    pub signs: Option<String>,
+    /// A sentence for each line of the file that isn't a transaction.
+    pub left_out: Vec<String>,
+    pub totals: Option<StatementTotals>,
+    pub rows: Vec<StatementRow>,
+    /// The entries and payments in the books that no row accounts for.
+    pub open_entries: Vec<OpenEntry>,
+    pub comparison: Option<Reconciliation>,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct ReaderQuestion {
+    pub text: String,
+    /// Empty if the answer is to correct the columns.
+    pub options: Vec<AnswerOption>,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct AnswerOption {
+    pub id: String,
+    pub label: String,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct StatementColumn {
+    /// The heading, or else the column's position.
+    pub name: String,
+    pub examples: Vec<String>,
+    /// One of `ignored`, `date`, `amount`, `money-in`, `money-out`, `direction`, `fee`, `balance`, `currency`, `status`,
+    /// `party` and `description`.
+    pub role: String,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct StatementTotals {
+    pub first_day: String,
+    pub last_day: String,
+    pub opening_balance: Option<i64>,
+    pub money_in: i64,
+    /// Positive.
+    pub money_out: i64,
+    pub closing_balance: Option<i64>,
+    /// Whether the file's own balances confirm the amounts.
+    pub is_balance_checked: bool,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct StatementRow {
+    pub id: String,
+    /// The amount, the payer, the description and the day.
+    pub heading: String,
+    pub date: String,
+    pub amount: i64,
+    pub description: String,
+    pub payer: Option<SeatId>,
+    pub state: RowState,
+    /// What it is in the books, or may be.
+    pub entries: Vec<OpenEntry>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum RowState {
+    /// The books have it.
+    Matched,
+    /// It may be the row's `entries`. It can't be recorded until the treasurer has answered.
+    Question,
+    /// The books lack it.
+    New,
+    /// The books lack it, and the treasurer has chosen not to record it.
+    LeftOut,
+    /// The balance before the first row, with which empty books can begin.
+    OpeningBalance,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct OpenEntry {
+    pub id: String,
+    pub heading: String,
+    pub amount: i64,
+}
+
+/// Changes how the last file is read. The site remembers the result for files with the same headings.
+#[derive(Debug, Clone, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Correction {
+    /// The ID of one of the question's options.
+    pub answer: Option<String>,
+    /// The role of every column, from the left.
+    pub roles: Option<Vec<String>>,
+    pub date_order: Option<String>,
+    pub signs: Option<String>,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct RowUpdate {
+    pub id: String,
+    pub change: RowChange,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub enum RowChange {
+    /// Credits the row to a member's dues, or to nobody's.
+    Payer(Option<SeatId>),
+    /// Answers the row's question with yes.
+    Same,
+    /// Matches the row with the entries that have these IDs. They must add up to its amount.
+    Matches(Vec<String>),
+    /// Says that the books lack it.
+    New,
+    LeaveOut,
+    /// Takes back an earlier answer.
+    Reset,
+}
+
+/// The rows to record in one entry.
+#[derive(Debug, Clone, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct RowSelection {
+    /// The rows' IDs. By default, all new income.
+    pub rows: Option<Vec<String>>,
+    /// The IDs of rows to leave for later.
+    #[serde(default)]
+    pub except: Vec<String>,
+    /// Record money that left the account, as bank charges or direct debits. This needs `rows`.
+    #[serde(default)]
+    pub charges: bool,
+}

@@ -1,0 +1,103 @@
+//! Finds the entries that an unmatched row may be. Only the treasurer can tell, so she is asked before it counts as new.
+
+use std::collections::HashSet;
+
+use super::expected::{Expected, TOLERANCE};
+use super::matching::{Pairing, has_other_payer};
+use super::statement::Row;
+
+/// How many days cash may wait before somebody takes it to the bank.
+const BANKING_DELAY: i32 = 14;
+/// Of this many nearest entries, every combination is tried.
+const MAX_COMBINED: usize = 10;
+
+pub(super) struct Suggester<'a> {
+    pub(super) rows: &'a [&'a Row],
+    pub(super) expected: &'a [Expected],
+    pub(super) pairing: &'a Pairing,
+    /// The first day for which statements are known.
+    pub(super) covered_from: i32,
+    /// Whether the balances rule out that a row of the previous statement appears again.
+    pub(super) continues_previous: bool,
+}
+
+impl Suggester<'_> {
+    /// Returns the indices of the transactions to ask about, for each row. No transaction is suggested twice.
+    pub(super) fn all(&self) -> Vec<Vec<usize>> {
+        let mut open =
+            Vec::from_iter((0..self.expected.len()).filter(|index| self.is_open(*index)));
+        let all = self
+            .rows
+            .iter()
+            .zip(&self.pairing.of_row)
+            .map(|(row, matched)| {
+                if row.is_earlier || row.choice.is_some() || !matched.is_empty() {
+                    return Vec::new();
+                }
+                let suggested = self.for_row(row, &open);
+                let taken: HashSet<usize> = suggested.iter().copied().collect();
+                open.retain(|index| !taken.contains(index));
+                suggested
+            });
+        all.collect()
+    }
+
+    /// The bank may have given a row of the previous statement another date, which puts it on this one.
+    fn is_open(&self, index: usize) -> bool {
+        let transaction = &self.expected[index];
+        let is_free = self.pairing.of_expected[index]
+            .is_none_or(|row| self.rows[row].is_earlier && !self.continues_previous);
+        is_free
+            && transaction.day >= self.covered_from - TOLERANCE
+            && !transaction
+                .item
+                .as_ref()
+                .is_some_and(|item| item.is_opening_balance())
+    }
+
+    fn for_row(&self, row: &Row, open: &[usize]) -> Vec<usize> {
+        let day = row.day();
+        let is_unmatched = |index: usize| self.pairing.of_expected[index].is_none();
+        let could_be = |index: &usize| {
+            let transaction = &self.expected[*index];
+            let may_wait = is_unmatched(*index) && !transaction.is_imported();
+            let latest = if may_wait { BANKING_DELAY } else { TOLERANCE };
+            // The treasurer may have given an imported row another payer than its wording suggests.
+            let ignores_payer = is_unmatched(*index) && transaction.is_imported();
+            transaction.amount.signum() == row.amount.signum()
+                && (-TOLERANCE..=latest).contains(&(day - transaction.day))
+                && (ignores_payer || !has_other_payer(row, transaction))
+        };
+        let mut near = Vec::from_iter(open.iter().copied().filter(could_be));
+        near.sort_by_key(|index| (day - self.expected[*index].day).abs());
+        if let Some(index) = near
+            .iter()
+            .find(|index| self.expected[**index].amount == row.amount)
+        {
+            return vec![*index];
+        }
+        near.retain(|index| is_unmatched(*index) && !self.expected[*index].is_imported());
+        self.adding_up(&near, row.amount).unwrap_or_default()
+    }
+
+    /// Finds several entries that were banked together: all of them, one day's, or any of the nearest.
+    fn adding_up(&self, near: &[usize], amount: i64) -> Option<Vec<usize>> {
+        let adds_up = |indices: &Vec<usize>| {
+            let amounts = indices
+                .iter()
+                .map(|index| i128::from(self.expected[*index].amount));
+            amounts.sum::<i128>() == i128::from(amount)
+        };
+        let days = near.chunk_by(|one, next| self.expected[*one].day == self.expected[*next].day);
+        let nearest = &near[..near.len().min(MAX_COMBINED)];
+        let combinations = (1..1_usize << nearest.len()).map(|bits| {
+            let chosen = nearest
+                .iter()
+                .enumerate()
+                .filter(|(place, _)| (bits >> place) & 1 == 1);
+            Vec::from_iter(chosen.map(|(_, index)| *index))
+        });
+        let whole = std::iter::once(near).chain(days).map(<[usize]>::to_vec);
+        whole.chain(combinations).find(adds_up)
+    }
+}

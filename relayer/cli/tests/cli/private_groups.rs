@@ -157,6 +157,79 @@ fn every_command_shows_a_member_the_private_names_and_texts_without_a_prompt() {
 }
 
 #[test]
+fn a_treasurer_sets_dues_works_through_a_statement_and_cancels_a_payment() {
+    let site = Site::start();
+    let terminal = terminal(&site);
+    let club = Club::found(&terminal, &link(&site), "Hikers", &["hana", "hugo"]);
+    let shown = |line: &str| club.text(&line.replace("CLUB", &club.address));
+    let write = |name: &str, content: &str| {
+        std::fs::write(terminal.folder.path().join(name), content).unwrap()
+    };
+    let year = &rfc3339(
+        SystemTime::now()
+            .duration_since(UNIX_EPOCH)
+            .unwrap()
+            .as_secs(),
+    )[..4];
+    let set = format!("books dues set CLUB 30 USD --every year --from {year}-01-01");
+    assert_has(&shown(&set), &["You owe $30", "Reference: RF"]);
+
+    write(
+        "bank.csv",
+        "Date,Text,Amount\n03/04/2025,Grant,500.00\n03/04/2025,Fee,-4.50",
+    );
+    assert_has(
+        &shown("books import CLUB bank.csv"),
+        &["Which day is", "--answer day-first"],
+    );
+    let rows = club.json("books statement read CLUB --answer day-first")["rows"].take();
+    let [grant, fee] = [50_000, -450].map(|cents| {
+        let mut rows = rows.as_array().unwrap().iter();
+        text(&rows.find(|row| row["amount"] == cents).unwrap()["id"])
+    });
+    assert_has(
+        &shown(&format!("books statement row CLUB {grant} --payer 2")),
+        &["New income: $500 · hugo"],
+    );
+    club.json("books statement record CLUB");
+    club.confirm("CLUB", "50000");
+    club.json(&format!("books statement record CLUB {fee} --charges"));
+    club.confirm("CLUB", "450");
+    club.json("books charge CLUB 1 USD Postage");
+    club.confirm("CLUB", "100");
+    assert_has(
+        &shown("books dues behind CLUB"),
+        &["hana Quillfeather (1) owes $30"],
+    );
+    assert_has(
+        &shown("books report CLUB --year 2025"),
+        &["Income: $500", "Spending: $4.50"],
+    );
+
+    write("receipt.txt", "Flour");
+    let request = "books request CLUB 40 USD Flour --receipt receipt.txt";
+    club.json(request);
+    club.decide();
+    assert_has(&shown(request), &["The same receipt"]);
+    club.decide();
+    let to_pay = club.wait_for("books status CLUB", |status| {
+        status["to_pay"].get(1).map(|_| &status["to_pay"])
+    });
+    let [first, second] = [0, 1].map(|place| text(&to_pay[place]["id"]));
+    assert_has(
+        &shown(&format!("books cancel CLUB {second}")),
+        &["To put back"],
+    );
+    club.json(&format!("books cancel CLUB {second} --put-back"));
+    club.confirm("CLUB", "4000");
+    club.json(&format!("books cancel CLUB {first} --propose"));
+    club.decide();
+    club.wait_for("books status CLUB", |status| {
+        (status["balance"] == "49450").then_some(status)
+    });
+}
+
+#[test]
 fn a_member_creates_lists_and_revokes_a_token() {
     let site = Site::start();
     let terminal = terminal(&site);

@@ -310,7 +310,13 @@ async fn the_next_statement_does_not_mistake_new_income_for_income_that_was_impo
         "Date,Amount,Text\n2025-12-01,10.00,Till",
     )
     .await
-    .shows(200, "form-record-missing");
+    .shows(200, "Is this what the books already have");
+    let row = between(&coop.eve.html, "name=\"row\" value=\"", "\"").to_owned();
+    let answer = [("row", row.as_str()), ("button", "new")];
+    coop.eve
+        .send("answer-row", &answer)
+        .await
+        .shows(200, "form-record-missing");
     let without = "Date,Amount,Text\n2025-11-01,1.00,A\n2025-12-20,2.00,B";
     upload(&mut coop.eve, &import, without)
         .await

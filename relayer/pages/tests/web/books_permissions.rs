@@ -43,6 +43,7 @@ async fn assert_refused(
         ("record-income", &[]),
         ("reverse", &[]),
         ("record-missing", &[]),
+        ("record-charge", &[]),
     ] {
         member
             .open(&books)
@@ -62,6 +63,14 @@ async fn assert_refused(
     for (route, body) in [
         ("mark-paid", json!({ "id": payment, "reference": "TX-1" })),
         ("income", json!({ "amount": 1, "description": "Tea" })),
+        ("charges", json!({ "amount": 1, "description": "Fee" })),
+        ("statement/reading", json!({})),
+        ("statement/rows", json!({ "id": "1", "change": "new" })),
+        ("statement/record", json!({})),
+        (
+            "dues",
+            json!({ "rate": { "amount": 1, "every": "year", "first_day": "2026-01-01" } }),
+        ),
         ("reverse", json!({ "id": "1" })),
         ("statement", json!({ "content": "" })),
     ] {

@@ -27,6 +27,7 @@ const TABLE: &str = "
     ManageOwnStake           .       .       x       x       x       .      .      .
     ContestStake             .       .       x       x       x       .      x      .
     ReadOwnMoney             .       .       x       x       x       .      x      x
+    ReadArrears              .       .       .       .       x       .      .      .
     ReadInvitations          .       .       x       x       x       .      x      .
     ProposeInvitations       .       .       .       x       x       .      .      .
     SendInvitations          .       .       .       .       x       .      .      .
@@ -326,6 +327,11 @@ impl Site {
                 "",
             ),
             Operation::ReadOwnMoney => Probe(self.page("own-money"), 200, "Your money"),
+            Operation::ReadArrears => Probe(
+                self.page("dues?amount=1&first-day=2026-01-01"),
+                200,
+                "outstanding",
+            ),
             Operation::ReadInvitations => Probe(self.page("invitations/1"), 200, "Zoe Lind"),
             Operation::ProposeInvitations => {
                 Probe(self.form("invitations", "invite", &[]), 422, "")
@@ -393,6 +399,7 @@ impl Site {
                 Probe(self.post("books/stakes", contest), 404, "not-waiting")
             }
             Operation::ReadOwnMoney => Probe(self.get("books/own-money"), 200, "owed"),
+            Operation::ReadArrears => Probe(self.get("books/arrears"), 200, "items"),
             Operation::ReadInvitations => Probe(self.get("invitations/1/people"), 200, "Zoe Lind"),
             Operation::ProposeInvitations => Probe(self.post("invitation-lists", people), 200, ""),
             Operation::SendInvitations => Probe(self.post("invitations/1/links", links), 200, ""),

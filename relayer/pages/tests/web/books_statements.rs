@@ -1,0 +1,291 @@
+//! Bank statements: the reader's questions, and how rows are matched with the books.
+
+use serde_json::{Value, json};
+
+use super::books::upload;
+use super::books_steps::{Books, column};
+use super::joint_steps::today;
+
+const IMPORT: [(&str, &str); 1] = [("form", "import-statement")];
+
+#[track_caller]
+fn assert_states(statement: &Value, states: &[&str]) {
+    assert_eq!(
+        column(&statement["rows"], "state"),
+        json!(states),
+        "{statement}"
+    );
+}
+
+fn id(statement: &Value, row: usize) -> &str {
+    statement["rows"][row]["id"].as_str().unwrap()
+}
+
+async fn change(books: &Books, row: &str, change: Value) -> Value {
+    books
+        .post(
+            "Eve",
+            "books/statement/rows",
+            json!({ "id": row, "change": change }),
+        )
+        .await
+}
+
+#[tokio::test]
+async fn a_doubtful_file_is_asked_about_and_the_answers_are_remembered() {
+    let mut books = Books::new().await;
+    let [page, statement] = ["books", "statement"].map(|page| books.coop.at(page));
+    let eve = &mut books.coop.eve;
+    upload(
+        eve.open(&page).await,
+        &IMPORT,
+        "Date,Text,Amount,Branch\n03/04/2025,Rent,-5.00,North",
+    )
+    .await
+    .shows(200, "Which day is “03/04/2025”?")
+    .shows(200, "4 March 2025")
+    .lacks("form-record");
+    eve.open(&page)
+        .await
+        .shows(200, "The statement needs your answer");
+    eve.open(&statement).await;
+    eve.send("answer-reader", &[("answer", "month-first")])
+        .await
+        .shows(200, "4 March 2025 to 4 March 2025")
+        .shows(200, "−€5");
+    let roles = [
+        ("role-0", "date"),
+        ("role-1", "ignored"),
+        ("role-2", "amount"),
+        ("role-3", "description"),
+    ];
+    eve.send("correct-reading", &roles)
+        .await
+        .shows(200, "<strong>North</strong>");
+
+    let next = books
+        .import("Date,Text,Amount,Branch\n05/06/2025,Rent,-5.00,South")
+        .await;
+    assert_eq!(next["question"], Value::Null);
+    assert_eq!(
+        [&next["rows"][0]["date"], &next["rows"][0]["description"]],
+        ["2025-05-06", "South"]
+    );
+    let problem = books
+        .refused(
+            "Eve",
+            "books/statement/reading",
+            json!({ "roles": ["date"] }),
+            "refused",
+        )
+        .await;
+    assert!(problem.contains("has 4 columns, but 1"), "{problem}");
+    let kronor = "Date,Description,Amount,Currency\n2025-01-14,Grant,5000.00,SEK";
+    upload(&mut books.coop.eve, &IMPORT, kronor)
+        .await
+        .shows(422, "amounts in SEK")
+        .shows(422, "South");
+}
+
+#[tokio::test]
+async fn a_reworded_or_redated_row_is_not_new_income() {
+    let books = Books::new().await;
+    let first = books
+        .import_rows(&["2025-01-14,Ada Quill dues,30.00"])
+        .await;
+    assert_eq!(first["rows"][0]["payer"], 2);
+    books.enter("books/statement/record", json!({})).await;
+    for wording in ["ADA QUILL DUES", "SEPA CREDIT 77812"] {
+        assert_states(
+            &books
+                .import_rows(&[&format!("2025-01-14,{wording},30.00")])
+                .await,
+            &["matched"],
+        );
+    }
+    let redated = books
+        .import_rows(&["2025-01-15,Ada Quill dues,30.00"])
+        .await;
+    assert_states(&redated, &["question"]);
+    assert_eq!(redated["comparison"]["agrees"], false);
+    books
+        .refused("Eve", "books/statement/record", json!({}), "no-rows-chosen")
+        .await;
+    assert_states(
+        &change(&books, id(&redated, 0), json!("same")).await,
+        &["matched"],
+    );
+
+    // The answer carries over to an overlapping statement, in which a second, identical row is new.
+    let row = "2025-01-15,Ada Quill dues,30.00";
+    let overlapping = books
+        .import_rows(&["2025-01-10,Stall,1.00", row, row])
+        .await;
+    assert_states(&overlapping, &["new", "matched", "new"]);
+
+    let payers = books
+        .import_rows(&[
+            "2025-08-14,ADA SMITH 12 QUILL ROAD,30.00",
+            "2025-08-14,J SMITH 3 BO MARSH LANE,30.00",
+            "2025-08-14,\"MARSH, BO\",30.00",
+            "2025-08-14,CY J NUNEZ,30.00",
+            "2025-08-14,Ada Quill and Bo Marsh,30.00",
+        ])
+        .await;
+    assert_eq!(
+        column(&payers["rows"], "payer"),
+        json!([null, null, 3, 4, null])
+    );
+}
+
+#[tokio::test]
+async fn rows_are_matched_ticked_and_given_a_payer_one_by_one() {
+    let mut books = Books::new().await;
+    books.income(3_000, "2025-03-10", None).await;
+    books.income(3_000, "2025-03-05", None).await;
+    for days in [["06", "12"], ["09", "14"]] {
+        let [first, second] = days.map(|day| format!("2025-03-{day},Cash paid in,30.00"));
+        assert_states(
+            &books
+                .import_rows(&["2025-03-01,Stall,1.00", &first, &second])
+                .await,
+            &["new", "matched", "matched"],
+        );
+    }
+
+    books.income(2_500, "2025-05-10", Some(2)).await;
+    books.income(2_500, "2025-05-10", Some(3)).await;
+    let may = books
+        .import_rows(&[
+            "2025-05-12,Cash paid in,50.00",
+            "2025-05-13,Grant,400.00",
+            "2025-05-13,C N,20.00",
+            "2025-05-13,Not ours,9.00",
+        ])
+        .await;
+    assert_states(&may, &["question", "new", "new", "new"]);
+    let entries = column(&may["rows"][0]["entries"], "id");
+    let too_few = json!({ "id": id(&may, 0), "change": { "matches": [entries[0]] } });
+    let problem = books
+        .refused("Eve", "books/statement/rows", too_few, "refused")
+        .await;
+    assert!(
+        problem.contains("add up to €25, but the row is €50"),
+        "{problem}"
+    );
+
+    let page = books.coop.at("statement");
+    let eve = &mut books.coop.eve;
+    eve.open(&format!("{page}/{}", id(&may, 2)))
+        .await
+        .send("row-payer", &[("payer", "4")])
+        .await;
+    eve.shows(200, "dues from Cy Núñez")
+        .shows(200, "€25 · Ada Quill");
+    let shown = [1, 2, 3].map(|row| id(&may, row)).join(" ");
+    let ticked = [1, 2].map(|row| format!("row-{}", id(&may, row)));
+    let fields = [
+        ("shown", shown.as_str()),
+        (ticked[0].as_str(), "on"),
+        (ticked[1].as_str(), "on"),
+    ];
+    eve.send("record-missing", &fields)
+        .await
+        .shows(200, "€420")
+        .shows(200, "€20 · Cy Núñez");
+    books.coop.club.while_polling(eve.sign()).await;
+    books.confirm().await;
+    change(&books, id(&may, 0), json!({ "matches": entries })).await;
+    let done = change(&books, id(&may, 3), json!("leave_out")).await;
+    assert_states(&done, &["matched", "matched", "matched", "left_out"]);
+    assert_eq!(done["comparison"]["absent"], json!([]));
+    assert_eq!(books.balance().await, "53000");
+}
+
+#[tokio::test]
+async fn income_that_the_bank_never_shows_is_listed_across_the_turn_of_a_month() {
+    let books = Books::new().await;
+    books.income(7_700, "2025-06-30", None).await;
+    books.income(600, "2025-06-29", None).await;
+    let june = books
+        .import_rows(&["2025-06-01,Stall,5.00", "2025-06-30,Stall,6.00"])
+        .await;
+    assert_states(&june, &["new", "matched"]);
+    assert_eq!(
+        june["comparison"]["unseen"],
+        json!(["€77 · Takings · 30 June 2025"])
+    );
+    books.enter("books/statement/record", json!({})).await;
+
+    let july = books
+        .import_rows(&["2025-07-01,Stall,7.00", "2025-07-31,Stall,8.00"])
+        .await;
+    assert_states(&july, &["new", "new"]);
+    books.enter("books/statement/record", json!({})).await;
+    let bank = books.get("Eve", "books").await["bank"].take();
+    assert_eq!(bank["absent"], json!(["€77 · Takings · 30 June 2025"]));
+    assert_eq!(bank["agrees"], false);
+}
+
+#[tokio::test]
+async fn the_transfer_with_the_reference_wins_and_a_fee_is_recorded_as_a_charge() {
+    let mut books = Books::new().await;
+    books.income(30_000, "2025-11-01", None).await;
+    let request = json!({ "payee": { "member": 3 }, "amount": 4_280, "description": "Flour" });
+    books.sign("Ada", "books/payments", request).await;
+    books.pass().await;
+    let payment = books.get("Eve", "books").await["to_pay"][0]["id"].take();
+    books
+        .post(
+            "Eve",
+            "books/mark-paid",
+            json!({ "id": payment, "reference": "TX-1" }),
+        )
+        .await;
+    let group = books.coop.group.clone();
+    let day = today(&mut books.coop.eve, &group).await;
+    let rows = ["Cash TX-17,-42.80", "Account fee,-4.50"].map(|row| format!("{day},{row}"));
+    let statement = books
+        .import_rows(&[
+            "2025-11-27,Cash withdrawal,-42.80",
+            "2026-01-09,Transfer TX-1,-42.80",
+            &rows[0],
+            &rows[1],
+        ])
+        .await;
+    assert_states(&statement, &["new", "matched", "new", "new"]);
+
+    books
+        .refused(
+            "Eve",
+            "books/statement/record",
+            json!({ "charges": true }),
+            "no-rows-chosen",
+        )
+        .await;
+    let (shown, fee) = (
+        [0, 2, 3].map(|row| id(&statement, row)).join(" "),
+        format!("row-{}", id(&statement, 3)),
+    );
+    let mut eve = books.coop.club.member("Eve").await;
+    books
+        .coop
+        .act(
+            &mut eve,
+            "statement",
+            "record-charges",
+            &[("shown", &shown), (&fee, "on")],
+        )
+        .await;
+    assert_states(
+        &books.get("Eve", "books/statement").await,
+        &["new", "matched", "new", "matched"],
+    );
+    books.confirm().await;
+    assert_eq!(books.balance().await, "25270");
+    books.members[2]
+        .open("/")
+        .await
+        .shows(200, "€4.50 left the bank account without a vote")
+        .shows(200, "Account fee");
+}

@@ -86,13 +86,14 @@ fn only_joins(actions: &[Action]) -> bool {
         Action::Join { group, .. } => Some(group),
         _ => None,
     });
-    actions.iter().all(|action| match action {
-        Action::Join { group, .. }
-        | Action::PayShare { group, .. }
-        | Action::Contribute { group, .. } => Some(group) == joined,
-        Action::Appoint { role: None, .. } => true,
-        _ => false,
-    })
+    joined.is_some()
+        && actions.iter().all(|action| match action {
+            Action::Join { group, .. }
+            | Action::PayShare { group, .. }
+            | Action::Contribute { group, .. } => Some(group) == joined,
+            Action::Appoint { role: None, .. } => true,
+            _ => false,
+        })
 }
 
 /// Whether the actions appoint an oversight group, and otherwise only change the charter and admit members without a vote.

@@ -58,6 +58,8 @@ mod outages;
 mod outbox;
 mod oversight;
 mod pagination;
+mod paired;
+mod pairing;
 mod partner_links;
 mod partners;
 mod payments;

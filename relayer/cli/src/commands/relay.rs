@@ -12,7 +12,7 @@ mod retry;
 mod run;
 mod skip;
 mod status;
-mod storage;
+pub(super) mod storage;
 mod watch_only;
 
 use clap::{Args, Subcommand};

@@ -7,6 +7,7 @@ pub(super) mod founder_link;
 mod genesis;
 mod group;
 mod host_link;
+mod links;
 mod local_site;
 mod mail;
 mod rebuild;
@@ -41,6 +42,7 @@ enum Command {
     FounderLink(founder_link::FounderLinkArgs),
     Founder(founder::FounderArgs),
     Group(group::GroupArgs),
+    Links(links::LinksArgs),
     Mail(mail::MailArgs),
     /// Let only members and the host read the chain, on every interface. Public groups are then hidden from strangers too
     #[command(after_help = "Example:\n  folkmoot site close-chain")]
@@ -83,6 +85,7 @@ pub async fn run(args: SiteArgs, output: &mut Output) -> Result<(), CliError> {
         Command::Founder(args) => founder::run(args, output).await,
         Command::Group(args) => group::run(args, output).await,
         Command::CloseChain(home) => close_chain::run(&home, output).await,
+        Command::Links(args) => links::run(args, output).await,
         Command::Mail(args) => mail::run(args, output).await,
         Command::Issue {
             group,

@@ -89,20 +89,9 @@ impl RequestContext {
         };
         let mut all = self.memberships();
         all.retain(|member| member.path.len() == 1 && is_served(member.group()));
-        all.retain(|member| can_share(member.group()));
+        all.retain(|member| member.group().remote().is_none());
         all
     }
-}
-
-/// Resources are shared only within one site, so a venture with partners elsewhere needs two partners here.
-fn can_share(venture: &Group) -> bool {
-    let is_remote = |seat: &&SeatView| {
-        let keys = seat.holder.keys();
-        keys.iter().any(|key| venture.proxy(key).is_some())
-    };
-    let partners = venture.state.seats.held_by_groups();
-    let remote = partners.clone().filter(is_remote).count();
-    venture.remote().is_none() && (remote == 0 || partners.count() - remote > 1)
 }
 
 fn path(venture: &Group) -> String {

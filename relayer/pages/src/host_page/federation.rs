@@ -1,7 +1,9 @@
-//! The host's page for switching links with other sites off, and for blocking a site.
+//! The host's page for switching links with other sites off, blocking a site, and repairing a link.
 
 use askama::Template;
-use folkmoot_protocol::links::LinkError;
+use folkmoot_protocol::links::{LinkError, LinkFault, LinkStatus, Stage};
+use folkmoot_services::ventures::site_name;
+use folkmoot_words::say;
 
 use super::access::admit;
 use crate::error::Refusal;
@@ -11,6 +13,8 @@ use crate::ui::{Form, Page};
 pub(crate) const PATH: &str = "/host/other-sites";
 /// In bytes.
 const MAX_ADDRESS: usize = 256;
+const NEW_EPOCH: &str = "new-epoch";
+const REVOKE: &str = "revoke-site-link";
 
 #[derive(Template)]
 #[template(path = "screens/host_federation.html")]
@@ -20,6 +24,37 @@ struct Screen<'v> {
     switch: Form<'v>,
     block: Form<'v>,
     blocked: Vec<String>,
+    links: Vec<Row<'v>>,
+}
+
+struct Row<'v> {
+    name: String,
+    site: String,
+    /// Set if this site has signed two histories.
+    new_epoch: Option<Form<'v>>,
+    revoke: Form<'v>,
+}
+
+impl<'v> Row<'v> {
+    fn new(req: &'v RequestContext, link: &LinkStatus) -> Self {
+        let form = |kind| {
+            let mut form = Form::about(req, kind, &link.own().proxy);
+            form.hidden_field(kind, &link.own().proxy);
+            form
+        };
+        let words = &req.words;
+        Self {
+            name: say!(
+                words,
+                "host-link-between",
+                own = words.foreign(&link.own().name),
+                partner = words.foreign(&link.partner().name)
+            ),
+            site: site_name(&link.partner_url).to_owned(),
+            new_epoch: (link.fault == Some(LinkFault::OwnConflict)).then(|| form(NEW_EPOCH)),
+            revoke: form(REVOKE),
+        }
+    }
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
@@ -36,6 +71,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         ("unblock-site", _) => Some(links.set_blocked(req.form_value("site"), false).await),
         ("federation-on", _) => Some(links.set_enabled(true).await),
         ("federation-off", _) => Some(links.set_enabled(false).await),
+        (form, _) if form.starts_with(NEW_EPOCH) => {
+            Some(links.start_epoch(req.form_value(NEW_EPOCH)).await.map(drop))
+        }
+        (form, _) if form.starts_with(REVOKE) => Some(links.revoke(req.form_value(REVOKE)).await),
         _ => None,
     };
     if let Some(changed) = changed {
@@ -47,12 +86,15 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         true => "federation-off",
         false => "federation-on",
     };
+    let mut statuses = links.statuses();
+    statuses.retain(|link| link.stage != Stage::Ended);
     page.screen(&Screen {
         req,
         is_enabled: policy.enabled,
         switch: Form::new(req, switch),
         block,
         blocked: policy.blocked.into_iter().collect(),
+        links: statuses.iter().map(|link| Row::new(req, link)).collect(),
     });
     page.finish()
 }
@@ -61,6 +103,7 @@ fn explain(error: LinkError) -> Refusal {
     match error {
         LinkError::Local(problem) => (*problem).into(),
         LinkError::SwitchedOff | LinkError::Blocked { .. } => Refusal::conflict("set-in-file"),
-        _ => folkmoot_services::Error::invalid("site-address").into(),
+        LinkError::Address { .. } => folkmoot_services::Error::invalid("site-address").into(),
+        _ => Refusal::conflict("link-unchanged"),
     }
 }

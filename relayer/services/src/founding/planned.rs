@@ -111,7 +111,8 @@ pub(crate) fn sponsored(cx: Context<'_>, sponsor: Sponsor, mut group: Instantiat
         group.charter.group_accounts.push(sponsor.account.clone());
     }
     // Otherwise the first link with another site would also have to amend the rules, which is slower and harder.
-    if let Some(checksum) = cx.links.map(|links| links.proxy_checksum())
+    let links = cx.links.filter(|links| links.policy().enabled);
+    if let Some(checksum) = links.map(|links| links.proxy_checksum())
         && !group.charter.trusted_code.contains(&checksum)
     {
         group.charter.trusted_code.push(checksum);

@@ -11,7 +11,7 @@ use folkmoot_journal::Model;
 use folkmoot_services::database::{Database, schema};
 use folkmoot_services::hosting::Admin;
 use folkmoot_services::register::Registers;
-use folkmoot_site::{Running, Settings};
+use folkmoot_site::{Running, Settings, SiteHome};
 
 use crate::commands::relay::ConfigArgs;
 use crate::site_discovery::has_moved;
@@ -51,10 +51,24 @@ fn relayer_origin(config: &Config) -> String {
     }
 }
 
+/// Returns the relayer's configuration alone, for commands that need no web app.
+pub async fn relayer_config(args: &ConfigArgs) -> Result<Config, CliError> {
+    let config = match served_home(args) {
+        Some(home) => Settings::read(&home)?.relayer_config(&home, NO_NODE)?,
+        None => args.read()?,
+    };
+    effective_storage(&config).await.map_err(database_failed)
+}
+
+/// Returns the folder of `folkmoot serve`, unless the arguments mean a separate relayer.
+fn served_home(args: &ConfigArgs) -> Option<SiteHome> {
+    let home = args.home.site();
+    home.filter(|home| args.config.is_none() && !has_moved(home))
+}
+
 impl LocalSite {
     pub async fn open(args: &ConfigArgs) -> Result<Self, CliError> {
-        let home = args.home.site();
-        let home = home.filter(|home| args.config.is_none() && !has_moved(home));
+        let home = served_home(args);
         let (config, mut founders) = match &home {
             Some(home) => {
                 let settings = Settings::read(home)?;

@@ -249,3 +249,29 @@ fn the_chain_takes_no_transaction_for_a_dropped_group() {
     let propose = format!("propose {group} --title Spam --key nia --node {rpc}");
     assert_has(&run(&site, &propose).error(), &["has suspended"]);
 }
+
+#[test]
+fn commands_and_the_hosts_page_switch_links_off_and_block_a_site() {
+    let site = site_with_address();
+    let mut host = complete_setup(&site, &first_setup_path(&site), 1);
+    let page = "/host/other-sites";
+    run(&site, "site links block https://Spam.invalid/groups --json").json();
+    assert_eq!(
+        run(&site, "site links off --json").json(),
+        serde_json::json!({ "enabled": false, "blocked": ["spam.invalid"] })
+    );
+    eventually("the running site applies both", || {
+        let html = &host.open(page).html;
+        (html.contains("is switched off") && html.contains("spam.invalid")).then_some(())
+    });
+    host.send(page, "federation-on", &[]);
+    host.send(page, "unblock-site", &[("site", "spam.invalid")]);
+    host.send(page, "block-site", &[("blocked-site", "other.invalid")]);
+    assert_eq!(
+        run(&site, "site links show --json").json(),
+        serde_json::json!({ "enabled": true, "blocked": ["other.invalid"] })
+    );
+    let mut stranger = signed_in(&site, 2);
+    stranger.send(page, "federation-off", &[]);
+    assert_eq!(run(&site, "site links show --json").json()["enabled"], true);
+}

@@ -14,7 +14,7 @@ use crate::cli::serve::site::{Site, Voter, eventually};
 fn a_partners_vote_and_its_growth_reach_a_joint_group_that_has_moved() {
     let (mut town, country) = (Site::start(), Site::start());
     let terminals = [terminal_for(&town), terminal_for(&country)];
-    let bakery = found(&town, &terminals[0], "Bakery", &["ann"]);
+    let bakery = found(&town, &terminals[0], "Bakery", &["ann", "abe"]);
     let farm = found(&country, &terminals[1], "Farm", &["ben", "bea"]);
     let [venture, _] = form([&bakery, &farm], "--public --votes members --partner Farm");
     bakery.json(&format!("propose CLUB --upstream {venture} --title Stall"));

@@ -26,8 +26,8 @@ use crate::cli::serve::site::{Site, eventually};
 fn a_forged_yes_is_flagged_and_fails_verify() {
     let (town, country) = (Site::start(), Site::start());
     let terminals = [terminal_for(&town), terminal_for(&country)];
-    let bakery = found(&town, &terminals[0], "Bakery", &["ann"]);
-    let farm = found(&country, &terminals[1], "Farm", &["ben"]);
+    let bakery = found(&town, &terminals[0], "Bakery", &["ann", "abe"]);
+    let farm = found(&country, &terminals[1], "Farm", &["ben", "bea"]);
     let [venture, _] = form([&bakery, &farm], "--public --partner Farm");
     let propose = |title: &str| {
         bakery.json(&format!(
@@ -39,7 +39,7 @@ fn a_forged_yes_is_flagged_and_fails_verify() {
     let at_the_farm = ["--partner-site", farm_site.as_str()];
 
     propose("Stall");
-    farm.vote(0, 1);
+    farm.vote(0, 2);
     let honest = download_vote(&town, &page(1), "Farm", "counted the ballots");
     assert!(!honest.to_string().contains("Quillfeather"));
     let verified = verify(&town, &honest, &at_the_farm).text();
@@ -56,7 +56,7 @@ fn a_forged_yes_is_flagged_and_fails_verify() {
 
     country.text(&["site", "close-chain"]);
     propose("Awning");
-    farm.vote(1, 0);
+    farm.agree();
     let closed = download_vote(&town, &page(2), "Farm", "matches its totals");
     let record: Value =
         serde_json::from_str(closed["partner_vote"]["record"].as_str().unwrap()).unwrap();

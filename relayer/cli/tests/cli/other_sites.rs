@@ -47,7 +47,7 @@ fn three_sites(net: &Net) {
 
     let request = format!("books request {venture} 500 USD Barbecue --supplier 'Smoky Catering'");
     let number = hikers.json(&request)["proposal"].clone();
-    hikers.vote(0, 2);
+    hikers.vote(0, 1);
     swimmers.agree();
     rowers.agree();
     hikers.executed(&venture, &number);

@@ -39,7 +39,7 @@ fn a_forged_yes_is_flagged_and_fails_verify() {
     let at_the_farm = ["--partner-site", farm_site.as_str()];
 
     propose("Stall");
-    farm.vote(0, 2);
+    farm.vote(0, 1);
     let honest = download_vote(&town, &page(1), "Farm", "counted the ballots");
     assert!(!honest.to_string().contains("Quillfeather"));
     let verified = verify(&town, &honest, &at_the_farm).text();

@@ -121,7 +121,7 @@ impl Club {
             .await;
     }
 
-    /// Appoints tellers as the second proposal, and has them set up their key with their own booths.
+    /// Appoints tellers as the second proposal, and has them set up their key.
     pub(super) async fn appoints_tellers(&self) {
         let fields = [
             ("title", "Tellers"),
@@ -132,6 +132,11 @@ impl Club {
         self.signs("Eve", "propose/tellers", "review", &fields)
             .await;
         self.approves(2).await;
+        self.sets_up_tellers().await;
+    }
+
+    /// Has the first three members set up their key as tellers.
+    pub(super) async fn sets_up_tellers(&self) {
         for step in 1..=3 {
             for (seat, name) in (1..=3).zip(NAMES) {
                 self.visit(name, "tellers")

@@ -1,0 +1,522 @@
+//! Members of a joint venture that is hosted on another site read, discuss, propose and vote at home.
+
+use folkmoot_booth::Selection;
+use serde_json::{Value, json};
+
+use super::assembly::{BYLAWS, NAMES};
+use super::books::form;
+use super::partners::BARBECUE;
+use super::remote_steps::{NO_CONTENT, SENT, assert_pages_work, delete_own_comment, dump};
+use super::two_sites::TwoSites;
+use super::venture::{Venture, at};
+use super::{Browser, DAY, between, ethereum};
+
+#[tokio::test]
+async fn a_member_proposes_and_votes_at_home_and_sees_sent_until_the_vote_is_counted() {
+    let (sites, (mut hikers, mut swimmers)) = Box::pin(TwoSites::with_venture()).await;
+    let TwoSites { town, country } = &sites;
+    country.club.subscribe("Sol", "sol@example.org").await;
+    let overview = format!("/groups/{}", country.venture);
+    let [there, here] = sites.paths_of(1);
+
+    country.set_connected(false).await;
+    let statement = at(&country.venture, "propose/statement");
+    country
+        .act(&mut swimmers[0], &statement, "review", &BARBECUE)
+        .await;
+    swimmers[1]
+        .open(&overview)
+        .await
+        .shows(200, "Its site hasn&#39;t confirmed this yet")
+        .shows(200, "A barbecue");
+    dump("overview", &swimmers[1]);
+    country.set_connected(true).await;
+    sites.wait(1).await;
+    hikers[1]
+        .open(&there)
+        .await
+        .shows(200, "By the lake")
+        .shows(200, "Proposed by Swimmers");
+    swimmers[1]
+        .open(&overview)
+        .await
+        .lacks("confirmed this yet");
+    swimmers[2].open("/").await.shows(200, "A barbecue");
+    let mail = country.club.mail().await.concat();
+    assert!(mail.contains("A barbecue"), "{mail}");
+
+    town.decide(&town.hikers, &mut hikers, "yes").await;
+    sites.settles().await;
+    let sue = swimmers[1].open(&here).await;
+    sue.shows(200, "By the lake").shows(200, "id=\"form-vote\"");
+    sue.shows(200, "last heard from")
+        .shows(200, "vote: Yes")
+        .lacks("Hana");
+    dump("joint", sue);
+
+    country.set_connected(false).await;
+    let own_vote = country
+        .decide(&country.swimmers, &mut swimmers, "yes")
+        .await;
+    swimmers[1].open(&own_vote).await.shows(200, SENT);
+    dump("sent", &swimmers[1]);
+    hikers[1].open(&there).await.lacks("Passed");
+    country.set_connected(true).await;
+    sites.wait(1).await;
+    swimmers[1]
+        .open(&own_vote)
+        .await
+        .lacks(SENT)
+        .shows(200, "Passed");
+    for (member, path) in [(&mut hikers[1], &there), (&mut swimmers[1], &here)] {
+        member.open(path).await.shows(200, "Passed");
+        assert_eq!(
+            member.html.matches("Counted ").count(),
+            2,
+            "{}",
+            member.html
+        );
+    }
+
+    // A member who isn't a representative asks her own group first, and nothing crosses until it agrees.
+    let picnic = [("title", "A picnic"), ("text", "In the park")];
+    country
+        .act(&mut swimmers[1], &statement, "review", &picnic)
+        .await;
+    sites.wait(1).await;
+    assert!(!town.club.stores("In the park").await);
+    country
+        .decide(&country.swimmers, &mut swimmers, "yes")
+        .await;
+    sites.wait(1).await;
+    hikers[1]
+        .open(&sites.paths_of(2)[0])
+        .await
+        .shows(200, "In the park");
+    let withdrawal = [("title", "Rain"), ("proposal", &sites.paths_of(2)[1])];
+    let page = country
+        .submit(
+            &mut swimmers[1],
+            &country.swimmers,
+            "withdraw-upstream",
+            &withdrawal,
+        )
+        .await;
+    swimmers[1].open(&page).await.shows(200, "proposal 2 in");
+    country
+        .decide(&country.swimmers, &mut swimmers, "yes")
+        .await;
+    sites.wait(1).await;
+    hikers[1]
+        .open(&sites.paths_of(2)[0])
+        .await
+        .shows(200, "withdrawn");
+
+    let texts = ["A barbecue", "By the lake", "In the park"];
+    town.assert_off_chain(&[&town.venture, &town.hikers], &texts)
+        .await;
+    country.assert_off_chain(&[&country.swimmers], &texts).await;
+    for (site, names) in [
+        (town, ["\"Hana\"", "Hugo"]),
+        (country, ["\"Sam\"", "\"Sue\""]),
+    ] {
+        let shared = site.shared_json().await;
+        assert!(names.iter().all(|name| !shared.contains(name)), "{shared}");
+    }
+    let pages = assert_pages_work(&mut swimmers[0]).await;
+    assert!(pages.contains(&at(&country.venture, "charter")));
+    for page in ["polls", "logo", "sharing", "do/contribute", "move"] {
+        let path = at(&country.venture, page);
+        assert!(!pages.contains(&path), "{page} is offered");
+        swimmers[0]
+            .open(&path)
+            .await
+            .shows(404, "is on another site");
+    }
+    country
+        .signed_in("Zed")
+        .await
+        .open(&here)
+        .await
+        .shows(403, "For members only");
+}
+
+#[tokio::test]
+async fn a_late_vote_has_the_same_verdict_on_both_sites_and_a_restore_moves_no_vote() {
+    let (sites, (mut hikers, mut swimmers)) = Box::pin(TwoSites::with_venture()).await;
+    let TwoSites { town, country } = &sites;
+    let number = sites.hikers_propose(&mut hikers[0], &BARBECUE).await;
+    country.set_connected(false).await;
+    let own_vote = country
+        .decide(&country.swimmers, &mut swimmers, "yes")
+        .await;
+    sites.wait(30 * DAY).await;
+    swimmers[1].open(&own_vote).await.shows(200, SENT);
+    country.set_connected(true).await;
+    sites.wait(1).await;
+    let [there, here] = sites.paths_of(number);
+    let verdict = between(&swimmers[1].open(&own_vote).await.html, "Arrived ", ",").to_owned();
+    for (member, path) in [(&mut hikers[1], &there), (&mut swimmers[1], &here)] {
+        member
+            .open(path)
+            .await
+            .shows(200, &format!("Arrived {verdict},"))
+            .lacks(SENT)
+            .lacks("Passed");
+    }
+
+    let backup = town.club.world.snapshot().await;
+    let lost = sites
+        .hikers_propose(&mut hikers[0], &[("title", "Buy one tent")])
+        .await;
+    let old_vote = country.newest(&country.swimmers).await;
+    swimmers[1]
+        .open(&old_vote)
+        .await
+        .shows(200, "id=\"form-vote\"")
+        .lacks("restored from a backup");
+    let TwoSites { town, country } = sites;
+    country.set_connected(false).await;
+    let town = town
+        .restarted(async |world, _| world.roll_back(backup).await)
+        .await;
+    town.links()
+        .start_epoch(&town.link().own().proxy)
+        .await
+        .unwrap();
+    country.set_connected(true).await;
+    let sites = TwoSites { town, country };
+    let TwoSites { town, country } = &sites;
+    let again = sites
+        .hikers_propose(&mut hikers[0], &[("title", "Buy ninety tents")])
+        .await;
+    assert_eq!(again, lost);
+    let sue = swimmers[1].open(&old_vote).await;
+    sue.shows(200, "Summer Committee was restored from a backup");
+    sue.shows(200, NO_CONTENT)
+        .lacks("ninety")
+        .lacks("id=\"form-vote\"");
+    dump("restored", sue);
+    town.decide(&town.hikers, &mut hikers, "yes").await;
+    let new_vote = country
+        .decide(&country.swimmers, &mut swimmers, "yes")
+        .await;
+    sites.wait(1).await;
+    swimmers[1]
+        .open(&new_vote)
+        .await
+        .shows(200, "Buy ninety tents")
+        .shows(200, "Passed")
+        .lacks(SENT);
+}
+
+#[tokio::test]
+async fn content_that_differs_from_its_hash_gets_no_ballot() {
+    let (sites, (mut hikers, mut swimmers)) = Box::pin(TwoSites::with_venture()).await;
+    let TwoSites { town, country } = &sites;
+    country.set_connected(false).await;
+    sites.hikers_propose(&mut hikers[0], &BARBECUE).await;
+    let honest = town.shared_json().await;
+    country
+        .accept_json(&honest.replace("By the lake", "On the moon"))
+        .await;
+    country.set_connected(true).await;
+    sites.wait(1).await;
+    let own_vote = country.newest(&country.swimmers).await;
+    let number = country.view(&country.swimmers).await.proposals;
+    let prepare = format!("/api/v1{}", at(&country.swimmers, "prepare"));
+    let vote = json!({ "act": { "vote": { "proposal": number, "choice": "yes" } } });
+    let sue = &mut swimmers[1];
+    sue.open(&own_vote)
+        .await
+        .shows(200, NO_CONTENT)
+        .lacks("moon")
+        .lacks("id=\"form-vote\"");
+    sue.send("vote1", &[("choice", "yes")])
+        .await
+        .lacks("form-sign");
+    let (status, problem) = sue.api_post(&prepare, &vote).await;
+    assert_eq!(
+        (status, &problem["type"]),
+        (409, &json!("/problems/content-not-arrived")),
+        "{problem}"
+    );
+
+    let honest = town.shared_json().await;
+    country.accept_json(&honest).await;
+    sue.open(&own_vote)
+        .await
+        .shows(200, "By the lake")
+        .shows(200, "id=\"form-vote\"");
+    let closing = honest.replace("\"actions\":[]", "\"actions\":[{\"close_venture\":{}}]");
+    assert_ne!(closing, honest);
+    country.accept_json(&closing).await;
+    sue.open(&own_vote)
+        .await
+        .shows(200, NO_CONTENT)
+        .lacks("id=\"form-vote\"");
+
+    // Malformed items are skipped, and a summary can't seat one of this site's people.
+    let mut page: Value = serde_json::from_str(&honest).unwrap();
+    page["items"].as_array_mut().unwrap().extend([
+        json!({ "kind": "item", "body": { "key": "group/x", "item": { "group": 7 } } }),
+        json!({ "kind": "part", "body": { "key": "text/x", "offset": 9, "data": "\u{0}", "is_last": true } }),
+        json!({ "kind": "news", "body": null }),
+    ]);
+    let seated = page
+        .to_string()
+        .replace(&town.hikers, &ethereum("Zed").address());
+    country.accept_json(&seated).await;
+    let overview = format!("/groups/{}", country.venture);
+    country
+        .signed_in("Zed")
+        .await
+        .open(&overview)
+        .await
+        .shows(403, "For members only");
+    sue.open(&own_vote).await.shows(200, "id=\"form-vote\"");
+}
+
+async fn erase(member: &mut Browser) {
+    let id = form(member.open("/my-data").await, "erase-data");
+    member.send(&id, &[]).await.shows(200, "has been erased");
+}
+
+#[tokio::test]
+async fn a_name_crosses_with_a_shared_comment_and_goes_when_that_is_erased() {
+    let mut sites = Box::pin(TwoSites::start()).await;
+    let (address, hikers) = sites
+        .town
+        .add_club("Hikers", ["Hana", "Hugolina", "Hedwiga"])
+        .await;
+    sites.town.hikers = address;
+    let public = [("name", "Swimmers"), ("privacy", "names")];
+    let people = ["Sam", "Suzanna", "Solveig"];
+    let (address, swimmers) = sites.country.found("/found/group", &public, people).await;
+    sites.country.swimmers = address;
+    let mut members = (hikers, swimmers);
+    let terms = [("name", "Summer Committee"), ("partner-1", "Swimmers")];
+    Box::pin(sites.form_venture(&mut members, &terms)).await;
+    let TwoSites { town, country } = &sites;
+    let ([hana, hugo, hedy], swimmers) = &mut members;
+    let number = sites.hikers_propose(hana, &BARBECUE).await;
+    let [there, here] = sites.paths_of(number);
+    let own_vote = country.newest(&country.swimmers).await;
+    let mut visitor = Browser::of(&country.club.relay, "Zed").await;
+    visitor
+        .open(&own_vote)
+        .await
+        .shows(200, "")
+        .lacks("barbecue")
+        .lacks("By the lake");
+
+    let [_, sue, sol] = &mut *swimmers;
+    sol.open(&own_vote)
+        .await
+        .send("post", &[("words", "They eat a lot")])
+        .await;
+    hugo.open(&there)
+        .await
+        .send("post", &[("words", "Any tofu?")])
+        .await;
+    hana.open(&at(&town.venture, "talk"))
+        .await
+        .send("round", &[("question", "Which lake?")])
+        .await;
+    sites.settles().await;
+    sue.open("/").await.shows(200, "Hugolina (Hikers): ");
+    sue.open(&here)
+        .await
+        .shows(200, "<strong>Hugolina</strong>");
+    let id = between(&sue.html, "id=\"comment-", "\"").to_owned();
+    sue.send(&format!("delete{id}"), &[])
+        .await
+        .shows(403, "Only the author");
+    sue.send("post", &[("words", "Plenty of it"), ("reply-to", &id)])
+        .await;
+    dump("talk", sue);
+    sue.open(&at(&country.venture, "talk"))
+        .await
+        .shows(200, "Which lake?");
+    let round = format!("talk/{}", between(&sue.html, "/talk/", "\""));
+    sue.open(&at(&country.venture, &round))
+        .await
+        .send("post", &[("words", "The quiet one")])
+        .await;
+    sites.settles().await;
+    hana.open(&hana.path.clone())
+        .await
+        .shows(200, "The quiet one");
+    let replies = between(&hugo.open(&there).await.html, "class=\"replies", "<details");
+    assert!(
+        replies.contains("Plenty of it") && replies.contains("Suzanna"),
+        "{replies}"
+    );
+    for text in ["They eat", "Solveig"] {
+        assert!(!town.club.stores(text).await, "{text}");
+    }
+    assert!(!country.club.stores("Hedwiga").await);
+
+    delete_own_comment(sue.open(&here).await).await;
+    sites.settles().await;
+    hugo.open(&there).await.lacks("Plenty of it");
+    erase(sue).await;
+    sites.settles().await;
+    for text in ["Plenty of it", "The quiet one", "Suzanna"] {
+        assert!(!town.club.stores(text).await, "{text}");
+    }
+
+    // A former partner gets erasures, and nothing else.
+    country.swimmers_leave(swimmers).await;
+    sites.wait(3 * DAY).await;
+    sites.wait(1).await;
+    sites
+        .hikers_propose(hana, &[("title", "Without them")])
+        .await;
+    hedy.open(&there)
+        .await
+        .send("post", &[("words", "Good riddance")])
+        .await
+        .shows(200, "Good riddance");
+    assert!(country.club.stores("Hugolina").await);
+    erase(hugo).await;
+    sites.settles().await;
+    let shared = town.shared_json().await;
+    for text in [
+        "Without them",
+        "Good riddance",
+        "Hedwiga",
+        "Any tofu?",
+        "Hugolina",
+    ] {
+        assert!(
+            !country.club.stores(text).await && !shared.contains(text),
+            "{text}"
+        );
+    }
+    swimmers[2].open(&here).await.shows(403, "For members only");
+    swimmers[2]
+        .open(&own_vote)
+        .await
+        .shows(200, "A barbecue")
+        .shows(200, "By the lake");
+}
+
+/// Creates a public club of five whose votes on joint decisions are secret.
+async fn add_secretive_club(sites: &mut TwoSites) -> [Browser; 3] {
+    let list = NAMES[..5]
+        .iter()
+        .map(|name| format!("{name};{}", ethereum(name).address()));
+    let list = Vec::from_iter(list).join("\n");
+    let answers = [
+        ("name", "Swimmers"),
+        ("privacy", "public"),
+        ("members", &list),
+    ];
+    let people = ["Eve", "Fay", "Gus"];
+    let (address, mut members) = sites.country.found("/found/group", &answers, people).await;
+    sites.country.club.group.clone_from(&address);
+    sites.country.swimmers = address;
+    let country: &Venture = &sites.country;
+    let bylaws = [&BYLAWS[..], &[("bylaw-upstream", "on")]].concat();
+    let tellers = [
+        ("title", "Tellers"),
+        ("tellers-1", "on"),
+        ("tellers-2", "on"),
+        ("tellers-3", "on"),
+    ];
+    let mut others = [
+        country.signed_in("Hal").await,
+        country.signed_in("Ida").await,
+    ];
+    for (page, fields) in [
+        ("propose/bylaws", &bylaws[..]),
+        ("propose/tellers", &tellers[..]),
+    ] {
+        members[0].open(&country.club.at(page)).await;
+        country
+            .club
+            .while_polling(members[0].send("review", fields))
+            .await;
+        country.club.while_polling(members[0].sign()).await;
+        if page == "propose/bylaws" {
+            sites.wait(7 * DAY).await;
+        }
+        country.decide(&country.swimmers, &mut others, "yes").await;
+        country.decide(&country.swimmers, &mut members, "yes").await;
+        sites.wait(14 * DAY).await;
+        sites.wait(1).await;
+    }
+    country.club.sets_up_tellers().await;
+    members
+}
+
+#[tokio::test]
+async fn a_secret_vote_is_counted_at_home_and_only_its_totals_cross() {
+    let mut sites = Box::pin(TwoSites::start()).await;
+    let (address, hikers) = sites
+        .town
+        .add_club("Hikers", ["Hana", "Hugo", "Hedy"])
+        .await;
+    sites.town.hikers = address;
+    let swimmers = Box::pin(add_secretive_club(&mut sites)).await;
+    let mut members = (hikers, swimmers);
+    let terms = [
+        ("name", "Summer Committee"),
+        ("partner-1", "Swimmers"),
+        ("public", "on"),
+    ];
+    Box::pin(sites.form_venture(&mut members, &terms)).await;
+    let TwoSites { town, country } = &sites;
+    let (hikers, [eve, ..]) = &mut members;
+    let number = sites.hikers_propose(&mut hikers[0], &BARBECUE).await;
+    town.decide(&town.hikers, hikers, "yes").await;
+    let [there, here] = sites.paths_of(number);
+    let own_vote = format!(
+        "proposals/{}",
+        country.view(&country.swimmers).await.proposals
+    );
+    eve.open(&here)
+        .await
+        .shows(200, "By the lake")
+        .shows(200, "id=\"form-ballot\"");
+    for (seat, name) in (1..=5).zip(NAMES) {
+        let choice = if seat == 5 {
+            Selection::No
+        } else {
+            Selection::Yes
+        };
+        country
+            .club
+            .votes_in_secret(name, &own_vote, seat, &choice)
+            .await;
+    }
+    sites.settles().await;
+    hikers[1]
+        .open(&there)
+        .await
+        .shows(200, "5 of 5 voted")
+        .shows(200, "Secret ballot");
+    for _ in 0..14 {
+        if eve
+            .open(&here)
+            .await
+            .html
+            .contains("The tellers count it by")
+        {
+            break;
+        }
+        sites.wait(DAY / 2).await;
+    }
+    for teller in ["Eve", "Gus"] {
+        country.club.counts(teller, &own_vote).await;
+    }
+    sites.wait(1).await;
+    hikers[1]
+        .open(&there)
+        .await
+        .shows(200, "Passed")
+        .shows(200, "80% in favour")
+        .lacks("Fay");
+    eve.open(&here).await.shows(200, "Passed").lacks(SENT);
+}

@@ -1,0 +1,125 @@
+//! A federation on three sites: the Rowers' site has the league, the Hikers' the venture, and the Swimmers' only a club.
+
+use super::paired::press_answer;
+use super::partners::BARBECUE;
+use super::remote_steps::{SENT, assert_pages_work, delete_own_comment, dump};
+use super::two_sites::{TwoSites, settle_sites};
+use super::venture::{Venture, at};
+use super::{Browser, between};
+
+async fn pass_a_second(sites: &[&Venture]) {
+    settle_sites(sites).await;
+    for site in sites {
+        site.club.world.advance(1).await;
+    }
+    settle_sites(sites).await;
+}
+
+/// Returns the address of the league's copy on a member's site.
+async fn league_of(member: &mut Browser) -> String {
+    let html = &member.open("/groups").await.shows(200, "Lake League").html;
+    let (before, _) = html.split_once("Lake League").unwrap();
+    between(before.rsplit_once("href=").unwrap().1, "/groups/", "\"").to_owned()
+}
+
+#[tokio::test]
+async fn the_middle_site_relays_proposals_comments_erasures_and_votes() {
+    let (TwoSites { town, country }, (mut hikers, mut swimmers)) =
+        Box::pin(TwoSites::with_venture()).await;
+    let lake = Box::pin(Venture::on_chain("lake-1", 60)).await;
+    let (club, mut rowers) = lake.add_club("Rowers", ["Ria", "Roberta", "Roy"]).await;
+    let upper = TwoSites {
+        town: lake,
+        country: town,
+    };
+    let TwoSites {
+        town: lake,
+        country: town,
+    } = &upper;
+    let all = [lake, town, &country];
+    let terms = [("name", "Lake League"), ("partner-1", "Summer Committee")];
+    let plan = lake.plan(&mut rowers[0], &club, &terms).await;
+    let link = upper.carry_link(&mut hikers[0], &plan).await;
+    hikers[0]
+        .open(&format!("{link}?group={}", town.venture))
+        .await;
+    let copy = press_answer(&mut hikers[0]).await;
+    upper.put_to_vote(town, &mut hikers[0], &copy).await;
+    upper.put_to_vote(lake, &mut rowers[0], &plan).await;
+    pass_a_second(&all).await;
+    town.decide(&town.hikers, &mut hikers, "yes").await;
+    country
+        .decide(&country.swimmers, &mut swimmers, "yes")
+        .await;
+    lake.decide(&club, &mut rowers, "yes").await;
+    pass_a_second(&all).await;
+    upper
+        .until(&mut rowers[0], &plan.page, "Everybody has agreed")
+        .await;
+    let league = Venture::started(&mut rowers[0], &plan).await;
+    pass_a_second(&all).await;
+
+    let there = lake
+        .submit(&mut rowers[0], &league, "statement", &BARBECUE)
+        .await;
+    rowers[1]
+        .open(&there)
+        .await
+        .send("post", &[("words", "Any tofu?")])
+        .await;
+    pass_a_second(&all).await;
+    let league_here = league_of(&mut swimmers[1]).await;
+    let here = at(&league_here, "proposals/1");
+    let sue = swimmers[1].open(&here).await;
+    sue.shows(200, "By the lake")
+        .shows(200, "id=\"form-vote\"")
+        .shows(200, "<strong>Roberta</strong>");
+    sue.send("post", &[("words", "Plenty of it")]).await;
+    pass_a_second(&all).await;
+    rowers[1]
+        .open(&there)
+        .await
+        .shows(200, "Plenty of it")
+        .shows(200, "<strong>Sue</strong>");
+    delete_own_comment(&mut rowers[1]).await;
+
+    lake.decide(&club, &mut rowers, "yes").await;
+    town.decide(&town.hikers, &mut hikers, "yes").await;
+    country
+        .decide(&country.swimmers, &mut swimmers, "yes")
+        .await;
+    pass_a_second(&all).await;
+    for (member, path) in [(&mut rowers[1], &there), (&mut swimmers[1], &here)] {
+        member.open(path).await.shows(200, "Passed").lacks(SENT);
+        assert_eq!(
+            member.html.matches("Counted ").count(),
+            4,
+            "{}",
+            member.html
+        );
+    }
+    dump("league", &swimmers[1]);
+    for site in [town, &country] {
+        assert!(!site.club.stores("Any tofu?").await && !site.club.stores("Roberta").await);
+    }
+
+    // A proposal for the league passes through the venture, whose partners vote on making it.
+    let regatta = [("title", "A regatta"), ("text", "In June")];
+    let statement = at(&league_here, "propose/statement");
+    country
+        .act(&mut swimmers[0], &statement, "review", &regatta)
+        .await;
+    pass_a_second(&all).await;
+    assert!(!lake.club.stores("In June").await);
+    town.decide(&town.hikers, &mut hikers, "yes").await;
+    country
+        .decide(&country.swimmers, &mut swimmers, "yes")
+        .await;
+    pass_a_second(&all).await;
+    rowers[1]
+        .open(&at(&league, "proposals/2"))
+        .await
+        .shows(200, "A regatta")
+        .shows(200, "In June");
+    assert_pages_work(&mut swimmers[1]).await;
+}

@@ -18,17 +18,18 @@ export const linkIn = ({ text }, path) => text.match(new RegExp(`http\\S+${path}
 export const founderLink = (host, club) => JSON.parse(folkmoot('site', 'founder-link', 'new', '--for', club, '--json', '--home', host.folder)).link;
 
 /**
- * Creates a private association with books in dollars. The first member is its founder, and invites the others by email.
+ * Creates a private group with books in dollars. The first member is its founder, and invites the others by email.
  * @param {string} name
  * @param {import('./visitor.mjs').Visitor[]} members
  * @param {string} link
+ * @param {string} [kind]
  */
-export async function found(name, [founder, ...others], link) {
+export async function found(name, [founder, ...others], link, kind = 'Association') {
   await founder.opens(link);
   await founder.follows(/^Sign in$/, 'Create a passkey');
   await founder.types({ Name: name });
   await founder.follows('Continue');
-  await founder.ticks('Association');
+  await founder.ticks(kind);
   await founder.selects('Currency', 'USD');
   await founder.follows('Continue');
   await founder.types({ 'Your name': founder.name, 'Your email address': founder.email });

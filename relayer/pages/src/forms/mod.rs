@@ -212,10 +212,12 @@ fn tabs(req: &RequestContext, group: &Group, kind: &str) -> Vec<(Text, bool)> {
         "election" => elections::forms::tabs(req, group),
         _ => Vec::new(),
     };
-    if let Ok(meeting) = req.query_param(paths::MEETING).parse::<i64>() {
-        // Each link has a query already.
-        for (link, _) in &mut tabs {
-            link.href = format!("{}&{}={meeting}", link.href, paths::MEETING);
+    for name in [paths::MEETING, discussion::threads::PARAMETER] {
+        if let Ok(id) = req.query_param(name).parse::<i64>() {
+            // Each link has a query already.
+            for (link, _) in &mut tabs {
+                link.href = format!("{}&{name}={id}", link.href);
+            }
         }
     }
     tabs

@@ -89,6 +89,10 @@ async fn a_thread_is_answered_found_proposed_moved_and_erased() {
         .await;
     bo.shows(200, "value=\"A &#60;kayak&#62;?\"");
 
+    bo.open(&coop.at(&format!("propose/rule?thread={id}")))
+        .await;
+    bo.shows(200, &format!("procedure=foundations&#38;thread={id}"));
+
     let (_relay, mut eve) = moved(&mut coop).await;
     eve.open(&coop.at("proposals/1")).await;
     let new_id = between(&eve.html, "/threads/", "\"").to_owned();

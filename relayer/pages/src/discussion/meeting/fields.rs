@@ -22,7 +22,7 @@ pub(crate) struct Length {
 /// Formats a Unix time as the value of a field, in the visitor's zone.
 pub(super) fn time_value(req: &RequestContext, at: u64) -> String {
     let time = Timestamp::from_second(at.cast_signed()).unwrap_or_default();
-    time.to_zoned(req.words.zone.clone())
+    time.to_zoned_datetime(req.words.zone.clone())
         .strftime("%Y-%m-%dT%H:%M")
         .to_string()
 }

@@ -8,6 +8,7 @@ mod camt;
 mod columns;
 mod compat;
 mod context;
+mod currency;
 pub(crate) mod dates;
 mod layout;
 mod money;

@@ -8,7 +8,6 @@ use super::money::{Mark, Money, is_unit};
 use super::profile::{Kind, Profile, are_exclusive, explains};
 use super::table::{SAMPLE, Table};
 use super::vocabulary as known;
-use crate::fold::{is_listed, key};
 
 /// The most columns without a known heading that are tried as amounts and balances.
 const MAX_CANDIDATES: usize = 8;
@@ -40,7 +39,7 @@ pub fn infer(table: &Table, books: Books<'_>) -> (Vec<Role>, bool) {
     guess.status();
     guess.direction();
     guess.texts();
-    let is_sure = guess.is_sure && is_complete(&guess.roles);
+    let is_sure = guess.is_sure && is_complete(&guess.roles) && !guess.has_unexplained_money();
     (guess.roles, is_sure)
 }
 
@@ -265,27 +264,17 @@ impl<'a> Guess<'a> {
                 column.index < amount.index,
             )
         });
-        self.assign(Role::Currency, best);
+        // The column has names or numbers of currencies, which only the treasurer can check.
+        let unknown = self
+            .unused()
+            .find(|column| column.is_called(known::CURRENCY) && column.kind != Kind::Dates);
+        self.is_sure &= best.is_some() || unknown.is_none();
+        self.assign(Role::Currency, best.or(unknown));
     }
 
     fn status(&mut self) {
-        let is_status = |cell: &str| {
-            [known::BOOKED, known::NOT_BOOKED]
-                .iter()
-                .any(|list| is_listed(list, &key(cell)))
-        };
-        let is_named = |column: &&Profile<'_>| {
-            column.is_called(known::STATUS)
-                || column.is_called("transactionstatus paymentstatus")
-                || (column.mentions(known::STATUS) || column.is_called("state info result"))
-                    && column.filled().any(is_status)
-        };
-        let holds_statuses = |column: &&Profile<'_>| {
-            column.kind == Kind::Text
-                && !column.mentions(known::DESCRIPTION)
-                && column.filled().all(is_status)
-        };
-        let best = (self.unused().find(is_named)).or_else(|| self.unused().find(holds_statuses));
+        let named = self.unused().find(|column| column.is_called(known::STATUS));
+        let best = named.or_else(|| self.unused().find(|column| column.may_hold_statuses()));
         self.assign(Role::Status, best);
     }
 
@@ -297,7 +286,7 @@ impl<'a> Guess<'a> {
         let is_possible = |column: &&Profile<'_>| {
             column.filled().next().is_some()
                 && !matches!(column.kind, Kind::Dates | Kind::Currencies)
-                && !column.mentions(known::NOT_TEXT)
+                && (!column.mentions(known::NOT_TEXT) || column.mentions("code"))
         };
         let is_receipts = self.column(Role::Fee).is_some()
             && self
@@ -309,8 +298,30 @@ impl<'a> Guess<'a> {
         let candidates = || self.unused().filter(is_possible);
         let best = (candidates().find(|column| column.holds_directions()))
             .filter(|column| is_unsigned || column.filled().count() == column.cells.len())
-            .or_else(|| candidates().find(|column| is_unmarked && column.may_hold_directions()));
+            .or_else(|| candidates().find(|column| is_unmarked && column.may_hold_directions()))
+            .or_else(|| self.senders().filter(|_| is_unmarked));
         self.assign(Role::Direction, best);
+    }
+
+    /// Returns a `From` column in which the account's owner appears, as they do in `To`. It is all that shows the direction.
+    fn senders(&self) -> Option<&'a Profile<'a>> {
+        let mut parties = self
+            .unused()
+            .filter(|column| column.mentions(known::PARTY) || column.is_called("from to"));
+        let senders = parties.next()?;
+        let recipients = parties.next()?.different_cells();
+        (!senders.different_cells().is_disjoint(&recipients)).then_some(senders)
+    }
+
+    /// Without a balance, nothing shows whether another column of money matters. It could hold fees.
+    fn has_unexplained_money(&self) -> bool {
+        let is_unexplained = |column: &Profile<'_>| {
+            column.may_hold_money()
+                && column.money_role().is_none()
+                && column.amounts().any(|money| money.decimal_mark().is_some())
+                && column.values().iter().flatten().any(|value| *value != 0)
+        };
+        self.column(Role::Balance).is_none() && self.unused().any(is_unexplained)
     }
 
     fn texts(&mut self) {

@@ -22,7 +22,7 @@ pub struct Layout {
     pub signs: Option<Signs>,
     /// `.` or `,`. It decides whether `1,500` is 1500 or 1.5.
     pub decimal_mark: Option<char>,
-    /// The meaning of words in the direction and status columns, by [`Doubt::Word`](super::Doubt::Word)'s `word`.
+    /// The meaning of directions, statuses and doubtful descriptions, by [`Doubt::Word`](super::Doubt::Word)'s `word`.
     pub words: BTreeMap<String, Meaning>,
     /// The account to read from a file that has several.
     pub account: Option<String>,
@@ -73,6 +73,14 @@ impl Role {
         Self::Status,
         Self::Party,
         Self::Description,
+    ];
+
+    pub(super) const MONEY: [Self; 5] = [
+        Self::Amount,
+        Self::MoneyIn,
+        Self::MoneyOut,
+        Self::Fee,
+        Self::Balance,
     ];
 
     /// Returns the name in JSON, such as `money-in`.

@@ -202,5 +202,10 @@ pub fn unit_in(heading: &str) -> Option<&str> {
     const WORDS: &str = "all bob cup gel mad mop pen sos top try";
     let mut words = heading.split(|one: char| one.is_whitespace() || "()[]_/,:-".contains(one));
     let word = words.find(|word| is_unit(word) && !is_listed(WORDS, word));
-    word.or_else(|| heading.matches(['€', '£', '$', '¥']).next())
+    // As in `AmountUSD`.
+    let ending = heading.split_at_checked(heading.len().saturating_sub(3));
+    let ending = ending
+        .filter(|(start, code)| start.ends_with(char::is_lowercase) && is_listed(CODES, code));
+    word.or(ending.map(|(_, code)| code))
+        .or_else(|| heading.matches(['€', '£', '$', '¥']).next())
 }

@@ -90,7 +90,7 @@ impl<'a> Profile<'a> {
         self.cells.iter().map(value).collect()
     }
 
-    fn different_cells(&self) -> BTreeSet<String> {
+    pub fn different_cells(&self) -> BTreeSet<String> {
         self.filled().map(str::to_lowercase).collect()
     }
 
@@ -104,20 +104,41 @@ impl<'a> Profile<'a> {
             || known::LETTER_PAIRS.iter().any(is_pair)
     }
 
-    /// Whether it has a few short codes, two different words, or the heading `Type`.
+    pub fn is_prose(&self) -> bool {
+        [known::DESCRIPTION, known::PARTY, known::NAME]
+            .iter()
+            .any(|list| self.mentions(list))
+            || self.is_called("from to")
+    }
+
+    /// Whether it has a few short codes, two different values, or the heading `Type`.
     pub fn may_hold_directions(&self) -> bool {
         let cells = self.different_cells();
-        let is_prose = [known::DESCRIPTION, known::PARTY, known::NAME]
-            .iter()
-            .any(|list| self.mentions(list));
+        let has_direction = cells.iter().any(|cell| is_direction(cell));
+        if self.is_prose() && !self.mentions(known::TYPE) {
+            return has_direction && cells.len() <= 3;
+        }
         let is_codes = cells.len() <= 3 && cells.iter().all(|cell| cell.chars().count() <= 3);
-        let is_two_words = cells.len() == 2
-            && !self.heading.is_empty()
-            && cells.iter().all(|cell| !cell.contains(' '));
-        let is_likely = is_codes || is_two_words || cells.iter().any(|cell| is_direction(cell));
-        self.kind == Kind::Text
-            && cells.len() <= 12
-            && (self.mentions(known::TYPE) || is_likely && !is_prose)
+        let has_digits = cells.iter().any(|cell| cell.contains(char::is_numeric));
+        match self.kind {
+            Kind::Numbers => cells.len() == 2 && cells.iter().all(|cell| cell.len() == 1),
+            _ if self.mentions(known::TYPE) || has_direction => cells.len() <= 12,
+            _ => is_codes || cells.len() == 2 && !self.heading.is_empty() && !has_digits,
+        }
+    }
+
+    /// Whether it has a few different values, and one is a known status.
+    pub fn may_hold_statuses(&self) -> bool {
+        let cells = self.different_cells();
+        let is_status = |cell: &String| {
+            [known::BOOKED, known::NOT_BOOKED]
+                .iter()
+                .any(|list| is_listed(list, &key(cell)))
+        };
+        match self.is_prose() {
+            true => self.mentions(known::STATUS) && cells.iter().any(is_status),
+            false => cells.len() <= 8 && cells.iter().any(is_status),
+        }
     }
 
     /// Returns the role that the heading gives to a column of numbers.

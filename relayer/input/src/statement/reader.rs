@@ -107,7 +107,12 @@ impl<'a> Reader<'a> {
             });
         match local {
             Some(text) => Ok(text.replace("\r\n", "\n").replace('\r', "\n")),
-            None => decoded.map(|decoded| decoded.text),
+            None => decoded.map(|decoded| decoded.text).or_else(|error| {
+                // Nobody can save these formats again in another encoding. Unreadable letters show as `�`.
+                let text = String::from_utf8_lossy(file).replace("\r\n", "\n");
+                let is_bank_format = is_legacy && (ofx::is_ofx(&text) || mt940::is_mt940(&text));
+                is_bank_format.then_some(text).ok_or(error)
+            }),
         }
     }
 

@@ -3,22 +3,16 @@
 use jiff::civil::Date;
 
 use super::context::{Books, Stop};
+use super::currency;
 use super::dates::{self, Written, is_date};
 use super::layout::{Layout, Meaning, Role};
-use super::money::{Mark, Money, is_unit, stands_for, unit_in};
+use super::money::{Mark, Money, is_unit};
 use super::outcome::{Doubt, LeftOut, ReadError, Reason, Transaction};
 use super::table::{Row, SAMPLE, Table};
 use super::vocabulary as known;
 use crate::fold::{is_listed, key, mentions, words};
 
 const AMOUNTS: [Role; 3] = [Role::Amount, Role::MoneyIn, Role::MoneyOut];
-const MONEY: [Role; 5] = [
-    Role::Amount,
-    Role::MoneyIn,
-    Role::MoneyOut,
-    Role::Fee,
-    Role::Balance,
-];
 
 /// What a row's own words say that it is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -58,6 +52,10 @@ struct Kept<'a> {
 struct Cells<'a> {
     table: &'a Table,
     roles: Vec<Role>,
+    /// The columns whose headings say that they count in cents.
+    minor_units: Vec<usize>,
+    /// PayPal's column, which says `Memo` for a completed row that moved no money.
+    impact: Option<usize>,
 }
 
 /// Returns the transactions and stated balances, and the rows that are left out.
@@ -66,12 +64,18 @@ pub fn read<'a>(
     books: Books<'_>,
     layout: &mut Layout,
 ) -> Result<(Vec<Entry<'a>>, Vec<LeftOut>), Stop> {
+    let is_minor = |column: &usize| mentions(&words(&table.headings[*column]), known::MINOR_UNITS);
     let cells = Cells {
         table,
         roles: layout.roles.clone(),
+        minor_units: (0..table.headings.len()).filter(is_minor).collect(),
+        impact: table
+            .headings
+            .iter()
+            .position(|heading| key(heading) == "balanceimpact"),
     };
     let (kept, left_out) = cells.sort(layout)?;
-    cells.check_currency(&kept, books)?;
+    currency::check(table, &cells.roles, kept.iter().map(|one| one.row), books)?;
     let decimal_mark = cells.decimal_mark(&kept, books, layout)?;
     let dated = kept.iter().filter(|one| !one.date.is_empty());
     let dated = Vec::from_iter(dated.map(|one| (one.row.line, one.date)));
@@ -251,7 +255,8 @@ impl<'a> Cells<'a> {
         let mut texts = [Role::Party, Role::Description]
             .map(|role| self.texts(row, role))
             .concat();
-        if !is_dated || texts.is_empty() {
+        let is_certain = |cell: &String| is_listed(known::CERTAIN_LABELS, &key(cell));
+        if !is_dated || texts.is_empty() || row.cells.iter().any(is_certain) {
             return row.cells.iter().find_map(|cell| label(cell));
         }
         texts.retain(|text| text.contains(char::is_alphabetic));
@@ -275,6 +280,7 @@ impl<'a> Cells<'a> {
     fn is_booked(&self, row: &'a Row, layout: &Layout) -> Result<bool, Doubt> {
         let word = self.cell(row, Role::Status).to_lowercase();
         match layout.words.get(&word) {
+            _ if self.impact.is_some_and(|column| row.cell(column) == "Memo") => Ok(false),
             _ if word.is_empty() => Ok(true),
             Some(meaning) => Ok(*meaning != Meaning::NotBooked),
             None if is_listed(known::BOOKED, &key(&word)) => Ok(true),
@@ -298,44 +304,6 @@ impl<'a> Cells<'a> {
         unnamed.any(|at| Money::parse(row.cell(at)).is_some_and(Money::looks_like_money))
     }
 
-    /// Checks every currency that the titles, the headings and the rows name.
-    fn check_currency(&self, kept: &[Kept<'a>], books: Books<'_>) -> Result<(), Stop> {
-        let check = |line, cell: &str, unit: Option<&str>| match unit {
-            Some(unit) if !stands_for(unit, books.currency) => Err(Stop::Currency {
-                line,
-                cell: cell.to_owned(),
-                found: match unit {
-                    "€" => "EUR".to_owned(),
-                    "£" => "GBP".to_owned(),
-                    _ => unit.to_uppercase(),
-                },
-            }),
-            _ => Ok(()),
-        };
-        for title in &self.table.titles {
-            let text = title.text();
-            if mentions(&words(&text), known::CURRENCY) {
-                check(title.line, &text, unit_in(&text))?;
-            }
-        }
-        for column in MONEY.into_iter().flat_map(|role| self.columns(role)) {
-            let heading = &self.table.headings[column];
-            check(self.table.headings_line, heading, unit_in(heading))?;
-        }
-        for Kept { row, .. } in kept {
-            let code = self.cell(row, Role::Currency);
-            check(row.line, code, Some(code).filter(|code| !code.is_empty()))?;
-            for cell in MONEY.map(|role| self.cell(row, role)) {
-                check(
-                    row.line,
-                    cell,
-                    Money::parse(cell).and_then(|money| money.unit),
-                )?;
-            }
-        }
-        Ok(())
-    }
-
     /// Returns the mark by which `1,500` is read.
     fn decimal_mark(
         &self,
@@ -345,7 +313,7 @@ impl<'a> Cells<'a> {
     ) -> Result<char, Doubt> {
         let cells = kept
             .iter()
-            .flat_map(|one| MONEY.map(|role| self.cell(one.row, role)));
+            .flat_map(|one| Role::MONEY.map(|role| self.cell(one.row, role)));
         let amounts = Vec::from_iter(cells.filter_map(|cell| Some((cell, Money::parse(cell)?))));
         let is_shown = |mark: &char| {
             amounts
@@ -401,7 +369,13 @@ impl<'a> Cells<'a> {
         let row = kept.row;
         let amount = |role| {
             let cell = self.cell(row, role);
-            match Money::parse(cell).and_then(|money| money.units(books.decimals, decimal_mark)) {
+            let is_minor = |column: usize| self.minor_units.contains(&column);
+            let decimals = if self.columns(role).any(is_minor) {
+                0
+            } else {
+                books.decimals
+            };
+            match Money::parse(cell).and_then(|money| money.units(decimals, decimal_mark)) {
                 None if cell.is_empty() || kept.date.is_empty() => Ok(None),
                 None if role == Role::Balance && !cell.contains(char::is_numeric) => Ok(None),
                 None => Err(ReadError::Amount {

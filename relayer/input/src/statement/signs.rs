@@ -11,7 +11,7 @@ use super::table::Table;
 use super::vocabulary as known;
 use crate::fold::{is_listed, key, mentions, words};
 
-/// A few amounts without signs are ordinary in a quiet month. More suggest that the file leaves out its signs.
+/// A few round amounts without signs are ordinary in a quiet month. More suggest that the file leaves out its signs.
 const MAX_UNSIGNED_ROWS: usize = 3;
 
 pub struct Options {
@@ -34,6 +34,8 @@ pub struct Signer<'a> {
     pub table: &'a Table,
     pub entries: &'a [Entry<'a>],
     pub stated: Stated,
+    /// One unit of the currency, in its smallest unit.
+    pub whole_unit: i64,
 }
 
 /// Returns the meaning of a word in the direction column, if it has only one.
@@ -258,8 +260,17 @@ impl Signer<'_> {
         signed.collect::<Result<_, _>>().map(Some)
     }
 
+    /// Whether a row with a positive amount fills a column that has one of these headings.
     fn has_heading(&self, list: &str) -> bool {
-        (self.table.headings.iter()).any(|heading| mentions(&words(heading), list))
+        let is_used = |column: usize| {
+            let mut positive = self
+                .entries
+                .iter()
+                .filter(|entry| entry.transaction.amount > 0);
+            positive.any(|entry| !entry.row.cell(column).is_empty())
+        };
+        let mut headings = self.table.headings.iter().enumerate();
+        headings.any(|(column, heading)| mentions(&words(heading), list) && is_used(column))
     }
 
     /// Whether the file looks like a card statement with positive purchases. Its balance, being a debt, would agree.
@@ -288,8 +299,15 @@ impl Signer<'_> {
                 disagreeing += usize::from(is_positive);
             }
         }
-        if written.iter().any(|amount| *amount < 0) {
-            return disagreeing >= 2 && disagreeing > agreeing;
+        // Prices have cents more often than dues and gifts do.
+        let prices = written
+            .iter()
+            .filter(|amount| **amount > 0 && **amount % self.whole_unit != 0)
+            .count();
+        let negative = written.iter().filter(|amount| **amount < 0).count();
+        if negative > 0 {
+            return disagreeing >= 2 && disagreeing > agreeing
+                || agreeing == 0 && prices > negative;
         }
         if self.has_heading(known::RECEIPTS) && layout.roles.contains(&Role::Fee) {
             return false;
@@ -304,9 +322,16 @@ impl Signer<'_> {
         let heading =
             column(layout, Role::Amount).map(|column| words(&self.table.headings[column]));
         let is_named = heading.is_some_and(|heading| mentions(&heading, known::AMOUNT));
+        let has_unread_words = |entry: &Entry<'_>| {
+            let mut cells = entry.row.cells.iter().zip(&layout.roles);
+            cells.any(|(cell, role)| *role == Role::Ignored && cell.contains(char::is_alphabetic))
+        };
+        let is_plain = written.len() <= MAX_UNSIGNED_ROWS
+            && prices == 0
+            && !self.entries.iter().any(has_unread_words);
         !is_named
             || disagreeing > 0
             || self.entries.iter().any(says_out)
-            || agreeing == 0 && written.len() > MAX_UNSIGNED_ROWS
+            || !is_plain && agreeing * 2 < written.len()
     }
 }

@@ -8,6 +8,8 @@ use super::outcome::{Doubt, Format, LeftOut, ReadError, Reading, Reason, Transac
 use super::rows::{self, Entry, Label};
 use super::signs::{Signer, meaning};
 use super::table::Table;
+use super::vocabulary::BALANCE_LABEL;
+use crate::fold::{mentions, words};
 
 /// Signed amounts and fees for every entry, which agree with the balances.
 struct Solution {
@@ -46,17 +48,28 @@ pub fn read(
             _ if [entry.transaction.amount, entry.money_out, entry.fee] == [0; 3] => {
                 leave_out(entry, Reason::NoAmount)
             }
+            _ if is_dropped(entry, layout) => leave_out(entry, Reason::Total),
             _ => entries.push(entry.clone()),
         }
     }
+    let signer = Signer {
+        table,
+        entries: &entries,
+        stated: stated(&all, layout),
+        whole_unit: 10_i64.saturating_pow(books.decimals.try_into().unwrap_or(u32::MAX)),
+    };
     // `Total` is also a petrol station, so a dated total must add up.
     let (totals, others): (Vec<_>, Vec<_>) = entries
         .iter()
         .cloned()
         .partition(|entry| entry.label.is_some());
+    let without_totals = Signer {
+        entries: &others,
+        ..signer
+    };
     let without_totals =
-        (!totals.is_empty() && !others.is_empty()).then(|| solve(table, &others, &all, layout));
-    let solution = match without_totals {
+        (!totals.is_empty() && !others.is_empty()).then(|| solve(&without_totals, layout));
+    let (entries, solution) = match without_totals {
         Some(Ok(solution))
             if totals
                 .iter()
@@ -65,20 +78,70 @@ pub fn read(
             totals
                 .iter()
                 .for_each(|total| leave_out(total, Reason::Total));
-            entries = others;
-            solution
+            (&others, solution)
         }
         Some(Err(Stop::Ask(doubt))) if !matches!(doubt, Doubt::Balance { .. }) => {
             return Err(doubt.into());
         }
-        _ => solve(table, &entries, &all, layout)?,
+        _ => (&entries, solve(&signer, layout)?),
     };
-    let transactions = transactions(table, layout, &entries, &solution);
+    if !solution.fit.is_checked {
+        let has_dropped_one = all.iter().filter(|entry| is_dropped(entry, layout)).count() == 1;
+        ask_about_ends(entries, &solution.amounts, has_dropped_one, layout)?;
+    }
+    let transactions = transactions(table, layout, entries, &solution);
     let mut reading = Reading::new(format, transactions, solution.fit.opening)?;
     left_out.sort_by_key(|row| row.line);
     reading.left_out = left_out;
     reading.is_balance_checked = solution.fit.is_checked;
     Ok(reading)
+}
+
+/// Whether the treasurer has said that rows with this description aren't transactions.
+fn is_dropped(entry: &Entry<'_>, layout: &Layout) -> bool {
+    let word = entry.transaction.description.to_lowercase();
+    layout.words.get(&word) == Some(&Meaning::NotBooked)
+}
+
+/// Asks about a first or last row that may be a balance or a total in unknown words: it mentions a balance, or it is the
+/// sum of the other rows. A file that has one such row often has the other.
+fn ask_about_ends(
+    entries: &[Entry<'_>],
+    amounts: &[i64],
+    has_dropped_one: bool,
+    layout: &Layout,
+) -> Result<(), Doubt> {
+    let mut texts = layout.roles.iter();
+    let Some(column) = texts.position(|role| matches!(role, Role::Party | Role::Description))
+    else {
+        return Ok(());
+    };
+    let whole = sum(amounts.iter().copied());
+    let last = entries.len() - 1;
+    let is_newest_first = entries[0].transaction.date > entries[last].transaction.date;
+    let oldest = if is_newest_first { last } else { 0 };
+    let is_settled = |index: usize| {
+        layout
+            .words
+            .contains_key(&entries[index].transaction.description.to_lowercase())
+    };
+
+    for (index, others) in [(last, &amounts[..last]), (0, &amounts[1..])] {
+        let description = &entries[index].transaction.description;
+        let has_both_signs =
+            others.iter().any(|amount| *amount < 0) && others.iter().any(|amount| *amount > 0);
+        let is_sum = has_both_signs && whole.saturating_sub(amounts[index]) == amounts[index];
+        let is_other_end = has_dropped_one && index == oldest;
+        let is_named = mentions(&words(description), BALANCE_LABEL);
+        if (is_sum || is_named || is_other_end) && !is_settled(index) {
+            return Err(Doubt::Word {
+                column,
+                word: description.to_lowercase(),
+                choices: vec![Meaning::Booked, Meaning::NotBooked],
+            });
+        }
+    }
+    Ok(())
 }
 
 fn is_total(entry: &Entry<'_>, amounts: &[i64]) -> bool {
@@ -107,24 +170,14 @@ fn stated(all: &[Entry<'_>], layout: &Layout) -> Stated {
     }
 }
 
-fn solve(
-    table: &Table,
-    entries: &[Entry<'_>],
-    all: &[Entry<'_>],
-    layout: &mut Layout,
-) -> Result<Solution, Stop> {
-    if entries.is_empty() {
+fn solve(signer: &Signer<'_>, layout: &mut Layout) -> Result<Solution, Stop> {
+    if signer.entries.is_empty() {
         return Err(ReadError::Empty.into());
     }
-    let signer = Signer {
-        table,
-        entries,
-        stated: stated(all, layout),
-    };
     let options = signer.options(layout)?;
     let mut mismatch = None;
     for amounts in &options.amounts {
-        match check(&signer, amounts, layout) {
+        match check(signer, amounts, layout) {
             Ok(solution) if solution.fit.is_checked || options.doubt.is_none() => {
                 return Ok(solution);
             }
@@ -136,7 +189,7 @@ fn solve(
     let opposite = Vec::from_iter(likely.iter().map(|amount| -amount));
     let has_plain_signs =
         layout.roles.contains(&Role::Amount) && !layout.roles.contains(&Role::Direction);
-    if has_plain_signs && layout.signs.is_none() && check(&signer, &opposite, layout).is_ok() {
+    if has_plain_signs && layout.signs.is_none() && check(signer, &opposite, layout).is_ok() {
         return Err(signer.ask_signs(likely).into());
     }
     Err(match (options.doubt, mismatch) {

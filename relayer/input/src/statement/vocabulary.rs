@@ -24,17 +24,19 @@ pub const BALANCE: &str =
     "balance bal saldo solde kontostand egyenleg zustatek bakiye остаток 残高 余额 disponible";
 /// A balance column with one of these isn't the balance after its row.
 pub const OTHER_BALANCE: &str = "before opening previous voor anterior impact";
-pub const FEE: &str = "fee fees commission comision comissao commissioni gebuhr entgelt frais kosten tarifa avgift \
+pub const FEE: &str = "fee fees bankcharge servicecharge commission comision comissao commissioni gebuhr entgelt frais kosten tarifa avgift \
     gebyr poplatek prowizja oplata";
 /// A column with one of these isn't in the account's currency.
 pub const FOREIGN: &str = "original orig foreign local converted instructed exchange fremd ursprung oorspr origine \
     origen extranjera puvodni";
 /// A column of numbers with one of these holds no money that moved.
-pub const NOT_MONEY: &str =
-    "rate kurs koers refunded disputed tax vat iva number no nr id card limit code date count";
+pub const NOT_MONEY: &str = "rate kurs umrechnung wechselkurs koers refunded disputed tax vat iva number no nr id card limit code date count";
+/// A column of amounts with one of these counts in the smallest unit.
+pub const MINOR_UNITS: &str = "cents pence minor centimos centavos";
 pub const CURRENCY: &str = "currency ccy curr moneda divisa wahrung waehrung munt devise monn valuta moeda waluta mena \
     devizanem валюта";
-pub const STATUS: &str = "status estado statut stato situacao";
+pub const STATUS: &str =
+    "status transactionstatus paymentstatus estado statut stato situacao zustand";
 pub const TYPE: &str = "type tipo typ art umsatzart kind soort sens direction indicator movimiento naturaleza sign signo";
 pub const PARTY: &str = "payee payer counterparty partner beneficiar merchant recipient sender remitter ordenante \
     empfanger empfaenger auftraggeber begunstig beguenstig zahlungspflichtig zahlungsbeteiligt tegenpartij handelaar \
@@ -72,7 +74,7 @@ pub const LETTER_PAIRS: [[&str; 2]; 5] =
     [["c", "d"], ["k", "d"], ["h", "s"], ["h", "d"], ["i", "o"]];
 pub const BOOKED: &str = "completed complete posted booked book cleared settled paid success successful succeeded \
     executed processed done ok approved confirmed reconciled unreconciled completado completada realizado realizada \
-    contabilizado ejecutado pagado gebucht umsatzgebucht abgeschlossen ausgefuhrt voltooid geboekt termine effectue \
+    contabilizado ejecutado pagado gebucht umsatzgebucht erledigt abgeschlossen ausgefuhrt voltooid geboekt termine effectue \
     execute comptabilise completato eseguito contabilizzato concluido utford bokford";
 pub const NOT_BOOKED: &str = "pending pdng failed failure declined rejected denied cancelled canceled reverted void \
     voided expired scheduled reserved authorised authorized processing onhold hold unsuccessful pendiente fallido \
@@ -91,9 +93,11 @@ pub const CLOSING: &str = "closing ending end final new carried cf c neuer nouve
 /// These are a whole label on their own.
 pub const BALANCE_COMPOUND: &str = "anfangssaldo anfangsbestand eroffnungssaldo beginsaldo startsaldo saldovortrag \
     endsaldo endbestand schlusssaldo eindsaldo slutsaldo brought carried";
+/// No payment is described like this, whatever else its row says.
+pub const CERTAIN_LABELS: &str = "openingbalance closingbalance beginningbalance endingbalance";
 pub const TOTAL: &str = "total totals subtotal sum turnover totales suma summe gesamt gesamtsumme totaal totale totaux summa";
 pub const LABEL_FILLERS: &str = "as of at on for the forward fwd f period statement account day daily available ledger \
-    current grand net in out credits debits amount a al au am per vom do dia de del des du operations mouvements";
+    current grand net in out credits debits amount a al au am per vom do dia de del des du en fin debut periode operations mouvements";
 
 // Words in descriptions. They never decide a direction, only whether to ask about it.
 

@@ -66,6 +66,7 @@ fn the_direction_is_read_however_the_bank_writes_it() {
         "Date;Libellé;Débit euros;Crédit euros\n17/03/2026;Ida;;45,00\n18/03/2026;Van;-120,00;",
         "Date,Text,Money out,Money in\n17 Mar 26,Ida,0.00,45.00\n18 MAR 26,Van,120.00,-",
         "Buchungsdatum;Verwendungszweck;Betrag (€)\n17.03.26;Ida;45,00\n18.03.26;Van;-120,00",
+        "date,text,amount_cents\n2026-03-17,Ida,4500\n2026-03-18,Van,-12000",
         "17.03.2026;Ida;45,00;EUR\n18.03.2026;Van;-120,00;EUR",
         "Päivä;Selite;Euroa\n17.3.2026;Ida;45,00\n18.3.2026;Van;−120,00",
         "Account;12\nFrom;01/03/2026\n\nDate;Text;Amount\n17/03/2026;Ida;45\n\n18/03/2026;Van;-120\nEnd of report",
@@ -215,8 +216,7 @@ fn rows_that_moved_no_money_are_left_out_and_named() {
         let left_out = reading.left_out.iter().map(|row| (row.line, row.reason));
         assert_eq!(Vec::from_iter(left_out), [(3, reason)], "{file}");
     }
-    let purchases =
-        "Date,Text,Amount\n2026-03-17,Final balance for the van,45\n2026-03-18,TOTAL,-120";
+    let purchases = "Date,Text,Amount\n2026-03-17,Ida,45\n2026-03-18,TOTAL,-120";
     assert_eq!(summary(&read(purchases)), USUAL);
 }
 
@@ -290,6 +290,8 @@ fn doubtful_signs_are_asked_about() {
         "Date,Description,Amount\n2026-03-17,Hall rent,45",
         "Date,Description,Amount,Category\n2026-03-17,Ida,45,Expenses",
         "17 Mar 2026,Van hire,45.00",
+        "Date,Text,Amount\n2026-03-17,ACME 12,45.10",
+        "Date,Text,Amount,Richtung\n2026-03-17,Van,45,Abbuchung",
         "Date,Text,Amount\n2026-03-17,Ida,1\n2026-03-18,Van,2\n2026-03-19,Oil,3\n2026-03-20,Saw,4",
     ] {
         assert!(
@@ -308,6 +310,13 @@ fn doubtful_signs_are_asked_about() {
             ]);
         },
     );
+    for columns in [
+        "Code\n2026-03-17,Ida dues,45,1\n2026-03-18,Van,120,2",
+        "Flow\n2026-03-17,Ida dues,45,To us\n2026-03-18,Van,120,From us",
+    ] {
+        let doubt = question(format!("Date,Text,Amount,{columns}")).doubt;
+        assert!(matches!(doubt, Doubt::Word { column: 3, .. }), "{columns}");
+    }
     let oldest = "Date,Text,Amount,Balance\n2026-03-17,Ida,45,745\n2026-03-18,Van,120,625";
     check_answer(
         oldest,
@@ -337,6 +346,22 @@ fn doubtful_columns_statuses_and_balances_are_asked_about() {
                 .words
                 .insert("in review".to_owned(), Meaning::NotBooked);
         },
+    );
+    let sums = "Date,Text,Amount\n2026-03-01,Algus,700\n2026-03-17,Ida,45\n2026-03-18,Van,-120\n2026-03-31,Lõpp,625";
+    check_answer(
+        sums,
+        |doubt| matches!(doubt, Doubt::Word { word, .. } if word == "lõpp"),
+        |layout| {
+            layout
+                .words
+                .extend(["algus", "lõpp"].map(|word| (word.to_owned(), Meaning::NotBooked)));
+        },
+    );
+    let charges = "Date,Text,Amount,Teenustasu\n2026-03-17,Ida,45,0.00\n2026-03-18,Van,-120,1.50";
+    check_answer(
+        charges,
+        |doubt| *doubt == Doubt::Columns,
+        |layout| layout.roles[3] = Role::Fee,
     );
     let gap = "Date,Text,Amount,Balance\n2026-03-17,Ida,45,745\n2026-03-18,Van,-120,600";
     let is_gap = |doubt: &Doubt| {
@@ -415,6 +440,11 @@ fn other_currencies_and_damaged_rows_are_refused() {
             "line 4 states 62500",
         ),
         ("Date,Text,Amount\n", "no transactions"),
+        (
+            "Account 12 (CHF)\nDate,Text,Amount\n2026-03-17,Ida,45",
+            "amounts in CHF",
+        ),
+        ("Date,Text,AmountUSD\n2026-03-17,Ida,45", "amounts in USD"),
         ("Name,Email\nIda,ida@example.org", "no row has a date"),
     ] {
         let found = outcome(file, "EUR", &[]).unwrap_err().to_string();

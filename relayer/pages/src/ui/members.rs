@@ -62,7 +62,7 @@ impl Form<'_> {
         if let Err(error) = decode_list(&req.file) {
             let fault = match error {
                 ListFileError::Workbook(WorkbookError::TooLarge { limit_mb }) => {
-                    say!(req.words, "list-workbook-too-large", limit = *limit_mb)
+                    say!(req.words, "list-workbook-too-large", limit = limit_mb)
                 }
                 ListFileError::Decode(DecodeError::Encoding { .. }) => req.t("fault-encoding"),
                 _ => req.t("list-unknown-file"),

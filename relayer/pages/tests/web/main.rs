@@ -60,6 +60,7 @@ mod oversight;
 mod pagination;
 mod paired;
 mod pairing;
+mod partner_checks;
 mod partner_links;
 mod partners;
 mod payments;

@@ -4,7 +4,7 @@ use std::time::SystemTime;
 
 use cosmwasm_std::{coin, coins};
 use folkmoot_chain::keystore::{Keystore, passphrase_of_file};
-use folkmoot_chain::{Client, LocalSigner, Signer, execute, instantiate};
+use folkmoot_chain::{Client, LocalSigner, Signer, execute, instantiate2};
 use folkmoot_group::action::{Action, ActionKind};
 use folkmoot_group::books::Entry;
 use folkmoot_group::charter::{CharterSpec, Covers, Procedure, Round};
@@ -121,7 +121,8 @@ impl Bulk {
             founded: false,
         };
         let from = self.operator.address("wasm")?;
-        let mut messages = vec![instantiate(&from, None, 1, "Corner Shop", &begin, vec![])?];
+        let creation = instantiate2(&from, None, 1, "Corner Shop", &begin, vec![], b"shop")?;
+        let mut messages = vec![creation];
         for member in 2..2 + CLERKS {
             let gift = vec![folkmoot_chain::coin(1, "ustake")];
             messages.push(folkmoot_chain::send(

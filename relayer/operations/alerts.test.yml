@@ -72,6 +72,21 @@ tests:
         summary: "wasm1a has 495000 ustake left for fees"
         runbook: docs/hosting/monitoring.md#folkmootlowbalance
 
+- name: a link pages when its messages have waited for 6 hours, unless the host has blocked it
+  interval: 1m
+  input_series:
+  - {series: 'folkmoot_link_waiting_oldest_seconds{instance="a:8080", link="p", group="g"}', values: '21000+60x30'}
+  - {series: 'folkmoot_health_check_level{instance="a:8080", check="links"}', values: '1x30'}
+  - {series: 'folkmoot_link_waiting_oldest_seconds{instance="b:8080", link="p", group="g"}', values: '21000+60x30'}
+  - {series: 'folkmoot_health_check_level{instance="b:8080", check="links"}', values: '0x30'}
+  alert_rule_test:
+  - {eval_time: 14m, alertname: FolkmootLinkStalled, exp_alerts: []}
+  - eval_time: 20m
+    alertname: FolkmootLinkStalled
+    exp_alerts:
+    - exp_labels: {severity: page, instance: "a:8080", link: p, group: g}
+      exp_annotations: {summary: "Messages of group g to another site have waited for more than 6 hours", runbook: docs/hosting/monitoring.md#folkmootlinkstalled}
+
 - name: a failing check pages, and a warning opens a ticket
   interval: 1m
   input_series:

@@ -26,6 +26,14 @@ groups:
     annotations:
       summary: "The {{ $labels.check }} check of {{ $labels.instance }} has a warning"
       runbook: docs/hosting/monitoring.md#folkmootcheckwarning
+  - alert: FolkmootLinkStalled
+    # A vote may be among the waiting messages. A link that the host has blocked has no warning.
+    expr: folkmoot_link_waiting_oldest_seconds > 21600 and on (instance) folkmoot_health_check_level{check="links"} > 0
+    for: 5m
+    labels: {severity: page}
+    annotations:
+      summary: "Messages of group {{ $labels.group }} to another site have waited for more than 6 hours"
+      runbook: docs/hosting/monitoring.md#folkmootlinkstalled
   - alert: FolkmootBlind
     expr: time() - folkmoot_chain_time_seconds > 300
     for: 5m

@@ -359,6 +359,11 @@ mod tests {
             method: "status",
         };
         metrics.node_requests.get_or_create(&request).inc();
+        let link = LinkLabels {
+            link: "wasm1p".to_owned(),
+            group: "wasm1g".to_owned(),
+        };
+        metrics.link_waiting_oldest.get_or_create(&link).set(1);
         metrics.text().unwrap()
     }
 

@@ -1,6 +1,7 @@
 //! Joint ventures between sites that run as separate processes: whom a site believes, and partners on other chains.
 
 mod forgery;
+mod hosting;
 
 use folkmoot_wasmd::{Network, Options};
 use serde_json::{Value, json};

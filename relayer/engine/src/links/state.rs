@@ -102,6 +102,10 @@ impl State {
 
     /// Returns the fault that the host should look at first.
     pub(super) fn fault(&self, now: u64) -> Option<LinkFault> {
+        // Nobody can do anything about a pairing that was given up.
+        if self.stage == Stage::Created && !self.is_active(now) {
+            return None;
+        }
         let faults = &self.faults;
         if faults.has_two_histories {
             return Some(LinkFault::OwnConflict);

@@ -21,10 +21,11 @@ pub fn check(status: LinkStatus) -> Check {
         return Check::ok(NAME, move |words| describe(words, &status));
     }
     let fault = status.fault.clone();
+    let proxy = status.own().proxy.clone();
     Check::warning(
         NAME,
         move |words| describe(words, &status),
-        move |words| remedy(words, fault.as_ref()),
+        move |words| remedy(words, fault.as_ref(), &proxy),
     )
 }
 
@@ -99,10 +100,12 @@ fn describe_fault(words: &Words, fault: &LinkFault) -> String {
 }
 
 /// Without a fault, the warning is about the clocks.
-fn remedy(words: &Words, fault: Option<&LinkFault>) -> String {
+fn remedy(words: &Words, fault: Option<&LinkFault>, proxy: &str) -> String {
     match fault {
         None => say!(words, "link-health-skew-remedy"),
-        Some(LinkFault::OwnConflict) => say!(words, "link-health-own-conflict-remedy"),
+        Some(LinkFault::OwnConflict) => {
+            say!(words, "link-health-own-conflict-remedy", link = proxy)
+        }
         Some(LinkFault::PartnerConflict) => say!(words, "link-health-partner-conflict-remedy"),
         Some(LinkFault::NoKey { .. }) => say!(words, "link-health-no-key-remedy"),
         Some(LinkFault::Local { .. }) => say!(words, "link-health-local-remedy"),

@@ -7,6 +7,7 @@ use folkmoot_daemon::config::{ALL_SITES, site_name};
 use serde::Serialize;
 
 use super::local_site::{database_failed, relayer_config};
+use super::new_epoch::{self, NewEpochArgs};
 use crate::commands::relay::ConfigArgs;
 use crate::commands::relay::storage::open_database;
 use crate::output::Report;
@@ -39,6 +40,7 @@ enum Command {
     /// Lift a block
     #[command(after_help = "Example:\n  folkmoot site links unblock spam.example.org")]
     Unblock(Target),
+    NewEpoch(Box<NewEpochArgs>),
 }
 
 #[derive(Args, Debug)]
@@ -64,6 +66,7 @@ struct Switches {
 
 pub async fn run(args: LinksArgs, output: &mut Output) -> Result<(), CliError> {
     let (site, change) = match &args.command {
+        Command::NewEpoch(args) => return new_epoch::run(args, output).await,
         Command::Show(site) => (site, None),
         Command::On(site) => (site, Some((ALL_SITES.to_owned(), false))),
         Command::Off(site) => (site, Some((ALL_SITES.to_owned(), true))),

@@ -139,7 +139,6 @@ pub fn amendment(
     motion: &Proposal,
     new: NewAmendment,
 ) -> Result<ProposalSpec, Error> {
-    cx.member_of(group)?;
     require_amendable(cx, group, motion)?;
     let id = motion.view.proposal;
     // The contract compares the actions with the motion's, references included.

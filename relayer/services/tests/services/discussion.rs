@@ -231,7 +231,11 @@ fn minutes(chair: u32, secretary: u32) -> NewMinutes {
 }
 
 fn write(content: &MinutesContent<'_>) -> String {
-    format!("{} on {}", content.chair, content.agenda[0].view.title)
+    format!(
+        "{} on {}",
+        content.chair,
+        content.agenda[0].proposal().unwrap().view.title
+    )
 }
 
 fn signature(name: &str, message: &str) -> Value {

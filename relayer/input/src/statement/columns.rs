@@ -33,7 +33,9 @@ pub fn infer(table: &Table, books: Books<'_>) -> (Vec<Role>, bool) {
         is_sure: true,
     };
     guess.date();
-    guess.money_by_heading(books);
+    guess.amounts(books);
+    guess.fee();
+    guess.balance();
     guess.money_by_content();
     guess.currency(books);
     guess.status();
@@ -84,26 +86,21 @@ impl<'a> Guess<'a> {
         self.assign(Role::Date, best);
     }
 
-    fn money_by_heading(&mut self, books: Books<'_>) {
-        let named =
-            |role| Vec::from_iter(self.unused().filter(|one| one.money_role() == Some(role)));
-        let [mut amounts, ins, outs, fees, balances] = [
-            Role::Amount,
-            Role::MoneyIn,
-            Role::MoneyOut,
-            Role::Fee,
-            Role::Balance,
-        ]
-        .map(named);
+    fn named(&self, role: Role) -> Vec<&'a Profile<'a>> {
+        self.unused()
+            .filter(|one| one.money_role() == Some(role))
+            .collect()
+    }
+
+    fn amounts(&mut self, books: Books<'_>) {
+        let mut amounts = self.named(Role::Amount);
+        let ins = self.named(Role::MoneyIn);
+        let outs = self.named(Role::MoneyOut);
+        let has_fees = !self.named(Role::Fee).is_empty();
         let rank = |column: &Profile<'_>| match () {
             () if column.names_currency(books) => 0,
-            () if column.mentions(known::GROSS) => {
-                if fees.is_empty() {
-                    4
-                } else {
-                    1
-                }
-            }
+            () if column.mentions(known::GROSS) && has_fees => 1,
+            () if column.mentions(known::GROSS) => 4,
             () if column.is_called(known::PLAIN_AMOUNT) => 1,
             () if column.mentions(known::WEAK_AMOUNT) => 5,
             () if column.mentions(known::NET) => 3,
@@ -135,25 +132,30 @@ impl<'a> Guess<'a> {
             rivals.extend(amounts.iter().filter(is_rival));
         }
         self.is_sure &= rivals.is_empty();
-        if !amount.is_some_and(|column| column.mentions(known::NET)) {
-            let charged = Vec::from_iter(
-                fees.iter()
-                    .filter(|fee| fee.values().iter().flatten().any(|value| *value != 0)),
-            );
-            self.is_sure &= charged.len() <= 1;
-            self.assign(
-                Role::Fee,
-                charged.first().copied().or(fees.first()).copied(),
-            );
+    }
+
+    /// A net amount already includes its fee.
+    fn fee(&mut self) {
+        if self
+            .column(Role::Amount)
+            .is_some_and(|column| column.mentions(known::NET))
+        {
+            return;
         }
-        let running = balances
-            .into_iter()
-            .filter(|column| !self.is_constant_balance(column));
-        let running = running.min_by_key(|column| {
-            (
-                column.kind == Kind::Empty,
-                column.mentions("available disponible"),
-            )
+        let fees = self.named(Role::Fee);
+        let is_charged =
+            |fee: &&Profile<'_>| fee.values().iter().flatten().any(|value| *value != 0);
+        let charged = Vec::from_iter(fees.iter().copied().filter(is_charged));
+        self.is_sure &= charged.len() <= 1;
+        self.assign(Role::Fee, charged.first().or(fees.first()).copied());
+    }
+
+    fn balance(&mut self) {
+        let mut balances = self.named(Role::Balance);
+        balances.retain(|column| !self.is_constant_balance(column));
+        let running = balances.into_iter().min_by_key(|column| {
+            let is_available = column.mentions("available disponible");
+            (column.kind == Kind::Empty, is_available)
         });
         self.assign(Role::Balance, running);
     }

@@ -140,19 +140,42 @@ impl<'a> Cells<'a> {
             .collect()
     }
 
+    fn has_amount(&self, row: &'a Row) -> bool {
+        (AMOUNTS.iter()).any(|role| Money::parse(self.cell(row, *role)).is_some())
+    }
+
+    /// Returns why a row is left out without being read.
+    fn reason(
+        &self,
+        row: &'a Row,
+        label: Option<Label>,
+        layout: &Layout,
+    ) -> Result<Option<Reason>, Doubt> {
+        let date = self.cell(row, Role::Date);
+        let is_dated = is_date(date);
+        let has_fee = Money::parse(self.cell(row, Role::Fee)).is_some();
+        let is_blank = AMOUNTS.iter().all(|role| self.cell(row, *role).is_empty()) && !has_fee;
+        Ok(match label {
+            Some(Label::Opening | Label::Closing) => None,
+            Some(Label::Balance) => Some(Reason::Balance),
+            Some(Label::Total) if !is_dated => Some(Reason::Total),
+            _ if is_listed(known::NOT_BOOKED, &key(date)) => Some(Reason::NotBooked),
+            _ if is_blank || !is_dated && !self.has_amount(row) => Some(Reason::NoAmount),
+            _ if !self.is_booked(row, layout)? => Some(Reason::NotBooked),
+            // The row has a transaction date, but no booking date yet.
+            _ if date.is_empty() && row.is_data() => Some(Reason::NotBooked),
+            _ => None,
+        })
+    }
+
     fn sort(&self, layout: &Layout) -> Result<(Vec<Kept<'a>>, Vec<LeftOut>), Stop> {
         let mut kept: Vec<Kept<'a>> = Vec::new();
         let mut left_out = Vec::new();
-        let has_amount = |row| {
-            AMOUNTS
-                .iter()
-                .any(|role| Money::parse(self.cell(row, *role)).is_some())
-        };
         // Sorting a sheet can move its headings below some transactions.
         let above = self.table.titles.iter().filter(|row| {
             row.cells.len() == self.roles.len()
                 && is_date(self.cell(row, Role::Date))
-                && has_amount(row)
+                && self.has_amount(row)
         });
         let last_balance =
             (self.table.rows.iter()).rfind(|row| !self.cell(row, Role::Balance).is_empty());
@@ -162,19 +185,7 @@ impl<'a> Cells<'a> {
             let is_dated = is_date(date);
             self.check_shape(row, is_dated)?;
             let label = self.label(row, is_dated);
-            let has_fee = Money::parse(self.cell(row, Role::Fee)).is_some();
-            let is_blank = AMOUNTS.iter().all(|role| self.cell(row, *role).is_empty()) && !has_fee;
-            let reason = match label {
-                Some(Label::Opening | Label::Closing) => None,
-                Some(Label::Balance) => Some(Reason::Balance),
-                Some(Label::Total) if !is_dated => Some(Reason::Total),
-                _ if is_listed(known::NOT_BOOKED, &key(date)) => Some(Reason::NotBooked),
-                _ if is_blank || !is_dated && !has_amount(row) => Some(Reason::NoAmount),
-                _ if !self.is_booked(row, layout)? => Some(Reason::NotBooked),
-                // The row has a transaction date, but no booking date yet.
-                _ if date.is_empty() && row.is_data() => Some(Reason::NotBooked),
-                _ => None,
-            };
+            let reason = self.reason(row, label, layout)?;
             if reason == Some(Reason::NoAmount) {
                 if is_dated && self.has_stray_amount(row) {
                     return Err(Doubt::Columns.into());

@@ -25,31 +25,16 @@ pub fn read(
     books: Books<'_>,
     layout: &mut Layout,
 ) -> Result<Reading, Stop> {
-    if table.rows.is_empty() {
-        return Err(ReadError::Empty.into());
-    }
-    let mut is_sure = true;
-    if layout.roles.len() != table.headings.len() {
-        (layout.roles, is_sure) = columns::infer(table, books);
-    }
-    if !is_sure || !columns::is_complete(&layout.roles) {
-        return Err(Doubt::Columns.into());
-    }
+    settle_roles(table, books, layout)?;
     let (all, mut left_out) = rows::read(table, books, layout)?;
     let mut leave_out = |entry: &Entry<'_>, reason| {
         left_out.push(LeftOut::new(entry.row.line, reason, &entry.row.text()));
     };
     let mut entries = Vec::new();
     for entry in &all {
-        match entry.label {
-            Some(Label::Opening | Label::Closing | Label::Balance) => {
-                leave_out(entry, Reason::Balance)
-            }
-            _ if [entry.transaction.amount, entry.money_out, entry.fee] == [0; 3] => {
-                leave_out(entry, Reason::NoAmount)
-            }
-            _ if is_dropped(entry, layout) => leave_out(entry, Reason::Total),
-            _ => entries.push(entry.clone()),
+        match reason(entry, layout) {
+            Some(reason) => leave_out(entry, reason),
+            None => entries.push(entry.clone()),
         }
     }
     let signer = Signer {
@@ -95,6 +80,30 @@ pub fn read(
     reading.left_out = left_out;
     reading.is_balance_checked = solution.fit.is_checked;
     Ok(reading)
+}
+
+fn settle_roles(table: &Table, books: Books<'_>, layout: &mut Layout) -> Result<(), Stop> {
+    if table.rows.is_empty() {
+        return Err(ReadError::Empty.into());
+    }
+    let mut is_sure = true;
+    if layout.roles.len() != table.headings.len() {
+        (layout.roles, is_sure) = columns::infer(table, books);
+    }
+    match is_sure && columns::is_complete(&layout.roles) {
+        true => Ok(()),
+        false => Err(Doubt::Columns.into()),
+    }
+}
+
+/// Returns why a row that has been read isn't a transaction.
+fn reason(entry: &Entry<'_>, layout: &Layout) -> Option<Reason> {
+    let is_zero = [entry.transaction.amount, entry.money_out, entry.fee] == [0; 3];
+    match entry.label {
+        Some(Label::Opening | Label::Closing | Label::Balance) => Some(Reason::Balance),
+        _ if is_zero => Some(Reason::NoAmount),
+        _ => is_dropped(entry, layout).then_some(Reason::Total),
+    }
 }
 
 /// Whether the treasurer has said that rows with this description aren't transactions.

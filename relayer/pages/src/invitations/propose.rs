@@ -106,8 +106,12 @@ async fn switch_link(req: &RequestContext, group: &Group) -> Reply {
 /// Reads the list, and compares it with the people who are members or invited already.
 async fn read(form: &mut Form<'_>, group: &Group) -> Result<Option<Step>, Refusal> {
     let req = form.req;
-    let people = form.people();
+    // A browser wouldn't send a file while a required box is empty.
+    let people = form.optional(Form::people);
     form.describe_as("invitees");
+    if people.is_none() {
+        form.add_error("members", req.t("fault-no-list"));
+    }
     form.optional(|form| form.file(MAX_TITLE));
     form.describe_as("invitee-file");
     let Some(mut people) = people.filter(|_| form.is_sent()) else {

@@ -4,10 +4,11 @@ use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_services::founding::Person;
 use folkmoot_services::invitations::review_list;
-use folkmoot_services::invitations::routes::{Finding, PersonToReview, ReviewedPerson};
+use folkmoot_services::invitations::routes::{Finding, ListReview, PersonToReview, ReviewedPerson};
 use folkmoot_words::say;
 
 use crate::error::Refusal;
+use crate::request::RequestContext;
 use crate::ui::{Form, People};
 
 /// The most names that one section shows.
@@ -39,7 +40,6 @@ pub(super) async fn next_step(
     people: People,
 ) -> Result<Step, Refusal> {
     let req = form.req;
-    let words = &req.words;
     let rows = people
         .invitees
         .iter()
@@ -51,28 +51,21 @@ pub(super) async fn next_step(
             lapsed: row.lapse(req.now()),
         });
     let found = review_list(req.services(), group, &Vec::from_iter(rows)).await?;
-    let with = |findings: &[Finding]| {
-        Vec::from_iter(
-            found
-                .people
-                .iter()
-                .filter(|one| findings.contains(&one.finding)),
-        )
-    };
-    let describe = |person: &ReviewedPerson| words.list_row(person.row, &person.name, &person.note);
+
     let doubtful = found
         .people
         .iter()
         .enumerate()
         .filter(|(_, person)| person.finding.needs_answer());
-    let options =
-        Vec::from_iter(doubtful.map(|(at, person)| (at, at.to_string(), describe(person), false)));
+    let options = Vec::from_iter(
+        doubtful.map(|(at, person)| (at, at.to_string(), describe(req, person), false)),
+    );
     let mut seen = Vec::from_iter(
         found
             .people
             .iter()
             .filter(|one| one.finding != Finding::New)
-            .map(describe),
+            .map(|person| describe(req, person)),
     );
     seen.extend(people.notices.iter().cloned());
     let chosen = form.checkboxes("invite-anyway", options);
@@ -88,6 +81,19 @@ pub(super) async fn next_step(
         form.add_error("members", req.t("fault-all-invited"));
     }
     form.relabel(req.t("review-continue"));
+    Ok(Step::Review(summarise(req, &found, people.notices)))
+}
+
+fn describe(req: &RequestContext, person: &ReviewedPerson) -> String {
+    req.words.list_row(person.row, &person.name, &person.note)
+}
+
+fn summarise(req: &RequestContext, found: &ListReview, notices: Vec<String>) -> Review {
+    let words = &req.words;
+    let with = |findings: &[Finding]| {
+        let people = found.people.iter();
+        Vec::from_iter(people.filter(|one| findings.contains(&one.finding)))
+    };
     let new = with(&[Finding::New, Finding::SharedAddress]);
     let known = with(&[Finding::Member, Finding::Invited]);
     let names =
@@ -105,8 +111,11 @@ pub(super) async fn next_step(
         (heading, words.list(names))
     });
     let noted = with(&[Finding::LapsedMember, Finding::SharedAddress]);
-    let noted = noted.into_iter().take(MAX_NAMES).map(describe);
-    Ok(Step::Review(Review {
+    let noted = noted
+        .into_iter()
+        .take(MAX_NAMES)
+        .map(|person| describe(req, person));
+    Review {
         title: req.t("review-title"),
         counts: vec![
             (req.t("review-new"), new.len()),
@@ -120,7 +129,7 @@ pub(super) async fn next_step(
                 with(&[Finding::Lapsed, Finding::LapsedMember]).len(),
             ),
         ],
-        notes: noted.chain(people.notices).collect(),
+        notes: noted.chain(notices).collect(),
         sections: sections.collect(),
-    }))
+    }
 }

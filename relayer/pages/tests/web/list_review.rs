@@ -18,8 +18,12 @@ const THIS_YEAR: &str = "Vorname;Name;E-Mail;Status\n\
 
 #[tokio::test]
 async fn only_new_people_and_ticked_rows_are_invited() {
-    let (mut coop, [mut ada, ..]) = Coop::with_members("members").await;
+    let (mut coop, [ada, ..]) = Coop::with_members("members").await;
     let page = coop.at("invitations");
+    coop.eve.open(&page).await;
+    assert!(!between(&coop.eve.html, "<textarea id=\"invite-members\"", ">").contains("required"));
+    (coop.eve.send("invite", &[("members", "")]).await)
+        .shows(422, "Paste a list, or choose a file");
     let form = [("form", "invite"), ("members", "")];
     upload(coop.eve.open(&page).await, &form, THIS_YEAR)
         .await

@@ -96,6 +96,7 @@ invite-by-vote = The group votes once on the whole list. You then send everybody
 invite-as-officer = As the membership officer, you approve the list yourself. You then send everybody a link.
 act-invite = Approve invitations
 admit-one-by-one = Admit people one at a time
+fault-no-list = Paste a list, or choose a file.
 fault-all-invited = Everybody on this list is a member or has been invited already.
 review-title = Check the list
 review-continue = Continue

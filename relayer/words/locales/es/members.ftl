@@ -96,6 +96,7 @@ invite-by-vote = El grupo vota una sola vez sobre toda la lista. Después envía
 invite-as-officer = Como responsable de admisiones, apruebas tú la lista. Después envías un enlace a cada persona.
 act-invite = Aprobar invitaciones
 admit-one-by-one = Admitir a personas de una en una
+fault-no-list = Pega una lista o elige un archivo.
 fault-all-invited = Todas las personas de la lista ya son miembros o ya han sido invitadas.
 review-title = Revisa la lista
 review-continue = Continuar

@@ -121,7 +121,6 @@ fault-invitee-email = Enter a full email address, such as ann@example.org.
 fault-invitee-weight = An invited member has one vote. The group can change that after they have joined.
 fault-invitee-twice = This person is in the list twice.
 fault-invitee-wallet = Some rows have a wallet. Leave that column out, or use “Add a member” for them.
-fault-not-text = This file isn't plain text. Save the spreadsheet as CSV, and upload that.
 fault-encoding = This file's characters can't be read. Save it as “CSV UTF-8”, and upload it again.
 fault-founder-needed = Enter your name. You must be a member to invite people or to read a private group.
 wizard-invited = Invited

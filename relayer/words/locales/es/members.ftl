@@ -121,7 +121,6 @@ fault-invitee-email = Escribe una dirección de correo completa, como ana@exampl
 fault-invitee-weight = Un miembro invitado tiene un voto. El grupo puede cambiarlo cuando se haya unido.
 fault-invitee-twice = Esta persona aparece dos veces en la lista.
 fault-invitee-wallet = Algunas filas tienen una cartera. Quita esa columna, o usa «Añadir un miembro» para ellas.
-fault-not-text = Este archivo no es de texto. Guarda la hoja de cálculo como CSV y súbela.
 fault-encoding = No se pueden leer los caracteres de este archivo. Guárdalo como «CSV UTF-8» y vuelve a subirlo.
 fault-founder-needed = Escribe tu nombre. Tienes que ser miembro para invitar a personas o leer un grupo privado.
 wizard-invited = Personas invitadas

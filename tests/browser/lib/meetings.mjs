@@ -101,8 +101,10 @@ export async function moveMeeting(organiser, days) {
  */
 export async function takeAttendance(secretary, members) {
   await unfold(secretary, 'Take attendance');
-  for (const member of members) await secretary.ticks(member.name);
+  const form = secretary.page.locator('#form-attendance');
+  for (const member of members) await form.getByLabel(member.name).check();
   await secretary.follows('Save attendance');
+  await secretary.sees(`${members.length} of`);
 }
 
 /**

@@ -106,21 +106,7 @@ fn amendment_item(
     motion: &Proposal,
     amendment: &Proposal,
 ) -> Vec<String> {
-    let name = wording::proposer(req, group, amendment).unwrap_or_default();
-    let mut lines = vec![say!(
-        req.words,
-        "minutes-amendment",
-        name = name,
-        proposal = amendment.view.proposal
-    )];
-    if let Some((_, suggested)) = amendment.amends() {
-        lines.push(format!(
-            "{}: {}",
-            req.t("field-title"),
-            req.words.foreign(&suggested.title)
-        ));
-        lines.extend(wording::of_amendment(req, group, suggested));
-    }
+    let mut lines = wording::of_amendment(req, group, amendment);
     lines.extend(result(req, group, amendment));
     lines.extend(effect_of_amendment(req, motion, amendment));
     lines
@@ -136,7 +122,7 @@ fn result(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<Strin
         let outcome = status::outcome(words, group, proposal)
             .unwrap_or_else(|| words.term("outcome", receipt.outcome.as_str()));
         lines.push(format!(
-            "{outcome} ({})",
+            "{outcome}, {}",
             words.full_moment(receipt.decided_at)
         ));
         lines.push(say!(
@@ -145,11 +131,9 @@ fn result(req: &RequestContext, group: &Group, proposal: &Proposal) -> Vec<Strin
             part = status::turnout(proposal),
             all = view.electorate.seats
         ));
-        lines.extend(
-            status::choice_counts(req, proposal)
-                .into_iter()
-                .map(|(_, count)| count),
-        );
+        let counts = status::choice_counts(req, proposal).into_iter();
+        let counts = Vec::from_iter(counts.map(|(_, count)| count));
+        lines.extend((!counts.is_empty()).then(|| counts.join(", ")));
         lines.extend(
             Count::of(req, group, proposal)
                 .into_iter()

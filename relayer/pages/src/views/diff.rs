@@ -69,8 +69,16 @@ impl Changes {
         (say!(words, heading), Self::new(words, lines))
     }
 
+    /// Returns plain text. A heading loses its number, which would look like that of an agenda's item.
     pub(super) fn into_lines(self) -> impl Iterator<Item = String> {
-        self.0.into_iter().map(|(_, sentence)| sentence.text)
+        self.0
+            .into_iter()
+            .map(|(class, sentence)| match sentence.text.split_once(". ") {
+                Some((number, title)) if class == "lead" && number.parse::<u32>().is_ok() => {
+                    format!("({title})")
+                }
+                _ => sentence.text,
+            })
     }
 
     pub(super) fn of_charter(words: &Words, before: &CharterSpec, after: &CharterSpec) -> Self {

@@ -131,6 +131,7 @@ field-lower-amount = Lower amount
 field-leave-out = Leave out
 hint-leave-out = Tick the parts that the motion should no longer have.
 field-amendment-reason = Why do you suggest this?
+hint-amendment-reason = It becomes the description of your amendment, which everybody who can read the motion can read.
 problem-motion-voting-open = Voting at this meeting has opened, or the meeting is no longer planned.
 problem-motion-not-possible = This meeting can't take motions. Its voters must all be people, and the member who scheduled it must be in the group.
 problem-motion-too-early = A motion can be proposed at most 120 days before its meeting.

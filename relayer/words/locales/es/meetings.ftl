@@ -131,6 +131,7 @@ field-lower-amount = Importe menor
 field-leave-out = Quitar
 hint-leave-out = Marca las partes que la moción ya no debería tener.
 field-amendment-reason = ¿Por qué lo propones?
+hint-amendment-reason = Será la descripción de tu enmienda, y podrá leerla quien pueda leer la moción.
 problem-motion-voting-open = La votación de esta reunión ya se ha abierto, o la reunión ya no está prevista.
 problem-motion-not-possible = Esta reunión no admite mociones. Todos sus votantes deben ser personas, y quien la programó debe pertenecer al grupo.
 problem-motion-too-early = Una moción puede proponerse como mucho 120 días antes de su reunión.

@@ -76,7 +76,9 @@ pub(super) async fn cancel<'a>(
         page.attempt(finish(req, group, cancelled, "act-cancel-meeting", summary).await);
     }
     page.check(&form);
-    Some(form).filter(|_| record.minutes.is_none())
+    let has_votes =
+        meeting.spec().opens_at <= req.now() && !meeting.standing_motions(group).is_empty();
+    Some(form).filter(|_| record.minutes.is_none() && !has_votes)
 }
 
 /// Returns to the meeting, or first asks for the signature that its motions need.

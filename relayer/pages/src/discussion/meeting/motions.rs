@@ -197,12 +197,13 @@ fn read_amendment(form: &mut Form<'_>, group: &Group, motion: &Proposal) -> NewA
         form.preset("text", text);
     }
     let text = form.optional(|form| form.lines("text", MAX_NOTES));
+    let reason = form.optional(|form| form.lines("amendment-reason", MAX_NOTES));
     let is_linked = matches!(motion.content.text, TextView::Linked { .. });
     NewAmendment {
         title,
         text: text.or_else(|| (!is_linked).then(String::new)),
         amount,
         leave_out,
-        reason: form.optional(|form| form.lines("amendment-reason", MAX_NOTES)),
+        reason,
     }
 }

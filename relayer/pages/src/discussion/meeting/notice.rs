@@ -76,7 +76,6 @@ pub(crate) async fn text(req: &RequestContext, group: &Group, id: i64) -> Result
             .map(|first| say!(words, "meeting-moved-from", at = words.full_moment(first))),
     );
     head.extend(wording::venue(req, &meeting));
-    head.push(req.zone_note());
     let mut parts = vec![head.join("\n")];
     let agenda = record.agenda(group, &meeting);
     parts.extend((!agenda.is_empty()).then(|| req.t("meeting-agenda")));
@@ -91,6 +90,10 @@ pub(crate) async fn text(req: &RequestContext, group: &Group, id: i64) -> Result
             match proposal.is_undecided() {
                 true => lines.extend(wording::voting_times(req, proposal)),
                 false => lines.push(status::cell(req, proposal).text),
+            }
+            for amendment in meetings::amendments_to(group, proposal) {
+                lines.push(String::new());
+                lines.extend(wording::of_amendment(req, group, amendment));
             }
         }
         parts.push(lines.join("\n"));

@@ -1,7 +1,7 @@
 //! Words a meeting and its items as plain text, for its notice and its minutes.
 
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{Origin, ProposalSpec, Text, TextView};
+use folkmoot_api::msg::{Origin, Text, TextView};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Outcome;
 use folkmoot_services::meetings::{AgendaEntry, Meeting, Subject};
@@ -52,19 +52,36 @@ pub(crate) fn of_proposal(req: &RequestContext, group: &Group, proposal: &Propos
     lines(req, home, text, &content.actions)
 }
 
-/// Like [`of_proposal`], for the wording that an amendment suggests.
+/// Says who suggested an amendment, followed by the wording that it would give its motion.
 pub(crate) fn of_amendment(
     req: &RequestContext,
     group: &Group,
-    wording: &ProposalSpec,
+    amendment: &Proposal,
 ) -> Vec<String> {
+    let Some((_, wording)) = amendment.amends() else {
+        return Vec::new();
+    };
+    let name = proposer(req, group, amendment).unwrap_or_default();
+    let head = vec![
+        say!(
+            req.words,
+            "minutes-amendment",
+            name = name,
+            proposal = amendment.view.proposal
+        ),
+        format!(
+            "{}: {}",
+            req.t("field-title"),
+            req.words.foreign(&wording.title)
+        ),
+    ];
     let text = match &wording.text {
         Text::Stored(text) | Text::Carried(text) | Text::Linked { uri: text, .. } => {
             Some(text.as_str())
         }
         Text::None => None,
     };
-    lines(req, group, text, &wording.actions)
+    [head, lines(req, group, text, &wording.actions)].concat()
 }
 
 fn lines(

@@ -186,6 +186,9 @@ impl Link {
         mut statements: &'a [SignedStatement],
     ) -> Result<&'a [SignedStatement], LinkError> {
         while let Some((first, rest)) = statements.split_first() {
+            if self.is_next(first) {
+                break;
+            }
             let received = self.proxy().received(hash(&first.statement)).await;
             if received.map_err(local)?.is_none() {
                 break;
@@ -193,6 +196,14 @@ impl Link {
             statements = rest;
         }
         Ok(statements)
+    }
+
+    /// Whether a statement follows the last accepted one, and so can't be a repeat.
+    fn is_next(&self, signed: &SignedStatement) -> bool {
+        let Ok(statement) = Statement::parse(&signed.statement) else {
+            return false;
+        };
+        self.with(|state| !state.is_stale && state.position.accepted.hash == statement.previous)
     }
 
     fn note_delivery(&self, delivered: Result<(), Stop>) {

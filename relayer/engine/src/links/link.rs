@@ -52,8 +52,20 @@ pub(super) struct Link {
     pub upkeep: AsyncMutex<UpkeepMemory>,
     pub calling: AsyncMutex<()>,
     pub receiving: AsyncMutex<()>,
+    pub signing: AsyncMutex<()>,
     /// Keeps an older answer of the chain from replacing a newer one.
     reading: AsyncMutex<()>,
+}
+
+/// Marks a link's state as stale if reading it fails or is cancelled.
+struct Unfinished<'a>(Option<&'a Link>);
+
+impl Drop for Unfinished<'_> {
+    fn drop(&mut self) {
+        if let Some(link) = self.0 {
+            link.with(|state| state.is_stale = true);
+        }
+    }
 }
 
 impl Link {
@@ -76,6 +88,7 @@ impl Link {
             upkeep: AsyncMutex::new(UpkeepMemory::new(None)),
             calling: AsyncMutex::default(),
             receiving: AsyncMutex::default(),
+            signing: AsyncMutex::default(),
             reading: AsyncMutex::default(),
         }
     }
@@ -159,16 +172,40 @@ impl Link {
         })
     }
 
+    /// Notes that the proxy may have changed in the block at this height.
+    pub(super) fn touch(&self, height: u64) {
+        self.with(|state| state.is_stale |= height > state.written_at);
+        self.wake();
+    }
+
+    /// Like [`Self::read_chain`], but only if a block has touched the proxy since the last read.
+    pub(super) async fn read_changes(&self) -> Result<(), LinkError> {
+        match self.with(|state| state.is_stale) {
+            true => self.read_chain().await,
+            // Another task may still be reading them.
+            false => {
+                drop(self.reading.lock().await);
+                Ok(())
+            }
+        }
+    }
+
     /// Updates the state from the proxy.
     pub(super) async fn read_chain(&self) -> Result<(), LinkError> {
         let reading = self.reading.lock().await;
-        let view = self.proxy().link().await.map_err(local)?;
+        self.with(|state| state.is_stale = false);
+        let mut unfinished = Unfinished(Some(self));
         let position = self.proxy().position().await.map_err(local)?;
-        self.with(|state| {
-            state.stage = view.stage;
-            state.partner_accounts = view.partner_accounts;
-            state.position = position;
-        });
+        // The stage and the keys change only together with the position.
+        if self.with(|state| state.position != position || state.partner_accounts.is_empty()) {
+            let view = self.proxy().link().await.map_err(local)?;
+            self.with(|state| {
+                state.stage = view.stage;
+                state.partner_accounts = view.partner_accounts;
+                state.position = position;
+            });
+        }
+        unfinished.0 = None;
         drop(reading);
         self.find_oldest_waiting().await
     }
@@ -231,8 +268,9 @@ impl Link {
             job = job.unless(check);
         }
         let written = writer.write(job).await;
-        if written.is_ok() {
+        if let Ok(included) = &written {
             self.read_chain().await?;
+            self.with(|state| state.written_at = included.height);
             self.wake();
         }
         Ok(written.map(drop))

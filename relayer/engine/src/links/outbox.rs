@@ -43,7 +43,7 @@ impl Link {
     /// Writes a message with this site's position, and with what the partner lacked according to its latest message.
     pub(super) async fn compose(&self) -> Result<SyncMessage, LinkError> {
         self.check_ready()?;
-        self.read_chain().await?;
+        self.read_changes().await?;
         let (position, reply, partner) = self.with(|state| {
             let position = state.position.clone();
             (position, state.reply.clone(), state.partner.clone())
@@ -213,6 +213,7 @@ impl Link {
         lowest_epoch: u64,
         epoch: u64,
     ) -> Result<Option<SignedStatement>, LinkError> {
+        let _signing = self.signing.lock().await;
         let store = &self.shared.store;
         let proxy = &self.own().proxy;
         let kept = store.signed(proxy, sent.number).await.map_err(local)?;

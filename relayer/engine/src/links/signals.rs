@@ -15,6 +15,8 @@ pub(crate) struct BlockNews {
     pub contracts: BTreeSet<String>,
     /// Whether blocks were skipped, so that any contract may have changed.
     pub is_partial: bool,
+    /// The last block's height.
+    pub height: u64,
     /// The last block's time, in Unix seconds.
     pub time: u64,
 }

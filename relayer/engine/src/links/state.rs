@@ -25,6 +25,10 @@ pub(super) struct State {
     pub stage: Stage,
     pub position: Position,
     pub partner_accounts: Vec<String>,
+    /// Whether the proxy may have changed since those three were read.
+    pub is_stale: bool,
+    /// The height of the link's own latest transaction, after which they were read.
+    pub written_at: u64,
     /// The number and time of the oldest statement that the partner lacks.
     pub oldest_waiting: Option<(u64, u64)>,
     /// The partner's latest message, without its statements, probes and attachments.
@@ -71,6 +75,8 @@ impl State {
             stage: Stage::Created,
             position: Position::default(),
             partner_accounts: Vec::new(),
+            is_stale: true,
+            written_at: 0,
             oldest_waiting: None,
             partner: None,
             reply: Reply::default(),
@@ -139,6 +145,8 @@ impl State {
 /// What the upkeep has done already. It is forgotten when the chain is rolled back.
 pub(super) struct UpkeepMemory {
     pub rollback: Option<Rollback>,
+    /// The height at which the upkeep last found everything done.
+    pub done_at: u64,
     /// This site's statements up to this number have been signed, and searched for notices.
     pub read_through: u64,
     /// The decisions that may still wait for the oversight group, each with the time of its first notice.
@@ -152,6 +160,7 @@ impl UpkeepMemory {
     pub(super) const fn new(rollback: Option<Rollback>) -> Self {
         Self {
             rollback,
+            done_at: 0,
             read_through: 0,
             notices: BTreeMap::new(),
             reported: BTreeSet::new(),

@@ -143,12 +143,15 @@ impl Transport {
         let mut blocks = self.signals.blocks.subscribe();
         let mut proxies = self.signals.proxies.subscribe();
         proxies.mark_changed();
+        // The engine may have read blocks since the links were loaded.
+        self.notify(None);
         let mut tasks = JoinSet::new();
         let mut running = BTreeSet::new();
         let mut reloads = tokio::time::interval(RELOAD_INTERVAL);
         reloads.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
         let is_shared = self.shared.engine.is_shared();
         let mut has_failed = false;
+        let mut rollback = None;
         loop {
             for link in self.all() {
                 if running.insert(link.own().proxy.clone()) {
@@ -166,6 +169,10 @@ impl Transport {
                 Some(Err(error)) = tasks.join_next() => return error.to_string(),
                 Ok(()) = proxies.changed() => {}
                 _ = reloads.tick() => {
+                    let latest = self.shared.context().pulse.rollback();
+                    if std::mem::replace(&mut rollback, latest.clone()) != latest {
+                        self.notify(None);
+                    }
                     if !is_shared && !has_failed && self.reload_sites().await.is_ok() {
                         continue;
                     }
@@ -182,7 +189,7 @@ impl Transport {
         }
     }
 
-    /// `None` stands for blocks that were missed.
+    /// `None` stands for blocks that were missed or undone.
     fn notify(&self, news: Option<&BlockNews>) {
         let is_touched = |address: &String| {
             news.is_none_or(|news| news.is_partial || news.contracts.contains(address))
@@ -191,8 +198,11 @@ impl Transport {
         for link in self.all() {
             let own = link.own();
             let is_due = time >= link.upkeep_at.load(Ordering::Relaxed);
+            if news.is_none() {
+                link.with(|state| state.written_at = 0);
+            }
             if is_touched(&own.proxy) {
-                link.wake();
+                link.touch(news.map_or(u64::MAX, |news| news.height));
             }
             if is_due || is_touched(&own.proxy) || is_touched(&own.group) {
                 link.upkeep_due.notify_one();

@@ -66,8 +66,12 @@ impl Link {
     }
 
     async fn upkeep_steps(&self, memory: &mut UpkeepMemory) -> Result<(), LinkError> {
+        let chain = self.context().client.status().await.map_err(local)?;
+        if chain.height == memory.done_at && !self.needs_epoch() {
+            return Ok(());
+        }
         self.read_chain().await?;
-        let time = self.context().client.status().await.map_err(local)?.time;
+        let time = chain.time;
         let now = self.now();
         let (stage, is_active) = self.with(|state| (state.stage, state.is_active(now)));
         let interval = if is_active {
@@ -109,7 +113,9 @@ impl Link {
             memory.profiles.spend(1, time);
         }
         self.sign_new_statements(memory).await?;
-        reported
+        reported?;
+        memory.done_at = chain.height;
+        Ok(())
     }
 
     /// The caller holds the upkeep's lock.

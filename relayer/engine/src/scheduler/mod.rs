@@ -384,6 +384,7 @@ impl Scheduler {
         self.rechecks.mark_due(&mut self.tracker, &new.blocks, now);
         let mut news = BlockNews {
             is_partial: new.is_partial,
+            height: self.follower.next_height().saturating_sub(1),
             time: self.follower.last_time(),
             ..BlockNews::default()
         };

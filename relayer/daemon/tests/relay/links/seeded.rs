@@ -7,6 +7,7 @@ use std::ops::Range;
 use cosmwasm_std::HexBinary;
 use folkmoot_group::msg::{Cast, ProposalView, Verdict};
 use folkmoot_rules::{Choice, Signal, Status, UpstreamBallot};
+use futures::StreamExt;
 
 use super::gate::{Dice, Mode};
 use super::sites::{Backup, Site, describe, settle, sync, until, wait};
@@ -250,31 +251,37 @@ async fn run(venture: &mut Venture, seed: u64) {
     let paid = run.check().await;
     let received = run.venture.town.world.balance(&caterer).await - balance;
     assert_eq!(received, paid, "{}", run.log);
-    // Each run starts with no open question, and a fresh quota.
-    wait(&venture.sites(), 8).await;
-    settle(&venture.sites()).await;
+    // A link's quota is for one day.
+    if seed % 5 == 4 {
+        wait(&venture.sites(), 1).await;
+        settle(&venture.sites()).await;
+    }
 }
 
-async fn run_all(seeds: Range<u64>) {
-    for first in seeds.clone().step_by(usize::try_from(BATCH).unwrap()) {
-        let mut venture = Venture::linked().await;
-        for seed in first..seeds.end.min(first + BATCH) {
-            println!("seed {seed}");
-            Box::pin(run(&mut venture, seed)).await;
-        }
+async fn run_batch(seeds: Range<u64>) {
+    let mut venture = Venture::linked().await;
+    for seed in seeds {
+        println!("seed {seed}");
+        Box::pin(run(&mut venture, seed)).await;
     }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_vote_is_lost_doubled_or_moved_and_no_payment_is_doubled() {
-    Box::pin(run_all(0..3)).await;
+    Box::pin(run_batch(0..2)).await;
 }
 
 /// `FOLKMOOT_LINK_SEEDS=40..60` picks other seeds.
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test(flavor = "multi_thread")]
 #[ignore = "takes minutes; .ci/full runs it"]
 async fn five_hundred_runs() {
     let seeds = std::env::var("FOLKMOOT_LINK_SEEDS").unwrap_or_else(|_| "0..500".to_owned());
     let (first, end) = seeds.split_once("..").unwrap();
-    Box::pin(run_all(first.parse().unwrap()..end.parse().unwrap())).await;
+    let end: u64 = end.parse().unwrap();
+    let starts = (first.parse().unwrap()..end).step_by(usize::try_from(BATCH).unwrap());
+    let cores = std::thread::available_parallelism().unwrap().get();
+    let batch = |first: u64| Box::pin(run_batch(first..end.min(first + BATCH)));
+    futures::stream::iter(starts)
+        .for_each_concurrent(cores, batch)
+        .await;
 }

@@ -188,7 +188,8 @@ impl Site {
         let proposal = proposal(&title, actions);
         let propose = ExecuteMsg::Propose { proposal };
         self.world.call("Ann", group, &propose).await.unwrap();
-        let latest = self.latest(group).await;
+        let contract = self.world.contract(group);
+        let latest = contract.latest_proposals(5).await.unwrap();
         let id = latest
             .iter()
             .find(|view| view.title == title)
@@ -215,7 +216,7 @@ impl Site {
     /// Returns a group's latest proposals, newest first.
     pub async fn latest(&self, group: &str) -> Vec<ProposalView> {
         let contract = self.world.contract(group);
-        contract.latest_proposals(12).await.unwrap()
+        contract.latest_proposals(10).await.unwrap()
     }
 
     /// Votes on each mirror that still takes a vote, and returns those mirrors.

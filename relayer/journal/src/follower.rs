@@ -178,6 +178,9 @@ impl Follower {
         self.read_blocks().await?;
         let all: BTreeSet<String> = self.groups.keys().chain(groups).cloned().collect();
         for group in &all - &self.excluded {
+            if self.proxies.is_recognised(&group) {
+                continue;
+            }
             if let Some(failure) = self
                 .failures
                 .get_mut(&group)
@@ -189,6 +192,11 @@ impl Follower {
             match self.refresh(&group).await {
                 Ok(()) => drop(self.failures.remove(&group)),
                 Err(JournalError::Chain(error)) => {
+                    // A relayer follows proxies too.
+                    if !error.is_retry() && self.proxies.recognise(&self.client, &group).await {
+                        self.failures.remove(&group);
+                        continue;
+                    }
                     let is_lost = !error.is_retry() && self.is_lost(&group).await;
                     if !is_lost {
                         warn!(group, %error, "the journal can't read a group");

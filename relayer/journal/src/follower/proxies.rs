@@ -24,6 +24,8 @@ pub(super) struct Proxies {
     contracts: BTreeMap<String, Contract>,
     /// Contracts that are known not to be proxies.
     others: BTreeSet<String>,
+    /// Proxies that the follower was asked to follow as groups.
+    recognised: BTreeSet<String>,
 }
 
 struct Contract {
@@ -35,6 +37,19 @@ struct Contract {
 }
 
 impl Proxies {
+    /// Checks whether a contract that didn't answer as a group is a proxy, and remembers it if so.
+    pub(super) async fn recognise(&mut self, client: &Client, address: &str) -> bool {
+        let link: Result<LinkView, _> = client.smart(address, &ProxyQuery::Link {}).await;
+        if link.is_ok() {
+            self.recognised.insert(address.to_owned());
+        }
+        link.is_ok()
+    }
+
+    pub(super) fn is_recognised(&self, address: &str) -> bool {
+        self.recognised.contains(address)
+    }
+
     /// Marks the proxies that a block has changed.
     pub(super) fn observe(&mut self, block: &BlockView) {
         if self.contracts.is_empty() {

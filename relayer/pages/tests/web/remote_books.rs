@@ -20,7 +20,7 @@ async fn a_partner_pays_in_records_confirms_and_leaves_from_its_own_site() {
     sites.settles().await;
     sue.open("/").await.lacks(PAY_SHARE).lacks(CONFIRM);
     let money = at(&country.venture, "treasury");
-    let own_entry = form(sue.open(&money).await, "confirm-entry");
+    let own_entry = form(sue.open(&money).await, "discard-entry").replace("discard", "confirm");
     sue.send(&own_entry, &[])
         .await
         .shows(403, "Somebody else must confirm");

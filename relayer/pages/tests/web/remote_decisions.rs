@@ -40,7 +40,8 @@ async fn a_member_proposes_and_votes_at_home_and_sees_sent_until_the_vote_is_cou
     swimmers[1]
         .open(&overview)
         .await
-        .lacks("confirmed this yet");
+        .lacks("confirmed this yet")
+        .lacks("out of date");
     swimmers[2].open("/").await.shows(200, "A barbecue");
     let mail = country.club.mail().await.concat();
     assert!(mail.contains("A barbecue"), "{mail}");
@@ -50,7 +51,7 @@ async fn a_member_proposes_and_votes_at_home_and_sees_sent_until_the_vote_is_cou
     let sue = swimmers[1].open(&here).await;
     sue.shows(200, "By the lake").shows(200, "id=\"form-vote\"");
     sue.shows(200, "last heard from")
-        .shows(200, "vote: Yes")
+        .shows(200, "vote: yes")
         .lacks("Hana");
     dump("joint", sue);
 
@@ -324,7 +325,6 @@ async fn a_name_crosses_with_a_shared_comment_and_goes_when_that_is_erased() {
         .send("round", &[("question", "Which lake?")])
         .await;
     sites.settles().await;
-    sue.open("/").await.shows(200, "Hugolina (Hikers): ");
     sue.open(&here)
         .await
         .shows(200, "<strong>Hugolina</strong>");
@@ -347,6 +347,7 @@ async fn a_name_crosses_with_a_shared_comment_and_goes_when_that_is_erased() {
     hana.open(&hana.path.clone())
         .await
         .shows(200, "The quiet one");
+    hugo.open("/").await.shows(200, "Suzanna (Swimmers): ");
     let replies = between(&hugo.open(&there).await.html, "class=\"replies", "<details");
     assert!(
         replies.contains("Plenty of it") && replies.contains("Suzanna"),
@@ -430,8 +431,8 @@ async fn add_secretive_club(sites: &mut TwoSites) -> [Browser; 3] {
         country.signed_in("Ida").await,
     ];
     for (page, fields) in [
-        ("propose/bylaws", &bylaws[..]),
         ("propose/tellers", &tellers[..]),
+        ("propose/bylaws", &bylaws[..]),
     ] {
         members[0].open(&country.club.at(page)).await;
         country
@@ -439,15 +440,24 @@ async fn add_secretive_club(sites: &mut TwoSites) -> [Browser; 3] {
             .while_polling(members[0].send("review", fields))
             .await;
         country.club.while_polling(members[0].sign()).await;
-        if page == "propose/bylaws" {
+        sites.wait(1).await;
+        let proposal = country.newest(&country.swimmers).await;
+        if !members[0]
+            .open(&proposal)
+            .await
+            .html
+            .contains("id=\"form-vote\"")
+        {
             sites.wait(7 * DAY).await;
         }
         country.decide(&country.swimmers, &mut others, "yes").await;
         country.decide(&country.swimmers, &mut members, "yes").await;
         sites.wait(14 * DAY).await;
         sites.wait(1).await;
+        if page == "propose/tellers" {
+            country.club.sets_up_tellers().await;
+        }
     }
-    country.club.sets_up_tellers().await;
     members
 }
 

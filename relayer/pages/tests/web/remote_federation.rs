@@ -1,5 +1,7 @@
 //! A federation on three sites: the Rowers' site has the league, the Hikers' the venture, and the Swimmers' only a club.
 
+use std::pin::Pin;
+
 use super::paired::press_answer;
 use super::partners::BARBECUE;
 use super::remote_steps::{SENT, assert_pages_work, delete_own_comment, dump};
@@ -7,12 +9,23 @@ use super::two_sites::{TwoSites, settle_sites};
 use super::venture::{Venture, at};
 use super::{Browser, between};
 
-async fn pass_a_second(sites: &[&Venture]) {
-    settle_sites(sites).await;
-    for site in sites {
-        site.club.world.advance(1).await;
-    }
-    settle_sites(sites).await;
+/// Steps are boxed, because three sites' futures would overflow a test's stack.
+type Step<'a> = Pin<Box<dyn Future<Output = ()> + 'a>>;
+
+fn pass_a_second<'a>(sites: &'a [&'a Venture]) -> Step<'a> {
+    Box::pin(async move {
+        settle_sites(sites).await;
+        for site in sites {
+            site.club.world.advance(1).await;
+        }
+        settle_sites(sites).await;
+    })
+}
+
+fn agree<'a>(site: &'a Venture, club: &'a str, voters: &'a mut [Browser]) -> Step<'a> {
+    Box::pin(async move {
+        site.decide(club, voters, "yes").await;
+    })
 }
 
 /// Returns the address of the league's copy on a member's site.
@@ -20,6 +33,43 @@ async fn league_of(member: &mut Browser) -> String {
     let html = &member.open("/groups").await.shows(200, "Lake League").html;
     let (before, _) = html.split_once("Lake League").unwrap();
     between(before.rsplit_once("href=").unwrap().1, "/groups/", "\"").to_owned()
+}
+
+/// The members of the Hikers, the Swimmers and the Rowers.
+type Clubs<'a> = (&'a mut [Browser], &'a mut [Browser], &'a mut [Browser]);
+
+/// Has the venture on the second of the `upper` sites join a league with the Rowers. Returns the league's address.
+async fn federate(
+    upper: &TwoSites,
+    country: &Venture,
+    club: &str,
+    (hikers, swimmers, rowers): Clubs<'_>,
+) -> String {
+    let TwoSites {
+        town: lake,
+        country: town,
+    } = upper;
+    let all = [lake, town, country];
+    let terms = [("name", "Lake League"), ("partner-1", "Summer Committee")];
+    let plan = lake.plan(&mut rowers[0], club, &terms).await;
+    let link = upper.carry_link(&mut hikers[0], &plan).await;
+    hikers[0]
+        .open(&format!("{link}?group={}", town.venture))
+        .await;
+    let copy = press_answer(&mut hikers[0]).await;
+    upper.put_to_vote(town, &mut hikers[0], &copy).await;
+    upper.put_to_vote(lake, &mut rowers[0], &plan).await;
+    pass_a_second(&all).await;
+    agree(town, &town.hikers, hikers).await;
+    agree(country, &country.swimmers, swimmers).await;
+    agree(lake, club, rowers).await;
+    pass_a_second(&all).await;
+    upper
+        .until(&mut rowers[0], &plan.page, "Everybody has agreed")
+        .await;
+    let league = Venture::started(&mut rowers[0], &plan).await;
+    pass_a_second(&all).await;
+    league
 }
 
 #[tokio::test]
@@ -36,31 +86,28 @@ async fn the_middle_site_relays_proposals_comments_erasures_and_votes() {
         town: lake,
         country: town,
     } = &upper;
-    let all = [lake, town, &country];
-    let terms = [("name", "Lake League"), ("partner-1", "Summer Committee")];
-    let plan = lake.plan(&mut rowers[0], &club, &terms).await;
-    let link = upper.carry_link(&mut hikers[0], &plan).await;
-    hikers[0]
-        .open(&format!("{link}?group={}", town.venture))
-        .await;
-    let copy = press_answer(&mut hikers[0]).await;
-    upper.put_to_vote(town, &mut hikers[0], &copy).await;
-    upper.put_to_vote(lake, &mut rowers[0], &plan).await;
-    pass_a_second(&all).await;
-    town.decide(&town.hikers, &mut hikers, "yes").await;
-    country
-        .decide(&country.swimmers, &mut swimmers, "yes")
-        .await;
-    lake.decide(&club, &mut rowers, "yes").await;
-    pass_a_second(&all).await;
-    upper
-        .until(&mut rowers[0], &plan.page, "Everybody has agreed")
-        .await;
-    let league = Venture::started(&mut rowers[0], &plan).await;
-    pass_a_second(&all).await;
+    let members = (&mut hikers[..], &mut swimmers[..], &mut rowers[..]);
+    let league = Box::pin(federate(&upper, &country, &club, members)).await;
 
+    let members = (&mut hikers[..], &mut swimmers[..], &mut rowers[..]);
+    Box::pin(work_together(
+        [lake, town, &country],
+        &league,
+        &club,
+        members,
+    ))
+    .await;
+}
+
+async fn work_together(
+    all: [&Venture; 3],
+    league: &str,
+    club: &str,
+    (hikers, swimmers, rowers): Clubs<'_>,
+) {
+    let [lake, town, country] = all;
     let there = lake
-        .submit(&mut rowers[0], &league, "statement", &BARBECUE)
+        .submit(&mut rowers[0], league, "statement", &BARBECUE)
         .await;
     rowers[1]
         .open(&there)
@@ -83,11 +130,9 @@ async fn the_middle_site_relays_proposals_comments_erasures_and_votes() {
         .shows(200, "<strong>Sue</strong>");
     delete_own_comment(&mut rowers[1]).await;
 
-    lake.decide(&club, &mut rowers, "yes").await;
-    town.decide(&town.hikers, &mut hikers, "yes").await;
-    country
-        .decide(&country.swimmers, &mut swimmers, "yes")
-        .await;
+    agree(lake, club, rowers).await;
+    agree(town, &town.hikers, hikers).await;
+    agree(country, &country.swimmers, swimmers).await;
     pass_a_second(&all).await;
     for (member, path) in [(&mut rowers[1], &there), (&mut swimmers[1], &here)] {
         member.open(path).await.shows(200, "Passed").lacks(SENT);
@@ -99,7 +144,7 @@ async fn the_middle_site_relays_proposals_comments_erasures_and_votes() {
         );
     }
     dump("league", &swimmers[1]);
-    for site in [town, &country] {
+    for site in [town, country] {
         assert!(!site.club.stores("Any tofu?").await && !site.club.stores("Roberta").await);
     }
 
@@ -111,13 +156,11 @@ async fn the_middle_site_relays_proposals_comments_erasures_and_votes() {
         .await;
     pass_a_second(&all).await;
     assert!(!lake.club.stores("In June").await);
-    town.decide(&town.hikers, &mut hikers, "yes").await;
-    country
-        .decide(&country.swimmers, &mut swimmers, "yes")
-        .await;
+    agree(town, &town.hikers, hikers).await;
+    agree(country, &country.swimmers, swimmers).await;
     pass_a_second(&all).await;
     rowers[1]
-        .open(&at(&league, "proposals/2"))
+        .open(&at(league, "proposals/2"))
         .await
         .shows(200, "A regatta")
         .shows(200, "In June");

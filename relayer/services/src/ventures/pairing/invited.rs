@@ -373,25 +373,30 @@ pub async fn prepare(cx: Context<'_>, host: &impl Host, pairing: &Pairing) -> Re
         .create(&link.terms, link.salt.as_bytes())
         .await;
     created.map_err(explain)?;
-    if before.denom.is_some() && !has_books(host, &before, original.number, link).await {
-        return Ok(());
+    if before.denom.is_some() {
+        // A share can't be paid until the joint group's signed books have arrived, and ask for it.
+        let Some(books) = joint_books(host, link).await else {
+            return Ok(());
+        };
+        let number = original.number;
+        let is_holder = before.address_of(number) == Some(books.account_holder.as_str());
+        if before.denom.as_ref() != Some(&books.denom)
+            || is_holder != (before.account_holder == number)
+        {
+            return close(cx, pairing, Closure::Mismatch).await.map(drop);
+        }
+        let requested = books.partners.first().map(|own| own.requested);
+        let share = before.partners.get(number).map(|own| own.share);
+        if requested.unwrap_or_default() != share.unwrap_or_default() {
+            return Ok(());
+        }
     }
     let mut plan = before.clone();
     plan.mark_ready(INVITER);
     store::save(cx.db, Some(&before), &plan).await
 }
 
-/// Whether the joint group's signed books have arrived, and ask for what the offer says. A share can't be paid before.
-async fn has_books(host: &impl Host, plan: &Plan, number: usize, link: &RemoteLink) -> bool {
-    let (Some(client), Some(partner)) = (host.chain(), plan.partners.get(number)) else {
-        return false;
-    };
-    let books = client.smart(link.proxy(), &ProxyQuery::JointBooks {}).await;
-    books.is_ok_and(|books: JointBooks| {
-        let requested = books.partners.first().map(|own| own.requested);
-        let is_holder = partner.group.as_ref() == Some(&books.account_holder);
-        plan.denom.as_ref() == Some(&books.denom)
-            && requested.unwrap_or_default() == partner.share
-            && is_holder == (plan.account_holder == number)
-    })
+async fn joint_books(host: &impl Host, link: &RemoteLink) -> Option<JointBooks> {
+    let query = ProxyQuery::JointBooks {};
+    host.chain()?.smart(link.proxy(), &query).await.ok()
 }

@@ -220,7 +220,7 @@ async fn a_used_expired_altered_or_withdrawn_invitation_makes_no_link() {
     let mut sites = TwoSites::start().await;
     let ([mut hana, ..], [mut sam, mut sue, _]) = Box::pin(sites.add_clubs()).await;
     let TwoSites { town, country } = &sites;
-    let three = [&TERMS[..], &[("partner-2", "Rowers")]].concat();
+    let three = [&TERMS[..], &[("rows", "2"), ("partner-2", "Rowers")]].concat();
     let plan = town.plan(&mut hana, &town.hikers, &three).await;
     let link = &plan.links[0];
 

@@ -24,7 +24,7 @@ export const MAX_CLICKS = 55;
  * @returns {Promise<Clubs>}
  */
 export async function members(outdoorsSite, swimmersSite) {
-  const visitors = (site, ...names) => Promise.all(names.map((name) => Visitor.new(name, site)));
+  const visitors = (site, ...names) => Promise.all(names.map((name) => Visitor.new(name, site, [outdoorsSite])));
   const outdoors = await visitors(outdoorsSite, 'Maya Okafor', 'Nils Berg', 'Olga Petrov', 'Pablo Ruiz', 'Quinn Hale', 'Rosa Lind');
   const swimmers = await visitors(swimmersSite, 'Joe Marsh', 'Kim Tanaka', 'Lena Fox', 'Ivo Novak');
   return { outdoors, swimmers, majorities: [...outdoors.slice(0, 4), ...swimmers.slice(0, 3)] };

@@ -26,8 +26,13 @@ export function noteJargon(place, text) {
 }
 
 export class Visitor {
-  static async new(name, site) {
-    const person = await Person.new(passkey(name), site);
+  /**
+   * @param {string} name
+   * @param {string} site
+   * @param {string[]} [otherSites] Further origins that the visitor will open.
+   */
+  static async new(name, site, otherSites = []) {
+    const person = await Person.new(passkey(name), site, { otherSites });
     return Object.assign(new Visitor(), { name, email: `${name.split(' ')[0].toLowerCase()}@example.org`, person, page: person.page });
   }
 

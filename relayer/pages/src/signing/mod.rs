@@ -6,6 +6,7 @@ mod browser_key;
 mod buttons;
 mod card;
 pub(crate) mod challenge;
+mod crossing;
 mod prepare;
 mod proposing;
 mod receipt;

@@ -8,6 +8,7 @@ use folkmoot_protocol::intake::{Receipt, ReceiptState};
 use folkmoot_rules::SeatId;
 use folkmoot_words::say;
 
+use super::crossing::Crossing;
 use super::request::{SigningKind, SigningRequest};
 use super::screens::{ReceiptScreen, State};
 use crate::error::Refusal;
@@ -96,15 +97,23 @@ pub(crate) async fn receipt(req: &RequestContext) -> Reply {
             }
         },
         download: (receipt.proof.as_ref()).map(|_| format!("/api/v1/receipts/{id}")),
-        recorded: (state == State::Counted).then(|| match (receipt.height, receipt.proposal) {
-            (None, _) => req.t("receipt-carried"),
-            (Some(height), None) => say!(words, "receipt-done-in", height = height),
-            (Some(height), Some(_)) => say!(words, "receipt-counted-in", height = height),
-        }),
+        recorded: (state == State::Counted).then(|| recorded(req, &receipt)),
         facts: facts(req, &receipt),
     };
-    screen.show_on(&mut page);
+    let carried = request.as_ref().filter(|_| state == State::Counted);
+    match carried.and_then(|request| Crossing::of(req, &model, request)) {
+        Some(crossing) => screen.show_crossing(&mut page, crossing),
+        None => screen.show_on(&mut page),
+    }
     page.finish()
+}
+
+fn recorded(req: &RequestContext, receipt: &Receipt) -> String {
+    match (receipt.height, receipt.proposal) {
+        (None, _) => req.t("receipt-carried"),
+        (Some(height), None) => say!(req.words, "receipt-done-in", height = height),
+        (Some(height), Some(_)) => say!(req.words, "receipt-counted-in", height = height),
+    }
 }
 
 const fn state_of(receipt: &Receipt) -> State {

@@ -2,6 +2,7 @@
 
 use askama::Template;
 
+use super::crossing::Crossing;
 use crate::request::RequestContext;
 use crate::ui::{
     Alert, Avatar, Buttons, Facts, Figure, Form, Icon, Link, Live, Page, Text, WalletButtons,
@@ -129,7 +130,25 @@ impl ReceiptScreen<'_> {
     const POLL_SECONDS: u32 = 2;
 
     pub(super) fn show_on(&self, page: &mut Page<'_>) {
-        let every = (self.state == State::Received).then_some(Self::POLL_SECONDS);
+        self.show(page, self.state == State::Received);
+    }
+
+    /// Like [`Self::show_on`], for a proposal that this site has passed on to another.
+    pub(super) fn show_crossing(mut self, page: &mut Page<'_>, crossing: Crossing) {
+        let is_pending = matches!(crossing, Crossing::OnItsWay(_));
+        match crossing {
+            Crossing::OnItsWay(sentence) => self.summary = Some(sentence),
+            Crossing::Opened(link) => self.links.insert(0, link),
+            Crossing::Refused(sentence, link) => {
+                self.summary = Some(sentence);
+                self.links.insert(0, link);
+            }
+        }
+        self.show(page, is_pending);
+    }
+
+    fn show(&self, page: &mut Page<'_>, is_pending: bool) {
+        let every = is_pending.then_some(Self::POLL_SECONDS);
         let live = page.live_region(every, self);
         page.screen(&LiveScreen(live.with_state(self.state.as_str())));
     }

@@ -44,9 +44,10 @@ async fn with_approved_payment() -> (TwoSites, Members) {
 }
 
 /// Returns the joint group's movements in a page of attachments.
-fn movements(page: &mut Value) -> &mut Vec<Value> {
+fn movements<'a>(page: &'a mut Value, joint: &str) -> &'a mut Vec<Value> {
     let mut items = page["items"].as_array_mut().unwrap().iter_mut();
-    let found = items.find_map(|item| item.pointer_mut("/body/item/books/history/movements"));
+    let books = items.find(|item| item["body"]["item"]["books"]["group"] == joint);
+    let found = books.and_then(|item| item.pointer_mut("/body/item/books/history/movements"));
     found.unwrap().as_array_mut().unwrap()
 }
 
@@ -63,7 +64,7 @@ async fn the_account_holder_pays_only_what_it_can_confirm_and_only_once() {
     let honest = json!(town.shared_page().await);
     let lying = |change: fn(&mut Value)| {
         let mut page = honest.clone();
-        change(movements(&mut page).last_mut().unwrap());
+        change(movements(&mut page, &town.venture).last_mut().unwrap());
         page.to_string()
     };
 
@@ -94,6 +95,7 @@ async fn the_account_holder_pays_only_what_it_can_confirm_and_only_once() {
 }
 
 #[tokio::test]
+#[ignore = "opens hundreds of pages: .ci/full partners"]
 async fn no_changed_attachment_breaks_a_page() {
     let (sites, (_, [mut sam, ..])) = Box::pin(with_approved_payment()).await;
     let TwoSites { town, country } = &sites;

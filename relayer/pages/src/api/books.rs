@@ -118,10 +118,10 @@ async fn accept_handover(req: &RequestContext, step: BooksStep) -> Prepared {
 }
 
 async fn request_payment(req: &RequestContext, request: PaymentRequest) -> Prepared {
+    let repeat = books::receipt_warning(req.services(), req.group()?, &request);
     let order = books::request_payment(req.services(), req.group()?, request).await?;
-    let repeats = books::receipt_warnings(req.services(), req.group()?, &order.message);
     let mut prepared = prepare_with_records(req, &order.group, order.message).await?;
-    prepared.warnings.extend(repeats);
+    prepared.warnings.extend(repeat);
     Ok(prepared)
 }
 

@@ -263,14 +263,10 @@ async fn submit(
         ("amount", req.words.money(&Coin::new(request.amount, denom))),
         ("to", payee),
     ];
-    let order = books::request_payment(cx, group, request).await?;
-    let repeats = books::receipt_warnings(cx, group, &order.message);
-    summary.extend(
-        repeats
-            .into_iter()
-            .map(|warning| ("repeated-receipt", warning)),
-    );
-    sign(req, Ok(order), "act-spend-allowance", summary).await
+    let repeat = books::receipt_warning(cx, group, &request);
+    summary.extend(repeat.map(|warning| ("repeated-receipt", warning)));
+    let order = books::request_payment(cx, group, request).await;
+    sign(req, order, "act-spend-allowance", summary).await
 }
 
 pub(crate) async fn receipt(req: &RequestContext) -> Reply {

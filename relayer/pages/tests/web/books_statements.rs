@@ -129,12 +129,13 @@ async fn a_reworded_or_redated_row_is_not_new_income() {
             "2025-08-14,J SMITH 3 BO MARSH LANE,30.00",
             "2025-08-14,\"MARSH, BO\",30.00",
             "2025-08-14,CY J NUNEZ,30.00",
-            "2025-08-14,Ada Quill and Bo Marsh,30.00",
+            "2025-08-14,Dues of Ada Quill and Bo Marsh,30.00",
+            "2025-08-14,Rent,-30.00",
         ])
         .await;
     assert_eq!(
         column(&payers["rows"], "payer"),
-        json!([null, null, 3, 4, null])
+        json!([null, null, 3, 4, null, null])
     );
 }
 
@@ -161,9 +162,10 @@ async fn rows_are_matched_ticked_and_given_a_payer_one_by_one() {
             "2025-05-13,Grant,400.00",
             "2025-05-13,C N,20.00",
             "2025-05-13,Not ours,9.00",
+            "2025-05-13,Rent,-1.00",
         ])
         .await;
-    assert_states(&may, &["question", "new", "new", "new"]);
+    assert_states(&may, &["question", "new", "new", "new", "new"]);
     let entries = column(&may["rows"][0]["entries"], "id");
     let too_few = json!({ "id": id(&may, 0), "change": { "matches": [entries[0]] } });
     let problem = books
@@ -197,7 +199,7 @@ async fn rows_are_matched_ticked_and_given_a_payer_one_by_one() {
     books.confirm().await;
     change(&books, id(&may, 0), json!({ "matches": entries })).await;
     let done = change(&books, id(&may, 3), json!("leave_out")).await;
-    assert_states(&done, &["matched", "matched", "matched", "left_out"]);
+    assert_states(&done, &["matched", "matched", "matched", "left_out", "new"]);
     assert_eq!(done["comparison"]["absent"], json!([]));
     assert_eq!(books.balance().await, "53000");
 }

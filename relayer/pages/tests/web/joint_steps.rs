@@ -53,7 +53,14 @@ pub(super) async fn import<'b>(
 ) -> &'b mut Browser {
     let day = today(treasurer, club).await;
     let statement = format!("Date,Text,Amount,Balance\n{day},Transfer,{amount},{balance}\n");
-    upload(treasurer, &[("form", "import-statement")], &statement).await
+    upload(treasurer, &[("form", "import-statement")], &statement).await;
+    // One positive amount doesn't show which way the bank writes its signs.
+    if treasurer.html.contains("form-answer-reader") {
+        treasurer
+            .send("answer-reader", &[("answer", "positive-is-in")])
+            .await;
+    }
+    treasurer
 }
 
 pub(super) async fn assert_bank_agrees(

@@ -1,7 +1,7 @@
 //! Words the questions and errors of the statement reader, and applies the treasurer's answers.
 
 use folkmoot_input::statement::{
-    Column, DateOrder, Doubt, Layout, LeftOut, Meaning, ReadError, Reason, Signs,
+    Column, DateOrder, Doubt, Layout, LeftOut, Meaning, ReadError, Reason, Role, Signs,
 };
 use folkmoot_input::{DecodeError, WorkbookError};
 use folkmoot_words::{Words, say};
@@ -124,6 +124,17 @@ pub(super) fn question(
             )
         }
         Doubt::DecimalMark { cell } => say!(words, "doubt-decimal-mark", cell = words.quoted(cell)),
+        Doubt::Word { column, word, .. } if word.is_empty() => {
+            say!(
+                words,
+                "doubt-blank",
+                column = column_name(words, columns, *column)
+            )
+        }
+        // Nothing but the oldest row's date and amount says which way its money went.
+        Doubt::Word { column, word, .. } if layout.roles.get(*column) == Some(&Role::Amount) => {
+            say!(words, "doubt-direction", row = words.quoted(word))
+        }
         Doubt::Word { column, word, .. } => {
             say!(
                 words,

@@ -71,7 +71,7 @@ pub use payments::{is_unpaid, mark_paid, receipt, require_payer};
 pub use records::Payment;
 pub use report::{ReportMonth, ReportQuery, ReportRow, YearReport, year_report};
 pub use request::{
-    allowances, can_pay_group, erase_payee_names, payment_proposal, receipt_warnings,
+    allowances, can_pay_group, erase_payee_names, payment_proposal, receipt_warning,
     request_payment,
 };
 pub use review::{record_rows, statement_view, update_row};

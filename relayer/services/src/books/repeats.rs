@@ -84,6 +84,16 @@ impl Receipts {
 /// Warns if the request with this address has the receipt of an approved payment, or of another open request.
 pub(super) fn of_request(cx: Context<'_>, group: &Group, address: &str) -> Option<String> {
     let digest = Payment::find(cx, group, address)?.receipt_digest?;
+    of_receipt(cx, group, &digest, address)
+}
+
+/// `address` is that of the receipt's own request, which isn't a repeat while it is open.
+pub(super) fn of_receipt(
+    cx: Context<'_>,
+    group: &Group,
+    digest: &str,
+    address: &str,
+) -> Option<String> {
     let Receipts(approved) = Receipts::of(cx, group, &HashSet::new());
     let actions = group
         .unfinished()

@@ -92,25 +92,11 @@ pub async fn request_payment(
     ))
 }
 
-/// Returns the warnings about the receipt of a message that [`request_payment`] has built.
-pub fn receipt_warnings(cx: Context<'_>, group: &Group, message: &ExecuteMsg) -> Vec<String> {
-    let mut actions = match message {
-        ExecuteMsg::SpendAllowance { to, .. } => {
-            return Vec::from_iter(repeats::of_request(cx, group, to));
-        }
-        ExecuteMsg::Propose { proposal } | ExecuteMsg::ProposeUpstream { proposal, .. } => {
-            &proposal.actions
-        }
-        _ => return Vec::new(),
-    };
-    while let [Action::ProposeUpstream { proposal, .. }] = actions.as_slice() {
-        actions = &proposal.actions;
-    }
-    let warnings = actions.iter().filter_map(|action| match action {
-        Action::Spend { to, .. } => repeats::of_request(cx, group, to),
-        _ => None,
-    });
-    warnings.collect()
+/// Warns if a request that is about to be made has a receipt that was used before.
+pub fn receipt_warning(cx: Context<'_>, group: &Group, request: &PaymentRequest) -> Option<String> {
+    require_running(cx, group).ok()?;
+    let content = photos::without_location(&request.receipt.as_ref()?.content).ok()?;
+    repeats::of_receipt(cx, group, &repeats::digest(&content), "")
 }
 
 /// Stores a request and its receipt, and returns a proposal to submit or to share as a draft.

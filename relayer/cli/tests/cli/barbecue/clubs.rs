@@ -17,7 +17,7 @@ pub fn text(value: &Value) -> String {
 
 /// The members' home folder, and the addresses that they connect to.
 pub struct Terminal {
-    folder: TempDir,
+    pub folder: TempDir,
     node: String,
     site: String,
 }

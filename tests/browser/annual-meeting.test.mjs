@@ -55,6 +55,8 @@ step('the dues arrive in two overlapping statements, and each payment counts onc
   const references = await Promise.all(everybody.map(duesReference));
   const rows = references.map((reference) => ({ text: `Transfer ${reference}`, amount: '30.00' }));
   const day = await importStatement(maya, COOP, rows.slice(0, 3));
+  // The statement has no balance and no payment, so it can't show which way the money went.
+  await maya.follows('Money came in');
   await recordIncome(maya, nils);
   await maya.follows(COOP, /^Money$/);
   await maya.waitsFor('$90');
@@ -63,7 +65,7 @@ step('the dues arrive in two overlapping statements, and each payment counts onc
   await recordIncome(maya, nils);
   await maya.follows(COOP, /^Money$/);
   await maya.waitsFor('$150');
-  await Promise.all([quinn.follows(/^Home/), rosa.follows(/^Home/)]);
+  await Promise.all([quinn.follows(/^Home/), rosa.signsIn()]);
   await rosa.sees('Pay your dues');
   assert.doesNotMatch(await quinn.person.text(), /Pay your dues/);
 });
@@ -103,6 +105,7 @@ step('in the autumn, they discuss the dues, share the accounts and find a date',
   await maya.follows(/^Discussion/, 'Find a date');
   await maya.types({ 'What is the date for?': 'When shall we meet?', 'First date': `${inDays(FIRST_DATE)}T19:00`, 'Second date': `${inDays(FINAL_DATE)}T19:00` });
   await maya.follows('Start poll');
+  await rosa.signsIn();
   for (const [member, dates] of [[nils, [0, 1]], [rosa, [0]]]) {
     await member.takesUp('When shall we meet?');
     for (const date of dates) await member.page.getByRole('checkbox').nth(date).check();
@@ -117,9 +120,9 @@ step('the meeting is called, and the members let voting close with it', async ()
   await meetings.proposeMeetingRules(maya);
   await host.pass(7.1);
   await vote('Let voting close with the meeting', 'yes', [maya, nils]);
-  await host.pass(14.1);
   await mail.mailTo(rosa.email, /The accounts are ready/, 'Please read them before the annual meeting.');
   await mail.mailTo(rosa.email, /Notice of meeting/, 'Village hall');
+  await host.pass(14.1);
 });
 
 step('the thread becomes a motion, which gets an amendment, and two rule changes and an election join the agenda', async () => {
@@ -147,7 +150,8 @@ step('the thread becomes a motion, which gets an amendment, and two rule changes
   await meetings.proposeMotion(maya, ['Change a rule', /rule changes/i], { Title: RULE_CHANGES[1], 'Voting stays open': '21' });
   await openMeeting(maya);
   await meetings.proposeMotion(maya, ['Hold an election', /^\s*board\s*$/i], { Title: ELECTION });
-  for (const candidate of [olga, pablo, quinn, rosa]) {
+  for (const candidate of [rosa, olga, pablo, quinn]) {
+    if (candidate === rosa) await rosa.signsIn();
     await openMeeting(candidate);
     await candidate.followsInContent(ELECTION);
     await candidate.page.locator('.candidacy summary').first().click();
@@ -184,8 +188,9 @@ step('at the meeting, the amendment, the amended motion and both rule changes pa
 });
 
 step('the board is elected in secret', async () => {
-  const ballots = [[maya, [olga, pablo, rosa]], [nils, [olga, pablo, rosa]], [olga, [olga, rosa]], [pablo, [pablo, rosa]], [quinn, [quinn]], [rosa, [olga, rosa]]];
+  const ballots = [[rosa, [olga, rosa]], [maya, [olga, pablo, rosa]], [nils, [olga, pablo, rosa]], [olga, [olga, rosa]], [pablo, [pablo, rosa]], [quinn, [quinn]]];
   let trackingCode;
+  await rosa.signsIn();
   for (const [voter, candidates] of ballots) {
     await voter.takesUp(ELECTION);
     for (const { name } of candidates) await voter.ticks(name);
@@ -197,7 +202,6 @@ step('the board is elected in secret', async () => {
     await voter.sees('Your ballot is in the box');
   }
   assert.equal(await rosa.page.evaluate(() => localStorage.length), 0);
-  await rosa.follows('Finish and sign out');
 
   await meetings.waitForMeeting(host, maya, FINAL_DATE, 125);
   await countBallots([maya, nils], tellersCodes);

@@ -53,10 +53,8 @@ step('six members found a co-op, and one of them prints a voting card', async ()
 step('the dues arrive in two overlapping statements, and each payment counts once', async () => {
   await setDues(maya, COOP, '30');
   const references = await Promise.all(everybody.map(duesReference));
-  const rows = references.map((reference) => ({ text: `Transfer ${reference}`, amount: '30.00' }));
+  const rows = references.map((reference) => ({ text: `Dues ${reference}`, amount: '30.00' }));
   const day = await importStatement(maya, COOP, rows.slice(0, 3));
-  // The statement has no balance and no payment, so it can't show which way the money went.
-  await maya.follows('Money came in');
   await recordIncome(maya, nils);
   await maya.follows(COOP, /^Money$/);
   await maya.waitsFor('$90');
@@ -227,6 +225,6 @@ step('the minutes have each result, and are signed with a card and a passkey', a
   for (const part of expected) assert.match(verified, part);
 
   await nils.follows(COOP, /^Rules$/);
-  await nils.sees(/at least 40%|two fifths/, 'open for 21 days');
+  await nils.sees('at least 40%', 'open for 21 days');
   assert.deepEqual([...log.jargon], []);
 });

@@ -4,6 +4,7 @@
 #![deny(clippy::arithmetic_side_effects, clippy::cast_possible_truncation)]
 
 pub mod action;
+pub mod amendment;
 pub mod ballot_box;
 pub mod books;
 pub mod bylaws;

@@ -1,11 +1,9 @@
 //! Motions, which are proposals that are voted on at a meeting, and their amendments.
 
 use folkmoot_rules::{ProposalId, SeatId, Seconds};
-use folkmoot_wire::{Decode, Encode, to_json};
+use folkmoot_wire::{Decode, Encode};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-
-use crate::action::Action;
 
 /// The shortest voting window at a meeting, in seconds.
 pub const MIN_VOTING: u64 = 30 * 60;
@@ -124,46 +122,4 @@ impl Motion {
             is_cancelled: false,
         }
     }
-}
-
-/// Whether `amended` only leaves out some of a motion's actions, rule changes or coins, or lowers amounts.
-#[must_use]
-pub fn is_within(motion: &[Action], amended: &[Action]) -> bool {
-    is_part(motion, amended, is_action_within)
-}
-
-/// Whether each new item fits a different old one, in the same order.
-fn is_part<T>(old: &[T], new: &[T], fits: fn(&T, &T) -> bool) -> bool {
-    let mut unused = old.iter();
-    new.iter().all(|new| unused.any(|old| fits(old, new)))
-}
-
-fn is_action_within(old: &Action, new: &Action) -> bool {
-    let is_no_more = is_part(old.coins(), new.coins(), |old, new| {
-        old.denom == new.denom && new.amount <= old.amount
-    });
-    match (old, new) {
-        (Action::Spend { to: payee, .. }, Action::Spend { to: other, .. })
-        | (Action::Contribute { group: payee, .. }, Action::Contribute { group: other, .. })
-        | (Action::Stake { group: payee, .. }, Action::Stake { group: other, .. })
-        | (Action::PayShare { group: payee, .. }, Action::PayShare { group: other, .. }) => {
-            payee == other && old.cycle() == new.cycle() && is_no_more
-        }
-        (
-            Action::ChangeRules { version, changes },
-            Action::ChangeRules {
-                version: other,
-                changes: kept,
-            },
-        ) => version == other && is_part(changes, kept, is_same),
-        (Action::ChangeBylaws(changes), Action::ChangeBylaws(kept)) => {
-            is_part(changes, kept, is_same)
-        }
-        _ => is_same(old, new),
-    }
-}
-
-/// Compares as JSON, which keeps the comparison code of every type out of the wasm.
-fn is_same<T: Encode>(one: &T, other: &T) -> bool {
-    to_json(one) == to_json(other)
 }

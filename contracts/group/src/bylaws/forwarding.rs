@@ -116,20 +116,12 @@ fn authorise(
         Some(open) if open.id == proposal => open,
         _ => cached.insert(OpenProposal::open(storage, env, proposal)?),
     };
+    let open: &OpenProposal = open;
     let formalities = open.proposal.formalities();
     let Some(formalities) = formalities.filter(|found| !found.ballot_box.is_empty()) else {
         return Err(BylawsError::NotInBox.into());
     };
-    // An older box keeps the times that it first read, and would take ballots before a postponed meeting.
-    if matches!(
-        forwarded.request,
-        Request::Vote { .. } | Request::SecretVote { .. }
-    ) && open.proposal.is_in_notice(open.now)
-        && records::motion(storage, proposal)?.is_some()
-    {
-        let status = "in its notice period";
-        return Err(ProposalError::NotOpen { proposal, status }.into());
-    }
+    check_meeting_votes(storage, open, &forwarded.request)?;
     let no_vote = |seat| Err(BallotError::NotInElectorate { seat, proposal }.into());
     let check_voter = |seat: SeatId, record: &Seat| -> Result<(), ContractError> {
         match open.proposal.weight_of(storage, seat, record)? {
@@ -166,6 +158,23 @@ fn authorise(
         _ => {}
     }
     Ok(formalities.ballot_box.clone())
+}
+
+/// An older box keeps the times that it first read, and would take ballots before a postponed meeting.
+fn check_meeting_votes(
+    storage: &dyn Storage,
+    open: &OpenProposal,
+    request: &Request,
+) -> Result<(), ContractError> {
+    let is_ballot = matches!(request, Request::Vote { .. } | Request::SecretVote { .. });
+    if is_ballot
+        && open.proposal.is_in_notice(open.now)
+        && records::motion(storage, open.id)?.is_some()
+    {
+        let (proposal, status) = (open.id, "in its notice period");
+        return Err(ProposalError::NotOpen { proposal, status }.into());
+    }
+    Ok(())
 }
 
 /// Reply: applies the box's answers. A refusal fails a transaction, and leaves an order unused.

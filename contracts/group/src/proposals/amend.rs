@@ -43,16 +43,7 @@ pub fn amend(
     let index = check_amendable(id, &proposal)?;
     check_is_proposer(&proposal, info, &caller)?;
     let now = assess(deps.storage, env, &proposal)?;
-    if !matches!(now.status, Status::Resolving { .. }) {
-        return Err(ProposalError::NotResolving {
-            proposal: id,
-            status: now.status.as_str(),
-        }
-        .into());
-    }
-    if amendments::is_among(&book::actions(deps.storage, id)?) {
-        return Err(BylawsError::AmendmentAlone.into());
-    }
+    check_resolving(deps.storage, id, &now)?;
     check_title(&spec.title)?;
     let bill = Bill::of(&spec.actions)?;
     check_actions(deps.as_ref(), env, &spec.actions)?;
@@ -101,6 +92,25 @@ pub fn amend(
         content_hash: &hash.to_string(),
     });
     Ok(foresight::tell(response, id, &warnings))
+}
+
+/// An amendment to a motion has no later versions, because it would leave the limits of its motion.
+fn check_resolving(
+    storage: &dyn Storage,
+    id: ProposalId,
+    now: &Assessment,
+) -> Result<(), ContractError> {
+    if !matches!(now.status, Status::Resolving { .. }) {
+        return Err(ProposalError::NotResolving {
+            proposal: id,
+            status: now.status.as_str(),
+        }
+        .into());
+    }
+    if amendments::is_among(&book::actions(storage, id)?) {
+        return Err(BylawsError::AmendmentAlone.into());
+    }
+    Ok(())
 }
 
 /// Checks that the proposal can have another version, and returns the index of its procedure.

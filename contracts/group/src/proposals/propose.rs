@@ -1,7 +1,7 @@
 //! Opens and withdraws proposals, and finds the procedure that decides them.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
-use folkmoot_api::meetings::MeetingSpec;
+use folkmoot_api::meetings::{MeetingSpec, Motion};
 use folkmoot_rules::{BallotOptions, Ended, Outcome, Rule, Status, Tally};
 
 use crate::action::{Action, Bill};
@@ -76,28 +76,14 @@ pub fn propose(
             &spec.actions,
         )?
     };
-    if !proposal.parties.is_empty() {
-        proposal.is_between(&found.charter)?;
-    }
-    let plan = |meeting| {
-        schedule::plan(
-            deps.storage,
-            &mut proposal,
-            &found.round,
-            &spec.actions,
-            meeting,
-        )
-    };
-    let motion = meeting.map(plan).transpose()?;
-    let opens_at = meeting.map(|meeting| meeting.opens_at);
-    formalities::apply(
+    let motion = schedule_vote(
         deps.storage,
+        &group,
         &mut proposal,
+        &found,
         &spec.actions,
-        group.sunset,
-        opens_at,
+        meeting,
     )?;
-    proposal.deadline = group.ends_before(proposal.deadline);
     let id = book::open(deps.storage, &proposal)?;
     let response = veto::opened(&mut deps, env, id, &proposal, &spec.actions)?;
     book::save_content(deps.storage, id, text.as_ref(), &spec.actions);
@@ -116,6 +102,26 @@ pub fn propose(
         Proposer::Seat(_) => Ok(response),
         Proposer::Outside(by, deposit) => deposits::take(deps.storage, response, id, &by, &deposit),
     }
+}
+
+/// Sets the formalities and the voting times of a new proposal. Returns its motion, if it has a meeting.
+fn schedule_vote(
+    storage: &dyn Storage,
+    group: &Group,
+    proposal: &mut Proposal,
+    found: &Found,
+    actions: &[Action],
+    meeting: Option<MeetingSpec>,
+) -> Result<Option<Motion>, ContractError> {
+    if !proposal.parties.is_empty() {
+        proposal.is_between(&found.charter)?;
+    }
+    let plan = |meeting| schedule::plan(storage, proposal, &found.round, actions, meeting);
+    let motion = meeting.map(plan).transpose()?;
+    let opens_at = meeting.map(|meeting| meeting.opens_at);
+    formalities::apply(storage, proposal, actions, group.sunset, opens_at)?;
+    proposal.deadline = group.ends_before(proposal.deadline);
+    Ok(motion)
 }
 
 /// Builds the record of a proposal that opens now.

@@ -46,9 +46,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let denom = books::require_running(req.services(), group)?;
     let own = req.proposer_in(group)?;
     let mut page = Page::new(req, req.t("money-request"));
-    let chosen = PayeeKind::ALL
-        .into_iter()
-        .find(|kind| kind.as_str() == req.query_param("payee"));
+    let is_chosen = |kind: &PayeeKind| kind.as_str() == req.query_param("payee");
+    let chosen = PayeeKind::ALL.into_iter().find(is_chosen);
     let kind = chosen.unwrap_or(match own.is_direct() {
         true => PayeeKind::Me,
         false => PayeeKind::Supplier,

@@ -79,10 +79,8 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         .map(|_| ("amends", req.query_param("amends")));
     let thread = req.query.get(threads::PARAMETER);
     let source = amends.or(thread.map(|id| (threads::PARAMETER, id.as_str())));
-    let meeting = req
-        .query
-        .get(paths::MEETING)
-        .map(|id| (paths::MEETING, id.as_str()));
+    let meeting = req.query.get(paths::MEETING);
+    let meeting = meeting.map(|id| (paths::MEETING, id.as_str()));
     let passed_on = Vec::from_iter(source.into_iter().chain(meeting));
     let link = |kind| {
         let form = req.propose_link(group, kind, &passed_on);
@@ -113,26 +111,10 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         };
         Some((icon, link.noted(words.term("menu", kind))))
     });
-    let templates = TEMPLATES
-        .iter()
-        .filter(|(_, kind)| amends.is_none() && can_work(req, kind, group))
-        .map(|(name, kind)| {
-            let [title, text] = ["template", "outline"].map(|part| words.term(part, name));
-            let form = req.propose_link(
-                group,
-                kind,
-                &[
-                    &[("title", title.as_str()), ("text", text.as_str())],
-                    meeting.as_slice(),
-                ]
-                .concat(),
-            );
-            Text {
-                text: title,
-                ..form
-            }
-        });
-    let mut more = vec![(req.t("topic-templates"), templates.collect::<Vec<_>>())];
+    let mut more = Vec::new();
+    if amends.is_none() {
+        more.push((req.t("topic-templates"), templates(req, group, meeting)));
+    }
     for (topic, kinds) in KINDS {
         let kinds = kinds.iter().map(|(kind, _)| *kind);
         let kinds = kinds.filter(|kind| {
@@ -155,6 +137,26 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         more,
     });
     page.finish()
+}
+
+/// Links to the forms for common proposals. `meeting` is the query parameter to pass on.
+fn templates(req: &RequestContext, group: &Group, meeting: Option<(&str, &str)>) -> Vec<Text> {
+    let suitable = TEMPLATES
+        .iter()
+        .filter(|(_, kind)| can_work(req, kind, group));
+    let links = suitable.map(|(name, kind)| {
+        let [title, text] = ["template", "outline"].map(|part| req.words.term(part, name));
+        let mut fields = vec![("title", title.as_str()), ("text", text.as_str())];
+        if let Some(meeting) = meeting {
+            fields.push(meeting);
+        }
+        let form = req.propose_link(group, kind, &fields);
+        Text {
+            text: title,
+            ..form
+        }
+    });
+    links.collect()
 }
 
 /// Oversight starts with a link for the other group, and not with a proposal.

@@ -1,5 +1,6 @@
 //! What a proposal does if it passes, and what it costs.
 
+mod joint_rules;
 mod plain;
 
 use askama::Template;
@@ -203,7 +204,7 @@ impl<'a> Effect<'a> {
                 }
             }
             Action::Join { group: joint, .. } => {
-                effect.details.extend(rules_link(req, group, joint))
+                effect.details.extend(joint_rules::link(req, group, joint))
             }
             Action::Veto {
                 group, proposal, ..
@@ -458,21 +459,6 @@ impl<'a> Effect<'a> {
             ..Self::default()
         })
     }
-}
-
-/// Links to the rules of a joint group, which those who have been offered a seat may read.
-fn rules_link(req: &RequestContext, invited: &str, joint: &str) -> Option<Text> {
-    let joint = req.chain.group(joint)?;
-    joint.state.seats.of(invited)?;
-    req.model
-        .group(invited)
-        .filter(|group| req.belongs_to(group))?;
-    let label = say!(
-        req.words,
-        "invitation-rules",
-        group = req.words.foreign(joint.name())
-    );
-    Some(Text::link(label, paths::below(joint.address(), "charter")))
 }
 
 fn warning(text: String) -> Text {

@@ -113,7 +113,7 @@ async fn a_meeting_is_mailed_once_and_is_in_the_private_feed_until_it_begins() {
     club.mail().await;
     schedule_meeting(&club).await;
     let [mail] = club.mail().await.try_into().unwrap();
-    for expected in ["meeting on", "Assembly", "/meetings/1"] {
+    for expected in ["Notice of meeting", "Assembly", "/meetings/1"] {
         assert!(mail.contains(expected), "{expected}: {mail}");
     }
     assert_eq!(club.mail().await, [""; 0]);

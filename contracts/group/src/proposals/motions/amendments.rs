@@ -2,8 +2,9 @@
 //! before the motion's own vote.
 
 use cosmwasm_std::{DepsMut, Env, MessageInfo, Response, Storage};
+use folkmoot_api::amendment::is_within;
 use folkmoot_api::bylaws::Formalities;
-use folkmoot_api::meetings::{MAX_AMENDMENTS, is_within};
+use folkmoot_api::meetings::MAX_AMENDMENTS;
 use folkmoot_rules::Tally;
 use folkmoot_wire::to_json;
 

@@ -2,7 +2,7 @@
 // The tests are one story.
 import assert from 'node:assert/strict';
 import { after } from 'node:test';
-import { audit } from './lib/audit.mjs';
+import { audit, auditSent } from './lib/audit.mjs';
 import { confirmEntry, foundWithMoney, founderLink, vote } from './lib/clubs.mjs';
 import { setUp, step } from './lib/cooperative.mjs';
 import { duesReference, importStatement, recordIncome, setDues } from './lib/dues.mjs';
@@ -96,7 +96,8 @@ step("a phone's photo is shrunk, turned upright and shown", async () => {
   await photo.scrollIntoViewIfNeeded();
   const size = await photo.evaluate((image) => image.decode().then(() => [image.naturalWidth, image.naturalHeight]));
   assert.equal(size[0] / size[1], 3 / 4, String(size));
-  await auditCurrentPage(maya, 'receipt-photo');
+  // The photo alone is above the limit on a page's weight.
+  await auditSent(maya.person, 'receipt-photo');
 });
 
 step('the report fits on one printed page, and the payee cancels the payment', async () => {

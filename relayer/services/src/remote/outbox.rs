@@ -96,7 +96,10 @@ impl Outbox {
             }
         }
         for (key, hash) in &self.hashes {
-            if known.get(key) != Some(hash) {
+            // A post's time is the server's, so it doesn't show reliably whether the partner had left.
+            let is_too_late =
+                self.keeps_records && key.starts_with(POST_KEY) && !known.contains_key(key);
+            if known.get(key) != Some(hash) && !is_too_late {
                 changes.push((key.as_str(), hash.as_str()));
             }
         }

@@ -194,15 +194,13 @@ async fn find(
         .map(|post| (post.id, post.thread)))
 }
 
-fn is_valid(scope: &Scope<'_>, post: &SharedPost) -> bool {
+fn is_valid(post: &SharedPost) -> bool {
     let texts = [&post.text, &post.author.name, &post.opening];
-    let is_in_time = matches!(post.group, Place::Sender(_)) || post.at < scope.until;
     (1..=MAX_TEXT).contains(&post.text.len())
         && post.author.name.chars().count() <= MAX_NAME
         && post.opening.len() <= MAX_OPENING
         && post.founded_at != 0
         && !texts.iter().any(|text| text.contains('\0'))
-        && is_in_time
 }
 
 /// Returns this site's name for a received post's thread, if the partner may write in it.
@@ -237,8 +235,14 @@ pub(super) async fn store(
 ) -> sqlx::Result<Option<i64>> {
     let home = local_address(scope.proxy, &post.author.group);
     // A partner can't write in the name of this site's members.
-    let is_allowed = is_valid(scope, post) && home != scope.local.address();
-    let Some(group) = scope.writable(&post.group).filter(|_| is_allowed) else {
+    let is_allowed = is_valid(post) && home != scope.local.address();
+    // A former partner can still remove a name from its posts.
+    let is_too_late =
+        scope.is_former() && known.is_none() && matches!(post.group, Place::Receiver(_));
+    let Some(group) = scope
+        .writable(&post.group)
+        .filter(|_| is_allowed && !is_too_late)
+    else {
         return Ok(None);
     };
     let Some(thread) = thread_of(db, scope, &group, post).await? else {

@@ -57,7 +57,9 @@ pub fn has_page(chain: &Model, group: &Group, section: &str) -> bool {
         .is_some_and(|proxy| proxy.side == LinkSide::Below);
     match section {
         "" | "proposals" | "charter" | "feed.atom" | "calendar.ics" => true,
-        "seats" | "treasury" | "books" | "payments" | "propose" | "talk" | "threads" => is_joint,
+        "seats" | "treasury" | "books" | "report" | "payments" | "propose" | "talk" | "threads" => {
+            is_joint
+        }
         _ => false,
     }
 }

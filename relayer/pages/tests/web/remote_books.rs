@@ -8,6 +8,7 @@ use super::venture::at;
 use super::{DAY, between};
 
 #[tokio::test]
+#[ignore = "slow: `.ci/full partners` runs it"]
 async fn a_partner_pays_in_records_confirms_and_leaves_from_its_own_site() {
     let (sites, mut members) = Box::pin(TwoSites::with_venture()).await;
     let TwoSites { town, country } = &sites;

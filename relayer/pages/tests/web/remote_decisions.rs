@@ -1,6 +1,9 @@
 //! Members of a joint venture that is hosted on another site read, discuss, propose and vote at home.
 
+use std::time::Duration;
+
 use folkmoot_booth::Selection;
+use folkmoot_chain::Node;
 use serde_json::{Value, json};
 
 use super::assembly::{BYLAWS, NAMES};
@@ -12,6 +15,7 @@ use super::venture::{Venture, at};
 use super::{Browser, DAY, between, ethereum};
 
 #[tokio::test]
+#[ignore = "slow: `.ci/full partners` runs it"]
 async fn a_member_proposes_and_votes_at_home_and_sees_sent_until_the_vote_is_counted() {
     let (sites, (mut hikers, mut swimmers)) = Box::pin(TwoSites::with_venture()).await;
     let TwoSites { town, country } = &sites;
@@ -142,7 +146,29 @@ async fn a_member_proposes_and_votes_at_home_and_sees_sent_until_the_vote_is_cou
         .shows(403, "For members only");
 }
 
+/// Takes a site's chain back to a snapshot, and starts a new epoch as a restore does.
+async fn restore(site: &Venture, snapshot: Value) {
+    let world = &site.club.world;
+    let height = async || world.client.status().await.unwrap().height;
+    let before = height().await;
+    site.set_connected(false).await;
+    world.roll_back(snapshot).await;
+    // The relayer takes a shorter chain for a node that lags.
+    while height().await <= before {
+        world.advance(1).await;
+    }
+    for _ in 0..3 {
+        world.clock.advance(Duration::from_secs(10));
+        site.club.relay.settle().await.unwrap();
+        drop(site.club.relay.refresh_pages().await);
+    }
+    let link = site.link();
+    site.links().start_epoch(&link.own().proxy).await.unwrap();
+    site.set_connected(true).await;
+}
+
 #[tokio::test]
+#[ignore = "slow: `.ci/full partners` runs it"]
 async fn a_late_vote_has_the_same_verdict_on_both_sites_and_a_restore_moves_no_vote() {
     let (sites, (mut hikers, mut swimmers)) = Box::pin(TwoSites::with_venture()).await;
     let TwoSites { town, country } = &sites;
@@ -176,18 +202,9 @@ async fn a_late_vote_has_the_same_verdict_on_both_sites_and_a_restore_moves_no_v
         .await
         .shows(200, "id=\"form-vote\"")
         .lacks("restored from a backup");
-    let TwoSites { town, country } = sites;
     country.set_connected(false).await;
-    let town = town
-        .restarted(async |world, _| world.roll_back(backup).await)
-        .await;
-    town.links()
-        .start_epoch(&town.link().own().proxy)
-        .await
-        .unwrap();
+    Box::pin(restore(town, backup)).await;
     country.set_connected(true).await;
-    let sites = TwoSites { town, country };
-    let TwoSites { town, country } = &sites;
     let again = sites
         .hikers_propose(&mut hikers[0], &[("title", "Buy ninety tents")])
         .await;
@@ -284,6 +301,7 @@ async fn erase(member: &mut Browser) {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/full partners` runs it"]
 async fn a_name_crosses_with_a_shared_comment_and_goes_when_that_is_erased() {
     let mut sites = Box::pin(TwoSites::start()).await;
     let (address, hikers) = sites
@@ -462,6 +480,7 @@ async fn add_secretive_club(sites: &mut TwoSites) -> [Browser; 3] {
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/full partners` runs it"]
 async fn a_secret_vote_is_counted_at_home_and_only_its_totals_cross() {
     let mut sites = Box::pin(TwoSites::start()).await;
     let (address, hikers) = sites

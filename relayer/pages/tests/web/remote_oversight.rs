@@ -20,11 +20,21 @@ async fn overseen() -> (TwoSites, Members) {
         .plan_oversight(&mut members.0[0], &town.hikers, &terms)
         .await;
     let copy = sites.answer(&mut members.1[0], &plan).await;
-    Box::pin(sites.agree_on_oversight(&mut members, &plan, &copy)).await;
+    let (team, overseers) = &mut members;
+    let country = &sites.country;
+    Box::pin(sites.put_to_vote(country, &mut overseers[0], &copy)).await;
+    country.decide(&country.swimmers, overseers, "yes").await;
+    Box::pin(sites.put_to_vote(town, &mut team[0], &plan)).await;
+    Box::pin(sites.decide_on_rules(town, &town.hikers, team)).await;
+    team[0]
+        .open(&plan.page)
+        .await
+        .shows(200, "Reviews have started");
     (sites, members)
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/full partners` runs it"]
 async fn a_decision_waits_through_a_failed_veto_and_an_outage_until_the_overseers_answer() {
     let (sites, (mut team, mut overseers)) = Box::pin(overseen()).await;
     let TwoSites { town, country } = &sites;
@@ -120,6 +130,7 @@ async fn a_decision_waits_through_a_failed_veto_and_an_outage_until_the_overseer
 }
 
 #[tokio::test]
+#[ignore = "slow: `.ci/full partners` runs it"]
 async fn members_end_a_link_after_ninety_silent_days_and_held_decisions_lapse() {
     let (sites, (mut team, _)) = Box::pin(overseen()).await;
     let TwoSites { town, country } = &sites;

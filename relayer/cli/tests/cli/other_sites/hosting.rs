@@ -34,6 +34,7 @@ fn wait_until_in_step(sites: [&Site; 2]) {
 }
 
 #[test]
+#[ignore = "slow: .ci/full partners"]
 fn a_linked_site_is_restored_verified_and_exported() {
     let (town, mut country) = (Site::start(), Site::start());
     let terminals = [terminal_for(&town), terminal_for(&country)];

@@ -11,6 +11,7 @@ use super::sites::{settle, sync, until, wait};
 use super::venture::Venture;
 
 #[tokio::test]
+#[ignore = "slow: .ci/full links"]
 async fn a_rollback_halts_the_link_until_the_host_starts_an_epoch() {
     let mut venture = Venture::linked().await;
     let upper = venture.terms.upper.proxy.clone();
@@ -69,6 +70,7 @@ async fn a_rollback_halts_the_link_until_the_host_starts_an_epoch() {
 }
 
 #[tokio::test]
+#[ignore = "slow: .ci/full links"]
 async fn the_spare_key_takes_over_and_keys_rotate_while_statements_wait() {
     let mut venture = Venture::linked().await;
     let upper = venture.terms.upper.proxy.clone();
@@ -126,6 +128,7 @@ async fn the_spare_key_takes_over_and_keys_rotate_while_statements_wait() {
 }
 
 #[tokio::test]
+#[ignore = "slow: .ci/full links"]
 async fn a_blocked_or_switched_off_link_carries_nothing_and_loses_nothing() {
     let mut venture = Venture::linked().await;
     let upper = venture.terms.upper.proxy.clone();

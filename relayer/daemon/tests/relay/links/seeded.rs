@@ -273,7 +273,7 @@ async fn no_vote_is_lost_doubled_or_moved_and_no_payment_is_doubled() {
 
 /// `FOLKMOOT_LINK_SEEDS=40..60` picks other seeds.
 #[tokio::test(flavor = "multi_thread")]
-#[ignore = "takes minutes; .ci/full runs it"]
+#[ignore = "takes half an hour of CPU time: .ci/full links"]
 async fn five_hundred_runs() {
     let seeds = std::env::var("FOLKMOOT_LINK_SEEDS").unwrap_or_else(|_| "0..500".to_owned());
     let (first, end) = seeds.split_once("..").unwrap();

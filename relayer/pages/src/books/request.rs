@@ -84,12 +84,6 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
             Buttons::new([link]),
         ));
     }
-    let about = match kind {
-        _ if group.budget().is_some() => "request-about-committee",
-        _ if own.is_direct() => "request-about",
-        PayeeKind::Me | PayeeKind::Member => "request-about-joint-member",
-        PayeeKind::Supplier | PayeeKind::Group => "request-about-joint",
-    };
     let round = running_round(req.services(), group).map(|round| {
         let left = req.words.money(&round.pool);
         say!(
@@ -100,7 +94,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         )
     });
     let mut screen = FormScreen::new(form)
-        .intro([req.t(about)])
+        .intro([req.t(about(group, &own, kind))])
         .intro(round)
         .intro(req.proposing_note(group));
     for tab in PayeeKind::ALL {
@@ -110,6 +104,16 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     }
     screen.show_on(&mut page);
     page.finish()
+}
+
+/// Returns the key of the sentence that says who pays, and from which account.
+fn about(group: &Group, own: &Membership<'_>, kind: PayeeKind) -> &'static str {
+    match kind {
+        _ if group.budget().is_some() => "request-about-committee",
+        _ if own.is_direct() => "request-about",
+        PayeeKind::Me | PayeeKind::Member => "request-about-joint-member",
+        PayeeKind::Supplier | PayeeKind::Group => "request-about-joint",
+    }
 }
 
 fn read(

@@ -1,7 +1,7 @@
 //! The page on which the treasurer says what one row of a statement is.
 
 use askama::Template;
-use folkmoot_services::books::{self, RowChange, RowState, RowUpdate};
+use folkmoot_services::books::{self, RowChange, RowState, RowUpdate, StatementRow, StatementView};
 
 use crate::error::Refusal;
 use crate::paths;
@@ -19,6 +19,30 @@ struct Screen<'a> {
     /// The key of each form's heading, and the form.
     forms: Vec<(&'static str, Form<'a>)>,
     back: String,
+}
+
+/// Returns a checkbox for each entry that the row is, or could be part of.
+fn entries_to_match(
+    view: &StatementView,
+    row: &StatementRow,
+) -> Vec<(String, String, String, bool)> {
+    let own = row.entries.iter().map(|entry| (entry, true));
+    let others = view.open_entries.iter().filter(|entry| {
+        entry.amount.signum() == row.amount.signum()
+            && entry.amount.unsigned_abs() <= row.amount.unsigned_abs()
+            && row.entries.iter().all(|own| own.id != entry.id)
+    });
+    let entries = own
+        .chain(others.map(|entry| (entry, false)))
+        .take(MAX_ENTRIES);
+    Vec::from_iter(entries.map(|(entry, is_own)| {
+        (
+            entry.id.clone(),
+            entry.id.clone(),
+            entry.heading.clone(),
+            is_own,
+        )
+    }))
 }
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
@@ -39,23 +63,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         change = form.submitted(Some(RowChange::Payer(payer)));
         forms.push(("statement-row-payer", form));
     }
-    let own = row.entries.iter().map(|entry| (entry, true));
-    let others = view.open_entries.iter().filter(|entry| {
-        entry.amount.signum() == row.amount.signum()
-            && entry.amount.unsigned_abs() <= row.amount.unsigned_abs()
-            && row.entries.iter().all(|own| own.id != entry.id)
-    });
-    let entries = own
-        .chain(others.map(|entry| (entry, false)))
-        .take(MAX_ENTRIES);
-    let options = Vec::from_iter(entries.map(|(entry, is_own)| {
-        (
-            entry.id.clone(),
-            entry.id.clone(),
-            entry.heading.clone(),
-            is_own,
-        )
-    }));
+    let options = entries_to_match(&view, row);
     if !options.is_empty() {
         let mut form = Form::new(req, "row-match");
         let ids = form.checkboxes("row-entries", options);

@@ -59,7 +59,9 @@ step('the dues arrive in two overlapping statements, and each payment counts onc
   await maya.follows(COOP, /^Money$/);
   await maya.waitsFor('$90');
 
-  await importStatement(maya, COOP, rows.slice(1, 5).map((row) => ({ ...row, day })));
+  await host.pass(1);
+  const repeated = rows.slice(0, 3).map((row) => ({ ...row, day }));
+  await importStatement(maya, COOP, [...repeated, ...rows.slice(3, 5)]);
   await recordIncome(maya, nils);
   await maya.follows(COOP, /^Money$/);
   await maya.waitsFor('$150');
@@ -74,12 +76,12 @@ step('the members appoint tellers, who set up the key for secret ballots', async
   await maya.follows('Review and sign');
   await maya.signs();
   await vote('Appoint tellers', 'yes', [maya, nils, olga]);
-  await host.pass(8);
+  await host.pass(7.5);
   tellersCodes = await setUpKey(tellers);
 });
 
 step('in the autumn, they discuss the dues, share the accounts and find a date', async () => {
-  await host.pass(AUTUMN - 8);
+  await host.pass(AUTUMN - 8.5);
   await signIn(everybody);
   await olga.follows(COOP, /^Discussion/, 'Start a discussion');
   await olga.types({ Title: THREAD, Message: 'The rent went up in June. I think that we need **$45** a year.' });

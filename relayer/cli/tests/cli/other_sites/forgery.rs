@@ -18,6 +18,7 @@ use serde_json::{Value, json};
 use tokio::runtime::Runtime;
 
 use super::{download_vote, form, found, url, verify};
+use crate::cli::barbecue::clubs::{Terminal, text};
 use crate::cli::barbecue::terminal_for;
 use crate::cli::harness::{CommandOutput, assert_has};
 use crate::cli::serve::site::{Site, eventually};
@@ -25,7 +26,12 @@ use crate::cli::serve::site::{Site, eventually};
 #[test]
 fn a_forged_yes_is_flagged_and_fails_verify() {
     let (town, country) = (Site::start(), Site::start());
-    let terminals = [terminal_for(&town), terminal_for(&country)];
+    // Members of a closed chain sign in at its public address.
+    let public = text(&country.started["url"]);
+    let terminals = [
+        terminal_for(&town),
+        Terminal::new(format!("{public}/rpc"), public),
+    ];
     let bakery = found(&town, &terminals[0], "Bakery", &["ann", "abe"]);
     let farm = found(&country, &terminals[1], "Farm", &["ben", "bea"]);
     let [venture, _] = form([&bakery, &farm], "--public --partner Farm");
@@ -66,7 +72,8 @@ fn a_forged_yes_is_flagged_and_fails_verify() {
         "{record}"
     );
     assert_invalid(verify(&town, &closed, &at_the_farm), "is closed");
-    country.text(&["site", "open-chain"]);
+    let export = town.folder.path().join("farm.gz");
+    let from_a_member = ["--chain", export.to_str().unwrap()];
 
     propose("Van");
     let honest: PartnerVote = serde_json::from_value(honest["partner_vote"].clone()).unwrap();
@@ -75,19 +82,27 @@ fn a_forged_yes_is_flagged_and_fails_verify() {
         ProposalId(3),
         serde_json::from_str(&honest.record.unwrap()).unwrap(),
     );
-    let mut forged = download_vote(&town, &page(3), "Farm", "match the record");
-    assert_has(&town.get(&page(3)).1, &["Ask its members how they voted"]);
+    let mut forged = flagged_vote(&town, &page(3));
+    assert_invalid(verify(&town, &forged, &at_the_farm), "its record gives no");
+    // A forger could also invent the record, but not the chain.
+    forged["partner_vote"]["record"] = Value::Null;
+    country.text(&["site", "export", from_a_member[1]]);
+    verify(&town, &closed, &from_a_member).text();
+    assert_invalid(
+        verify(&town, &forged, &from_a_member),
+        "its chain has no such vote",
+    );
+}
+
+/// Checks that members and the host are warned, and downloads the vote.
+fn flagged_vote(town: &Site, page: &str) -> Value {
+    let forged = download_vote(town, page, "Farm", "match the record");
+    assert_has(&town.get(page).1, &["Ask its members how they voted"]);
     let health = eventually("the host is warned", || {
         Some(town.admin("/readyz").1).filter(|health| health.contains("failed its check."))
     });
     assert_has(&health, &["the vote is yes, but its record gives no"]);
-    assert_invalid(verify(&town, &forged, &at_the_farm), "its record gives no");
-    // A forger could also invent the record, but not the chain.
-    forged["partner_vote"]["record"] = Value::Null;
-    assert_invalid(
-        verify(&town, &forged, &at_the_farm),
-        "its chain has no such vote",
-    );
+    forged
 }
 
 #[track_caller]

@@ -49,10 +49,7 @@ holdBarbecue(clubs, {
   async castYesVotes() {
     await outdoorsHost.kill();
     await vote(BARBECUE, 'yes', swimmers.slice(0, 3));
-    const before = log.clicks.length;
-    await joe.follows('View proposal');
     await joe.waitsFor('and not counted yet');
-    log.clicks.length = before;
     await outdoorsHost.start();
     await vote(BARBECUE, 'yes', outdoors.slice(0, 4));
   },

@@ -103,6 +103,8 @@ async fn a_reworded_or_redated_row_is_not_new_income() {
             &["matched"],
         );
     }
+    let other_member = books.import_rows(&["2025-01-14,Bo Marsh dues,30.00"]).await;
+    assert_states(&other_member, &["new"]);
     let redated = books
         .import_rows(&["2025-01-15,Ada Quill dues,30.00"])
         .await;

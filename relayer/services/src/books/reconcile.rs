@@ -1,5 +1,6 @@
 //! Compares a bank statement with the books of every group whose money is in that account.
 
+use std::cell::OnceCell;
 use std::collections::HashSet;
 
 use folkmoot_journal::Group;
@@ -102,14 +103,16 @@ impl<'a> Comparison<'a> {
         let covered_from = statement.covered_from(start);
         let known = statement.known_rows();
         let pairing = Pairing::new(&known, &expected);
-        let suggester = Suggester {
+        let suggestions = Suggester {
+            bank,
+            payers: OnceCell::new(),
             rows: &known,
             expected: &expected,
             pairing: &pairing,
             covered_from,
             continues_previous: statement.continues_previous(start),
-        };
-        let suggestions = suggester.all();
+        }
+        .all();
         let all = known.iter().zip(&pairing.of_row).zip(suggestions);
         let own = all.filter(|((row, _), _)| !row.is_earlier && row.amount != 0);
         let rows = own.map(|((row, matched), suggested)| {

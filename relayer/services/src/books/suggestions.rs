@@ -1,9 +1,13 @@
 //! Finds the entries that an unmatched row may be. Only the treasurer can tell, so she is asked before it counts as new.
 
+use std::cell::OnceCell;
 use std::collections::HashSet;
+
+use folkmoot_journal::Group;
 
 use super::expected::{Expected, TOLERANCE};
 use super::matching::{Pairing, has_other_payer};
+use super::payer::Payers;
 use super::statement::Row;
 
 /// How many days cash may wait before somebody takes it to the bank.
@@ -12,6 +16,9 @@ const BANKING_DELAY: i32 = 14;
 const MAX_COMBINED: usize = 10;
 
 pub(super) struct Suggester<'a> {
+    pub(super) bank: &'a Group,
+    /// Rarely needed, and its cost grows with the group.
+    pub(super) payers: OnceCell<Payers<'a>>,
     pub(super) rows: &'a [&'a Row],
     pub(super) expected: &'a [Expected],
     pub(super) pairing: &'a Pairing,
@@ -62,11 +69,15 @@ impl Suggester<'_> {
             let transaction = &self.expected[*index];
             let may_wait = is_unmatched(*index) && !transaction.is_imported();
             let latest = if may_wait { BANKING_DELAY } else { TOLERANCE };
-            // The treasurer may have given an imported row another payer than its wording suggests.
-            let ignores_payer = is_unmatched(*index) && transaction.is_imported();
+            // The treasurer may have given an imported row another payer than its wording names.
+            let has_same_wording = || {
+                let payers = self.payers.get_or_init(|| Payers::new(self.bank));
+                transaction.is_imported() && payers.find(&transaction.description) == row.payer
+            };
             transaction.amount.signum() == row.amount.signum()
                 && (-TOLERANCE..=latest).contains(&(day - transaction.day))
-                && (ignores_payer || !has_other_payer(row, transaction))
+                && (!has_other_payer(row, transaction)
+                    || is_unmatched(*index) && has_same_wording())
         };
         let mut near = Vec::from_iter(open.iter().copied().filter(could_be));
         near.sort_by_key(|index| (day - self.expected[*index].day).abs());

@@ -8,6 +8,7 @@ use folkmoot_services::subscriptions::links::{self, Owner};
 use folkmoot_words::say;
 
 use super::icalendar::{CalendarEvent, EventStatus, calendar};
+use crate::elections::status::deadline;
 use crate::error::Refusal;
 use crate::request::{Reply, RequestContext};
 use crate::{commons, paths};
@@ -79,10 +80,8 @@ fn dates(req: &RequestContext, group: &Group) -> Vec<CalendarEvent> {
             ..CalendarEvent::default()
         });
     };
-    for proposal in group.unfinished() {
-        let Some(at) = crate::elections::status::deadline(proposal) else {
-            continue;
-        };
+    let with_deadline = |proposal| Some((proposal, deadline(proposal)?));
+    for (proposal, at) in group.unfinished().filter_map(with_deadline) {
         let view = &proposal.view;
         let title = say!(words, "quoted", text = req.proposal_title(group, proposal));
         let page = format!("proposals/{}", view.proposal);

@@ -63,16 +63,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, words) = (req.group()?, &req.words);
     let (about, mut page) = (&group.state.about, Page::named(req, "overview"));
     let collaboration = Collaboration::of(req, group).await?;
-    proposals::unreadable(&mut page, group);
-    if has_closed(group) {
-        let name = req.group_label(group);
-        page.warning(say!(words, "joint-group-ended", group = name));
-    }
-    super::outages::on_overview(&mut page);
-    super::other_sites::add_notices(&mut page, group);
-    if group.remote().is_none() {
-        crate::forms::offer_updates(&mut page, group).await;
-    }
+    add_notices(&mut page, group).await;
     let open: Vec<_> = group
         .unfinished()
         .rev()
@@ -131,6 +122,20 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         ],
     });
     page.finish()
+}
+
+async fn add_notices(page: &mut Page<'_>, group: &Group) {
+    let req = page.req;
+    proposals::unreadable(page, group);
+    if has_closed(group) {
+        let name = req.group_label(group);
+        page.warning(say!(req.words, "joint-group-ended", group = name));
+    }
+    super::outages::on_overview(page);
+    super::other_sites::add_notices(page, group);
+    if group.remote().is_none() {
+        crate::forms::offer_updates(page, group).await;
+    }
 }
 
 fn tiles(req: &RequestContext, group: &Group) -> Vec<Tile> {

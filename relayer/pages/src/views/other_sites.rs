@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use folkmoot_api::action::Action;
-use folkmoot_api::msg::{LinkSide, Verdict};
+use folkmoot_api::msg::LinkSide;
 use folkmoot_journal::{Group, Proposal, Proxy};
 use folkmoot_protocol::links::proxy::statement::Refusal as Reason;
 use folkmoot_services::remote::{self, Delivery, LinkNews, Sending, SendingKind};
@@ -43,10 +43,6 @@ pub(super) fn delivery(req: &RequestContext, group: &Group, mirror: &Proposal) -
             say!(words, format!("delivery-{}", verdict.as_str()), at = at)
         }
     })
-}
-
-pub(super) fn is_counted(req: &RequestContext, group: &Group, mirror: &Proposal) -> bool {
-    remote::delivery(&req.chain, group, mirror) == Some(Delivery::Answered(Verdict::Counted))
 }
 
 /// Adds the notices about a group's links with other sites, for its members. A copy has those of its own link.

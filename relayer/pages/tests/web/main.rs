@@ -79,6 +79,7 @@ mod remote_books;
 mod remote_decisions;
 mod remote_federation;
 mod remote_oversight;
+mod remote_secret_ballots;
 mod remote_steps;
 mod restored_payments;
 mod restores;

@@ -2,7 +2,7 @@
 
 use super::books::{form, upload};
 use super::joint_steps::{CONFIRM, PAY, PAY_SHARE, RECORD, assert_balance, follow, pay};
-use super::remote_steps::{assert_pages_work, dump};
+use super::remote_steps::assert_pages_work;
 use super::two_sites::TwoSites;
 use super::venture::at;
 use super::{DAY, between};
@@ -16,7 +16,6 @@ async fn a_partner_pays_in_records_confirms_and_leaves_from_its_own_site() {
     follow(sam, PAY_SHARE)
         .await
         .shows(200, "transfer it to the bank account of “Hikers”");
-    dump("money", sam);
     country.complete(sam, PAY_SHARE, "pay-share").await;
     sites.settles().await;
     sue.open("/").await.lacks(PAY_SHARE).lacks(CONFIRM);

@@ -2,14 +2,12 @@
 
 use std::time::Duration;
 
-use folkmoot_booth::Selection;
 use folkmoot_chain::Node;
 use serde_json::{Value, json};
 
-use super::assembly::{BYLAWS, NAMES};
 use super::books::form;
 use super::partners::BARBECUE;
-use super::remote_steps::{NO_CONTENT, SENT, assert_pages_work, delete_own_comment, dump};
+use super::remote_steps::{NO_CONTENT, SENT, assert_pages_work, delete_own_comment};
 use super::two_sites::TwoSites;
 use super::venture::{Venture, at};
 use super::{Browser, DAY, between, ethereum};
@@ -33,7 +31,6 @@ async fn a_member_proposes_and_votes_at_home_and_sees_sent_until_the_vote_is_cou
         .await
         .shows(200, "Its site hasn&#39;t confirmed this yet")
         .shows(200, "A barbecue");
-    dump("overview", &swimmers[1]);
     country.set_connected(true).await;
     sites.wait(1).await;
     hikers[1]
@@ -57,14 +54,12 @@ async fn a_member_proposes_and_votes_at_home_and_sees_sent_until_the_vote_is_cou
     sue.shows(200, "last heard from")
         .shows(200, "vote: yes")
         .lacks("Hana");
-    dump("joint", sue);
 
     country.set_connected(false).await;
     let own_vote = country
         .decide(&country.swimmers, &mut swimmers, "yes")
         .await;
     swimmers[1].open(&own_vote).await.shows(200, SENT);
-    dump("sent", &swimmers[1]);
     hikers[1].open(&there).await.lacks("Passed");
     country.set_connected(true).await;
     sites.wait(1).await;
@@ -214,7 +209,6 @@ async fn a_late_vote_has_the_same_verdict_on_both_sites_and_a_restore_moves_no_v
     sue.shows(200, NO_CONTENT)
         .lacks("ninety")
         .lacks("id=\"form-vote\"");
-    dump("restored", sue);
     town.decide(&town.hikers, &mut hikers, "yes").await;
     let new_vote = country
         .decide(&country.swimmers, &mut swimmers, "yes")
@@ -352,7 +346,6 @@ async fn a_name_crosses_with_a_shared_comment_and_goes_when_that_is_erased() {
         .shows(403, "Only the author");
     sue.send("post", &[("words", "Plenty of it"), ("reply-to", &id)])
         .await;
-    dump("talk", sue);
     sue.open(&at(&country.venture, "talk"))
         .await
         .shows(200, "Which lake?");
@@ -419,134 +412,4 @@ async fn a_name_crosses_with_a_shared_comment_and_goes_when_that_is_erased() {
         .await
         .shows(200, "A barbecue")
         .shows(200, "By the lake");
-}
-
-/// Creates a public club of five whose votes on joint decisions are secret.
-async fn add_secretive_club(sites: &mut TwoSites) -> [Browser; 3] {
-    let list = NAMES[..5]
-        .iter()
-        .map(|name| format!("{name};{}", ethereum(name).address()));
-    let list = Vec::from_iter(list).join("\n");
-    let answers = [
-        ("name", "Swimmers"),
-        ("privacy", "public"),
-        ("members", &list),
-    ];
-    let people = ["Eve", "Fay", "Gus"];
-    let (address, mut members) = sites.country.found("/found/group", &answers, people).await;
-    sites.country.club.group.clone_from(&address);
-    sites.country.swimmers = address;
-    let country: &Venture = &sites.country;
-    let bylaws = [&BYLAWS[..], &[("bylaw-upstream", "on")]].concat();
-    let tellers = [
-        ("title", "Tellers"),
-        ("tellers-1", "on"),
-        ("tellers-2", "on"),
-        ("tellers-3", "on"),
-    ];
-    let mut others = [
-        country.signed_in("Hal").await,
-        country.signed_in("Ida").await,
-    ];
-    for (page, fields) in [
-        ("propose/tellers", &tellers[..]),
-        ("propose/bylaws", &bylaws[..]),
-    ] {
-        members[0].open(&country.club.at(page)).await;
-        country
-            .club
-            .while_polling(members[0].send("review", fields))
-            .await;
-        country.club.while_polling(members[0].sign()).await;
-        sites.wait(1).await;
-        let proposal = country.newest(&country.swimmers).await;
-        if !members[0]
-            .open(&proposal)
-            .await
-            .html
-            .contains("id=\"form-vote\"")
-        {
-            sites.wait(7 * DAY).await;
-        }
-        country.decide(&country.swimmers, &mut others, "yes").await;
-        country.decide(&country.swimmers, &mut members, "yes").await;
-        sites.wait(14 * DAY).await;
-        sites.wait(1).await;
-        if page == "propose/tellers" {
-            country.club.sets_up_tellers().await;
-        }
-    }
-    members
-}
-
-#[tokio::test]
-#[ignore = "slow: `.ci/full partners` runs it"]
-async fn a_secret_vote_is_counted_at_home_and_only_its_totals_cross() {
-    let mut sites = Box::pin(TwoSites::start()).await;
-    let (address, hikers) = sites
-        .town
-        .add_club("Hikers", ["Hana", "Hugo", "Hedy"])
-        .await;
-    sites.town.hikers = address;
-    let swimmers = Box::pin(add_secretive_club(&mut sites)).await;
-    let mut members = (hikers, swimmers);
-    let terms = [
-        ("name", "Summer Committee"),
-        ("partner-1", "Swimmers"),
-        ("public", "on"),
-    ];
-    Box::pin(sites.form_venture(&mut members, &terms)).await;
-    let TwoSites { town, country } = &sites;
-    let (hikers, [eve, ..]) = &mut members;
-    let number = sites.hikers_propose(&mut hikers[0], &BARBECUE).await;
-    town.decide(&town.hikers, hikers, "yes").await;
-    let [there, here] = sites.paths_of(number);
-    let own_vote = format!(
-        "proposals/{}",
-        country.view(&country.swimmers).await.proposals
-    );
-    eve.open(&here)
-        .await
-        .shows(200, "By the lake")
-        .shows(200, "id=\"form-ballot\"");
-    for (seat, name) in (1..=5).zip(NAMES) {
-        let choice = if seat == 5 {
-            Selection::No
-        } else {
-            Selection::Yes
-        };
-        country
-            .club
-            .votes_in_secret(name, &own_vote, seat, &choice)
-            .await;
-    }
-    sites.settles().await;
-    hikers[1]
-        .open(&there)
-        .await
-        .shows(200, "5 of 5 voted")
-        .shows(200, "Secret ballot");
-    for _ in 0..14 {
-        if eve
-            .open(&here)
-            .await
-            .html
-            .contains("The tellers count it by")
-        {
-            break;
-        }
-        sites.wait(DAY / 2).await;
-    }
-    for teller in ["Eve", "Gus"] {
-        country.club.counts(teller, &own_vote).await;
-    }
-    sites.wait(1).await;
-    hikers[1]
-        .open(&there)
-        .await
-        .shows(200, "Passed")
-        .shows(200, "80% in favour")
-        .shows(200, "counted the ballots of “Swimmers” again")
-        .lacks("Fay");
-    eve.open(&here).await.shows(200, "Passed").lacks(SENT);
 }

@@ -4,7 +4,7 @@ use std::pin::Pin;
 
 use super::paired::press_answer;
 use super::partners::BARBECUE;
-use super::remote_steps::{SENT, assert_pages_work, delete_own_comment, dump};
+use super::remote_steps::{SENT, assert_pages_work, delete_own_comment};
 use super::two_sites::{TwoSites, settle_sites};
 use super::venture::{Venture, at};
 use super::{Browser, between};
@@ -144,7 +144,6 @@ async fn work_together(
             member.html
         );
     }
-    dump("league", &swimmers[1]);
     for site in [town, country] {
         assert!(!site.club.stores("Any tofu?").await && !site.club.stores("Roberta").await);
     }

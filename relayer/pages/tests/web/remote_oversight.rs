@@ -3,7 +3,7 @@
 use super::books::form;
 use super::joint_steps::PAY;
 use super::paired::Members;
-use super::remote_steps::{assert_pages_work, dump};
+use super::remote_steps::assert_pages_work;
 use super::two_sites::TwoSites;
 use super::venture::at;
 use super::{DAY, between};
@@ -82,10 +82,8 @@ async fn a_decision_waits_through_a_failed_veto_and_an_outage_until_the_overseer
     hugo.shows(200, "It is no garden tool")
         .shows(200, "A member of Swimmers")
         .lacks("Sol");
-    dump("held", hugo);
     assert_pages_work(&mut team[1]).await;
     assert_pages_work(&mut overseers[1]).await;
-    dump("house", overseers[1].open(&reviews).await);
 
     let veto = [
         ("title", "No tub"),
@@ -152,7 +150,6 @@ async fn members_end_a_link_after_ninety_silent_days_and_held_decisions_lapse() 
     hana.open(&overview)
         .await
         .shows(200, "waiting for that group then lapse");
-    dump("silent", hana);
     let (before, _) = hana.html.split_once(END_LINK).unwrap();
     let link = between(before.rsplit_once("<a ").unwrap().1, "href=\"", "\"").replace("&#38;", "&");
     hana.open(&link).await.shows(200, "End the link with");
@@ -164,7 +161,6 @@ async fn members_end_a_link_after_ninety_silent_days_and_held_decisions_lapse() 
         .await
         .shows(200, "waiting for its review lapse")
         .shows(200, "A hot tub");
-    dump("ending", &team[1]);
     town.decide(&town.hikers, &mut team, "yes").await;
     for _ in 0..4 {
         town.wait(15 * DAY).await;

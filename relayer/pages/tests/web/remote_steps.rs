@@ -11,13 +11,6 @@ use super::{Browser, between};
 pub(super) const NO_CONTENT: &str = "its wording hasn&#39;t arrived";
 pub(super) const SENT: &str = "and not counted yet";
 
-pub(super) fn dump(name: &str, member: &Browser) {
-    drop(std::fs::write(
-        format!("/tmp/scratch/remote/{name}.html"),
-        &member.html,
-    ));
-}
-
 impl Venture {
     /// Returns the site's only link.
     pub(super) fn link(&self) -> LinkStatus {

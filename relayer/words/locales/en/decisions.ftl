@@ -103,6 +103,7 @@ on-behalf = You vote as a member of { $group }, which then votes for all of you.
 groups-voting = How the groups are voting
 including-you = { $members }, including you
 group-voted = vote: { $vote }
+group-vote-sent = sent: { $vote }
 no-vote-yet = hasn't voted yet
 group-is-voting = voting
 group-abstains = { $group } abstains

@@ -103,6 +103,7 @@ on-behalf = Votas como miembro de { $group }, que después vota en nombre de tod
 groups-voting = Cómo votan los grupos
 including-you = { $members }, tú entre ellos
 group-voted = voto: { $vote }
+group-vote-sent = enviado: { $vote }
 no-vote-yet = aún no ha votado
 group-is-voting = votando
 group-abstains = { $group } se abstiene

@@ -2,9 +2,10 @@
 
 use askama::Template;
 use folkmoot_api::ballot_box::VoteStage;
-use folkmoot_api::msg::{AskState, AskView, Cast};
+use folkmoot_api::msg::{AskState, AskView, Cast, Verdict};
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{Signal, UpstreamBallot};
+use folkmoot_services::remote::{self, Delivery};
 use folkmoot_words::say;
 
 use crate::elections::status;
@@ -201,8 +202,13 @@ fn chip(req: &RequestContext, group: &Group, proposal: &Proposal, is_own: bool) 
             false => status::chip(req, proposal),
         };
     };
+    let delivery = remote::delivery(&req.chain, group, proposal);
+    if delivery == Some(Delivery::Sent) {
+        let vote = words.upstream_ballot(&up.ballot);
+        return Chip::new(say!(words, "group-vote-sent", vote = vote), Tone::Warn);
+    }
     let tone = match up.ballot {
-        _ if !other_sites::is_counted(req, group, proposal) => Tone::Neutral,
+        _ if delivery != Some(Delivery::Answered(Verdict::Counted)) => Tone::Neutral,
         UpstreamBallot::Signal(Signal::Yes) => Tone::Good,
         UpstreamBallot::Signal(Signal::No) => Tone::Bad,
         _ => Tone::Neutral,

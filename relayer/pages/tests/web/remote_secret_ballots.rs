@@ -1,0 +1,140 @@
+//! A club votes in secret on a joint decision of another site.
+
+use folkmoot_booth::Selection;
+
+use super::assembly::{BYLAWS, NAMES};
+use super::partners::BARBECUE;
+use super::remote_steps::SENT;
+use super::two_sites::TwoSites;
+use super::venture::Venture;
+use super::{Browser, DAY, ethereum};
+
+/// Creates a public club of five whose votes on joint decisions are secret.
+async fn add_secretive_club(sites: &mut TwoSites) -> [Browser; 3] {
+    let list = NAMES[..5]
+        .iter()
+        .map(|name| format!("{name};{}", ethereum(name).address()));
+    let list = Vec::from_iter(list).join("\n");
+    let answers = [
+        ("name", "Swimmers"),
+        ("privacy", "public"),
+        ("members", &list),
+    ];
+    let people = ["Eve", "Fay", "Gus"];
+    let (address, mut members) = sites.country.found("/found/group", &answers, people).await;
+    sites.country.club.group.clone_from(&address);
+    sites.country.swimmers = address;
+    let country: &Venture = &sites.country;
+    let bylaws = [&BYLAWS[..], &[("bylaw-upstream", "on")]].concat();
+    let tellers = [
+        ("title", "Tellers"),
+        ("tellers-1", "on"),
+        ("tellers-2", "on"),
+        ("tellers-3", "on"),
+    ];
+    let mut others = [
+        country.signed_in("Hal").await,
+        country.signed_in("Ida").await,
+    ];
+    for (page, fields) in [
+        ("propose/tellers", &tellers[..]),
+        ("propose/bylaws", &bylaws[..]),
+    ] {
+        members[0].open(&country.club.at(page)).await;
+        country
+            .club
+            .while_polling(members[0].send("review", fields))
+            .await;
+        country.club.while_polling(members[0].sign()).await;
+        sites.wait(1).await;
+        let proposal = country.newest(&country.swimmers).await;
+        if !members[0]
+            .open(&proposal)
+            .await
+            .html
+            .contains("id=\"form-vote\"")
+        {
+            sites.wait(7 * DAY).await;
+        }
+        country.decide(&country.swimmers, &mut others, "yes").await;
+        country.decide(&country.swimmers, &mut members, "yes").await;
+        sites.wait(14 * DAY).await;
+        sites.wait(1).await;
+        if page == "propose/tellers" {
+            country.club.sets_up_tellers().await;
+        }
+    }
+    members
+}
+
+#[tokio::test]
+#[ignore = "slow: `.ci/full partners` runs it"]
+async fn a_secret_vote_is_counted_at_home_and_only_its_totals_cross() {
+    let mut sites = Box::pin(TwoSites::start()).await;
+    let (address, hikers) = sites
+        .town
+        .add_club("Hikers", ["Hana", "Hugo", "Hedy"])
+        .await;
+    sites.town.hikers = address;
+    let swimmers = Box::pin(add_secretive_club(&mut sites)).await;
+    let mut members = (hikers, swimmers);
+    let terms = [
+        ("name", "Summer Committee"),
+        ("partner-1", "Swimmers"),
+        ("public", "on"),
+    ];
+    Box::pin(sites.form_venture(&mut members, &terms)).await;
+    let TwoSites { town, country } = &sites;
+    let (hikers, [eve, ..]) = &mut members;
+    let number = sites.hikers_propose(&mut hikers[0], &BARBECUE).await;
+    town.decide(&town.hikers, hikers, "yes").await;
+    let [there, here] = sites.paths_of(number);
+    let own_vote = format!(
+        "proposals/{}",
+        country.view(&country.swimmers).await.proposals
+    );
+    eve.open(&here)
+        .await
+        .shows(200, "By the lake")
+        .shows(200, "id=\"form-ballot\"");
+    for (seat, name) in (1..=5).zip(NAMES) {
+        let choice = if seat == 5 {
+            Selection::No
+        } else {
+            Selection::Yes
+        };
+        country
+            .club
+            .votes_in_secret(name, &own_vote, seat, &choice)
+            .await;
+    }
+    sites.settles().await;
+    hikers[1]
+        .open(&there)
+        .await
+        .shows(200, "5 of 5 voted")
+        .shows(200, "Secret ballot");
+    for _ in 0..14 {
+        if eve
+            .open(&here)
+            .await
+            .html
+            .contains("The tellers count it by")
+        {
+            break;
+        }
+        sites.wait(DAY / 2).await;
+    }
+    for teller in ["Eve", "Gus"] {
+        country.club.counts(teller, &own_vote).await;
+    }
+    sites.wait(1).await;
+    hikers[1]
+        .open(&there)
+        .await
+        .shows(200, "Passed")
+        .shows(200, "80% in favour")
+        .shows(200, "counted the ballots of “Swimmers” again")
+        .lacks("Fay");
+    eve.open(&here).await.shows(200, "Passed").lacks(SENT);
+}

@@ -36,10 +36,11 @@ fn wait_until_in_step(sites: [&Site; 2]) {
 #[test]
 #[ignore = "slow: .ci/full partners"]
 fn a_linked_site_is_restored_verified_and_exported() {
-    let (town, mut country) = (Site::start(), Site::start());
+    let town = Site::start();
+    let mut country = Site::start_with(&[("FOLKMOOT_LOG", "info")]);
     let terminals = [terminal_for(&town), terminal_for(&country)];
-    let bakery = found(&town, &terminals[0], "Bakery", &["ann"]);
-    let farm = found(&country, &terminals[1], "Farm", &["ben"]);
+    let bakery = found(&town, &terminals[0], "Bakery", &["ann", "abe"]);
+    let farm = found(&country, &terminals[1], "Farm", &["ben", "bea"]);
     let [venture, proxy] = form([&bakery, &farm], "--public --partner Farm");
     let wait_for_question = |site: &Site| {
         eventually("the farm is asked", || {

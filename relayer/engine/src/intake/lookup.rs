@@ -6,6 +6,8 @@ use folkmoot_api::bylaws::Formalities;
 use folkmoot_api::msg::ProposalView;
 use folkmoot_chain::ChainError;
 use folkmoot_protocol::intake::{Code, Problem};
+use folkmoot_protocol::links::proxy::msg::{Position, ProxyQuery};
+use folkmoot_protocol::links::proxy::statement::Proposed;
 use folkmoot_rules::ProposalId;
 
 use super::{Intake, problems};
@@ -67,6 +69,42 @@ pub(super) async fn proposal(
             .ok_or_else(unknown)?;
     }
     view(intake, group, proposal).await?.ok_or_else(unknown)
+}
+
+/// Whether a followed address represents a group on another site, whose proposals aren't on this chain.
+pub(super) async fn is_proxy(intake: &Intake, group: &str) -> Result<bool, Problem> {
+    let answers = async {
+        let client = &intake.context.client;
+        let position: Result<Position, _> = client.smart(group, &ProxyQuery::Position {}).await;
+        match position {
+            Ok(_) => Ok(true),
+            Err(ChainError::Refused { .. }) => Ok(false),
+            Err(error) => Err(error),
+        }
+    };
+    intake.cached(format!("is proxy {group}"), answers).await
+}
+
+/// Returns a proposal that the local group has opened through a proxy.
+pub(super) async fn proposal_by_handle(
+    intake: &Intake,
+    proxy: &str,
+    handle: ProposalId,
+) -> Result<Proposed, Problem> {
+    let opened = async {
+        let query = ProxyQuery::ProposalView { proposal: handle };
+        let opened: Result<Proposed, _> = intake.context.client.smart(proxy, &query).await;
+        match opened {
+            Ok(opened) => Ok(Some(opened)),
+            Err(ChainError::Refused { .. }) => Ok(None),
+            Err(error) => Err(error),
+        }
+    };
+    let cache_key = format!("handle {proxy}/{handle}");
+    intake.cached(cache_key, opened).await?.ok_or_else(|| {
+        let detail = format!("group {proxy} has no proposal {handle}");
+        Problem::new(Code::ProposalUnknown, detail).with("proposal", handle.0)
+    })
 }
 
 /// Returns what the bylaws require of a proposal that exists.

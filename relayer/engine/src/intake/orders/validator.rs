@@ -104,6 +104,10 @@ impl<'a> OrderValidator<'a> {
             Subject::Above(group, id) => {
                 // Only followed groups, so that clients can't make this relayer query arbitrary addresses.
                 let roster = lookup::followed(self.intake, group).await?;
+                if id > roster.newest && lookup::is_proxy(self.intake, group).await? {
+                    let opened = lookup::proposal_by_handle(self.intake, group, id).await?;
+                    return Ok((opened.title, Some(opened.content_hash)));
+                }
                 let view = lookup::proposal(self.intake, &roster, group, id).await?;
                 (view.title, Some(view.content_hash))
             }
@@ -128,7 +132,7 @@ impl<'a> OrderValidator<'a> {
         if links.iter().all(|link| link.group != group) {
             return Err(unknown());
         }
-        if proposal > reviewed.newest {
+        if proposal > reviewed.newest && !lookup::is_proxy(self.intake, group).await? {
             lookup::proposal(self.intake, &reviewed, group, proposal).await?;
         }
         let cache_key = format!("notice {}/{group}/{proposal}", self.group);

@@ -22,7 +22,8 @@ export const loadQr = () => import(new URL('qr.js', import.meta.url).href);
  * @param {...Node} children
  */
 export function create(tag, properties, ...children) {
-  const element = Object.assign(document.createElement(tag), properties);
+  const element = document.createElement(tag);
+  Object.assign(element, properties);
   element.append(...children);
   return element;
 }

@@ -121,7 +121,9 @@ impl Checker<'_> {
                 None
             }
             Item::JointDecision(decision) => return self.decide(&decision).await,
-            Item::JointRefund(refund) => self.joint.funds.refund(&refund),
+            Item::JointRefund(refund) if self.joint.established.has_admitted(&refund.to) => {
+                self.joint.funds.refund(&refund)
+            }
             Item::JointHandover(handover) => {
                 let link: LinkView = self.env.ask(self.store.proxy, ProxyQuery::Link {}).await?;
                 let funds = &mut self.joint.funds;
@@ -129,7 +131,7 @@ impl Checker<'_> {
                     .then(|| funds.hand_over(&handover))
                     .flatten()
             }
-            Item::VoteRecord(_) => None,
+            Item::JointRefund(_) | Item::VoteRecord(_) => None,
         };
         approval.map_or(Ok(()), |approval| self.approve(&approval))
     }

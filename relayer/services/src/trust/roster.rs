@@ -89,6 +89,12 @@ impl Established {
         self.match_admissions();
     }
 
+    /// Whether a group is or was a partner, according to the first roster or a checked decision.
+    pub fn has_admitted(&self, group: &str) -> bool {
+        let mut partners = self.partners.iter();
+        partners.any(|partner| partner.is_admitted && partner.group.as_deref() == Some(group))
+    }
+
     /// Applies an action of a checked decision.
     pub fn apply(&mut self, action: &Action, now: u64) {
         let charter = match action {

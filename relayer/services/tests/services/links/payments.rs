@@ -157,6 +157,7 @@ fn the_joint_host_cannot_change_the_rules_the_partners_or_their_keys() {
         ..packed.voters[0].clone()
     }));
     assert!(!passes(&known, &packed));
+    assert!(known.has_admitted("wasm1bakery") && !known.has_admitted("wasm1puppet4"));
     for seat in [4, 5] {
         let holder = Holder::Group {
             address: format!("wasm1puppet{seat}"),
@@ -171,6 +172,7 @@ fn the_joint_host_cannot_change_the_rules_the_partners_or_their_keys() {
         known.apply(&Action::AdmitSeat { seat }, NOW);
     }
     assert!(passes(&known, &packed), "the partners admitted them");
+    assert!(known.has_admitted("wasm1puppet4"));
 
     let new_account = TestKey::new("spare").unwrap().address;
     let replaced = after(|roster| {

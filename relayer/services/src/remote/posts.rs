@@ -194,6 +194,20 @@ async fn find(
         .map(|post| (post.id, post.thread)))
 }
 
+/// Whether a post in a shared group has this key. Other partners would take a second post with it for an edit of the first.
+pub(super) async fn is_key_taken(
+    db: &mut AnyConnection,
+    scope: &Scope<'_>,
+    key: &str,
+) -> sqlx::Result<bool> {
+    for group in &scope.shared {
+        if find(db, group.address(), key).await?.is_some() {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
 fn is_valid(post: &SharedPost) -> bool {
     let texts = [&post.text, &post.author.name, &post.opening];
     (1..=MAX_TEXT).contains(&post.text.len())

@@ -196,6 +196,9 @@ impl Receiver<'_> {
         Ok(match item {
             Item::Post(post) if key.starts_with(POST_KEY) => {
                 let known = Some(earlier.post).filter(|id| *id > 0);
+                if known.is_none() && posts::is_key_taken(self.db, scope, key).await? {
+                    return Ok(None);
+                }
                 self.has_erased |= known.is_some();
                 let id = posts::store(self.db, scope, known, &post).await?;
                 id.map(|post| Stored {

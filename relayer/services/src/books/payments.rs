@@ -363,7 +363,8 @@ pub(super) fn positions_of(group: &Group, proposal: &Proposal) -> Vec<(String, P
     let Some(first) = later.find(|movement| is_own(movement)) else {
         return Vec::new();
     };
-    positioned(all, start_of(first.height)..start_of(first.height + 1))
+    let end = start_of(first.height.saturating_add(1));
+    positioned(all, start_of(first.height)..end)
         .filter(|(movement, _)| is_own(movement))
         .map(|(movement, position)| (key(movement, position), position))
         .collect()

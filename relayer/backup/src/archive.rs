@@ -100,14 +100,17 @@ fn read_entries(
         .map_err(BackupError::io(file))?;
     input.fill_buf().map_err(BackupError::io(file))?;
     let mut plain = BufReader::new(decryption.open(input)?);
-    if !plain
-        .fill_buf()
-        .map_err(BackupError::damaged)?
-        .starts_with(GZIP_MAGIC)
-    {
+    let start = plain.fill_buf().map_err(BackupError::damaged)?;
+    let is_compressed = start.starts_with(GZIP_MAGIC);
+    // Some browsers decompress a download. A tar file begins with the name of its first entry.
+    if !is_compressed && !start.starts_with(MANIFEST.as_bytes()) {
         return Err(BackupError::NotABackup(file.to_owned()));
     }
-    let mut tar = tar::Archive::new(GzDecoder::new(plain));
+    let unpacked: Box<dyn Read + '_> = match is_compressed {
+        true => Box::new(GzDecoder::new(plain)),
+        false => Box::new(plain),
+    };
+    let mut tar = tar::Archive::new(unpacked);
     let mut entries = tar.entries().map_err(BackupError::damaged)?;
     let mut next = || entries.next().transpose().map_err(BackupError::damaged);
     let first = next()?.filter(|first| *first.path_bytes() == *MANIFEST.as_bytes());

@@ -30,7 +30,7 @@ pub enum BackupError {
     )]
     NotEmpty { home: PathBuf, name: String },
     #[error(
-        "{0} was not made by `folkmoot backup`; restore a file made by scripts/relay-backup with that script"
+        "{0} was not made by `folkmoot backup`, or was unpacked and packed again: use the original file. Restore a file made by scripts/relay-backup with that script"
     )]
     NotABackup(PathBuf),
     #[error("the backup is damaged or incomplete: {0}")]

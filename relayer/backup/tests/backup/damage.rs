@@ -10,7 +10,7 @@ use folkmoot_backup::RestoreOptions;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-use super::site::{Site, has};
+use super::site::{PASSPHRASE, Site, has, with_passphrase};
 
 type Entries = Vec<(String, Vec<u8>)>;
 
@@ -89,4 +89,14 @@ async fn a_truncated_or_foreign_file_is_refused() {
             expected,
         );
     }
+
+    // A backup that was only decompressed is still whole.
+    let mut decompressed = Vec::new();
+    GzDecoder::new(whole.as_slice())
+        .read_to_end(&mut decompressed)
+        .unwrap();
+    fs::write(site.at("b.tar"), decompressed).unwrap();
+    site.restore("b.tar", "new", with_passphrase(PASSPHRASE))
+        .await
+        .unwrap();
 }

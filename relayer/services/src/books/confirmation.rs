@@ -22,19 +22,19 @@ impl<'a> Confirmation<'a> {
         let mut confirmation = Self(Approvals::of(cx.db, payer).await?);
         if confirmation.0.is_some() {
             for key in store::made(cx.db, payer.address()).await?.keys() {
-                confirmation.take(key);
+                confirmation.take(key, None);
             }
         }
         Ok(confirmation)
     }
 
-    /// Whether the payment with this key is confirmed. A confirmation covers one payment.
-    pub(super) fn take(&mut self, key: &str) -> bool {
+    /// Whether the payment with this key is confirmed. A confirmation covers one payment, in one currency.
+    pub(super) fn take(&mut self, key: &str, denom: Option<&str>) -> bool {
         let Some(approvals) = &mut self.0 else {
             return true;
         };
         parse_key(key)
-            .is_some_and(|(payee, proposal, amount)| approvals.take(proposal, payee, amount))
+            .is_some_and(|(payee, proposal, amount)| approvals.take(proposal, payee, amount, denom))
     }
 }
 
@@ -73,7 +73,7 @@ pub(super) async fn add_warnings(cx: Context<'_>, status: &mut Status) -> Result
         let venture = cx.chain.group(&handover.venture.address);
         if let Some(venture) = venture.filter(|_| from.is_some_and(|from| from.remote().is_none()))
             && let Some(mut approvals) = Approvals::of(cx.db, venture).await?
-            && !approvals.take_handover(&handover.to.address, handover.money.amount)
+            && !approvals.take_handover(&handover.to.address, &handover.money.coin())
         {
             prepend(&mut handover.warning, say!(words, "transfer-unconfirmed"));
         }

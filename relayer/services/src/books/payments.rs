@@ -147,7 +147,8 @@ async fn by_confirmation<'a>(
             Some((_, confirmation)) => confirmation,
             None => Confirmation::of(cx, payer).await?,
         };
-        match payment.bank.remote().is_some() || confirmation.take(&payment.key) {
+        let denom = Some(payment.movement.coin.denom.as_str());
+        match payment.bank.remote().is_some() || confirmation.take(&payment.key, denom) {
             true => sorted.0.push(payment),
             false => sorted.1.push(payment),
         }

@@ -1,6 +1,6 @@
 //! Matches the payments that a joint group's site reports with those that this site has approved.
 
-use cosmwasm_std::Uint256;
+use cosmwasm_std::{Coin, Uint256};
 use folkmoot_journal::{Group, Remote, home_number};
 use folkmoot_rules::ProposalId;
 
@@ -28,22 +28,34 @@ impl<'a> Approvals<'a> {
     }
 
     /// Uses up the approval of a decision's payment, or else of a refund. Returns false if there is neither.
-    pub fn take(&mut self, proposal: ProposalId, payee: &str, amount: Uint256) -> bool {
-        self.take_for(Cause::Decision(home_number(proposal)), payee, amount)
-            || self.take_for(Cause::Refund, payee, amount)
+    pub fn take(
+        &mut self,
+        proposal: ProposalId,
+        payee: &str,
+        amount: Uint256,
+        denom: Option<&str>,
+    ) -> bool {
+        self.take_for(Cause::Decision(home_number(proposal)), payee, amount, denom)
+            || self.take_for(Cause::Refund, payee, amount, denom)
     }
 
     /// Whether this site's group, as the former account holder, owes its successor this amount.
-    pub fn take_handover(&mut self, successor: &str, amount: Uint256) -> bool {
-        self.take_for(Cause::Handover, successor, amount)
+    pub fn take_handover(&mut self, successor: &str, coin: &Coin) -> bool {
+        self.take_for(Cause::Handover, successor, coin.amount, Some(&coin.denom))
     }
 
-    fn take_for(&mut self, cause: Cause, payee: &str, amount: Uint256) -> bool {
+    fn take_for(
+        &mut self,
+        cause: Cause,
+        payee: &str,
+        amount: Uint256,
+        denom: Option<&str>,
+    ) -> bool {
         let place = self.unused.iter().position(|approval| {
             let translated = self.remote.addresses.get(&approval.payee);
             approval.cause == cause
                 && translated.unwrap_or(&approval.payee) == payee
-                && Uint256::from(approval.amount) == amount
+                && approval.covers(amount, denom)
         });
         place.map(|place| self.unused.remove(place)).is_some()
     }

@@ -3,11 +3,10 @@
 use folkmoot_api::action::Action;
 use folkmoot_api::books::is_booked;
 use folkmoot_api::msg::{ExecuteMsg, Origin, Verdict};
+use folkmoot_protocol::links::LinkStatus;
 use folkmoot_protocol::links::proxy::limits::RESTORE_OFFSET;
-use folkmoot_protocol::links::proxy::msg::{LinkView, ProxyQuery};
-use folkmoot_protocol::links::{LinkStatus, Stage};
 use folkmoot_protocol::reader::GroupReader;
-use folkmoot_rules::ProposalId;
+use folkmoot_rules::{ProposalId, Status};
 use serde::{Deserialize, Serialize};
 
 use super::env::{Env, unavailable};
@@ -110,28 +109,49 @@ impl Checker<'_> {
         }
     }
 
+    /// Whether this site's group has decided to leave. An ended link doesn't prove that: the other host can end it.
+    async fn has_decided_to_leave(&self) -> Result<bool, Error> {
+        let own = self.link.own();
+        let leave = Action::Leave {
+            group: own.proxy.clone(),
+        };
+        let Some(group) = self.env.chain.group(&own.group) else {
+            return Ok(false);
+        };
+        let proposals: Vec<ProposalId> = group
+            .proposals()
+            .filter(|proposal| proposal.content.actions.contains(&leave))
+            .map(|proposal| proposal.view.proposal)
+            .collect();
+        let reader = GroupReader::new(self.env.client, &own.group);
+        for proposal in proposals {
+            let view = reader.proposal(proposal).await.map_err(unavailable)?;
+            if view.status == Status::Executed {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
     async fn handle(&mut self, item: Item) -> Result<(), Error> {
+        if matches!(item, Item::JointRefund(_) | Item::JointHandover(_))
+            && self.has_decided_to_leave().await?
+        {
+            self.joint.established.has_own_left = true;
+        }
+        let Joint {
+            established, funds, ..
+        } = &mut self.joint;
         let approval = match item {
             Item::JointRoster(roster) => {
-                let Joint {
-                    established, funds, ..
-                } = &mut self.joint;
                 established.update(&roster, self.env.chain.now.at);
                 funds.update(&established.own, &roster);
                 None
             }
             Item::JointDecision(decision) => return self.decide(&decision).await,
-            Item::JointRefund(refund) if self.joint.established.has_admitted(&refund.to) => {
-                self.joint.funds.refund(&refund)
-            }
-            Item::JointHandover(handover) => {
-                let link: LinkView = self.env.ask(self.store.proxy, ProxyQuery::Link {}).await?;
-                let funds = &mut self.joint.funds;
-                (link.stage == Stage::Ended)
-                    .then(|| funds.hand_over(&handover))
-                    .flatten()
-            }
-            Item::JointRefund(_) | Item::VoteRecord(_) => None,
+            Item::JointRefund(refund) => funds.refund(established, &refund),
+            Item::JointHandover(handover) => funds.hand_over(established, &handover),
+            Item::VoteRecord(_) => None,
         };
         approval.map_or(Ok(()), |approval| self.approve(&approval))
     }
@@ -172,6 +192,7 @@ impl Checker<'_> {
                     cause: Cause::Decision(proposal),
                     payee: payee.clone(),
                     amount: coin.amount.try_into().unwrap_or_default(),
+                    denom: coin.denom.clone(),
                 });
             }
         }

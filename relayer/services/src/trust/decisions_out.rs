@@ -92,6 +92,7 @@ const fn needs_check(action: &Action) -> bool {
             | Action::AdmitSeat { .. }
             | Action::RemoveSeat { .. }
             | Action::ChangeSeat { .. }
+            | Action::CloseVenture {}
             | Action::AmendCharter { .. }
             | Action::ChangeRules { .. }
     )

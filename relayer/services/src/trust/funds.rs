@@ -5,13 +5,14 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use cosmwasm_std::Uint128;
+use cosmwasm_std::{Uint128, Uint256};
 use folkmoot_api::books::Entry;
 use folkmoot_api::joint_books::EntryStep;
 use folkmoot_rules::ProposalId;
 use serde::{Deserialize, Serialize};
 
 use super::items::{Roster, Transfer};
+use super::roster::Established;
 
 /// The latest entries are remembered, so that a repeated or discarded one changes nothing.
 const REMEMBERED_ENTRIES: usize = 200;
@@ -25,6 +26,8 @@ pub struct Approval {
     /// On the joint group's chain.
     pub payee: String,
     pub amount: Uint128,
+    #[serde(default)]
+    pub denom: String,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -40,7 +43,13 @@ pub struct Funds {
     /// Whether the joint group's site names this site's group as the account holder.
     pub is_holder: bool,
     pub balance: Uint128,
-    /// The shares of the partners that have had no refund, by address.
+    /// The currency of the treasurer's first entry. Entries and payments in any other don't count.
+    #[serde(default)]
+    denom: String,
+    /// Whether the money came from an earlier account holder, so that the shares in it are unknown.
+    #[serde(default)]
+    is_inherited: bool,
+    /// The shares that the treasurer has entered, by address, for the partners that have had no refund.
     pub paid_in: BTreeMap<String, Uint128>,
     refunded: Vec<String>,
     recent: VecDeque<Entry>,
@@ -48,32 +57,40 @@ pub struct Funds {
     waiting: Vec<Approval>,
 }
 
+impl Approval {
+    /// Whether it covers this amount. `denom` is `None` for a payment that is already marked as made.
+    pub fn covers(&self, amount: Uint256, denom: Option<&str>) -> bool {
+        Uint256::from(self.amount) == amount && denom.is_none_or(|denom| denom == self.denom)
+    }
+}
+
 impl Funds {
-    /// Notes who holds the account. Only a new holder takes the earlier shares from the roster.
+    /// Notes who holds the account, and who the partners are. The shares that the roster reports are ignored.
     pub fn update(&mut self, own: &str, roster: &Roster) {
-        let was_holder = std::mem::replace(&mut self.is_holder, roster.account_holder == own);
-        for seat in roster.seats.iter().filter(|seat| seat.votes) {
-            let Some(group) = seat
-                .group
-                .as_ref()
-                .filter(|group| !self.refunded.contains(group))
-            else {
-                continue;
-            };
-            let is_first_turn = !was_holder && self.recent.is_empty();
-            let paid_in = self.paid_in.entry(group.clone()).or_default();
-            if is_first_turn {
-                *paid_in = seat.paid_in;
+        self.is_holder = roster.account_holder == own;
+        let voting = roster.seats.iter().filter(|seat| seat.votes);
+        for group in voting.filter_map(|seat| seat.group.as_ref()) {
+            if !self.refunded.contains(group) {
+                self.paid_in.entry(group.clone()).or_default();
             }
         }
     }
 
     /// Takes in a step of this site's own treasurer.
     pub fn note(&mut self, step: EntryStep, entry: Entry) {
+        if self.recent.is_empty() && self.balance.is_zero() {
+            self.denom.clone_from(&entry.amount.denom);
+        }
+        if entry.amount.denom != self.denom {
+            return;
+        }
         let place = self.recent.iter().position(|known| *known == entry);
         match (step, place) {
             (EntryStep::Record | EntryStep::Confirm, None) if self.is_holder => self.add(entry),
-            (EntryStep::AcceptHandover, None) => self.add(entry),
+            (EntryStep::AcceptHandover, None) => {
+                self.is_inherited = true;
+                self.add(entry);
+            }
             (EntryStep::Discard, Some(place)) => {
                 self.recent.remove(place);
                 self.change(&entry, entry.reversal);
@@ -99,11 +116,10 @@ impl Funds {
             };
         };
         apply(&mut self.balance);
-        // A share's reference is its payer, a height and a proposal. A handover has no proposal.
-        let payer = entry.reference.split_once('/').map(|(payer, _)| payer);
-        let payer = payer.filter(|_| !entry.reference.ends_with("/0"));
-        if let Some(paid_in) = payer.and_then(|payer| self.paid_in.get_mut(payer)) {
-            apply(paid_in);
+        if let Some(payer) = share_payer(&entry.reference)
+            && !self.refunded.iter().any(|group| group == payer)
+        {
+            apply(self.paid_in.entry(payer.to_owned()).or_default());
         }
     }
 
@@ -120,24 +136,32 @@ impl Funds {
         let mut released = Vec::new();
         for payment in std::mem::take(&mut self.waiting) {
             match self.balance.checked_sub(payment.amount) {
-                Ok(rest) => {
+                Ok(rest) if payment.denom == self.denom => {
                     self.balance = rest;
                     released.push(payment);
                 }
-                Err(_) => self.waiting.push(payment),
+                _ => self.waiting.push(payment),
             }
         }
         released
     }
 
-    /// Approves a partner's only refund, if it is within that partner's part of the balance.
-    pub fn refund(&mut self, refund: &Transfer) -> Option<Approval> {
+    /// Approves a former partner's only refund, if it is within that partner's part of the balance.
+    pub fn refund(&mut self, known: &Established, refund: &Transfer) -> Option<Approval> {
+        if !known.has_departed(&refund.to) {
+            return None;
+        }
         let own = *self.paid_in.get(&refund.to)?;
         let shares = self.paid_in.values();
         let all = shares.fold(Uint128::zero(), |sum, share| sum.saturating_add(*share));
-        let part = match all.is_zero() {
-            true => self.balance / Uint128::from(self.paid_in.len() as u64),
-            false => self.balance.checked_multiply_ratio(own, all).ok()?,
+        let part = match (self.is_inherited, all.is_zero()) {
+            // The holder's own refund stays in its bank account.
+            (true, _) if refund.to == known.own => self.balance,
+            (true, _) => return None,
+            // Without shares, the money stays with the joint group until its last partners leave.
+            (false, true) if known.remaining().next().is_some() => return None,
+            (false, true) => self.balance / Uint128::from(self.paid_in.len() as u64),
+            (false, false) => self.balance.checked_multiply_ratio(own, all).ok()?,
         };
         // The contract rounds the largest remainders up, which each earlier refund may have shifted.
         let rounding = Uint128::from(self.refunded.len() as u64 + 1);
@@ -150,8 +174,16 @@ impl Funds {
         Some(approval)
     }
 
-    /// Approves handing the balance to the next account holder.
-    pub fn hand_over(&mut self, handover: &Transfer) -> Option<Approval> {
+    /// Approves handing the balance to the remaining partner with the largest share, once this site's group has left by
+    /// its own decision or a checked one.
+    pub fn hand_over(&mut self, known: &Established, handover: &Transfer) -> Option<Approval> {
+        let share = |group: &str| self.paid_in.get(group).copied().unwrap_or_default();
+        let largest = known.remaining().map(share).max()?;
+        let is_successor =
+            known.remaining().any(|group| group == handover.to) && share(&handover.to) == largest;
+        if !known.has_own_left || !is_successor {
+            return None;
+        }
         self.take("handover", Cause::Handover, handover)
     }
 
@@ -162,6 +194,16 @@ impl Funds {
             cause,
             payee: transfer.to.clone(),
             amount: transfer.amount,
+            denom: self.denom.clone(),
         })
     }
+}
+
+/// A share's reference is its payer's address, a height and a proposal. A handover has no proposal.
+fn share_payer(reference: &str) -> Option<&str> {
+    let (payer, numbers) = reference.split_once('/')?;
+    let (height, proposal) = numbers.split_once('/')?;
+    let is_address = payer.starts_with(char::is_lowercase) && !payer.contains(' ');
+    let has_proposal = proposal.parse::<u64>().is_ok_and(|number| number > 0);
+    (is_address && height.parse::<u64>().is_ok() && has_proposal).then_some(payer)
 }

@@ -118,7 +118,10 @@ impl Count<'_> {
         }
         match outcome(&rule, &electorate, &tally) {
             Outcome::Passed => Ok(()),
-            Outcome::Blocked if fallback == Some(Fallback::Escalate) => Ok(()),
+            Outcome::Blocked if fallback == Some(Fallback::Escalate) => Err(
+                "it was blocked, and this site can't check the review that overruled the block"
+                    .to_owned(),
+            ),
             other => Err(format!(
                 "the votes that can be confirmed give the result {other}"
             )),
@@ -135,7 +138,14 @@ impl Count<'_> {
         let was_there = partner
             .votes_since
             .is_some_and(|since| since < self.opened_at);
-        let had_vote = is_own || (was_there && !partner.has_left);
+        // Only this site's own mirror proves that a vote opened before the partner lost its seat.
+        let has_lost_vote = partner
+            .votes_until
+            .is_some_and(|until| self.own.is_none() || until < self.opened_at);
+        if !is_own && (has_lost_vote || partner.votes_since.is_none()) {
+            return None;
+        }
+        let had_vote = is_own || (was_there && partner.votes_until.is_none());
         if reported.is_none() && !had_vote {
             return None;
         }

@@ -25,6 +25,15 @@ pub struct Established {
     pub partners: Vec<Partner>,
     /// The groups that a checked decision has admitted, and that no roster has listed yet.
     pub admitted: Vec<String>,
+    /// The groups in `admitted` that were given no vote.
+    #[serde(default)]
+    admitted_without_vote: Vec<String>,
+    /// Whether a decision has been checked. Until then, founding partners may still be joining.
+    #[serde(default)]
+    has_decided: bool,
+    /// Whether this site's group has left by its own decision or a checked one, and not just on the other host's word.
+    #[serde(default)]
+    pub has_own_left: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -35,6 +44,8 @@ pub struct Partner {
     pub is_admitted: bool,
     /// When it was first reported to have a vote.
     pub votes_since: Option<u64>,
+    /// When it lost its vote. Only a checked decision gives the vote back.
+    pub votes_until: Option<u64>,
     pub has_left: bool,
     /// `None` if the joint group's own site hosts it, and so speaks for it.
     pub link: Option<PartnerLink>,
@@ -57,6 +68,9 @@ impl Established {
             former_charter: None,
             partners: Vec::new(),
             admitted: Vec::new(),
+            admitted_without_vote: Vec::new(),
+            has_decided: false,
+            has_own_left: false,
         };
         first.update(roster, 0);
         for partner in &mut first.partners {
@@ -95,8 +109,33 @@ impl Established {
         partners.any(|partner| partner.is_admitted && partner.group.as_deref() == Some(group))
     }
 
+    /// Returns the groups that are still partners.
+    pub fn remaining(&self) -> impl Iterator<Item = &str> {
+        let partners = self.partners.iter();
+        partners
+            .filter(|partner| partner.is_admitted && !partner.has_left)
+            .filter(|partner| partner.votes_since.is_some())
+            .filter_map(|partner| partner.group.as_deref())
+            .filter(|group| !self.has_own_left || *group != self.own)
+    }
+
+    /// Whether a group was a partner, and is one no longer.
+    pub fn has_departed(&self, group: &str) -> bool {
+        let mut partners = self.partners.iter();
+        let has_left = (self.has_own_left && group == self.own)
+            || partners.all(|partner| partner.has_left || partner.group.as_deref() != Some(group));
+        has_left && self.has_admitted(group)
+    }
+
     /// Applies an action of a checked decision.
     pub fn apply(&mut self, action: &Action, now: u64) {
+        if !std::mem::replace(&mut self.has_decided, true) {
+            for partner in &mut self.partners {
+                if partner.is_admitted && partner.votes_since.is_none() {
+                    partner.votes_until = Some(0);
+                }
+            }
+        }
         let charter = match action {
             Action::AmendCharter { charter, .. } => Some((**charter).clone()),
             Action::ChangeRules { changes, .. } => apply_rules(&self.charter, changes).ok(),
@@ -107,22 +146,40 @@ impl Established {
         }
         match action {
             Action::AdmitSeat { seat } if seat.holder.is_group() => {
-                self.admitted.push(seat.holder.keys().concat());
+                let group = seat.holder.keys().concat();
+                if !seat.standing.is_core() {
+                    self.admitted_without_vote.push(group.clone());
+                }
+                self.admitted.push(group);
                 self.match_admissions();
             }
-            Action::RemoveSeat { seat } => self.excuse(*seat),
+            Action::RemoveSeat { seat } => self.remove(|partner| partner.seat == *seat, now),
+            Action::CloseVenture {} => self.remove(|_| true, now),
             Action::ChangeSeat {
                 seat,
                 standing: Some(standing),
                 ..
-            } if !standing.is_core() => self.excuse(*seat),
+            } => {
+                let mut partners = self.partners.iter_mut();
+                if let Some(partner) = partners.find(|partner| partner.seat == *seat) {
+                    if standing.is_core() {
+                        partner.votes_until = None;
+                        partner.has_left = false;
+                    } else {
+                        partner.votes_until.get_or_insert(now);
+                    }
+                }
+            }
             _ => {}
         }
     }
 
-    fn excuse(&mut self, seat: SeatId) {
+    fn remove(&mut self, is_removed: impl Fn(&Partner) -> bool, now: u64) {
         for partner in &mut self.partners {
-            partner.has_left |= partner.seat == seat;
+            if is_removed(partner) {
+                partner.leave(now);
+                self.has_own_left |= partner.group.as_ref() == Some(&self.own);
+            }
         }
     }
 
@@ -131,7 +188,11 @@ impl Established {
         for partner in waiting.filter(|partner| !partner.is_admitted) {
             let mut admitted = self.admitted.iter();
             if let Some(place) = admitted.position(|group| Some(group) == partner.group.as_ref()) {
-                self.admitted.remove(place);
+                let group = self.admitted.remove(place);
+                if self.admitted_without_vote.contains(&group) {
+                    self.admitted_without_vote.retain(|other| *other != group);
+                    partner.votes_until = Some(0);
+                }
                 partner.is_admitted = true;
             }
         }
@@ -145,6 +206,7 @@ impl Partner {
             group,
             is_admitted: false,
             votes_since: None,
+            votes_until: None,
             has_left: false,
             link: None,
         }
@@ -164,10 +226,18 @@ impl Partner {
                 changes_read: 0,
             });
         }
-        match &mut self.link {
-            Some(link) => self.has_left |= link.read_changes(&reported.changes, now),
-            None => self.has_left = self.votes_since.is_some() && !reported.votes,
+        let has_left = match &mut self.link {
+            Some(link) => link.read_changes(&reported.changes, now),
+            None => self.votes_since.is_some() && !reported.votes,
+        };
+        if has_left {
+            self.leave(now);
         }
+    }
+
+    fn leave(&mut self, now: u64) {
+        self.has_left = true;
+        self.votes_until.get_or_insert(now);
     }
 }
 

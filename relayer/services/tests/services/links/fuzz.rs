@@ -151,7 +151,7 @@ proptest! {
             Some(Ok(Some(Item::JointRefund(refund)))) => {
                 let mut funds = Funds::default();
                 funds.update("wasm1dairy", &roster());
-                prop_assert!(funds.refund(&refund).is_none_or(|approval| approval.amount.is_zero()));
+                prop_assert!(funds.refund(&known, &refund).is_none_or(|approval| approval.amount.is_zero()));
             }
             Some(Err(reason)) => prop_assert!(reason.len() < MAX_ERROR_BYTES),
             _ => {}

@@ -3,14 +3,16 @@
 use cosmwasm_std::coin;
 use folkmoot_api::action::Action;
 use folkmoot_api::books::Entry;
-use folkmoot_api::charter::CharterSpec;
+use folkmoot_api::charter::{CharterSpec, Round, Stage};
 use folkmoot_api::joint_books::EntryStep;
-use folkmoot_api::msg::{ExecuteMsg, LinkSide, SeatSpec};
+use folkmoot_api::msg::{Cast, ExecuteMsg, LinkSide, SeatSpec, Standing};
 use folkmoot_api::wallet::Holder;
 use folkmoot_protocol::links::SignedStatement;
 use folkmoot_protocol::links::proxy::statement::{Body, Profile, Statement};
 use folkmoot_protocol::links::proxy::vectors::TestKey;
-use folkmoot_rules::{ProposalId, Rule, SeatId, Seconds, Signal, UpstreamBallot};
+use folkmoot_rules::{
+    Choice, Fallback, ProposalId, Resolving, Rule, SeatId, Seconds, Signal, UpstreamBallot,
+};
 use folkmoot_services::trust::funds::{Approval, Cause, Funds};
 use folkmoot_services::trust::items::{Decision, DecisionVoter, Roster, RosterSeat, Transfer};
 use folkmoot_services::trust::recount::{OwnVote, confirm};
@@ -201,22 +203,146 @@ fn the_joint_host_cannot_change_the_rules_the_partners_or_their_keys() {
 }
 
 #[test]
-fn the_account_holder_never_pays_more_than_its_treasurer_has_seen_arrive() {
-    let entry = |cents: u128, reference: &str| Entry {
+fn the_joint_host_cannot_vote_for_its_seats_that_have_no_vote() {
+    let seat = SeatId(1);
+    let change = |standing| Action::ChangeSeat {
+        seat,
+        revision: 0,
+        name: None,
+        standing: Some(standing),
+        holder: None,
+        weight: None,
+    };
+    let mut known = established();
+    known.apply(&change(Standing::Observer), NOW - 20);
+    known.update(&roster(), NOW - 10);
+    assert!(!passes(&known, &decision()));
+    known.apply(&change(Standing::Core), NOW - 5);
+    assert!(passes(&known, &decision()));
+    known.apply(&Action::RemoveSeat { seat }, NOW - 5);
+    known.update(&roster(), NOW - 1);
+    assert!(!passes(&known, &decision()), "it was expelled");
+
+    let mut first = roster();
+    first.seats[0].votes = false;
+    let mut known = Established::first(OWN, &first);
+    assert!(!passes(&known, &decision()));
+    known.apply(&decision().content.actions[0], NOW - 20);
+    known.update(&roster(), NOW - 10);
+    assert!(!passes(&known, &decision()), "no decision gave it a vote");
+}
+
+#[test]
+fn a_blocked_decision_is_not_confirmed_although_it_could_be_escalated() {
+    let period = Seconds::days(7);
+    let fallback = Fallback::Escalate;
+    let mut known = established();
+    known.charter.procedures[0].stages = vec![Stage::Decide(Round {
+        resolving: Some(Resolving { period, fallback }),
+        ..Round::new(Rule::consensus(), period)
+    })];
+    let mut blocked = decision();
+    blocked.voters[0].cast = Some(Cast::Choice(Choice::Block));
+    let vote = partner_vote().check_signature().unwrap();
+    let own = OwnVote {
+        content_hash: vote.content_hash,
+        deadline: vote.deadline,
+        is_fallback: false,
+        opened_at: NOW,
+        ballot: Some(UpstreamBallot::Signal(Signal::Yes)),
+    };
+    let reason = confirm(&known, &blocked, &[own], NOW).unwrap_err();
+    assert!(reason.contains("it was blocked"), "{reason}");
+}
+
+fn entry(cents: u128, reference: &str) -> Entry {
+    Entry {
         amount: coin(cents, "books~EUR"),
         reference: reference.to_owned(),
         reversal: false,
-    };
-    let payment = |cents: u128| Approval {
+    }
+}
+
+fn payment(cents: u128) -> Approval {
+    Approval {
         id: cents.to_string(),
         cause: Cause::Decision(ProposalId(7)),
         payee: "wasm1supplier".to_owned(),
         amount: cents.into(),
-    };
-    let refund = |to: &str, cents: u128| Transfer {
+        denom: "books~EUR".to_owned(),
+    }
+}
+
+fn transfer(to: &str, cents: u128) -> Transfer {
+    Transfer {
         to: to.to_owned(),
         amount: cents.into(),
+    }
+}
+
+/// The dairy has put in 300 and the bakery 100, although the joint group's host claims far more for the bakery.
+fn funded() -> Funds {
+    let mut inflated = roster();
+    inflated.seats[0].paid_in = 9_000_000_u128.into();
+    let mut funds = Funds::default();
+    funds.update(OWN, &inflated);
+    funds.note(EntryStep::Record, entry(300, "wasm1dairy/5/1"));
+    funds.note(EntryStep::Confirm, entry(100, "wasm1bakery/9/1"));
+    funds
+}
+
+#[test]
+fn a_refund_needs_a_departure_and_a_share_that_the_treasurer_has_entered() {
+    let mut funds = funded();
+    let part = transfer("wasm1bakery", 100);
+    assert_eq!(funds.refund(&established(), &part), None);
+    let mut left = after(|roster| roster.seats[0].votes = false);
+    assert_eq!(funds.refund(&left, &transfer("wasm1bakery", 102)), None);
+    assert!(funds.refund(&left, &part).is_some());
+    assert_eq!(funds.refund(&left, &transfer("wasm1bakery", 1)), None);
+    left.update(&roster(), NOW - 5);
+    assert!(!passes(&left, &decision()), "it votes after its refund");
+
+    let mut inherited = funded();
+    inherited.note(EntryStep::AcceptHandover, entry(900, "wasm1mill/3/0"));
+    assert_eq!(inherited.refund(&left, &part), None);
+}
+
+#[test]
+fn a_handover_needs_the_holders_departure_and_goes_to_the_largest_partner() {
+    let mut funds = funded();
+    let all = transfer("wasm1bakery", 400);
+    let mut known = after(|roster| roster.seats[2].votes = false);
+    assert_eq!(funds.hand_over(&known, &all), None);
+    known.apply(&Action::RemoveSeat { seat: SeatId(3) }, NOW);
+    let farm = roster().seats[FARM].group.clone().unwrap();
+    for other in ["wasm1stranger", &farm] {
+        assert_eq!(funds.hand_over(&known, &transfer(other, 400)), None);
+    }
+    assert_eq!(funds.hand_over(&known, &transfer("wasm1bakery", 401)), None);
+    assert!(funds.hand_over(&known, &all).is_some());
+}
+
+#[test]
+fn an_approval_covers_only_the_currency_that_the_treasurer_has_entered() {
+    let mut funds = funded();
+    funds.request(Approval {
+        denom: "books~JPY".to_owned(),
+        ..payment(400)
+    });
+    let in_yen = Entry {
+        amount: coin(900, "books~JPY"),
+        ..entry(900, "A gift")
     };
+    funds.note(EntryStep::Confirm, in_yen);
+    funds.request(payment(401));
+    assert_eq!(funds.release(), []);
+    assert!(payment(400).covers(400_u128.into(), Some("books~EUR")));
+    assert!(!payment(400).covers(400_u128.into(), Some("books~GBP")));
+}
+
+#[test]
+fn the_account_holder_never_pays_more_than_its_treasurer_has_seen_arrive() {
     let mut forming = roster();
     forming
         .seats
@@ -233,14 +359,6 @@ fn the_account_holder_never_pays_more_than_its_treasurer_has_seen_arrive() {
     assert_eq!(funds.release(), []);
     funds.note(EntryStep::Record, entry(201, "Cake sale"));
     assert_eq!(funds.release(), [payment(401)]);
-
-    // The host's own claim about the shares changes nothing: the bakery has a quarter of the 200 that is left.
-    funds.update(OWN, &roster());
-    assert_eq!(funds.refund(&refund("wasm1bakery", 60)), None);
-    assert!(funds.refund(&refund("wasm1bakery", 50)).is_some());
-    assert_eq!(funds.refund(&refund("wasm1bakery", 1)), None);
-    assert_eq!(funds.hand_over(&refund("wasm1bakery", 151)), None);
-    assert!(funds.hand_over(&refund("wasm1bakery", 150)).is_some());
 
     let mut not_the_holder = Funds::default();
     not_the_holder.update("wasm1bakery", &forming);

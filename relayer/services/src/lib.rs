@@ -34,6 +34,7 @@ pub mod oversight;
 pub mod paging;
 pub mod permissions;
 pub mod personal_data;
+mod photos;
 pub mod preflight;
 pub mod query;
 pub mod register;

@@ -172,11 +172,16 @@ async fn a_repayment_is_voted_on_paid_and_found_in_the_banks_statement() {
 
 #[tokio::test]
 async fn a_mistake_is_reversed_and_then_counts_for_no_dues() {
-    let (coop, [mut ada, mut bo, _]) = Coop::with_members("names").await;
+    let (mut coop, [mut ada, mut bo, _]) = Coop::with_members("names").await;
     coop.act(&mut ada, "books", "record-income", &DUES).await;
     confirm(&coop, &mut bo).await;
+    // Nobody holds a role, so only the founder sees who has paid.
+    assert_eq!(ada.api_get(&coop.api("books/arrears")).await.0, 403);
     let dues = coop.at("dues?amount=300&first-day=2026-01-01&table=dues&format=json");
-    ada.open(&dues).await.shows(200, r#""dues-paid":"300.00""#);
+    coop.eve
+        .open(&dues)
+        .await
+        .shows(200, r#""dues-paid":"300.00""#);
     let choices = between(
         &ada.open(&coop.at("books")).await.html,
         "name=\"reversed\"",
@@ -191,7 +196,7 @@ async fn a_mistake_is_reversed_and_then_counts_for_no_dues() {
         .await
         .shows(200, "+€300")
         .shows(200, "−€300");
-    ada.open(&dues).await.lacks(r#""dues-paid":"300.00""#);
+    coop.eve.open(&dues).await.lacks(r#""dues-paid":"300.00""#);
     let mut stranger = coop.club.member("Fay").await;
     stranger
         .open(&coop.at("treasury"))

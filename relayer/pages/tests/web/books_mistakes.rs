@@ -1,6 +1,10 @@
 //! Cancelled payments, bank charges, repeated receipts, photos and mistyped IBANs.
 
-use cosmwasm_std::Binary;
+use cosmwasm_std::{Binary, Coin};
+use folkmoot_api::books::{Cancellation, denom};
+use folkmoot_group::action::Action;
+use folkmoot_group::msg::{ExecuteMsg, ProposalSpec, Text};
+use folkmoot_rules::ProposalId;
 use serde_json::{Value, json};
 
 use super::between;
@@ -133,7 +137,12 @@ async fn a_repeated_receipt_is_pointed_out_and_its_payee_cancels_the_payment() {
         .refused("Eve", "books/return", twin.clone(), "not-waiting")
         .await;
     books
-        .refused("Bo", "books/propose-cancellation", twin, "not-waiting")
+        .refused(
+            "Bo",
+            "books/propose-cancellation",
+            twin.clone(),
+            "not-waiting",
+        )
         .await;
     assert_eq!(books.balance().await, "25720");
     let ledger = books.get("Bo", "books/ledger").await;
@@ -142,10 +151,16 @@ async fn a_repeated_receipt_is_pointed_out_and_its_payee_cancels_the_payment() {
         json!(["income", "payment", "payment", "reversal"])
     );
     assert_eq!(ledger["items"][2]["paid_on"], Value::Null);
+
+    cancel_by_hand(&books, &twin["id"], 4_280).await;
+    books.members[1]
+        .open(&books.coop.at("proposals/3"))
+        .await
+        .shows(200, "Cancelling it again adds money");
 }
 
 #[tokio::test]
-async fn a_decision_cancels_a_payment_and_voters_learn_if_it_was_paid_meanwhile() {
+async fn a_vote_on_cancelling_holds_a_payment_once_and_voters_learn_if_it_was_paid() {
     let mut books = Books::new().await;
     books.income(30_000, "2026-01-01", None).await;
     for name in ["Millstone", "Dairy"] {
@@ -189,19 +204,42 @@ async fn a_decision_cancels_a_payment_and_voters_learn_if_it_was_paid_meanwhile(
         .await
         .shows(200, "Cancelled payment");
 
-    books
-        .sign("Cy", "books/propose-cancellation", json!({ "id": ids[1] }))
-        .await;
-    books
-        .post(
-            "Eve",
-            "books/mark-paid",
-            json!({ "id": ids[1], "reference": "TX-2" }),
-        )
-        .await;
-    bo.open(&books.coop.at("proposals/4"))
+    Box::pin(assert_held_once(&books, &ids[1])).await;
+    bo.open(&books.coop.at("proposals/5"))
         .await
         .shows(200, "The treasurer has transferred this payment");
+}
+
+/// Cy's proposal 4 holds the payment until it fails. Cy's proposal 5, which is written by hand, doesn't.
+async fn assert_held_once(books: &Books, id: &Value) {
+    let (payment, route) = (json!({ "id": id }), "books/propose-cancellation");
+    books.sign("Cy", route, payment.clone()).await;
+    let paid = json!({ "id": id, "reference": "TX-2" });
+    books
+        .refused("Eve", "books/mark-paid", paid.clone(), "payment-on-hold")
+        .await;
+    let act = ExecuteMsg::Withdraw {
+        proposal: ProposalId(4),
+    };
+    books.sign("Cy", "prepare", json!({ "act": act })).await;
+    books
+        .refused("Cy", route, payment, "cancellation-repeated")
+        .await;
+    cancel_by_hand(books, id, 5_000).await;
+    books.post("Eve", "books/mark-paid", paid).await;
+}
+
+async fn cancel_by_hand(books: &Books, id: &Value, cents: u64) {
+    let amount = Coin::new(cents, denom("EUR"));
+    let cancellation = Cancellation::new(id.as_str().unwrap().to_owned(), amount, None);
+    let proposal = ProposalSpec {
+        title: "Cancel it".to_owned(),
+        text: Text::None,
+        actions: vec![Action::CancelPayment(cancellation.into())],
+        parties: Vec::new(),
+    };
+    let act = ExecuteMsg::Propose { proposal };
+    books.sign("Cy", "prepare", json!({ "act": act })).await;
 }
 
 #[tokio::test]

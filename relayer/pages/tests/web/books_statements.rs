@@ -95,14 +95,18 @@ async fn a_reworded_or_redated_row_is_not_new_income() {
         .await;
     assert_eq!(first["rows"][0]["payer"], 2);
     books.enter("books/statement/record", json!({})).await;
-    for wording in ["ADA QUILL DUES", "SEPA CREDIT 77812"] {
-        assert_states(
-            &books
-                .import_rows(&[&format!("2025-01-14,{wording},30.00")])
-                .await,
-            &["matched"],
-        );
-    }
+    let capitals = books
+        .import_rows(&["2025-01-14,ADA QUILL DUES,30.00"])
+        .await;
+    assert_states(&capitals, &["matched"]);
+    let reworded = books
+        .import_rows(&["2025-01-14,SEPA CREDIT 77812,30.00"])
+        .await;
+    assert_states(&reworded, &["question"]);
+    assert_states(
+        &change(&books, id(&reworded, 0), json!("new")).await,
+        &["new"],
+    );
     let other_member = books.import_rows(&["2025-01-14,Bo Marsh dues,30.00"]).await;
     assert_states(&other_member, &["new"]);
     let redated = books

@@ -3,6 +3,8 @@
 use super::{Browser, Club};
 
 const LOGO: &str = "RIFF0000WEBP a leaf";
+/// A WebP file with a location in its EXIF chunk.
+const PHOTO: &str = "RIFF\x20\0\0\0WEBPVP8 \x04\0\0\0leafEXIF\x08\0\0\x0048.8584N";
 
 #[tokio::test]
 async fn a_member_uploads_a_logo_that_anybody_sees() {
@@ -38,9 +40,13 @@ async fn a_member_uploads_a_logo_that_anybody_sees() {
     // An attachment stays private, even if it is an image.
     eve.open(&club.at("proposals/1/talk"))
         .await
-        .attach("receipt.webp", LOGO)
+        .attach("receipt.webp", PHOTO)
         .await
         .shows(200, "/files/2");
+    eve.open("/files/2")
+        .await
+        .shows(200, "leaf")
+        .lacks("48.8584N");
     visitor.open("/logos/2").await.shows(404, "");
 }
 

@@ -18,7 +18,7 @@ fn time(at: u64) -> String {
 }
 
 /// Calls a meeting of two hours, and returns its number.
-async fn call(organiser: &mut Browser, group: &str, at: u64) -> String {
+pub(super) async fn call(organiser: &mut Browser, group: &str, at: u64) -> String {
     let fields = [
         ("title", "Annual meeting"),
         ("when", &*time(at)),

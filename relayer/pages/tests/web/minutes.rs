@@ -1,9 +1,12 @@
 //! A meeting's agenda, and its signed minutes.
 
+use folkmoot_group::msg::{ProposalSpec, Text};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-use super::{Action, Browser, Choice, Club, ProposalId, Wallet, between, ethereum};
+use super::books_api::submit;
+use super::meetings::call;
+use super::{Action, Browser, Choice, Club, DAY, ProposalId, Wallet, between, ethereum};
 
 #[tokio::test]
 async fn minutes_come_from_the_record_and_are_final_once_chair_and_secretary_have_signed() {
@@ -98,6 +101,38 @@ async fn minutes_come_from_the_record_and_are_final_once_chair_and_secretary_hav
         // The first byte says that a text was signed.
         assert_eq!(stored[1..65], signature[..64]);
     }
+}
+
+#[tokio::test]
+async fn a_carried_text_is_named_by_its_hash_and_no_amendment_drops_it() {
+    let club = Club::open().await;
+    let mut eve = club.member("Eve").await;
+    let id = call(&mut eve, &club.group, club.world.now().await + 35 * DAY).await;
+    let page = club.at(&format!("meetings/{id}"));
+    let (_, meeting) = eve.api_get(&format!("/api/v1{page}")).await;
+    let proposal = ProposalSpec {
+        title: "Sundays".to_owned(),
+        text: Text::Carried("We open on Sundays.".to_owned()),
+        actions: Vec::new(),
+        parties: Vec::new(),
+    };
+    let act =
+        json!({ "propose_motion": { "proposal": proposal, "meeting": meeting["for_motions"] } });
+    submit(
+        &club,
+        &eve,
+        "Eve",
+        &json!({ "group": club.group, "act": act }),
+    )
+    .await;
+    eve.open(&format!("{page}/notice"))
+        .await
+        .shows(200, &hex::encode(Sha256::digest("We open on Sundays.")));
+    eve.open(&club.at("proposals/2/amend"))
+        .await
+        .send("review", &[("title", "Open on Sundays")])
+        .await
+        .shows(409, "enter the whole description");
 }
 
 const MINUTES: [(&str, &str); 3] = [

@@ -1,11 +1,15 @@
 //! Describes the decisions that cancel payments.
 
+use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
 use folkmoot_api::books::Cancellation;
-use folkmoot_journal::Group;
+use folkmoot_api::msg::Origin;
+use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::Outcome;
 use folkmoot_words::say;
 
 use super::lines;
+use super::records::{EntryKind, Income};
 use super::transfers::{find_payment, is_cancellable, key};
 use crate::context::Context;
 use crate::ledger_cache::PaymentPosition;
@@ -36,12 +40,67 @@ pub(super) fn target(
     })
 }
 
+fn cancels(proposal: &Proposal, payment: &str) -> bool {
+    let mut actions = proposal.content.actions.iter();
+    actions.any(|action| matches!(action, Action::CancelPayment(cancellation) if cancellation.payment == payment))
+}
+
 /// Whether members are deciding on cancelling the payment with this key.
 pub(super) fn is_proposed(payer: &Group, payment: &str) -> bool {
-    let mut actions = payer
+    payer
         .unfinished()
-        .flat_map(|proposal| &proposal.content.actions);
-    actions.any(|action| matches!(action, Action::CancelPayment(cancellation) if cancellation.payment == payment))
+        .any(|proposal| cancels(proposal, payment))
+}
+
+/// Counts one proposer's proposals to cancel a payment, finished or not.
+pub(super) fn attempts(payer: &Group, position: PaymentPosition, proposer: &Origin) -> usize {
+    let movement = &payer.history.movements[position.index];
+    let payment = key(movement, position);
+    payer
+        .changed_since(movement.at)
+        .filter(|proposal| proposal.view.origin == *proposer && cancels(proposal, &payment))
+        .count()
+}
+
+/// Whether a payment must wait for a vote on cancelling it. Only a member's first proposal holds it before passing, so
+/// that nobody can stall it permanently.
+pub(super) fn is_on_hold(payer: &Group, position: PaymentPosition) -> bool {
+    let payment = key(&payer.history.movements[position.index], position);
+    let mut proposals = payer
+        .unfinished()
+        .filter(|proposal| cancels(proposal, &payment));
+    proposals.any(|proposal| match &proposal.view.origin {
+        _ if proposal.view.outcome == Outcome::Passed => true,
+        origin @ Origin::Own { .. } => attempts(payer, position, origin) <= 1,
+        _ => true,
+    })
+}
+
+/// Whether an entry in `books`, confirmed or not, returns the payment with this ID, which was made at this height.
+pub(super) fn has_return_entry(
+    cx: Context<'_>,
+    books: &Group,
+    id: String,
+    coin: &Coin,
+    height: u64,
+) -> bool {
+    let history = &books.history;
+    let since = history
+        .movements
+        .partition_point(|movement| movement.height < height);
+    let confirmed = history.movements[since..]
+        .iter()
+        .filter(|movement| movement.is_incoming);
+    let confirmed = confirmed.map(|movement| (&movement.other, &movement.coin));
+    let waiting = history
+        .pending_entries()
+        .map(|recorded| (&recorded.entry.reference, &recorded.entry.amount));
+    let kind = EntryKind::Return(id);
+    confirmed
+        .chain(waiting)
+        .filter(|(_, amount)| **amount == *coin)
+        .filter_map(|(reference, amount)| Income::find(cx, books, reference, amount))
+        .any(|record| record.kind == kind)
 }
 
 /// Says which payment an action cancels.
@@ -50,6 +109,12 @@ pub(super) fn describe(cx: Context<'_>, payer: &Group, cancellation: &Cancellati
     let Some(position) = target(cx, payer, cancellation) else {
         return say!(words, "cancel-unknown-payment");
     };
+    let payment = &payer.history.movements[position.index];
+    // Only in a group's own books does a decision return money, and only there is a payment's ID its key.
+    let id = cancellation.payment.clone();
+    if has_return_entry(cx, payer, id, &payment.coin, payment.height) {
+        return say!(words, "cancel-already-returned");
+    }
     let line = lines::payment(cx, payer, position);
     say!(
         words,

@@ -5,6 +5,7 @@
 //! a committee's, where only the group with the bank account can vouch that no transfer was made.
 
 use folkmoot_api::action::Action;
+use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_words::say;
 
@@ -54,6 +55,18 @@ pub async fn cancel_own(cx: Context<'_>, group: &Group, id: &str) -> Result<(), 
     }
 }
 
+/// A member's second proposal wouldn't hold the payment, which could then be both made and cancelled.
+fn require_first_attempt(cx: Context<'_>, payment: &Due<'_>) -> Result<(), Error> {
+    let Ok(member) = cx.member_of(payment.payer) else {
+        return Ok(());
+    };
+    let proposer = Origin::Own { seat: member.seat };
+    match cancellations::attempts(payment.payer, payment.position, &proposer) {
+        0 => Ok(()),
+        _ => Err(Error::conflict("cancellation-repeated")),
+    }
+}
+
 /// Drafts the proposal that cancels a payment, or that returns a cancelled one to its funding round.
 pub async fn propose_cancellation(
     cx: Context<'_>,
@@ -61,7 +74,10 @@ pub async fn propose_cancellation(
     id: &str,
 ) -> Result<Order, Error> {
     let (payer, position) = match find_due(cx, group, id).await? {
-        Some(payment) if payment.can_be_cancelled(cx) => (payment.payer, payment.position),
+        Some(payment) if payment.can_be_cancelled(cx) => {
+            require_first_attempt(cx, &payment)?;
+            (payment.payer, payment.position)
+        }
         Some(_) => return Err(Error::conflict("not-cancellable")),
         None => {
             let cancelled = find_cancelled(cx, group, id).await?;
@@ -116,23 +132,7 @@ impl Cancelled<'_> {
         if is_decided && has_own_account(self.payer) {
             return true;
         }
-        let history = &self.books.history;
-        let since = history
-            .movements
-            .partition_point(|movement| movement.height < payment.height);
-        let confirmed = history.movements[since..]
-            .iter()
-            .filter(|movement| movement.is_incoming);
-        let confirmed = confirmed.map(|movement| (&movement.other, &movement.coin));
-        let waiting = history
-            .pending_entries()
-            .map(|recorded| (&recorded.entry.reference, &recorded.entry.amount));
-        let kind = EntryKind::Return(self.id());
-        confirmed
-            .chain(waiting)
-            .filter(|(_, amount)| **amount == payment.coin)
-            .filter_map(|(reference, amount)| Income::find(cx, self.books, reference, amount))
-            .any(|record| record.kind == kind)
+        cancellations::has_return_entry(cx, self.books, self.id(), &payment.coin, payment.height)
     }
 }
 

@@ -18,8 +18,8 @@ enum Evidence {
     NearDate,
     SameParty,
     SameReference,
-    /// The transaction was imported from a row of the same day, which the bank has reworded since.
-    Reworded,
+    /// The transaction was imported from a row of the same day, which differs only in case or punctuation.
+    Reformatted,
     Copy,
     CopyWithPayer,
 }
@@ -79,7 +79,11 @@ fn fit(row: &Row, words: &[String], days: i32, expected: &Expected, clues: &Clue
     } else if has_other_payer(row, expected) {
         return None;
     } else if expected.is_imported() {
-        Evidence::Reworded
+        // Other words can mean a second transfer on a day that two statements share, so the treasurer is asked.
+        if words_in_order(&expected.description) != words {
+            return None;
+        }
+        Evidence::Reformatted
     } else if clues.has_reference(words) {
         Evidence::SameReference
     } else if row.payer.is_some() && row.payer == expected.payer()

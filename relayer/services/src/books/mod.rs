@@ -31,7 +31,6 @@ mod matching;
 mod names;
 mod payer;
 mod payments;
-mod photos;
 mod position;
 mod reconcile;
 mod records;

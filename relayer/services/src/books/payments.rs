@@ -228,7 +228,7 @@ pub(super) async fn list(
         let warnings = [
             after_restore::warning(cx, restores, due_at),
             item.warning.take(),
-            cancellations::is_proposed(payer, &payment.key)
+            cancellations::is_on_hold(payer, payment.position)
                 .then(|| say!(cx.words, "cancel-is-proposed")),
             receipts
                 .get(payer.address())
@@ -335,6 +335,9 @@ pub async fn mark_paid(
     reference: &str,
 ) -> Result<(), Error> {
     let (payment, treasurer) = find_own(cx, group, id).await?;
+    if cancellations::is_on_hold(payment.payer, payment.position) {
+        return Err(Error::conflict("payment-on-hold"));
+    }
     check_line("reference", reference, MAX_NAME)?;
     let made = Made {
         payment: payment.key,

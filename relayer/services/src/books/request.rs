@@ -17,10 +17,11 @@ use super::input::{
 };
 use super::records::{Party, Payment};
 use super::types::{NewReceipt, Order, Payee, PaymentRequest};
-use super::{photos, repeats, store};
+use super::{repeats, store};
 use crate::context::Context;
 use crate::error::Error;
 use crate::membership::proposer;
+use crate::photos;
 use crate::preflight::require_proposer;
 use crate::register::{PrivateText, TextKind, add_texts};
 

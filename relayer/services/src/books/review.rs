@@ -42,15 +42,23 @@ fn totals(statement: &Statement) -> Option<StatementTotals> {
     })
 }
 
-fn shown(comparison: &Comparison<'_>, checked: &Checked) -> StatementRow {
+fn shown(
+    cx: Context<'_>,
+    group: &Group,
+    comparison: &Comparison<'_>,
+    checked: &Checked,
+) -> StatementRow {
     let item = checked.row.item();
+    // While there is no treasurer, members who aren't officers can read the statement too.
+    let description = item.shown_description(cx, group);
+    let payer = item.payer.filter(|_| !item.is_confidential(cx, group));
     StatementRow {
         id: checked.row.id.clone(),
         heading: comparison.heading(&item),
         date: item.date,
         amount: checked.row.amount,
-        description: item.description,
-        payer: item.payer,
+        description,
+        payer,
         state: checked.state,
         entries: checked
             .entries
@@ -84,7 +92,7 @@ pub async fn statement_view(cx: Context<'_>, group: &Group) -> Result<StatementV
         comparison
             .rows
             .iter()
-            .map(move |checked| shown(comparison, checked))
+            .map(move |checked| shown(cx, group, comparison, checked))
     });
     let open = comparison.iter().flat_map(|comparison| {
         comparison

@@ -1,4 +1,4 @@
-//! Attachments in a discussion. A file is stored, hashed and offered for download, but never parsed.
+//! Attachments in a discussion. A photo loses its location. Any other file is stored and hashed as it was uploaded.
 
 use folkmoot_api::limits::MAX_TITLE;
 use folkmoot_journal::Group;
@@ -15,6 +15,7 @@ use super::text::{self, malformed};
 use super::threads;
 use crate::context::Context;
 use crate::error::Error;
+use crate::photos::without_location;
 
 /// The thread that holds a group's shared documents. Only the quotas in bytes apply there.
 pub(super) const DOCUMENTS: &str = "documents";
@@ -76,7 +77,7 @@ pub async fn attach(
     proposal: ProposalId,
     file: NewFile<'_>,
 ) -> Result<(), Error> {
-    store(cx, group, &proposal_thread(group, proposal)?, file).await
+    store_attachment(cx, group, &proposal_thread(group, proposal)?, file).await
 }
 
 /// Like [`attach`], in a thread without a proposal.
@@ -87,7 +88,22 @@ pub async fn attach_to_thread(
     file: NewFile<'_>,
 ) -> Result<(), Error> {
     threads::read(cx, group, thread).await?;
-    store(cx, group, &thread.to_string(), file).await
+    store_attachment(cx, group, &thread.to_string(), file).await
+}
+
+/// Documents don't pass through here, because a proposal adopts a document by the hash of the uploaded file.
+async fn store_attachment(
+    cx: Context<'_>,
+    group: &Group,
+    thread: &str,
+    file: NewFile<'_>,
+) -> Result<(), Error> {
+    let content = without_location(file.content)?;
+    let file = NewFile {
+        name: file.name,
+        content: &content,
+    };
+    store(cx, group, thread, file).await
 }
 
 pub(super) async fn store(

@@ -164,6 +164,10 @@ pub fn amendment(
         actions: amended_actions(&on_chain.content.actions, &new)?,
         parties: Vec::new(),
     };
+    // The site has only a carried text's hash, so it can't repeat the text.
+    if matches!(motion.content.text, TextView::Carried { .. }) && wording.text == Text::None {
+        return Err(Error::conflict("amendment-needs-text"));
+    }
     if wording.title == motion.view.title
         && wording.text == old_text
         && wording.actions == on_chain.content.actions

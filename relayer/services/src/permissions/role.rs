@@ -40,7 +40,7 @@ pub enum Office {
     Secretary,
     /// The inviter of a batch that is still open.
     Inviter,
-    /// The holder of any role, and anybody who keeps the books.
+    /// The holder of any role. While there is none, the longest-standing core member, who is usually the founder.
     Any,
 }
 
@@ -101,11 +101,9 @@ fn is_invited(cx: Context<'_>, wallet: &str, joint: &str) -> bool {
 
 impl Office {
     pub fn is_held_by(self, group: &Group, seat: &SeatView, now: u64) -> bool {
-        if self == Self::Any && Self::Treasurer.is_held_by(group, seat, now) {
-            return true;
-        }
         let holders = self.holders(group, now);
         match holders.is_empty() {
+            true if self == Self::Any => longest_standing(group) == Some(seat.seat),
             true => self != Self::Inviter && seat.standing.is_core(),
             false => holders.contains(&seat.seat),
         }
@@ -135,6 +133,12 @@ impl Office {
             }
         }
     }
+}
+
+fn longest_standing(group: &Group) -> Option<SeatId> {
+    let mut members = group.state.seats.held();
+    let first = members.find(|seat| seat.standing.is_core() && !seat.holder.is_group());
+    first.map(|seat| seat.seat)
 }
 
 fn appointed_keepers(group: &Group, now: u64) -> Vec<SeatId> {

@@ -406,6 +406,7 @@ books-title-cancel = Cancel the payment: { $title }
 cancel-which-payment = It is the payment to { $name } for { $title }, approved { $day }.
 cancel-unknown-payment = The books have no such payment that can be cancelled. This would add money that doesn't exist.
 cancel-already-paid = The treasurer has transferred this payment. Cancelling it adds money to the books that isn't in the bank.
+cancel-already-returned = The treasurer has already put this payment's money back. Cancelling it again adds money to the books that isn't in the bank.
 cancel-is-proposed = The members are voting on cancelling this payment. Wait for the result.
 payment-cancelled = The payment is cancelled.
 payment-was-cancelled = The payment of { $amount } was cancelled.
@@ -419,6 +420,8 @@ need-return-payment = Put a cancelled payment back in the books
 problem-not-the-payee = Only its payee can cancel a payment without a vote.
 problem-not-cancellable = This can't be cancelled. It is somebody's own money, a share, or a payment that has arrived.
 problem-cancellation-proposed = The members are already voting on cancelling this payment.
+problem-cancellation-repeated = You have already proposed to cancel this payment. Only another member can propose it again.
+problem-payment-on-hold = This payment is on hold while the members vote on cancelling it. If you have already transferred it, say so in that vote's discussion, and ask its proposer to withdraw it.
 problem-return-needs-decision = A funding round paid this, so it takes a vote to give the money back to the round.
 
 ## Standing dues
@@ -461,7 +464,7 @@ dues-pay-to = Pay to
 col-dues-reference = Reference
 dues-reference-about = Put this reference on every transfer, so that it is credited to you. A payment appears here once the treasurer has recorded it.
 dues-arrears = { $paid } of { $all } members are up to date. { $total } is outstanding.
-dues-officers-only = Only officers see this. While the group has no treasurer, every voting member does.
+dues-officers-only = Only officers see this. While the group has none, its longest-standing voting member does.
 table-arrears = Who is behind
 dues-compare = Check another amount or period
 need-pay-dues = Pay your dues

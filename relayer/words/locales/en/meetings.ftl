@@ -141,6 +141,7 @@ problem-motion-needs-vote = This needs no vote, so it can't wait for a meeting.
 problem-motion-unamendable = This motion can't be amended, because it is an election, concerns one member, or adopts its own text as a document.
 problem-amendment-too-late = Only a motion can be amended, and only until voting opens.
 problem-amendment-unchanged = This is the motion's own wording. Change something first.
+problem-amendment-needs-text = This site doesn't have the motion's description. Ask the proposer for a copy, and enter the whole description as it should read.
 problem-amendment-raises = An amendment can only lower the amount, to more than zero.
 
 ## Minutes

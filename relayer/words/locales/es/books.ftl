@@ -406,6 +406,7 @@ books-title-cancel = Anular el pago: { $title }
 cancel-which-payment = Es el pago a { $name } por { $title }, aprobado: { $day }.
 cancel-unknown-payment = En las cuentas no hay ningún pago así que se pueda anular. Esto añadiría dinero que no existe.
 cancel-already-paid = La tesorería ya ha transferido este pago. Anularlo añade a las cuentas dinero que no está en el banco.
+cancel-already-returned = La tesorería ya ha devuelto el dinero de este pago a las cuentas. Anularlo de nuevo añade dinero que no está en el banco.
 cancel-is-proposed = Los miembros están votando si se anula este pago. Espera al resultado.
 payment-cancelled = El pago se ha anulado.
 payment-was-cancelled = El pago de { $amount } se anuló.
@@ -419,6 +420,8 @@ need-return-payment = Repón en las cuentas un pago anulado
 problem-not-the-payee = Solo quien recibe un pago puede anularlo sin votación.
 problem-not-cancellable = Esto no se puede anular. Es dinero propio de alguien, una participación o un pago que ya ha llegado.
 problem-cancellation-proposed = Los miembros ya están votando si se anula este pago.
+problem-cancellation-repeated = Ya has propuesto anular este pago. Solo otro miembro puede proponerlo de nuevo.
+problem-payment-on-hold = Este pago queda en espera mientras los miembros votan si se anula. Si ya lo has transferido, dilo en los comentarios de esa votación y pide a quien la propuso que la retire.
 problem-return-needs-decision = Lo pagó una ronda de financiación, así que hace falta una votación para devolverle el dinero.
 
 ## Standing dues
@@ -461,7 +464,7 @@ dues-pay-to = Paga a
 col-dues-reference = Referencia
 dues-reference-about = Pon esta referencia en cada transferencia para que se te abone. Un pago aparece aquí cuando la tesorería lo ha registrado.
 dues-arrears = { $paid } de { $all } miembros están al día. Quedan pendientes { $total }.
-dues-officers-only = Solo lo ven quienes tienen un cargo. Mientras nadie lleve la tesorería, lo ven todos los miembros con voto.
+dues-officers-only = Solo lo ven quienes tienen un cargo. Mientras nadie tenga uno, lo ve el miembro con voto más antiguo.
 table-arrears = Quién va con retraso
 dues-compare = Comprobar otro importe o periodo
 need-pay-dues = Paga tu cuota

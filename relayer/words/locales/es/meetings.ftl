@@ -141,6 +141,7 @@ problem-motion-needs-vote = Esto no necesita votación, así que no puede espera
 problem-motion-unamendable = Esta moción no se puede enmendar, porque es una elección, afecta a un solo miembro o adopta su propio texto como documento.
 problem-amendment-too-late = Solo se puede enmendar una moción, y solo hasta que se abra la votación.
 problem-amendment-unchanged = Esta es la redacción actual de la moción. Cambia algo primero.
+problem-amendment-needs-text = Este sitio no tiene la descripción de la moción. Pide una copia a quien la propuso y escribe la descripción completa tal como debe quedar.
 problem-amendment-raises = Una enmienda solo puede reducir el importe, y debe ser mayor que cero.
 
 ## Minutes

@@ -47,7 +47,12 @@ pub(crate) fn of_proposal(req: &RequestContext, group: &Group, proposal: &Propos
     };
     let text = match &content.text {
         TextView::Stored { text } | TextView::Linked { uri: text, .. } => Some(text.as_str()),
-        TextView::Carried { .. } | TextView::None {} => None,
+        // The site has only the hash, which still identifies the wording.
+        TextView::Carried { sha256 } => {
+            let notice = say!(req.words, "text-is-carried", hash = sha256.to_hex());
+            return [vec![notice], lines(req, home, None, &content.actions)].concat();
+        }
+        TextView::None {} => None,
     };
     lines(req, home, text, &content.actions)
 }

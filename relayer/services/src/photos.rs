@@ -13,7 +13,7 @@ const UNSUPPORTED_BRANDS: [&[u8]; 6] = [b"heic", b"heix", b"hevc", b"mif1", b"ms
 const PNG_METADATA: [[u8; 4]; 4] = [*b"eXIf", *b"iTXt", *b"tEXt", *b"zTXt"];
 
 /// Returns a JPEG, PNG or WebP file without its metadata, except for the orientation. Other files are unchanged.
-pub(super) fn without_location(file: &[u8]) -> Result<Vec<u8>, Error> {
+pub(crate) fn without_location(file: &[u8]) -> Result<Vec<u8>, Error> {
     let brand = file
         .get(8..12)
         .filter(|_| file.get(4..8) == Some(b"ftyp".as_slice()));

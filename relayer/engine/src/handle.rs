@@ -12,6 +12,7 @@ use crate::context::Context;
 use crate::error::EngineError;
 use crate::leadership::Leadership;
 use crate::orders::OrderSubmitter;
+use crate::suspension::Suspensions;
 
 /// The capacity of the scheduler's command queue. Further senders wait.
 const QUEUE: usize = 256;
@@ -49,6 +50,7 @@ pub struct Handle {
     commands: mpsc::Sender<Command>,
     orders: OrderSubmitter,
     dropped: Arc<BTreeSet<String>>,
+    suspensions: Suspensions,
     leadership: Leadership,
     stop: CancellationToken,
 }
@@ -67,6 +69,7 @@ impl Handle {
             commands,
             orders,
             dropped: Arc::new(dropped),
+            suspensions: Suspensions::default(),
             leadership,
             stop: CancellationToken::new(),
         };
@@ -90,6 +93,10 @@ impl Handle {
 
     pub(crate) fn leadership(&self) -> &Leadership {
         &self.leadership
+    }
+
+    pub(crate) const fn suspensions(&self) -> &Suspensions {
+        &self.suspensions
     }
 
     /// Returns the token that stops the engine when it is cancelled.

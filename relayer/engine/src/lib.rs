@@ -48,6 +48,7 @@ mod scheduler;
 mod settings;
 mod startup;
 pub mod status;
+mod suspension;
 mod tasks;
 pub mod traces;
 

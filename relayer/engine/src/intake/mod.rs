@@ -21,7 +21,6 @@ mod service;
 mod signable;
 mod signatures;
 mod sponsored;
-mod suspension;
 
 use std::num::{NonZero, NonZeroU32};
 use std::sync::Arc;
@@ -39,7 +38,7 @@ pub use self::proof::SignedReceipt;
 use self::query_cache::QueryCache;
 use self::quota::SeatQuota;
 pub use self::receipts::Found;
-use self::suspension::Suspensions;
+use crate::suspension::Suspensions;
 use crate::{Context, Handle};
 
 /// The limits and options of an [`Intake`].
@@ -75,6 +74,7 @@ impl Intake {
         let quota = SeatQuota::new(settings.max_acts_per_day, context.metrics.clone());
         let (batch_writer, task) = BatchWriter::new(engine.clone(), quota.clone());
         let processors = std::thread::available_parallelism().map_or(1, NonZero::get);
+        let suspensions = engine.suspensions().clone();
         let intake = Self {
             context,
             engine,
@@ -83,7 +83,7 @@ impl Intake {
             queries: QueryCache::new(settings.requests_per_second),
             read_ahead: ReadAhead::default(),
             signs_receipts: settings.signs_receipts,
-            suspensions: Suspensions::default(),
+            suspensions,
             verifiers: Arc::new(Semaphore::new(processors)),
         };
         (intake, task)

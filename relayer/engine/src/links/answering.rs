@@ -4,9 +4,11 @@ use std::time::Duration;
 
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_protocol::links::proxy::msg::ProxyMsg;
+use folkmoot_protocol::links::proxy::statement::revocation_text;
 use folkmoot_protocol::links::{Envelope, LinkError, Revocation, SyncMessage};
 
 use super::error::{REPLAYED, for_partner, local, one_line, refusal};
+use super::keys::count_signers;
 use super::link::{LINK_FEES, Link};
 use super::outbox::has_cargo;
 
@@ -88,7 +90,15 @@ impl Link {
         let Revocation { signatures } = serde_json::from_slice(body)
             .map_err(|error| Problem::malformed(one_line(&error.to_string())))?;
         self.check_ready().map_err(|error| for_partner(&error))?;
-        self.strangers.take(&(), 1).map_err(too_many)?;
+        let partner = self.partner();
+        let text = revocation_text(&self.id, &partner.proxy);
+        let retired = self.with(|state| state.retired_accounts.clone());
+        let signers = retired.into_iter().flatten().find(|accounts| {
+            count_signers(accounts, &text, &signatures)
+                .is_ok_and(|count| count >= usize::from(partner.threshold))
+        });
+        let key = signers.unwrap_or_default().join(",");
+        self.strangers.take(&key, 1).map_err(too_many)?;
         let messages = [ProxyMsg::Revoke { signatures }];
         let written = self.tell_proxy(&messages, LINK_FEES).await;
         let written = written.map_err(|error| for_partner(&error))?;

@@ -1,5 +1,6 @@
 //! Checks a message from the partner, and acts on it.
 
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_chain::{Node, WriteError};
 use folkmoot_protocol::intake::{Code, Problem};
 use folkmoot_protocol::links::proxy::ProxyError;
@@ -23,6 +24,7 @@ const BATCH: usize = 10;
 /// Beyond this many statements a day, a link leaves part of its group's budget to members and to other links.
 const USUAL_STATEMENTS: u64 = 60;
 pub(super) const NOT_FOUNDED: &str = "the group hasn't been founded yet";
+const SUSPENDED: &str = "the site's host has suspended this group";
 
 /// Why a statement wasn't accepted.
 enum Stop {
@@ -97,7 +99,10 @@ impl Link {
 
     /// A partner that has lost its former key introduces the next one with statements that the former key had signed.
     async fn learn_new_keys(&self, statements: &[SignedStatement]) -> Result<(), LinkError> {
-        if self.strangers.take(&(), 1).is_err() {
+        let (key, statements) = self
+            .signed_news(statements)
+            .unwrap_or((String::new(), statements));
+        if self.strangers.take(&key, 1).is_err() {
             return Ok(());
         }
         let _receiving = self.receiving.lock().await;
@@ -108,6 +113,25 @@ impl Link {
             Ok(()) | Err(Stop::Refused(_)) => Ok(()),
             Err(Stop::Failed(error)) => Err(error),
         }
+    }
+
+    /// Returns the statements beyond the last accepted one, and the place of the first, if the partner has signed it.
+    fn signed_news<'a>(
+        &self,
+        statements: &'a [SignedStatement],
+    ) -> Option<(String, &'a [SignedStatement])> {
+        let accepted = self.with(|state| state.position.accepted.clone());
+        let (index, number) = statements.iter().enumerate().find_map(|(index, signed)| {
+            let number = Statement::parse(&signed.statement).ok()?.number;
+            ((signed.epoch, number) > (accepted.epoch, accepted.number)).then_some((index, number))
+        })?;
+        let first = &statements[index];
+        let partner = self.partner();
+        let text = first.signed_text(&self.id, &partner.proxy);
+        let accounts = self.with(|state| state.partner_accounts.clone());
+        let signers = count_signers(&accounts, &text, &first.signatures).ok()?;
+        let place = format!("{}/{number}", first.epoch);
+        (signers >= usize::from(partner.threshold)).then_some((place, &statements[index..]))
     }
 
     /// Acts on an authenticated message. Returns a remark if all its statements had been accepted before.
@@ -281,6 +305,10 @@ impl Link {
             let parsed = Statement::parse(&signed.statement).map_err(|error| error.to_string());
             let refusal = match parsed {
                 Err(error) => Some(one_line(&error)),
+                Ok(Statement {
+                    body: Some(Body::Message(message)),
+                    ..
+                }) if self.waits_for_resumption(&message) => Some(SUSPENDED.to_owned()),
                 // An unfounded group would refuse the message, and a refusal is final.
                 Ok(Statement {
                     body: Some(Body::Message(_)),
@@ -299,6 +327,15 @@ impl Link {
             false => LINK_EXCESS,
         };
         Ok((count, kind))
+    }
+
+    /// Whether a message is a new action in a suspended group. The partner sends it again until it is accepted.
+    fn waits_for_resumption(&self, message: &ExecuteMsg) -> bool {
+        let is_action = matches!(
+            message,
+            ExecuteMsg::Propose { .. } | ExecuteMsg::Amend { .. } | ExecuteMsg::PartnerEntry { .. }
+        );
+        is_action && self.shared.engine.suspensions().includes(&self.own().group)
     }
 
     pub(super) async fn is_founded(&self) -> Result<bool, LinkError> {

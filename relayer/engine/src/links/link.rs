@@ -48,7 +48,8 @@ pub(super) struct Link {
     /// Fires for each request that may be held, which releases the one before it.
     pub next_poll: watch::Sender<()>,
     pub requests: KeyedLimit<()>,
-    pub strangers: KeyedLimit<()>,
+    /// The key names what the partner has signed in a request, so that junk can't crowd it out. It is empty for junk.
+    pub strangers: KeyedLimit<String>,
     pub upkeep: AsyncMutex<UpkeepMemory>,
     pub calling: AsyncMutex<()>,
     pub receiving: AsyncMutex<()>,
@@ -199,6 +200,13 @@ impl Link {
         // The stage and the keys change only together with the position.
         if self.with(|state| state.position != position || state.partner_accounts.is_empty()) {
             let view = self.proxy().link().await.map_err(local)?;
+            let knows_keys = self.with(|state| {
+                state.retired_accounts.is_some() && state.partner_accounts == view.partner_accounts
+            });
+            if !knows_keys {
+                let retired = self.proxy().retired_accounts().await;
+                self.with(|state| state.retired_accounts = retired);
+            }
             self.with(|state| {
                 state.stage = view.stage;
                 state.partner_accounts = view.partner_accounts;

@@ -20,6 +20,12 @@ pub(crate) struct RemoteGroup {
     pub core_seats: u64,
 }
 
+/// The part of a proxy's stored state that no query returns.
+#[derive(Deserialize)]
+struct StoredState {
+    retired: Vec<(Vec<String>, u64)>,
+}
+
 #[derive(Clone, Copy)]
 pub(crate) struct ProxyReader<'a> {
     client: &'a Client,
@@ -54,6 +60,14 @@ impl<'a> ProxyReader<'a> {
 
     pub(super) async fn link(self) -> Result<LinkView, ChainError> {
         self.query(ProxyQuery::Link {}).await
+    }
+
+    /// Returns the sets of accounts that the partner has lately replaced, or `None` if they can't be read.
+    pub(super) async fn retired_accounts(self) -> Option<Vec<Vec<String>>> {
+        let stored = self.client.raw(self.address, b"state").await.ok()??;
+        let state: StoredState = serde_json::from_slice(&stored).ok()?;
+        let sets = state.retired.into_iter();
+        Some(sets.map(|(accounts, _)| accounts).collect())
     }
 
     pub(super) async fn position(self) -> Result<Position, ChainError> {

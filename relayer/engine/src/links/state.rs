@@ -27,6 +27,8 @@ pub(super) struct State {
     pub partner_accounts: Vec<String>,
     /// Whether the proxy may have changed since those three were read.
     pub is_stale: bool,
+    /// The sets of accounts that the partner has lately replaced. `None` until they have been read.
+    pub retired_accounts: Option<Vec<Vec<String>>>,
     /// The height of the link's own latest transaction, after which they were read.
     pub written_at: u64,
     /// The number and time of the oldest statement that the partner lacks.
@@ -76,6 +78,7 @@ impl State {
             position: Position::default(),
             partner_accounts: Vec::new(),
             is_stale: true,
+            retired_accounts: None,
             written_at: 0,
             oldest_waiting: None,
             partner: None,

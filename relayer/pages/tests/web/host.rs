@@ -34,7 +34,7 @@ pub(super) async fn become_host(club: &Club, name: &'static str) -> Browser {
 }
 
 /// Sends a form on the page that manages a group.
-async fn manage<'b>(host: &'b mut Browser, group: &str, form: &str) -> &'b mut Browser {
+pub(super) async fn manage<'b>(host: &'b mut Browser, group: &str, form: &str) -> &'b mut Browser {
     host.open(&format!("/host/groups/{group}")).await;
     host.send(form, &[]).await
 }

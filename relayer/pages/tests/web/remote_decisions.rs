@@ -6,6 +6,7 @@ use folkmoot_chain::Node;
 use serde_json::{Value, json};
 
 use super::books::form;
+use super::host::{become_host, manage};
 use super::partners::BARBECUE;
 use super::remote_steps::{NO_CONTENT, SENT, assert_pages_work, delete_own_comment};
 use super::two_sites::TwoSites;
@@ -268,6 +269,23 @@ async fn content_that_differs_from_its_hash_gets_no_ballot() {
         .shows(200, NO_CONTENT)
         .lacks("id=\"form-vote\"");
 
+    // Numbers that would overflow are capped.
+    let mut huge: Value = serde_json::from_str(&honest).unwrap();
+    for item in huge["items"].as_array_mut().unwrap() {
+        for field in ["opened_at", "deadline", "delay", "electorate/weight"] {
+            if let Some(number) =
+                item.pointer_mut(&format!("/body/item/proposal/proposal/view/{field}"))
+            {
+                *number = json!(u64::MAX);
+            }
+        }
+    }
+    assert!(huge.to_string().contains(&u64::MAX.to_string()));
+    country.accept_json(&huge.to_string()).await;
+    sue.open(&sites.paths_of(1)[1])
+        .await
+        .shows(200, "By the lake");
+
     // Malformed items are skipped, and a summary can't seat one of this site's people.
     let mut page: Value = serde_json::from_str(&honest).unwrap();
     page["items"].as_array_mut().unwrap().extend([
@@ -287,6 +305,18 @@ async fn content_that_differs_from_its_hash_gets_no_ballot() {
         .await
         .shows(403, "For members only");
     sue.open(&own_vote).await.shows(200, "id=\"form-vote\"");
+
+    // A suspended group receives nothing, and its host can delete what it has received.
+    let mut host = become_host(&country.club, "Hal").await;
+    manage(&mut host, &country.swimmers, "suspend-group").await;
+    assert!(country.club.stores("By the lake").await);
+    host.open(&format!("/host/groups/{}", country.swimmers))
+        .await;
+    host.send("delete-group-data", &[("confirm-group", "Swimmers")])
+        .await
+        .shows(200, "has been deleted");
+    country.accept_json(&honest).await;
+    assert!(!country.club.stores("By the lake").await);
 }
 
 async fn erase(member: &mut Browser) {
@@ -382,6 +412,13 @@ async fn a_name_crosses_with_a_shared_comment_and_goes_when_that_is_erased() {
     country.swimmers_leave(swimmers).await;
     sites.wait(3 * DAY).await;
     sites.wait(1).await;
+    let summaries = async || {
+        let items = town.shared_page().await.items.into_iter();
+        let bodies = items.map(|item| item.body);
+        Vec::from_iter(bodies.filter(|body| body["item"]["group"].is_object()))
+    };
+    let at_departure = summaries().await;
+    assert!(!at_departure.is_empty());
     sites
         .hikers_propose(hana, &[("title", "Without them")])
         .await;
@@ -393,6 +430,7 @@ async fn a_name_crosses_with_a_shared_comment_and_goes_when_that_is_erased() {
     assert!(country.club.stores("Hugolina").await);
     erase(hugo).await;
     sites.settles().await;
+    assert_eq!(summaries().await, at_departure);
     let shared = town.shared_json().await;
     for text in [
         "Without them",

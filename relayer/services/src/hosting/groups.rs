@@ -1,6 +1,6 @@
 //! Lists a site's groups with their storage, and hands over or deletes a group's data.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use folkmoot_journal::Group;
 use folkmoot_words::Words;
@@ -14,6 +14,7 @@ use crate::invitations::InvitationCache;
 use crate::ledger_cache::LedgerCache;
 use crate::personal_data::tokens;
 use crate::register::{Readable, add_texts};
+use crate::remote::delete_link_data;
 
 /// Both databases know a value's length in bytes without reading the value.
 const STORAGE: &str = "SELECT grp, CAST(sum(bytes) AS BIGINT) FROM ( \
@@ -98,21 +99,28 @@ impl Admin<'_> {
         }
     }
 
-    /// Permanently deletes everything of a suspended group that isn't on the chain.
+    /// Permanently deletes everything of a suspended group that isn't on the chain, also what other sites have sent it.
     pub async fn delete_data(self, address: &str) -> Result<(), Error> {
-        if self.state_of(self.group(address)?) == GroupState::Active {
+        let group = self.group(address)?;
+        if self.state_of(group) == GroupState::Active {
             return Err(Error::conflict("group-not-suspended"));
         }
         let short_lived = tokens::of_group(self.db, address).await?;
         let mut transaction = self.db.begin_write().await?;
         let db = transaction.connection();
-        for statement in DELETIONS {
-            let delete = sqlx::query(*statement).bind(address);
-            delete.execute(&mut *db).await?;
+        let mut owners = BTreeSet::from([address.to_owned()]);
+        for proxy in group.proxies() {
+            owners.extend(delete_link_data(db, proxy).await?);
+        }
+        for owner in &owners {
+            for statement in DELETIONS {
+                let delete = sqlx::query(*statement).bind(owner.as_str());
+                delete.execute(&mut *db).await?;
+            }
+            // Raises the register's version, so that cached copies are dropped.
+            add_texts(db, owner, &[], self.chain.now.at).await?;
         }
         tokens::erase(db, &short_lived).await?;
-        // Raises the register's version, so that cached copies are dropped.
-        add_texts(db, address, &[], self.chain.now.at).await?;
         transaction.commit().await?;
         self.db.scrub().await;
         self.refresh().await

@@ -16,7 +16,8 @@ use folkmoot_protocol::links::Stage;
 use folkmoot_rules::Electorate;
 
 use super::addresses::{Incoming, local_address, replace_in};
-use super::items::{GroupSummary, Item, ProposalSummary, from_json};
+use super::bounds;
+use super::items::{GroupSummary, Item, ProposalSummary};
 use super::scope::ended_at;
 use crate::register::Privacy;
 
@@ -47,7 +48,7 @@ pub(super) fn build(
 ) -> Vec<Arc<Group>> {
     let mut heads = BTreeMap::new();
     let mut parts = BTreeMap::<String, Parts>::new();
-    for item in summaries.iter().filter_map(|json| from_json(json)) {
+    for item in summaries.iter().filter_map(|json| bounds::parse(json)) {
         match item {
             Item::Group(head) if heads.len() < MAX_GROUPS => {
                 heads.insert(head.about.group.address.clone(), *head);

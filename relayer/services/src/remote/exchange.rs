@@ -80,7 +80,7 @@ impl Exchange {
     async fn outbox(&self, proxy: &str) -> sqlx::Result<Option<Arc<Outbox>>> {
         let mut outboxes = self.outboxes.lock().await;
         let chain = self.chain();
-        let Some(scope) = Scope::of(&chain, proxy) else {
+        let Some(scope) = Scope::of(&chain, &self.registers.restrictions, proxy) else {
             return Ok(None);
         };
         let counts = self.counts(&chain, &scope).await?;
@@ -162,7 +162,7 @@ impl Attachments for Exchange {
     async fn accept(&self, link: &LinkStatus, page: AttachmentPage) -> Result<(), String> {
         let chain = self.chain();
         // The cursor stays, so the page comes again once the group has a proposal to link, and the journal has read it.
-        let Some(scope) = Scope::of(&chain, &link.own().proxy) else {
+        let Some(scope) = Scope::of(&chain, &self.registers.restrictions, &link.own().proxy) else {
             return Ok(());
         };
         receive::page(&self.db, &scope, page)

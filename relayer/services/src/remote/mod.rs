@@ -6,8 +6,10 @@
 
 mod acts;
 mod addresses;
+mod bounds;
 mod copies;
 mod copy;
+mod deletion;
 mod exchange;
 mod items;
 mod marks;
@@ -22,6 +24,7 @@ mod texts;
 pub(crate) use acts::address_to_partner;
 pub use acts::proposal_of_handle;
 pub use copies::Copies;
+pub(crate) use deletion::delete_link_data;
 pub use exchange::Exchange;
 pub use status::{
     Delivery, LinkNews, Sending, SendingKind, awaits_content, delivery, has_page, held_by,

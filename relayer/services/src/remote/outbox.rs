@@ -1,7 +1,8 @@
 //! Numbers the changes to the items that a link shares, and sends them in pages.
 //!
 //! The table `sent_items` has only each item's hash and number. An item's content is always read from its source, so an
-//! erased text leaves no copy here.
+//! erased text leaves no copy here. A former partner's summaries are the exception. They have no private texts, and are
+//! kept in place of their hashes, so that the partner can never fetch a later state.
 
 use std::collections::HashMap;
 
@@ -22,6 +23,8 @@ const PAGE_BYTES: usize = MAX_ATTACHMENT_BYTES * 5 / 8;
 /// What an attachment takes besides its item, roughly, in bytes.
 const PIECE_OVERHEAD: usize = 250;
 const MAX_PIECES: i64 = 300;
+/// Starts the version of a former partner's summary. A space and the summary's JSON follow the version.
+const LAST_VERSION: &str = "last-";
 
 enum Source {
     Json(String),
@@ -58,7 +61,10 @@ impl Outbox {
         }
         let last_version = scope.is_former().then(|| last_version(scope));
         for summary in summaries {
-            let hash = last_version.clone().unwrap_or_else(|| id_of(&summary.json));
+            let hash = match &last_version {
+                Some(version) => format!("{version} {}", summary.json),
+                None => id_of(&summary.json),
+            };
             outbox.add(summary.key, hash, Source::Json(summary.json));
         }
         for (key, json) in marks::to_send(db, scope).await? {
@@ -95,11 +101,16 @@ impl Outbox {
                 changes.push((key.as_str(), ""));
             }
         }
+        let has_last_version = known.values().any(|hash| hash.starts_with(LAST_VERSION));
         for (key, hash) in &self.hashes {
             // A post's time is the server's, so it doesn't show reliably whether the partner had left.
-            let is_too_late =
-                self.keeps_records && key.starts_with(POST_KEY) && !known.contains_key(key);
-            if known.get(key) != Some(hash) && !is_too_late {
+            let is_closed = (self.keeps_records && key.starts_with(POST_KEY))
+                || (has_last_version && hash.starts_with(LAST_VERSION));
+            let is_due = match known.get(key) {
+                Some(known) => version_of(known) != version_of(hash),
+                None => !is_closed,
+            };
+            if is_due {
                 changes.push((key.as_str(), hash.as_str()));
             }
         }
@@ -158,7 +169,10 @@ impl Outbox {
         let mut pieces = vec![Piece::Generation { generation }];
         let mut bytes = 0;
         for (key, hash, number) in rows.into_iter().take(MAX_PIECES as usize) {
-            let json = self.json(db, &key).await?;
+            let json = match hash.split_once(' ') {
+                Some((_, kept)) => (kept.len() <= MAX_ITEM_BYTES).then(|| kept.to_owned()),
+                None => self.json(db, &key).await?,
+            };
             let size = json.as_ref().map_or(0, String::len) + PIECE_OVERHEAD;
             if bytes > 0 && bytes + size > PAGE_BYTES {
                 break;
@@ -192,7 +206,11 @@ fn last_version(scope: &Scope<'_>) -> String {
     let books = scope.local.joint_books().into_iter();
     let handovers = books.flat_map(|books| &books.handovers);
     let waiting = handovers.filter(|handover| handover.from == scope.proxy.address());
-    format!("last-{}", waiting.count())
+    format!("{LAST_VERSION}{}", waiting.count())
+}
+
+fn version_of(hash: &str) -> &str {
+    hash.split_once(' ').map_or(hash, |(version, _)| version)
 }
 
 #[derive(Default)]

@@ -49,6 +49,8 @@ pub(super) async fn cursor(db: &Database, proxy: &str) -> sqlx::Result<Option<St
 }
 
 /// Stores the page and its cursor together.
+///
+/// A suspended group takes only the removals. Its cursor stays, so the rest comes again after the suspension.
 pub(super) async fn page(
     db: &Database,
     scope: &Scope<'_>,
@@ -73,18 +75,25 @@ pub(super) async fn page(
         has_erased: false,
         skipped: 0,
     };
-    for attachment in page.items {
-        if let Some(piece) = Piece::parse(attachment) {
+    let is_suspended = scope.is_suspended();
+    for piece in page.items.into_iter().filter_map(Piece::parse) {
+        if !is_suspended || matches!(piece, Piece::Generation { .. } | Piece::Removed { .. }) {
             receiver.apply(piece).await?;
         }
     }
-    let upsert = sqlx::query(
-        "INSERT INTO link_cursors (proxy, last_cursor, unfinished, version) VALUES ($1, $2, $3, 1) \
-         ON CONFLICT (proxy) DO UPDATE SET last_cursor = $2, unfinished = $3, version = link_cursors.version + $4",
-    );
-    let upsert = upsert.bind(proxy).bind(page.cursor).bind(receiver.partial);
-    let upsert = upsert.bind(i64::from(receiver.has_changed_copies));
-    upsert.execute(receiver.db).await?;
+    let changes = i64::from(receiver.has_changed_copies);
+    if is_suspended {
+        let update = sqlx::query("UPDATE link_cursors SET version = version + $2 WHERE proxy = $1");
+        let update = update.bind(proxy).bind(changes);
+        update.execute(receiver.db).await?;
+    } else {
+        let upsert = sqlx::query(
+            "INSERT INTO link_cursors (proxy, last_cursor, unfinished, version) VALUES ($1, $2, $3, 1) \
+             ON CONFLICT (proxy) DO UPDATE SET last_cursor = $2, unfinished = $3, version = link_cursors.version + $4",
+        );
+        let upsert = upsert.bind(proxy).bind(page.cursor).bind(receiver.partial);
+        upsert.bind(changes).execute(receiver.db).await?;
+    }
     let (skipped, has_erased) = (receiver.skipped, receiver.has_erased);
     transaction.commit().await?;
     if skipped > 0 {
@@ -236,7 +245,8 @@ impl Receiver<'_> {
 
     /// Erases a post, a personal text or a summary. Other texts and marks belong to the group's record, and stay.
     async fn remove(&mut self, key: &str) -> sqlx::Result<()> {
-        let Some(stored) = self.stored(key).await? else {
+        let stored = self.stored(key).await?;
+        let Some(stored) = stored.filter(|stored| stored.bytes > ROW_OVERHEAD) else {
             return Ok(());
         };
         if is_summary(key) {

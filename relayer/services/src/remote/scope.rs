@@ -10,6 +10,7 @@ use super::addresses::local_address;
 use super::items::Place;
 use crate::membership::{has_joined, joint_groups_of, stayed_to_the_end};
 use crate::oversight::reviewers;
+use crate::restrictions::Restrictions;
 
 /// The value of [`Scope::until`] while a link lasts.
 const NO_END: u64 = i64::MAX.cast_unsigned();
@@ -23,11 +24,16 @@ pub(super) struct Scope<'m> {
     pub(super) shared: Vec<&'m Group>,
     /// The Unix time from which nothing new is shared. It is 0 until the partner has joined.
     pub(super) until: u64,
+    restrictions: &'m Restrictions,
 }
 
 impl<'m> Scope<'m> {
     /// Returns `None` if no group in the model links with the proxy, or has proposed to.
-    pub(super) fn of(chain: &'m Model, proxy: &str) -> Option<Self> {
+    pub(super) fn of(
+        chain: &'m Model,
+        restrictions: &'m Restrictions,
+        proxy: &str,
+    ) -> Option<Self> {
         let proxy = chain.proxy(proxy)?;
         let local = chain.group(&proxy.own().group)?;
         let (shared, until) = match (proxy.side, proxy.stage) {
@@ -42,6 +48,7 @@ impl<'m> Scope<'m> {
             local,
             shared,
             until,
+            restrictions,
         })
     }
 
@@ -52,6 +59,11 @@ impl<'m> Scope<'m> {
 
     pub(super) const fn is_former(&self) -> bool {
         self.until != 0 && self.until != NO_END
+    }
+
+    /// Whether the host has suspended the link's own group.
+    pub(super) fn is_suspended(&self) -> bool {
+        self.restrictions.is_suspended(self.local.address())
     }
 
     pub(super) fn shares(&self, address: &str) -> bool {
@@ -101,7 +113,8 @@ impl<'m> Scope<'m> {
         match place {
             Place::Receiver(address) => {
                 let takes_part = matches!(self.proxy.side, LinkSide::Above | LinkSide::Reviewed);
-                (takes_part && self.until != 0 && self.shares(address)).then(|| address.clone())
+                let is_open = self.until != 0 && !self.restrictions.is_suspended(address);
+                (takes_part && is_open && self.shares(address)).then(|| address.clone())
             }
             Place::Sender(address) => {
                 let copy = local_address(self.proxy, address);

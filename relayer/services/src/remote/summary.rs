@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use folkmoot_api::limits::MAX_DEPTH;
-use folkmoot_api::msg::{ContentView, LinkSide};
+use folkmoot_api::msg::{ContentView, LinkSide, Origin};
 use folkmoot_journal::{About, BooksHistory, Group, Movement, Proposal, Step};
+use folkmoot_rules::Electorate;
 
 use super::addresses::long_words;
 use super::items::{GroupSummary, Item, ProposalSummary, Relayed, to_json};
@@ -24,16 +25,31 @@ pub(super) struct Summary {
 /// Summarises the shared groups in full. Their partners appear only with their votes and payments in those groups.
 pub(super) fn summarise(scope: &Scope<'_>, registers: &Registers) -> Vec<Summary> {
     let mut all = Vec::new();
+    let mut named = BTreeMap::<&str, &Group>::new();
     for group in &scope.shared {
         let proposals = group.proposals();
         let shared = proposals.filter(|proposal| scope.shares_proposal(group, proposal));
         for proposal in shared {
             // Another group chose a mirror's title, and could name any of this group's texts there.
             let has_texts = scope.proxy.side == LinkSide::Above || proposal.mirrors().is_none();
-            all.push(proposal_summary(group, proposal, has_texts));
+            let summary = proposal_summary(group, proposal, has_texts);
+            if has_texts {
+                let others = long_words(&summary.json).filter_map(|word| scope.chain.group(word));
+                let others = others.filter(|other| may_name(scope, group, proposal, other));
+                named.extend(others.map(|other| (other.address(), other)));
+            }
+            all.push(summary);
         }
         if scope.proxy.side == LinkSide::Above {
-            all.push(books_summary(group, whole_books(group, scope.until), true));
+            let books = whole_books(group, scope.until);
+            let words = books
+                .movements
+                .iter()
+                .flat_map(|movement| long_words(&movement.other));
+            let others = words.filter_map(|word| scope.chain.group(word));
+            let others = others.filter(|other| is_within_reach(group, other));
+            named.extend(others.map(|other| (other.address(), other)));
+            all.push(books_summary(group, books, true));
         }
     }
     let partners = partners(scope);
@@ -46,24 +62,85 @@ pub(super) fn summarise(scope: &Scope<'_>, registers: &Registers) -> Vec<Summary
         all.push(books_summary(group, joint_payments(scope, group), false));
     }
     let mut groups = BTreeMap::from_iter(partners.iter().map(|group| (group.address(), *group)));
-    let heads = Vec::from_iter(
-        scope
-            .shared
-            .iter()
-            .map(|group| to_json(&*group.state.about)),
-    );
-    let described = all.iter().filter(|summary| summary.has_texts);
-    let texts = described.map(|summary| &summary.json);
-    let heads = heads.iter().filter(|_| scope.proxy.side == LinkSide::Above);
-    for word in texts.chain(heads).flat_map(|json| long_words(json)) {
-        let named = scope.chain.group(word);
-        let named = named.filter(|group| !scope.is_received(group));
-        groups.extend(named.map(|group| (group.address(), group)));
+    if scope.proxy.side == LinkSide::Above {
+        for joint in &scope.shared {
+            let json = to_json(&*joint.state.about);
+            let linked = long_words(&json).filter_map(|word| scope.chain.group(word));
+            let linked =
+                linked.filter(|other| !scope.is_received(other) && is_within_reach(joint, other));
+            groups.extend(linked.map(|other| (other.address(), other)));
+        }
     }
+    named.retain(|address, group| !groups.contains_key(address) && !scope.is_received(group));
     let heads = groups.into_values();
     let mut summaries = Vec::from_iter(heads.map(|group| group_summary(scope, registers, group)));
+    summaries.extend(named.into_values().map(|group| name_summary(scope, group)));
     summaries.extend(all);
     summaries
+}
+
+/// Whether the partner learns the name of a group whose address is in a proposal. Another site can put any address there.
+fn may_name(scope: &Scope<'_>, group: &Group, proposal: &Proposal, other: &Group) -> bool {
+    if group.remote().is_some() {
+        return is_within_reach(group, other);
+    }
+    let is_local = |address: &str| scope.chain.proxy(address).is_none();
+    match &proposal.view.origin {
+        Origin::Own { seat } => {
+            let seat = group.state.seats.get(*seat);
+            seat.is_some_and(|seat| seat.holder.keys().iter().all(|key| is_local(key)))
+        }
+        Origin::Outside { proposer } => is_local(proposer),
+        _ => false,
+    }
+}
+
+/// A copy can refer only to groups that came through its own link.
+fn is_within_reach(group: &Group, other: &Group) -> bool {
+    group.remote().is_none_or(|remote| {
+        other
+            .remote()
+            .is_some_and(|other| other.proxy == remote.proxy)
+    })
+}
+
+/// Describes a group that is only mentioned. A summary must have rules, so this has those of the link's own group.
+fn name_summary(scope: &Scope<'_>, group: &Group) -> Summary {
+    let mut about = about(scope, scope.local, false);
+    about.uplinks.clear();
+    about.houses.clear();
+    about.reviewed.clear();
+    let view = &mut about.group;
+    group.name().clone_into(&mut view.name);
+    group.address().clone_into(&mut view.address);
+    view.chain_id.clone_from(&group.state.about.group.chain_id);
+    view.electorate = Electorate::default();
+    view.group_electorate = Electorate::default();
+    view.core_seats = 0;
+    view.proposals = 0;
+    let summary = GroupSummary {
+        about,
+        partners: Vec::new(),
+        joint_books: None,
+        sums: Vec::new(),
+        notices: Vec::new(),
+        privacy: Privacy::Members.as_str().to_owned(),
+        currency: String::new(),
+        relayed: relayed(group),
+    };
+    Summary {
+        key: format!("group/{}", group.address()),
+        json: to_json(&Item::Group(Box::new(summary))),
+        has_texts: false,
+    }
+}
+
+fn relayed(group: &Group) -> Option<Relayed> {
+    group.remote().map(|remote| Relayed {
+        site: remote.site.clone(),
+        home_address: remote.home_address.clone(),
+        addresses: remote.addresses.clone(),
+    })
 }
 
 /// Returns the link's own group and the shared groups, with their partners at any depth.
@@ -131,11 +208,7 @@ fn group_summary(scope: &Scope<'_>, registers: &Registers, group: &Group) -> Sum
             false => Privacy::Members.as_str().to_owned(),
         },
         currency: profile.currency,
-        relayed: group.remote().map(|remote| Relayed {
-            site: remote.site.clone(),
-            home_address: remote.home_address.clone(),
-            addresses: remote.addresses.clone(),
-        }),
+        relayed: relayed(group),
     };
     Summary {
         key: format!("group/{}", group.address()),

@@ -123,6 +123,14 @@ async fn the_spare_key_takes_over_and_keys_rotate_while_statements_wait() {
     );
     venture.country.former_key = Some("spare");
     venture.country.restart().await;
+    // Unsigned requests use up only their own allowance.
+    let town = &venture.town;
+    let path = format!("/api/v1/links/{}/revoke", town.status(&upper).id.to_hex());
+    let unsigned = serde_json::json!({ "signatures": [] });
+    for _ in 0..70 {
+        let (status, problem) = town.world.post(town.relay(), &path, &unsigned).await;
+        assert!(matches!(status, 409 | 429), "{problem}");
+    }
     venture.country.links().revoke(&lower).await.unwrap();
     assert_eq!(venture.town.status(&upper).stage, Stage::Ended);
 }

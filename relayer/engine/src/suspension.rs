@@ -10,18 +10,18 @@ type Check = Box<dyn Fn(&str) -> bool + Send + Sync>;
 
 /// Clones share their state.
 #[derive(Clone, Default)]
-pub(super) struct Suspensions(Arc<OnceLock<Check>>);
+pub(crate) struct Suspensions(Arc<OnceLock<Check>>);
 
 impl Suspensions {
-    pub(super) fn set(&self, is_suspended: Check) {
+    pub(crate) fn set(&self, is_suspended: Check) {
         self.0.get_or_init(|| is_suspended);
     }
 
-    pub(super) fn includes(&self, group: &str) -> bool {
+    pub(crate) fn includes(&self, group: &str) -> bool {
         self.0.get().is_some_and(|is_suspended| is_suspended(group))
     }
 
-    pub(super) fn check(&self, group: &str) -> Result<(), Problem> {
+    pub(crate) fn check(&self, group: &str) -> Result<(), Problem> {
         if !self.includes(group) {
             return Ok(());
         }

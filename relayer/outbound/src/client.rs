@@ -4,12 +4,12 @@ use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 use std::sync::Arc;
 use std::time::Duration;
 
-use reqwest::{Method, StatusCode};
+use reqwest::Method;
 use url::{Host, Url};
 
 use crate::addresses::is_local_name;
 use crate::error::Error;
-use crate::network::{Connector, Https, Request, Resolver, SystemResolver};
+use crate::network::{Connector, Https, Request, Resolver, Response, SystemResolver};
 use crate::policy::{Policy, site};
 
 /// How long a whole request may take, and how long its response may be.
@@ -28,15 +28,6 @@ impl Default for Limits {
             bytes: 1_000_000,
         }
     }
-}
-
-/// A complete response with any status but a redirect.
-#[derive(Clone, Debug)]
-pub struct Response {
-    /// The HTTP status.
-    pub status: StatusCode,
-    /// Whoever runs the site wrote this. Parse it, and never show it as it is.
-    pub body: Vec<u8>,
 }
 
 /// A client that reaches only the sites that its policy allows. Clones share their connections.

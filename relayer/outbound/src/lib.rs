@@ -14,8 +14,8 @@ mod network;
 mod policy;
 
 pub use addresses::is_loopback;
-pub use client::{GuardedClient, Limits, Response};
+pub use client::{GuardedClient, Limits};
 pub use error::Error;
-pub use network::{Connector, Request, Resolver};
+pub use network::{Connector, Request, Resolver, Response};
 pub use policy::Policy;
 pub use reqwest::{Method, StatusCode};

@@ -7,13 +7,12 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use hashlink::LruCache;
-use reqwest::Method;
+use reqwest::{Method, StatusCode};
 use tokio_rustls::rustls::pki_types::CertificateDer;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
 use tokio_rustls::rustls::{self, ClientConfig, RootCertStore};
 use url::Url;
 
-use crate::client::Response;
 use crate::error::Error;
 use crate::policy::site;
 
@@ -41,6 +40,15 @@ pub struct Request {
     /// Names and values.
     pub headers: Vec<(String, String)>,
     /// Empty for GET.
+    pub body: Vec<u8>,
+}
+
+/// A complete response to a request.
+#[derive(Clone, Debug)]
+pub struct Response {
+    /// The HTTP status.
+    pub status: StatusCode,
+    /// Whoever runs the site wrote this. Parse it, and never show it as it is.
     pub body: Vec<u8>,
 }
 

@@ -178,7 +178,6 @@ impl History {
 }
 
 #[test]
-#[expect(clippy::print_stdout, reason = "a failure must name its seed")]
 fn no_vote_is_lost_doubled_or_moved_and_no_payment_is_doubled() {
     let seeds = std::env::var("FOLKMOOT_PROXY_SEEDS").map_or(8, |count| count.parse().unwrap());
     let mut counted = 0;

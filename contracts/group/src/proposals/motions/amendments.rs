@@ -167,7 +167,7 @@ pub(crate) fn adopt(
     env: &Env,
     response: Response,
     (amendment, id): (ProposalId, ProposalId),
-    wording: Box<ProposalSpec>,
+    wording: ProposalSpec,
 ) -> Result<Response, ContractError> {
     let mut proposal = book::load(storage, id)?;
     let now = env.block.time.seconds();

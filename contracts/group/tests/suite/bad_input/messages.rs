@@ -326,7 +326,7 @@ fn invitations_books_and_bylaws(world: &World, seat: SeatId) -> [ExecuteMsg; 25]
         },
         ExecuteMsg::CorrectVerdict {
             mirror: ProposalId(1),
-            verdict: folkmoot_group::msg::Verdict::Late,
+            verdict: Verdict::Late,
         },
         ExecuteMsg::ReceiveBudget {
             amount: entry().amount,

@@ -258,6 +258,7 @@ async fn run(venture: &mut Venture, seed: u64) {
     }
 }
 
+#[expect(clippy::print_stdout, reason = "a failure must name its seed")]
 async fn run_batch(seeds: Range<u64>) {
     let mut venture = Venture::linked().await;
     for seed in seeds {

@@ -1,4 +1,5 @@
 //! Tests of each parser against the formats that people and their programs produce.
+#![cfg(test)]
 
 mod input {
     mod amounts;

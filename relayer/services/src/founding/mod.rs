@@ -11,8 +11,8 @@ mod planned;
 mod subscription;
 
 pub(crate) use invitees::SHUFFLED_SALT_PREFIX;
-pub(crate) use invitees::{check_length, check_name};
 pub use invitees::{FOUNDER_LIST, NewList, Person, check_people, founder_email};
+pub(crate) use invitees::{check_length, check_name};
 pub use new_group::{NewGroup, Sealed};
 pub use permission::{Permission, authorize};
 pub(crate) use planned::sponsored;

@@ -32,7 +32,7 @@ fn a_spreadsheets_list_is_read_and_what_is_left_out_is_named() {
             "Windows-1252",
             "“José”",
             "headings: 2.",
-            "ignored: “Phone”",
+            "will not be saved: “Phone”",
             "email addresses",
         ],
     );

@@ -128,14 +128,20 @@ impl Screen<'_> {
         say!(self.req.words, key, count = rows.count)
     }
 
+    /// Empty if the dates begin with a four-digit year. Their order is then evident, and the setting has no effect.
+    fn date_order(&self) -> &str {
+        let mut columns = self.view.columns.iter();
+        let dates = columns.find(|column| column.role == "date");
+        if dates.is_some_and(|column| column.examples.iter().all(|cell| begins_with_year(cell))) {
+            return "";
+        }
+        self.view.date_order.as_deref().unwrap_or_default()
+    }
+
     /// Returns the name, the options and the current value of each choice that applies to the whole file.
     fn settings(&self) -> [(&'static str, &'static [&'static str], &str); 2] {
         [
-            (
-                "date-order",
-                &DATE_ORDERS,
-                self.view.date_order.as_deref().unwrap_or_default(),
-            ),
+            ("date-order", &DATE_ORDERS, self.date_order()),
             (
                 "signs",
                 &SIGNS,
@@ -159,6 +165,10 @@ impl Screen<'_> {
     fn roles(&self, chosen: &str) -> Vec<(&'static str, String, bool)> {
         self.options("column-role", &ROLES, chosen)
     }
+}
+
+fn begins_with_year(date: &str) -> bool {
+    date.bytes().take_while(u8::is_ascii_digit).count() == 4
 }
 
 fn tiles(req: &RequestContext, totals: &StatementTotals, currency: &str) -> Vec<(String, String)> {

@@ -111,6 +111,7 @@ async fn call_form<'a>(page: &mut Page<'a>, group: &Group, scope: Scope) -> Form
     let title = form.line("title", MAX_TITLE);
     let already_held = !form.raw("already-held-yes").is_empty();
     let at = fields::start(&mut form, already_held, None);
+    form.name_zone();
     form.checkboxes(
         "already-held",
         [((), "yes".to_owned(), req.t("meeting-already-held"), false)],

@@ -348,6 +348,14 @@ impl<'v> Form<'v> {
         }
     }
 
+    /// Adds the reader's time zone to the hint of the last field.
+    pub(crate) fn name_zone(&mut self) {
+        if let Some(field) = self.fields.last_mut() {
+            let hint = format!("{} {}", field.hint, self.req.zone_note());
+            field.hint = hint.trim_start().to_owned();
+        }
+    }
+
     /// Warns that the chain gets the last field as it is, with the message `note`, if the group is members-only.
     pub(crate) fn mark_public(&mut self, note: &str) {
         if let Some(field) = self.fields.last_mut().filter(|_| self.req.hides_texts()) {

@@ -315,7 +315,7 @@ async fn the_next_statement_does_not_mistake_new_income_for_income_that_was_impo
         "Date,Amount,Text\n2025-12-01,10.00,Till",
     )
     .await
-    .shows(200, "Is this what the books already have");
+    .shows(200, "The books already have something similar");
     let row = between(&coop.eve.html, "name=\"row\" value=\"", "\"").to_owned();
     let answer = [("row", row.as_str()), ("button", "new")];
     coop.eve

@@ -53,6 +53,7 @@ async fn dues_are_set_once_and_a_transfer_with_the_reference_pays_them() {
         .eve
         .open(&page)
         .await
+        .shows(200, "Payments dated before the dues begin")
         .send("set-dues", &dues)
         .await
         .shows(200, "0 of 4 members are up to date");
@@ -77,7 +78,12 @@ async fn dues_are_set_once_and_a_transfer_with_the_reference_pays_them() {
     let statement = books.import_rows(&[&squeezed, &mistyped]).await;
     assert_eq!(column(&statement["rows"], "payer"), json!([2, null]));
     books.sign("Eve", "books/statement/record", json!({})).await;
-    assert_hidden(&mut books).await;
+    // Cy may confirm the entry, and so must be able to check it against the bank.
+    books.members[2]
+        .open(&books.coop.at("books"))
+        .await
+        .shows(200, "Ada Quill")
+        .shows(200, "MARSH");
     books.confirm().await;
     assert_hidden(&mut books).await;
     books.members[0].open("/").await.lacks("Pay your dues");

@@ -278,6 +278,7 @@ async fn a_ventures_cancelled_payment_returns_once_two_partners_have_signed() {
     let hana = hikers[0].open(&at(&site.hikers, "books")).await;
     hana.send("record-charge", &charge)
         .await
+        .shows(409, "record the opening balance")
         .shows(409, "the group has $600 of its own");
 }
 

@@ -22,7 +22,7 @@ async fn a_pasted_list_keeps_email_addresses_out_of_the_plan() {
         .send("plan", &form(&pasted))
         .await;
     eve.shows(200, "Member 2: José, 0x")
-        .shows(200, "These columns were ignored: column 1.")
+        .shows(200, "These columns will not be saved: column 1.")
         .shows(200, "The email addresses were ignored");
     assert!(!between(&eve.html, "<main", "<form").contains("eve@example.org"));
 

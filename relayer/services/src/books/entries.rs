@@ -87,6 +87,10 @@ fn discard_order(cx: Context<'_>, group: &Group, recorded: &RecordedEntry) -> Op
 fn details(cx: Context<'_>, group: &Group, recorded: &RecordedEntry) -> Vec<String> {
     let entry = &recorded.entry;
     match Income::find(cx, group, &entry.reference, &entry.amount) {
+        Some(income) if confirmer(cx, group, recorded).is_some() => {
+            let items = income.items.iter();
+            Vec::from_iter(items.map(|item| item.in_full(cx, group, &entry.amount.denom)))
+        }
         Some(income) => income.in_words(cx, group, &entry.amount.denom),
         None => vec![cx.words.foreign(&describe(cx, &entry.reference))],
     }

@@ -198,9 +198,25 @@ impl IncomeItem {
     }
 
     pub(super) fn in_words(&self, cx: Context<'_>, group: &Group, denom: &str) -> String {
-        let words = cx.words;
         let payer = self.payer.filter(|_| !self.is_confidential(cx, group));
-        let description = words.foreign(&self.shown_description(cx, group));
+        self.summary(cx, group, denom, payer, &self.shown_description(cx, group))
+    }
+
+    /// Includes a confidential payer and description, which the member who confirms the entry must check against the bank.
+    pub(super) fn in_full(&self, cx: Context<'_>, group: &Group, denom: &str) -> String {
+        self.summary(cx, group, denom, self.payer, &self.description)
+    }
+
+    fn summary(
+        &self,
+        cx: Context<'_>,
+        group: &Group,
+        denom: &str,
+        payer: Option<SeatId>,
+        description: &str,
+    ) -> String {
+        let words = cx.words;
+        let description = words.foreign(description);
         let parts = [
             Some(words.money(&Coin::new(self.amount, denom))),
             payer.map(|seat| member_name(words, group, seat)),

@@ -42,7 +42,7 @@ list-workbook-too-large = This spreadsheet unpacks to more than { $limit } MB. S
 ## Notices about a list of members
 
 list-skipped-lines = These rows were skipped as titles, comments or repeated headings: { $rows }.
-list-ignored-columns = These columns were ignored: { $columns }.
+list-ignored-columns = These columns will not be saved: { $columns }.
 list-skipped-wallets = These rows have a wallet, but were skipped because they start with #: { $rows }. To add these members, remove the #.
 list-column = column { $number }
 list-ignored-standing = Row { $row } says { $value } in the ignored column { $column }, but every member will get a vote. If that column says who votes, change its heading to “standing”.

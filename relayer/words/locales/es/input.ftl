@@ -42,7 +42,7 @@ list-workbook-too-large = Esta hoja de cálculo ocupa más de { $limit } MB al d
 ## Notices about a list of members
 
 list-skipped-lines = Se han omitido estas filas por ser títulos, comentarios o encabezados repetidos: { $rows }.
-list-ignored-columns = Se han ignorado estas columnas: { $columns }.
+list-ignored-columns = Estas columnas no se guardarán: { $columns }.
 list-skipped-wallets = Estas filas tienen una cartera, pero se han omitido porque empiezan por #: { $rows }. Para añadir a estos miembros, quita el #.
 list-column = columna { $number }
 list-ignored-standing = La fila { $row } dice { $value } en la columna ignorada { $column }, pero todos los miembros tendrán voto. Si esa columna indica quién vota, cambia su encabezado a «standing».

@@ -34,6 +34,7 @@ pub(super) async fn change<'a>(
     if has_motions {
         form.describe_as("when-with-motions");
     }
+    form.name_zone();
     let venue = fields::venue(&mut form);
     let length = (!has_motions).then(|| fields::length(&mut form));
     if let Some(at) = form.submitted(at) {

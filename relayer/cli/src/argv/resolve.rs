@@ -316,6 +316,7 @@ mod tests {
     fn every_address_or_seat_argument_accepts_a_name() {
         let mut found = Vec::new();
         find_unresolved(&crate::Cli::command(), &mut found);
-        assert_eq!(found, ["add address"]);
+        // A link is named by its proxy, which is not a group.
+        assert_eq!(found, ["new-epoch link", "add address"]);
     }
 }

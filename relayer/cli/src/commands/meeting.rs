@@ -101,7 +101,8 @@ enum Command {
         site: OnSite,
         /// The meeting's number
         meeting: i64,
-        /// The numbers of members who are present
+        /// The members who are present
+        #[arg(value_name = "SEAT")]
         present: Vec<SeatId>,
         /// A member who was marked as present by mistake; repeat for each
         #[arg(long, value_name = "SEAT")]

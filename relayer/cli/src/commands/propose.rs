@@ -47,11 +47,11 @@ pub struct ProposeArgs {
     /// The group's address or name
     #[arg(value_parser = parse::address)]
     group: String,
-    /// Open the proposal in this joint group, as your group's representative
+    /// Open the proposal in this joint group, as your group's representative. Add --by-decision to ask your group to vote on that
     #[arg(long, value_name = "GROUP", value_parser = parse::address)]
     upstream: Option<String>,
     /// With --upstream, ask your group to vote on opening the proposal there
-    #[arg(long, requires = "upstream")]
+    #[arg(long, requires = "upstream", hide = true)]
     by_decision: bool,
     /// Hold the vote until the meeting with this number on the group's site
     #[arg(long, value_name = "NUMBER", conflicts_with = "upstream")]

@@ -56,15 +56,20 @@ pub fn full_label(words: &Words, group: &Group) -> String {
 /// Returns the day of a group's founding and its code, which a founder can't choose.
 pub fn identity(words: &Words, group: &Group) -> String {
     if let Some(remote) = group.remote() {
-        let site = words.foreign(host_of(&remote.site));
-        return say!(words, "remote-identity", site = site, code = code(group));
+        return remote_identity(words, &remote.site, group.address());
     }
     say!(
         words,
         "group-identity",
         day = words.full_date(founded_at(group)),
-        code = code(group)
+        code = code(group.address())
     )
+}
+
+/// Returns the [`identity`] of a group on another site, given its address on this one.
+pub(crate) fn remote_identity(words: &Words, site: &str, address: &str) -> String {
+    let site = words.foreign(host_of(site));
+    say!(words, "remote-identity", site = site, code = code(address))
 }
 
 /// Returns a site's URL without its scheme.
@@ -89,8 +94,7 @@ pub fn founded_at(group: &Group) -> u64 {
     group.state.seats.iter().next().map_or(0, |seat| seat.since)
 }
 
-fn code(group: &Group) -> &str {
-    let address = group.address();
+fn code(address: &str) -> &str {
     address
         .get(address.len().saturating_sub(CODE_LENGTH)..)
         .unwrap_or(address)
@@ -136,7 +140,7 @@ pub fn find<'m>(chain: &'m Model, typed: &str) -> Vec<&'m Group> {
             .filter(|group| is_reachable(group))
     };
     let ending = typed.strip_suffix(')').unwrap_or_default();
-    let labelled = Vec::from_iter(all().filter(|group| ending.ends_with(code(group))));
+    let labelled = Vec::from_iter(all().filter(|group| ending.ends_with(code(group.address()))));
     if !labelled.is_empty() {
         return labelled;
     }

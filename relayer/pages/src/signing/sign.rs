@@ -2,6 +2,7 @@
 
 use folkmoot_api::msg::WalletSignature;
 use folkmoot_services::meetings::Signature;
+use folkmoot_services::ventures::{PlannedPartner, planned_partners};
 use folkmoot_words::say;
 use serde_json::json;
 use sha2::{Digest, Sha256};
@@ -84,7 +85,12 @@ pub(crate) async fn sign(req: &RequestContext) -> Reply {
         page.warning(say!(req.words, "prepared-elsewhere"));
     }
     request.restore_form(req).await;
-    show(page, &request, form)
+    // A visitor who isn't signed in has no plans, and sees the addresses.
+    let partners = match request.kind {
+        SigningKind::Order { .. } => planned_partners(req.services()).await.unwrap_or_default(),
+        _ => Vec::new(),
+    };
+    show(page, &request, form, &partners)
 }
 
 /// Verifies a wallet's response. A sign-in gets the same checks as one that the page's script posts.
@@ -117,7 +123,12 @@ async fn begin_session(req: &RequestContext, signature: &WalletSignature) -> Rep
     Ok(back(req, start_session(req, &signature.wallet).await?))
 }
 
-fn show<'v>(mut page: Page<'v>, request: &SigningRequest, form: Form<'v>) -> Reply {
+fn show<'v>(
+    mut page: Page<'v>,
+    request: &SigningRequest,
+    form: Form<'v>,
+    partners: &[PlannedPartner],
+) -> Reply {
     let (req, text, missing) = (page.req, request.message.text.as_str(), request.missing());
     let is_sign_in = matches!(request.kind, SigningKind::SignIn { .. });
     page.check(&form);
@@ -131,6 +142,9 @@ fn show<'v>(mut page: Page<'v>, request: &SigningRequest, form: Form<'v>) -> Rep
         manual: None,
         change: (!is_sign_in).then(|| request.submission.edit_button(req, "change")),
     };
+    if let Some(preview) = &mut screen.summary.preview {
+        preview.name_partners(partners);
+    }
     if missing > 0 {
         let has = request.signatures.len();
         screen.missing = (request.needed != 1).then(|| {

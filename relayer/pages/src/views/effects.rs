@@ -2,6 +2,7 @@
 
 mod joint_rules;
 mod plain;
+mod planned;
 
 use askama::Template;
 use cosmwasm_std::Coin;

@@ -5,6 +5,7 @@ use folkmoot_api::action::{Action, Bill};
 use folkmoot_api::msg::ProposalSpec;
 use folkmoot_journal::{Group, reveal_proposal};
 use folkmoot_protocol::procedure::effective_procedure;
+use folkmoot_services::ventures::PlannedPartner;
 
 use super::charter::seated;
 use super::description::Description;
@@ -55,5 +56,9 @@ impl<'a> Preview<'a> {
                 .map(|sentence| Sentence::folded(&req.words, sentence))
                 .collect(),
         }
+    }
+
+    pub(crate) fn name_partners(&mut self, partners: &[PlannedPartner]) {
+        self.effects.name_partners(partners);
     }
 }

@@ -5,6 +5,7 @@ use folkmoot_chain::{execute, instantiate2};
 use folkmoot_protocol::links::proxy::msg::{InstantiateMsg, ProxyMsg};
 use folkmoot_protocol::links::{LinkError, Stage};
 use folkmoot_services::secret::id_of;
+use folkmoot_services::ventures::site_name;
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 
@@ -37,6 +38,20 @@ async fn unreachable(mut site: Venture) -> Venture {
 async fn open(member: &Browser, site: &Venture, path: &str) -> (u16, Value) {
     let link = format!("{}{path}", site.url());
     member.api_post(OPEN, &json!({ "link": link })).await
+}
+
+/// Checks that the open signing page names a partner and its site, and has no address in an action's summary.
+#[track_caller]
+fn assert_names_partner(member: &mut Browser, name: &str, site: &Venture) {
+    assert!(member.path.starts_with("/sign/"), "{}", member.html);
+    member.shows(
+        200,
+        &format!("{name} (on {}, code ", site_name(&site.url())),
+    );
+    for rest in member.html.split("<p class=\"lead\">").skip(1) {
+        let (summary, _) = rest.split_once("</p>").unwrap();
+        assert!(!summary.contains("wasm1"), "{summary}");
+    }
 }
 
 #[track_caller]
@@ -145,6 +160,8 @@ async fn an_unreachable_team_gets_oversight_with_one_vote_in_each_group() {
     sites.until(sam, &copy.page, "form-agree").await;
     hana.open(&plan.page).await.lacks("form-agree");
     assert_eq!(fingerprint(hana), fingerprint(sam));
+    Box::pin(country.press_agree(sam, &copy.page)).await;
+    assert_names_partner(sam, "Hikers", town);
 
     Box::pin(sites.agree_on_oversight(&mut members, &plan, &copy)).await;
     for (site, club) in [(town, &town.hikers), (country, &country.swimmers)] {
@@ -189,6 +206,9 @@ async fn an_unreachable_club_joins_a_running_venture_with_a_cap_and_a_warning() 
         .shows(200, "Swimmers counts as at most 4 members")
         .shows(200, OFFLINE_WARNING)
         .lacks("form-agree");
+    Box::pin(sites.until(&mut hikers[0], &plan.page, "form-agree")).await;
+    Box::pin(town.press_agree(&mut hikers[0], &plan.page)).await;
+    assert_names_partner(&mut hikers[0], "Swimmers", country);
     // The rules decide on partners and on shares separately.
     for _ in 0..2 {
         if hikers[0].open(&plan.page).await.html.contains("Agreed") {
@@ -334,6 +354,10 @@ async fn crossing_offers_stay_apart_and_a_refusal_or_cancellation_leaves_no_half
     sites
         .until(&mut hikers[1], &crossing_copy.page, "Called off")
         .await;
+
+    Box::pin(sites.until(&mut swimmers[1], &copy.page, "form-agree")).await;
+    Box::pin(country.press_agree(&mut swimmers[1], &copy.page)).await;
+    assert_names_partner(&mut swimmers[1], "Summer Committee", town);
 
     // The Swimmers join and pay, and then the Hikers refuse.
     sites.put_to_vote(country, &mut swimmers[1], &copy).await;

@@ -180,12 +180,17 @@ impl Venture {
         Planned::shown_to(member.send("terms", terms).await)
     }
 
-    /// Presses the main button of a link's page or a plan's page, and signs the proposal if one follows.
-    pub(super) async fn agree(&self, member: &mut Browser, path: &str) {
+    /// Presses the main button of a link's page or a plan's page.
+    pub(super) async fn press_agree(&self, member: &mut Browser, path: &str) {
         let id = form(member.open(path).await.shows(200, "form-agree"), "agree");
         self.club
             .while_polling(member.send(&id, &[("our-representative", "1")]))
             .await;
+    }
+
+    /// Like [`Self::press_agree`], and signs the proposal if one follows.
+    pub(super) async fn agree(&self, member: &mut Browser, path: &str) {
+        self.press_agree(member, path).await;
         if member.shows(200, "").path.starts_with("/sign/") {
             self.club.while_polling(member.sign()).await.shows(200, "");
         }

@@ -8,6 +8,7 @@
 //! | [`ballots::objections`](crate::ballots::objections) | `o` objections |
 //! | [`proposals::versions`](crate::proposals::versions) | `v` earlier versions |
 //! | `proposals::outdated` | `7` when the bylaws last changed |
+//! | `proposals::motions::records` | `=` the rules for meetings, `@` motions |
 //! | [`seats::registry`](crate::seats::registry) | `s` seats, `h` their holders, `w` past weights, `t` totals, `u` past totals, `g` group seats, `f` former groups |
 //! | [`roles::roster`](crate::roles::roster) | `R` office holders, `Q` nominations and the use of allowances, `A` allowance payments |
 //! | [`charter::charters`](crate::charter::charters) | `c` the current charter, `d` earlier charters |

@@ -25,7 +25,7 @@ use crate::cli::serve::site::{Site, eventually};
 
 #[test]
 fn a_forged_yes_is_flagged_and_fails_verify() {
-    let (town, country) = (Site::start(), Site::start());
+    let (town, mut country) = (Site::start(), Site::start());
     // Members of a closed chain sign in at its public address.
     let public = text(&country.started["url"]);
     let terminals = [
@@ -78,15 +78,18 @@ fn a_forged_yes_is_flagged_and_fails_verify() {
     propose("Van");
     let honest: PartnerVote = serde_json::from_value(honest["partner_vote"].clone()).unwrap();
     let forger = Forger::new(&town, &country, honest.terms.clone());
+    let question = forger.question(ProposalId(3));
+    country.text(&["site", "export", from_a_member[1]]);
+    // Otherwise the honest site could continue the link between the forger's two requests.
+    country.stop();
     forger.vote_yes(
-        ProposalId(3),
+        &question,
         serde_json::from_str(&honest.record.unwrap()).unwrap(),
     );
     let mut forged = flagged_vote(&town, &page(3));
     assert_invalid(verify(&town, &forged, &at_the_farm), "its record gives no");
     // A forger could also invent the record, but not the chain.
     forged["partner_vote"]["record"] = Value::Null;
-    country.text(&["site", "export", from_a_member[1]]);
     verify(&town, &closed, &from_a_member).text();
     assert_invalid(
         verify(&town, &forged, &from_a_member),
@@ -181,8 +184,7 @@ impl<'a> Forger<'a> {
     }
 
     /// Sends a yes that no member cast, with a record of ballots against.
-    fn vote_yes(&self, proposal: ProposalId, mut record: VoteRecord) {
-        let question = self.question(proposal);
+    fn vote_yes(&self, question: &Sent, mut record: VoteRecord) {
         let Some(ExecuteMsg::OpenMirror(asked)) = question.message().unwrap() else {
             panic!("{question:?}");
         };
@@ -194,7 +196,7 @@ impl<'a> Forger<'a> {
             height: 2,
             reply_to: Some(question.hash()),
             body: Body::Message(Box::new(ExecuteMsg::CountSignal(SignalSpec {
-                proposal,
+                proposal: asked.proposal,
                 version: 1,
                 fallback: false,
                 mirror: record.mirror,

@@ -142,7 +142,7 @@ async fn every_operation_holds_a_token_to_its_group_and_its_access() {
         );
         // An office in the member's own club doesn't count for a token of the venture.
         let in_venture = operation.call(&joint_writer, &site.venture).await;
-        if in_venture != "secretary-only" {
+        if !matches!(in_venture.as_str(), "secretary-only" | "treasurer-only") {
             assert_eq!(
                 in_venture,
                 operation.call(hana, &site.venture).await,

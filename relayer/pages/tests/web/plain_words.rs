@@ -6,7 +6,8 @@ use super::partners::BARBECUE;
 use super::venture::{Venture, at};
 use super::{Browser, between};
 
-const JARGON: [&str; 5] = ["wasm1", "ustake", "books~", "private:", "another site"];
+/// The last is what a page says of a group that it can't find.
+const JARGON: [&str; 5] = ["wasm1", "ustake", "books~", "private:", "hosted on another"];
 
 /// Returns the text and the filled-in values that a page shows, without the folds whose label starts with "Verify".
 pub(super) fn visible_text(html: &str) -> String {

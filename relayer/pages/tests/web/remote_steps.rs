@@ -85,7 +85,7 @@ pub(super) async fn delete_own_comment(member: &mut Browser) {
 /// Checks that every page that a member can reach opens, and is in everyday words. Returns their paths.
 pub(super) async fn assert_pages_work(member: &mut Browser) -> Vec<String> {
     let (seen, mut problems) = crawl(member).await;
-    problems.retain(|problem| !problem.contains("another site"));
+    problems.retain(|problem| !problem.contains("hosted on another"));
     assert_eq!(problems, [""; 0]);
     Vec::from_iter(seen)
 }

@@ -1,6 +1,6 @@
 //! Groups on other sites, as this site's members see them.
 //!
-//! Statements carry only hashes and references. Each site therefore also shares a set of [items](items::Item) with its
+//! Statements carry only hashes and references. Each site therefore also shares a set of items with its
 //! partner: summaries of groups and proposals, private texts, and comments. [`Copies`] turns the summaries into read-only
 //! groups in the model, so that pages, mail and the inbox treat them like any other group.
 

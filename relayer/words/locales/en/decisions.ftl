@@ -157,14 +157,14 @@ remote-refused-unknown = its site doesn't know what this is about, perhaps becau
 remote-refused-invalid = its site can't accept this from your group
 problem-content-not-arrived = This proposal comes from another site, and its wording hasn't arrived, or isn't what the group was asked about. You can vote as soon as it has arrived.
 problem-on-other-site = This group is on another site, so this isn't available here.
-plain-why-proxy-too-long = this is too long to send to a group on another site: shorten it, or split it into several proposals
-plain-why-proxy-not-carried = this can't be done with a group on another site
-plain-why-proxy-other-terms = this differs from what the two groups agreed in the invitation
-plain-why-proxy-ended = the link with the group on another site has ended, and a new one needs a new invitation
-plain-why-proxy-still-reviews = only the oversight group can end its reviews, unless its site has been silent for 90 days
-plain-why-proxy-unknown-proposal = the group on another site doesn't know this proposal, or your group didn't make it
-plain-why-proxy-no-books = the joint group's site hasn't sent its books yet: try again once it is back in touch
-plain-why-proxy-no-document = the other site hasn't reported that the group has this document
+plain-why-proxy-too-long = This is too long to send to a group on another site. Shorten it, or split it into several proposals.
+plain-why-proxy-not-carried = This can't be done with a group on another site.
+plain-why-proxy-other-terms = This differs from what the two groups agreed in the invitation.
+plain-why-proxy-ended = The link with the group on another site has ended, and a new one needs a new invitation.
+plain-why-proxy-still-reviews = Only the oversight group can end its reviews, unless its site has been silent for 90 days.
+plain-why-proxy-unknown-proposal = The group on another site doesn't know this proposal, or your group didn't make it.
+plain-why-proxy-no-books = The joint group's site hasn't sent its books yet. Try again once it is back in touch.
+plain-why-proxy-no-document = The other site hasn't reported that the group has this document.
 
 ## Discussion and search
 

@@ -157,14 +157,14 @@ remote-refused-unknown = su sitio no sabe de qué se trata, quizá porque se res
 remote-refused-invalid = su sitio no puede aceptarlo de tu grupo
 problem-content-not-arrived = Esta propuesta viene de otro sitio, y su texto no ha llegado o no es el que se consultó al grupo. Podrás votar en cuanto llegue.
 problem-on-other-site = Este grupo está en otro sitio, así que esto no está disponible aquí.
-plain-why-proxy-too-long = esto es demasiado largo para enviarlo a un grupo de otro sitio: acórtalo o divídelo en varias propuestas
-plain-why-proxy-not-carried = esto no se puede hacer con un grupo de otro sitio
-plain-why-proxy-other-terms = esto difiere de lo que los dos grupos acordaron en la invitación
-plain-why-proxy-ended = el vínculo con el grupo de otro sitio ha terminado, y uno nuevo necesita otra invitación
-plain-why-proxy-still-reviews = solo el grupo de supervisión puede terminar sus revisiones, salvo que su sitio lleve 90 días sin responder
-plain-why-proxy-unknown-proposal = el grupo de otro sitio no conoce esta propuesta, o no la hizo tu grupo
-plain-why-proxy-no-books = el sitio del grupo conjunto aún no ha enviado sus cuentas: inténtalo cuando vuelva a dar noticias
-plain-why-proxy-no-document = el otro sitio no ha comunicado que el grupo tenga este documento
+plain-why-proxy-too-long = Esto es demasiado largo para enviarlo a un grupo de otro sitio. Acórtalo o divídelo en varias propuestas.
+plain-why-proxy-not-carried = Esto no se puede hacer con un grupo de otro sitio.
+plain-why-proxy-other-terms = Esto difiere de lo que los dos grupos acordaron en la invitación.
+plain-why-proxy-ended = El vínculo con el grupo de otro sitio ha terminado, y uno nuevo necesita otra invitación.
+plain-why-proxy-still-reviews = Solo el grupo de supervisión puede terminar sus revisiones, salvo que su sitio lleve 90 días sin responder.
+plain-why-proxy-unknown-proposal = El grupo de otro sitio no conoce esta propuesta, o no la hizo tu grupo.
+plain-why-proxy-no-books = El sitio del grupo conjunto aún no ha enviado sus cuentas. Inténtalo cuando vuelva a dar noticias.
+plain-why-proxy-no-document = El otro sitio no ha comunicado que el grupo tenga este documento.
 
 ## Discussion and search
 

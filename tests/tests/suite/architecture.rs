@@ -310,6 +310,7 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-daemon",
             "folkmoot-embedded",
             "folkmoot-localnet",
+            "folkmoot-outbound",
             "folkmoot-plan",
             "folkmoot-presets",
             "folkmoot-rules",

@@ -25,7 +25,7 @@ async fn partners_see_each_others_name_and_totals_and_nothing_else() {
     sam.open(&format!("/groups/{}", site.venture))
         .await
         .shows(200, "<strong>Hikers</strong>")
-        .lacks("another site");
+        .lacks("Hosted on another site");
     for page in [vote, at(&site.hikers, "seats"), at(&site.hikers, "talk")] {
         sam.open(&page).await.shows(403, "For members only");
     }

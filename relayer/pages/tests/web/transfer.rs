@@ -147,6 +147,16 @@ async fn a_program_moves_a_large_archive_that_fills_the_tables_it_is_said_to() {
     let (coop, _) = exported().await;
     let route = |end: &str| format!("/api/v1{}", coop.at(end));
     let mut eve = coop.club.member("Eve").await;
+    let dues = [
+        ("dues-amount", "10"),
+        ("dues-every", "month"),
+        ("dues-from", "2026-01-01"),
+    ];
+    eve.open(&coop.at("dues"))
+        .await
+        .send("set-dues", &dues)
+        .await
+        .shows(200, "are up to date");
     let scan = "scan ".repeat(300_000);
     eve.open(&coop.at("proposals/1/talk"))
         .await

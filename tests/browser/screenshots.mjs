@@ -1,59 +1,271 @@
-// Takes the manual's pictures from the demo, and saves them in the folder that the argument names. Run scripts/screenshots.
+// Takes the manual's pictures. The arguments are a folder, and optionally the names of scenes. Run scripts/screenshots.
+// Every picture shows members-only groups that keep books, as on a site with the default settings.
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { chromium } from 'playwright-core';
-import { demo } from './lib/site.mjs';
+import { createAndInvite, found, foundWithMoney, founderLink, linkIn, vote } from './lib/clubs.mjs';
+import { linkFor, mail, setUp } from './lib/cooperative.mjs';
+import { importStatement, setDues } from './lib/dues.mjs';
+import { callMeeting, openMeeting, proposeMotion, waitForMeeting } from './lib/meetings.mjs';
+import { browser } from './lib/person.mjs';
+import { demo, hosted } from './lib/site.mjs';
+import { setUpKey } from './lib/tellers.mjs';
+import { Visitor } from './lib/visitor.mjs';
+
+/** @typedef {import('playwright-core').Page} Page */
+/** @typedef {Awaited<ReturnType<typeof hosted>>} Host */
 
 const LAPTOP = { width: 1180, height: 790 };
 const PHONE = { width: 390, height: 844 };
+/** Pixels that a picture shows below its last element. */
+const MARGIN = 16;
 
-const folder = process.argv[2];
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM, args: ['--disable-gpu'] });
+const COOP = 'Riverside Food Co-op';
+const MEETING = 'Annual general meeting';
+const ELECTION = 'Elect the board';
+/** Days from the co-op's founding. A sign-in lasts 30. */
+const MEETING_DAY = 24;
 
-/** Starts a story, and returns the home page of a visitor who has joined it. */
-async function enter(story) {
-  const baseURL = await demo(story);
-  const page = await browser.newPage({ baseURL, viewport: LAPTOP, locale: 'en', timezoneId: 'Europe/London', reducedMotion: 'reduce' });
-  await page.goto('/');
-  await page.getByRole('button', { name: 'Try the demo' }).click();
-  await page.getByRole('heading', { name: 'Hello,' }).waitFor();
-  return page;
-}
+const [folder, ...chosenScenes] = process.argv.slice(2);
 
-async function follow(scope, name) {
-  const link = scope.getByRole('link', { name }).first();
-  await Promise.all([link.page().waitForEvent('load'), link.click()]);
-}
-
+/**
+ * Saves what the window shows, reduced to 256 colours.
+ * @param {Page} page
+ * @param {string} name
+ * @param {{ width: number, height: number }} [viewport]
+ */
 async function save(page, name, viewport = LAPTOP) {
   await page.setViewportSize(viewport);
   await page.mouse.move(0, 0);
   await page.evaluate(() => document.fonts.ready.then(() => scrollTo(0, 0)));
   const path = join(folder, `${name}.png`);
-  await page.screenshot({ path });
+  writeFileSync(path, execFileSync('pngquant', ['--nofs', '--strip', '-'], { input: await page.screenshot() }));
   await page.setViewportSize(LAPTOP);
   console.log(path);
 }
 
-try {
-  const member = await enter('joint-venture');
-  await save(member, 'home');
-  await follow(member, 'Buy a shared electric van');
-  const groups = await member.locator('main .tree').first().boundingBox();
-  await save(member, 'joint-decision', { ...LAPTOP, height: Math.ceil(groups.y + groups.height) + 16 });
-  await save(member, 'vote-on-a-phone', PHONE);
-  await follow(member.getByRole('banner'), /Food Co-op/);
-  await follow(member, /^Rules$/);
-  await follow(member, /^Change: /);
-  await save(member, 'change-a-rule');
-
-  const borrower = await enter('commons');
-  await follow(borrower, 'Shared resources');
-  await follow(borrower, 'Electric van');
-  await follow(borrower.locator('.week'), /, 10(:00)? am$/);
-  await follow(borrower, '2 hours');
-  await save(borrower, 'booking');
-} finally {
-  await browser.close();
+/**
+ * Saves the page from its top to the end of an element.
+ * @param {Page} page
+ * @param {string} name
+ * @param {string} selector
+ */
+async function saveDownTo(page, name, selector) {
+  await page.setViewportSize(LAPTOP);
+  const bottom = await page.locator(selector).first().evaluate((element) => element.getBoundingClientRect().bottom + scrollY);
+  await save(page, name, { ...LAPTOP, height: Math.ceil(bottom) + MARGIN });
 }
-// The demos keep running until this process exits.
+
+/**
+ * @param {Page | import('playwright-core').Locator} scope
+ * @param {string | RegExp} name
+ */
+async function follow(scope, name) {
+  const link = scope.getByRole('link', { name }).first();
+  await Promise.all([link.page().waitForEvent('load'), link.click()]);
+}
+
+/**
+ * Plays a scene on a new site. The scenes share a mail server, so their people need different first names.
+ * @param {string[]} names
+ * @param {(host: Host, people: Visitor[]) => Promise<void>} play
+ */
+async function onNewSite(names, play) {
+  const host = await hosted();
+  const administrator = await setUp(host);
+  await administrator.context.close();
+  const people = await Promise.all(names.map((name) => Visitor.new(name, host.site)));
+  await play(host, people);
+  await Promise.all(people.map(({ person }) => person.context.close()));
+  await host.stop();
+}
+
+/** The demo has groups with more members than a script could sign in. */
+async function visitDemo() {
+  const baseURL = await demo('joint-venture');
+  const page = await browser.newPage({ baseURL, viewport: LAPTOP, locale: 'en', timezoneId: 'Europe/London', reducedMotion: 'reduce' });
+  await page.goto('/');
+  await page.getByRole('button', { name: 'Try the demo' }).click();
+  await page.getByRole('heading', { name: 'Hello,' }).waitFor();
+  await save(page, 'home');
+  await follow(page, 'Buy a shared electric van');
+  await saveDownTo(page, 'joint-decision', 'main .tree');
+  await save(page, 'vote-on-a-phone', PHONE);
+  await follow(page.getByRole('banner'), /Food Co-op/);
+  await follow(page, /^Rules$/);
+  await follow(page, /^Change: /);
+  await save(page, 'change-a-rule');
+  await page.close();
+}
+
+/**
+ * @param {Host} host
+ * @param {Visitor[]} members
+ */
+async function foundCooperative(host, [founder, ...others]) {
+  const latecomer = { name: 'Lena Fox', email: 'lena@example.org' };
+  await createAndInvite(COOP, founder, [latecomer, ...others], founderLink(host, COOP), 'Consumer cooperative');
+  await Promise.all(others.map(async (member) => member.joins(await linkFor(member))));
+  await founder.follows('Continue');
+  await founder.waitsFor(`${others.length} of ${others.length + 1}`, '#invitees');
+  await saveDownTo(founder.page, 'invitations', '#invitees');
+}
+
+/** @param {Visitor[]} members */
+async function keepBooks([treasurer, ...others]) {
+  await setDues(treasurer, COOP, '30');
+  const dues = others.slice(0, 2).map(({ name }) => ({ text: `Dues ${name}`, amount: '30.00' }));
+  await importStatement(treasurer, COOP, [...dues, { text: 'Valley Trust grant', amount: '500.00' }, { text: 'Account fee', amount: '-4.50' }]);
+  await saveDownTo(treasurer.page, 'statement', '#unexplained');
+}
+
+/**
+ * @param {Host} host
+ * @param {Visitor[]} tellers
+ */
+async function appointTellers(host, tellers) {
+  const [proposer] = tellers;
+  await proposer.follows(COOP, 'New proposal', 'Hold an election', 'Appoint tellers');
+  for (const teller of tellers) await proposer.ticks(teller.name);
+  await proposer.follows('Review and sign');
+  await proposer.signs();
+  await vote('Appoint tellers', 'yes', tellers);
+  await host.pass(7.5);
+  await setUpKey(tellers);
+}
+
+/**
+ * @param {Host} host
+ * @param {Visitor[]} members
+ */
+async function holdMeeting(host, [secretary, ...candidates]) {
+  await callMeeting(secretary, COOP, { title: MEETING, days: MEETING_DAY, place: 'Village hall', topics: ["Treasurer's report"] });
+  await proposeMotion(secretary, ['Ask for a decision'], { Title: 'Raise the dues to $45' });
+  await openMeeting(secretary, COOP, MEETING);
+  await proposeMotion(secretary, ['Hold an election', /^\s*board\s*$/i], { Title: ELECTION });
+  await openMeeting(secretary, COOP, MEETING);
+  await secretary.waitsFor(ELECTION);
+  await saveDownTo(secretary.page, 'meeting', 'main .wide > section');
+
+  const statements = ['Longer opening hours.', 'More produce from local farms.', 'A delivery round for older members.', 'Less packaging.'];
+  for (const [place, candidate] of candidates.entries()) {
+    await openMeeting(candidate, COOP, MEETING);
+    await candidate.followsInContent(ELECTION);
+    await candidate.page.locator('.candidacy summary').first().click();
+    await candidate.page.locator('.candidacy textarea').first().fill(statements[place]);
+    await candidate.follows('Stand for election');
+    await candidate.signs();
+  }
+  await waitForMeeting(host, secretary, MEETING_DAY, 5);
+  await secretary.takesUp(ELECTION);
+  for (const { name } of candidates.slice(0, 2)) await secretary.ticks(name);
+  await saveDownTo(secretary.page, 'ballot', '#marks');
+}
+
+/**
+ * @param {Host} host
+ * @param {Visitor[]} members
+ */
+async function runCooperative(host, members) {
+  await foundCooperative(host, members);
+  await keepBooks(members);
+  await appointTellers(host, members.slice(0, 3));
+  await holdMeeting(host, members);
+}
+
+/**
+ * @param {Host} host
+ * @param {Visitor[]} people
+ */
+async function reviewPayment(host, [gia, hal, val]) {
+  const [team, funders, payment] = ['Garden Team', 'Garden Funders', 'Raised beds'];
+  await Promise.all([foundWithMoney(team, [gia, hal], founderLink(host, team)), found(funders, [val], founderLink(host, funders))]);
+  await gia.follows(team, 'Set up oversight');
+  await gia.types({ 'Name of the other group': funders, 'Email their link': val.email });
+  await gia.follows('Send invitation');
+  await val.opens(linkIn(await mail.mailTo(val.email, /to review its payments/), '/partner/'));
+  await val.follows(`Ask ${funders} to vote`);
+  await val.signs();
+  await vote(`Oversee ${team}`, 'yes', [val]);
+  await gia.takesUp('vote on accepting oversight');
+  await gia.follows(`Ask ${team} to vote`);
+  await gia.signs();
+  // An association changes its rules after a week's notice, by a vote that lasts two weeks.
+  await host.pass(8);
+  await vote(`Accept oversight by ${funders}`, 'yes', [gia, hal]);
+  await host.pass(14);
+  await gia.follows(/^Home/);
+  await gia.waitsFor('Reviews have started');
+
+  await gia.follows(team, /^Money$/, 'Request a payment', 'Pay a supplier');
+  await gia.types({ 'What is it for?': payment, Amount: '900', "Supplier's name": 'Timber Yard' });
+  await gia.follows('Review and sign');
+  await gia.signs();
+  await vote(payment, 'yes', [gia, hal]);
+  await val.takesUp('Review a decision');
+  await saveDownTo(val.page, 'review', 'main .split');
+}
+
+/**
+ * @param {Host} host
+ * @param {Visitor[]} people
+ */
+async function bookVan(host, [ada, joe]) {
+  const [owner, borrower, venture, van] = ['Outdoor Enthusiasts', 'Swim Buddies', 'Lakeside Partners', 'Club van'];
+  await Promise.all([found(owner, [ada], founderLink(host, owner)), found(borrower, [joe], founderLink(host, borrower))]);
+  await ada.follows(owner, 'Start a joint venture');
+  await ada.types({ 'Name of the venture': venture, 'Name of partner 1': borrower, 'Email their link': joe.email });
+  await ada.follows('Send invitation');
+  await joe.opens(linkIn(await mail.mailTo(joe.email, /to work together/), '/partner/'));
+  await joe.follows(`Ask ${borrower} to vote`);
+  await joe.signs();
+  await ada.takesUp('Ask your group to vote');
+  await ada.follows(`Ask ${owner} to vote`);
+  await ada.signs();
+  await vote(`Join ${venture}`, 'yes', [ada, joe]);
+  await ada.follows(/^Home/);
+  await ada.waitsFor('Your joint venture has started');
+
+  await ada.follows(venture, 'Share resources', `Ask ${owner} to vote`);
+  await ada.signs();
+  await vote('Start sharing resources', 'yes', [ada]);
+  await joe.takesUp('Ask your group to share resources');
+  await joe.follows(`Ask ${borrower} to vote`);
+  await joe.signs();
+  await vote('Start sharing resources', 'yes', [joe]);
+
+  await ada.waitsFor('Shared resources', 'nav.side');
+  await ada.follows('Shared resources');
+  await ada.waitsFor('Offer a resource', 'body');
+  await ada.follows('Offer a resource');
+  await ada.types({ Name: van, Price: '12.50' });
+  await ada.follows('Save resource');
+  await joe.waitsFor('Shared resources', 'nav.side');
+  await joe.follows('Shared resources');
+  await joe.waitsFor(van);
+  await joe.follows(van);
+  await follow(joe.page.locator('.week'), /, 10(:00)? am$/);
+  await joe.follows('2 hours');
+  await save(joe.page, 'booking');
+}
+
+const scenes = {
+  cooperative: () => onNewSite(['Maya Okafor', 'Nils Berg', 'Olga Petrov', 'Pablo Ruiz', 'Rosa Lind'], runCooperative),
+  oversight: () => onNewSite(['Gia Romano', 'Hal Berg', 'Val Tanaka'], reviewPayment),
+  sharing: () => onNewSite(['Ada Quinn', 'Joe Marsh'], bookVan),
+  // The demo keeps running until this process exits, so it comes last.
+  demo: visitDemo,
+};
+
+try {
+  const unknown = chosenScenes.find((name) => !Object.hasOwn(scenes, name));
+  if (unknown) throw new Error(`there is no scene "${unknown}". Choose from ${Object.keys(scenes).join(', ')}`);
+  for (const [name, play] of Object.entries(scenes)) {
+    if (chosenScenes.length === 0 || chosenScenes.includes(name)) await play();
+  }
+} catch (error) {
+  console.error(error);
+  process.exitCode = 1;
+}
+await browser.close();
 process.exit();

@@ -18,13 +18,14 @@ export const linkIn = ({ text }, path) => text.match(new RegExp(`http\\S+${path}
 export const founderLink = (host, club) => JSON.parse(folkmoot('site', 'founder-link', 'new', '--for', club, '--json', '--home', host.folder)).link;
 
 /**
- * Creates a private group with books in dollars. The first member is its founder, and invites the others by email.
+ * Creates a private group with books in dollars, and emails its invitations.
  * @param {string} name
- * @param {import('./visitor.mjs').Visitor[]} members
+ * @param {import('./visitor.mjs').Visitor} founder
+ * @param {{ name: string, email: string }[]} others
  * @param {string} link
- * @param {string} [kind]
+ * @param {string} kind
  */
-export async function found(name, [founder, ...others], link, kind = 'Association') {
+export async function createAndInvite(name, founder, others, link, kind) {
   await founder.opens(link);
   await founder.follows(/^Sign in$/, 'Create a passkey');
   await founder.types({ Name: name });
@@ -38,9 +39,20 @@ export async function found(name, [founder, ...others], link, kind = 'Associatio
   await founder.follows('Continue');
   await founder.sees('Members only', 'USD');
   await founder.follows('Create group');
-  if (rows.length === 0) return;
+  if (rows.length > 0) await founder.follows(`Email ${rows.length} invitation`, 'Sign with my passkey');
+}
 
-  await founder.follows(`Email ${rows.length} invitation`, 'Sign with my passkey');
+/**
+ * Creates a private group with books in dollars. The first member is its founder, and the others join by invitation.
+ * @param {string} name
+ * @param {import('./visitor.mjs').Visitor[]} members
+ * @param {string} link
+ * @param {string} [kind]
+ */
+export async function found(name, [founder, ...others], link, kind = 'Association') {
+  await createAndInvite(name, founder, others, link, kind);
+  if (others.length === 0) return;
+
   await Promise.all(
     others.map(async (member) => {
       await member.joins(await linkFor(member));

@@ -138,28 +138,24 @@ pub const SOCKET: &[Deliberate] = &[
     only("0.70", row("*", "*.authority", AUTHORITY)),
 ];
 
-/// Renders the table that `docs/development/embedded-chain.md` must contain.
+/// Renders the table that `docs/development/embedded-chain.md` must contain, with one row for each reason.
 fn table() -> String {
-    let mut lines = vec![
-        "| Suite | Case | Field | wasmd | Reason |".to_owned(),
-        "|---|---|---|---|---|".to_owned(),
-    ];
-    for (kind, rows) in [
-        ("methods", METHODS),
-        ("queries", QUERIES),
-        ("transactions", TRANSACTIONS),
-        ("websocket", SOCKET),
-    ] {
-        lines.extend(rows.iter().map(|row| {
-            let Deliberate {
-                case,
-                place,
-                reason,
-                release,
-            } = row;
-            let release = release.unwrap_or("all");
-            format!("| {kind} | {case} | `{place}` | {release} | {reason} |")
-        }));
+    let differences = [METHODS, QUERIES, TRANSACTIONS, SOCKET];
+    let mut rows: Vec<(String, Vec<&str>)> = Vec::new();
+    for difference in differences.into_iter().flatten() {
+        let reason = match difference.release {
+            Some(release) => format!("{} (wasmd {release})", difference.reason),
+            None => difference.reason.to_owned(),
+        };
+        match rows.iter_mut().find(|(listed, _)| *listed == reason) {
+            Some((_, cases)) if cases.contains(&difference.case) => {}
+            Some((_, cases)) => cases.push(difference.case),
+            None => rows.push((reason, vec![difference.case])),
+        }
+    }
+    let mut lines = vec!["| Cases | Reason |".to_owned(), "|---|---|".to_owned()];
+    for (reason, cases) in rows {
+        lines.push(format!("| `{}` | {reason} |", cases.join("`, `")));
     }
     lines.join("\n")
 }

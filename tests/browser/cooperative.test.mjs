@@ -158,7 +158,7 @@ step('the members elect a treasurer and pass a repayment, which she marks as pai
   await dimitri.open(`${group}/propose/spend`);
   await dimitri.sees('Repay me');
   const upload = dimitri.page.locator('[type=file]');
-  await upload.setInputFiles({ name: 'photo.jpg', mimeType: 'image/jpeg', buffer: Buffer.alloc(3_040_000) });
+  await upload.setInputFiles({ name: 'scan.pdf', mimeType: 'application/pdf', buffer: Buffer.alloc(3_040_000) });
   assert.match(await upload.evaluate((input) => input.validationMessage), /is 3\.1 MB, and the limit is 2 MB/);
   await upload.setInputFiles({ name: 'flour.pdf', mimeType: 'application/pdf', buffer: RECEIPT });
   repayment = await dimitri.proposes({ title: 'Flour for the open day', amount: '42.80' });

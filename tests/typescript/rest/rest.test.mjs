@@ -63,8 +63,8 @@ test('Schemathesis finds nothing', async (context) => {
     ['--header', `Authorization: Bearer ${session}`],
     // The other paths belong to the operator's address.
     ['--include-path-regex', '^/api/'],
-    // These would end the session that the run depends on.
-    ['--exclude-path-regex', '/(sign-out|erase)$'],
+    // The first two would end the session that the run depends on. The others make the site contact an address in the request.
+    ['--exclude-path-regex', '/(sign-out|erase|partner-links/open|sites)$'],
     // Input that fits the schema may still break a rule.
     ['--exclude-checks', 'positive_data_acceptance'],
     // The coverage phase takes minutes on the contract's large messages.

@@ -1,4 +1,4 @@
-# A development environment for the commons. docs/hosting/commons.md says what they start.
+# A development environment for the commons. See docs/development/testing.md.
 SHELL := bash
 SERVICES ?= /var/tmp/folkmoot-services-$(shell id -u)
 ENV_FILE ?= .env

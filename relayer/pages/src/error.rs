@@ -59,7 +59,7 @@ impl Refusal {
 
     /// Something outside the web app, such as the site or the chain, has refused for this reason.
     pub(crate) fn refused(reason: impl ToString) -> Self {
-        Self::new(StatusCode::CONFLICT, "refused").because(reason)
+        Self::conflict("refused").because(reason)
     }
 
     pub(crate) fn because(self, detail: impl ToString) -> Self {

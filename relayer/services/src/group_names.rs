@@ -73,7 +73,7 @@ pub(crate) fn remote_identity(words: &Words, site: &str, address: &str) -> Strin
 }
 
 /// Returns a site's URL without its scheme.
-pub(crate) fn host_of(url: &str) -> &str {
+pub fn host_of(url: &str) -> &str {
     let host = url.split_once("://").map_or(url, |(_, host)| host);
     host.trim_end_matches('/')
 }

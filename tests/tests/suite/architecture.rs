@@ -148,6 +148,8 @@ const ARROWS: &[(&str, &[&str])] = &[
             "folkmoot-founding",
             "folkmoot-input",
             "folkmoot-journal",
+            // Only for recognising this machine's address. Requests go through the links.
+            "folkmoot-outbound",
             "folkmoot-presets",
             "folkmoot-protocol",
             "folkmoot-rules",

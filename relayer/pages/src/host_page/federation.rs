@@ -2,7 +2,7 @@
 
 use askama::Template;
 use folkmoot_protocol::links::{LinkError, LinkFault, LinkStatus, Stage};
-use folkmoot_services::ventures::site_name;
+use folkmoot_services::group_names::host_of;
 use folkmoot_words::say;
 
 use super::access::admit;
@@ -50,7 +50,7 @@ impl<'v> Row<'v> {
                 own = words.foreign(&link.own().name),
                 partner = words.foreign(&link.partner().name)
             ),
-            site: site_name(&link.partner_url).to_owned(),
+            site: host_of(&link.partner_url).to_owned(),
             new_epoch: (link.fault == Some(LinkFault::OwnConflict)).then(|| form(NEW_EPOCH)),
             revoke: form(REVOKE),
         }

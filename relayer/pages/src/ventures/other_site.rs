@@ -1,7 +1,8 @@
 //! The steps that take a partner's link from the inviting site to the invited group's own site.
 
 use askama::Template;
-use folkmoot_services::ventures::{self, origin_of, site_name};
+use folkmoot_services::group_names::host_of;
+use folkmoot_services::ventures::{self, origin_of};
 use folkmoot_words::say;
 
 use super::components;
@@ -53,7 +54,7 @@ fn referral(req: &RequestContext, site: &str, href: String) -> Reply {
         heading,
         paragraphs: vec![req.t("pairing-stay-home")],
         next: Some(Link {
-            label: say!(req.words, "pairing-go-to", site = site_name(site)),
+            label: say!(req.words, "pairing-go-to", site = host_of(site)),
             href,
         }),
     });
@@ -63,7 +64,7 @@ fn referral(req: &RequestContext, site: &str, href: String) -> Reply {
 /// Receives a member who was sent here by the inviting site. It takes a click, because this site then calls that one.
 pub(super) async fn arrive(req: &RequestContext) -> Reply {
     let site = origin_of(req.query_param("from"))?;
-    let title = say!(req.words, "pairing-arrived", site = site_name(&site));
+    let title = say!(req.words, "pairing-arrived", site = host_of(&site));
     let mut page = Page::new(req, title);
     if require_sign_in(&mut page).await.is_none() {
         return page.finish();
@@ -106,7 +107,7 @@ async fn open(req: &RequestContext, link: &str) -> Reply {
 pub(super) fn wait(req: &RequestContext) -> Reply {
     let heading = req.t("pairing-waiting");
     let mut page = Page::new(req, heading.clone());
-    let own = site_name(&req.site.settings.origin);
+    let own = host_of(&req.site.settings.origin);
     let step = Step {
         heading,
         paragraphs: vec![

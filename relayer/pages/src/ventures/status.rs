@@ -6,6 +6,7 @@ use folkmoot_journal::Group;
 use folkmoot_protocol::site_api::ventures::{
     PartnerLink, PartnerLinkChange, PartnerSite, PartnerState, PlanStage,
 };
+use folkmoot_services::group_names::host_of;
 use folkmoot_services::oversight::ReviewState;
 use folkmoot_services::ventures::{self, INVITER, Issued, Plan, PlanKind, Progress, Sides};
 use folkmoot_words::say;
@@ -198,11 +199,7 @@ async fn site_form<'a>(page: &mut Page<'a>, plan: &Plan, partner: usize) -> Form
     let mut form = form_for(req, plan, NAME_SITE, partner);
     let site = site_field(&mut form, "partner-site");
     if let Some(site) = form.submitted(site) {
-        let done = say!(
-            req.words,
-            "pairing-named",
-            site = ventures::site_name(&site)
-        );
+        let done = say!(req.words, "pairing-named", site = host_of(&site));
         let named = PartnerSite { partner, site };
         match ventures::name_site(req.services(), &*req.site, &plan.id, named).await {
             Ok(_) => page.success(done),

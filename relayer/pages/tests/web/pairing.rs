@@ -4,8 +4,8 @@ use cosmwasm_std::{CanonicalAddr, instantiate2_address};
 use folkmoot_chain::{execute, instantiate2};
 use folkmoot_protocol::links::proxy::msg::{InstantiateMsg, ProxyMsg};
 use folkmoot_protocol::links::{LinkError, Stage};
+use folkmoot_services::group_names::host_of;
 use folkmoot_services::secret::id_of;
-use folkmoot_services::ventures::site_name;
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 
@@ -44,10 +44,7 @@ async fn open(member: &Browser, site: &Venture, path: &str) -> (u16, Value) {
 #[track_caller]
 fn assert_names_partner(member: &mut Browser, name: &str, site: &Venture) {
     assert!(member.path.starts_with("/sign/"), "{}", member.html);
-    member.shows(
-        200,
-        &format!("{name} (on {}, code ", site_name(&site.url())),
-    );
+    member.shows(200, &format!("{name} (on {}, code ", host_of(&site.url())));
     for rest in member.html.split("<p class=\"lead\">").skip(1) {
         let (summary, _) = rest.split_once("</p>").unwrap();
         assert!(!summary.contains("wasm1"), "{summary}");

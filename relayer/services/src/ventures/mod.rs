@@ -31,7 +31,7 @@ pub use oversight::Sides;
 pub use pairing::exchange::{call_site, prepare_pairing, respond};
 pub use pairing::inviting::{name_site, refer_to_site};
 pub use pairing::record::unfinished_pairings;
-pub use pairing::site::{can_pair, origin_of, site_name, split_link};
+pub use pairing::site::{can_pair, origin_of, split_link};
 pub use pairing::wire::{EXCHANGE, SignedNote};
 pub use plan::{INVITER, Issued, MAX_INVITED, Oversight, Plan, PlanKind};
 pub use planned_names::{PlannedPartner, planned_partners};

@@ -7,10 +7,10 @@ use folkmoot_protocol::site_api::ventures::{PlanPartner, VenturePlan, VentureVot
 use folkmoot_words::{Words, say};
 
 use super::oversight::Sides;
-use super::pairing::site::site_name;
 use super::plan::{INVITER, Oversight, Plan, PlanKind};
 use super::progress::{NEWCOMER, Progress};
 use crate::group_names;
+use crate::group_names::host_of;
 use crate::membership::group_in_seat;
 
 #[derive(Debug, Clone, Copy)]
@@ -255,7 +255,7 @@ fn money(words: &Words, chain: &Model, plan: &Plan) -> String {
 pub fn identity_of(words: &Words, chain: &Model, plan: &Plan, number: usize) -> Option<String> {
     let (members, identity) = match plan.remote(number) {
         Some(remote) => {
-            let site = site_name(&remote.site);
+            let site = host_of(&remote.site);
             (remote.members, say!(words, "pairing-on-site", site = site))
         }
         None => {

@@ -1,7 +1,8 @@
 //! Reads the addresses of other sites, and explains why one can't be used.
 
+use folkmoot_outbound::is_loopback;
 use folkmoot_protocol::links::{LinkError, Links};
-use url::{Host, Url};
+use url::Url;
 
 use crate::context::Context;
 use crate::error::Error;
@@ -27,25 +28,11 @@ pub fn origin_of(typed: &str) -> Result<String, Error> {
     if origin.len() > MAX_ADDRESS {
         return Err(invalid());
     }
-    match !has_scheme && is_own_machine(&url) {
+    // A practice site has no certificate.
+    match !has_scheme && is_loopback(&origin) {
         true => Ok(origin.replacen("https", "http", 1)),
         false => Ok(origin),
     }
-}
-
-/// A practice site has no certificate.
-fn is_own_machine(url: &Url) -> bool {
-    match url.host() {
-        Some(Host::Domain(name)) => name == "localhost" || name.ends_with(".localhost"),
-        Some(Host::Ipv4(address)) => address.is_loopback(),
-        Some(Host::Ipv6(address)) => address.is_loopback(),
-        None => false,
-    }
-}
-
-/// Returns an origin without its scheme, as members know it.
-pub fn site_name(origin: &str) -> &str {
-    origin.split_once("://").map_or(origin, |(_, name)| name)
 }
 
 /// Returns the site and the secret of a partner's link. An error doesn't repeat the link.

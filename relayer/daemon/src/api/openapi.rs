@@ -15,6 +15,7 @@ use utoipa::openapi::{
     ResponseBuilder, Server, ServerBuilder, ServerVariableBuilder,
 };
 
+use super::links::{LinkEnvelope, LinkRevocation};
 use super::probes::{Alive, Readiness};
 
 /// Builds the OpenAPI 3.1 document.
@@ -103,6 +104,8 @@ fn schemas() -> SchemaGenerator {
         SchemaGenerator::subschema_for::<OrderForm>,
         SchemaGenerator::subschema_for::<Orders>,
         SchemaGenerator::subschema_for::<Receipt>,
+        SchemaGenerator::subschema_for::<LinkEnvelope>,
+        SchemaGenerator::subschema_for::<LinkRevocation>,
         SchemaGenerator::subschema_for::<Alive>,
         SchemaGenerator::subschema_for::<Readiness>,
         SchemaGenerator::subschema_for::<Problem>,

@@ -149,7 +149,9 @@ fn operator_api() -> OpenApiRouter<AppState> {
 
 /// Returns the OpenAPI document of the relayer's own endpoints. The commons have their own.
 pub fn openapi() -> Value {
-    document(member_api().into_openapi(), operator_api().into_openapi())
+    let for_members = member_api().into_openapi();
+    let public = for_members.merge_from(links::api().into_openapi());
+    document(public, operator_api().into_openapi())
 }
 
 #[utoipa::path(

@@ -10,7 +10,6 @@ use super::oversight::Sides;
 use super::plan::{INVITER, Oversight, Plan, PlanKind};
 use super::progress::{NEWCOMER, Progress};
 use crate::group_names;
-use crate::group_names::host_of;
 use crate::membership::group_in_seat;
 
 #[derive(Debug, Clone, Copy)]
@@ -255,7 +254,7 @@ fn money(words: &Words, chain: &Model, plan: &Plan) -> String {
 pub fn identity_of(words: &Words, chain: &Model, plan: &Plan, number: usize) -> Option<String> {
     let (members, identity) = match plan.remote(number) {
         Some(remote) => {
-            let site = host_of(&remote.site);
+            let site = group_names::host_of(&remote.site);
             (remote.members, say!(words, "pairing-on-site", site = site))
         }
         None => {

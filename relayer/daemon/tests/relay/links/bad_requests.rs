@@ -4,7 +4,8 @@ use cosmwasm_std::HexBinary;
 use folkmoot_chain::clock::Clock;
 use folkmoot_protocol::links::proxy::statement::hash;
 use folkmoot_protocol::links::{
-    Envelope, Head, LinkError, Signature, SignedStatement, Stage, SyncMessage, VERSION, sync_path,
+    Envelope, Head, LinkError, Revocation, Signature, SignedStatement, Stage, SyncMessage, VERSION,
+    sync_path,
 };
 use folkmoot_wallets::sign_adr036;
 use harness::builders::account;
@@ -14,6 +15,7 @@ use super::gate::Mode;
 use super::oversight::appoint;
 use super::sites::{Site, settle, unaided};
 use super::venture::Venture;
+use crate::relay::openapi::ApiSpec;
 
 const KEY: &str = "farm's relayer";
 
@@ -210,6 +212,29 @@ async fn a_bad_request_is_refused_and_changes_nothing() {
         matches!(created, Err(LinkError::Terms { .. })),
         "{created:?}"
     );
+}
+
+#[tokio::test]
+async fn real_requests_and_responses_fit_the_openapi_document() {
+    let mut farm = Box::pin(Farm::new()).await;
+    let message = farm.message(Vec::new());
+    let revocation = Revocation {
+        signatures: vec![sign(KEY, "another text").await],
+    };
+    let sync = sync_path(&farm.id);
+    let revoke = sync.replace("/sync", "/revoke");
+    let town = &farm.venture.town;
+    let described = ApiSpec::by(&town.world, town.relay()).await;
+    for (path, request, expected) in [
+        (sync, farm.sealed(&message).await, 200),
+        (revoke, json!(revocation), 409),
+    ] {
+        described.check_request(&path, &request).unwrap();
+        described.check_request(&path, &json!({})).unwrap_err();
+        let (status, response) = town.world.post(town.relay(), &path, &request).await;
+        assert_eq!(status, expected, "{response}");
+        described.answers(&path, status, &response).unwrap();
+    }
 }
 
 #[tokio::test]

@@ -13,9 +13,9 @@ use crate::sites::{LEAD, message, refusal};
 use crate::venture::{Venture, joint_rules};
 use crate::world::{Group, actions, units};
 
-const EUR: &str = "books~EUR";
+pub const EUR: &str = "books~EUR";
 
-fn entry(cents: u128, reference: &str) -> Entry {
+pub fn entry(cents: u128, reference: &str) -> Entry {
     Entry {
         amount: coin(cents, EUR),
         reference: reference.into(),
@@ -23,16 +23,16 @@ fn entry(cents: u128, reference: &str) -> Entry {
     }
 }
 
-fn balance(group: &Group) -> u128 {
+pub fn balance(group: &Group) -> u128 {
     group.sum_of(EUR).map_or(0, |sum| units(&sum.balance))
 }
 
-fn books(group: &Group) -> JointBooks {
+pub fn books(group: &Group) -> JointBooks {
     group.ask(&QueryMsg::JointBooks {})
 }
 
 /// The bakery holds the bank account and has joined. The farm has 1,000 cents, and is asked for 300.
-fn forming() -> Venture {
+pub fn forming() -> Venture {
     let venture = Venture::offered(
         &joint_rules(),
         |_| {},
@@ -67,14 +67,14 @@ fn refresh(venture: &Venture) {
     venture.sync();
 }
 
-fn share(venture: &Venture, cents: u128) -> Action {
+pub fn share(venture: &Venture, cents: u128) -> Action {
     Action::PayShare {
         group: venture.farm.proxy.address.to_string(),
         amount: coin(cents, EUR),
     }
 }
 
-fn joining(venture: &Venture) -> Vec<Action> {
+pub fn joining(venture: &Venture) -> Vec<Action> {
     vec![
         actions::join(&venture.farm.proxy, LEAD),
         share(venture, 300),

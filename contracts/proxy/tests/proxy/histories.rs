@@ -7,23 +7,15 @@ use std::collections::BTreeMap;
 use cosmwasm_std::HexBinary;
 use folkmoot_group::msg::{Cast, Origin, Verdict};
 use folkmoot_proxy::msg::Subject;
-use folkmoot_proxy::statement::{SignedStatement, hash};
+use folkmoot_proxy::statement::SignedStatement;
 use folkmoot_rules::{Signal, Status};
 
+use crate::dice::Dice;
 use crate::sites::End;
 use crate::venture::Venture;
 use crate::world::{Dump, Group, Proposal};
 
 const STEPS: usize = 40;
-
-struct Dice(HexBinary);
-
-impl Dice {
-    fn below(&mut self, bound: usize) -> usize {
-        self.0 = hash(&self.0.to_hex());
-        usize::from(u16::from_be_bytes([self.0[0], self.0[1]])) % bound
-    }
-}
 
 struct History {
     venture: Venture,
@@ -179,16 +171,14 @@ impl History {
 
 #[test]
 fn no_vote_is_lost_doubled_or_moved_and_no_payment_is_doubled() {
-    let seeds = std::env::var("FOLKMOOT_PROXY_SEEDS").map_or(8, |count| count.parse().unwrap());
     let mut counted = 0;
-    for seed in 0..seeds {
-        println!("seed {seed}");
+    for dice in Dice::for_histories(8) {
         let venture = Venture::new();
         let backups = [&venture.joint, &venture.farm]
             .map(|end| vec![end.world.clone().without_dumps().dump()]);
         let mut history = History {
             venture,
-            dice: Dice(hash(&format!("seed {seed}"))),
+            dice,
             backups,
             signed: Default::default(),
             votes: BTreeMap::new(),

@@ -16,8 +16,11 @@ mod group_suite {
     pub mod world;
 }
 
+mod book_histories;
 mod books;
 mod delivery;
+mod depth;
+mod dice;
 mod histories;
 mod joint;
 mod linking;

@@ -4,6 +4,7 @@ use folkmoot_group::msg::{ProposalId, Verdict};
 use folkmoot_proxy::limits::RESTORE_OFFSET;
 use folkmoot_proxy::msg::{Conflict, ProxyMsg, ProxyQuery, RemoteProposal, Stage, Subject};
 use folkmoot_proxy::statement::Refusal;
+use folkmoot_rules::Status;
 
 use crate::sites::refusal;
 use crate::venture::Venture;
@@ -127,4 +128,62 @@ fn a_partner_that_loses_its_farewell_learns_that_the_link_has_ended() {
     venture.farm.restore(&backup);
     venture.sync();
     assert_eq!(venture.farm.link().stage, Stage::Ended);
+}
+
+/// Takes the next step towards the payment that the farm wants. Returns false if there is none.
+fn takes_next_step(venture: &Venture) -> bool {
+    let Venture { joint, farm, .. } = venture;
+    if farm.push(joint) > 0 || joint.push(farm) > 0 {
+        return true;
+    }
+    if joint.group.view().proposals == 0 {
+        venture.farmers[0]
+            .tries_to_propose_upstream(&farm.group, &farm.proxy, venture.payment(500))
+            .ok();
+        return true;
+    }
+    let proposal = joint.group.newest();
+    let mirror = farm.group.newest().view();
+    if venture.bakery.mirror(&proposal).is_none() {
+        venture.ask();
+    } else if mirror.origin.is_mirror() && mirror.roll_up.is_none() {
+        venture.farm_votes(true);
+    } else if venture.paid() == 0 {
+        proposal.executes();
+        assert_eq!(proposal.status(), Status::Executed);
+    } else {
+        return false;
+    }
+    true
+}
+
+#[test]
+fn either_site_or_both_are_restored_twice_from_each_step_and_nothing_is_doubled() {
+    let venture = Venture::new();
+    let ends = [&venture.joint, &venture.farm];
+    let back_up = || ends.map(|end| end.world.clone().without_dumps().dump());
+    let mut backups = vec![back_up()];
+    while takes_next_step(&venture) {
+        backups.push(back_up());
+    }
+    assert!(backups.len() > 8);
+    let finished = back_up();
+    for (step, backup) in backups.iter().enumerate() {
+        for restored in [&[0][..], &[1], &[0, 1]] {
+            for (end, state) in ends.iter().zip(&finished) {
+                end.roll_back(state);
+            }
+            for time in 1..=2 {
+                let case = format!("sites {restored:?} from step {step}, time {time}");
+                for &site in restored {
+                    ends[site].restore(&backup[site]);
+                }
+                assert!((0..40).any(|_| !takes_next_step(&venture)), "{case}");
+                let joint = &venture.joint.group;
+                assert_eq!(joint.view().proposals, 1, "{case}");
+                assert_eq!(joint.newest().weights(), [2, 0, 0, 0], "{case}");
+                assert_eq!(venture.paid(), 500, "{case}");
+            }
+        }
+    }
 }

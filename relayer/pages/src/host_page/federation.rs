@@ -2,7 +2,7 @@
 
 use askama::Template;
 use folkmoot_protocol::links::{LinkError, LinkFault, LinkStatus, Stage};
-use folkmoot_services::group_names::host_of;
+use folkmoot_services::health;
 use folkmoot_words::say;
 
 use super::access::admit;
@@ -29,7 +29,8 @@ struct Screen<'v> {
 
 struct Row<'v> {
     name: String,
-    site: String,
+    /// The link's code, the other site, when it was last heard from, and any fault.
+    state: String,
     /// Set if this site has signed two histories.
     new_epoch: Option<Form<'v>>,
     revoke: Form<'v>,
@@ -50,7 +51,7 @@ impl<'v> Row<'v> {
                 own = words.foreign(&link.own().name),
                 partner = words.foreign(&link.partner().name)
             ),
-            site: host_of(&link.partner_url).to_owned(),
+            state: health::links::check(link.clone()).report(words).found,
             new_epoch: (link.fault == Some(LinkFault::OwnConflict)).then(|| form(NEW_EPOCH)),
             revoke: form(REVOKE),
         }

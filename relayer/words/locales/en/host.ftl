@@ -15,6 +15,7 @@ submit-federation-off = Switch off
 submit-federation-on = Switch on
 host-site-links = Links
 host-link-between = { $own } with { $partner }
+host-new-epoch-about = Make sure that only one copy of this site runs. Then start a new epoch, which tells the other site to continue from here.
 submit-new-epoch = Start a new epoch
 host-key-stolen = Was this site's key stolen?
 host-revoke-about = If a thief replaced this site's key on the link in the last 7 days, you can still end the link. The groups must then pair again.

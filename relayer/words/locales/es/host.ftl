@@ -15,6 +15,7 @@ submit-federation-off = Desactivar
 submit-federation-on = Activar
 host-site-links = Vínculos
 host-link-between = { $own } con { $partner }
+host-new-epoch-about = Asegúrate de que solo funciona una copia de este sitio. Después inicia una época nueva, que indica al otro sitio que continúe desde aquí.
 submit-new-epoch = Iniciar una época nueva
 host-key-stolen = ¿Han robado la clave de este sitio?
 host-revoke-about = Si un ladrón sustituyó la clave de este sitio en el vínculo en los últimos 7 días, aún puedes terminarlo. Después los grupos tendrán que vincularse de nuevo.

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use folkmoot_chain::keystore::{
-    KeyKind, KeyName, Keystore, passphrase_of_environment, passphrase_of_file,
+    KeyKind, KeyName, KeySource, Keystore, passphrase_of_environment, passphrase_of_file,
 };
 use folkmoot_chain::{LocalSigner, Signer};
 use folkmoot_daemon::config::Config;
@@ -43,10 +43,7 @@ impl Keys {
     }
 
     fn load(home: &SiteHome, config: &Config) -> Result<Self, SiteError> {
-        let keystore = match home.passphrase(config.passphrase_file.as_deref())? {
-            Some(passphrase) => Keystore::open(&config.keystore, passphrase)?,
-            None => with_new_passphrase(home, &config.keystore)?,
-        };
+        let keystore = open_keystore(home, config)?;
         let load = |name: &str| -> Result<LocalSigner, SiteError> {
             let name: KeyName = name.parse()?;
             if keystore.list()?.iter().all(|key| key.name != name) {
@@ -63,7 +60,26 @@ impl Keys {
     }
 }
 
+fn open_keystore(home: &SiteHome, config: &Config) -> Result<Keystore, SiteError> {
+    match home.passphrase(config.passphrase_file.as_deref())? {
+        Some(passphrase) => Ok(Keystore::open(&config.keystore, passphrase)?),
+        None => with_new_passphrase(home, &config.keystore),
+    }
+}
+
 impl SiteHome {
+    /// Internal. Makes the keys of a site that has none, with a spare key as the relayer's. Returns that key's address.
+    #[doc(hidden)]
+    pub fn make_keys_with_spare(
+        &self,
+        config: &Config,
+        spare: KeySource,
+    ) -> Result<String, SiteError> {
+        let name: KeyName = RELAYER_KEY.parse()?;
+        open_keystore(self, config)?.import(&name, KeyKind::Cosmos, spare)?;
+        Ok(Keys::load(self, config)?.relayer_address)
+    }
+
     /// The keystore's passphrase from the first of: the named file, the systemd credential
     /// `passphrase`, the home's own file, and the environment.
     pub fn passphrase(&self, named: Option<&Path>) -> Result<Option<SecretString>, SiteError> {

@@ -284,7 +284,7 @@ fn choose_passphrase() -> Result<SecretString, CliError> {
 }
 
 /// Reads the mnemonic or private key to import, from a file or a prompt.
-fn secret(from_file: Option<PathBuf>) -> Result<SecretString, CliError> {
+pub fn secret(from_file: Option<PathBuf>) -> Result<SecretString, CliError> {
     let Some(path) = from_file else {
         return prompt_secret("Mnemonic, or 64 hexadecimal digits: ").map_err(|error| match error {
             CliError::Refused(_) => CliError::refused(format!(

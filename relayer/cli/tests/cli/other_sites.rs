@@ -2,6 +2,7 @@
 
 mod forgery;
 mod hosting;
+mod spare_keys;
 
 use folkmoot_wasmd::{Network, Options};
 use serde_json::{Value, json};

@@ -9,7 +9,7 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::ProposalId;
 use folkmoot_words::say;
 
-use super::{charter, document, oversight, rule};
+use super::{charter, document, keys, oversight, rule};
 use crate::discussion::meeting::motions;
 use crate::recovery::settlement;
 use crate::ui::{Control, Form};
@@ -46,6 +46,7 @@ pub(super) const KINDS: [(&str, &[Kind]); 6] = [
         ("role", charter::add_role),
         ("meeting-rules", motions::rules_form),
         ("charter", charter::replace_charter),
+        (keys::KIND, keys::change),
         ("cycle", |form, group| form.denom(group).zip(form.date("until")).map(|(denom, ends_at)| Action::OpenCycle { denom, ends_at })),
     ]),
     ("topic-groups", &[

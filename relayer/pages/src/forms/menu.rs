@@ -11,6 +11,7 @@ use folkmoot_services::remote::{self, LinkNews};
 use folkmoot_services::ventures::check_ready;
 
 use super::actions::KINDS;
+use super::keys;
 use crate::discussion::threads;
 use crate::request::{Reply, RequestContext};
 use crate::ui::{Form, Icon, Page, Text};
@@ -191,6 +192,7 @@ fn can_work(req: &RequestContext, kind: &str, group: &Group) -> bool {
             has_people(group)
         }
         "meeting-rules" => elections::forms::has_only_people_as_voters(group) && has_people(group),
+        keys::KIND => keys::are_of_interest(req, group),
         "admit-group" => can_admit_groups(group),
         "dismiss-house" => {
             let mut links = group.state.about.houses.iter();

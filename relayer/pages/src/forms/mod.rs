@@ -6,6 +6,7 @@ mod committee;
 mod direct;
 mod document;
 mod joint_rule;
+mod keys;
 mod menu;
 mod oversight;
 mod pay_in;
@@ -153,6 +154,7 @@ pub(crate) async fn propose(req: &RequestContext) -> Reply {
 fn introduction(req: &RequestContext, group: &Group, kind: &str) -> Vec<String> {
     let caution = Update::of_kind(kind).and_then(|update| update.caution(req, group));
     let caution = caution.or_else(|| committee::caution(req, group, kind));
+    let caution = caution.or_else(|| keys::caution(req, group, kind));
     about(req, kind).into_iter().chain(caution).collect()
 }
 
@@ -304,8 +306,8 @@ fn spec(form: &mut Form<'_>, group: &Group, kind: &str) -> Result<Option<Proposa
         form.preset("title", rule::title(form.req, group));
     } else if let Some(title) = elections::forms::title(form.req, group, kind) {
         form.preset("title", title);
-    } else if kind == "meeting-rules" {
-        form.preset("title", form.req.t("propose-meeting-rules"));
+    } else if matches!(kind, "meeting-rules" | keys::KIND) {
+        form.preset("title", form.req.words.term("propose", kind));
     } else if Update::of_kind(kind).is_some() {
         form.preset("title", form.req.words.term("title", kind));
     } else if kind == "admit" && !form.req.query_param("wallet").is_empty() {

@@ -90,6 +90,7 @@ mod sessions;
 mod shared_address;
 mod shared_resources;
 mod sign_in;
+mod signing_keys;
 mod threads;
 mod transfer;
 mod turns;

@@ -247,4 +247,4 @@ problem-partner-link-malformed = This isn't a partner's link. Paste all of it, s
 problem-pairing-waiting = The two sites haven't reached each other yet. Ask the group that invited you to enter this site's address, and try again.
 problem-pairing-mismatch = The two sites disagree about this invitation, so nothing was agreed. Ask the group that invited you for a new link.
 problem-pairing-quota = Your group can contact other sites about 5 invitations a day. Try again tomorrow.
-problem-pairing-no-account = This group's rules don't let this site sign for it, so it can't work with other sites.
+problem-pairing-no-account = This group's rules don't let this site sign for it, so it can't work with other sites. First choose New proposal, then Change the group's signing keys.

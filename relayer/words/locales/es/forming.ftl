@@ -247,4 +247,4 @@ problem-partner-link-malformed = Esto no es un enlace para socios. Pégalo enter
 problem-pairing-waiting = Los dos sitios aún no se han comunicado. Pide al grupo que te invitó que escriba la dirección de este sitio, y vuelve a intentarlo.
 problem-pairing-mismatch = Los dos sitios no coinciden sobre esta invitación, así que no se acordó nada. Pide un enlace nuevo al grupo que te invitó.
 problem-pairing-quota = Tu grupo puede contactar con otros sitios por 5 invitaciones al día. Vuelve a intentarlo mañana.
-problem-pairing-no-account = Las reglas de este grupo no permiten que este sitio firme por él, así que no puede colaborar con otros sitios.
+problem-pairing-no-account = Las reglas de este grupo no permiten que este sitio firme por él, así que no puede colaborar con otros sitios. Elige antes Nueva propuesta y después Cambiar las claves de firma del grupo.

@@ -86,9 +86,13 @@ impl<'t> Club<'t> {
             let link = text(&own.unwrap()["link"]);
             terminal.json(member, &format!("invitation claim '{link}'"));
         }
+        Self::existing(terminal, &address, members)
+    }
+
+    pub fn existing(terminal: &'t Terminal, address: &str, members: &'t [&'t str]) -> Self {
         Self {
             terminal,
-            address,
+            address: address.to_owned(),
             members,
         }
     }

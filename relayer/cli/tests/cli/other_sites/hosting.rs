@@ -18,7 +18,7 @@ key = "AQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE="
 rpc = "http://127.0.0.1:0"
 "#;
 
-fn wait_until_in_step(sites: [&Site; 2]) {
+pub(super) fn wait_until_in_step(sites: [&Site; 2]) {
     let is_zero = |site: &Site, metric: &str| {
         let (_, metrics) = site.admin("/metrics");
         let mut lines = metrics.lines();

@@ -306,8 +306,11 @@ async fn the_next_statement_does_not_mistake_new_income_for_income_that_was_impo
         "Date,Amount,Text\n2025-11-29,10.00,Till",
     )
     .await;
-    coop.act(&mut members[0], "books", "record-missing", &[])
+    let eve = &mut coop.eve;
+    eve.send("answer-reader", &[("answer", "positive-is-in")])
         .await;
+    eve.send("record-missing", &[]).await;
+    coop.club.while_polling(eve.sign()).await;
     confirm(&coop, &mut members[1]).await;
     upload(
         coop.eve.open(&books).await,

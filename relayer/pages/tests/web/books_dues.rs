@@ -1,5 +1,6 @@
 //! Dues, the year's report, and the currencies that books can be kept in.
 
+use cosmwasm_std::Binary;
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{ExecuteMsg, ProposalSpec, Text};
 use folkmoot_rules::SeatId;
@@ -8,9 +9,9 @@ use serde_json::json;
 use super::books_steps::{Books, column};
 use super::{Club, DAY, between};
 
-async fn make_eve_treasurer(books: &mut Books) {
+async fn make_treasurer(books: &mut Books, seat: SeatId) {
     let appoint = Action::Appoint {
-        seat: SeatId(1),
+        seat,
         role: Some("treasurer".to_owned()),
         apprentice: false,
     };
@@ -33,7 +34,7 @@ async fn make_eve_treasurer(books: &mut Books) {
 #[tokio::test]
 async fn dues_are_set_once_and_a_transfer_with_the_reference_pays_them() {
     let mut books = Books::new().await;
-    make_eve_treasurer(&mut books).await;
+    make_treasurer(&mut books, SeatId(1)).await;
     let page = books.coop.at("dues");
     let dues = [
         ("dues-amount", "10"),
@@ -78,12 +79,13 @@ async fn dues_are_set_once_and_a_transfer_with_the_reference_pays_them() {
     let statement = books.import_rows(&[&squeezed, &mistyped]).await;
     assert_eq!(column(&statement["rows"], "payer"), json!([2, null]));
     books.sign("Eve", "books/statement/record", json!({})).await;
-    // Cy may confirm the entry, and so must be able to check it against the bank.
+    // Cy may confirm the entry, by its amounts and days.
     books.members[2]
         .open(&books.coop.at("books"))
         .await
-        .shows(200, "Ada Quill")
-        .shows(200, "MARSH");
+        .shows(200, "form-confirm-entry")
+        .shows(200, "€10 · From a member");
+    assert_hidden(&mut books).await;
     books.confirm().await;
     assert_hidden(&mut books).await;
     books.members[0].open("/").await.lacks("Pay your dues");
@@ -113,6 +115,59 @@ async fn dues_are_set_once_and_a_transfer_with_the_reference_pays_them() {
     );
     assert_eq!(own["terms"]["next_day"], "2026-06-01");
     books.members[0].open("/").await.shows(200, "Pay your dues");
+}
+
+#[tokio::test]
+async fn without_a_treasurer_a_statement_tells_an_ordinary_member_nothing_about_payers() {
+    let mut books = Books::new().await;
+    let rows = [
+        "2026-01-01,Ada Quill,10.00",
+        "2026-01-01,MARSH B dues,12.00",
+        "2026-01-01,Fee,-1",
+    ];
+    let statement = books.import_rows(&rows).await;
+    books.enter("books/statement/record", json!({})).await;
+    assert_hidden(&mut books).await;
+    let row = json!({ "id": statement["rows"][0]["id"], "change": "new" });
+    for (route, body) in [("rows", row), ("reading", json!({})), ("record", json!({}))] {
+        let route = format!("books/statement/{route}");
+        books.refused("Cy", &route, body, "officers-only").await;
+    }
+
+    // Cy can still import a file, but a right guess in it looks like a wrong one.
+    let mut results = Vec::new();
+    for name in ["Ada Quill", "Bo Marsh"] {
+        let file = format!("Date,Description,Amount\n2026-01-01,{name},10.00");
+        let content = json!({ "content": Binary::from(file.as_bytes()) });
+        books.post("Cy", "books/statement", content).await;
+        let mut own = books.get("Cy", "books/statement").await;
+        assert_eq!(own["rows"][0]["description"], name);
+        let row = own["rows"][0].take();
+        let comparison = ["agrees", "absent", "unseen"].map(|name| &own["comparison"][name]);
+        results.push(json!([
+            row["state"],
+            row["entries"],
+            own["open_entries"],
+            comparison
+        ]));
+    }
+    assert_eq!(results[0], results[1]);
+    assert!(!results[0].to_string().contains("Quill"), "{}", results[0]);
+}
+
+#[tokio::test]
+async fn once_dues_are_set_only_an_officer_downloads_the_archive() {
+    let mut books = Books::new().await;
+    make_treasurer(&mut books, SeatId(2)).await;
+    // Eve invited everybody, and so keeps the register without holding a role.
+    books.get("Eve", "archive").await;
+    let rate = json!({ "amount": 1_000, "every": "year", "first_day": "2026-01-01" });
+    books
+        .post("Ada", "books/dues", json!({ "rate": rate }))
+        .await;
+    let (status, problem) = books.coop.eve.api_get(&books.coop.api("archive")).await;
+    assert_eq!(status, 403);
+    assert_eq!(problem["type"], "/problems/archive-shows-dues");
 }
 
 /// Cy holds no office, and must find out by no route that Ada has paid.
@@ -145,6 +200,7 @@ async fn assert_hidden(books: &mut Books) {
         "books/arrears",
         "books/statement",
         "books/report",
+        "books/dues",
     ] {
         let response = cy.api_get(&books.coop.api(route)).await.1.to_string();
         assert!(

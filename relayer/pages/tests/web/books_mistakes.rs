@@ -8,7 +8,7 @@ use folkmoot_rules::ProposalId;
 use serde_json::{Value, json};
 
 use super::between;
-use super::books::form;
+use super::books::{form, upload};
 use super::books_steps::{Books, column};
 use super::joint_steps::{CONFIRM, assert_balance, follow};
 use super::venture::{Venture, at};
@@ -44,6 +44,42 @@ fn contains(file: &[u8], part: &[u8]) -> bool {
 fn request(description: &str, receipt: &[u8]) -> Value {
     let receipt = json!({ "name": "IMG_1.JPG", "content": Binary::from(receipt) });
     json!({ "payee": "me", "amount": 4_280, "description": description, "receipt": receipt })
+}
+
+#[tokio::test]
+async fn a_photo_that_is_shared_as_a_document_loses_its_location() {
+    let mut books = Books::new().await;
+    let file = json!({ "name": "IMG_1.JPG", "content": Binary::from(photo()) });
+    let shared = books.post("Ada", "shared-documents", file.clone()).await;
+    let route = format!("shared-documents/{}", shared["id"]);
+    let stored = books.get("Bo", &route).await["content"].take();
+    let stored: Binary = serde_json::from_value(stored).unwrap();
+    assert!(contains(&stored, b"pixels") && !contains(&stored, GPS));
+    assert_eq!(books.post("Ada", "shared-documents", file).await, shared);
+
+    // A proposal adopts the file that members can download.
+    let webp = "RIFF\x20\0\0\0WEBPVP8 \x04\0\0\0leafEXIF\x08\0\0\x0048.8584N";
+    let fields = [("form", "review"), ("title", "Plan"), ("document", "Plan")];
+    let ada = books.members[0]
+        .open(&books.coop.at("propose/document"))
+        .await;
+    upload(ada, &fields, webp).await;
+    books.coop.club.while_polling(ada.sign()).await;
+    ada.open(&books.coop.at("documents"))
+        .await
+        .shows(200, ">proposed<");
+    let listed = books.get("Bo", "shared-documents").await;
+    let hash = listed["items"][0]["sha256"].as_str().unwrap();
+    let ada = &mut books.members[0];
+    ada.open(&books.coop.at(&format!("documents/{hash}")))
+        .await
+        .shows(200, "leaf")
+        .lacks("48.8584N");
+
+    // An iPhone converts a photo to JPEG for a field that takes JPEG and not HEIC.
+    ada.open(&books.coop.at("payments/new"))
+        .await
+        .shows(200, "accept=\"image/jpeg,");
 }
 
 #[tokio::test]

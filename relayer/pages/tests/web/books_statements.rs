@@ -88,6 +88,98 @@ async fn a_doubtful_file_is_asked_about_and_the_answers_are_remembered() {
 }
 
 #[tokio::test]
+async fn amounts_without_signs_are_recorded_only_after_the_treasurer_confirms_them_once() {
+    let mut books = Books::new().await;
+    let unsigned = "Date,Text,Amount\n2025-01-14,Ada Quill dues,30.00";
+    let statement = books.import(unsigned).await;
+    assert_eq!(statement["rows"][0]["amount"], 3_000);
+    let record = "books/statement/record";
+    books
+        .refused("Eve", record, json!({}), "statement-unconfirmed")
+        .await;
+    let page = books.coop.at("statement");
+    let eve = books.coop.eve.open(&page).await;
+    eve.shows(200, "Did that money come in or go out?")
+        .lacks("Record this income")
+        .send("answer-reader", &[("answer", "positive-is-in")])
+        .await
+        .shows(200, "Record this income");
+    let next = books.import(&unsigned.replace("-01-", "-02-")).await;
+    assert_eq!(next["question"], Value::Null);
+    books.post("Eve", record, json!({})).await;
+
+    // The confirmation doesn't cover a card statement that happens to have the same headings.
+    let card = "Date,Text,Amount\n2025-03-14,PAYMENT - THANK YOU,-45.00\n2025-03-15,Van,120.10";
+    assert_states(&books.import(card).await, &[]);
+
+    let gap =
+        "Date,Text,Amount,Balance\n2025-04-01,Van,-10,90\n2025-04-02,Ida,5,95\n2025-04-09,Al,7,300";
+    let statement = books.import(gap).await;
+    assert_states(&statement, &["new"; 3]);
+    let eve = books.coop.eve.open(&page).await;
+    eve.shows(200, "The balance jumps at line 4");
+}
+
+#[tokio::test]
+async fn identical_transfers_on_a_day_that_two_statements_split_are_both_counted() {
+    let books = Books::new().await;
+    let record = "books/statement/record";
+    books
+        .import_rows(&["2025-01-02,Rent,-5.00", "2025-01-14,Stall,30.00"])
+        .await;
+    books.enter(record, json!({})).await;
+    let rest = [
+        "2025-01-14,Raffle,30.00",
+        "2025-01-14,Stall,30.00",
+        "2025-01-20,Rent,-5.00",
+    ];
+    let doubtful = books.import_rows(&rest).await;
+    assert_states(&doubtful, &["new", "question", "new"]);
+    change(&books, id(&doubtful, 1), json!("new")).await;
+    assert_states(&books.import_rows(&rest).await, &["new"; 3]);
+    books.enter(record, json!({})).await;
+    assert_states(
+        &books.import_rows(&rest).await,
+        &["matched", "matched", "new"],
+    );
+    assert_eq!(books.balance().await, "9000");
+
+    // A balance or the bank's own ID settles it, either way.
+    for (month, heading, [first, repeated, second]) in [
+        (
+            "04",
+            "Balance",
+            [["95", "125"], ["125", "120"], ["155", "150"]],
+        ),
+        (
+            "08",
+            "Transaction ID",
+            [["A1", "A2"], ["A2", "A4"], ["A3", "A4"]],
+        ),
+    ] {
+        let headings = format!("Date,Text,Amount,{heading}");
+        let earlier = format!(
+            "{headings}\n2025-{month}-02,Rent,-5,{}\n2025-{month}-14,Stall,30,{}",
+            first[0], first[1]
+        );
+        books.import(&earlier).await;
+        books.enter(record, json!({})).await;
+        let later = |cells: [&str; 2]| {
+            format!(
+                "{headings}\n2025-{month}-14,Stall,30,{}\n2025-{month}-20,Rent,-5,{}",
+                cells[0], cells[1]
+            )
+        };
+        assert_states(&books.import(&later(second)).await, &["new", "new"]);
+        let (earlier, repeated) = (earlier.replace("-14,", "-24,"), later(repeated));
+        books.import(&earlier).await;
+        books.enter(record, json!({})).await;
+        let repeated = repeated.replace("-14,", "-24,").replace("-20,", "-28,");
+        assert_states(&books.import(&repeated).await, &["matched", "new"]);
+    }
+}
+
+#[tokio::test]
 async fn a_reworded_or_redated_row_is_not_new_income() {
     let books = Books::new().await;
     let first = books

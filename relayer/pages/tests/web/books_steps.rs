@@ -89,9 +89,15 @@ impl Books {
         self.get("Eve", "books/statement").await
     }
 
+    /// Like [`Self::import`], and confirms that positive amounts are income if that is asked.
     pub(super) async fn import_rows(&self, rows: &[&str]) -> Value {
-        self.import(&format!("Date,Description,Amount\n{}", rows.join("\n")))
-            .await
+        let file = format!("Date,Description,Amount\n{}", rows.join("\n"));
+        let statement = self.import(&file).await;
+        if statement["question"].is_null() {
+            return statement;
+        }
+        let answer = json!({ "answer": "positive-is-in" });
+        self.post("Eve", "books/statement/reading", answer).await
     }
 
     pub(super) async fn balance(&self) -> Value {

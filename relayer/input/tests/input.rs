@@ -7,6 +7,7 @@ mod input {
     mod documents;
     mod exports;
     mod members;
+    mod statement_evidence;
     mod statement_formats;
     mod statements;
     mod text;

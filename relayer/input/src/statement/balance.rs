@@ -150,6 +150,19 @@ fn is_chain(day: &[Step], start: i64, end: i64) -> bool {
     !before.contains(&None) && before == after
 }
 
+/// Returns the indexes of the steps at which the balance jumps, each with the amount that is missing before it. Returns
+/// `None` unless the amounts explain at least half of the changes.
+pub fn gaps(steps: &[Step], order: &[usize]) -> Option<Vec<(usize, i64)>> {
+    let mut gaps = Vec::new();
+    for pair in order.windows(2) {
+        let (before, step) = (steps[pair[0]], steps[pair[1]]);
+        let change = step.balance?.saturating_sub(before.balance?);
+        let missing = change.saturating_sub(step.change);
+        gaps.extend((missing != 0).then_some((pair[1], missing)));
+    }
+    (gaps.len() * 2 < order.len()).then_some(gaps)
+}
+
 /// For amounts without signs, returns whether each raised the balance. The oldest is `None` without an opening balance.
 pub fn directions(steps: &[Step], stated: Stated) -> Option<Vec<Option<bool>>> {
     let in_order = |order: Vec<usize>| {

@@ -8,9 +8,14 @@ use super::money::{Mark, Money, is_unit};
 use super::profile::{Kind, Profile, are_exclusive, explains};
 use super::table::{SAMPLE, Table};
 use super::vocabulary as known;
+use crate::fold::{mentions, words};
 
 /// The most columns without a known heading that are tried as amounts and balances.
 const MAX_CANDIDATES: usize = 8;
+/// How many rows, with how many different words, must name purchases to prove that a column is money out. One word proves
+/// nothing, because a shop's own card takings also say `POS`.
+const MIN_PURCHASES: usize = 10;
+const MIN_PURCHASE_WORDS: usize = 3;
 
 struct Guess<'a> {
     profiles: &'a [Profile<'a>],
@@ -225,13 +230,41 @@ impl<'a> Guess<'a> {
         }
     }
 
-    /// Accepts the only column of money, or a column of negative amounts beside one of positive amounts.
+    /// Returns how many of a column's amounts are in rows that name a purchase, and how many different words do so.
+    fn purchases(&self, column: &Profile<'_>) -> (usize, usize) {
+        let texts = || self.profiles.iter().filter(|one| one.kind == Kind::Text);
+        let mut rows = 0;
+        let mut named = BTreeSet::new();
+        for (row, value) in column.values().into_iter().enumerate() {
+            if value.is_some_and(|value| value != 0) {
+                let words = Vec::from_iter(texts().flat_map(|text| words(text.cells[row])));
+                let listed = known::PURCHASES.split_ascii_whitespace();
+                let found = Vec::from_iter(listed.filter(|word| mentions(&words, word)));
+                rows += usize::from(!found.is_empty());
+                named.extend(found);
+            }
+        }
+        (rows, named.len())
+    }
+
+    /// Whether a column is money out: only it is negative, or it has nearly all of many purchases.
+    fn is_money_out(&self, column: &Profile<'_>, other: &Profile<'_>) -> bool {
+        let is_negative = |one: &Profile<'_>| one.amounts().all(Money::is_negative);
+        if is_negative(column) || is_negative(other) {
+            return !is_negative(other);
+        }
+        let (rows, different_words) = self.purchases(column);
+        let (refunds, _) = self.purchases(other);
+        rows >= MIN_PURCHASES * refunds.max(1) && different_words >= MIN_PURCHASE_WORDS
+    }
+
+    /// Accepts the only column of money, or two columns of which one is evidently money out.
     fn without_proof(&mut self, numbers: &[&'a Profile<'a>]) -> Vec<(Role, &'a Profile<'a>)> {
-        let is_negative = |column: &Profile<'_>| column.amounts().all(Money::is_negative);
         match *numbers {
             [first, second] if are_exclusive(first, second) => {
-                self.is_sure &= is_negative(first) != is_negative(second);
-                match is_negative(second) {
+                let is_second_out = self.is_money_out(second, first);
+                self.is_sure &= is_second_out || self.is_money_out(first, second);
+                match is_second_out {
                     true => vec![(Role::MoneyIn, first), (Role::MoneyOut, second)],
                     false => vec![(Role::MoneyOut, first), (Role::MoneyIn, second)],
                 }

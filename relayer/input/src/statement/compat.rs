@@ -51,6 +51,7 @@ impl Statement {
             currency,
             decimals,
             today: Date::MAX,
+            is_correction: true,
         };
         let table = Table::of_text(text).ok_or(StatementError::Headings)?;
         let mut layout = Layout::default();
@@ -80,7 +81,7 @@ fn assume(doubt: Doubt, currency: &str, layout: &mut Layout) -> Result<(), State
         Doubt::Signs { .. } if layout.roles.contains(&Role::MoneyOut) => {
             layout.signs = Some(Signs::PositiveIsOut);
         }
-        Doubt::Signs { .. } => layout.signs = Some(Signs::PositiveIsIn),
+        Doubt::Signs { .. } | Doubt::Income { .. } => layout.signs = Some(Signs::PositiveIsIn),
         Doubt::DecimalMark { .. } => layout.decimal_mark = Some('.'),
         Doubt::Word { word, choices, .. } => {
             layout

@@ -14,6 +14,8 @@ pub struct Books<'a> {
     pub currency: &'a str,
     pub decimals: usize,
     pub today: Date,
+    /// Whether the layout was chosen for this very file, instead of being remembered from another.
+    pub is_correction: bool,
 }
 
 impl Books<'_> {

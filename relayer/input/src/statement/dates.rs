@@ -149,6 +149,7 @@ fn month_called(word: &str) -> Option<i16> {
 }
 
 /// The dates of a file in one order.
+#[derive(Clone)]
 struct Candidate {
     order: DateOrder,
     dates: Vec<Date>,
@@ -174,7 +175,7 @@ fn prefer(candidates: &mut Vec<Candidate>, test: impl Fn(&Candidate) -> bool) {
 
 /// Reads the cells of the date column, each with its line. `others` are the file's other dates, such as value dates.
 ///
-/// `order` is used if the dates fit it. It is set if the dates show their order.
+/// `order` is used if the dates fit it, and don't contradict it. It is set if the dates show their order.
 pub fn read_all(
     cells: &[(usize, &str)],
     others: &[Written],
@@ -194,8 +195,15 @@ pub fn read_all(
         Some(Candidate { order, dates })
     };
     let mut candidates = Vec::from_iter(ORDERS.into_iter().filter_map(in_order));
-    prefer(&mut candidates, |one| Some(one.order) == *order);
+    let given = candidates.iter().find(|one| Some(one.order) == *order);
+    let given = given.cloned();
     narrow(&mut candidates, &written, others, books);
+    if let Some(given) = given {
+        // A remembered order may be another bank's, so ask if only a different one keeps the rows in order.
+        let is_doubtful = !books.is_correction && !given.is_in_order();
+        candidates.retain(|one| is_doubtful && one.is_in_order());
+        candidates.insert(0, given);
+    }
     let Some(first) = candidates.first() else {
         return Err(first_misfit(cells, &written).into());
     };

@@ -20,6 +20,9 @@ pub struct Layout {
     pub date_order: Option<DateOrder>,
     /// What the sign of an amount means.
     pub signs: Option<Signs>,
+    /// Whether an earlier file or the treasurer has shown that the bank writes payments with a minus sign. Unlike
+    /// `signs`, it doesn't cover a file that looks like a list of purchases.
+    pub has_minus_signs: bool,
     /// `.` or `,`. It decides whether `1,500` is 1500 or 1.5.
     pub decimal_mark: Option<char>,
     /// The meaning of directions, statuses and doubtful descriptions, by [`Doubt::Word`](super::Doubt::Word)'s `word`.

@@ -166,8 +166,10 @@ fn statement(tags: &[Tag], books: Books<'_>) -> Result<Parsed, ReadError> {
             positive_debits.push((line, part.transactions.len()));
         }
         let texts = [field("EXTDNAME").1, field("MEMO").1];
-        part.transactions
-            .push(Transaction::new(day, amount, field("NAME").1, &texts));
+        part.transactions.push(Transaction {
+            bank_id: field("FITID").1.to_owned(),
+            ..Transaction::new(day, amount, field("NAME").1, &texts)
+        });
     }
     // Many banks give the balance on the day of the download, which isn't the balance after these transactions.
     if let Some(ledger) = elements(tags, "LEDGERBAL")?

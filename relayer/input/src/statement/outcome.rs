@@ -28,12 +28,15 @@ pub struct Transaction {
     /// Internal. Whether it is the charge in the fee column of the previous transaction's row.
     #[doc(hidden)]
     pub is_fee: bool,
+    /// Internal. The bank's unique ID for it. Empty if the file has none.
+    #[doc(hidden)]
+    pub bank_id: String,
 }
 
 /// Internal. The result of reading a file that has no error.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Outcome {
-    /// The file passed every check.
+    /// The file passed every check. See [`Reading::to_confirm`] before recording it.
     Read(Reading),
     /// The file can be read in more than one way, or failed a check that other columns may pass.
     Ask(Question),
@@ -81,6 +84,10 @@ pub struct Reading {
     pub closing_balance: Option<i64>,
     /// Whether the file's own balances confirm the amounts. That takes at least two balances.
     pub is_balance_checked: bool,
+    /// Set if nothing in the file shows that the amounts are income. Record none of them until this is answered.
+    pub to_confirm: Option<Doubt>,
+    /// The lines before which the balance shows that transactions are missing. The balances are then dropped.
+    pub gaps: Vec<usize>,
 }
 
 impl Reading {
@@ -108,6 +115,8 @@ impl Reading {
             opening_balance: opening,
             closing_balance: opening,
             is_balance_checked: false,
+            to_confirm: None,
+            gaps: Vec::new(),
         };
         for transaction in &mut transactions {
             let amount = transaction.amount;
@@ -144,6 +153,7 @@ impl Transaction {
             balance: None,
             party,
             is_fee: false,
+            bank_id: String::new(),
         }
     }
 }
@@ -221,6 +231,12 @@ pub enum Doubt {
     },
     /// Did the positive `amount` of this row come in or go out? Set `signs`.
     Signs {
+        line: usize,
+        description: String,
+        amount: i64,
+    },
+    /// No amount has a sign. Is this row income, as it seems? Set `has_minus_signs` if it is, or else `signs`.
+    Income {
         line: usize,
         description: String,
         amount: i64,

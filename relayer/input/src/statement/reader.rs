@@ -56,8 +56,16 @@ impl<'a> Reader<'a> {
             currency,
             decimals,
             today,
+            is_correction: false,
         };
         Self { books }
+    }
+
+    /// Reads with a layout that the treasurer has just chosen for this file. Its order of dates isn't questioned.
+    #[must_use]
+    pub const fn correcting(mut self) -> Self {
+        self.books.is_correction = true;
+        self
     }
 
     /// Reads a file with the first of `layouts` that was made for its headings, or else works out its layout.

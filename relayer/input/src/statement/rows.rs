@@ -56,6 +56,7 @@ struct Cells<'a> {
     minor_units: Vec<usize>,
     /// PayPal's column, which says `Memo` for a completed row that moved no money.
     impact: Option<usize>,
+    bank_id: Option<usize>,
 }
 
 /// Returns the transactions and stated balances, and the rows that are left out.
@@ -73,6 +74,8 @@ pub fn read<'a>(
             .headings
             .iter()
             .position(|heading| key(heading) == "balanceimpact"),
+        bank_id: (table.headings.iter())
+            .position(|heading| is_listed(known::BANK_ID, &key(heading))),
     };
     let (kept, left_out) = cells.sort(layout)?;
     currency::check(table, &cells.roles, kept.iter().map(|one| one.row), books)?;
@@ -403,6 +406,9 @@ impl<'a> Cells<'a> {
         let written = amount(Role::Amount)?.or(amount(Role::MoneyIn)?);
         let mut transaction = Transaction::new(date, written.unwrap_or_default(), &party, &texts);
         transaction.balance = amount(Role::Balance)?;
+        transaction
+            .bank_id
+            .extend(self.bank_id.map(|column| row.cell(column)));
         let money_out = amount(Role::MoneyOut)?;
         let has_value = written.or(money_out).or(transaction.balance).is_some();
         Ok(Entry {

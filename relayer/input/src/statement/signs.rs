@@ -11,7 +11,8 @@ use super::table::Table;
 use super::vocabulary as known;
 use crate::fold::{is_listed, key, mentions, words};
 
-/// A few round amounts without signs are ordinary in a quiet month. More suggest that the file leaves out its signs.
+/// A few round amounts without signs are ordinary in a quiet month, so they are shown as income for the treasurer to
+/// confirm. More suggest that the file leaves out its signs.
 const MAX_UNSIGNED_ROWS: usize = 3;
 
 pub struct Options {
@@ -19,6 +20,8 @@ pub struct Options {
     pub amounts: Vec<Vec<i64>>,
     /// What to ask unless the balance confirms one of them.
     pub doubt: Option<Doubt>,
+    /// Whether the amounts only seem to be income. Unless the balance confirms that, the treasurer must.
+    pub is_assumed: bool,
 }
 
 impl Options {
@@ -26,6 +29,7 @@ impl Options {
         Self {
             amounts: vec![amounts],
             doubt: None,
+            is_assumed: false,
         }
     }
 }
@@ -95,6 +99,7 @@ impl Signer<'_> {
             return Ok(Options {
                 amounts: vec![signed.collect(), written.clone()],
                 doubt: None,
+                is_assumed: false,
             });
         }
         if count(&[Mark::Credit, Mark::Debit]) > 0
@@ -113,6 +118,7 @@ impl Signer<'_> {
                     .is_doubtful(&written, layout)
                     .then(|| self.ask_signs(&written)),
                 amounts: vec![written.clone()],
+                is_assumed: !has_negatives && !layout.has_minus_signs && !self.is_receipts(layout),
             },
         };
         let is_explained =
@@ -121,8 +127,27 @@ impl Signer<'_> {
             options
                 .amounts
                 .extend(self.by_balance(amount_column, &written, layout)?);
+        } else if options.is_assumed && self.may_begin_with_payment(&written) {
+            let answered = self.by_balance(amount_column, &written, layout)?;
+            options.amounts.splice(..0, answered);
         }
         Ok(options)
+    }
+
+    /// Whether the oldest row, whose direction no balance shows, is described like a payment.
+    fn may_begin_with_payment(&self, written: &[i64]) -> bool {
+        let raised = balance::directions(&self.steps(written), self.stated).unwrap_or_default();
+        self.entries.iter().zip(raised).any(|(entry, is_raised)| {
+            let words = words(&entry.transaction.description);
+            is_raised.is_none()
+                && mentions(&words, known::SPENDING)
+                && !mentions(&words, known::INCOME)
+        })
+    }
+
+    /// Whether the file is a payment service's report of customers' payments, with its fee for each.
+    fn is_receipts(&self, layout: &Layout) -> bool {
+        self.has_heading(known::RECEIPTS) && layout.roles.contains(&Role::Fee)
     }
 
     pub fn steps(&self, amounts: &[i64]) -> Vec<Step> {
@@ -181,7 +206,11 @@ impl Signer<'_> {
         let mut amounts = vec![signed(in_factor, out_factor)];
         amounts.extend((negative > 0).then(|| signed(in_factor, -out_factor)));
         amounts.extend((count(money_in, -1) > 0).then(|| signed(-in_factor, out_factor)));
-        Options { amounts, doubt }
+        Options {
+            amounts,
+            doubt,
+            is_assumed: false,
+        }
     }
 
     fn by_words(
@@ -309,7 +338,7 @@ impl Signer<'_> {
             return disagreeing >= 2 && disagreeing > agreeing
                 || agreeing == 0 && prices > negative;
         }
-        if self.has_heading(known::RECEIPTS) && layout.roles.contains(&Role::Fee) {
+        if self.is_receipts(layout) {
             return false;
         }
         let says_out = |entry: &Entry<'_>| {
@@ -329,9 +358,13 @@ impl Signer<'_> {
         let is_plain = written.len() <= MAX_UNSIGNED_ROWS
             && prices == 0
             && !self.entries.iter().any(has_unread_words);
-        !is_named
+        let is_usual = match layout.has_minus_signs {
+            true => prices == 0,
+            false => is_plain,
+        };
+        !is_named && !layout.has_minus_signs
             || disagreeing > 0
             || self.entries.iter().any(says_out)
-            || !is_plain && agreeing * 2 < written.len()
+            || !is_usual && agreeing * 2 < written.len()
     }
 }

@@ -1,9 +1,12 @@
 //! Reads a CSV file or a sheet, from its columns to a checked list of transactions.
 
+use std::collections::BTreeSet;
+
 use super::balance::{self, Fit, Mismatch, Stated};
 use super::columns;
 use super::context::{Books, Stop, sum};
 use super::layout::{Layout, Meaning, Role, Signs};
+use super::money::{Mark, Money};
 use super::outcome::{Doubt, Format, LeftOut, ReadError, Reading, Reason, Transaction};
 use super::rows::{self, Entry, Label};
 use super::signs::{Signer, meaning};
@@ -16,6 +19,8 @@ struct Solution {
     amounts: Vec<i64>,
     fees: Vec<i64>,
     fit: Fit,
+    to_confirm: Option<Doubt>,
+    gaps: Vec<usize>,
 }
 
 /// Completes `layout` with what it works out, even if it then has to ask.
@@ -79,6 +84,10 @@ pub fn read(
     left_out.sort_by_key(|row| row.line);
     reading.left_out = left_out;
     reading.is_balance_checked = solution.fit.is_checked;
+    reading.to_confirm = solution.to_confirm;
+    reading.gaps = solution.gaps;
+    let mut rows = entries.iter().zip(&solution.amounts);
+    layout.has_minus_signs |= rows.any(|(entry, amount)| entry.mark == Mark::Minus && *amount < 0);
     Ok(reading)
 }
 
@@ -187,8 +196,18 @@ fn solve(signer: &Signer<'_>, layout: &mut Layout) -> Result<Solution, Stop> {
     let mut mismatch = None;
     for amounts in &options.amounts {
         match check(signer, amounts, layout) {
-            Ok(solution) if solution.fit.is_checked || options.doubt.is_none() => {
-                return Ok(solution);
+            Ok(solution) if solution.fit.is_checked => return Ok(solution),
+            Ok(solution) if options.doubt.is_none() => {
+                let first = &signer.entries[0];
+                let to_confirm = options.is_assumed.then(|| Doubt::Income {
+                    line: first.row.line,
+                    description: first.transaction.description.clone(),
+                    amount: amounts[0],
+                });
+                return Ok(Solution {
+                    to_confirm,
+                    ..solution
+                });
             }
             Ok(_) => break,
             Err(found) => mismatch = mismatch.or(Some(found)),
@@ -200,6 +219,9 @@ fn solve(signer: &Signer<'_>, layout: &mut Layout) -> Result<Solution, Stop> {
         layout.roles.contains(&Role::Amount) && !layout.roles.contains(&Role::Direction);
     if has_plain_signs && layout.signs.is_none() && check(signer, &opposite, layout).is_ok() {
         return Err(signer.ask_signs(likely).into());
+    }
+    if let Some(solution) = with_gaps(signer, likely).filter(|_| options.doubt.is_none()) {
+        return Ok(solution);
     }
     Err(match (options.doubt, mismatch) {
         (Some(doubt), _) => doubt.into(),
@@ -229,6 +251,36 @@ fn solve(signer: &Signer<'_>, layout: &mut Layout) -> Result<Solution, Stop> {
     })
 }
 
+/// Accepts a file that leaves out transactions, if the balance confirms most amounts and no misreading explains a gap.
+fn with_gaps(signer: &Signer<'_>, amounts: &[i64]) -> Option<Solution> {
+    let steps = signer.steps(amounts);
+    let [order, ..] = balance::orders(&steps);
+    let gaps = balance::gaps(&steps, &order)?;
+    // A gap may be an unread fee, or a row that was wrongly left out.
+    let cells = signer.table.rows.iter().flat_map(|row| &row.cells);
+    let decimals = signer.whole_unit.ilog10() as usize;
+    let written = cells.filter_map(|cell| Money::parse(cell));
+    let written = written.flat_map(|money| ['.', ','].map(|mark| money.units(decimals, mark)));
+    let written = BTreeSet::from_iter(written.flatten().map(i64::abs));
+    let may_be_misread = |(index, missing): &(usize, i64)| {
+        *missing == -2 * amounts[*index] || written.contains(&missing.saturating_abs())
+    };
+    let has_own_signs = signer.entries.iter().any(|entry| entry.mark == Mark::Minus);
+    let has_other_sums = signer.entries.iter().any(|entry| entry.fee != 0)
+        || signer.stated.opening.or(signer.stated.closing).is_some();
+    (has_own_signs && !has_other_sums && !gaps.iter().any(may_be_misread)).then(|| Solution {
+        amounts: amounts.to_vec(),
+        fees: vec![0; amounts.len()],
+        fit: Fit {
+            order,
+            opening: None,
+            is_checked: false,
+        },
+        to_confirm: None,
+        gaps: gaps.iter().map(|(index, _)| steps[*index].line).collect(),
+    })
+}
+
 /// Checks amounts against the balances. Fees may or may not be part of the amounts.
 fn check(signer: &Signer<'_>, amounts: &[i64], layout: &mut Layout) -> Result<Solution, Mismatch> {
     // Banks write fees with either sign. The rarer sign is a refund.
@@ -244,6 +296,8 @@ fn check(signer: &Signer<'_>, amounts: &[i64], layout: &mut Layout) -> Result<So
         amounts: amounts.to_vec(),
         fees,
         fit,
+        to_confirm: None,
+        gaps: Vec::new(),
     };
     let mut steps = signer.steps(&changes);
     let mismatch = match balance::fit(&steps, signer.stated) {

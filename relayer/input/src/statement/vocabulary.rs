@@ -61,6 +61,8 @@ pub const RECEIPTS: &str = "customer donor donation";
 pub const PLAIN_DATE: &str = "date datum fecha data dato";
 pub const PLAIN_AMOUNT: &str =
     "amount transactionamount importe monto betrag bedrag montant importo belopp";
+/// These columns identify a transaction in every download. A plain `ID` may only number the rows.
+pub const BANK_ID: &str = "transactionid transactionreferencenumber fitid transaktionscode transaktionsid iddetransaccion";
 /// Under these headings, a single letter is enough to tell the direction.
 pub const DIRECTION: &str = "creditdebit debitcredit crdr drcr cd dc dk dh sh creditdebitindicator debitcreditindicator \
     cdtdbtind sollhaben sollhabenkennzeichen debehaber debetcredit";
@@ -99,7 +101,11 @@ pub const TOTAL: &str = "total totals subtotal sum turnover totales suma summe g
 pub const LABEL_FILLERS: &str = "as of at on for the forward fwd f period statement account day daily available ledger \
     current grand net in out credits debits amount a al au am per vom do dia de del des du en fin debut periode operations mouvements";
 
-// Words in descriptions. They never decide a direction, only whether to ask about it.
+/// Cash machines, card payments and retail chains. Several of these tell a column of payments from one of income.
+pub const PURCHASES: &str = "atm bankomat geldautomat cajero pos contactless cardpayment kartenzahlung amazon amzn uber \
+    netflix spotify tesco sainsbury walmart costco lidl aldi ikea starbucks mcdonald carrefour mercadona rewe edeka";
+
+// Other words in descriptions. They never decide a direction, only whether to ask about it.
 
 pub const SPENDING: &str = "purchase pos atm withdrawal cardpayment contactless directdebit rent fee bill supermarket \
     grocer restaurant cafe coffee hotel fuel petrol store shop market insurance hardware stationery amazon amzn paypal \

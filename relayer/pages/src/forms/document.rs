@@ -117,7 +117,9 @@ fn uploaded(form: &mut Form<'_>) -> Option<HexBinary> {
         );
         form.add_error(FILE, fault);
     }
-    name.map(|_| Sha256::digest(&req.file).to_vec().into())
+    // `keep_upload` refuses a photo whose location can't be removed.
+    let stored = name.map(|_| documents::as_stored(&req.file).unwrap_or_default());
+    stored.map(|content| Sha256::digest(content).to_vec().into())
 }
 
 /// Reads a document's URI and hash. Without those or a file, the document is the proposal's own text.

@@ -91,7 +91,6 @@ pub async fn attach_to_thread(
     store_attachment(cx, group, &thread.to_string(), file).await
 }
 
-/// Documents don't pass through here, because a proposal adopts a document by the hash of the uploaded file.
 async fn store_attachment(
     cx: Context<'_>,
     group: &Group,

@@ -14,6 +14,7 @@ use super::store::Posts;
 use crate::context::Context;
 use crate::error::Error;
 use crate::paging::{PageQuery, PageRequest, Paged};
+use crate::photos::without_location;
 
 /// Returns a group's documents, newest first.
 pub async fn list(cx: Context<'_>, group: &Group) -> Result<Vec<Post>, Error> {
@@ -30,8 +31,18 @@ pub async fn find(cx: Context<'_>, group: &Group, sha256: &str) -> Result<Post, 
     found.ok_or_else(|| Error::missing("no-such-path"))
 }
 
+/// Returns a file as [`share`] stores it: a photo loses its location. A proposal adopts the hash of this content.
+pub fn as_stored(content: &[u8]) -> Result<Vec<u8>, Error> {
+    without_location(content)
+}
+
 /// Stores a document, unless the group has one with the same content. Returns the one that it has afterwards.
 pub async fn share(cx: Context<'_>, group: &Group, file: NewFile<'_>) -> Result<Post, Error> {
+    let content = as_stored(file.content)?;
+    let file = NewFile {
+        name: file.name,
+        content: &content,
+    };
     let sha256 = file.sha256();
     match find(cx, group, &sha256).await {
         Err(error) if error.status == 404 => {

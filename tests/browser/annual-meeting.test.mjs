@@ -6,7 +6,7 @@ import { check } from './lib/audit.mjs';
 import { CardHolder } from './lib/card.mjs';
 import { found, founderLink, vote } from './lib/clubs.mjs';
 import { mail, setUp, step } from './lib/cooperative.mjs';
-import { duesReference, importStatement, recordIncome, setDues } from './lib/dues.mjs';
+import { confirmIncome, duesReference, importStatement, recordIncome, setDues } from './lib/dues.mjs';
 import * as meetings from './lib/meetings.mjs';
 import { folkmoot, home, hosted, inDays } from './lib/site.mjs';
 import { countBallots, setUpKey } from './lib/tellers.mjs';
@@ -55,6 +55,7 @@ step('the dues arrive in two overlapping statements, and each payment counts onc
   const references = await Promise.all(everybody.map(duesReference));
   const rows = references.map((reference) => ({ text: `Dues ${reference}`, amount: '30.00' }));
   const day = await importStatement(maya, COOP, rows.slice(0, 3));
+  await confirmIncome(maya);
   await recordIncome(maya, nils);
   await maya.follows(COOP, /^Money$/);
   await maya.waitsFor('$90');

@@ -51,6 +51,15 @@ export async function importStatement(treasurer, club, rows) {
 }
 
 /**
+ * Answers the question that a bank's first statement gets if none of its amounts has a sign.
+ * @param {Visitor} treasurer
+ */
+export async function confirmIncome(treasurer) {
+  await treasurer.sees('Did that money come in or go out?');
+  await treasurer.follows('Money came in');
+}
+
+/**
  * Records the new income of the statement that the treasurer is looking at, and has a second member confirm it.
  * @param {Visitor} treasurer
  * @param {Visitor} second

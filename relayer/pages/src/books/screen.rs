@@ -33,6 +33,7 @@ struct Screen<'a> {
 /// The outcome of the comparison with the bank's statement. The treasurer works through its rows on their own page.
 struct Bank {
     agrees: bool,
+    may_read: bool,
     summary: String,
     /// How many rows need the treasurer.
     open_rows: Option<String>,
@@ -44,6 +45,7 @@ impl Bank {
         let count = report.missing.len() + report.unexplained.len() + report.questions.len();
         Self {
             agrees: report.agrees,
+            may_read: report.may_read,
             summary: report.summary,
             open_rows: (count > 0).then(|| say!(page.req.words, "bank-open-rows", count = count)),
             absent: page.paginate("absent", report.absent),

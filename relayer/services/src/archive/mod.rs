@@ -12,6 +12,7 @@ use folkmoot_journal::Group;
 use routes::ArchiveStatus;
 pub use verify::{INVALID_ARCHIVE, parse, parse_value};
 
+use crate::books::has_dues;
 use crate::context::Context;
 use crate::discussion::{is_current, is_readable};
 use crate::error::Error;
@@ -92,6 +93,10 @@ pub async fn status(
 /// Returns a group's archive as JSON, unless it is too large for another host to import.
 pub async fn export(cx: Context<'_>, group: &Group, host: &Host<'_>) -> Result<Vec<u8>, Error> {
     require_mover(cx, group)?;
+    // An archive must be whole to be verified, and its records name every payer.
+    if !cx.may(group, Operation::ReadArrears) && has_dues(cx, group).await? {
+        return Err(Error::forbidden("archive-shows-dues"));
+    }
     to_json(cx, group, host.chain_id, is_readable).await
 }
 

@@ -223,6 +223,7 @@ pub async fn return_payment(
         payer: None,
         description: line.description.unwrap_or_default(),
         is_imported: false,
+        may_be_dues: false,
     };
     let record = Income::of(EntryKind::Return(payment.id()), vec![item]);
     income::draft(cx, payment.books, &record, key).await

@@ -67,6 +67,12 @@ pub(super) fn answers(
                 layout.signs = Some(signs)
             })
         })),
+        Doubt::Income { .. } => Vec::from(SIGNS.map(|(signs, id)| {
+            answer(id, words.term("answer", id), &|layout| match signs {
+                Signs::PositiveIsIn => layout.has_minus_signs = true,
+                Signs::PositiveIsOut => layout.signs = Some(signs),
+            })
+        })),
         Doubt::DecimalMark { .. } => {
             Vec::from([('.', "point"), (',', "comma")].map(|(mark, id)| {
                 answer(id, words.term("answer", id), &|layout| {
@@ -111,6 +117,11 @@ pub(super) fn question(
         Doubt::Columns => say!(words, "doubt-columns"),
         Doubt::DateOrder { cell, .. } => say!(words, "doubt-date", cell = words.quoted(cell)),
         Doubt::Signs {
+            line,
+            description,
+            amount,
+        }
+        | Doubt::Income {
             line,
             description,
             amount,

@@ -114,6 +114,12 @@ fn payments(cx: Context<'_>, group: &Group, amount: &Coin, period: &Range<u64>) 
     cx.ledgers.dues.get(key, compute)
 }
 
+/// Whether the treasurer has set dues, so that members can be behind.
+pub(crate) async fn has_dues(cx: Context<'_>, group: &Group) -> Result<bool, Error> {
+    let plan: Option<Plan> = Setting::Dues.load(cx.db, group.address()).await?;
+    Ok(plan.is_some())
+}
+
 /// Sets the dues from a day on. Every member is then reminded whenever they owe anything.
 pub async fn set_dues(cx: Context<'_>, group: &Group, mut new: NewDues) -> Result<(), Error> {
     require_statement(cx, group)?;

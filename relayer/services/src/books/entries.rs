@@ -87,7 +87,10 @@ fn discard_order(cx: Context<'_>, group: &Group, recorded: &RecordedEntry) -> Op
 fn details(cx: Context<'_>, group: &Group, recorded: &RecordedEntry) -> Vec<String> {
     let entry = &recorded.entry;
     match Income::find(cx, group, &entry.reference, &entry.amount) {
-        Some(income) if confirmer(cx, group, recorded).is_some() => {
+        // Joint books have no dues. Elsewhere, a second member checks dues by their amounts and days.
+        Some(income)
+            if group.joint_books().is_some() && confirmer(cx, group, recorded).is_some() =>
+        {
             let items = income.items.iter();
             Vec::from_iter(items.map(|item| item.in_full(cx, group, &entry.amount.denom)))
         }

@@ -49,6 +49,8 @@ pub(super) struct Expected {
     pub(super) is_confirmed: bool,
     /// Within this many days of a statement's start, it may be on the previous statement.
     pub(super) usual_delay: i32,
+    /// Whether its payer and description have been removed, so that it matches a row in any words.
+    pub(super) is_anonymous: bool,
 }
 
 impl Expected {
@@ -66,6 +68,7 @@ impl Expected {
             reference: String::new(),
             is_confirmed: true,
             usual_delay: TOLERANCE,
+            is_anonymous: false,
         }
     }
 
@@ -87,6 +90,20 @@ impl Expected {
             usual_delay: STAKE_DELAY,
             is_confirmed,
             ..Self::of_item(source, item, true)
+        }
+    }
+
+    /// Removes what the caller may not see. She could otherwise import guesses, and find out which of them match.
+    pub(super) fn anonymise(&mut self, cx: Context<'_>, bank: &Group) {
+        if let Some(item) = self
+            .item
+            .as_mut()
+            .filter(|item| item.is_confidential(cx, bank))
+        {
+            item.description = item.shown_description(cx, bank);
+            item.payer = None;
+            self.description.clear();
+            self.is_anonymous = true;
         }
     }
 
@@ -222,6 +239,7 @@ impl Account<'_> {
             payer,
             description: say!(self.cx.words, "books-stake"),
             is_imported: false,
+            may_be_dues: false,
         }
     }
 

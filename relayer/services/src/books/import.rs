@@ -15,11 +15,12 @@ use super::access::require_statement;
 use super::doubts::{self, DATE_ORDERS, SIGNS};
 use super::input::{date_of, invalid};
 use super::payer::Payers;
-use super::statement::{KEEP_DAYS, Row, Statement, Understood, assign_ids, day_number};
+use super::statement::{KEEP_DAYS, Row, Statement, Understood, assign_ids, day_number, short_id};
 use super::statement_types::Correction;
 use super::store::{self, Setting};
 use crate::context::Context;
 use crate::error::Error;
+use crate::permissions::Operation;
 
 /// The most transactions in one statement, and the most that are kept of earlier ones.
 const MAX_ROWS: usize = 2_000;
@@ -34,18 +35,28 @@ fn unreadable(fault: String) -> Error {
     Error::new(422, UNREADABLE_STATEMENT).because(fault)
 }
 
+/// What the reader is told about a file.
+enum Guidance {
+    Remembered(Vec<Layout>),
+    Corrected(Layout),
+}
+
 async fn read(
     cx: Context<'_>,
     denom: &str,
     file: Vec<u8>,
-    layouts: Vec<Layout>,
+    guidance: Guidance,
 ) -> Result<Outcome, Error> {
     let code = currency(denom).unwrap_or_default().to_owned();
     let decimals = cx.words.decimals(denom);
     let today = date_of(cx, cx.now());
     // Unpacking a workbook can take a while.
     let reading = tokio::task::spawn_blocking(move || {
-        Reader::new(&code, decimals, today).read(&file, &layouts)
+        let reader = Reader::new(&code, decimals, today);
+        match guidance {
+            Guidance::Remembered(layouts) => reader.read(&file, &layouts),
+            Guidance::Corrected(layout) => reader.correcting().read(&file, &[layout]),
+        }
     });
     let outcome = reading
         .await
@@ -65,19 +76,25 @@ pub async fn import_statement(cx: Context<'_>, group: &Group, file: &[u8]) -> Re
     let denom = require_statement(cx, group)?;
     let remembered = layouts(cx, group).await?;
     let has_layouts = !remembered.is_empty();
-    let mut outcome = read(cx, &denom, file.to_vec(), remembered).await;
+    let mut outcome = read(cx, &denom, file.to_vec(), Guidance::Remembered(remembered)).await;
     // A layout that was remembered wrongly must not lock the bank's files out.
     if outcome.is_err() && has_layouts {
-        outcome = read(cx, &denom, file.to_vec(), Vec::new())
+        outcome = read(cx, &denom, file.to_vec(), Guidance::Remembered(Vec::new()))
             .await
             .or(outcome);
     }
     let outcome = outcome?;
     let previous = Statement::load(cx, group).await?;
+    let encoded = BASE64_STANDARD.encode(file);
+    let stored = store::statement_file(cx.db, group.address()).await?;
+    // The same file is read again, and doesn't count as a statement that follows itself.
+    if stored.as_ref() == Some(&encoded) && previous.require_reader(cx, group).is_ok() {
+        return save(cx, group, outcome, previous.rows, encoded).await;
+    }
     let mut earlier = Vec::from_iter(previous.known_rows().into_iter().cloned());
     earlier.sort_by_cached_key(Row::day);
     earlier.iter_mut().for_each(|row| row.is_earlier = true);
-    save(cx, group, outcome, earlier, BASE64_STANDARD.encode(file)).await
+    save(cx, group, outcome, earlier, encoded).await
 }
 
 /// Reads the last file again with the treasurer's answer or columns.
@@ -91,9 +108,9 @@ pub async fn correct_reading(
     let encoded = encoded.filter(|file| !file.is_empty());
     let encoded = encoded.ok_or_else(|| Error::missing("no-statement"))?;
     let file = BASE64_STANDARD.decode(&encoded).unwrap_or_default();
-    let statement = Statement::load(cx, group).await?;
+    let statement = Statement::open(cx, group).await?;
     let layout = corrected(cx, &statement.understood, correction)?;
-    let outcome = read(cx, &denom, file, vec![layout]).await?;
+    let outcome = read(cx, &denom, file, Guidance::Corrected(layout)).await?;
     save(cx, group, outcome, statement.rows, encoded).await
 }
 
@@ -165,15 +182,20 @@ async fn save(
     file: String,
 ) -> Result<(), Error> {
     let mut rows = Vec::from_iter(before.iter().filter(|row| row.is_earlier).cloned());
+    let importer = match cx.may(group, Operation::ReadArrears) {
+        true => None,
+        false => Some(cx.member_of(group)?.seat),
+    };
     let understood = match outcome {
         Outcome::Ask(question) => Understood {
             columns: question.columns,
             layout: question.layout,
             doubt: Some(question.doubt),
+            importer,
             ..Understood::default()
         },
         Outcome::Read(mut reading) => {
-            let own = rows_of(cx, group, &reading, &before)?;
+            let own = rows_of(cx, group, &reading)?;
             let near = day_number(reading.first_day) - KEEP_DAYS
                 ..=day_number(reading.last_day) + KEEP_DAYS;
             rows.retain(|row| near.contains(&row.day()));
@@ -181,17 +203,29 @@ async fn save(
             rows.extend(own);
             remember(cx, group, &reading.layout).await?;
             reading.left_out.truncate(MAX_LEFT_OUT);
+            reading.gaps.truncate(MAX_LEFT_OUT);
             Understood {
                 columns: reading.columns,
                 layout: reading.layout,
-                doubt: None,
+                doubt: reading.to_confirm,
                 left_out: reading.left_out,
                 period: Some((reading.first_day.to_string(), reading.last_day.to_string())),
                 is_balance_checked: reading.is_balance_checked,
+                gaps: reading.gaps,
+                importer,
             }
         }
     };
-    let texts = (json!(rows).to_string(), json!(understood).to_string());
+    let mut statement = Statement {
+        rows,
+        understood,
+        ..Statement::default()
+    };
+    carry_answers_over(&mut statement, &before);
+    let texts = (
+        json!(statement.rows).to_string(),
+        json!(statement.understood).to_string(),
+    );
     Ok(store::replace_statement(cx.db, group.address(), texts, file).await?)
 }
 
@@ -205,12 +239,7 @@ async fn remember(cx: Context<'_>, group: &Group, layout: &Layout) -> Result<(),
         .await?)
 }
 
-fn rows_of(
-    cx: Context<'_>,
-    group: &Group,
-    reading: &Reading,
-    before: &[Row],
-) -> Result<Vec<Row>, Error> {
+fn rows_of(cx: Context<'_>, group: &Group, reading: &Reading) -> Result<Vec<Row>, Error> {
     let count = reading.transactions.len();
     if count > MAX_ROWS {
         return Err(unreadable(say!(
@@ -233,6 +262,7 @@ fn rows_of(
                 false => description,
             },
             balance: transaction.balance,
+            bank_id: (!transaction.bank_id.is_empty()).then(|| short_id(&transaction.bank_id)),
             is_payer_chosen: false,
             choice: None,
             is_earlier: false,
@@ -240,8 +270,21 @@ fn rows_of(
     });
     let mut rows = Vec::from_iter(rows);
     assign_ids(&mut rows);
-    let answered: HashMap<&str, &Row> = before.iter().map(|row| (row.id.as_str(), row)).collect();
-    for row in &mut rows {
+    Ok(rows)
+}
+
+/// Gives each row the answers about the same row of an earlier reading. Officers' answers aren't given to other members.
+fn carry_answers_over(statement: &mut Statement, before: &[Row]) {
+    let split_day = statement.split_day();
+    let is_by_officer = statement.understood.importer.is_none();
+    let applies =
+        |row: &&Row| !row.is_earlier || is_by_officer && split_day.as_ref() != Some(&row.date);
+    let answered: HashMap<&str, &Row> = before
+        .iter()
+        .filter(applies)
+        .map(|row| (row.id.as_str(), row))
+        .collect();
+    for row in statement.rows.iter_mut().filter(|row| !row.is_earlier) {
         if let Some(same) = answered.get(row.id.as_str()) {
             row.choice.clone_from(&same.choice);
             row.is_payer_chosen = same.is_payer_chosen;
@@ -250,5 +293,4 @@ fn rows_of(
             }
         }
     }
-    Ok(rows)
 }

@@ -99,6 +99,7 @@ fn checked_item(cx: Context<'_>, group: &Group, new: NewIncome) -> Result<Income
         payer: new.payer,
         description: new.description,
         is_imported: false,
+        may_be_dues: false,
     })
 }
 

@@ -72,7 +72,9 @@ pub(super) fn has_other_payer(row: &Row, expected: &Expected) -> bool {
 /// `days` are from the transaction to the row.
 fn fit(row: &Row, words: &[String], days: i32, expected: &Expected, clues: &Clues) -> Option<Fit> {
     let is_copy = days == 0 && expected.item.is_some() && expected.description == row.description;
-    let evidence = if is_copy && row.item().payer == expected.payer() {
+    let evidence = if days == 0 && expected.is_anonymous {
+        Evidence::Copy
+    } else if is_copy && row.item().payer == expected.payer() {
         Evidence::CopyWithPayer
     } else if is_copy && (expected.is_imported() || !has_other_payer(row, expected)) {
         Evidence::Copy
@@ -95,7 +97,7 @@ fn fit(row: &Row, words: &[String], days: i32, expected: &Expected, clues: &Clue
     };
     // A row that the treasurer has called new matches only the entry that was then made from it.
     let is_refused = matches!(row.choice, Some(Choice::New | Choice::LeftOut))
-        && !(is_copy && expected.is_imported());
+        && !((is_copy || expected.is_anonymous) && expected.is_imported());
     (!is_refused).then(|| Fit {
         evidence,
         shared_words: words

@@ -54,6 +54,7 @@ pub use announcements::{Announcement, announcements};
 pub use cancelling::{cancel_own, cancellation_notices, propose_cancellation, return_payment};
 pub use debts::{record_debt, unconfirmed_payments};
 pub use decisions::{decision, partners_denom, propose};
+pub(crate) use dues::has_dues;
 pub use dues::{
     DuesAccount, DuesAccounts, DuesTerms, NewDues, OwnDues, arrears_page, dues, own_dues, set_dues,
 };

@@ -18,6 +18,30 @@ const PLACE_BEFORE: [&str; 10] = [
     "calle", "avenida", "avda", "av", "plaza", "paseo", "carrer", "rue", "rua", "piazza",
 ];
 
+/// The words for dues, in several languages. A longer one may be part of a compound, as in `Jahresbeitrag`.
+const DUES: [&str; 9] = [
+    "dues",
+    "subs",
+    "subscription",
+    "member",
+    "cuota",
+    "beitrag",
+    "cotisation",
+    "contributie",
+    "mensalidade",
+];
+
+/// Whether a transfer's wording mentions dues, or has something like a dues reference.
+pub(super) fn suggests_dues(description: &str) -> bool {
+    words_in_order(description).iter().any(|word| {
+        let digits = word.strip_prefix("rf").unwrap_or_default();
+        digits.starts_with(|first: char| first.is_ascii_digit())
+            || DUES
+                .iter()
+                .any(|dues| word == dues || dues.len() > 4 && word.contains(dues))
+    })
+}
+
 /// Returns the words of a text in order, without case or accents.
 pub(super) fn words_in_order(text: &str) -> Vec<String> {
     let text = simplified(text);

@@ -53,16 +53,21 @@ enum Seen {
     After,
 }
 
-/// Returns `None` until a statement has been imported. Only those who keep the books see its rows.
+/// Returns `None` until a statement has been imported. Only those who may read it see its rows.
 pub(super) async fn report(
     cx: Context<'_>,
     group: &Group,
     denom: &str,
 ) -> Result<Option<Reconciliation>, Error> {
     let statement = Statement::load(cx, group).await?;
-    let is_keeper = keeper(cx, group, Operation::KeepBooks).is_some();
+    let may_read = keeper(cx, group, Operation::KeepBooks).is_some()
+        && statement.require_reader(cx, group).is_ok();
     let understood = &statement.understood;
-    if let Some(doubt) = understood.doubt.as_ref().filter(|_| is_keeper) {
+    if let Some(doubt) = understood
+        .doubt
+        .as_ref()
+        .filter(|_| may_read && statement.period().is_none())
+    {
         let question = doubts::question(
             cx.words,
             denom,
@@ -72,6 +77,7 @@ pub(super) async fn report(
         );
         return Ok(Some(Reconciliation {
             summary: say!(cx.words, "bank-needs-answer", question = question.text),
+            may_read,
             ..Reconciliation::default()
         }));
     }
@@ -79,7 +85,8 @@ pub(super) async fn report(
         return Ok(None);
     };
     let mut report = comparison.report();
-    if !is_keeper {
+    if !may_read {
+        report.may_read = false;
         report.missing.clear();
         report.unexplained.clear();
         report.questions.clear();
@@ -98,7 +105,12 @@ impl<'a> Comparison<'a> {
         let Some((first_day, last_day)) = statement.period() else {
             return Ok(None);
         };
-        let expected = expected::in_account(cx, bank, denom).await?;
+        let mut expected = expected::in_account(cx, bank, denom).await?;
+        if statement.understood.importer.is_some() {
+            for transaction in &mut expected {
+                transaction.anonymise(cx, bank);
+            }
+        }
         let start = parse_day(&first_day);
         let covered_from = statement.covered_from(start);
         let known = statement.known_rows();
@@ -131,7 +143,7 @@ impl<'a> Comparison<'a> {
         let seen = pairing.of_expected.iter().map(|row| {
             row.map(|row| match known[row] {
                 row if !row.is_earlier => Seen::Here,
-                row if row.date < first_day => Seen::Before,
+                row if row.date <= first_day => Seen::Before,
                 _ => Seen::After,
             })
         });
@@ -177,8 +189,9 @@ impl<'a> Comparison<'a> {
         }
     }
 
-    pub(super) fn heading(&self, item: &IncomeItem) -> String {
-        item.in_words(self.cx, self.bank, self.denom)
+    /// Only for callers who may read the statement.
+    pub(super) fn heading(&self, row: &Row) -> String {
+        row.item().in_full(self.cx, self.bank, self.denom)
     }
 
     pub(super) fn entry(&self, index: usize) -> OpenEntry {
@@ -198,10 +211,9 @@ impl<'a> Comparison<'a> {
         };
         OpenEntry {
             id: transaction.id(),
-            heading: transaction
-                .item
-                .as_ref()
-                .map_or_else(described, |item| self.heading(item)),
+            heading: transaction.item.as_ref().map_or_else(described, |item| {
+                item.in_words(self.cx, self.bank, self.denom)
+            }),
             amount: transaction.amount,
         }
     }
@@ -229,8 +241,7 @@ impl<'a> Comparison<'a> {
 
     fn headings(&self, is_wanted: impl Fn(&Checked) -> bool) -> Vec<String> {
         let rows = self.rows.iter().filter(|checked| is_wanted(checked));
-        rows.map(|checked| self.heading(&checked.row.item()))
-            .collect()
+        rows.map(|checked| self.heading(&checked.row)).collect()
     }
 
     pub(super) fn report(&self) -> Reconciliation {
@@ -280,6 +291,7 @@ impl<'a> Comparison<'a> {
             questions: self.headings(|checked| checked.state == RowState::Question),
             absent,
             unseen,
+            may_read: true,
         }
     }
 

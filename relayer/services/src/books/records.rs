@@ -167,15 +167,21 @@ pub(super) struct IncomeItem {
     /// Whether it was copied from a bank statement.
     #[serde(default)]
     pub(super) is_imported: bool,
+    /// Whether the bank's wording suggests dues, although no member is credited. That wording names the payer.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) may_be_dues: bool,
 }
 
 impl IncomeItem {
     /// Whether the payer and the description are kept from the caller, who could otherwise work out who owes dues.
     pub(super) fn is_confidential(&self, cx: Context<'_>, group: &Group) -> bool {
-        self.payer.is_some_and(|payer| {
-            let is_own = cx.member_of(group).is_ok_and(|own| own.seat == payer);
-            !is_own && !cx.may(group, Operation::ReadArrears)
-        })
+        let is_own = || {
+            cx.member_of(group)
+                .is_ok_and(|own| Some(own.seat) == self.payer)
+        };
+        (self.payer.is_some() || self.may_be_dues)
+            && !is_own()
+            && !cx.may(group, Operation::ReadArrears)
     }
 
     /// Returns the description as the caller may see it.
@@ -202,7 +208,7 @@ impl IncomeItem {
         self.summary(cx, group, denom, payer, &self.shown_description(cx, group))
     }
 
-    /// Includes a confidential payer and description, which the member who confirms the entry must check against the bank.
+    /// Includes a confidential payer and description, for a caller who has the bank's statement anyway.
     pub(super) fn in_full(&self, cx: Context<'_>, group: &Group, denom: &str) -> String {
         self.summary(cx, group, denom, self.payer, &self.description)
     }

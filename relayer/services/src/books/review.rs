@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 
 use folkmoot_api::books::currency;
+use folkmoot_input::statement::{Role, Signs};
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 use serde_json::json;
@@ -42,23 +43,25 @@ fn totals(statement: &Statement) -> Option<StatementTotals> {
     })
 }
 
-fn shown(
-    cx: Context<'_>,
-    group: &Group,
-    comparison: &Comparison<'_>,
-    checked: &Checked,
-) -> StatementRow {
+/// Includes the direction of amounts without signs, so that the treasurer can take her confirmation back.
+fn signs(statement: &Statement) -> Option<Signs> {
+    let layout = &statement.understood.layout;
+    let is_unsigned = layout.has_minus_signs
+        && layout.roles.contains(&Role::Amount)
+        && statement.understood.doubt.is_none()
+        && statement.own_rows().all(|row| row.amount > 0);
+    layout.signs.or(is_unsigned.then_some(Signs::PositiveIsIn))
+}
+
+fn shown(comparison: &Comparison<'_>, checked: &Checked) -> StatementRow {
     let item = checked.row.item();
-    // While there is no treasurer, members who aren't officers can read the statement too.
-    let description = item.shown_description(cx, group);
-    let payer = item.payer.filter(|_| !item.is_confidential(cx, group));
     StatementRow {
         id: checked.row.id.clone(),
-        heading: comparison.heading(&item),
+        heading: comparison.heading(&checked.row),
         date: item.date,
         amount: checked.row.amount,
-        description,
-        payer,
+        description: item.description,
+        payer: item.payer,
         state: checked.state,
         entries: checked
             .entries
@@ -71,7 +74,7 @@ fn shown(
 /// Returns the last statement. It has neither rows nor a question until one has been imported.
 pub async fn statement_view(cx: Context<'_>, group: &Group) -> Result<StatementView, Error> {
     let denom = require_statement(cx, group)?;
-    let statement = Statement::load(cx, group).await?;
+    let statement = Statement::open(cx, group).await?;
     let comparison = Comparison::new(cx, group, &denom, &statement).await?;
     let (words, understood) = (cx.words, &statement.understood);
     let layout = &understood.layout;
@@ -92,7 +95,7 @@ pub async fn statement_view(cx: Context<'_>, group: &Group) -> Result<StatementV
         comparison
             .rows
             .iter()
-            .map(move |checked| shown(cx, group, comparison, checked))
+            .map(move |checked| shown(comparison, checked))
     });
     let open = comparison.iter().flat_map(|comparison| {
         comparison
@@ -109,11 +112,16 @@ pub async fn statement_view(cx: Context<'_>, group: &Group) -> Result<StatementV
         date_order: layout
             .date_order
             .map(|order| name_in(&DATE_ORDERS, &order).to_owned()),
-        signs: layout.signs.map(|signs| name_in(&SIGNS, &signs).to_owned()),
+        signs: signs(&statement).map(|signs| name_in(&SIGNS, &signs).to_owned()),
         left_out: understood
             .left_out
             .iter()
             .map(|row| doubts::left_out(words, row))
+            .collect(),
+        warnings: understood
+            .gaps
+            .iter()
+            .map(|line| say!(words, "statement-gap", line = line))
             .collect(),
         totals: totals(&statement),
         rows: rows.collect(),
@@ -160,7 +168,7 @@ fn checked_match(
 /// Stores the treasurer's answer about one row. It applies to the same row in later statements too.
 pub async fn update_row(cx: Context<'_>, group: &Group, update: &RowUpdate) -> Result<(), Error> {
     let denom = require_statement(cx, group)?;
-    let mut statement = Statement::load(cx, group).await?;
+    let mut statement = Statement::open(cx, group).await?;
     let comparison = Comparison::new(cx, group, &denom, &statement).await?;
     let comparison = comparison.ok_or_else(|| Error::missing("no-statement"))?;
     let checked = comparison
@@ -219,7 +227,10 @@ pub async fn record_rows(
     key: &str,
 ) -> Result<DraftEntry, Error> {
     let denom = require_statement(cx, group)?;
-    let statement = Statement::load(cx, group).await?;
+    let statement = Statement::open(cx, group).await?;
+    if statement.understood.doubt.is_some() {
+        return Err(Error::conflict("statement-unconfirmed"));
+    }
     let comparison = Comparison::new(cx, group, &denom, &statement).await?;
     let mut new = comparison
         .map(|comparison| comparison.rows)

@@ -3,7 +3,7 @@
 //! The rows of the statements before and after it are kept for a few months. They aren't shown, but they account for the
 //! entries near either end.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use folkmoot_input::statement::{Column, Doubt, Layout, LeftOut};
 use folkmoot_journal::Group;
@@ -11,10 +11,12 @@ use folkmoot_rules::SeatId;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
+use super::payer::suggests_dues;
 use super::records::IncomeItem;
 use super::store;
 use crate::context::Context;
 use crate::error::Error;
+use crate::permissions::Operation;
 use crate::secret::id_of;
 
 /// How many days before a statement the books are still checked against earlier ones.
@@ -60,6 +62,9 @@ pub(super) struct Row {
     pub(super) amount: i64,
     pub(super) description: String,
     pub(super) balance: Option<i64>,
+    /// A hash of the bank's own ID for the transaction, if the file has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) bank_id: Option<String>,
     pub(super) payer: Option<SeatId>,
     /// Whether the treasurer chose the payer, or chose to have none.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -83,8 +88,26 @@ impl Row {
             payer: self.payer.filter(|_| self.amount > 0),
             description: self.description.clone(),
             is_imported: true,
+            may_be_dues: self.amount > 0
+                && self.payer.is_none()
+                && suggests_dues(&self.description),
         }
     }
+
+    fn balance_before(&self) -> Option<i64> {
+        Some(self.balance?.saturating_sub(self.amount))
+    }
+}
+
+/// How two statements relate on the day on which one ends and the other begins.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum SharedDay {
+    /// The newer import repeats the day, and replaces the earlier import's rows.
+    Repeated,
+    /// The balances or the bank's IDs prove that each has other transactions.
+    Split,
+    /// A row in both may be one transfer or two, so the treasurer is asked.
+    Unknown,
 }
 
 /// Gives the rows of one statement their IDs. Identical rows are numbered.
@@ -104,12 +127,16 @@ pub(super) fn assign_ids(rows: &mut [Row]) {
 pub(super) struct Understood {
     pub(super) columns: Vec<Column>,
     pub(super) layout: Layout,
-    /// While this is set, the statement has no rows of its own.
+    /// While this is set, the statement has no rows of its own, or none that can be recorded.
     pub(super) doubt: Option<Doubt>,
     pub(super) left_out: Vec<LeftOut>,
     /// The first and the last day.
     pub(super) period: Option<(String, String)>,
     pub(super) is_balance_checked: bool,
+    /// The lines before which the file leaves out transactions.
+    pub(super) gaps: Vec<usize>,
+    /// Set if a member who isn't an officer imported it. Any core member can while there is no treasurer.
+    pub(super) importer: Option<SeatId>,
 }
 
 #[derive(Default)]
@@ -136,6 +163,23 @@ impl Statement {
         })
     }
 
+    /// A statement shows who has paid, so it is for officers and for the member who imported it.
+    pub(super) fn require_reader(&self, cx: Context<'_>, group: &Group) -> Result<(), Error> {
+        let is_importer =
+            (cx.member_of(group)).is_ok_and(|own| Some(own.seat) == self.understood.importer);
+        match is_importer || self.json.is_empty() {
+            true => Ok(()),
+            false => cx.require(group, Operation::ReadArrears),
+        }
+    }
+
+    /// Like [`Self::load`], for a caller who reads or changes the rows.
+    pub(super) async fn open(cx: Context<'_>, group: &Group) -> Result<Self, Error> {
+        let statement = Self::load(cx, group).await?;
+        statement.require_reader(cx, group)?;
+        Ok(statement)
+    }
+
     pub(super) fn own_rows(&self) -> impl DoubleEndedIterator<Item = &Row> {
         self.rows.iter().filter(|row| !row.is_earlier)
     }
@@ -148,19 +192,86 @@ impl Statement {
         Some(self.understood.period.clone().unwrap_or_else(of_rows))
     }
 
-    /// Returns this statement's rows, and the earlier imports' rows for other days.
+    /// Returns the day on which the earlier imports end and this statement begins, or the other way round.
+    fn shared_day(&self) -> Option<(String, SharedDay)> {
+        let (first, last) = self.period()?;
+        let earlier = || self.rows.iter().filter(|row| row.is_earlier);
+        let mut overlapping = earlier().filter(|row| (&first..=&last).contains(&&row.date));
+        let day = &overlapping.next()?.date;
+        if overlapping.any(|row| row.date != *day) {
+            return None;
+        }
+        let old = Vec::from_iter(earlier().filter(|row| row.date == *day));
+        let new = Vec::from_iter(self.own_rows().filter(|row| row.date == *day));
+        let relation = match (*day == first, *day == last) {
+            (true, _) => self.compare(&old, &new)?,
+            (false, true) => self.compare(&new, &old)?,
+            (false, false) => return None,
+        };
+        Some((day.clone(), relation))
+    }
+
+    /// Compares one day's rows in the statement that ends on it with those in the statement that begins on it.
+    fn compare(&self, ending: &[&Row], beginning: &[&Row]) -> Option<SharedDay> {
+        if let Some(opening) = beginning.first()?.balance_before() {
+            let continues = ending.last()?.balance == Some(opening);
+            let starts_again = ending.first()?.balance_before() == Some(opening);
+            match (continues, starts_again) {
+                (true, false) => return Some(SharedDay::Split),
+                (false, true) => return Some(SharedDay::Repeated),
+                _ => {}
+            }
+        }
+        let has_bank_ids = ending
+            .iter()
+            .chain(beginning)
+            .all(|row| row.bank_id.is_some());
+        let identity = |row: &&Row| match &row.bank_id {
+            Some(id) if has_bank_ids => id.clone(),
+            // Comparing the wording would confirm an ordinary member's guess at who has paid.
+            _ if self.understood.importer.is_some() => row.amount.to_string(),
+            _ => row.id.clone(),
+        };
+        let later: HashSet<String> = beginning.iter().map(identity).collect();
+        let repeated = ending
+            .iter()
+            .filter(|row| later.contains(&identity(row)))
+            .count();
+        Some(match repeated {
+            0 if has_bank_ids => SharedDay::Split,
+            0 => SharedDay::Repeated,
+            _ if repeated == ending.len() && (has_bank_ids || repeated > 1) => SharedDay::Repeated,
+            _ => SharedDay::Unknown,
+        })
+    }
+
+    /// Returns the day whose earlier rows may be other transactions than this statement's, even in the same words.
+    pub(super) fn split_day(&self) -> Option<String> {
+        let (day, relation) = self.shared_day()?;
+        (relation != SharedDay::Repeated).then_some(day)
+    }
+
+    /// Returns this statement's rows, and those of the earlier imports that it doesn't replace.
     pub(super) fn known_rows(&self) -> Vec<&Row> {
         let period = self.period();
+        let split_day = self.split_day();
+        let is_matched = |row: &&Row| matches!(row.choice, Some(Choice::Matches(_)));
+        let repeated: HashSet<&String> = self
+            .own_rows()
+            .filter(is_matched)
+            .map(|row| &row.id)
+            .collect();
         let is_replaced = |row: &Row| {
             let mut period = period.iter();
-            row.is_earlier && period.any(|(first, last)| (first..=last).contains(&&row.date))
+            row.is_earlier
+                && period.any(|(first, last)| (first..=last).contains(&&row.date))
+                && (split_day.as_ref() != Some(&row.date) || repeated.contains(&row.id))
         };
         self.rows.iter().filter(|row| !is_replaced(row)).collect()
     }
 
     pub(super) fn opening_balance(&self) -> Option<i64> {
-        let first = self.own_rows().next()?;
-        Some(first.balance?.saturating_sub(first.amount))
+        self.own_rows().next()?.balance_before()
     }
 
     fn rows_before(&self, start: i32) -> impl Iterator<Item = &Row> {
@@ -182,8 +293,11 @@ impl Statement {
         covered.max(start - LOOK_BACK)
     }
 
-    /// Whether the balances prove that no row of the previous statement appears here again.
+    /// Whether the balances or the bank's IDs prove that no row of the previous statement appears here again.
     pub(super) fn continues_previous(&self, start: i32) -> bool {
+        if let Some((_, relation @ (SharedDay::Split | SharedDay::Unknown))) = self.shared_day() {
+            return relation == SharedDay::Split;
+        }
         let closing = self.rows_before(start).next().and_then(|row| row.balance);
         closing.is_some() && closing == self.opening_balance()
     }

@@ -12,7 +12,7 @@ use super::types::Reconciliation;
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 pub struct StatementView {
     pub currency: String,
-    /// Set while the file can't be read without an answer. There are no rows until then.
+    /// Set while the file can't be read without an answer. Any rows are provisional, and can't be recorded until then.
     pub question: Option<ReaderQuestion>,
     /// Empty for OFX, CAMT.053 and MT940, which say what each value is.
     pub columns: Vec<StatementColumn>,
@@ -22,6 +22,9 @@ pub struct StatementView {
     pub signs: Option<String>,
     /// A sentence for each line of the file that isn't a transaction.
     pub left_out: Vec<String>,
+    /// A sentence for each place where the balance shows that the file leaves out transactions.
+    #[serde(default)]
+    pub warnings: Vec<String>,
     pub totals: Option<StatementTotals>,
     pub rows: Vec<StatementRow>,
     /// The entries and payments in the books that no row accounts for.

@@ -33,20 +33,34 @@ impl Suggester<'_> {
     pub(super) fn all(&self) -> Vec<Vec<usize>> {
         let mut open =
             Vec::from_iter((0..self.expected.len()).filter(|index| self.is_open(*index)));
-        let all = self
-            .rows
-            .iter()
-            .zip(&self.pairing.of_row)
-            .map(|(row, matched)| {
-                if row.is_earlier || row.choice.is_some() || !matched.is_empty() {
-                    return Vec::new();
-                }
-                let suggested = self.for_row(row, &open);
-                let taken: HashSet<usize> = suggested.iter().copied().collect();
-                open.retain(|index| !taken.contains(index));
-                suggested
-            });
-        all.collect()
+        let is_unanswered = |place: &usize| {
+            let row = self.rows[*place];
+            !row.is_earlier && row.choice.is_none() && self.pairing.of_row[*place].is_empty()
+        };
+        let mut waiting = Vec::from_iter((0..self.rows.len()).filter(is_unanswered));
+        let mut all = vec![Vec::new(); self.rows.len()];
+        // An entry is suggested for its exact copy first. The copy would otherwise count as new.
+        waiting.retain(|place| {
+            let copied = open
+                .iter()
+                .position(|index| self.is_copy(self.rows[*place], *index));
+            all[*place].extend(copied.map(|position| open.remove(position)));
+            copied.is_none()
+        });
+        for place in waiting {
+            all[place] = self.for_row(self.rows[place], &open);
+            let taken: HashSet<&usize> = all[place].iter().collect();
+            open.retain(|index| !taken.contains(index));
+        }
+        all
+    }
+
+    fn is_copy(&self, row: &Row, index: usize) -> bool {
+        let transaction = &self.expected[index];
+        transaction.amount == row.amount
+            && !transaction.is_anonymous
+            && transaction.description == row.description
+            && transaction.day == row.day()
     }
 
     /// The bank may have given a row of the previous statement another date, which puts it on this one.

@@ -229,6 +229,9 @@ pub struct Reconciliation {
     pub unseen: Vec<String>,
     /// The rows that may be in the books already. Empty unless the caller keeps the books.
     pub questions: Vec<String>,
+    /// Whether the caller may read the statement. She must keep the books, and be an officer or have imported it.
+    #[serde(default)]
+    pub may_read: bool,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]

@@ -208,6 +208,7 @@ fault-not-an-option = { $found } isn't one of these: { $options }.
 fault-match-total = The chosen entries add up to { $total }, but the row is { $amount }.
 problem-no-statement = Import a statement first.
 problem-no-such-row = This row isn't waiting in the statement. Somebody may have dealt with it, or imported another statement.
+problem-statement-unconfirmed = Answer the question about the statement first.
 problem-no-rows-chosen = No new row is ticked.
 problem-row-has-no-payer = Only income that isn't in the books yet can be given a payer.
 page-statement = Check the statement
@@ -227,6 +228,8 @@ statement-money-out = Money out
 statement-checked = Every row agrees with the bank's balance
 statement-unchecked = The file has no balances to check the rows against
 statement-one-balance = The file gives only one balance, so the rows can't be checked. Any other balance here is calculated from it.
+statement-provisional = The file doesn't say. Its amounts are shown as money in, and you can record them once you have answered.
+statement-gap = The balance jumps at line { $line }, so the file leaves out transactions. Download the whole period to check the balance.
 statement-questions = Needs your answer
 statement-is-it = The books already have something similar. Is it the same payment?
 statement-same = Yes, it is the same
@@ -470,6 +473,7 @@ table-arrears = Who is behind
 dues-compare = Check another amount or period
 need-pay-dues = Pay your dues
 problem-officers-only = Only the group's officers can see this.
+problem-archive-shows-dues = The archive shows who has paid their dues, so only an officer can download it. Appoint a secretary to move the group.
 
 ## The year's report
 

@@ -208,6 +208,7 @@ fault-not-an-option = { $found } no es ninguna de estas opciones: { $options }.
 fault-match-total = Los apuntes elegidos suman { $total }, pero el movimiento es de { $amount }.
 problem-no-statement = Importa primero un extracto.
 problem-no-such-row = Este movimiento no está pendiente en el extracto. Puede que alguien ya lo haya resuelto o haya importado otro extracto.
+problem-statement-unconfirmed = Responde primero a la pregunta sobre el extracto.
 problem-no-rows-chosen = No hay ningún movimiento nuevo marcado.
 problem-row-has-no-payer = Solo se puede indicar quién pagó un ingreso que aún no está en las cuentas.
 page-statement = Revisar el extracto
@@ -227,6 +228,8 @@ statement-money-out = Salidas
 statement-checked = Todos los movimientos cuadran con el saldo del banco
 statement-unchecked = El archivo no tiene saldos con los que comprobar los movimientos
 statement-one-balance = El archivo solo da un saldo, así que no se pueden comprobar los movimientos. Los demás saldos se calculan a partir de él.
+statement-provisional = El archivo no lo dice. Los importes se muestran como entradas, y podrás registrarlos cuando hayas respondido.
+statement-gap = El saldo da un salto en la línea { $line }, así que al archivo le faltan movimientos. Descarga el periodo completo para comprobar el saldo.
 statement-questions = Necesita tu respuesta
 statement-is-it = En las cuentas ya figura algo parecido. ¿Es el mismo pago?
 statement-same = Sí, es lo mismo
@@ -470,6 +473,7 @@ table-arrears = Quién va con retraso
 dues-compare = Comprobar otro importe o periodo
 need-pay-dues = Paga tu cuota
 problem-officers-only = Solo pueden verlo quienes tienen un cargo en el grupo.
+problem-archive-shows-dues = El archivo muestra quién ha pagado sus cuotas, así que solo puede descargarlo quien tenga un cargo. Para trasladar el grupo, hay que nombrar a alguien para la secretaría.
 
 ## The year's report
 

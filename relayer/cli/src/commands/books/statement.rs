@@ -219,7 +219,7 @@ pub fn reading(view: &StatementView) -> Vec<String> {
             .map(|column| format!("{} ({})", column.name, column.role));
         lines.push(format!("Columns: {}", Vec::from_iter(columns).join(", ")));
     }
-    lines.extend(view.left_out.iter().cloned());
+    lines.extend(view.left_out.iter().chain(&view.warnings).cloned());
     if let Some(question) = &view.question {
         lines.push(question.text.clone());
         lines.push("Answer with `folkmoot books statement read` and one of these:".to_owned());

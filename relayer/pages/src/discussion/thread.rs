@@ -36,8 +36,6 @@ pub(crate) struct Discussion<'a> {
     tabs: Vec<(Link, bool)>,
     /// The thread that a proposal came from.
     origin: Option<Link>,
-    /// Files don't cross sites.
-    takes_files: bool,
 }
 
 impl askama::filters::HtmlSafe for Discussion<'_> {}
@@ -132,7 +130,6 @@ impl<'a> Discussion<'a> {
             thread,
             tabs,
             origin,
-            takes_files: group.remote().is_none(),
         })
     }
 
@@ -154,7 +151,6 @@ impl<'a> Discussion<'a> {
             thread: Some(thread),
             tabs: Vec::new(),
             origin: None,
-            takes_files: group.remote().is_none(),
         })
     }
 

@@ -8,6 +8,7 @@ use folkmoot_rules::SeatId;
 use folkmoot_services::discussion::topics::{self, Draft, Submitter};
 use folkmoot_services::discussion::{Kind, Post};
 use folkmoot_services::membership::has_partners;
+use folkmoot_services::remote::spans_sites;
 use folkmoot_words::say;
 
 use super::meetings::{self, Meetings};
@@ -30,13 +31,13 @@ struct Index<'a> {
     /// The latest comment on each proposal that was discussed lately.
     recent: Vec<ProposalCard>,
     /// The ID, cards and pager of the drafts, and of the sharing rounds.
-    lists: [(&'static str, Vec<ProposalCard>, Pager); 2],
+    lists: Vec<(&'static str, Vec<ProposalCard>, Pager)>,
     threads: Vec<ProposalCard>,
     thread_pages: Pager,
     new_round: Form<'a>,
-    /// `None` for a group on another site, like `polls`.
-    meetings: Option<Meetings<'a>>,
-    polls: Option<String>,
+    meetings: Meetings<'a>,
+    polls: String,
+    spans_sites: bool,
 }
 
 #[derive(Template)]
@@ -65,31 +66,31 @@ pub(crate) async fn index(req: &RequestContext) -> Reply {
     if require_author(&mut page, group).await?.is_none() {
         return page.finish();
     }
-    let drafts = list(&mut page, group, "drafts", Kind::Draft).await?;
-    let rounds = list(&mut page, group, "rounds", Kind::Round).await?;
+    let mut lists = Vec::new();
+    if group.remote().is_none() {
+        lists.push(list(&mut page, group, "drafts", Kind::Draft).await?);
+    }
+    lists.push(list(&mut page, group, "rounds", Kind::Round).await?);
     let (threads, thread_pages) = threads::cards(&mut page, group).await?;
     let link = |label, page| req.nav_link(label, paths::below(group.address(), page));
-    let is_here = group.remote().is_none();
-    let mut actions = vec![
+    let actions = vec![
         (Icon::Comment, link("page-thread", "threads/new")),
         (Icon::Bell, link("page-announcement", "threads/announce")),
+        (Icon::Calendar, link("page-date-poll", "polls/dates")),
+        (Icon::Document, link("page-documents", "documents")),
     ];
-    let mut meetings = None;
-    if is_here {
-        actions.push((Icon::Calendar, link("page-date-poll", "polls/dates")));
-        actions.push((Icon::Document, link("page-documents", "documents")));
-        meetings = Some(meetings::section(&mut page, group).await?);
-    }
+    let meetings = meetings::section(&mut page, group).await?;
     let screen = Index {
         req,
         actions,
         threads,
         thread_pages,
         recent: mentions::latest(req, group).await?,
-        lists: [drafts, rounds],
+        lists,
         new_round: round_form(&mut page, group).await,
         meetings,
-        polls: is_here.then(|| paths::below(group.address(), "polls")),
+        polls: paths::below(group.address(), "polls"),
+        spans_sites: spans_sites(&req.chain, group),
     };
     page.screen(&screen);
     page.finish()
@@ -196,7 +197,9 @@ pub(crate) async fn topic(req: &RequestContext) -> Reply {
         title: title(req, &topic),
         byline: say!(req.words, "started-by", name = name, day = day),
         actions,
-        draft_note: req.t(if has_partners(group) {
+        draft_note: req.t(if spans_sites(&req.chain, group) {
+            "remote-draft"
+        } else if has_partners(group) {
             "is-a-joint-draft"
         } else {
             "is-a-draft"

@@ -4,10 +4,13 @@
 //! records the ballots in an election as Yes or No.
 
 use folkmoot_api::ballot_box::VoteStage;
+use folkmoot_api::charter::LaterStage;
 use folkmoot_api::msg::Origin;
 use folkmoot_journal::{BoxBallotSummary, Group, Proposal};
 use folkmoot_protocol::election::needs_confirmation;
-use folkmoot_rules::{Choice, Outcome, Rule, SeatId, Signal, Status, Translation, translate};
+use folkmoot_rules::{
+    Choice, Outcome, ReviewMode, Rule, SeatId, Signal, Status, Translation, translate,
+};
 pub(crate) use folkmoot_services::groups::progress::{
     election, has_tally, is_secret, result, stage, turnout,
 };
@@ -107,6 +110,14 @@ pub(crate) fn abstention(words: &Words, proposal: &Proposal) -> Option<String> {
     })
 }
 
+/// Whether a decision that only had to escape a veto has lapsed. Nobody was asked to ratify it.
+pub(crate) fn has_lapsed_unreviewed(proposal: &Proposal) -> bool {
+    let mut stages = proposal.view.stages.iter();
+    let current = stages.rfind(|stage| stage.begun.is_some());
+    proposal.view.status == Status::Lapsed
+        && current.is_some_and(|current| matches!(&current.stage, LaterStage::Refer(review) if review.mode == ReviewMode::Optimistic))
+}
+
 /// Returns the message that replaces the name of the group's status.
 fn status_key(proposal: &Proposal) -> Option<(&'static str, Tone)> {
     Some(match stage(proposal) {
@@ -114,6 +125,7 @@ fn status_key(proposal: &Proposal) -> Option<(&'static str, Tone)> {
             ("status-nominating", Tone::Info)
         }
         _ if proposal.is_in_notice() => ("status-notice", Tone::Info),
+        _ if has_lapsed_unreviewed(proposal) => ("status-unreviewed", Tone::Neutral),
         _ if abstains(proposal) => ("status-abstained", Tone::Neutral),
         Some(VoteStage::Counting) => ("status-counting", Tone::Warn),
         Some(VoteStage::NotCounted) => ("status-not-counted", Tone::Neutral),

@@ -38,8 +38,10 @@ const TEMPLATES: [(&str, &str); 4] = [
 /// The kinds that are of no use on a chain that runs only Folkmoot's own contracts.
 const NEED_OTHER_CODE: [&str; 2] = ["upgrade", "call"];
 /// The kinds that members can propose to a joint group on another site. The others need its own site's data.
-const WORK_ACROSS_SITES: [&str; 10] = [
+const WORK_ACROSS_SITES: [&str; 12] = [
     "statement",
+    "document",
+    "poll",
     "spend",
     "rule",
     "charter",

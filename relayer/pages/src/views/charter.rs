@@ -18,7 +18,10 @@ struct Screen<'a> {
     voting: Vec<VotingRule>,
     others: Vec<RuleSection>,
     bylaws: Vec<String>,
-    bylaws_form: String,
+    /// `None` in a group on another site, because the form needs its members.
+    bylaws_form: Option<String>,
+    /// False for a visitor from another group, such as an oversight group.
+    may_change: bool,
     last_change: Option<Changes>,
 }
 
@@ -64,6 +67,7 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         }
     }
     let bylaws = group.bylaws().and_then(|state| state.bylaws.as_ref());
+    let may_change = !req.only_reads(group);
     let mut page = Page::named(req, "charter");
     for warning in review_state::skipped_reviews(req, group) {
         page.warning(warning);
@@ -74,7 +78,9 @@ pub(crate) fn show(req: &RequestContext) -> Reply {
         voting,
         others,
         bylaws: bylaws.map_or_else(|| vec![req.t("bylaws-none")], |bylaws| words.bylaws(bylaws)),
-        bylaws_form: req.propose_link(group, "bylaws", &[]).href,
+        bylaws_form: (may_change && group.remote().is_none())
+            .then(|| req.propose_link(group, "bylaws", &[]).href),
+        may_change,
         last_change: (about.earlier_charters.last())
             .map(|before| Changes::of_charter(words, &before.charter, charter)),
     });

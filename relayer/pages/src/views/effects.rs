@@ -281,7 +281,8 @@ impl<'a> Effect<'a> {
         let words = &req.words;
         let answers = document.answers.iter();
         self.details = answers.map(|one| words.answer(one).into()).collect();
-        let (origin, uri) = (&req.site.settings.origin, &document.uri);
+        let origin = &req.site.settings.origin;
+        let uri = &super::other_sites::document_uri(req, group, &document.uri);
         let upload = paths::document(group, &document.sha256.to_hex());
         if uri.ends_with(&upload) {
             self.details.push(req.link("download-document", upload));

@@ -273,8 +273,9 @@ fn document_links(req: &RequestContext, group: &Group) -> Vec<Text> {
     let documents = documents.iter().map(|one| {
         // An upload moves with its group, so its link may name an earlier host.
         let upload = paths::document(group.address(), &one.sha256.to_hex());
-        let href = match one.uri == here {
-            _ if one.uri.ends_with(&upload) => upload,
+        let uri = super::other_sites::document_uri(req, group.address(), &one.uri);
+        let href = match uri == here {
+            _ if uri.ends_with(&upload) => upload,
             true => paths::proposal(group.address(), one.proposal),
             false => Text::uri(&one.uri).href,
         };

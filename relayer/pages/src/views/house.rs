@@ -129,9 +129,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
 async fn meetings<'a>(page: &mut Page<'a>, group: &Group) -> Result<Vec<Meetings<'a>>, Refusal> {
     let req = page.req;
     let mut sections = Vec::new();
-    // Meetings don't cross sites.
-    let mut own_overseers = overseers(&req.model, group);
-    own_overseers.retain(|overseer| overseer.remote().is_none());
+    let own_overseers = overseers(&req.model, group);
     if !own_overseers.is_empty() {
         let names = Vec::from_iter(
             own_overseers
@@ -140,8 +138,7 @@ async fn meetings<'a>(page: &mut Page<'a>, group: &Group) -> Result<Vec<Meetings
         );
         sections.extend(shared_section(page, group, req.words.list(names)).await?);
     }
-    let teams = overseen_by(&req.model, group).into_iter();
-    for team in teams.filter(|team| team.remote().is_none()) {
+    for team in overseen_by(&req.model, group) {
         sections.extend(shared_section(page, team, req.group_label(team)).await?);
     }
     Ok(sections)

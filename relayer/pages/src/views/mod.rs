@@ -41,5 +41,6 @@ pub(crate) mod roles;
 pub(crate) mod search;
 pub(crate) mod seats;
 mod spending;
+mod team_money;
 pub(crate) mod treasury;
 mod updates;

@@ -8,11 +8,12 @@ use folkmoot_journal::Group;
 use folkmoot_services::books::funding::take_back_limit;
 use folkmoot_services::books::{joint_summary, partners_denom};
 use folkmoot_services::permissions::Operation;
+use folkmoot_services::remote::is_overseen_copy;
 
 use super::budgets::{self, Budget};
 use super::ledger::{self, Ledger};
 use super::spending::spending;
-use super::{cards, joint_money, treasury};
+use super::{cards, joint_money, team_money, treasury};
 use crate::books::funding::Funding;
 use crate::paths;
 use crate::request::{Reply, RequestContext};
@@ -63,6 +64,9 @@ struct Holdings {
 
 pub(crate) async fn show(req: &RequestContext) -> Reply {
     let (group, mut page) = (req.group()?, Page::named(req, "treasury"));
+    if is_overseen_copy(&req.chain, group) {
+        return team_money::show(page, group);
+    }
     page.warn_if_frozen(group);
     treasury::export(&mut page, group);
     if let Some(joint) =

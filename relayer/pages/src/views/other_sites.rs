@@ -9,6 +9,7 @@ use folkmoot_protocol::links::proxy::statement::Refusal as Reason;
 use folkmoot_services::remote::{self, Delivery, LinkNews, Sending, SendingKind};
 use folkmoot_words::say;
 
+use crate::paths;
 use crate::request::RequestContext;
 use crate::ui::{Buttons, Notice, Page, Text};
 
@@ -43,6 +44,21 @@ pub(super) fn delivery(req: &RequestContext, group: &Group, mirror: &Proposal) -
             say!(words, format!("delivery-{}", verdict.as_str()), at = at)
         }
     })
+}
+
+/// Returns a document's link for this site. An upload or a proposal's text has the link of the site where it was
+/// proposed, at which other sites' members can't sign in.
+pub(super) fn document_uri(req: &RequestContext, group: &str, uri: &str) -> String {
+    let found = req.chain.group(group);
+    let is_shared = found.is_some_and(|group| remote::spans_sites(&req.chain, group));
+    let path = uri.split_once("/groups/").filter(|_| is_shared);
+    let page = path.map_or("", |(_, path)| {
+        path.trim_start_matches(char::is_alphanumeric)
+    });
+    match page == "#documents" || page.starts_with("/documents/") {
+        true => format!("{}{}{page}", req.site.settings.origin, paths::group(group)),
+        false => uri.to_owned(),
+    }
 }
 
 /// Adds the notices about a group's links with other sites, for its members. A copy has those of its own link.

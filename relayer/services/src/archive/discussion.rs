@@ -11,7 +11,7 @@ use sqlx::AnyConnection;
 
 use crate::context::Context;
 use crate::discussion::files::is_content_of;
-use crate::discussion::polls::{Details, counted_answers};
+use crate::discussion::polls::{Details, answered_poll, counted_answers};
 use crate::discussion::{Kind, Post, Posts, import_post};
 use crate::error::Error;
 use crate::meetings::imported_details;
@@ -66,13 +66,19 @@ impl ArchivedDiscussion {
             if !fits(&post, group, &ids) || !includes(cx, group, &post) {
                 continue;
             }
+            // A poll's own post gets the totals of these answers.
+            if answered_poll(&post.thread).is_some() {
+                continue;
+            }
             match post.kind {
                 _ if post.text.is_empty() => {}
                 Kind::Poll => post.details = closed_poll(cx, group, &post).await?,
-                Kind::File => {
-                    let content = Posts(cx.db).content(post.id).await?;
-                    archive.files.insert(post.id, content.into());
-                }
+                Kind::File => match Posts(cx.db).content(post.id).await {
+                    Err(error) if error.status == 404 && post.remote_author().is_some() => continue,
+                    content => {
+                        archive.files.insert(post.id, content?.into());
+                    }
+                },
                 Kind::Round | Kind::Draft | Kind::Meeting | Kind::Share | Kind::Remark => {}
             }
             ids.insert(post.id);

@@ -79,4 +79,5 @@ pub use shares::{consequences, joint_summary, partners};
 pub use statement_types::*;
 pub use status::{held_balances, released_status, status};
 pub use tasks::{Task, TaskKind, tasks};
+pub(crate) use transfers::ENTRY;
 pub use types::*;

@@ -15,7 +15,7 @@ use crate::context::Context;
 use crate::ledger_cache::PaymentPosition;
 
 /// The cause of a movement that an entry made.
-pub(super) const ENTRY: &str = "entry_confirmed";
+pub(crate) const ENTRY: &str = "entry_confirmed";
 
 pub(super) fn is_payment(movement: &Movement) -> bool {
     !movement.is_incoming && is_booked(&movement.coin) && movement.cause != ENTRY

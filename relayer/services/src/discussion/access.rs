@@ -161,7 +161,7 @@ pub fn new_post(
     text: String,
     details: String,
 ) -> Result<Post, Error> {
-    if group.remote().is_some() && !matches!(kind, Kind::Remark | Kind::Round | Kind::Share) {
+    if group.remote().is_some() && kind == Kind::Draft {
         return Err(Error::conflict("on-other-site"));
     }
     let operation = operation_of(thread, kind);

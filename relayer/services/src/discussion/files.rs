@@ -16,6 +16,7 @@ use super::threads;
 use crate::context::Context;
 use crate::error::Error;
 use crate::photos::without_location;
+use crate::remote::spans_sites;
 
 /// The thread that holds a group's shared documents. Only the quotas in bytes apply there.
 pub(super) const DOCUMENTS: &str = "documents";
@@ -29,6 +30,8 @@ pub const MAX_IN_THREAD: u64 = 5;
 const MAX_OF_SEAT: u64 = 20 * MEGABYTE;
 /// A group's quota in bytes, so that one group can't fill the disk.
 const MAX_OF_GROUP: u64 = 100 * MEGABYTE;
+/// The quota of a joint group with partners on other sites, in bytes. Each of those sites stores the files too.
+const MAX_ACROSS_SITES: u64 = 25 * MEGABYTE;
 
 #[derive(Clone, Copy)]
 pub struct NewFile<'a> {
@@ -121,7 +124,12 @@ pub(super) async fn store(
             "a file must have 1 to {MAX_FILE} bytes, and this one has {bytes}"
         )));
     }
+    let is_copied = spans_sites(cx.chain, group);
     let check = |usage: FileUsage| match thread {
+        _ if is_copied && usage.of_group > MAX_ACROSS_SITES => {
+            let detail = format!("{} > {MAX_ACROSS_SITES}", usage.of_group);
+            Err(Error::conflict("files-of-group").because(detail))
+        }
         DOCUMENTS => check_quota(FileUsage {
             in_thread: 0,
             ..usage
@@ -140,9 +148,18 @@ pub async fn download(cx: Context<'_>, id: i64) -> Result<Download, Error> {
         read_post(cx, group, id).await?;
     }
     Ok(Download {
+        content: content_of(cx, &file).await?,
         name: file.text,
-        content: Posts(cx.db).content(id).await?,
     })
+}
+
+/// A file from another site has no content if its link's storage was full.
+pub(crate) async fn content_of(cx: Context<'_>, file: &Post) -> Result<Vec<u8>, Error> {
+    let is_received = file.kind == Kind::File && file.remote_author().is_some();
+    match Posts(cx.db).content(file.id).await {
+        Err(error) if error.status == 404 && is_received => Err(Error::missing("file-not-arrived")),
+        found => found,
+    }
 }
 
 fn check_quota(usage: FileUsage) -> Result<(), Error> {

@@ -35,6 +35,8 @@ pub struct PollAnswer {
     /// The index among the poll's choices. In a poll for a date, bit `n` is set if the member can make choice `n`.
     pub choice: u32,
     pub wallet: String,
+    /// The name that came from another site with an answer to a poll for a date. Otherwise empty.
+    pub remote_name: String,
 }
 
 /// Reads and writes posts without checking who is asking.
@@ -181,13 +183,13 @@ impl Posts<'_> {
         Ok(())
     }
 
-    /// Returns a poll's answers, except for those whose seat was lost in a rollback.
+    /// Returns the answers that this site's members gave, except for those whose seat was lost in a rollback.
     pub async fn answers(
         self,
         chain: &Model,
         group: &Group,
         poll: i64,
-    ) -> Result<Vec<PollAnswer>, Error> {
+    ) -> sqlx::Result<Vec<PollAnswer>> {
         let rows = sqlx::query_as(
             "SELECT home, seat, choice, wallet, seat_since FROM answers WHERE poll = $1",
         );
@@ -206,6 +208,7 @@ impl Posts<'_> {
                         author,
                         choice,
                         wallet,
+                        remote_name: String::new(),
                     })
             });
         Ok(current.collect())

@@ -44,6 +44,9 @@ pub fn arriving(
     record: &MeetingRecord,
 ) -> Result<Author, Error> {
     let caller = Author::of(&attendee(cx, group, Operation::CallMeeting)?);
+    if meeting.is_elsewhere {
+        return Err(Error::conflict("meeting-elsewhere"));
+    }
     require_arrivals(cx, meeting)?;
     match meeting.is_cancelled || meeting.has_ended(cx) || record.is_final(group) {
         true => Err(Error::conflict("attendance-closed")),

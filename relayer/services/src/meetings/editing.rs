@@ -49,6 +49,9 @@ pub fn require_editor(
         || record.message(group, &caller).is_some()
         || holds(Office::Chair)
         || holds(Office::Secretary);
+    if meeting.is_elsewhere {
+        return Err(Error::conflict("meeting-elsewhere"));
+    }
     if is_editor && meeting.is_cancelled {
         return Err(Error::conflict("meeting-is-cancelled"));
     }

@@ -8,6 +8,7 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::{ProposalId, Status};
 use serde::{Deserialize, Serialize};
 
+use super::agenda::Item;
 use crate::context::Context;
 use crate::discussion::{Author, Post, SHARED_MEETINGS, participant, read_post, read_thread};
 use crate::error::Error;
@@ -40,6 +41,9 @@ pub(super) struct Plan {
     /// Shown only once the meeting is cancelled.
     pub reason: String,
     pub is_entered_afterwards: bool,
+    /// Set only for a meeting that was called on another site. Otherwise the agenda has a post of its own.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub agenda: Vec<Item>,
 }
 
 impl Plan {
@@ -78,6 +82,8 @@ pub struct Meeting {
     /// Whether the oversight groups are invited.
     pub is_shared: bool,
     pub is_cancelled: bool,
+    /// Whether it was called on another site, which edits it and keeps its attendance and minutes.
+    pub is_elsewhere: bool,
     pub(super) plan: Plan,
 }
 
@@ -88,6 +94,7 @@ impl Meeting {
         let plan = Plan::parse(&post.details).filter(|_| is_shared || post.thread == MEETINGS)?;
         let mut meeting = Self {
             is_shared,
+            is_elsewhere: post.remote_author().is_some(),
             id: post.id,
             announced_at: post.at,
             organiser: post.author(),

@@ -11,6 +11,7 @@ mod notice;
 mod record;
 pub mod routes;
 mod scheduling;
+mod sharing;
 mod signers;
 mod signing;
 mod views;
@@ -32,6 +33,7 @@ pub use record::{MeetingRecord, Minutes, Office, Signature, imported_details};
 pub use scheduling::{
     MAX_DISTANCE, MAX_MINUTES, MAX_REASON, call, cancel, change, send_notice_again,
 };
+pub(crate) use sharing::{details_to_share, received_details};
 pub use signers::{SignerChoices, attendee_names, signer_choices, signer_names};
 pub use signing::{ToSign, add_signature, sign, to_sign, unsigned};
 pub use views::{minutes_file, page, show};

@@ -106,18 +106,24 @@ impl MeetingRecord {
 
     /// Doesn't check who is asking.
     pub(super) async fn load(cx: Context<'_>, group: &Group, meeting: i64) -> Result<Self, Error> {
+        let posts = Posts(cx.db).thread(group, &meeting.to_string()).await?;
+        Ok(Self::of(meeting, posts))
+    }
+
+    /// `posts` are those of the meeting's thread, oldest first.
+    pub(super) fn of(meeting: i64, posts: Vec<Post>) -> Self {
         let mut record = Self {
             meeting,
             ..Self::default()
         };
-        for post in Posts(cx.db).thread(group, &meeting.to_string()).await? {
+        for post in posts {
             if post.kind == Kind::Meeting
                 && let Ok(entry) = serde_json::from_str(&post.details)
             {
                 record.apply(post, entry);
             }
         }
-        Ok(record)
+        record
     }
 
     fn apply(&mut self, post: Post, entry: Entry) {
@@ -214,7 +220,8 @@ impl MeetingRecord {
 
     /// Returns the items in order. Every motion for the meeting is among them, and comes last until an editor places it.
     pub fn agenda<'g>(&self, group: &'g Group, meeting: &Meeting) -> Vec<AgendaEntry<'g>> {
-        let mut agenda = Vec::from_iter(self.agenda.iter().filter_map(|item| item.resolve(group)));
+        let items = self.agenda.iter().chain(&meeting.plan.agenda);
+        let mut agenda = Vec::from_iter(items.filter_map(|item| item.resolve(group)));
         for motion in meeting.motions(group) {
             let entry = AgendaEntry::new(Subject::Proposal(motion));
             if agenda.iter().all(|listed| listed.key() != entry.key()) {

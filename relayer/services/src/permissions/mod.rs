@@ -15,7 +15,7 @@ use crate::context::Context;
 use crate::error::Error;
 
 impl Operation {
-    /// Whether members can perform it in a joint group on another site. Polls, meetings and logos stay there.
+    /// Whether members can perform it in a joint group on another site. Its logo is changed only there.
     const fn crosses_sites(self) -> bool {
         matches!(
             self,
@@ -24,6 +24,9 @@ impl Operation {
                 | Self::ReadBooks
                 | Self::ReadDiscussion
                 | Self::Comment
+                | Self::AskOrAnswerPoll
+                | Self::CallMeeting
+                | Self::SignMinutes
         )
     }
 }

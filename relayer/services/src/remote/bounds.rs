@@ -9,7 +9,7 @@ const MAX_NUMBER: u64 = 1 << 49;
 /// For fields with 32 bits.
 const MAX_COUNT: u64 = 1 << 24;
 /// The end of the year 9999, in Unix seconds.
-const MAX_TIME: u64 = 253_402_300_799;
+pub(super) const MAX_TIME: u64 = 253_402_300_799;
 /// The amounts that fit in one link's items add up to less than `u128::MAX`.
 const MAX_AMOUNT_DIGITS: usize = 30;
 

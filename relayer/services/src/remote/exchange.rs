@@ -1,6 +1,7 @@
 //! The web app's end of each link: it sends the shared items, and stores the partner's.
 
 use std::collections::HashMap;
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;
 
 use async_trait::async_trait;
@@ -121,10 +122,28 @@ impl Exchange {
             let (posts, length, marks): (i64, i64, i64) =
                 query.fetch_one(self.db.readers()).await?;
             counts.extend([posts, length, marks]);
+            counts.push(self.edits(group.address()).await?);
         }
         let profiles = self.registers.profiles();
         counts.push(profiles.values().map(|profile| profile.version).sum());
         Ok(counts)
+    }
+
+    /// Returns a hash of a group's polls, answers and meetings, which can change without changing their length.
+    async fn edits(&self, group: &str) -> sqlx::Result<i64> {
+        let query = sqlx::query_scalar(
+            "SELECT details FROM posts WHERE grp = $1 AND kind IN ('poll', 'meeting') ORDER BY id",
+        );
+        let details: Vec<String> = query.bind(group).fetch_all(self.db.readers()).await?;
+        let query = sqlx::query_as(
+            "SELECT count(*), CAST(coalesce(sum(answers.at), 0) AS BIGINT), \
+             CAST(coalesce(sum(choice * (answers.seat + poll)), 0) AS BIGINT) \
+             FROM answers JOIN posts ON id = poll WHERE grp = $1",
+        );
+        let answers: (i64, i64, i64) = query.bind(group).fetch_one(self.db.readers()).await?;
+        let mut hasher = DefaultHasher::new();
+        (details, answers).hash(&mut hasher);
+        Ok(hasher.finish().cast_signed())
     }
 }
 

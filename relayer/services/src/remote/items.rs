@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 
 use crate::discussion::Kind;
 
-/// The largest item, in bytes of JSON. The largest receipt fits.
+/// The largest item, in bytes of JSON. The largest file fits.
 pub(super) const MAX_ITEM_BYTES: usize = 4_000_000;
 pub(super) const POST_KEY: &str = "post/";
 pub(super) const TEXT_KEY: &str = "text/";
@@ -104,6 +104,12 @@ pub(super) struct SharedPost {
     /// The key of the post that this one replies to.
     pub(super) reply_to: Option<String>,
     pub(super) author: SharedAuthor,
+    /// A poll's choices, a group's answers, a meeting's plan, or a file's size and hash.
+    #[serde(default, skip_serializing_if = "Value::is_null")]
+    pub(super) details: Value,
+    /// A file's bytes, in base64. A site that had no room for them passes the post on without them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) content: Option<String>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -112,6 +118,8 @@ pub(super) enum Thread {
     Named(String),
     /// The replies to the post with this key.
     Under(String),
+    /// The answers to the poll with this key. The post has those of all members of its author's group.
+    Answers(String),
 }
 
 #[derive(Serialize, Deserialize)]

@@ -1,15 +1,18 @@
 //! Groups on other sites, as this site's members see them.
 //!
 //! Statements carry only hashes and references. Each site therefore also shares a set of items with its
-//! partner: summaries of groups and proposals, private texts, and comments. [`Copies`] turns the summaries into read-only
+//! partner: summaries of groups and proposals, private texts, and posts. [`Copies`] turns the summaries into read-only
 //! groups in the model, so that pages, mail and the inbox treat them like any other group.
 
 mod acts;
 mod addresses;
+mod answers;
+mod authors;
 mod bounds;
 mod copies;
 mod copy;
 mod deletion;
+mod details;
 mod exchange;
 mod items;
 mod marks;
@@ -28,5 +31,6 @@ pub(crate) use deletion::delete_link_data;
 pub use exchange::Exchange;
 pub use status::{
     Delivery, LinkNews, Sending, SendingKind, awaits_content, delivery, has_page, held_by,
-    is_relayed, last_heard, news, require_content, sendings, site_of, spans_sites,
+    is_overseen_copy, is_relayed, last_heard, news, require_content, sendings, site_of,
+    spans_sites,
 };

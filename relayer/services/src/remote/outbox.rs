@@ -10,10 +10,11 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use folkmoot_protocol::links::{AttachmentPage, MAX_ATTACHMENT_BYTES};
 
+use super::authors::Authors;
 use super::items::{MAX_ITEM_BYTES, POST_KEY, Piece, TEXT_KEY, from_json};
 use super::scope::Scope;
 use super::texts::TextToSend;
-use super::{marks, posts, summary, texts};
+use super::{details, marks, posts, summary, texts};
 use crate::database::Database;
 use crate::register::Registers;
 use crate::secret::id_of;
@@ -29,6 +30,8 @@ const LAST_VERSION: &str = "last-";
 enum Source {
     Json(String),
     Text(TextToSend),
+    /// A post's JSON without its file, and its ID.
+    File(String, i64),
 }
 
 /// Everything that a link's partner should have.
@@ -70,9 +73,18 @@ impl Outbox {
         for (key, json) in marks::to_send(db, scope).await? {
             outbox.add(key, "mark".to_owned(), Source::Json(json));
         }
+        let authors = Authors {
+            db,
+            registers,
+            scope,
+        };
         for group in posts::groups(scope) {
-            for post in posts::to_send(db, registers, scope, group).await? {
-                outbox.add(post.key, post.hash, Source::Json(post.json));
+            for post in posts::to_send(authors, group).await? {
+                let source = match post.file {
+                    Some(id) => Source::File(post.json, id),
+                    None => Source::Json(post.json),
+                };
+                outbox.add(post.key, post.hash, source);
             }
         }
         Ok(outbox)
@@ -139,6 +151,7 @@ impl Outbox {
         let json = match self.sources.get(key) {
             Some(Source::Json(json)) => Some(json.clone()),
             Some(Source::Text(text)) => text.load(db).await?,
+            Some(Source::File(json, id)) => details::with_file(db, json, *id).await?,
             None => None,
         };
         Ok(json.filter(|json| json.len() <= MAX_ITEM_BYTES))

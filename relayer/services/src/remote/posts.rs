@@ -1,27 +1,37 @@
-//! Shares the comments and sharing rounds that members write for all partners, with their authors' names.
+//! Shares the comments, polls, meetings and files that members post for all partners, with their authors' names.
 //!
 //! A received post is stored like any other. Its author's name is in its details, so erasing the post erases the name.
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 
 use folkmoot_api::limits::MAX_NAME;
 use folkmoot_api::msg::LinkSide;
 use folkmoot_journal::Group;
 use folkmoot_protocol::links::proxy::limits::MAX_CLOCK_SKEW;
-use folkmoot_rules::SeatId;
 use serde_json::json;
 use sqlx::AnyConnection;
 
 use super::addresses::local_address;
-use super::items::{Item, POST_KEY, Place, SharedAuthor, SharedPost, Thread, to_json};
+use super::answers;
+use super::authors::Authors;
+use super::details::{self, Checked};
+use super::items::{Item, POST_KEY, Place, SharedPost, Thread, to_json};
 use super::scope::Scope;
 use crate::database::Database;
-use crate::discussion::{Kind, Post, anchors};
-use crate::register::Registers;
+use crate::discussion::files::FileDetails;
+use crate::discussion::polls::{answered_poll, answers_thread};
+use crate::discussion::{Kind, Post, SHARED_MEETINGS, anchors, documents};
 use crate::secret::id_of;
 
 /// The threads whose posts start a thread of their own, each with the kind of post that is shared.
-const TOPIC_THREADS: [(&str, Kind); 2] = [("topics", Kind::Round), ("threads", Kind::Remark)];
+const TOPIC_THREADS: [(&str, Kind); 3] = [
+    ("topics", Kind::Round),
+    ("threads", Kind::Remark),
+    (POLLS, Kind::Poll),
+];
+/// The other threads that a joint group's partners share.
+const LIST_THREADS: [(&str, Kind); 2] = [("meetings", Kind::Meeting), ("documents", Kind::File)];
+const POLLS: &str = "polls";
 /// In bytes.
 const MAX_TEXT: usize = 32_000;
 /// In bytes. An opening has a time and a hash.
@@ -34,6 +44,8 @@ pub(super) struct PostToSend {
     pub(super) json: String,
     /// Covers the posts that this one depends on, so that it is always sent after them.
     pub(super) hash: String,
+    /// The ID of a file's post. Its bytes aren't in `json`, and are read only when it is sent.
+    pub(super) file: Option<i64>,
 }
 
 /// Returns the groups whose discussion crosses the link. An oversight group's own discussion doesn't.
@@ -54,68 +66,168 @@ fn own_key(post: &Post) -> String {
 fn is_shared(scope: &Scope<'_>, group: Option<&Group>, thread: &str, kind: Kind) -> bool {
     let is_membership = matches!(scope.proxy.side, LinkSide::Above | LinkSide::Below);
     let Some(number) = anchors::proposal_of(thread) else {
-        return is_membership && TOPIC_THREADS.contains(&(thread, kind));
+        let place = (thread, kind);
+        let is_for_partners = TOPIC_THREADS.contains(&place) || LIST_THREADS.contains(&place);
+        return (is_membership && is_for_partners) || place == (SHARED_MEETINGS, Kind::Meeting);
     };
     let is_reviewed = || {
         let found = group.and_then(|group| Some((group, group.proposal(number)?)));
         found.is_some_and(|(group, proposal)| scope.shares_proposal(group, proposal))
     };
-    kind == Kind::Remark && (scope.proxy.side != LinkSide::Reviewed || is_reviewed())
+    matches!(kind, Kind::Remark | Kind::File)
+        && (scope.proxy.side != LinkSide::Reviewed || is_reviewed())
 }
 
-/// Returns the posts of one group that the partner didn't send, oldest first.
-pub(super) async fn to_send(
-    db: &Database,
-    registers: &Registers,
-    scope: &Scope<'_>,
-    group: &Group,
-) -> sqlx::Result<Vec<PostToSend>> {
-    let query = sqlx::query_as(
-        "SELECT * FROM posts WHERE grp = $1 AND joint_since != 0 AND at < $2 AND kind IN ('remark', 'round', 'share') ORDER BY id",
-    );
-    let query = query.bind(group.address()).bind(scope.until.cast_signed());
-    let posts: Vec<Post> = query.fetch_all(db.readers()).await?;
-    let origins = origins(db, group).await?;
-    // The key and the hash of each shared post.
-    let mut shared = HashMap::<i64, (String, String)>::new();
-    let mut numbers = HashMap::new();
+/// Returns the posts of one group that the partner didn't send, oldest first, and then this site's answers to its polls.
+pub(super) async fn to_send(authors: Authors<'_>, group: &Group) -> sqlx::Result<Vec<PostToSend>> {
+    let Authors { db, scope, .. } = authors;
+    let (posts, entries) = load(db, scope, group).await?;
+    let mut sender = Sender {
+        authors,
+        group,
+        origins: origins(db, group).await?,
+        entries,
+        shared: HashMap::new(),
+        polls: BTreeMap::new(),
+        numbers: HashMap::new(),
+    };
     let mut all = Vec::new();
     for post in posts {
-        let topic = post.thread.parse::<i64>().ok();
-        let topic = topic.and_then(|id| shared.get(&id)).cloned();
-        let is_in_scope = topic.is_some() || is_shared(scope, Some(group), &post.thread, post.kind);
-        if !is_in_scope || !post.belongs_to(group) {
-            continue;
+        all.extend(sender.next(post).await?);
+    }
+    if scope.is_former() {
+        return Ok(all);
+    }
+    for (id, poll) in &sender.polls {
+        let parent = &sender.shared[id];
+        for (key, post) in answers::to_send(authors, group, poll, &parent.0).await? {
+            let json = to_json(&Item::Post(Box::new(post)));
+            all.push(PostToSend {
+                key,
+                hash: id_of(&to_json(&(&json, parent))),
+                json,
+                file: None,
+            });
         }
-        let origin = origins.get(&post.id);
+    }
+    Ok(all)
+}
+
+/// Returns the posts that were written for all partners, and by each meeting's ID the posts of its thread.
+async fn load(
+    db: &Database,
+    scope: &Scope<'_>,
+    group: &Group,
+) -> sqlx::Result<(Vec<Post>, HashMap<i64, Vec<Post>>)> {
+    let query = sqlx::query_as(
+        "SELECT * FROM posts WHERE grp = $1 AND (joint_since != 0 OR kind = 'meeting') AND at < $2 AND kind != 'draft' ORDER BY id",
+    );
+    let query = query.bind(group.address()).bind(scope.until.cast_signed());
+    let all: Vec<Post> = query.fetch_all(db.readers()).await?;
+    let mut posts = Vec::new();
+    let mut entries = HashMap::<i64, Vec<Post>>::new();
+    for post in all.into_iter().filter(|post| post.belongs_to(group)) {
+        match post.thread.parse::<i64>() {
+            Ok(id) if post.kind == Kind::Meeting => entries.entry(id).or_default().push(post),
+            _ if post.joint_since != 0 => posts.push(post),
+            _ => {}
+        }
+    }
+    Ok((posts, entries))
+}
+
+/// Goes through one group's posts in order.
+struct Sender<'a> {
+    authors: Authors<'a>,
+    group: &'a Group,
+    origins: HashMap<i64, (String, String)>,
+    /// The posts of each meeting's thread.
+    entries: HashMap<i64, Vec<Post>>,
+    /// The key and the hash of each shared post.
+    shared: HashMap<i64, (String, String)>,
+    /// The shared polls that haven't been deleted.
+    polls: BTreeMap<i64, Post>,
+    /// The ID of each author's first post, by her group, seat and admission.
+    numbers: HashMap<(String, u32, i64), i64>,
+}
+
+impl Sender<'_> {
+    /// Returns a post's thread with the hash of the post that it depends on, or `None` if the thread isn't shared.
+    fn thread_of(&self, post: &Post) -> Option<(Thread, String)> {
+        if let Some(poll) = answered_poll(&post.thread) {
+            let (key, hash) = self
+                .shared
+                .get(&poll)
+                .filter(|_| self.polls.contains_key(&poll))?;
+            return Some((Thread::Answers(key.clone()), hash.clone()));
+        }
+        if let Ok(topic) = post.thread.parse::<i64>() {
+            let (key, hash) = self.shared.get(&topic)?;
+            return Some((Thread::Under(key.clone()), hash.clone()));
+        }
+        let is_in_scope = is_shared(
+            self.authors.scope,
+            Some(self.group),
+            &post.thread,
+            post.kind,
+        );
+        is_in_scope.then(|| (Thread::Named(post.thread.clone()), String::new()))
+    }
+
+    async fn next(&mut self, post: Post) -> sqlx::Result<Option<PostToSend>> {
+        let scope = self.authors.scope;
+        let Some((thread, topic_hash)) = self.thread_of(&post) else {
+            return Ok(None);
+        };
+        let origin = self.origins.get(&post.id);
         let key = origin.map_or_else(|| own_key(&post), |(key, _)| key.clone());
+        let is_partners = origin.is_some_and(|(_, proxy)| proxy == scope.proxy.address());
         let author = (post.home.clone(), post.seat, post.seat_since);
-        let first_id = *numbers.entry(author).or_insert(post.id);
-        if post.text.is_empty() || origin.is_some_and(|(_, proxy)| proxy == scope.proxy.address()) {
-            shared.insert(post.id, (key, String::new()));
-            continue;
+        let first_id = *self.numbers.entry(author).or_insert(post.id);
+        if post.text.is_empty() {
+            self.shared.insert(post.id, (key, String::new()));
+            return Ok(None);
         }
-        let parent = post.reply_to().and_then(|id| shared.get(&id)).cloned();
+        let entries = self.entries.remove(&post.id).unwrap_or_default();
+        // Meetings and answers keep changing, and a former partner must not learn how.
+        let is_answers = matches!(thread, Thread::Answers(_));
+        let is_withheld = scope.is_former() && (is_answers || post.kind == Kind::Meeting);
+        let details = details::to_send(self.group, &post, entries);
+        let Some(details) = details.filter(|_| !is_withheld) else {
+            return Ok(None);
+        };
+        if post.kind == Kind::Poll && !is_answers {
+            self.polls.insert(post.id, post.clone());
+        }
+        if is_partners {
+            self.shared.insert(post.id, (key, String::new()));
+            return Ok(None);
+        }
+        let parent = post.reply_to().and_then(|id| self.shared.get(&id)).cloned();
+        let author = self.authors.of_post(&post, first_id).await?;
         let json = to_json(&Item::Post(Box::new(SharedPost {
-            author: author_of(db, registers, scope, &post, first_id).await?,
-            group: scope.place(group),
+            author,
+            group: scope.place(self.group),
             is_announcement: post.is_announcement(),
-            thread: match &topic {
-                Some((key, _)) => Thread::Under(key.clone()),
-                None => Thread::Named(post.thread),
-            },
+            thread,
             opening: post.opening,
             founded_at: post.joint_since,
             kind: post.kind,
             at: post.at,
             text: post.text,
             reply_to: parent.as_ref().map(|(key, _)| key.clone()),
+            details,
+            content: None,
         })));
-        let hash = id_of(&to_json(&(&json, topic, parent)));
-        shared.insert(post.id, (key.clone(), hash.clone()));
-        all.push(PostToSend { key, json, hash });
+        let hash = id_of(&to_json(&(&json, topic_hash, parent)));
+        self.shared.insert(post.id, (key.clone(), hash.clone()));
+        Ok(Some(PostToSend {
+            key,
+            json,
+            hash,
+            file: (post.kind == Kind::File).then_some(post.id),
+        }))
     }
-    Ok(all)
 }
 
 /// Returns the key and the link of each post in a group that came from another site.
@@ -129,42 +241,6 @@ async fn origins(db: &Database, group: &Group) -> sqlx::Result<HashMap<i64, (Str
         .into_iter()
         .map(|(id, key, proxy)| (id, (key, proxy)))
         .collect())
-}
-
-async fn author_of(
-    db: &Database,
-    registers: &Registers,
-    scope: &Scope<'_>,
-    post: &Post,
-    first_id: i64,
-) -> sqlx::Result<SharedAuthor> {
-    let address = if post.home.is_empty() {
-        &post.group
-    } else {
-        &post.home
-    };
-    if let Some(name) = post.remote_author() {
-        return Ok(SharedAuthor {
-            group: address.clone(),
-            number: post.seat,
-            name,
-        });
-    }
-    let seat = SeatId(post.seat);
-    let member = scope.chain.group(address).and_then(|home| {
-        let handover = home.successions().get(&seat).map(|handover| handover.at);
-        let is_same_person = anchors::is_same_seat(home, seat, post.seat_since)
-            && handover.is_none_or(|at| at <= post.at);
-        home.state.seats.get(seat).filter(|_| is_same_person)
-    });
-    let register = registers.load(db, address).await?;
-    Ok(SharedAuthor {
-        group: address.clone(),
-        number: u32::try_from(first_id).unwrap_or(u32::MAX),
-        name: member
-            .map_or("", |member| register.name(&member.name))
-            .to_owned(),
-    })
 }
 
 /// Finds a post in a group by its key, and returns its ID and its thread.
@@ -230,12 +306,18 @@ async fn thread_of(
             is_allowed.then(|| thread.clone())
         }
         Thread::Under(key) => {
-            let is_reply = matches!(post.kind, Kind::Remark | Kind::Share);
+            let is_reply = matches!(post.kind, Kind::Remark | Kind::Share | Kind::File);
             let topic = find(db, group, key).await?.filter(|(_, thread)| {
                 let mut topics = TOPIC_THREADS.iter();
                 topics.any(|(name, kind)| name == thread && is_shared(scope, None, name, *kind))
             });
             topic.filter(|_| is_reply).map(|(id, _)| id.to_string())
+        }
+        Thread::Answers(key) => {
+            let is_allowed = is_shared(scope, None, POLLS, post.kind);
+            let poll = find(db, group, key).await?;
+            let poll = poll.filter(|(_, thread)| is_allowed && thread == POLLS);
+            poll.map(|(id, _)| answers_thread(id))
         }
     })
 }
@@ -262,7 +344,13 @@ pub(super) async fn store(
     let Some(thread) = thread_of(db, scope, &group, post).await? else {
         return Ok(None);
     };
-    let mut details = json!({ "author": post.author.name });
+    let Some(stored) = stored_details(db, known, &group, &thread, post.kind).await? else {
+        return Ok(None);
+    };
+    let Some(Checked { mut details, file }) = details::check(post, &stored) else {
+        return Ok(None);
+    };
+    details["author"] = post.author.name.as_str().into();
     if post.is_announcement {
         details["is_announcement"] = true.into();
     }
@@ -272,12 +360,51 @@ pub(super) async fn store(
     {
         details["reply_to"] = parent.into();
     }
-    if let Some(id) = known {
-        let update = sqlx::query("UPDATE posts SET text = $2, details = $3 WHERE id = $1");
-        let update = update.bind(id).bind(&post.text).bind(details.to_string());
-        update.execute(db).await?;
-        return Ok(known);
+    let id = match known {
+        Some(id) => {
+            let update = sqlx::query("UPDATE posts SET text = $2, details = $3 WHERE id = $1");
+            let update = update.bind(id).bind(&post.text).bind(details.to_string());
+            update.execute(&mut *db).await?;
+            known
+        }
+        None => insert(db, scope, post, [group, thread, home], details.to_string()).await?,
+    };
+    if let Some((id, file)) = id.zip(file) {
+        let insert =
+            sqlx::query("INSERT INTO files (post, content) VALUES ($1, $2) ON CONFLICT DO NOTHING");
+        insert.bind(id).bind(file).execute(db).await?;
     }
+    Ok(id)
+}
+
+/// Returns the details of the post that an item replaces, which are empty if there is none. Returns `None` if that post
+/// is of another kind, or somewhere else.
+async fn stored_details(
+    db: &mut AnyConnection,
+    known: Option<i64>,
+    group: &str,
+    thread: &str,
+    kind: Kind,
+) -> sqlx::Result<Option<String>> {
+    let Some(id) = known else {
+        return Ok(Some(String::new()));
+    };
+    let query = sqlx::query_as("SELECT * FROM posts WHERE id = $1 AND grp = $2 AND thread = $3");
+    let query = query.bind(id).bind(group).bind(thread);
+    let stored: Option<Post> = query.fetch_optional(db).await?;
+    Ok(stored
+        .filter(|post| post.kind == kind)
+        .map(|post| post.details))
+}
+
+/// The addresses and the thread are this site's.
+async fn insert(
+    db: &mut AnyConnection,
+    scope: &Scope<'_>,
+    post: &SharedPost,
+    [group, thread, home]: [String; 3],
+    details: String,
+) -> sqlx::Result<Option<i64>> {
     let insert = sqlx::query_scalar(
         "INSERT INTO posts (grp, thread, seat, wallet, at, text, details, kind, seat_since, opening, home, joint_since) \
          VALUES ($1, $2, $3, '', $4, $5, $6, $7, $8, $9, $10, $11) ON CONFLICT DO NOTHING RETURNING id",
@@ -289,7 +416,7 @@ pub(super) async fn store(
         .bind(i64::from(post.author.number))
         .bind(post.at.min(latest).cast_signed())
         .bind(&post.text)
-        .bind(details.to_string())
+        .bind(details)
         .bind(json!(post.kind).as_str().unwrap_or_default().to_owned())
         .bind(NO_ADMISSION)
         .bind(&post.opening)
@@ -300,7 +427,19 @@ pub(super) async fn store(
     Ok(inserted.pop())
 }
 
-pub(super) async fn erase(db: &mut AnyConnection, id: i64) -> sqlx::Result<()> {
-    let erase = sqlx::query("UPDATE posts SET text = '', details = '' WHERE id = $1");
-    erase.bind(id).execute(db).await.map(drop)
+/// A document that the group has adopted stays, without its author's name.
+pub(super) async fn erase(db: &mut AnyConnection, scope: &Scope<'_>, id: i64) -> sqlx::Result<()> {
+    let query = sqlx::query_as("SELECT * FROM posts WHERE id = $1");
+    let post: Option<Post> = query.bind(id).fetch_optional(&mut *db).await?;
+    let record = post.filter(|post| documents::is_record_in(scope.chain, post));
+    let erase = match record.as_ref().and_then(FileDetails::of) {
+        Some(file) => {
+            let mut details = json!(file);
+            details["author"] = "".into();
+            let update = sqlx::query("UPDATE posts SET details = $2 WHERE id = $1");
+            update.bind(id).bind(details.to_string())
+        }
+        None => sqlx::query("UPDATE posts SET text = '', details = '' WHERE id = $1").bind(id),
+    };
+    erase.execute(db).await.map(drop)
 }

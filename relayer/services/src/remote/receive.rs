@@ -13,7 +13,7 @@ use crate::register::TextKind;
 
 /// The most that one link can store, in bytes.
 const MAX_LINK_BYTES: i64 = 50_000_000;
-/// Receipts stop earlier, so that they never keep a proposal from arriving.
+/// Files stop earlier, so that they never keep a proposal from arriving.
 const MAX_BYTES_WITH_FILES: i64 = 40_000_000;
 /// What a row takes besides its item, roughly, in bytes.
 const ROW_OVERHEAD: i64 = 200;
@@ -166,12 +166,20 @@ impl Receiver<'_> {
     }
 
     async fn store(&mut self, key: &str, json: String) -> sqlx::Result<()> {
-        let Some(item) = from_json::<Item>(&json).filter(|_| is_key(key)) else {
+        let Some(mut item) = from_json::<Item>(&json).filter(|_| is_key(key)) else {
             self.skipped += 1;
             return Ok(());
         };
         let earlier = self.stored(key).await?.unwrap_or_default();
-        let bytes = (json.len() as u64).cast_signed() + ROW_OVERHEAD;
+        let mut bytes = (json.len() as u64).cast_signed() + ROW_OVERHEAD;
+        // Members still see a file's post if there is no room for its bytes, and are told so when they download it.
+        if let Item::Post(post) = &mut item
+            && bytes > earlier.bytes
+            && self.bytes - earlier.bytes + bytes > MAX_BYTES_WITH_FILES
+            && let Some(content) = post.content.take()
+        {
+            bytes -= (content.len() as u64).cast_signed();
+        }
         let total = self.bytes - earlier.bytes + bytes;
         let limit = match &item {
             Item::Text(text) if text.kind == TextKind::File.as_str() => MAX_BYTES_WITH_FILES,
@@ -252,7 +260,7 @@ impl Receiver<'_> {
         if is_summary(key) {
             self.has_changed_copies = true;
         } else if stored.post > 0 {
-            posts::erase(self.db, stored.post).await?;
+            posts::erase(self.db, self.scope, stored.post).await?;
             self.has_erased = true;
         } else if key.starts_with(TEXT_KEY) && !stored.body.is_empty() {
             texts::erase(self.db, &stored.body, key).await?;

@@ -52,16 +52,21 @@ pub fn has_page(chain: &Model, group: &Group, section: &str) -> bool {
     let Some(remote) = group.remote() else {
         return true;
     };
-    let is_joint = chain
-        .proxy(&remote.proxy)
-        .is_some_and(|proxy| proxy.side == LinkSide::Below);
+    let side = chain.proxy(&remote.proxy).map(|proxy| proxy.side);
+    let is_joint = side == Some(LinkSide::Below);
     match section {
         "" | "proposals" | "charter" | "feed.atom" | "calendar.ics" => true,
-        "seats" | "treasury" | "books" | "report" | "payments" | "propose" | "talk" | "threads" => {
-            is_joint
-        }
+        "treasury" | "meetings" => is_joint || is_overseen_copy(chain, group),
+        "seats" | "books" | "report" | "payments" | "propose" | "talk" | "threads" | "polls"
+        | "documents" => is_joint,
         _ => false,
     }
+}
+
+/// Whether a group is a team on another site that one of this site's groups oversees.
+pub fn is_overseen_copy(chain: &Model, group: &Group) -> bool {
+    let proxy = chain.proxy(group.address());
+    proxy.is_some_and(|proxy| proxy.side == LinkSide::House)
 }
 
 /// Returns how many seconds ago this site last heard from the site through which a copy comes.

@@ -10,6 +10,7 @@ use folkmoot_rules::Electorate;
 use super::addresses::long_words;
 use super::items::{GroupSummary, Item, ProposalSummary, Relayed, to_json};
 use super::scope::Scope;
+use crate::books::ENTRY;
 use crate::group_names::founded_at;
 use crate::membership::group_in_seat;
 use crate::register::{Privacy, Registers};
@@ -50,6 +51,8 @@ pub(super) fn summarise(scope: &Scope<'_>, registers: &Registers) -> Vec<Summary
             let others = others.filter(|other| is_within_reach(group, other));
             named.extend(others.map(|other| (other.address(), other)));
             all.push(books_summary(group, books, true));
+        } else if scope.proxy.side == LinkSide::Reviewed {
+            all.push(books_summary(group, amounts(group, scope.until), false));
         }
     }
     let partners = partners(scope);
@@ -299,6 +302,23 @@ fn whole_books(group: &Group, until: u64) -> BooksHistory {
         entries: Vec::from_iter(entries.take_while(|entry| entry.at <= until).cloned()),
         holder_changes: Vec::from_iter(changes.take_while(|change| change.at <= until).cloned()),
         shares_requested_height: history.shares_requested_height(),
+    }
+}
+
+/// Returns a team's ledger for its overseers, without payers, payees and descriptions, which can name members.
+fn amounts(team: &Group, until: u64) -> BooksHistory {
+    let movements = team.history.movements.iter();
+    let movements = movements.take_while(|movement| movement.at <= until);
+    // With another cause, the overseers' site would show a payment as waiting for a transfer that it never hears of.
+    let movements = movements.map(|movement| Movement {
+        tx: None,
+        other: String::new(),
+        cause: ENTRY.to_owned(),
+        ..movement.clone()
+    });
+    BooksHistory {
+        movements: movements.collect(),
+        ..BooksHistory::default()
     }
 }
 

@@ -194,6 +194,7 @@ oversight-needs-team = Reviews start only when the team has agreed, and has adde
 oversight-summary-oversee = Agree to oversee { $group }
 oversight-summary-appoint = Ask { $group } to be the oversight group
 oversight-response-time = The oversight group's own votes on a review take at most { $time }.
+oversight-ended-unanswered = The link with { $group } ended before that group had answered, so this decision has lapsed. To go ahead with it, propose it again.
 oversight-skipped = { $group } doesn't oversee this group now, so its reviews are skipped.
 oversight-reviews-if-passed = A decision that passes goes to { $group } for review.
 oversight-goes-ahead = It then goes ahead, unless { $group } votes to stop it.

@@ -194,6 +194,7 @@ oversight-needs-team = Las revisiones solo empiezan cuando el equipo ha aceptado
 oversight-summary-oversee = Aceptar supervisar a { $group }
 oversight-summary-appoint = Pedir a { $group } que sea el grupo de supervisión
 oversight-response-time = Las votaciones del grupo de supervisión sobre una revisión duran como mucho { $time }.
+oversight-ended-unanswered = El vínculo con { $group } terminó antes de que ese grupo respondiera, así que esta decisión ha caducado. Para seguir adelante, vuelve a proponerla.
 oversight-skipped = { $group } no supervisa ahora a este grupo, así que sus revisiones se omiten.
 oversight-reviews-if-passed = Una decisión aprobada pasa a { $group } para su revisión.
 oversight-goes-ahead = Después sigue adelante, salvo que { $group } vote detenerla.

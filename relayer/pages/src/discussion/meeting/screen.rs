@@ -5,6 +5,7 @@ use folkmoot_journal::Group;
 use folkmoot_services::discussion::{Author, SHARED_MEETINGS, sharing_groups};
 use folkmoot_services::meetings::routes::NewMinutes;
 use folkmoot_services::meetings::{self, MAX_NOTES, Meeting, MeetingRecord, Office};
+use folkmoot_services::remote::spans_sites;
 use folkmoot_words::say;
 
 use super::agenda::{Agenda, AgendaForms};
@@ -32,7 +33,8 @@ struct Screen<'a> {
     when: String,
     link: Text,
     remarks: Vec<String>,
-    is_cancelled: bool,
+    /// False for a cancelled meeting, and for one whose minutes are kept on another site.
+    takes_minutes: bool,
     has_notice: bool,
     has_open_votes: bool,
     agenda: Live,
@@ -97,7 +99,7 @@ pub(crate) async fn show(req: &RequestContext) -> Reply {
         when: Vec::from_iter([req.when(meeting.at).text].into_iter().chain(place)).join(" · "),
         link: Text::uri(&meeting.link),
         remarks: remarks(req, group, &meeting),
-        is_cancelled: meeting.is_cancelled,
+        takes_minutes: !meeting.is_cancelled && !meeting.is_elsewhere,
         has_notice: !meeting.is_entered_afterwards(),
         has_open_votes,
         agenda,
@@ -139,8 +141,20 @@ fn remarks(req: &RequestContext, group: &Group, meeting: &Meeting) -> Vec<String
             .is_entered_afterwards()
             .then(|| req.t("meeting-entered-afterwards")),
         meeting.is_shared.then(|| meeting_groups(req, group)),
+        across_sites(req, group, meeting),
     ];
     remarks.into_iter().flatten().collect()
+}
+
+/// Says which site keeps the attendance and the minutes, if members of several sites are invited.
+fn across_sites(req: &RequestContext, group: &Group, meeting: &Meeting) -> Option<String> {
+    if meeting.is_elsewhere {
+        return Some(req.t("problem-meeting-elsewhere"));
+    }
+    let overseers = sharing_groups(&req.chain, group, SHARED_MEETINGS);
+    let has_remote_guests =
+        meeting.is_shared && overseers.iter().any(|guest| guest.remote().is_some());
+    (has_remote_guests || spans_sites(&req.chain, group)).then(|| req.t("remote-meeting-here"))
 }
 
 fn motions(req: &RequestContext, group: &Group, meeting: &Meeting) -> Option<Motions> {

@@ -3,6 +3,7 @@
 use askama::Template;
 use folkmoot_api::charter::LaterStage;
 use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::Status;
 use folkmoot_services::oversight::is_linked;
 use folkmoot_words::say;
 
@@ -51,7 +52,11 @@ impl<'a> Aftermath<'a> {
                 });
                 let name = req.group_link(&refer.house).text;
                 let is_skipped = review.is_none() && !is_linked(group, &refer.house);
+                let was_held = view.status == Status::Lapsed && stage.begun.is_some();
                 let key = match &review {
+                    _ if was_held && !is_linked(group, &refer.house) => {
+                        "oversight-ended-unanswered"
+                    }
                     Some(_) => "reviewed-by",
                     None if is_skipped => "oversight-skipped",
                     None => "oversight-reviews-if-passed",

@@ -120,6 +120,9 @@ fn banner(
     };
     let is_seated = status == Status::Executed && status::election(proposal).is_some();
     let text = match view.outcome == Outcome::Passed && status != Status::Passed && !is_seated {
+        true if status::has_lapsed_unreviewed(proposal) => {
+            format!("{outcome} · {}", req.t("status-unreviewed"))
+        }
         true => format!("{outcome} · {}", req.status(status).text),
         false => outcome,
     };

@@ -32,6 +32,13 @@ pub(super) fn of(
     };
     let past = past.map(|step| (Progress::Done, label(step.kind), when(step.at)));
     let mut steps: Vec<_> = past.chain(deadlines(req, group, proposal)).collect();
+    // The message that finds the link ended is recorded like the one that sent the decision.
+    if status::has_lapsed_unreviewed(proposal)
+        && let [.., (_, sent, _), (_, last, _)] = steps.as_mut_slice()
+        && sent == last
+    {
+        *last = req.t("step-unreviewed");
+    }
     steps.extend(is_unpaid.then(|| (Progress::Now, req.t("payment-transfer"), String::new())));
     if view.status.is_final() && view.status != Status::Passed {
         return Timeline(steps);

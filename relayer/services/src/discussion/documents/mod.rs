@@ -3,14 +3,13 @@
 pub mod routes;
 
 use folkmoot_api::action::Action;
-use folkmoot_journal::Group;
+use folkmoot_journal::{Group, Model};
 
 use self::routes::{DocumentContent, SharedDocument};
 use super::access::{read_post, read_thread};
 use super::authors::PartnerAuthors;
 use super::files::{self, DOCUMENTS, FileDetails, NewFile};
 use super::post::Post;
-use super::store::Posts;
 use crate::context::Context;
 use crate::error::Error;
 use crate::paging::{PageQuery, PageRequest, Paged};
@@ -55,8 +54,13 @@ pub async fn share(cx: Context<'_>, group: &Group, file: NewFile<'_>) -> Result<
 
 /// Whether a post is a document that its group has adopted, or is deciding on. Its author can't delete or erase that.
 pub fn is_group_record(cx: Context<'_>, post: &Post) -> bool {
+    is_record_in(cx.chain, post)
+}
+
+/// Like [`is_group_record`], without a caller.
+pub(crate) fn is_record_in(chain: &Model, post: &Post) -> bool {
     let file = FileDetails::of(post).filter(|_| post.thread == DOCUMENTS);
-    let Some((file, group)) = file.zip(cx.chain.group(&post.group)) else {
+    let Some((file, group)) = file.zip(chain.group(&post.group)) else {
         return false;
     };
     let is_adopting = |action: &Action| match action {
@@ -101,8 +105,8 @@ pub async fn content(cx: Context<'_>, group: &Group, id: i64) -> Result<Document
         return Err(Error::missing("no-such-path"));
     }
     Ok(DocumentContent {
+        content: files::content_of(cx, &post).await?.into(),
         name: post.text,
-        content: Posts(cx.db).content(id).await?.into(),
     })
 }
 

@@ -164,6 +164,7 @@ async fn open(
         closes_at,
         choices,
         imported_answers: Vec::new(),
+        author: None,
     };
     let details = json!(details).to_string();
     add_post(cx, group, POLLS, Kind::Poll, question, details).await

@@ -1,11 +1,13 @@
 //! Who can make which date.
 
 use folkmoot_journal::Group;
+use folkmoot_words::say;
 
 use super::poll::Poll;
 use crate::context::Context;
 use crate::discussion::authors::PartnerAuthors;
 use crate::error::Error;
+use crate::group_names::label;
 
 /// One member's answer to a poll for a date.
 pub struct Availability {
@@ -30,16 +32,28 @@ impl Poll {
         let mut named = Vec::from_iter(
             self.answers
                 .iter()
-                .filter(|answer| !answer.wallet.is_empty()),
+                .filter(|answer| !answer.wallet.is_empty() || !answer.remote_name.is_empty()),
         );
         named.sort_by(|one, other| one.author.cmp(&other.author));
         named.truncate(limit);
         let mut authors = PartnerAuthors::default();
         let mut found = Vec::new();
         for answer in named {
-            authors.add(cx, &answer.author, self.post.at).await?;
+            let home = cx.chain.group(&answer.author.home);
+            let name = match home.filter(|_| !answer.remote_name.is_empty()) {
+                Some(home) => say!(
+                    cx.words,
+                    "author-of-group",
+                    name = cx.words.foreign(&answer.remote_name),
+                    group = label(cx.chain, cx.words, home)
+                ),
+                None => {
+                    authors.add(cx, &answer.author, self.post.at).await?;
+                    authors.full_name(cx.words, group, &answer.author)
+                }
+            };
             found.push(Availability {
-                name: authors.full_name(cx.words, group, &answer.author),
+                name,
                 dates: self.details.chosen(answer.choice),
             });
         }

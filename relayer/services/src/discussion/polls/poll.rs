@@ -8,8 +8,10 @@ use folkmoot_rules::SeatId;
 use folkmoot_words::{Words, say};
 use serde::{Deserialize, Serialize};
 
+use super::received;
 use crate::books::member_name;
 use crate::context::Context;
+use crate::database::Database;
 use crate::discussion::access::{participant, read_post, read_thread};
 use crate::discussion::anchors;
 use crate::discussion::post::{Author, Kind, Post};
@@ -31,7 +33,10 @@ pub struct Details {
     pub is_election: bool,
     /// Each answer's stored choice, if it was given on another host or its author has erased it. Who answered isn't known.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub(super) imported_answers: Vec<u32>,
+    pub(crate) imported_answers: Vec<u32>,
+    /// The name that came with a poll from another site.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) author: Option<String>,
 }
 
 #[derive(Serialize, Deserialize, PartialEq, Eq)]
@@ -73,8 +78,28 @@ pub(crate) async fn counted_answers(
     poll: i64,
     closes_at: u64,
 ) -> Result<Vec<PollAnswer>, Error> {
-    let mut answers = Posts(cx.db).answers(cx.chain, group, poll).await?;
-    let asked = with_partners_at(cx.chain, group, closes_at);
+    let mut answers = local_answers(cx.db, cx.chain, group, poll, closes_at).await?;
+    let received = received::load(cx.db, group, poll).await?;
+    if !received.is_empty() {
+        let asked = with_partners_at(cx.chain, group, closes_at);
+        let remote = asked.iter().filter(|home| home.remote().is_some());
+        let homes = HashSet::<&str>::from_iter(remote.map(|home| home.address()));
+        let is_asked = |answer: &PollAnswer| homes.contains(answer.author.home.as_str());
+        answers.extend(received.into_iter().filter(is_asked));
+    }
+    Ok(answers)
+}
+
+/// Like [`counted_answers`], for this site's members only.
+pub(crate) async fn local_answers(
+    db: &Database,
+    chain: &Model,
+    group: &Group,
+    poll: i64,
+    closes_at: u64,
+) -> sqlx::Result<Vec<PollAnswer>> {
+    let mut answers = Posts(db).answers(chain, group, poll).await?;
+    let asked = with_partners_at(chain, group, closes_at);
     answers.retain(|PollAnswer { author, .. }| {
         let mut homes = asked.iter();
         let home = homes.find(|home| author.is_direct() || home.address() == author.home);
@@ -82,6 +107,15 @@ pub(crate) async fn counted_answers(
         seat.is_some_and(|seat| seat.left_at.is_none_or(|at| at >= closes_at))
     });
     Ok(answers)
+}
+
+/// Returns how many voting members a group on another site reports, or 0 for a group on this one.
+fn reported_people(group: &Group) -> usize {
+    if group.remote().is_none() {
+        return 0;
+    }
+    let partners = group.state.seats.held_by_groups().count();
+    (group.state.about.group.core_seats as usize).saturating_sub(partners)
 }
 
 impl Listed {
@@ -112,6 +146,14 @@ impl Details {
         self.imported_answers.extend(choices);
         self.imported_answers.sort_unstable();
         serde_json::json!(self).to_string()
+    }
+
+    /// Returns what every site has of a poll. An election stays on its site, because it names candidates.
+    pub(crate) fn for_other_sites(mut self) -> Option<Self> {
+        self.imported_answers.clear();
+        self.author = None;
+        let names_members = self.choices.iter().any(|choice| choice.seat.is_some());
+        (!self.is_election && !names_members).then_some(self)
     }
 
     /// Whether this is a poll for a date, in which each member chooses any number of the choices.
@@ -248,6 +290,7 @@ impl Poll {
             !seat.holder.is_group() && seat.since <= closes_at && self.details.counts(seat)
         };
         let mut groups = with_partners_at(chain, group, closes_at);
+        let remote: usize = groups.iter().map(|home| reported_people(home)).sum();
         // The largest group is only counted. The others' members are looked up in it.
         groups.sort_by_key(|home| home.state.seats.held_count());
         let largest = &groups.pop().unwrap_or(group).state.seats;
@@ -263,7 +306,7 @@ impl Poll {
             .map(|seat| seat.holder.keys())
             .filter(|keys| !is_in_largest(keys))
             .collect();
-        let people = self.details.count_asked(largest) + others.len();
+        let people = self.details.count_asked(largest) + others.len() + remote;
         people.max(self.turnout())
     }
 

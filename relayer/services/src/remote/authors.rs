@@ -1,0 +1,58 @@
+//! Names the authors of the posts and answers that a link shares.
+
+use folkmoot_rules::SeatId;
+
+use super::items::SharedAuthor;
+use super::scope::Scope;
+use crate::database::Database;
+use crate::discussion::{Post, anchors};
+use crate::register::Registers;
+
+/// The sources of members' names.
+#[derive(Clone, Copy)]
+pub(super) struct Authors<'a> {
+    pub(super) db: &'a Database,
+    pub(super) registers: &'a Registers,
+    pub(super) scope: &'a Scope<'a>,
+}
+
+impl Authors<'_> {
+    /// `first_id` is the ID of the author's first post in the group.
+    pub(super) async fn of_post(self, post: &Post, first_id: i64) -> sqlx::Result<SharedAuthor> {
+        let address = match post.home.is_empty() {
+            true => &post.group,
+            false => &post.home,
+        };
+        if let Some(name) = post.remote_author() {
+            return Ok(SharedAuthor {
+                group: address.clone(),
+                number: post.seat,
+                name,
+            });
+        }
+        let seat = SeatId(post.seat);
+        let home = self.scope.chain.group(address);
+        let name = match home.is_some_and(|home| anchors::is_same_seat(home, seat, post.seat_since))
+        {
+            true => self.name(address, seat, post.at).await?,
+            false => String::new(),
+        };
+        Ok(SharedAuthor {
+            group: address.clone(),
+            number: u32::try_from(first_id).unwrap_or(u32::MAX),
+            name,
+        })
+    }
+
+    /// Returns the name of a seat's holder at a Unix time. It is empty if the seat has been handed over since.
+    pub(super) async fn name(self, address: &str, seat: SeatId, at: u64) -> sqlx::Result<String> {
+        let member = self.scope.chain.group(address).and_then(|home| {
+            let handover = home.successions().get(&seat);
+            let is_same_person = handover.is_none_or(|handover| handover.at <= at);
+            home.state.seats.get(seat).filter(|_| is_same_person)
+        });
+        let register = self.registers.load(self.db, address).await?;
+        let name = member.map_or("", |member| register.name(&member.name));
+        Ok(name.to_owned())
+    }
+}

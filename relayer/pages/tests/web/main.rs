@@ -77,6 +77,7 @@ mod public_fields;
 mod recovery;
 mod remote_books;
 mod remote_decisions;
+mod remote_discussion;
 mod remote_federation;
 mod remote_oversight;
 mod remote_secret_ballots;

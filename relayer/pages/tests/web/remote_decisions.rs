@@ -1,16 +1,15 @@
 //! Members of a joint venture that is hosted on another site read, discuss, propose and vote at home.
 
-use std::time::Duration;
-
-use folkmoot_chain::Node;
 use serde_json::{Value, json};
 
 use super::books::form;
 use super::host::{become_host, manage};
 use super::partners::BARBECUE;
-use super::remote_steps::{NO_CONTENT, SENT, assert_pages_work, delete_own_comment};
+use super::remote_steps::{
+    Backup, NO_CONTENT, SENT, assert_pages_work, delete_own_comment, save_page,
+};
 use super::two_sites::TwoSites;
-use super::venture::{Venture, at};
+use super::venture::at;
 use super::{Browser, DAY, between, ethereum};
 
 #[tokio::test]
@@ -61,6 +60,7 @@ async fn a_member_proposes_and_votes_at_home_and_sees_sent_until_the_vote_is_cou
         .decide(&country.swimmers, &mut swimmers, "yes")
         .await;
     swimmers[1].open(&own_vote).await.shows(200, SENT);
+    save_page(&swimmers[1], "sent");
     hikers[1].open(&there).await.lacks("Passed");
     country.set_connected(true).await;
     sites.wait(1).await;
@@ -126,7 +126,7 @@ async fn a_member_proposes_and_votes_at_home_and_sees_sent_until_the_vote_is_cou
     }
     let pages = assert_pages_work(&mut swimmers[0]).await;
     assert!(pages.contains(&at(&country.venture, "charter")));
-    for page in ["polls", "logo", "sharing", "do/contribute", "move"] {
+    for page in ["logo", "sharing", "do/contribute", "move"] {
         let path = at(&country.venture, page);
         assert!(!pages.contains(&path), "{page} is offered");
         swimmers[0]
@@ -142,32 +142,11 @@ async fn a_member_proposes_and_votes_at_home_and_sees_sent_until_the_vote_is_cou
         .shows(403, "For members only");
 }
 
-/// Takes a site's chain back to a snapshot, and starts a new epoch as a restore does.
-async fn restore(site: &Venture, snapshot: Value) {
-    let world = &site.club.world;
-    let height = async || world.client.status().await.unwrap().height;
-    let before = height().await;
-    site.set_connected(false).await;
-    world.roll_back(snapshot).await;
-    // The relayer takes a shorter chain for a node that lags.
-    while height().await <= before {
-        world.advance(1).await;
-    }
-    for _ in 0..3 {
-        world.clock.advance(Duration::from_secs(10));
-        site.club.relay.settle().await.unwrap();
-        drop(site.club.relay.refresh_pages().await);
-    }
-    let link = site.link();
-    site.links().start_epoch(&link.own().proxy).await.unwrap();
-    site.set_connected(true).await;
-}
-
 #[tokio::test]
 #[ignore = "slow: `.ci/full partners` runs it"]
 async fn a_late_vote_has_the_same_verdict_on_both_sites_and_a_restore_moves_no_vote() {
-    let (sites, (mut hikers, mut swimmers)) = Box::pin(TwoSites::with_venture()).await;
-    let TwoSites { town, country } = &sites;
+    let (mut sites, (mut hikers, mut swimmers)) = Box::pin(TwoSites::with_venture()).await;
+    let country = &sites.country;
     let number = sites.hikers_propose(&mut hikers[0], &BARBECUE).await;
     country.set_connected(false).await;
     let own_vote = country
@@ -188,7 +167,9 @@ async fn a_late_vote_has_the_same_verdict_on_both_sites_and_a_restore_moves_no_v
             .lacks("Passed");
     }
 
-    let backup = town.club.world.snapshot().await;
+    let mut backup = Backup::default();
+    sites.town = Box::pin(sites.town.backed_up(&mut backup)).await;
+    let country = &sites.country;
     let lost = sites
         .hikers_propose(&mut hikers[0], &[("title", "Buy one tent")])
         .await;
@@ -199,13 +180,15 @@ async fn a_late_vote_has_the_same_verdict_on_both_sites_and_a_restore_moves_no_v
         .shows(200, "id=\"form-vote\"")
         .lacks("restored from a backup");
     country.set_connected(false).await;
-    Box::pin(restore(town, backup)).await;
+    sites.town = Box::pin(sites.town.restored(&backup)).await;
+    let TwoSites { town, country } = &sites;
     country.set_connected(true).await;
     let again = sites
         .hikers_propose(&mut hikers[0], &[("title", "Buy ninety tents")])
         .await;
     assert_eq!(again, lost);
     let sue = swimmers[1].open(&old_vote).await;
+    save_page(sue, "restored");
     sue.shows(200, "Summer Committee was restored from a backup");
     sue.shows(200, NO_CONTENT)
         .lacks("ninety")

@@ -3,7 +3,7 @@
 use super::books::form;
 use super::joint_steps::PAY;
 use super::paired::Members;
-use super::remote_steps::assert_pages_work;
+use super::remote_steps::{assert_pages_work, save_page};
 use super::two_sites::TwoSites;
 use super::venture::at;
 use super::{DAY, between};
@@ -50,6 +50,7 @@ async fn a_decision_waits_through_a_failed_veto_and_an_outage_until_the_overseer
         .await;
     sites.wait(1).await;
     team[1].open(&tub).await.shows(200, WAITING).lacks("9999");
+    save_page(&team[1], "held");
     let reviews = at(&country.swimmers, "house");
     overseers[1]
         .open(&reviews)
@@ -125,6 +126,67 @@ async fn a_decision_waits_through_a_failed_veto_and_an_outage_until_the_overseer
     sites.wait(14 * DAY).await;
     sites.wait(1).await;
     team[0].open("/").await.shows(200, PAY);
+    let sue = &mut overseers[1];
+    sue.open(&at(&proxy, "treasury")).await;
+    save_page(sue, "team-money");
+    sue.shows(200, "balance\">$910<")
+        .shows(200, "+$1,000")
+        .shows(200, "−$90");
+    sue.shows(200, "Raised beds").lacks("Timber Yard");
+    assert!(!town.shared_json().await.contains("Opening balance"));
+    sue.open(&format!("/groups/{proxy}"))
+        .await
+        .lacks("waiting for transfer");
+}
+
+#[tokio::test]
+#[ignore = "slow: `.ci/full partners` runs it"]
+async fn a_team_and_its_overseers_share_only_their_joint_meetings_and_the_files_of_reviews() {
+    let (sites, (mut team, mut overseers)) = Box::pin(overseen()).await;
+    let TwoSites { town, country } = &sites;
+    let proxy = country.link().own().proxy.clone();
+    let tub = town
+        .pay_supplier(&town.hikers, &mut team, "A hot tub", "800")
+        .await;
+    let number = town.view(&town.hikers).await.proposals;
+    let [hana, hugo, _] = &mut team;
+    let sue = &mut overseers[1];
+    hugo.open(&format!("{tub}/talk"))
+        .await
+        .attach("quote.txt", "The yard's quote")
+        .await;
+    hugo.open(&at(&town.hikers, "documents"))
+        .await
+        .attach("rota.txt", "The private rota")
+        .await;
+    let meeting = |title| [("title", title), ("when", "2026-06-09T19:00")];
+    hana.open(&at(&town.hikers, "talk"))
+        .await
+        .send("meeting", &meeting("Team only"))
+        .await
+        .shows(200, "Team only");
+    for (member, group, title) in [
+        (&mut *hana, &town.hikers, "Spring report"),
+        (&mut *sue, &country.swimmers, "Our questions"),
+    ] {
+        let id = form(member.open(&at(group, "house")).await, "meeting");
+        member.send(&id, &meeting(title)).await.shows(200, title);
+    }
+    sites.wait(1).await;
+    for (member, group) in [(&mut *hana, &town.hikers), (&mut *sue, &country.swimmers)] {
+        member
+            .open(&at(group, "house"))
+            .await
+            .shows(200, "Spring report")
+            .shows(200, "Our questions");
+    }
+    sue.open(&at(&proxy, &format!("proposals/{number}"))).await;
+    let file = format!("/files/{}", between(&sue.html, "/files/", "\""));
+    assert_eq!(sue.open(&file).await.html, "The yard's quote");
+    for text in ["Team only", "The private rota", "rota.txt"] {
+        assert!(!country.club.stores(text).await, "{text}");
+    }
+    assert_pages_work(sue).await;
 }
 
 #[tokio::test]
@@ -150,6 +212,7 @@ async fn members_end_a_link_after_ninety_silent_days_and_held_decisions_lapse() 
     hana.open(&overview)
         .await
         .shows(200, "waiting for that group then lapse");
+    save_page(hana, "silent");
     let (before, _) = hana.html.split_once(END_LINK).unwrap();
     let link = between(before.rsplit_once("<a ").unwrap().1, "href=\"", "\"").replace("&#38;", "&");
     hana.open(&link).await.shows(200, "End the link with");
@@ -166,6 +229,11 @@ async fn members_end_a_link_after_ninety_silent_days_and_held_decisions_lapse() 
         town.wait(15 * DAY).await;
     }
     team[1].open(&overview).await.lacks(END_LINK);
-    team[1].open(&tub).await.shows(200, "lapsed").lacks(WAITING);
+    let hugo = team[1].open(&tub).await;
+    save_page(hugo, "lapsed");
+    hugo.shows(200, "Passed · lapsed").lacks(WAITING);
+    hugo.shows(200, "ended before that group had answered")
+        .shows(200, "Lapsed without a review");
+    hugo.lacks("not ratified").lacks("skipped");
     team[0].open("/").await.lacks(PAY);
 }

@@ -1,17 +1,74 @@
 //! Steps that the tests of members on different sites share.
 
+use std::path::{Path, PathBuf};
+
+use folkmoot_daemon::config::Config;
 use folkmoot_protocol::links::{AttachmentPage, LinkStatus};
+use serde_json::Value;
 
 use super::paired::Members;
 use super::plain_words::crawl;
 use super::two_sites::TwoSites;
 use super::venture::{Venture, at};
-use super::{Browser, between};
+use super::{Browser, World, between};
 
 pub(super) const NO_CONTENT: &str = "its wording hasn&#39;t arrived";
 pub(super) const SENT: &str = "and not counted yet";
 
+/// A site's chain and SQLite databases. A relayer that kept its database would send the lost proposals again.
+#[derive(Default)]
+pub(super) struct Backup {
+    chain: Value,
+    files: Vec<(PathBuf, Vec<u8>)>,
+}
+
+/// Returns the relayer's and the web app's files, whose names all start like the relayer's database.
+fn data_files(config: &Config) -> Vec<PathBuf> {
+    let folder = std::fs::read_dir(config.database.parent().unwrap()).unwrap();
+    let paths = folder.map(|entry| entry.unwrap().path());
+    let is_data = |path: &PathBuf| {
+        path.file_name()
+            .unwrap()
+            .to_string_lossy()
+            .starts_with("relay.")
+    };
+    paths.filter(is_data).collect()
+}
+
 impl Venture {
+    pub(super) async fn backed_up(self, backup: &mut Backup) -> Self {
+        self.restarted(async |world: &World, config: &Config| {
+            backup.chain = world.snapshot().await;
+            for path in data_files(config) {
+                let content = std::fs::read(&path).unwrap();
+                backup.files.push((path, content));
+            }
+        })
+        .await
+    }
+
+    /// Puts a backup in the site's place, and starts a new epoch as `folkmoot restore` does. The time doesn't go back.
+    pub(super) async fn restored(self, backup: &Backup) -> Self {
+        let site = self
+            .restarted(async |world: &World, config: &Config| {
+                let before = world.now().await;
+                world.roll_back(backup.chain.clone()).await;
+                world
+                    .advance(before.saturating_sub(world.now().await) + 1)
+                    .await;
+                for path in data_files(config) {
+                    std::fs::remove_file(path).unwrap();
+                }
+                for (path, content) in &backup.files {
+                    std::fs::write(path, content).unwrap();
+                }
+            })
+            .await;
+        let link = site.link();
+        site.links().start_epoch(&link.own().proxy).await.unwrap();
+        site
+    }
+
     /// Returns the site's only link.
     pub(super) fn link(&self) -> LinkStatus {
         self.links().statuses().remove(0)
@@ -76,6 +133,14 @@ impl TwoSites {
     }
 }
 
+/// Saves the open page in the folder `FOLKMOOT_SAVED_PAGES`, if that is set, so that a developer can look at it.
+pub(super) fn save_page(member: &Browser, name: &str) {
+    if let Some(folder) = std::env::var_os("FOLKMOOT_SAVED_PAGES") {
+        let file = Path::new(&folder).join(format!("{name}.html"));
+        std::fs::write(file, &member.html).unwrap();
+    }
+}
+
 /// Deletes the member's first comment on the open page.
 pub(super) async fn delete_own_comment(member: &mut Browser) {
     let form = format!("delete{}", between(&member.html, "value=\"delete", "\""));
@@ -84,8 +149,7 @@ pub(super) async fn delete_own_comment(member: &mut Browser) {
 
 /// Checks that every page that a member can reach opens, and is in everyday words. Returns their paths.
 pub(super) async fn assert_pages_work(member: &mut Browser) -> Vec<String> {
-    let (seen, mut problems) = crawl(member).await;
-    problems.retain(|problem| !problem.contains("hosted on another"));
+    let (seen, problems) = crawl(member).await;
     assert_eq!(problems, [""; 0]);
     Vec::from_iter(seen)
 }

@@ -50,6 +50,11 @@ fn cents(event: &Event, key: &str) -> u128 {
     number.unwrap().parse().unwrap()
 }
 
+fn is_repeated_share(joint: &Group, entry: &Entry) -> bool {
+    let is_due = books(joint).due.iter().any(|due| due.entry == *entry);
+    !is_due && !entry.reference.starts_with(INCOME)
+}
+
 impl History {
     fn new(dice: Dice) -> Self {
         let venture = forming();
@@ -215,6 +220,10 @@ impl History {
             (3 | 4, ..) => {
                 let income = entry(amount, &format!("{INCOME} {number}"));
                 self.enter(partner, EntryStep::Record, income);
+            }
+            // The account holder sees in the bank that a share which was recorded again didn't arrive again.
+            (5..=10, _, Some(pending)) if is_repeated_share(&joint, &pending) => {
+                self.enter(Partner::Bakery, EntryStep::Discard, pending);
             }
             (5..=10, _, Some(pending)) => self.enter(partner, EntryStep::Confirm, pending),
             (11, _, Some(pending)) => self.enter(partner, EntryStep::Discard, pending),

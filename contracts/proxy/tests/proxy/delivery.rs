@@ -1,6 +1,7 @@
 //! Signatures, order, bad input, quotas, keys and coins.
 
 use cosmwasm_std::testing::mock_dependencies;
+use folkmoot_group::action::Ground;
 use folkmoot_group::msg::{ExecuteMsg, HouseSays, LinkSide, ProposalId, Verdict};
 use folkmoot_proxy::limits::{MAX_REQUESTS_A_DAY, MAX_STATEMENT};
 use folkmoot_proxy::msg::{ProxyMsg, ProxyQuery, Stage, Subject};
@@ -119,6 +120,12 @@ fn neither_side_can_send_the_others_messages_and_a_refusal_blocks_nothing() {
         ExecuteMsg::HearHouse {
             proposal,
             says: HouseSays::Release {},
+        },
+        ExecuteMsg::HearHouse {
+            proposal,
+            says: HouseSays::Veto {
+                ground: Ground::BreachOfAgreement,
+            },
         },
         ExecuteMsg::CorrectVerdict {
             mirror: proposal,

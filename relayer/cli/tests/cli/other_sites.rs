@@ -2,6 +2,7 @@
 
 mod forgery;
 mod hosting;
+mod privacy;
 mod spare_keys;
 
 use folkmoot_wasmd::{Network, Options};

@@ -3,6 +3,7 @@
 mod bad_requests;
 mod decisions;
 mod failures;
+mod gas;
 mod gate;
 mod oversight;
 mod seeded;

@@ -30,8 +30,10 @@ async fn a_group_adds_and_replaces_a_spare_key_and_keeps_the_sites_own() {
             .shows(422, fault);
     }
 
-    let first = [("spare-key", spare.as_str())];
+    let title = ("title", "A spare key");
+    let first = [title, ("spare-key", spare.as_str())];
     let second = [
+        title,
         ("spare-key", next.as_str()),
         ("removed-key", spare.as_str()),
     ];

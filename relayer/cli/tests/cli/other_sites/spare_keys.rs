@@ -7,7 +7,7 @@ use super::{form, found};
 use crate::cli::barbecue::clubs::{Club, Terminal, text};
 use crate::cli::barbecue::terminal_for;
 use crate::cli::harness::assert_has;
-use crate::cli::serve::site::Site;
+use crate::cli::serve::site::{Site, eventually};
 
 const REBUILD: [&str; 6] = [
     "site",
@@ -32,7 +32,8 @@ fn reconnected(terminal: Terminal, site: &Site) -> Terminal {
 #[test]
 #[ignore = "slow: .ci/full partners"]
 fn both_sites_lose_their_passphrase_and_continue_with_a_spare_key() {
-    let (mut town, mut country) = (Site::start(), Site::start());
+    let mut town = Site::start_with(&[("FOLKMOOT_LOG", "info")]);
+    let mut country = Site::start();
     let (in_town, in_country) = (terminal_for(&town), terminal_for(&country));
     let bakery = found(&town, &in_town, "Bakery", &["ann", "abe"]);
     let farm = found(&country, &in_country, "Farm", &["ben", "bea"]);
@@ -63,6 +64,11 @@ fn both_sites_lose_their_passphrase_and_continue_with_a_spare_key() {
     write_phrase(&country, &text(&spare["mnemonic"]));
     assert_eq!(country.json(&REBUILD)["relayer_account"], spare["address"]);
     country.restart();
+    // The town is about to move too, so it must first learn where the country is.
+    eventually(
+        "the town accepts a message that the spare has signed",
+        || town.log().contains("has a new address").then_some(()),
+    );
     wait_until_in_step([&town, &country]);
 
     town.stop();

@@ -1,0 +1,54 @@
+//! What two sites' chains and logs say about a members-only venture.
+
+use super::{form, found};
+use crate::cli::barbecue::terminal_for;
+use crate::cli::serve::site::{Site, eventually};
+
+const PRIVATE: [&str; 5] = [
+    "Quillfeather",
+    "Sourdough",
+    "rye flour",
+    "gluten",
+    "Pumpkins",
+];
+
+#[test]
+#[ignore = "slow: .ci/full partners"]
+fn no_private_text_reaches_either_sites_chain_or_log() {
+    let sites = [(); 2].map(|()| Site::start_with(&[("FOLKMOOT_LOG", "debug")]));
+    let terminals = sites.each_ref().map(terminal_for);
+    let bakery = found(&sites[0], &terminals[0], "Bakery", &["ann", "abe"]);
+    let farm = found(&sites[1], &terminals[1], "Farm", &["ben", "bea"]);
+    let [venture, proxy] = form([&bakery, &farm], "--partner Farm");
+    bakery.json(&format!(
+        "propose CLUB --upstream {venture} --title Sourdough --text 'With rye flour' --private"
+    ));
+    bakery.json(&format!("comment add {venture} 1 'It has gluten'"));
+    bakery.agree();
+    farm.agree();
+    bakery.executed(&venture, &1.into());
+    eventually("the farm reads the bakery's comment", || {
+        let comments = terminals[1].run("ben", &format!("comment list {proxy} 1"));
+        comments.stdout.contains("gluten").then_some(())
+    });
+    farm.json(&format!("comment add {proxy} 1 Pumpkins"));
+    eventually("the bakery reads the farm's comment", || {
+        let comments = bakery.text(&format!("comment list {venture} 1"));
+        comments.contains("Pumpkins").then_some(())
+    });
+
+    for mut site in sites {
+        site.stop();
+        let log = site.log();
+        assert!(log.contains("serving a link") && log.contains("DEBUG"));
+        let chain = ["chain.sqlite", "chain.sqlite-wal"]
+            .map(|name| std::fs::read(site.home().join(name)).unwrap_or_default());
+        let chain = String::from_utf8_lossy(&chain.concat()).into_owned();
+        assert!(chain.contains("open_mirror"));
+        for text in PRIVATE {
+            let line = log.lines().find(|line| line.contains(text));
+            assert_eq!(line, None);
+            assert!(!chain.contains(text), "the chain has {text}");
+        }
+    }
+}

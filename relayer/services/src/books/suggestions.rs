@@ -8,7 +8,7 @@ use folkmoot_journal::Group;
 use super::expected::{Expected, TOLERANCE};
 use super::matching::{Pairing, has_other_payer};
 use super::payer::Payers;
-use super::statement::Row;
+use super::statement::{Choice, Row};
 
 /// How many days cash may wait before somebody takes it to the bank.
 const BANKING_DELAY: i32 = 14;
@@ -33,6 +33,14 @@ impl Suggester<'_> {
     pub(super) fn all(&self) -> Vec<Vec<usize>> {
         let mut open =
             Vec::from_iter((0..self.expected.len()).filter(|index| self.is_open(*index)));
+        // If an entry's exact copy is another transfer, then the entry is no other row either.
+        for row in self
+            .rows
+            .iter()
+            .filter(|row| !row.is_earlier && row.choice == Some(Choice::New))
+        {
+            open.retain(|index| !self.is_copy(row, *index));
+        }
         let is_unanswered = |place: &usize| {
             let row = self.rows[*place];
             !row.is_earlier && row.choice.is_none() && self.pairing.of_row[*place].is_empty()

@@ -54,6 +54,9 @@ step('a statement credits the dues, asks about cash, and has a fee recorded', as
     await maya.signs();
     await maya.follows(CLUB, /^Money$/, 'Bookkeeping');
   }
+  await importStatement(maya, CLUB, [{ text: 'Book sale', amount: '12.00' }]);
+  await maya.sees('Did that money come in or go out?');
+  await auditCurrentPage(maya, 'statement-question');
   await importStatement(maya, CLUB, [
     { text: `SEPA ${reference}`, amount: '30.00' },
     { text: 'Valley Trust grant', amount: '500.00' },
@@ -107,7 +110,9 @@ step('the report fits on one printed page, and the payee cancels the payment', a
   const printed = await maya.page.pdf({ format: 'A4' });
   assert.equal(printed.toString('latin1').match(/\/Type \/Page\b/g).length, 1);
 
-  await nils.follows(CLUB, /^Money$/, 'Bookkeeping', 'Cancel this payment', 'Cancel the payment');
+  await nils.follows(CLUB, /^Money$/, 'Bookkeeping', 'Cancel this payment');
+  await auditCurrentPage(nils, 'cancel-payment');
+  await nils.follows('Cancel the payment');
   await nils.sees('The payment is cancelled', "won't be transferred");
   assert.deepEqual([...log.jargon], []);
 });

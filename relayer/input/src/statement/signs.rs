@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use super::balance::{self, Stated, Step};
 use super::layout::{Layout, Meaning, Role, Signs};
-use super::money::Mark;
+use super::money::{Mark, Money};
 use super::outcome::Doubt;
 use super::rows::Entry;
-use super::table::Table;
+use super::table::{Row, Table};
 use super::vocabulary as known;
 use crate::fold::{is_listed, key, mentions, words};
 
@@ -118,7 +118,7 @@ impl Signer<'_> {
                     .is_doubtful(&written, layout)
                     .then(|| self.ask_signs(&written)),
                 amounts: vec![written.clone()],
-                is_assumed: !has_negatives && !layout.has_minus_signs && !self.is_receipts(layout),
+                is_assumed: !has_negatives && !self.shows_signs(amount_column, layout),
             },
         };
         let is_explained =
@@ -143,6 +143,16 @@ impl Signer<'_> {
                 && mentions(&words, known::SPENDING)
                 && !mentions(&words, known::INCOME)
         })
+    }
+
+    /// Whether something besides the booked amounts shows that a positive one is income, such as a pending payment's minus.
+    fn shows_signs(&self, amount_column: usize, layout: &Layout) -> bool {
+        let status = column(layout, Role::Status);
+        let is_signed = |row: &Row| {
+            status.is_some_and(|status| !row.cell(status).is_empty())
+                && Money::parse(row.cell(amount_column)).is_some_and(Money::is_negative)
+        };
+        layout.has_minus_signs || self.is_receipts(layout) || self.table.rows.iter().any(is_signed)
     }
 
     /// Whether the file is a payment service's report of customers' payments, with its fee for each.

@@ -79,7 +79,7 @@ pub fn read(
         let has_dropped_one = all.iter().filter(|entry| is_dropped(entry, layout)).count() == 1;
         ask_about_ends(entries, &solution.amounts, has_dropped_one, layout)?;
     }
-    let transactions = transactions(table, layout, entries, &solution);
+    let transactions = transactions(entries, &solution);
     let mut reading = Reading::new(format, transactions, solution.fit.opening)?;
     left_out.sort_by_key(|row| row.line);
     reading.left_out = left_out;
@@ -327,21 +327,14 @@ fn check(signer: &Signer<'_>, amounts: &[i64], layout: &mut Layout) -> Result<So
     Ok(solution(fees, fit))
 }
 
-fn transactions(
-    table: &Table,
-    layout: &Layout,
-    entries: &[Entry<'_>],
-    solution: &Solution,
-) -> Vec<Transaction> {
-    let fee_column = layout.roles.iter().position(|role| *role == Role::Fee);
-    let fee_heading = fee_column.map_or("", |column| table.headings[column].as_str());
+fn transactions(entries: &[Entry<'_>], solution: &Solution) -> Vec<Transaction> {
     let mut transactions = Vec::new();
     for &index in &solution.fit.order {
         let transaction = Transaction {
             amount: solution.amounts[index],
             ..entries[index].transaction.clone()
         };
-        let texts = [fee_heading, transaction.description.as_str()];
+        let texts = [transaction.description.as_str()];
         let fee = Transaction {
             is_fee: true,
             ..Transaction::new(transaction.date, solution.fees[index], "", &texts)

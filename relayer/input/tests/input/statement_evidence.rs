@@ -24,6 +24,7 @@ fn amounts_without_signs_need_confirming_unless_something_shows_their_direction(
     }
     for file in [
         "Date,Text,Amount\n2026-03-17,Ida,+45",
+        "Date,Text,Amount,Status\n2026-03-17,Ida,45,Completed\n2026-03-18,Van,-5,Pending",
         "Date,Text,Credit\n2026-03-17,Ida,45",
         "Date,Text,Amount,Type\n2026-03-17,Ida,45,Credit",
         "Date,Text,Amount,Balance\n2026-03-17,Ida,45,745\n2026-03-18,Al,5,750",

@@ -47,8 +47,8 @@ impl Authors<'_> {
     /// Returns the name of a seat's holder at a Unix time. It is empty if the seat has been handed over since.
     pub(super) async fn name(self, address: &str, seat: SeatId, at: u64) -> sqlx::Result<String> {
         let member = self.scope.chain.group(address).and_then(|home| {
-            let handover = home.successions().get(&seat);
-            let is_same_person = handover.is_none_or(|handover| handover.at <= at);
+            let handover = home.successions().get(&seat).map(|handover| handover.at);
+            let is_same_person = handover.is_none_or(|handed_over_at| handed_over_at <= at);
             home.state.seats.get(seat).filter(|_| is_same_person)
         });
         let register = self.registers.load(self.db, address).await?;

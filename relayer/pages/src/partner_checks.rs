@@ -3,6 +3,7 @@
 use std::sync::{Arc, Weak};
 
 use async_trait::async_trait;
+use folkmoot_api::msg::LinkSide;
 use folkmoot_journal::Model;
 use folkmoot_protocol::links::{AttachmentPage, Attachments, LinkStatus};
 use folkmoot_services::trust::{Env, exchange, findings};
@@ -37,6 +38,18 @@ impl Site {
         })
     }
 
+    /// A joint group passes on to its partners what it hears from a federation.
+    fn wake_partners(&self, from: &LinkStatus) {
+        let Some(links) = self.intake.links().filter(|_| from.side == LinkSide::Below) else {
+            return;
+        };
+        for link in links.statuses() {
+            if link.side == LinkSide::Above {
+                links.wake(&link.own().proxy);
+            }
+        }
+    }
+
     /// Updates the host's check of partners' votes. A site without links has none.
     pub(crate) async fn review_partner_votes(&self) {
         let links = self.intake.links();
@@ -61,9 +74,10 @@ fn join(content: Option<&str>, checks: &str) -> String {
 }
 
 impl WithChecks {
+    /// The model has the copies of remote groups, as the pages show them.
     fn site(&self) -> Result<(Arc<Site>, Arc<Model>), String> {
         let site = self.site.upgrade().ok_or("the web app has stopped")?;
-        let chain = Arc::clone(&site.model.borrow());
+        let chain = site.exchange.chain();
         Ok((site, chain))
     }
 }
@@ -109,12 +123,18 @@ impl Attachments for WithChecks {
     async fn accept(&self, link: &LinkStatus, page: AttachmentPage) -> Result<(), String> {
         let (content_before, checks_before) = split(page.after.as_deref());
         let (content, checks) = split(Some(&page.cursor));
+        let (site, _) = self.site()?;
+        let refreshed = site.copies.refresh(&site.db).await;
+        refreshed.map_err(|error| error.to_string())?;
+        let chain = site.exchange.chain();
+        let env = site.checks_env(&chain)?;
+        let noted = exchange::note_entries(env, link).await;
+        noted.map_err(|error| error.to_string())?;
         if checks != checks_before {
-            let (site, chain) = self.site()?;
-            let env = site.checks_env(&chain)?;
             let accepted = exchange::accept(env, link, &page.items, checks).await;
             accepted.map_err(|error| error.to_string())?;
             site.review_partner_votes().await;
+            site.wake_partners(link);
         }
         let Some(cursor) = content.filter(|_| content != content_before) else {
             return Ok(());

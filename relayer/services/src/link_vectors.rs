@@ -134,6 +134,7 @@ fn record(content_hash: HexBinary) -> Result<VoteRecord> {
     Ok(VoteRecord {
         mirror: MIRROR,
         content_hash,
+        veto: None,
         rule: Rule::majority(),
         translation: Some(Translation::default()),
         electorate: Electorate {
@@ -154,6 +155,8 @@ fn roster(terms: &Terms) -> Roster {
         paid_in: 20_000_u128.into(),
         terms: (group == terms.upper.proxy).then(|| terms.clone()),
         changes: Vec::new(),
+        weight: None,
+        size: None,
     };
     Roster {
         charter: CharterSpec::simple(Rule::majority_of_all(), Seconds::days(7)),
@@ -163,6 +166,8 @@ fn roster(terms: &Terms) -> Roster {
             seat(2, &terms.upper.proxy),
             seat(3, "wasm1dairy"),
         ],
+        overseers: Vec::new(),
+        receiver: None,
     }
 }
 
@@ -194,6 +199,7 @@ fn decision(vote: &PartnerVote, content: ContentView) -> Decision {
             voter(2, Some(yes), Some(signed)),
             voter(3, None, None),
         ],
+        reviews: Vec::new(),
     }
 }
 

@@ -2,6 +2,7 @@
 
 mod forgery;
 mod hosting;
+mod oversight;
 mod privacy;
 mod spare_keys;
 
@@ -62,6 +63,10 @@ fn three_sites(net: &Net) {
         (&json!([]), &Value::Null)
     );
 
+    let mut visitor = Visitor::at(&url(&lake));
+    let copy = visitor.open(&format!("/groups/{at_the_lake}/proposals/{number}"));
+    assert_has(&copy.html, &["accepts votes of “Rowers” under the code"]);
+
     let page = format!("/groups/{venture}/proposals/{number}");
     let file = download_vote(&town, &page, "Rowers", "counted the ballots");
     let node = text(&net.started["rpc"]);
@@ -111,7 +116,10 @@ fn url(site: &Site) -> String {
 
 /// Waits until a public page says this about a partner's vote, and downloads that vote.
 fn download_vote(site: &Site, page: &str, partner: &str, finding: &str) -> Value {
-    let mut visitor = Visitor::at(&url(site));
+    download_vote_as(&mut Visitor::at(&url(site)), page, partner, finding)
+}
+
+fn download_vote_as(visitor: &mut Visitor, page: &str, partner: &str, finding: &str) -> Value {
     let path = eventually(&format!("{page} says {finding:?} of {partner}"), || {
         let (_, list) = visitor.open(page).html.split_once("id=\"partner-votes\"")?;
         let mut rows = list.split_once("</ul>")?.0.split("<li>");

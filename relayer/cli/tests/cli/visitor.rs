@@ -1,7 +1,9 @@
-//! A browser with neither JavaScript nor a wallet.
+//! A browser without JavaScript.
 
 use std::collections::BTreeMap;
 
+use folkmoot_chain::keystore::EthereumSigner;
+use folkmoot_rules::wallet_formats::eip191_digest;
 use reqwest::RequestBuilder;
 use reqwest::redirect::Policy;
 use tokio::runtime::Runtime;
@@ -30,6 +32,20 @@ impl Visitor {
             html: String::new(),
         };
         visitor.open("/");
+        visitor
+    }
+
+    pub fn signed_in(url: &str, wallet: &EthereumSigner) -> Self {
+        let mut visitor = Self::at(url);
+        let cookie = "folkmoot-wallet".to_owned();
+        visitor.cookies.insert(cookie, wallet.address());
+        visitor.send("/my-data", "sign-in", &[]);
+        let (_, shown) = visitor.html.split_once("<pre lang=\"en\">").unwrap();
+        let challenge = shown.split("</pre>").next().unwrap().replace("&#39;", "'");
+        let signature = hex::encode(wallet.sign_digest(&eip191_digest(&challenge)).unwrap());
+        let path = visitor.path.clone();
+        visitor.send(&path, "sign", &[("signature", &signature)]);
+        assert_eq!(visitor.path, "/my-data", "{}", visitor.html);
         visitor
     }
 

@@ -5,18 +5,20 @@ use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use serde_json::{Value, json};
 
-use super::DAY;
 use super::books::upload;
 use super::joint_steps::{CONFIRM, PAY, PAY_SHARE, follow, pay};
-use super::paired::Members;
-use super::two_sites::TwoSites;
-use super::venture::{TERMS, at};
+use super::paired::{Members, press_answer};
+use super::remote_steps::save_page;
+use super::two_sites::{TwoSites, settle_sites};
+use super::venture::{TERMS, Venture, at};
+use super::{Browser, DAY};
 
+const HAND_OVER: &str = "must transfer";
 const UNCONFIRMED: &str = "been able to confirm it";
 const MUTATIONS: usize = 60;
 
-/// The Swimmers hold the $600 of a joint group on the Hikers' site, which has approved $500 for a caterer.
-async fn with_approved_payment() -> (TwoSites, Members) {
+/// The Swimmers hold the $600 of a joint group on the Hikers' site.
+async fn funded() -> (TwoSites, Members) {
     let mut sites = Box::pin(TwoSites::start()).await;
     let mut members = Box::pin(sites.add_clubs()).await;
     let terms = [&TERMS[..], &[("holder", "1")]].concat();
@@ -28,16 +30,26 @@ async fn with_approved_payment() -> (TwoSites, Members) {
         town.complete(hana, task, form).await;
         sites.settles().await;
     }
+    (sites, members)
+}
+
+async fn request_payment(site: &Venture, member: &mut Browser, group: &str, amount: &str) {
     let request = [
         ("form", "review"),
         ("title", "Barbecue"),
-        ("amount", "500"),
+        ("amount", amount),
         ("supplier", "Lakeside"),
         ("supplier-bank", "US12 3456"),
     ];
-    hana.open(&at(&town.venture, "propose/spend")).await;
-    upload(hana, &request, "the invoice").await;
-    town.club.while_polling(hana.sign()).await;
+    member.open(&at(group, "propose/spend")).await;
+    upload(member, &request, "the invoice").await;
+    site.club.while_polling(member.sign()).await;
+}
+
+/// Like [`funded`], after the joint group has approved $500 for a caterer.
+async fn with_approved_payment() -> (TwoSites, Members) {
+    let (sites, mut members) = Box::pin(funded()).await;
+    request_payment(&sites.town, &mut members.0[0], &sites.town.venture, "500").await;
     sites.both_agree(&mut members).await;
     sites.wait(3 * DAY).await;
     (sites, members)
@@ -92,6 +104,194 @@ async fn the_account_holder_pays_only_what_it_can_confirm_and_only_once() {
     sites.wait(1).await;
     pay(sam, "Pay $66.67 to “Hikers”").await;
     sam.lacks(UNCONFIRMED);
+}
+
+/// Returns a group's summary in a page of attachments.
+fn summary<'a>(page: &'a mut Value, group: &str) -> &'a mut Value {
+    let mut items = page["items"].as_array_mut().unwrap().iter_mut();
+    let found = items.find(|item| item["body"]["key"] == format!("group/{group}"));
+    &mut found.unwrap()["body"]["item"]["group"]
+}
+
+#[tokio::test]
+#[ignore = "slow: `.ci/full partners` runs it"]
+async fn the_account_holder_hands_over_only_after_its_own_decision_to_leave() {
+    let (sites, (_, mut swimmers)) = Box::pin(funded()).await;
+    let TwoSites { town, country } = &sites;
+    let honest = json!(town.shared_page().await);
+    let proxy = town.link().own().proxy.clone();
+    let all = json!({ "denom": "books~USD", "amount": "60000" });
+    let mut lying = honest.clone();
+    let books = &mut summary(&mut lying, &town.venture)["joint_books"];
+    books["account_holder"] = json!(town.hikers);
+    let entry = json!({ "amount": all, "reference": "handover", "reversal": false });
+    books["handovers"] = json!([{ "from": proxy, "to": town.hikers, "entry": entry }]);
+    let items = lying["items"].as_array_mut().unwrap().iter_mut();
+    for item in items.filter(|item| item["body"]["item"]["books"]["group"] == town.venture) {
+        item["body"]["item"]["books"]["history"]["holder_changes"] = json!([{
+            "from": proxy, "to": town.hikers, "amount": all, "at": 1, "height": 1, "movements_before": 0,
+        }]);
+    }
+    country.set_connected(false).await;
+    country.accept_json(&lying.to_string()).await;
+    let books = at(&country.swimmers, "books");
+    let sam = swimmers[0].open(&books).await;
+    save_page(sam, "unconfirmed-handover");
+    sam.shows(200, UNCONFIRMED).lacks(HAND_OVER);
+    sam.open("/").await.lacks("$600");
+
+    country.accept_json(&honest.to_string()).await;
+    country.set_connected(true).await;
+    sites.settles().await;
+    country
+        .leave(&country.swimmers, &mut swimmers, "$200")
+        .await;
+    sites.wait(1).await;
+    let sam = swimmers[0].open(&books).await;
+    sam.shows(200, "must transfer $400").lacks(UNCONFIRMED);
+}
+
+#[tokio::test]
+#[ignore = "slow: `.ci/full partners` runs it"]
+async fn a_partner_that_is_named_the_holder_afterwards_pays_nothing_from_its_own_money() {
+    let (sites, mut members) = Box::pin(TwoSites::with_venture()).await;
+    let TwoSites { town, country } = &sites;
+    let unpaid = json!(town.shared_page().await).to_string();
+    let ([hana, ..], [sam, ..]) = &mut members;
+    for (task, form) in [(PAY_SHARE, "pay-share"), (CONFIRM, "confirm-entry")] {
+        country.complete(sam, task, form).await;
+        town.complete(hana, task, form).await;
+        sites.settles().await;
+    }
+    request_payment(town, hana, &town.venture, "500").await;
+    sites.both_agree(&mut members).await;
+    sites.wait(3 * DAY).await;
+    let mut lying = json!(town.shared_page().await);
+    let holder = json!(town.link().own().proxy);
+    summary(&mut lying, &town.venture)["joint_books"]["account_holder"] = holder;
+    country.set_connected(false).await;
+    country.accept_json(&lying.to_string()).await;
+    let sam = &mut members.1[0];
+    let books = at(&country.swimmers, "books");
+    sam.open(&books)
+        .await
+        .shows(200, UNCONFIRMED)
+        .lacks("form-mark-paid");
+    country.accept_json(&unpaid).await;
+    follow(sam, PAY_SHARE)
+        .await
+        .shows(200, "already recorded this transfer");
+    save_page(sam, "recorded-before");
+}
+
+/// The venture holds the league's money, so the Swimmers have it in their bank account.
+const LEAGUE: [(&str, &str); 5] = [
+    ("name", "Lake League"),
+    ("share", "90"),
+    ("partner-1", "Summer Committee"),
+    ("share-1", "60"),
+    ("holder", "1"),
+];
+
+async fn pass_a_second(sites: &[&Venture]) {
+    settle_sites(sites).await;
+    for site in sites {
+        site.club.world.advance(1).await;
+    }
+    settle_sites(sites).await;
+}
+
+/// Has each club vote yes on its newest proposal. The sites are the Rowers', the Hikers' and the Swimmers'.
+async fn all_agree(
+    sites: [&Venture; 3],
+    club: &str,
+    rowers: &mut [Browser],
+    members: &mut Members,
+) {
+    let [lake, town, country] = sites;
+    Box::pin(pass_a_second(&sites)).await;
+    Box::pin(town.decide(&town.hikers, &mut members.0, "yes")).await;
+    Box::pin(country.decide(&country.swimmers, &mut members.1, "yes")).await;
+    Box::pin(lake.decide(club, rowers, "yes")).await;
+    Box::pin(pass_a_second(&sites)).await;
+}
+
+/// Pays in both shares, approves $120 of them, and checks what the Swimmers' treasurer is asked to pay.
+async fn pay_from_the_league(
+    sites: [&Venture; 3],
+    (league, club): (&str, &str),
+    rowers: &mut [Browser],
+    members: &mut Members,
+) {
+    let [lake, _, country] = sites;
+    for (task, form) in [(PAY_SHARE, "pay-share"), (CONFIRM, "confirm-entry")] {
+        Box::pin(pass_a_second(&sites)).await;
+        Box::pin(lake.complete(&mut rowers[0], task, form)).await;
+        Box::pin(country.complete(&mut members.1[0], task, form)).await;
+    }
+    Box::pin(pass_a_second(&sites)).await;
+    Box::pin(request_payment(lake, &mut rowers[0], league, "120")).await;
+    Box::pin(all_agree(sites, club, rowers, members)).await;
+    let sam = &mut members.1[0];
+    sam.open(&at(&country.swimmers, "books")).await;
+    save_page(sam, "league-payment");
+    sam.lacks(UNCONFIRMED).shows(200, "US12 3456");
+    pay(sam, "Pay $120 to “Lakeside”").await;
+    Box::pin(pass_a_second(&sites)).await;
+    let decision = rowers[0].open(&at(league, "proposals/1")).await;
+    decision
+        .shows(200, "Barbecue")
+        .lacks("waiting for transfer");
+}
+
+#[tokio::test]
+#[ignore = "slow: `.ci/full partners` runs it"]
+async fn the_account_holder_pays_for_a_federation_on_the_joint_groups_site() {
+    let (TwoSites { town, country }, mut members) = Box::pin(funded()).await;
+    let (club, mut rowers) = Box::pin(town.add_club("Rowers", ["Ria", "Rob", "Roy"])).await;
+    let plan = town.plan(&mut rowers[0], &club, &LEAGUE).await;
+    Box::pin(town.agree(&mut members.0[0], &plan.links[0])).await;
+    Box::pin(town.agree(&mut rowers[0], &plan.page)).await;
+    let sites = [&town, &town, &country];
+    Box::pin(all_agree(sites, &club, &mut rowers, &mut members)).await;
+    let league = Venture::started(&mut rowers[0], &plan).await;
+    Box::pin(pay_from_the_league(
+        sites,
+        (&league, &club),
+        &mut rowers,
+        &mut members,
+    ))
+    .await;
+}
+
+#[tokio::test]
+#[ignore = "slow: `.ci/full partners` runs it"]
+async fn the_account_holder_pays_for_a_federation_on_a_third_site() {
+    let (TwoSites { town, country }, mut members) = Box::pin(funded()).await;
+    let upper = TwoSites {
+        town: Box::pin(Venture::on_chain("lake-1", 60)).await,
+        country: town,
+    };
+    let sites = [&upper.town, &upper.country, &country];
+    let [lake, town, _] = sites;
+    let (club, mut rowers) = Box::pin(lake.add_club("Rowers", ["Ria", "Rob", "Roy"])).await;
+    let hana = &mut members.0[0];
+    let plan = lake.plan(&mut rowers[0], &club, &LEAGUE).await;
+    let link = Box::pin(upper.carry_link(hana, &plan)).await;
+    hana.open(&format!("{link}?group={}", town.venture)).await;
+    let copy = press_answer(hana).await;
+    Box::pin(upper.put_to_vote(town, hana, &copy)).await;
+    Box::pin(upper.put_to_vote(lake, &mut rowers[0], &plan)).await;
+    Box::pin(all_agree(sites, &club, &mut rowers, &mut members)).await;
+    Box::pin(upper.until(&mut rowers[0], &plan.page, "Everybody has agreed")).await;
+    let league = Venture::started(&mut rowers[0], &plan).await;
+    Box::pin(pay_from_the_league(
+        sites,
+        (&league, &club),
+        &mut rowers,
+        &mut members,
+    ))
+    .await;
 }
 
 #[tokio::test]

@@ -10,7 +10,8 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_words::say;
 
 use super::access::{belongs_to, has_own_account, is_running, recorder, require_books};
-use super::custody::{NOW, holders, is_same, with_held};
+use super::confirmation::Confirmation;
+use super::custody::{NOW, bank_of, holders, is_same, with_held};
 use super::decisions::{proposal_of, propose};
 use super::expected::units;
 use super::input::date_of;
@@ -160,7 +161,14 @@ async fn unreturned<'a>(cx: Context<'a>, group: &'a Group) -> Result<Vec<Cancell
             position,
             key,
         });
-        all.extend(cancelled.filter(|payment| is_running(books) && !payment.is_returned(cx)));
+        let mut waiting = Vec::from_iter(
+            cancelled.filter(|payment| is_running(books) && !payment.is_returned(cx)),
+        );
+        if !waiting.is_empty() && bank_of(cx.chain, payer).remote().is_none() {
+            let mut confirmation = Confirmation::of_cancelled(cx, payer).await?;
+            waiting.retain(|payment| confirmation.take(&payment.key, None));
+        }
+        all.extend(waiting);
     }
     Ok(all)
 }

@@ -1,40 +1,92 @@
 //! Keeps an account holder from paying on the word of another site.
 
-use cosmwasm_std::Uint256;
+use cosmwasm_std::{Coin, Uint256};
+use folkmoot_api::books::Entry;
+use folkmoot_api::joint_books::EntryStep;
+use folkmoot_api::msg::ExecuteMsg;
 use folkmoot_journal::Group;
 use folkmoot_rules::ProposalId;
 use folkmoot_words::say;
 
-use super::store;
+use super::records::{EntryKind, Income, Payment};
+use super::transfers::{self, Transfer};
 use super::types::{DebtStep, Status};
+use super::{debts, handovers, store};
 use crate::context::Context;
 use crate::error::Error;
 use crate::trust::approvals::Approvals;
 use crate::trust::findings;
+use crate::ventures::agreed::Agreed;
 
-/// Decides which of a group's unmarked payments may be listed.
-pub(super) struct Confirmation<'a>(Option<Approvals<'a>>);
+/// Decides which of a group's payments may be listed.
+pub(super) struct Confirmation<'a> {
+    cx: Context<'a>,
+    payer: &'a Group,
+    /// `None` for a group on this site.
+    approvals: Option<Approvals<'a>>,
+}
 
 impl<'a> Confirmation<'a> {
-    /// A marked payment has used up its approval, even if the joint group's site has since dropped or renamed it.
+    /// For the payments that are to be made. One that has been marked, recorded or returned has used up its approval,
+    /// even if the joint group's site has since dropped or renamed it.
     pub(super) async fn of(cx: Context<'a>, payer: &'a Group) -> Result<Self, Error> {
+        let mut confirmation = Self::after_marks(cx, payer, true).await?;
+        if let Some(approvals) = &mut confirmation.approvals {
+            approvals.take_recorded();
+        }
+        Ok(confirmation)
+    }
+
+    /// For the cancelled payments whose money is to go back into the books, and could be paid out from there.
+    pub(super) async fn of_cancelled(cx: Context<'a>, payer: &'a Group) -> Result<Self, Error> {
+        Self::after_marks(cx, payer, false).await
+    }
+
+    async fn after_marks(
+        cx: Context<'a>,
+        payer: &'a Group,
+        counts_cancelled: bool,
+    ) -> Result<Self, Error> {
         let payer = cx.chain.group(payer.address()).unwrap_or(payer);
-        let mut confirmation = Self(Approvals::of(cx.db, payer).await?);
-        if confirmation.0.is_some() {
-            for key in store::made(cx.db, payer.address()).await?.keys() {
-                confirmation.take(key, None);
+        let approvals = Approvals::of(cx.db, cx.chain, payer).await?;
+        let mut confirmation = Self {
+            cx,
+            payer,
+            approvals,
+        };
+        if confirmation.approvals.is_none() {
+            return Ok(confirmation);
+        }
+        let mut used: Vec<String> = Vec::new();
+        for (_, entry) in own_entries(cx, payer) {
+            let record = Income::find(cx, payer, &entry.reference, &entry.amount);
+            if let Some(EntryKind::Return(id)) = record.map(|record| record.kind) {
+                used.extend(id.rsplit_once('-').map(|(key, _)| key.to_owned()));
             }
+        }
+        for (key, mark) in store::made(cx.db, payer.address()).await? {
+            if (counts_cancelled || !mark.cancelled) && !used.contains(&key) {
+                used.push(key);
+            }
+        }
+        for key in used {
+            confirmation.take(&key, None);
         }
         Ok(confirmation)
     }
 
     /// Whether the payment with this key is confirmed. A confirmation covers one payment, in one currency.
     pub(super) fn take(&mut self, key: &str, denom: Option<&str>) -> bool {
-        let Some(approvals) = &mut self.0 else {
+        let Some(approvals) = &mut self.approvals else {
             return true;
         };
-        parse_key(key)
-            .is_some_and(|(payee, proposal, amount)| approvals.take(proposal, payee, amount, denom))
+        let Some((payee, proposal, amount)) = parse_key(key) else {
+            return false;
+        };
+        // The other site chooses the addresses of its groups, and could give one a record with its own bank details.
+        let is_disguised = self.cx.chain.group(payee).is_some()
+            && Payment::find(self.cx, self.payer, payee).is_some();
+        approvals.take(proposal, payee, amount, denom) && !is_disguised
     }
 }
 
@@ -45,8 +97,134 @@ fn parse_key(key: &str) -> Option<(&str, ProposalId, Uint256)> {
     Some((payee, ProposalId(proposal), parts.next()?.parse().ok()?))
 }
 
-/// Warns about the transfers that rest on a flagged vote, or on another site's word alone.
-pub(super) async fn add_warnings(cx: Context<'_>, status: &mut Status) -> Result<(), Error> {
+/// Returns the entries that this site has recorded or confirmed through a copy's link, and hasn't discarded. Each has its
+/// path from the link's joint group.
+fn own_entries<'a>(cx: Context<'a>, copy: &Group) -> Vec<(&'a [String], &'a Entry)> {
+    let proxy = copy
+        .remote()
+        .and_then(|remote| cx.chain.proxy(&remote.proxy));
+    let mut all: Vec<(&[String], &Entry)> = Vec::new();
+    for request in proxy.into_iter().flat_map(|proxy| &proxy.requests) {
+        if let ExecuteMsg::PartnerEntry { path, step, entry } = &request.message {
+            let own = (path.as_slice(), entry);
+            all.retain(|other| *other != own);
+            if matches!(step, EntryStep::Record | EntryStep::Confirm) {
+                all.push(own);
+            }
+        }
+    }
+    all
+}
+
+/// Whether a payment to a joint group may be listed for the treasurer who is to make it.
+async fn is_confirmed(cx: Context<'_>, transfer: &Transfer<'_>) -> Result<bool, Error> {
+    let Transfer { payer, payee, .. } = *transfer;
+    if payer.remote().is_none() {
+        // The agreed account holder keeps its own share, whomever the other site now names.
+        if payee.remote().is_none() || transfer.is_internal() {
+            return Ok(true);
+        }
+        let agreed = Agreed::of(cx.db, payer.address(), payee.address()).await?;
+        return Ok(agreed.is_none_or(|agreed| !agreed.is_holder));
+    }
+    let mut confirmation = Confirmation::after_marks(cx, payer, true).await?;
+    let Some(approvals) = &mut confirmation.approvals else {
+        return Ok(true);
+    };
+    for other in transfers::between(cx, payer, payee) {
+        let coin = &other.payment.coin;
+        let proposal = other.payment.proposal.unwrap_or(ProposalId(0));
+        let is_approved = approvals.take(proposal, payee.address(), coin.amount, Some(&coin.denom));
+        if other.entry == transfer.entry {
+            return Ok(is_approved);
+        }
+    }
+    Ok(false)
+}
+
+/// Whether the debt with this ID, which the caller is asked to pay, may be listed.
+pub(super) async fn is_debt_confirmed(
+    cx: Context<'_>,
+    group: &Group,
+    id: &str,
+) -> Result<bool, Error> {
+    match debts::find(cx, group, id) {
+        Some(transfer) => is_confirmed(cx, &transfer).await,
+        None => Ok(false),
+    }
+}
+
+/// Whether this site has already recorded a transfer for the same decision, which the other site doesn't list.
+fn was_recorded(cx: Context<'_>, transfer: &Transfer<'_>) -> bool {
+    let decision = |entry: &Entry| entry.reference.split('/').nth(2).map(str::to_owned);
+    let is_own = transfer.payer.remote().is_none();
+    let proxy = transfer
+        .payee
+        .remote()
+        .and_then(|remote| cx.chain.proxy(&remote.proxy));
+    own_entries(cx, transfer.payee)
+        .into_iter()
+        .any(|(path, entry)| {
+            let is_own_share =
+                proxy.is_some_and(|proxy| entry.reference.starts_with(&proxy.partner().proxy));
+            is_own == (path.is_empty() && is_own_share)
+                && entry.amount == transfer.entry.amount
+                && decision(entry) == decision(&transfer.entry)
+        })
+}
+
+/// Returns the IDs of the handovers that another site asks this site's group to make, and that this site can't confirm.
+pub(super) async fn unconfirmed_handovers(
+    cx: Context<'_>,
+    group: &Group,
+) -> Result<Vec<String>, Error> {
+    let mut unconfirmed = Vec::new();
+    let mut current: Option<(&str, Option<Approvals<'_>>)> = None;
+    for handover in handovers::concerning(cx.chain, group) {
+        let (Some(id), Some(entry)) = (handover.id(), handover.waiting) else {
+            continue;
+        };
+        let joint = handover.joint;
+        if current
+            .as_ref()
+            .is_none_or(|(address, _)| *address != joint.address())
+        {
+            current = Some((
+                joint.address(),
+                Approvals::of(cx.db, cx.chain, joint).await?,
+            ));
+        }
+        if let Some((_, Some(approvals))) = &mut current
+            && handover.from_bank.remote().is_none()
+            && !approvals.take_handover(
+                handover.successor.address(),
+                &entry.amount,
+                handover.amount.amount,
+            )
+        {
+            unconfirmed.push(id);
+        }
+    }
+    Ok(unconfirmed)
+}
+
+/// Says that a joint group's site asks for a payment that isn't listed.
+pub(super) fn sentence(cx: Context<'_>, venture: &str, coin: &Coin) -> String {
+    let words = cx.words;
+    say!(
+        words,
+        "payment-unconfirmed",
+        venture = words.quoted(venture),
+        amount = words.money(coin)
+    )
+}
+
+/// Withholds the transfers that rest on another site's word alone, and warns about doubtful ones.
+pub(super) async fn review(
+    cx: Context<'_>,
+    group: &Group,
+    status: &mut Status,
+) -> Result<(), Error> {
     let words = cx.words;
     for payment in &mut status.to_pay {
         let payer = cx.chain.group(&payment.payer.address);
@@ -62,20 +240,36 @@ pub(super) async fn add_warnings(cx: Context<'_>, status: &mut Status) -> Result
             );
         }
     }
-    for debt in &mut status.debts {
-        let payer = cx.chain.group(&debt.payer.address);
-        if debt.step == Some(DebtStep::Pay) && payer.is_some_and(|payer| payer.remote().is_some()) {
-            prepend(&mut debt.warning, say!(words, "transfer-unconfirmed"));
-        }
-    }
-    for handover in &mut status.handovers {
-        let from = cx.chain.group(&handover.from.address);
-        let venture = cx.chain.group(&handover.venture.address);
-        if let Some(venture) = venture.filter(|_| from.is_some_and(|from| from.remote().is_none()))
-            && let Some(mut approvals) = Approvals::of(cx.db, venture).await?
-            && !approvals.take_handover(&handover.to.address, &handover.money.coin())
+    for mut debt in std::mem::take(&mut status.debts) {
+        let is_to_pay = debt.step == Some(DebtStep::Pay);
+        if let Some(transfer) = is_to_pay
+            .then(|| debts::find(cx, group, &debt.id))
+            .flatten()
         {
-            prepend(&mut handover.warning, say!(words, "transfer-unconfirmed"));
+            if !is_confirmed(cx, &transfer).await? {
+                status
+                    .unconfirmed
+                    .push(sentence(cx, &debt.payee.name, &debt.money.coin()));
+                continue;
+            }
+            if debt.needs_transfer && was_recorded(cx, &transfer) {
+                prepend(&mut debt.warning, say!(words, "transfer-recorded-before"));
+            }
+        }
+        status.debts.push(debt);
+    }
+    if status.handovers.is_empty() {
+        return Ok(());
+    }
+    let unconfirmed = unconfirmed_handovers(cx, group).await?;
+    for handover in std::mem::take(&mut status.handovers) {
+        match unconfirmed.contains(&handover.id) {
+            true => status.unconfirmed.push(sentence(
+                cx,
+                &handover.venture.name,
+                &handover.money.coin(),
+            )),
+            false => status.handovers.push(handover),
         }
     }
     Ok(())

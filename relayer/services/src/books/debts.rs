@@ -42,6 +42,12 @@ fn id(transfer: &Transfer<'_>) -> String {
     ))
 }
 
+/// Finds a debt that nobody has recorded as paid.
+pub(super) fn find<'a>(cx: Context<'a>, group: &'a Group, debt: &str) -> Option<Transfer<'a>> {
+    let mut debts = open(cx, group).into_iter();
+    debts.find(|transfer| id(transfer) == debt && transfer.recorded().is_none())
+}
+
 /// Returns the step that the caller can take in the books of `viewed`, and the group in whose name they take it.
 fn step<'a>(
     cx: Context<'a>,
@@ -126,9 +132,7 @@ pub(super) fn to_record(cx: Context<'_>, group: &Group) -> Vec<Debt> {
 /// Records in the payee's books that a debt of this group, or to it, has been paid.
 pub fn record_debt(cx: Context<'_>, group: &Group, debt: &str) -> Result<Order, Error> {
     require_books(cx, group)?;
-    let mut debts = open(cx, group).into_iter();
-    let found = debts.find(|transfer| id(transfer) == debt && transfer.recorded().is_none());
-    let transfer = found.ok_or_else(|| Error::missing("not-waiting"))?;
+    let transfer = find(cx, group, debt).ok_or_else(|| Error::missing("not-waiting"))?;
     let (_, recorder) = step(cx, group, &transfer).ok_or_else(|| not_the_treasurer(cx, group))?;
     Ok(record_order(cx, transfer.payee, recorder, transfer.entry))
 }

@@ -17,8 +17,8 @@ use crate::restores::Restore;
 use crate::secret::id_of;
 
 pub(super) struct Handover<'a> {
-    joint: &'a Group,
-    successor: &'a Group,
+    pub(super) joint: &'a Group,
+    pub(super) successor: &'a Group,
     pub(super) from_bank: &'a Group,
     pub(super) to_bank: &'a Group,
     /// Includes the money that the joint group holds for federations.
@@ -49,7 +49,7 @@ impl<'a> Handover<'a> {
         })
     }
 
-    fn id(&self) -> Option<String> {
+    pub(super) fn id(&self) -> Option<String> {
         Some(id_of(&format!(
             "{} {}",
             self.joint.address(),

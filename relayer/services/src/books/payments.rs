@@ -17,7 +17,7 @@ use tokio::sync::Mutex;
 use super::access::{
     belongs_to, has_own_account, is_running, keeper, not_the_treasurer, recorder, require_books,
 };
-use super::confirmation::Confirmation;
+use super::confirmation::{Confirmation, sentence};
 use super::custody::{bank_for, is_same, with_held};
 use super::input::{check_line, iban_fault};
 use super::lines::{self, Source};
@@ -118,18 +118,9 @@ pub(super) async fn unconfirmed(cx: Context<'_>, group: &Group) -> Result<Vec<St
     if payers.iter().all(|payer| payer.remote().is_none()) {
         return Ok(Vec::new());
     }
-    let words = cx.words;
-    let withheld = by_confirmation(cx, group).await?.1;
-    let sentences = withheld.iter().map(|payment| {
-        let venture = words.quoted(payment.payer.name());
-        let amount = words.money(&payment.movement.coin);
-        say!(
-            words,
-            "payment-unconfirmed",
-            venture = venture,
-            amount = amount
-        )
-    });
+    let withheld = by_confirmation(cx, group).await?.1.into_iter();
+    let sentences =
+        withheld.map(|payment| sentence(cx, payment.payer.name(), &payment.movement.coin));
     Ok(sentences.collect())
 }
 

@@ -34,7 +34,7 @@ pub async fn status(cx: Context<'_>, group: &Group) -> Result<Status, Error> {
         bank: reconcile::report(cx, group, &denom).await?,
         joint: shares::joint_summary(cx, group),
     };
-    confirmation::add_warnings(cx, &mut status).await?;
+    confirmation::review(cx, group, &mut status).await?;
     Ok(status)
 }
 

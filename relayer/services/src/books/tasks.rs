@@ -6,7 +6,9 @@ use folkmoot_words::say;
 use super::access::{acts_for, denom, keeper, own_partners};
 use super::custody::{bank_of, is_same, joint_groups};
 use super::types::DebtStep;
-use super::{bank_details, cancelling, debts, dues, entries, handovers, payments, shares};
+use super::{
+    bank_details, cancelling, confirmation, debts, dues, entries, handovers, payments, shares,
+};
 use crate::context::Context;
 use crate::error::Error;
 use crate::permissions::Operation;
@@ -71,7 +73,11 @@ pub async fn tasks<'a>(cx: Context<'a>, home: &'a Group) -> Result<Vec<Task<'a>>
     }
     let mut all = Vec::new();
     if keeper(cx, home, Operation::KeepBooks).is_some() {
-        all = keepers_tasks(cx, home);
+        for task in keepers_tasks(cx, home) {
+            if is_confirmed(cx, &task).await? {
+                all.push(task);
+            }
+        }
         for payment in payments::due(cx, home).await? {
             all.push(TaskKind::Pay.task(home, payment.id(), words.money(&payment.movement.coin)));
         }
@@ -90,6 +96,18 @@ pub async fn tasks<'a>(cx: Context<'a>, home: &'a Group) -> Result<Vec<Task<'a>>
         all.push(TaskKind::BankDetails.task(home, from.to_string(), label));
     }
     Ok(all)
+}
+
+/// False for a transfer that rests on another site's word alone.
+async fn is_confirmed(cx: Context<'_>, task: &Task<'_>) -> Result<bool, Error> {
+    Ok(match task.kind {
+        TaskKind::PayShare => confirmation::is_debt_confirmed(cx, task.group, &task.key).await?,
+        TaskKind::HandOver => {
+            let unconfirmed = confirmation::unconfirmed_handovers(cx, task.group).await?;
+            !unconfirmed.contains(&task.key)
+        }
+        _ => true,
+    })
 }
 
 fn to_confirm<'a>(cx: Context<'a>, group: &'a Group) -> Vec<Task<'a>> {

@@ -1,30 +1,65 @@
 //! Matches the payments that a joint group's site reports with those that this site has approved.
 
 use cosmwasm_std::{Coin, Uint256};
-use folkmoot_journal::{Group, Remote, home_number};
+use folkmoot_api::joint_books::EntryStep;
+use folkmoot_api::msg::ExecuteMsg;
+use folkmoot_journal::{Group, Model, Remote, home_number};
 use folkmoot_rules::ProposalId;
 
-use super::funds::{Approval, Cause};
+use super::funds::Cause;
+use super::joints::Approved;
 use super::store::{Kind, Store};
 use crate::database::Database;
 use crate::error::Error;
 
 /// The approvals for one joint group on another site. Each covers one payment.
 pub struct Approvals<'a> {
+    chain: &'a Model,
     remote: &'a Remote,
-    unused: Vec<Approval>,
+    unused: Vec<Approved>,
 }
 
 impl<'a> Approvals<'a> {
     /// Returns `None` for a group on this site, whose proxies have checked every partner's signature.
-    pub async fn of(db: &Database, payer: &'a Group) -> Result<Option<Self>, Error> {
+    pub async fn of(
+        db: &Database,
+        chain: &'a Model,
+        payer: &'a Group,
+    ) -> Result<Option<Self>, Error> {
         let Some(remote) = payer.remote() else {
             return Ok(None);
         };
-        // A group behind the partner has no link with this site, and so no approvals.
-        let proxy = payer.address();
-        let unused = Store { db, proxy }.of_kind(Kind::Approval).await?;
-        Ok(Some(Self { remote, unused }))
+        let proxy = remote.proxy.as_str();
+        let mut unused: Vec<Approved> = Store { db, proxy }.of_kind(Kind::Approval).await?;
+        unused.retain(|approved| approved.payer == payer.address());
+        Ok(Some(Self {
+            chain,
+            remote,
+            unused,
+        }))
+    }
+
+    /// Uses up the approvals of the payments to federations that the treasurer has recorded there, instead of marking them.
+    pub fn take_recorded(&mut self) {
+        let proxy = self.chain.proxy(&self.remote.proxy);
+        for request in proxy.into_iter().flat_map(|proxy| &proxy.requests) {
+            if let ExecuteMsg::PartnerEntry {
+                path,
+                step: EntryStep::Record,
+                entry,
+            } = &request.message
+                && let Some((payee, lower)) = path.split_last()
+                && let Some(Ok(proposal)) = entry.reference.split('/').nth(2).map(str::parse::<u64>)
+                && let Some(place) = self.unused.iter().position(|approved| {
+                    approved.path == lower
+                        && approved.approval.payee == *payee
+                        && approved.approval.cause == Cause::Decision(ProposalId(proposal))
+                        && approved.approval.covers(entry.amount.amount, None)
+                })
+            {
+                self.unused.remove(place);
+            }
+        }
     }
 
     /// Uses up the approval of a decision's payment, or else of a refund. Returns false if there is neither.
@@ -35,13 +70,21 @@ impl<'a> Approvals<'a> {
         amount: Uint256,
         denom: Option<&str>,
     ) -> bool {
-        self.take_for(Cause::Decision(home_number(proposal)), payee, amount, denom)
-            || self.take_for(Cause::Refund, payee, amount, denom)
+        let decision = self.take_for(Cause::Decision(home_number(proposal)), payee, amount, denom);
+        let found = decision.or_else(|| self.take_for(Cause::Refund, payee, amount, denom));
+        found.is_some()
     }
 
-    /// Whether this site's group, as the former account holder, owes its successor this amount.
-    pub fn take_handover(&mut self, successor: &str, coin: &Coin) -> bool {
-        self.take_for(Cause::Handover, successor, coin.amount, Some(&coin.denom))
+    /// Whether this site's group, as the former account holder, owes its successor the joint group's `balance`. `total`
+    /// adds the money that it holds for federations.
+    pub fn take_handover(&mut self, successor: &str, balance: &Coin, total: Uint256) -> bool {
+        let found = self.take_for(
+            Cause::Handover,
+            successor,
+            balance.amount,
+            Some(&balance.denom),
+        );
+        found.is_some_and(|approved| total <= balance.amount.saturating_add(approved.held.into()))
     }
 
     fn take_for(
@@ -50,13 +93,15 @@ impl<'a> Approvals<'a> {
         payee: &str,
         amount: Uint256,
         denom: Option<&str>,
-    ) -> bool {
-        let place = self.unused.iter().position(|approval| {
+    ) -> Option<Approved> {
+        let place = self.unused.iter().position(|Approved { approval, .. }| {
+            // Only a group has another address here.
             let translated = self.remote.addresses.get(&approval.payee);
+            let group = translated.filter(|address| self.chain.group(address).is_some());
             approval.cause == cause
-                && translated.unwrap_or(&approval.payee) == payee
+                && (approval.payee == payee || group.is_some_and(|group| group == payee))
                 && approval.covers(amount, denom)
         });
-        place.map(|place| self.unused.remove(place)).is_some()
+        place.map(|place| self.unused.remove(place))
     }
 }

@@ -2,24 +2,29 @@
 
 use cosmwasm_std::Coin;
 use folkmoot_api::action::Action;
+use folkmoot_api::charter::{Basis, LaterStage};
 use folkmoot_api::limits::MAX_PAGE;
-use folkmoot_api::msg::{Cast, LinkState, SeatView};
+use folkmoot_api::msg::{LinkSide, LinkState, SeatView};
 use folkmoot_journal::{Group, Movement, Proposal};
 use folkmoot_protocol::links::proxy::msg::Evidence;
 use folkmoot_protocol::links::proxy::statement::hash;
-use folkmoot_protocol::links::{LinkStatus, MAX_ATTACHMENT_BYTES};
+use folkmoot_protocol::links::{MAX_ATTACHMENT_BYTES, SignedStatement, Stage};
 use folkmoot_protocol::reader::GroupReader;
-use folkmoot_rules::{Phase, Status};
+use folkmoot_rules::{HouseWord, Phase, ReviewMode, Status};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use super::env::{Env, unavailable};
 use super::index;
 use super::items::{
-    Decision, DecisionVoter, Item, MAX_CHANGES, MAX_SEATS, Roster, RosterSeat, Transfer,
+    Decision, DecisionReview, DecisionVoter, Item, MAX_CHANGES, MAX_SEATS, Roster, RosterOverseer,
+    RosterSeat, Transfer,
 };
 use super::store::{Kind, Store};
 use crate::error::Error;
+
+/// A cursor has a position for each federation, and must stay short.
+const HASH_DIGITS: usize = 16;
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Position {
@@ -28,6 +33,7 @@ pub(super) struct Position {
     /// The height of the last event that it has, and the number of that block's events that it has.
     event: (u64, usize),
     /// A former partner gets one more roster, and the events up to its departure.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     is_final: bool,
 }
 
@@ -36,28 +42,25 @@ enum Event<'a> {
     Transfer(Item),
 }
 
-/// Returns the next items, and moves the position past them.
+/// Returns up to `limit` of a joint group's next items for the partner at an address, and moves the position past them.
 pub(super) async fn next(
     env: Env<'_>,
-    link: &LinkStatus,
+    (joint, partner): (&Group, &str),
     position: &mut Position,
+    limit: usize,
 ) -> Result<Vec<Item>, Error> {
-    let own = link.own();
-    let joint = env.chain.group(&own.group);
-    let joint = joint.filter(|joint| joint.joint_books().is_some() && !position.is_final);
-    let seat = joint.and_then(|joint| joint.state.seats.last_of(&own.proxy));
+    let seat = joint.state.seats.last_of(partner);
     let seat = seat.filter(|seat| seat.link == Some(LinkState::Linked) || seat.left_at.is_some());
-    let (Some(joint), Some(seat)) = (joint, seat) else {
+    let Some(seat) = seat.filter(|_| joint.joint_books().is_some() && !position.is_final) else {
         return Ok(Vec::new());
     };
     let mut events = events(joint, seat, position.event);
     if !events.is_empty() {
-        for proxy in joint.proxies() {
-            index::refresh(env, proxy.address(), proxy.position.sent.epoch).await?;
-        }
+        refresh_evidence(env, joint).await?;
     }
-    let roster = Item::JointRoster(Box::new(roster(env, joint, &own.proxy).await?));
-    let roster_hash = hash(&json!(roster).to_string()).to_hex();
+    let roster = Item::JointRoster(Box::new(roster(env, joint, partner).await?));
+    let mut roster_hash = hash(&json!(roster).to_string()).to_hex();
+    roster_hash.truncate(HASH_DIGITS);
     if roster_hash != position.roster {
         position.roster = roster_hash;
         return Ok(vec![roster]);
@@ -68,12 +71,12 @@ pub(super) async fn next(
     while let Some((place, event)) = events.pop() {
         let item = match event {
             Event::Decision(proposal) => {
-                Item::JointDecision(Box::new(decision(env, joint, proposal, &own.proxy).await?))
+                Item::JointDecision(Box::new(decision(env, joint, proposal, partner).await?))
             }
             Event::Transfer(item) => item,
         };
         bytes += json!(item).to_string().len();
-        if bytes > MAX_ATTACHMENT_BYTES / 2 && !items.is_empty() {
+        if items.len() == limit || (bytes > MAX_ATTACHMENT_BYTES / 2 && !items.is_empty()) {
             return Ok(items);
         }
         position.event = place;
@@ -81,6 +84,23 @@ pub(super) async fn next(
     }
     position.is_final = seat.left_at.is_some();
     Ok(items)
+}
+
+/// Copies the latest signed statements of a joint group's partners and oversight groups.
+pub(super) async fn refresh_evidence(env: Env<'_>, joint: &Group) -> Result<(), Error> {
+    let is_by_members = basis(joint) == Basis::ByMembers;
+    for proxy in joint.proxies() {
+        let epoch = proxy.position.sent.epoch;
+        index::refresh(env, proxy.address(), epoch).await?;
+        if proxy.side == LinkSide::Reviewed || (proxy.side == LinkSide::Above && is_by_members) {
+            index::search_results(env, proxy.address(), epoch).await?;
+        }
+    }
+    Ok(())
+}
+
+fn basis(joint: &Group) -> Basis {
+    joint.state.about.charter.charter.weighting.basis
 }
 
 const fn needs_check(action: &Action) -> bool {
@@ -93,6 +113,8 @@ const fn needs_check(action: &Action) -> bool {
             | Action::RemoveSeat { .. }
             | Action::ChangeSeat { .. }
             | Action::CloseVenture {}
+            | Action::Leave { .. }
+            | Action::DismissHouse { .. }
             | Action::AmendCharter { .. }
             | Action::ChangeRules { .. }
     )
@@ -149,6 +171,16 @@ fn listed_seats(joint: &Group) -> Vec<&SeatView> {
     all.of_groups().chain(people).take(MAX_SEATS).collect()
 }
 
+const fn store<'a>(env: Env<'a>, proxy: &'a str) -> Store<'a> {
+    Store { db: env.db, proxy }
+}
+
+async fn key_changes(store: Store<'_>) -> Result<Vec<SignedStatement>, Error> {
+    let stored: Vec<Evidence> = store.all(Kind::Change, "").await?;
+    let signed = stored.into_iter().map(|change| change.signed);
+    Ok(signed.take(MAX_CHANGES).collect())
+}
+
 /// The receiver needs no evidence about itself.
 async fn roster(env: Env<'_>, joint: &Group, receiver: &str) -> Result<Roster, Error> {
     let books = joint.joint_books();
@@ -158,18 +190,11 @@ async fn roster(env: Env<'_>, joint: &Group, receiver: &str) -> Result<Roster, E
         let proxy = group.as_deref().filter(|group| *group != receiver);
         let proxy = proxy.and_then(|address| joint.proxy(address));
         let mut changes = Vec::new();
+        let mut size = None;
         if let Some(proxy) = proxy {
-            let store = Store {
-                db: env.db,
-                proxy: proxy.address(),
-            };
-            let stored: Vec<Evidence> = store.all(Kind::Change, "").await?;
-            changes.extend(
-                stored
-                    .into_iter()
-                    .map(|change| change.signed)
-                    .take(MAX_CHANGES),
-            );
+            let store = store(env, proxy.address());
+            changes = key_changes(store).await?;
+            size = store.last(Kind::Size, "").await?;
         }
         let mut shares = books.iter().flat_map(|books| &books.partners);
         let share = shares.find(|share| share.seat == seat.seat);
@@ -183,13 +208,26 @@ async fn roster(env: Env<'_>, joint: &Group, receiver: &str) -> Result<Roster, E
             paid_in: share.map(|share| share.paid_in).unwrap_or_default(),
             terms: proxy.map(|proxy| proxy.terms.clone()),
             changes,
+            weight: (basis(joint) != Basis::Equal).then_some(seat.weight),
+            size,
         });
+    }
+    let mut overseers = Vec::new();
+    for proxy in joint.proxies() {
+        if proxy.side == LinkSide::Reviewed && proxy.stage != Stage::Created {
+            overseers.push(RosterOverseer {
+                terms: proxy.terms.clone(),
+                changes: key_changes(store(env, proxy.address())).await?,
+            });
+        }
     }
     let holder = books.map(|books| books.account_holder.clone());
     Ok(Roster {
         charter: joint.state.about.charter.charter.clone(),
         account_holder: holder.unwrap_or_default(),
         seats,
+        overseers,
+        receiver: Some(receiver.to_owned()),
     })
 }
 
@@ -200,42 +238,73 @@ async fn decision(
     receiver: &str,
 ) -> Result<Decision, Error> {
     let view = &proposal.view;
-    let reader = GroupReader::new(env.client, joint.address());
-    let seats = Vec::from_iter(proposal.electorate.iter().take(MAX_SEATS));
-    let mut voters = Vec::new();
-    for page in seats.chunks(MAX_PAGE as usize) {
-        let votes = reader.seat_votes(view.proposal, page.to_vec()).await;
-        for (seat, vote) in page.iter().zip(votes.map_err(unavailable)?) {
-            let ballot = vote.ballot.filter(|ballot| !ballot.lapsed);
-            let cast = ballot.map(|ballot| ballot.cast);
-            let holder = joint.state.seats.get(*seat).map(|seat| &seat.holder);
-            let address = holder
-                .map(|holder| holder.keys().concat())
-                .unwrap_or_default();
-            let is_remote = address != receiver && joint.proxy(&address).is_some();
-            let mut signed = None;
-            if is_remote && matches!(cast, Some(Cast::Upstream { .. })) {
-                let store = Store {
-                    db: env.db,
-                    proxy: &address,
-                };
-                signed = store.last(Kind::Vote, &view.proposal.to_string()).await?;
-            }
-            voters.push(DecisionVoter {
-                seat: *seat,
-                weight: vote.weight,
-                cast,
-                signed,
-            });
-        }
-    }
-    let phase = view.consent.as_ref().map(|consent| consent.phase);
     Ok(Decision {
         proposal: view.proposal,
         version: view.version,
         title: view.title.clone(),
         content: proposal.content.clone(),
-        is_fallback: phase == Some(Phase::Fallback),
-        voters,
+        is_fallback: is_fallback(proposal),
+        voters: voters(env, joint, proposal, receiver).await?,
+        reviews: reviews(env, proposal).await?,
     })
+}
+
+pub(super) fn is_fallback(proposal: &Proposal) -> bool {
+    let consent = proposal.view.consent.as_ref();
+    consent.is_some_and(|consent| consent.phase == Phase::Fallback)
+}
+
+pub(super) async fn voters(
+    env: Env<'_>,
+    joint: &Group,
+    proposal: &Proposal,
+    receiver: &str,
+) -> Result<Vec<DecisionVoter>, Error> {
+    let number = proposal.view.proposal;
+    let reader = GroupReader::new(env.client, joint.address());
+    let seats = Vec::from_iter(proposal.electorate.iter().take(MAX_SEATS));
+    let mut voters = Vec::new();
+    for page in seats.chunks(MAX_PAGE as usize) {
+        let votes = reader.seat_votes(number, page.to_vec()).await;
+        for (seat, vote) in page.iter().zip(votes.map_err(unavailable)?) {
+            let ballot = vote.ballot.filter(|ballot| !ballot.lapsed);
+            let holder = joint.state.seats.get(*seat).map(|seat| &seat.holder);
+            let address = holder
+                .map(|holder| holder.keys().concat())
+                .unwrap_or_default();
+            let mut signed = None;
+            if address != receiver && joint.proxy(&address).is_some() {
+                let store = store(env, &address);
+                signed = store.last(Kind::Vote, &number.to_string()).await?;
+            }
+            voters.push(DecisionVoter {
+                seat: *seat,
+                weight: vote.weight,
+                cast: ballot.map(|ballot| ballot.cast),
+                signed,
+            });
+        }
+    }
+    Ok(voters)
+}
+
+async fn reviews(env: Env<'_>, proposal: &Proposal) -> Result<Vec<DecisionReview>, Error> {
+    let number = proposal.view.proposal.to_string();
+    let mut reviews = Vec::new();
+    for stage in &proposal.view.stages {
+        let LaterStage::Refer(review) = &stage.stage else {
+            continue;
+        };
+        let word = stage.review.and_then(|facts| facts.word);
+        let kind = match word {
+            Some(HouseWord::Yes { .. }) => Kind::Vote,
+            _ if review.mode == ReviewMode::Escalate => continue,
+            _ => Kind::NoVeto,
+        };
+        reviews.push(DecisionReview {
+            group: review.house.clone(),
+            signed: store(env, &review.house).last(kind, &number).await?,
+        });
+    }
+    Ok(reviews)
 }

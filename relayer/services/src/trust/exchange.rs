@@ -7,16 +7,19 @@ use serde::{Deserialize, Serialize};
 
 use super::env::Env;
 use super::items::Item;
+use super::joints::Joints;
 use super::store::{Changes, Kind, Store, damaged};
-use super::{decisions_in, decisions_out, index, records_in, records_out};
+use super::{decisions_in, decisions_out, federations_out, index, records_in, records_out};
 use crate::error::Error;
 
-#[derive(Default, Serialize, Deserialize)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 struct Cursor {
     /// The sender's epoch. After a restore, it sends everything again.
     epoch: u64,
     records: records_out::Position,
     decisions: decisions_out::Position,
+    #[serde(default)]
+    federations: federations_out::Position,
 }
 
 fn store<'a>(env: Env<'a>, link: &'a LinkStatus) -> Store<'a> {
@@ -31,12 +34,50 @@ const fn counts_votes(link: &LinkStatus) -> bool {
     matches!(link.side, LinkSide::Above | LinkSide::Reviewed)
 }
 
-/// Notes the partner's new votes, so that one without a record is noticed too. Returns true if there were any.
+/// Notes the partner's new votes and vetoes, so that one without a record is noticed too. Returns true if there were votes.
 pub async fn note_votes(env: Env<'_>, link: &LinkStatus) -> Result<bool, Error> {
+    let proxy = &link.own().proxy;
+    let epoch = link.position.sent.epoch;
+    if link.side == LinkSide::Reviewed {
+        index::search_results(env, proxy, epoch).await?;
+    }
     match counts_votes(link) {
-        true => index::refresh(env, &link.own().proxy, link.position.sent.epoch).await,
+        true => index::refresh(env, proxy, epoch).await,
         false => Ok(false),
     }
+}
+
+/// Notes the treasurer's new entries in the partner's books. Call it before storing the partner's content, which can name
+/// another account holder than the one that the treasurer saw.
+pub async fn note_entries(env: Env<'_>, link: &LinkStatus) -> Result<(), Error> {
+    if link.side != LinkSide::Below {
+        return Ok(());
+    }
+    let store = store(env, link);
+    let mut joints = Joints::load(store).await?;
+    if !joints.read_entries(env, link).await? {
+        return Ok(());
+    }
+    let mut changes = Changes::default();
+    changes.put(Kind::Joints, "", &joints)?;
+    store.save(changes, env.chain.now.at).await
+}
+
+async fn joint_items(
+    env: Env<'_>,
+    link: &LinkStatus,
+    cursor: &mut Cursor,
+) -> Result<Vec<Item>, Error> {
+    let own = link.own();
+    let Some(joint) = env.chain.group(&own.group) else {
+        return Ok(Vec::new());
+    };
+    let parties = (joint, own.proxy.as_str());
+    let mut items = decisions_out::next(env, parties, &mut cursor.decisions, usize::MAX).await?;
+    if items.is_empty() {
+        items.extend(federations_out::next(env, parties, &mut cursor.federations).await?);
+    }
+    Ok(items)
 }
 
 /// Returns the next attachments for the partner and its next cursor, or `None` if it has everything.
@@ -52,17 +93,19 @@ pub async fn outgoing(
         epoch,
         ..Cursor::default()
     });
-    let before = (cursor.records, cursor.decisions.clone());
+    let before = cursor.clone();
     let items = match link.side {
         LinkSide::Below | LinkSide::House => {
             Vec::from_iter(records_out::next(env, link, &mut cursor.records).await?)
         }
-        LinkSide::Above => decisions_out::next(env, link, &mut cursor.decisions).await?,
+        LinkSide::Above => joint_items(env, link, &mut cursor).await?,
         LinkSide::Reviewed => Vec::new(),
     };
     // An empty page now and then keeps the next search for votes short.
-    let searched = cursor.records.statement - before.0.statement;
-    if items.is_empty() && searched < u64::from(MAX_PAGE) && cursor.decisions == before.1 {
+    let searched = cursor.records.statement - before.records.statement;
+    let has_moved =
+        cursor.decisions != before.decisions || cursor.federations != before.federations;
+    if items.is_empty() && searched < u64::from(MAX_PAGE) && !has_moved {
         return Ok(None);
     }
     let attachments = items.iter().map(Item::attachment);

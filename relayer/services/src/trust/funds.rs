@@ -11,7 +11,7 @@ use folkmoot_api::joint_books::EntryStep;
 use folkmoot_rules::ProposalId;
 use serde::{Deserialize, Serialize};
 
-use super::items::{Roster, Transfer};
+use super::items::Transfer;
 use super::roster::Established;
 
 /// The latest entries are remembered, so that a repeated or discarded one changes nothing.
@@ -40,7 +40,7 @@ pub enum Cause {
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Funds {
-    /// Whether the joint group's site names this site's group as the account holder.
+    /// Whether this site's pages show its treasurer as the one who holds the money.
     pub is_holder: bool,
     pub balance: Uint128,
     /// The currency of the treasurer's first entry. Entries and payments in any other don't count.
@@ -52,6 +52,8 @@ pub struct Funds {
     /// The shares that the treasurer has entered, by address, for the partners that have had no refund.
     pub paid_in: BTreeMap<String, Uint128>,
     refunded: Vec<String>,
+    /// What former partners got less than their parts. It can pay for decisions, but it goes to no other partner.
+    withheld: Uint128,
     recent: VecDeque<Entry>,
     /// Checked payments that the balance doesn't cover yet.
     waiting: Vec<Approval>,
@@ -65,11 +67,12 @@ impl Approval {
 }
 
 impl Funds {
-    /// Notes who holds the account, and who the partners are. The shares that the roster reports are ignored.
-    pub fn update(&mut self, own: &str, roster: &Roster) {
-        self.is_holder = roster.account_holder == own;
-        let voting = roster.seats.iter().filter(|seat| seat.votes);
-        for group in voting.filter_map(|seat| seat.group.as_ref()) {
+    /// Notes who the partners are. The shares that a roster reports are ignored.
+    pub fn update(&mut self, known: &Established) {
+        let partners = known.partners.iter();
+        let voting =
+            partners.filter(|partner| partner.is_admitted && partner.votes_since.is_some());
+        for group in voting.filter_map(|partner| partner.group.as_ref()) {
             if !self.refunded.contains(group) {
                 self.paid_in.entry(group.clone()).or_default();
             }
@@ -138,6 +141,7 @@ impl Funds {
             match self.balance.checked_sub(payment.amount) {
                 Ok(rest) if payment.denom == self.denom => {
                     self.balance = rest;
+                    self.withheld = self.withheld.saturating_sub(payment.amount);
                     released.push(payment);
                 }
                 _ => self.waiting.push(payment),
@@ -151,37 +155,55 @@ impl Funds {
         if !known.has_departed(&refund.to) {
             return None;
         }
-        let own = *self.paid_in.get(&refund.to)?;
-        let shares = self.paid_in.values();
-        let all = shares.fold(Uint128::zero(), |sum, share| sum.saturating_add(*share));
-        let part = match (self.is_inherited, all.is_zero()) {
-            // The holder's own refund stays in its bank account.
-            (true, _) if refund.to == known.own => self.balance,
-            (true, _) => return None,
-            // Without shares, the money stays with the joint group until its last partners leave.
-            (false, true) if known.remaining().next().is_some() => return None,
-            (false, true) => self.balance / Uint128::from(self.paid_in.len() as u64),
-            (false, false) => self.balance.checked_multiply_ratio(own, all).ok()?,
-        };
-        // The contract rounds the largest remainders up, which each earlier refund may have shifted.
-        let rounding = Uint128::from(self.refunded.len() as u64 + 1);
+        let part = self.part_of(known, &refund.to)?;
+        let rounding = self.rounding();
         if refund.amount > part.saturating_add(rounding) {
             return None;
         }
         let approval = self.take("refund", Cause::Refund, refund)?;
+        if !self.is_inherited {
+            let short = part.saturating_sub(refund.amount.saturating_add(rounding));
+            self.withheld = self.withheld.saturating_add(short);
+        }
         self.paid_in.remove(&refund.to);
         self.refunded.push(refund.to.clone());
         Some(approval)
     }
 
+    /// Returns the most that a departing partner can get back, or `None` if it gets nothing.
+    fn part_of(&self, known: &Established, group: &str) -> Option<Uint128> {
+        let own = *self.paid_in.get(group)?;
+        let shares = self.paid_in.values();
+        let all = shares.fold(Uint128::zero(), |sum, share| sum.saturating_add(*share));
+        let unspent = self.balance.saturating_sub(self.withheld);
+        match (self.is_inherited, all.is_zero()) {
+            // The holder's own refund stays in its bank account.
+            (true, _) => (group == known.own).then_some(unspent),
+            // Without shares, the money stays with the joint group until its last partners leave.
+            (false, true) if known.remaining().next().is_some() => None,
+            (false, true) => Some(unspent / Uint128::from(self.paid_in.len() as u64)),
+            (false, false) => unspent.checked_multiply_ratio(own, all).ok(),
+        }
+    }
+
+    /// The contract rounds the largest remainders up, which each earlier refund may have shifted.
+    fn rounding(&self) -> Uint128 {
+        Uint128::from(self.refunded.len() as u64 + 1)
+    }
+
     /// Approves handing the balance to the remaining partner with the largest share, once this site's group has left by
-    /// its own decision or a checked one.
+    /// its own decision or a checked one. That group's own part stays.
     pub fn hand_over(&mut self, known: &Established, handover: &Transfer) -> Option<Approval> {
         let share = |group: &str| self.paid_in.get(group).copied().unwrap_or_default();
         let largest = known.remaining().map(share).max()?;
         let is_successor =
             known.remaining().any(|group| group == handover.to) && share(&handover.to) == largest;
-        if !known.has_own_left || !is_successor {
+        let own_part = self
+            .part_of(known, &known.own)
+            .filter(|_| !self.is_inherited);
+        let kept = self.withheld.saturating_add(own_part.unwrap_or_default());
+        let is_within = handover.amount <= self.balance.saturating_sub(kept);
+        if !known.has_own_left || !is_successor || !is_within {
             return None;
         }
         self.take("handover", Cause::Handover, handover)

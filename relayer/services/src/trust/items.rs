@@ -2,7 +2,9 @@
 
 use cosmwasm_std::{HexBinary, Uint128};
 use folkmoot_api::charter::CharterSpec;
+use folkmoot_api::limits::MAX_DEPTH;
 use folkmoot_api::msg::{Cast, ContentView};
+use folkmoot_protocol::links::proxy::limits::MAX_FIELD;
 use folkmoot_protocol::links::proxy::msg::Evidence;
 use folkmoot_protocol::links::{Attachment, SignedStatement, Terms};
 use folkmoot_rules::{ProposalId, SeatId};
@@ -28,14 +30,16 @@ pub enum Item {
     JointRefund(Transfer),
     /// The balance that the receiver, as the former account holder, owes its successor.
     JointHandover(Transfer),
+    JointAbove(Box<Above>),
 }
 
-const KINDS: [&str; 5] = [
+const KINDS: [&str; 6] = [
     "vote_record",
     "joint_roster",
     "joint_decision",
     "joint_refund",
     "joint_handover",
+    "joint_above",
 ];
 
 /// A piece of a [record's](super::record::VoteRecord) text.
@@ -55,6 +59,19 @@ pub struct Roster {
     pub charter: CharterSpec,
     pub account_holder: String,
     pub seats: Vec<RosterSeat>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub overseers: Vec<RosterOverseer>,
+    /// The partner that it was written for. A roster that is passed on needs it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub receiver: Option<String>,
+}
+
+/// An oversight group on a third site.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RosterOverseer {
+    pub terms: Terms,
+    /// Its key changes and farewell, oldest first.
+    pub changes: Vec<SignedStatement>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -69,6 +86,12 @@ pub struct RosterSeat {
     pub terms: Option<Terms>,
     /// That group's key changes and farewell, oldest first.
     pub changes: Vec<SignedStatement>,
+    /// `None` if votes are equal.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub weight: Option<u64>,
+    /// That group's profile with its latest number of members, if votes follow members.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub size: Option<SignedStatement>,
 }
 
 /// An executed proposal that pays, or changes who decides.
@@ -78,6 +101,40 @@ pub struct Decision {
     pub version: u32,
     pub title: String,
     pub content: ContentView,
+    pub is_fallback: bool,
+    /// The whole electorate.
+    pub voters: Vec<DecisionVoter>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub reviews: Vec<DecisionReview>,
+}
+
+/// An oversight group that has let a decision through.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DecisionReview {
+    pub group: String,
+    /// The ratification of a group on a third site, or its statement that it has no veto.
+    pub signed: Option<Evidence>,
+}
+
+/// An item about a federation above the sender's joint group.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Above {
+    /// From the federation that the sender's joint group belongs to, up to the one that the item is about.
+    pub levels: Vec<Level>,
+    pub item: Item,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Level {
+    /// The federation's address on the chain of the group below it.
+    pub group: String,
+    /// For a decision, the votes from which the group below it got its own.
+    pub mirror: Option<Mirror>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Mirror {
+    pub proposal: ProposalId,
     pub is_fallback: bool,
     /// The whole electorate.
     pub voters: Vec<DecisionVoter>,
@@ -127,6 +184,11 @@ impl Item {
             }
             Self::JointRoster(roster) => {
                 check_limit("seats", roster.seats.len(), MAX_SEATS)?;
+                check_limit("oversight groups", roster.overseers.len(), MAX_SEATS)?;
+                for overseer in &roster.overseers {
+                    check_limit("key changes", overseer.changes.len(), MAX_CHANGES)?;
+                    overseer.terms.check().map_err(|error| error.to_string())?;
+                }
                 roster.seats.iter().try_for_each(|seat| {
                     check_limit("key changes", seat.changes.len(), MAX_CHANGES)?;
                     let terms = seat.terms.as_ref().map_or(Ok(()), Terms::check);
@@ -134,9 +196,45 @@ impl Item {
                 })
             }
             Self::JointDecision(decision) => {
+                check_limit("reviews", decision.reviews.len(), MAX_SEATS)?;
                 check_limit("voters", decision.voters.len(), MAX_SEATS)
             }
+            Self::JointAbove(above) => above.check_limits(),
             Self::JointRefund(_) | Self::JointHandover(_) => Ok(()),
+        }
+    }
+}
+
+impl Above {
+    /// Gives an item about the sender's own joint group no levels.
+    pub fn of(item: Item) -> Self {
+        match item {
+            Item::JointAbove(above) => *above,
+            item => Self {
+                levels: Vec::new(),
+                item,
+            },
+        }
+    }
+
+    pub fn path(&self) -> Vec<String> {
+        let levels = self.levels.iter();
+        levels.map(|level| level.group.clone()).collect()
+    }
+
+    fn check_limits(&self) -> Result<(), String> {
+        check_limit("levels", self.levels.len(), usize::from(MAX_DEPTH))?;
+        for level in &self.levels {
+            check_limit("bytes in an address", level.group.len(), MAX_FIELD)?;
+            if let Some(mirror) = &level.mirror {
+                check_limit("voters", mirror.voters.len(), MAX_SEATS)?;
+            }
+        }
+        match self.item {
+            Item::VoteRecord(_) | Item::JointAbove(_) => {
+                Err("a federation's item must be a roster, decision, refund or handover".to_owned())
+            }
+            _ => self.item.check_limits(),
         }
     }
 }

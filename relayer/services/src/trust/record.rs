@@ -8,7 +8,7 @@ use folkmoot_rules::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::signed::Vote;
+use super::signed::{Vote, VoteKind};
 
 /// It has no names, reasons or texts. Unknown fields are ignored.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -16,8 +16,11 @@ pub struct VoteRecord {
     /// The number of the members' vote in their own group.
     pub mirror: ProposalId,
     pub content_hash: HexBinary,
+    /// For a veto, the content hash of the proposal to veto. `content_hash` is that of the decision that it stops.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub veto: Option<HexBinary>,
     pub rule: Rule,
-    /// `None` for an oversight group's ratification.
+    /// `None` for an oversight group's ratification or veto.
     pub translation: Option<Translation>,
     pub electorate: Electorate,
     pub tally: Tally,
@@ -52,6 +55,9 @@ pub fn check(text: &str, group: &str, vote: &Vote) -> Result<Support, String> {
     })?;
     if record.content_hash != vote.content_hash {
         return Err("the record is about other content".to_owned());
+    }
+    if record.veto.is_some() != (vote.kind == VoteKind::Veto) {
+        return Err("the record is about another kind of vote".to_owned());
     }
     let computed = record.ballot()?;
     if computed != vote.ballot {
@@ -95,6 +101,12 @@ impl VoteRecord {
         }
         rule.check().map_err(|error| error.to_string())?;
         let outcome = outcome(rule, electorate, tally);
+        if self.veto.is_some() {
+            return match outcome {
+                Outcome::Passed => Ok(UpstreamBallot::Signal(Signal::No)),
+                _ => Err("the veto didn't pass, according to its record".to_owned()),
+            };
+        }
         let Some(translation) = &self.translation else {
             return Ok(UpstreamBallot::Signal(match outcome {
                 Outcome::Passed => Signal::Yes,
@@ -122,11 +134,12 @@ impl VoteRecord {
 
     fn check_secret(&self, group: &str, count: &folkmoot_booth::Record) -> Result<(), String> {
         let question = count.vote.question.as_ref();
+        let voted_on = self.veto.as_ref().unwrap_or(&self.content_hash);
         let is_about_this_vote = count.group == group
             && count.proposal == self.mirror
             && count.vote.formalities.election.is_none()
             && count.vote.voters == self.electorate.seats
-            && question.is_none_or(|question| question.content_hash == self.content_hash);
+            && question.is_none_or(|question| question.content_hash == *voted_on);
         if !is_about_this_vote {
             return Err("the count is about another vote".to_owned());
         }

@@ -3,9 +3,10 @@
 use folkmoot_protocol::links::LinkStatus;
 use folkmoot_protocol::links::proxy::msg::Evidence;
 
-use super::index::{Checked, Finding, vote_of};
+use super::index::{Checked, Finding};
 use super::items::RecordPart;
 use super::record::{self, Support};
+use super::signed::vote_of;
 use super::store::{Changes, Kind, Store};
 use crate::error::Error;
 

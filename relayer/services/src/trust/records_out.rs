@@ -1,8 +1,8 @@
-//! Sends the record of each of this group's votes, once the other site has counted the vote.
+//! Sends the record of each of this group's votes, ratifications and vetoes, once the other site has counted the vote.
 
 use cosmwasm_std::HexBinary;
 use folkmoot_api::bylaws::Formalities;
-use folkmoot_api::msg::{ExecuteMsg, HouseSays, Origin, Verdict};
+use folkmoot_api::msg::{ExecuteMsg, HouseSays, NoticeView, Origin, Verdict};
 use folkmoot_protocol::links::proxy::msg::{ProxyQuery, Received};
 use folkmoot_protocol::links::proxy::statement::{Body, hash};
 use folkmoot_protocol::links::{Answer, LinkStatus, Sent};
@@ -24,6 +24,15 @@ pub(super) struct Position {
     pub part: u64,
 }
 
+/// The members' vote behind one of this site's statements.
+struct Source {
+    /// The mirror, or the proposal to veto.
+    proposal: ProposalId,
+    question: HexBinary,
+    /// For a veto, the content hash of the decision that it stops.
+    stopped: Option<HexBinary>,
+}
+
 /// Returns the next part, and moves the position past it.
 pub(super) async fn next(
     env: Env<'_>,
@@ -41,8 +50,8 @@ pub(super) async fn next(
             match (vote_in(env, link, &sent).await?, &sent.answer) {
                 // The vote goes first, so that a long record never delays it.
                 (Some(_), None) => return Ok(None),
-                (Some((mirror, question)), Some(Answer::Verdict(Verdict::Counted))) => {
-                    let text = text_to_send(env, link, mirror).await?;
+                (Some(vote), Some(Answer::Verdict(Verdict::Counted) | Answer::Done {})) => {
+                    let text = text_to_send(env, link, &vote).await?;
                     let pieces = split(&text);
                     let parts = pieces.len() as u64;
                     let part = Some(position.part)
@@ -53,7 +62,7 @@ pub(super) async fn next(
                         position.statement = sent.number;
                     }
                     return Ok(Some(Item::VoteRecord(RecordPart {
-                        question,
+                        question: vote.question,
                         part,
                         parts,
                         text: pieces[part as usize].to_owned(),
@@ -66,40 +75,57 @@ pub(super) async fn next(
     Ok(None)
 }
 
-/// Returns the mirror and the question's hash, if the statement is a vote.
-async fn vote_in(
-    env: Env<'_>,
-    link: &LinkStatus,
-    sent: &Sent,
-) -> Result<Option<(ProposalId, HexBinary)>, Error> {
+/// Returns `None` unless the statement is a vote.
+async fn vote_in(env: Env<'_>, link: &LinkStatus, sent: &Sent) -> Result<Option<Source>, Error> {
     let Ok(statement) = sent.parse() else {
         return Ok(None);
     };
     let (Body::Message(message), Some(question)) = (statement.body, statement.reply_to) else {
         return Ok(None);
     };
-    let own = link.own();
-    let mirror = match *message {
-        ExecuteMsg::CountSignal(vote) => Some(vote.mirror),
+    let (proposal, stopped) = match *message {
+        ExecuteMsg::CountSignal(vote) => (Some(vote.mirror), None),
         ExecuteMsg::HearHouse {
             says: HouseSays::Ratification(_),
             ..
         } => {
-            let hash = question.clone();
-            let asked: Option<Received> =
-                env.ask(&own.proxy, ProxyQuery::Received { hash }).await?;
-            let Some(proposal) = asked.and_then(|asked| asked.proposal) else {
-                return Ok(None);
-            };
-            let reader = GroupReader::new(env.client, &own.group);
-            let notice = reader.notice(&own.proxy, proposal).await;
-            notice
-                .map_err(unavailable)?
-                .and_then(|notice| notice.mirror)
+            let notice = notice(env, link, &question).await?;
+            (notice.and_then(|notice| notice.mirror), None)
         }
-        _ => None,
+        ExecuteMsg::HearHouse {
+            says: HouseSays::Veto { .. },
+            ..
+        } => {
+            let notice = notice(env, link, &question).await?;
+            notice.map_or((None, None), |notice| {
+                (notice.veto, Some(notice.content_hash))
+            })
+        }
+        _ => return Ok(None),
     };
-    Ok(mirror.map(|mirror| (mirror, question)))
+    Ok(proposal.map(|proposal| Source {
+        proposal,
+        question,
+        stopped,
+    }))
+}
+
+async fn notice(
+    env: Env<'_>,
+    link: &LinkStatus,
+    question: &HexBinary,
+) -> Result<Option<NoticeView>, Error> {
+    let own = link.own();
+    let hash = question.clone();
+    let asked: Option<Received> = env.ask(&own.proxy, ProxyQuery::Received { hash }).await?;
+    let Some(proposal) = asked.and_then(|asked| asked.proposal) else {
+        return Ok(None);
+    };
+    let reader = GroupReader::new(env.client, &own.group);
+    reader
+        .notice(&own.proxy, proposal)
+        .await
+        .map_err(unavailable)
 }
 
 /// Returns at least one piece.
@@ -117,21 +143,17 @@ fn split(mut text: &str) -> Vec<&str> {
 }
 
 /// The whole record is kept, so that its parts agree with each other and members can show what a hash stands for.
-async fn text_to_send(
-    env: Env<'_>,
-    link: &LinkStatus,
-    mirror: ProposalId,
-) -> Result<String, Error> {
+async fn text_to_send(env: Env<'_>, link: &LinkStatus, vote: &Source) -> Result<String, Error> {
     let own = link.own();
     let store = Store {
         db: env.db,
         proxy: &own.proxy,
     };
-    let name = mirror.to_string();
+    let name = vote.proposal.to_string();
     let whole = match store.last::<String>(Kind::OwnRecord, &name).await? {
         Some(whole) => whole,
         None => {
-            let record = read(env, &own.group, mirror).await?;
+            let record = read(env, &own.group, vote).await?;
             let whole = serde_json::to_string(&record).map_err(damaged)?;
             let mut changes = Changes::default();
             changes.put(Kind::OwnRecord, &name, &whole)?;
@@ -149,7 +171,8 @@ async fn text_to_send(
     serde_json::to_string(&totals).map_err(damaged)
 }
 
-async fn read(env: Env<'_>, group: &str, mirror: ProposalId) -> Result<VoteRecord, Error> {
+async fn read(env: Env<'_>, group: &str, vote: &Source) -> Result<VoteRecord, Error> {
+    let mirror = vote.proposal;
     let reader = GroupReader::new(env.client, group);
     let view = reader.proposal(mirror).await.map_err(unavailable)?;
     let formalities = reader.formalities(mirror).await.map_err(unavailable)?;
@@ -165,7 +188,8 @@ async fn read(env: Env<'_>, group: &str, mirror: ProposalId) -> Result<VoteRecor
     let is_review = matches!(view.origin, Origin::Review { .. });
     Ok(VoteRecord {
         mirror,
-        content_hash: view.content_hash,
+        veto: vote.stopped.is_some().then(|| view.content_hash.clone()),
+        content_hash: vote.stopped.clone().unwrap_or(view.content_hash),
         rule: view.rule,
         translation: view.translation.filter(|_| !is_review),
         electorate: view.electorate,

@@ -2,11 +2,23 @@
 
 use cosmwasm_std::HexBinary;
 use folkmoot_api::msg::{ExecuteMsg, HouseSays};
+use folkmoot_protocol::links::proxy::msg::Evidence;
 use folkmoot_protocol::links::proxy::statement::{Body, Statement, hash};
 use folkmoot_protocol::links::{LinkKind, Party, SignedStatement, Terms, wallet_signature};
-use folkmoot_rules::{ProposalId, UpstreamBallot};
+use folkmoot_rules::{ProposalId, Signal, UpstreamBallot};
 use folkmoot_wallets::check_signature;
 use serde::{Deserialize, Serialize};
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum VoteKind {
+    /// A member group's vote on a joint decision.
+    Joint,
+    Ratification,
+    /// Its ballot is No.
+    Veto,
+    /// A review ended without a veto. Its ballot is Yes.
+    NoVeto,
+}
 
 /// What a vote says, together with the question that it answers.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -19,6 +31,9 @@ pub struct Vote {
     /// In Unix seconds. It tells two votes on the same content apart.
     pub deadline: u64,
     pub is_fallback: bool,
+    /// 1 for the asking group's own proposal, and one more for each federation that it came through. 0 for a review.
+    pub depth: u8,
+    pub kind: VoteKind,
     pub ballot: UpstreamBallot,
     /// The height of the voter's block that stored the statement.
     pub height: u64,
@@ -33,35 +48,59 @@ impl Vote {
         if answer.reply_to.as_ref() != Some(&question) {
             return Err("the vote answers another question".to_owned());
         }
-        let (proposal, content_hash, deadline, is_fallback) = match message(asked.body) {
+        let (proposal, content_hash, deadline, is_fallback, depth) = match message(asked.body) {
             Some(ExecuteMsg::OpenMirror(spec)) => (
                 spec.proposal,
                 spec.content_hash,
                 spec.deadline,
                 spec.fallback,
+                spec.depth,
             ),
             Some(ExecuteMsg::TakeNotice(spec)) => {
-                (spec.proposal, spec.content_hash, spec.until, false)
+                (spec.proposal, spec.content_hash, spec.until, false, 0)
             }
             _ => return Err("its question asks for no vote".to_owned()),
         };
-        let ballot = match message(answer.body) {
-            Some(ExecuteMsg::CountSignal(signal)) => signal.ballot,
-            Some(ExecuteMsg::HearHouse {
-                says: HouseSays::Ratification(signal),
-                ..
-            }) => UpstreamBallot::Signal(signal),
-            _ => return Err("the statement is not a vote".to_owned()),
-        };
+        let (kind, ballot) = read_answer(answer.body).ok_or("the statement is not a vote")?;
         Ok(Self {
             question,
             proposal,
             content_hash,
             deadline,
             is_fallback,
+            depth,
+            kind,
             ballot,
             height: answer.height,
         })
+    }
+}
+
+pub(super) fn vote_of(evidence: &Evidence) -> Option<Vote> {
+    Vote::read(evidence.question.as_ref()?, &evidence.signed.statement).ok()
+}
+
+fn read_answer(body: Option<Body>) -> Option<(VoteKind, UpstreamBallot)> {
+    if matches!(body, Some(Body::Cleared {})) {
+        return Some((VoteKind::NoVeto, UpstreamBallot::Signal(Signal::Yes)));
+    }
+    let (kind, signal) = match message(body)? {
+        ExecuteMsg::CountSignal(signal) => return Some((VoteKind::Joint, signal.ballot)),
+        ExecuteMsg::HearHouse { says, .. } => match says {
+            HouseSays::Ratification(signal) => (VoteKind::Ratification, signal),
+            HouseSays::Veto { .. } => (VoteKind::Veto, Signal::No),
+            _ => return None,
+        },
+        _ => return None,
+    };
+    Some((kind, UpstreamBallot::Signal(signal)))
+}
+
+/// Returns the number of members in a profile.
+pub fn members_in(signed: &SignedStatement) -> Option<u64> {
+    match Statement::parse(&signed.statement).ok()?.body? {
+        Body::Profile(profile) => Some(profile.members),
+        _ => None,
     }
 }
 

@@ -15,7 +15,17 @@ pub(super) enum Kind {
     Cursor,
     /// How far this site has copied the proxy's evidence.
     Indexed,
-    /// A partner's counted vote, by proposal and the evidence's index.
+    /// How far this site has searched its own statements for the partner's that the proxy doesn't list as evidence.
+    Searched,
+    /// This site's notice to an oversight group, by its hash.
+    Notice,
+    /// An oversight group's statement that it has no veto, by proposal.
+    NoVeto,
+    /// The partner's profile with its latest number of members.
+    Size,
+    /// A federation's item for this site's joint group, which its partners need too.
+    Relayed,
+    /// A partner's counted vote or veto, by proposal and the evidence's index.
     Vote,
     /// A partner's key change or farewell, by the evidence's index.
     Change,
@@ -25,8 +35,8 @@ pub(super) enum Kind {
     RecordPart,
     /// The record of this site's own vote, by mirror.
     OwnRecord,
-    /// What this site has established about the joint group on the other site.
-    Joint,
+    /// What this site has established about the joint group on the other site, and the federations above it.
+    Joints,
     /// A joint decision that has taken effect here, by its ID.
     Decision,
     /// A joint decision that this site couldn't confirm, by its number.
@@ -40,15 +50,20 @@ impl Kind {
         match self {
             Self::Cursor => "cursor",
             Self::Indexed => "indexed",
+            Self::Searched => "searched",
+            Self::Notice => "notice",
+            Self::NoVeto => "no-veto",
+            Self::Size => "size",
+            Self::Relayed => "relayed",
             Self::Vote => "vote",
             Self::Change => "change",
             Self::Finding => "finding",
             Self::RecordPart => "record-part",
             Self::OwnRecord => "own-record",
-            Self::Joint => "joint",
+            Self::Joints => "joints",
             Self::Decision => "decision",
             Self::Unconfirmed => "unconfirmed",
-            Self::Approval => "approval",
+            Self::Approval => "approved",
         }
     }
 }
@@ -122,6 +137,22 @@ impl Store<'_> {
             "SELECT body FROM link_evidence WHERE proxy = $1 AND kind = $2 AND name = $3 ORDER BY place",
         );
         let query = query.bind(self.proxy).bind(kind.as_str()).bind(name);
+        let bodies: Vec<String> = query.fetch_all(self.db.readers()).await?;
+        parse(&bodies)
+    }
+
+    /// Like [`Self::all`], for the positions above this one.
+    pub async fn after<T: DeserializeOwned>(
+        self,
+        kind: Kind,
+        name: &str,
+        position: u64,
+    ) -> Result<Vec<T>, Error> {
+        let query = sqlx::query_scalar(
+            "SELECT body FROM link_evidence WHERE proxy = $1 AND kind = $2 AND name = $3 AND place > $4 ORDER BY place",
+        );
+        let query = query.bind(self.proxy).bind(kind.as_str()).bind(name);
+        let query = query.bind(position.cast_signed());
         let bodies: Vec<String> = query.fetch_all(self.db.readers()).await?;
         parse(&bodies)
     }

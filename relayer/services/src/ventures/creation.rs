@@ -2,16 +2,15 @@
 
 use std::sync::Arc;
 
-use folkmoot_api::charter::{Basis, CharterSpec, Stage};
+use folkmoot_api::charter::Stage;
 use folkmoot_api::joint_books::{BooksTerms, ShareRequest};
 use folkmoot_api::msg::{InstantiateMsg, SeatSpec, Standing};
 use folkmoot_api::wallet::Holder;
 use folkmoot_founding::Founding;
 use folkmoot_journal::{Group, Model};
-use folkmoot_presets::{Preset, Setting, deciding};
-use folkmoot_protocol::site_api::ventures::VentureVotes;
 use folkmoot_rules::Seconds;
 
+use super::agreed::charter;
 use super::host::Host;
 use super::pairing::site::{explain, links_of};
 use super::plan::{Plan, PlanKind};
@@ -181,28 +180,6 @@ fn instantiation(plan: &Plan, members: &[Member<'_>]) -> Result<InstantiateMsg, 
         seats: members.iter().map(Member::seat).collect(),
         founded: false,
     })
-}
-
-fn charter(plan: &Plan, max_lead_time: Option<Seconds>) -> Result<CharterSpec, Error> {
-    let name = match plan.votes {
-        VentureVotes::Equal => "equal-partnership",
-        VentureVotes::Members | VentureVotes::Money => "proportional-joint-venture",
-    };
-    let preset = name
-        .parse::<Preset>()
-        .map_err(|error| Error::try_later().because(error))?;
-    let setting = Setting {
-        max_lead_time,
-        ..Setting::default()
-    };
-    let mut charter = preset.charter(&setting);
-    for round in charter.procedures.iter_mut().filter_map(deciding) {
-        round.period = setting.period(plan.voting_period);
-    }
-    if plan.votes == VentureVotes::Money {
-        charter.weighting.basis = Basis::Fixed;
-    }
-    Ok(charter)
 }
 
 /// Returns the time that a group needs to vote on a joint decision, rounded up to whole days.

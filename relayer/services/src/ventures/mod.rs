@@ -7,6 +7,7 @@
 //! through its proxy.
 
 mod access;
+pub mod agreed;
 mod creation;
 mod host;
 mod links;

@@ -41,6 +41,7 @@ partner-vote-totals = The vote of { $group } matches its totals. Its site doesn'
 partner-vote-mismatch = The vote of { $group } doesn't match the record that its site sent. Ask its members how they voted before you act on this decision.
 partner-vote-overdue = The site of { $group } has sent no record of its vote. Ask its members how they voted before you act on this decision.
 partner-vote-waiting = The record of the vote of { $group } is on its way.
+partner-vote-keys = This site accepts votes of { $group } under the code { $code }. Ask that group once whether its terms show the same code.
 partner-vote-download = Download the signed vote
 own-record-sent = The other site gets your group's ballots without names, so that it can check the count.
 own-record-totals = The other site gets only your group's totals.

@@ -41,6 +41,7 @@ partner-vote-totals = El voto de { $group } coincide con sus totales. Su sitio n
 partner-vote-mismatch = El voto de { $group } no coincide con el acta que envió su sitio. Pregunta a sus miembros qué votaron antes de actuar según esta decisión.
 partner-vote-overdue = El sitio de { $group } no ha enviado el acta de su voto. Pregunta a sus miembros qué votaron antes de actuar según esta decisión.
 partner-vote-waiting = El acta del voto de { $group } está en camino.
+partner-vote-keys = Este sitio acepta los votos de { $group } con el código { $code }. Pregunta una vez a ese grupo si sus condiciones muestran el mismo código.
 partner-vote-download = Descargar el voto firmado
 own-record-sent = El otro sitio recibe las papeletas de tu grupo sin nombres, para poder comprobar el recuento.
 own-record-totals = El otro sitio solo recibe los totales de tu grupo.

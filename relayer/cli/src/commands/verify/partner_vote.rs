@@ -14,7 +14,7 @@ use folkmoot_protocol::links::proxy::msg::{ProxyQuery, Sent};
 use folkmoot_protocol::links::proxy::statement::hash;
 use folkmoot_protocol::links::{Party, fingerprint};
 use folkmoot_services::trust::record::{self, Support, describe};
-use folkmoot_services::trust::signed::{PartnerVote, Vote, voter};
+use folkmoot_services::trust::signed::{PartnerVote, Vote, VoteKind, voter};
 use serde::Deserialize;
 
 use super::{receipt, repeated_fields};
@@ -65,10 +65,14 @@ pub fn check(
     let vote = file.check_signature()?;
     let party = voter(&file.terms);
     let link_id = file.terms.link_id().map_err(|error| error.to_string())?;
+    let act = match vote.kind {
+        VoteKind::Joint | VoteKind::Ratification => format!("voted {} on", describe(&vote.ballot)),
+        VoteKind::Veto => "vetoed".to_owned(),
+        VoteKind::NoVeto => return Err("the statement is not a vote".to_owned()),
+    };
     let claim = display::line(&format!(
-        "{} voted {} on proposal {}, over the link with the fingerprint {}",
+        "{} {act} proposal {}, over the link with the fingerprint {}",
         party.name,
-        describe(&vote.ballot),
         vote.proposal,
         fingerprint(&link_id)
     ));
@@ -150,9 +154,11 @@ fn check_replay(file: &PartnerVote, vote: &Vote, replay: &Replay) -> Result<Stri
     let is_stored = |event: &Event| is_from(event, STORED, proxy) && has(event, "hash", &statement);
     let group = &voter(&file.terms).group;
     let is_cast = |event: &Event| {
-        is_from(event, "rolled_up", group)
-            && has(event, "group", proxy)
-            && has(event, "verdict", "counted")
+        let has_effect = match vote.kind {
+            VoteKind::Veto => is_from(event, "veto_delivered", group),
+            _ => is_from(event, "rolled_up", group) && has(event, "verdict", "counted"),
+        };
+        has_effect && has(event, "group", proxy)
     };
     if !events.iter().any(is_stored) || !events.iter().any(is_cast) {
         return Err(format!(

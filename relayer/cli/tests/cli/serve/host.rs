@@ -1,7 +1,6 @@
 //! Who becomes a site's host, and the host's commands.
 
 use folkmoot_chain::keystore::EthereumSigner;
-use folkmoot_rules::wallet_formats::eip191_digest;
 use serde_json::Value;
 
 use super::in_process::Computer;
@@ -31,17 +30,7 @@ pub(super) fn first_setup_path(site: &Site) -> String {
 /// Signs in with the wallet of `Voter::new(number)`.
 pub(super) fn signed_in(site: &Site, number: usize) -> Visitor {
     let wallet = EthereumSigner::from_hex(&format!("{number:064x}").into()).unwrap();
-    let mut visitor = Visitor::at(&base_url(site));
-    let cookie = "folkmoot-wallet".to_owned();
-    visitor.cookies.insert(cookie, wallet.address());
-    visitor.send("/my-data", "sign-in", &[]);
-    let (_, shown) = visitor.html.split_once("<pre lang=\"en\">").unwrap();
-    let challenge = shown.split("</pre>").next().unwrap().replace("&#39;", "'");
-    let signature = hex::encode(wallet.sign_digest(&eip191_digest(&challenge)).unwrap());
-    let path = visitor.path.clone();
-    visitor.send(&path, "sign", &[("signature", &signature)]);
-    assert_eq!(visitor.path, "/my-data", "{}", visitor.html);
-    visitor
+    Visitor::signed_in(&base_url(site), &wallet)
 }
 
 pub(super) fn complete_setup(site: &Site, path: &str, number: usize) -> Visitor {

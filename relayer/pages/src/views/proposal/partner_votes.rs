@@ -2,6 +2,7 @@
 
 use askama::Template;
 use folkmoot_journal::{Group, Proposal};
+use folkmoot_rules::Status;
 use folkmoot_services::trust::findings::{self, CheckedVote, Finding};
 use folkmoot_words::say;
 
@@ -15,6 +16,8 @@ use crate::ui::{Link, Page};
 pub(super) struct PartnerVotes {
     /// A sentence about each vote, and its file.
     rows: Vec<(String, Link)>,
+    /// A sentence about each third site whose votes this site checks before it lists a payment.
+    keys: Vec<String>,
 }
 
 impl askama::filters::HtmlSafe for PartnerVotes {}
@@ -41,8 +44,20 @@ impl PartnerVotes {
             let href = paths::with(&path, &[("partner", vote.partner.address())]);
             rows.push((sentence, req.nav_link("partner-vote-download", href)));
         }
-        let asked_by = proposal.mirrors().and_then(|(above, _)| group.proxy(above));
-        if asked_by.is_some() && proposal.view.roll_up.is_some() && req.seat_in(group).is_some() {
+        let mut keys = Vec::new();
+        let mut actions = asked.content.actions.iter();
+        if actions.any(|action| !action.coins().is_empty()) {
+            for (name, code) in findings::third_sites(req.services(), asker).await? {
+                let group = req.words.quoted(&name);
+                keys.push(say!(
+                    req.words,
+                    "partner-vote-keys",
+                    group = group,
+                    code = code
+                ));
+            }
+        }
+        if has_left_site(group, proposal) && req.seat_in(group).is_some() {
             let path = paths::proposal(group.address(), proposal.view.proposal);
             let link = req.nav_link("own-record-download", format!("{path}/vote-record.json"));
             let key = match req.site.is_chain_closed() {
@@ -51,8 +66,20 @@ impl PartnerVotes {
             };
             rows.push((req.t(key), link));
         }
-        Ok(Self { rows })
+        Ok(Self { rows, keys })
     }
+}
+
+/// Whether a proposal has become a vote or a veto on another site.
+fn has_left_site(group: &Group, proposal: &Proposal) -> bool {
+    let view = &proposal.view;
+    let vote = proposal.mirrors().filter(|_| view.roll_up.is_some());
+    let veto = proposal
+        .content
+        .veto()
+        .filter(|_| view.status == Status::Executed);
+    vote.or(veto)
+        .is_some_and(|(other, _)| group.proxy(other).is_some())
 }
 
 fn sentence(req: &RequestContext, vote: &CheckedVote<'_>) -> String {

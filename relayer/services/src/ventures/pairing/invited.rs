@@ -109,6 +109,8 @@ fn update(cx: Context<'_>, plan: &mut Plan, site: &str, status: &Status) {
     if plan.link_with(INVITER).is_some() {
         plan.deadline = status.deadline.min(MAX_PERIOD.after(plan.created_at));
     }
+    // The members can now vote, and the check of joint payments relies on the sites and sizes that they saw.
+    let is_fixed = plan.has_proxies();
     let Some(original) = &mut plan.original else {
         return;
     };
@@ -128,6 +130,15 @@ fn update(cx: Context<'_>, plan: &mut Plan, site: &str, status: &Status) {
         let unchanged = known.as_ref().filter(|known| known.state == reported.state);
         let since = unchanged.map_or(cx.now(), |known| known.since);
         let group = reported.group.as_ref();
+        let fixed = known.clone().filter(|_| is_fixed);
+        if let Some(fixed) = fixed {
+            partner.remote = Some(Remote {
+                state: reported.state,
+                since,
+                ..fixed
+            });
+            continue;
+        }
         if group.is_none() && number != INVITER {
             continue;
         }

@@ -16,6 +16,7 @@ use crate::error::Error;
 use crate::founding::links as founder_links;
 use crate::oversight::response_time;
 use crate::secret::id_of;
+use crate::ventures::agreed::member_cap;
 use crate::ventures::host::Host;
 use crate::ventures::plan::{INVITER, Oversight, Plan, PlanKind, Remote, RemoteLink};
 use crate::ventures::progress::Progress;
@@ -337,11 +338,6 @@ async fn terms<H: Host>(
         max_members: member_cap(answer.members),
         documents: documents.take(MAX_DOCUMENTS).collect(),
     })
-}
-
-/// A group can grow by a quarter. Only its own host counts its members, so more would let that host take over.
-fn member_cap(members: u64) -> u64 {
-    members.saturating_add(members.div_ceil(4)).max(1)
 }
 
 fn admit(

@@ -132,17 +132,18 @@ proptest! {
         let changed = mutate(vector(&format!("/attachments/{place}")), change);
         let attachment = serde_json::from_value::<Attachment>(changed).ok();
         let mut known = Established::first("wasm1dairy", &roster());
-        let approved = confirm(&known, &decision(), &[], 1).unwrap();
+        confirm(&known, &decision(), &[], 1).unwrap();
         match attachment.as_ref().map(Item::read) {
             Some(Ok(Some(Item::JointDecision(changed)))) => {
-                if let Ok(confirmed) = confirm(&known, &changed, &[], 1) {
-                    prop_assert_eq!(confirmed, approved);
+                if confirm(&known, &changed, &[], 1).is_ok() {
+                    prop_assert_eq!(changed.proposal, decision().proposal);
+                    prop_assert_eq!(changed.content_hash(), decision().content_hash());
                     prop_assert_eq!(changed.content.actions, decision().content.actions);
                 }
             }
             Some(Ok(Some(Item::JointRoster(changed)))) => {
                 drop(confirm(&Established::first("wasm1dairy", &changed), &decision(), &[], 1));
-                Funds::default().update("wasm1dairy", &changed);
+                Funds::default().update(&Established::first("wasm1dairy", &changed));
                 known.update(&changed, 1);
                 let mut unsigned = decision();
                 unsigned.voters[1].signed = None;
@@ -150,7 +151,7 @@ proptest! {
             }
             Some(Ok(Some(Item::JointRefund(refund)))) => {
                 let mut funds = Funds::default();
-                funds.update("wasm1dairy", &roster());
+                funds.update(&known);
                 prop_assert!(funds.refund(&known, &refund).is_none_or(|approval| approval.amount.is_zero()));
             }
             Some(Err(reason)) => prop_assert!(reason.len() < MAX_ERROR_BYTES),

@@ -3,16 +3,14 @@
 use cosmwasm_std::coin;
 use folkmoot_api::action::Action;
 use folkmoot_api::books::Entry;
-use folkmoot_api::charter::{CharterSpec, Round, Stage};
+use folkmoot_api::charter::CharterSpec;
 use folkmoot_api::joint_books::EntryStep;
-use folkmoot_api::msg::{Cast, ExecuteMsg, LinkSide, SeatSpec, Standing};
+use folkmoot_api::msg::{ExecuteMsg, LinkSide, SeatSpec, Standing};
 use folkmoot_api::wallet::Holder;
 use folkmoot_protocol::links::SignedStatement;
 use folkmoot_protocol::links::proxy::statement::{Body, Profile, Statement};
 use folkmoot_protocol::links::proxy::vectors::TestKey;
-use folkmoot_rules::{
-    Choice, Fallback, ProposalId, Resolving, Rule, SeatId, Seconds, Signal, UpstreamBallot,
-};
+use folkmoot_rules::{ProposalId, Rule, SeatId, Seconds, Signal, UpstreamBallot};
 use folkmoot_services::trust::funds::{Approval, Cause, Funds};
 use folkmoot_services::trust::items::{Decision, DecisionVoter, Roster, RosterSeat, Transfer};
 use folkmoot_services::trust::recount::{OwnVote, confirm};
@@ -21,20 +19,20 @@ use serde_json::json;
 
 use super::{decision, partner_vote, roster};
 
-const OWN: &str = "wasm1dairy";
-const NOW: u64 = 1_800_000_000;
-const FARM: usize = 1;
+pub(super) const OWN: &str = "wasm1dairy";
+pub(super) const NOW: u64 = 1_800_000_000;
+pub(super) const FARM: usize = 1;
 
-fn established() -> Established {
+pub(super) fn established() -> Established {
     Established::first(OWN, &roster())
 }
 
-fn passes(known: &Established, decision: &Decision) -> bool {
+pub(super) fn passes(known: &Established, decision: &Decision) -> bool {
     confirm(known, decision, &[], NOW).is_ok()
 }
 
 /// Signs a statement on the farm's link with the key of this name.
-fn signed_by(key: &str, statement: &str) -> SignedStatement {
+pub(super) fn signed_by(key: &str, statement: &str) -> SignedStatement {
     let file = partner_vote();
     let mut signed = SignedStatement {
         statement: statement.to_owned(),
@@ -45,7 +43,7 @@ fn signed_by(key: &str, statement: &str) -> SignedStatement {
     signed
 }
 
-fn statement(body: Body) -> String {
+pub(super) fn statement(body: Body) -> String {
     let statement = Statement {
         number: 5,
         previous: None,
@@ -65,10 +63,24 @@ fn with_farm_vote_by(key: &str) -> Decision {
 }
 
 /// Only the bakery, for which the joint group's host speaks, has voted.
-fn without_farm_vote() -> Decision {
+pub(super) fn without_farm_vote() -> Decision {
     let mut decision = decision();
     decision.voters[FARM].signed = None;
     decision
+}
+
+/// The dairy's vote on the decision in the vectors.
+pub(super) fn own_vote(signal: Signal) -> OwnVote {
+    let vote = partner_vote().check_signature().unwrap();
+    OwnVote {
+        content_hash: vote.content_hash,
+        deadline: Some(vote.deadline),
+        is_fallback: false,
+        depth: 1,
+        opened_at: NOW,
+        members: 10,
+        ballot: Some(UpstreamBallot::Signal(signal)),
+    }
 }
 
 fn after(change: impl FnOnce(&mut Roster)) -> Established {
@@ -103,26 +115,13 @@ fn the_joint_host_cannot_vote_for_another_group() {
     };
     assert!(!passes(&known, &other_number));
 
-    let vote = partner_vote().check_signature().unwrap();
-    let own = |signal, deadline| OwnVote {
-        content_hash: vote.content_hash.clone(),
-        deadline,
-        is_fallback: false,
-        opened_at: NOW,
-        ballot: Some(UpstreamBallot::Signal(signal)),
-    };
-    let with_own_yes = confirm(
-        &known,
-        &without_farm_vote(),
-        &[own(Signal::Yes, vote.deadline)],
-        NOW,
-    );
-    assert_eq!(
-        with_own_yes,
-        confirm(&known, &decision(), &[], NOW),
-        "the same votes pay once"
-    );
-    let asked_again = [own(Signal::No, vote.deadline + 1)];
+    let with_own_yes = confirm(&known, &without_farm_vote(), &[own_vote(Signal::Yes)], NOW);
+    assert_eq!(with_own_yes, Ok(()));
+    let own_no = own_vote(Signal::No);
+    let asked_again = [OwnVote {
+        deadline: own_no.deadline.map(|deadline| deadline + 1),
+        ..own_no
+    }];
     assert!(
         confirm(&known, &decision(), &asked_again, NOW).is_err(),
         "an old yes is reused"
@@ -232,29 +231,6 @@ fn the_joint_host_cannot_vote_for_its_seats_that_have_no_vote() {
     assert!(!passes(&known, &decision()), "no decision gave it a vote");
 }
 
-#[test]
-fn a_blocked_decision_is_not_confirmed_although_it_could_be_escalated() {
-    let period = Seconds::days(7);
-    let fallback = Fallback::Escalate;
-    let mut known = established();
-    known.charter.procedures[0].stages = vec![Stage::Decide(Round {
-        resolving: Some(Resolving { period, fallback }),
-        ..Round::new(Rule::consensus(), period)
-    })];
-    let mut blocked = decision();
-    blocked.voters[0].cast = Some(Cast::Choice(Choice::Block));
-    let vote = partner_vote().check_signature().unwrap();
-    let own = OwnVote {
-        content_hash: vote.content_hash,
-        deadline: vote.deadline,
-        is_fallback: false,
-        opened_at: NOW,
-        ballot: Some(UpstreamBallot::Signal(Signal::Yes)),
-    };
-    let reason = confirm(&known, &blocked, &[own], NOW).unwrap_err();
-    assert!(reason.contains("it was blocked"), "{reason}");
-}
-
 fn entry(cents: u128, reference: &str) -> Entry {
     Entry {
         amount: coin(cents, "books~EUR"),
@@ -280,12 +256,18 @@ fn transfer(to: &str, cents: u128) -> Transfer {
     }
 }
 
+fn held() -> Funds {
+    let mut funds = Funds::default();
+    funds.is_holder = true;
+    funds
+}
+
 /// The dairy has put in 300 and the bakery 100, although the joint group's host claims far more for the bakery.
 fn funded() -> Funds {
     let mut inflated = roster();
     inflated.seats[0].paid_in = 9_000_000_u128.into();
-    let mut funds = Funds::default();
-    funds.update(OWN, &inflated);
+    let mut funds = held();
+    funds.update(&Established::first(OWN, &inflated));
     funds.note(EntryStep::Record, entry(300, "wasm1dairy/5/1"));
     funds.note(EntryStep::Confirm, entry(100, "wasm1bakery/9/1"));
     funds
@@ -311,16 +293,42 @@ fn a_refund_needs_a_departure_and_a_share_that_the_treasurer_has_entered() {
 #[test]
 fn a_handover_needs_the_holders_departure_and_goes_to_the_largest_partner() {
     let mut funds = funded();
-    let all = transfer("wasm1bakery", 400);
+    let all = transfer("wasm1bakery", 100);
     let mut known = after(|roster| roster.seats[2].votes = false);
     assert_eq!(funds.hand_over(&known, &all), None);
     known.apply(&Action::RemoveSeat { seat: SeatId(3) }, NOW);
     let farm = roster().seats[FARM].group.clone().unwrap();
     for other in ["wasm1stranger", &farm] {
-        assert_eq!(funds.hand_over(&known, &transfer(other, 400)), None);
+        assert_eq!(funds.hand_over(&known, &transfer(other, 100)), None);
     }
-    assert_eq!(funds.hand_over(&known, &transfer("wasm1bakery", 401)), None);
+    let with_own_part = transfer("wasm1bakery", 400);
+    assert_eq!(funds.hand_over(&known, &with_own_part), None);
+    assert!(funds.refund(&known, &transfer(OWN, 0)).is_some());
+    assert_eq!(funds.hand_over(&known, &with_own_part), None);
     assert!(funds.hand_over(&known, &all).is_some());
+}
+
+#[test]
+fn a_refund_that_is_too_small_enlarges_no_other() {
+    let mut funds = funded();
+    let mut known = after(|roster| {
+        roster.seats[0].votes = false;
+        roster.seats[2].votes = false;
+    });
+    let nothing = transfer(OWN, 0);
+    assert_eq!(
+        funds.refund(&known, &nothing),
+        None,
+        "the holder never left"
+    );
+    known.has_own_left = true;
+    assert!(funds.refund(&known, &nothing).is_some());
+    assert_eq!(funds.refund(&known, &transfer("wasm1bakery", 400)), None);
+    assert!(
+        funds
+            .refund(&known, &transfer("wasm1bakery", 100))
+            .is_some()
+    );
 }
 
 #[test]
@@ -343,13 +351,7 @@ fn an_approval_covers_only_the_currency_that_the_treasurer_has_entered() {
 
 #[test]
 fn the_account_holder_never_pays_more_than_its_treasurer_has_seen_arrive() {
-    let mut forming = roster();
-    forming
-        .seats
-        .iter_mut()
-        .for_each(|seat| seat.paid_in = 0_u128.into());
-    let mut funds = Funds::default();
-    funds.update(OWN, &forming);
+    let mut funds = held();
     funds.note(EntryStep::Record, entry(300, "wasm1dairy/5/1"));
     funds.note(EntryStep::Confirm, entry(100, "wasm1bakery/9/1"));
     funds.note(EntryStep::Confirm, entry(100, "wasm1bakery/9/1"));
@@ -361,10 +363,9 @@ fn the_account_holder_never_pays_more_than_its_treasurer_has_seen_arrive() {
     assert_eq!(funds.release(), [payment(401)]);
 
     let mut not_the_holder = Funds::default();
-    not_the_holder.update("wasm1bakery", &forming);
     not_the_holder.note(EntryStep::Record, entry(100, "wasm1bakery/9/1"));
     not_the_holder.request(payment(100));
-    not_the_holder.update(OWN, &forming);
+    not_the_holder.is_holder = true;
     assert_eq!(
         not_the_holder.release(),
         [],

@@ -9,6 +9,7 @@ use folkmoot_group::books::{Entry, PendingEntry};
 use folkmoot_group::msg::{ExecuteMsg, QueryMsg};
 use folkmoot_proxy::msg::ProxyMsg;
 use folkmoot_proxy::statement::Refusal;
+use folkmoot_rules::Seconds;
 
 use crate::books::{EUR, balance, books, entry, forming, joining, share};
 use crate::dice::Dice;
@@ -254,6 +255,18 @@ impl History {
         self.decide_at_home(partner, actions::leave(joint));
     }
 
+    /// Frees the money of payments that were approved and never made.
+    fn wind_up(&mut self) {
+        self.venture.wait(Seconds::days(60));
+        let joint = &self.venture.joint;
+        let anybody = joint.world.account("anybody");
+        let wind_up = ExecuteMsg::WindUp { denoms: vec![] };
+        let attempt = joint
+            .world
+            .attempt(&anybody, &joint.group.address, &wind_up);
+        self.observe(attempt);
+    }
+
     fn check_each_group(&self) {
         let Venture { joint, farm, .. } = &self.venture;
         for group in [&joint.group, &farm.group] {
@@ -283,10 +296,12 @@ fn no_cent_is_created_or_lost_across_sites_and_no_partner_confirms_its_own_entry
         history.leave(Partner::Farm);
         history.catch_up();
         history.leave(Partner::Bakery);
+        history.wind_up();
         history.catch_up();
         history.check_each_group();
         let joint = &history.venture.joint.group;
-        assert_eq!((balance(joint), books(joint).due.len()), (0, 0));
+        let books = books(joint);
+        assert_eq!((balance(joint), books.due.len()), (0, 0), "{books:?}");
         reached.append(&mut history.reached);
     }
     for case in [

@@ -106,7 +106,11 @@ impl Shared {
 
 fn failed(url: &str, error: &folkmoot_outbound::Error) -> LinkError {
     let site = url.to_owned();
-    let reason = error.to_string();
+    let reason = match error {
+        // A `LinkError` already says that the site can't be reached.
+        folkmoot_outbound::Error::Unreachable { reason, .. } => reason.clone(),
+        _ => error.to_string(),
+    };
     match error.is_refusal() {
         true => LinkError::Address { site, reason },
         false => LinkError::Unreachable { site, reason },

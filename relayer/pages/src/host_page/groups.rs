@@ -3,6 +3,8 @@
 use askama::Template;
 use folkmoot_api::limits::MAX_NAME;
 use folkmoot_input::clean;
+use folkmoot_journal::Group;
+use folkmoot_services::group_names::host_of;
 use folkmoot_services::hosting::{Admin, GroupState, HostedGroup};
 use folkmoot_services::oversight::overseen_by;
 use folkmoot_words::say;
@@ -26,6 +28,12 @@ impl GroupRow {
     pub(super) fn new(req: &RequestContext, group: &HostedGroup) -> Self {
         let on_chain = req.chain.group(&group.address);
         let members = on_chain.map(|one| req.size_of(one)).unwrap_or_default();
+        let mut details = format!("{members} · {}", size(req, group.bytes));
+        if let Some(remote) = on_chain.and_then(Group::remote) {
+            let site = req.words.foreign(host_of(&remote.site));
+            let note = say!(req.words, "host-group-is-copy", site = site);
+            details = format!("{note} · {details}");
+        }
         let state = match group.state {
             GroupState::Active => None,
             GroupState::Suspended => Some(req.t("host-group-suspended")),
@@ -34,7 +42,7 @@ impl GroupRow {
         Self {
             avatar: Avatar::group(&group.name),
             name: req.words.foreign(&group.name),
-            details: format!("{members} · {}", size(req, group.bytes)),
+            details,
             state: state.map(|label| Chip::new(label, Tone::Warn)),
             path: format!("{}/groups/{}", paths::HOST, group.address),
         }

@@ -9,6 +9,7 @@ use folkmoot_services::secret::id_of;
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 
+use super::host::become_host;
 use super::paired::press_answer;
 use super::two_sites::TwoSites;
 use super::venture::{Planned, TERMS, Venture, at};
@@ -78,6 +79,15 @@ async fn clubs_on_two_sites_vote_once_each_and_a_look_alike_proxy_gets_no_signat
         let stake = member.open(&at(club, "propose/stake")).await;
         stake.lacks(&format!("value=\"{}\"", country.venture));
     }
+
+    let mut host = become_host(&town.club, "Hal").await;
+    let copy = format!("A copy of a group on {}", host_of(&country.url()));
+    host.open("/host").await.shows(200, &code).shows(200, &copy);
+    host.open("/host/other-sites")
+        .await
+        .shows(200, "Summer Committee with Swimmers")
+        .shows(200, &code)
+        .shows(200, "Last heard from");
 
     let world = &town.club.world;
     let stranger = world.address("founder");

@@ -13,6 +13,7 @@ host-all-sites = All other sites
 host-federation-effects = While this is off, no group can start working with another site. Votes to and from existing partners wait, and may miss their deadlines.
 submit-federation-off = Switch off
 submit-federation-on = Switch on
+host-group-is-copy = A copy of a group on { $site }
 host-site-links = Links
 host-link-between = { $own } with { $partner }
 host-new-epoch-about = Make sure that only one copy of this site runs. Then start a new epoch, which tells the other site to continue from here.

@@ -13,6 +13,7 @@ host-all-sites = Todos los demás sitios
 host-federation-effects = Mientras esté desactivada, ningún grupo puede empezar a colaborar con otro sitio. Los votos desde y hacia los socios actuales esperan, y pueden llegar fuera de plazo.
 submit-federation-off = Desactivar
 submit-federation-on = Activar
+host-group-is-copy = Copia de un grupo de { $site }
 host-site-links = Vínculos
 host-link-between = { $own } con { $partner }
 host-new-epoch-about = Asegúrate de que solo funciona una copia de este sitio. Después inicia una época nueva, que indica al otro sitio que continúe desde aquí.

@@ -94,7 +94,8 @@ pub fn founded_at(group: &Group) -> u64 {
     group.state.seats.iter().next().map_or(0, |seat| seat.since)
 }
 
-fn code(address: &str) -> &str {
+/// Returns the end of an address, by which members tell two apart.
+pub fn code(address: &str) -> &str {
     address
         .get(address.len().saturating_sub(CODE_LENGTH)..)
         .unwrap_or(address)

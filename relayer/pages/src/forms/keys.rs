@@ -2,6 +2,7 @@
 
 use folkmoot_api::action::Action;
 use folkmoot_journal::Group;
+use folkmoot_services::group_names;
 use folkmoot_words::say;
 
 use super::charter::amended;
@@ -9,8 +10,6 @@ use crate::request::RequestContext;
 use crate::ui::{Control, Form};
 
 pub(super) const KIND: &str = "signing-keys";
-/// The number of characters by which members tell two keys apart.
-const ENDING: usize = 8;
 
 fn listed(group: &Group) -> &[String] {
     &group.state.about.charter.charter.group_accounts
@@ -50,8 +49,7 @@ pub(super) fn change(form: &mut Form<'_>, group: &Group) -> Option<Action> {
         .iter()
         .filter(|account| Some(*account) != own.as_ref());
     let options = Vec::from_iter(others.map(|account| {
-        let ending = account.get(account.len().saturating_sub(ENDING)..);
-        let label = say!(req.words, "key-ending", ending = ending.unwrap_or_default());
+        let label = say!(req.words, "key-ending", ending = group_names::code(account));
         (account, account.clone(), label)
     }));
     let removed = match options.is_empty() {

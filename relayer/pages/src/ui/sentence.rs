@@ -3,12 +3,15 @@
 use askama::Template;
 use askama::filters::HtmlSafe;
 use folkmoot_api::charter::CharterSpec;
+use folkmoot_services::group_names;
 use folkmoot_words::{Section, Words, say};
 
 /// The length of a SHA-256 hash in hexadecimal.
 const HASH_DIGITS: usize = 64;
 /// No address or key is shorter than this.
 const MIN_ADDRESS: usize = 38;
+const PUNCTUATION: [char; 7] = ['(', ')', '.', ',', ':', ';', ' '];
+const FOLDED_ADDRESS: &str = "folded-address";
 
 #[derive(Template)]
 #[template(path = "components/sentence.html")]
@@ -38,15 +41,21 @@ impl Sentence {
     }
 
     pub(crate) fn folded(words: &Words, exact: String) -> Self {
+        let has_several_addresses = unnamed_addresses(&exact) > 1;
         let mut text = String::new();
         for word in without_block_count(words, &exact).split_inclusive(' ') {
-            let code = word.trim_matches(['(', ')', '.', ',', ':', ';', ' ']);
+            let code = word.trim_matches(PUNCTUATION);
             match (placeholder(code), word.split_once(')')) {
                 (None, _) => text.push_str(word),
                 // An address in brackets follows its owner's name.
                 (Some(_), Some((_, rest))) if word.starts_with('(') => {
                     text.truncate(text.trim_end().len());
                     text.push_str(rest);
+                }
+                (Some(FOLDED_ADDRESS), _) if has_several_addresses => {
+                    let ending = group_names::code(code);
+                    let name = say!(words, "folded-address-ending", ending = ending);
+                    text.push_str(&word.replace(code, &name));
                 }
                 (Some(key), _) => text.push_str(&word.replace(code, &say!(words, key))),
             }
@@ -60,6 +69,14 @@ impl Sentence {
         let exact = Some((say!(words, "verify-sentence"), exact));
         Self { text, exact }
     }
+}
+
+/// Counts the addresses that don't follow their owner's name.
+fn unnamed_addresses(text: &str) -> usize {
+    let words = text.split(' ').filter(|word| !word.starts_with('('));
+    words
+        .filter(|word| placeholder(word.trim_matches(PUNCTUATION)) == Some(FOLDED_ADDRESS))
+        .count()
 }
 
 /// Rewords the sentence about a review's minimum number of blocks, wherever a text has it.
@@ -80,7 +97,7 @@ fn placeholder(word: &str) -> Option<&'static str> {
     }
     let is_address = word.len() >= MIN_ADDRESS
         && (bech32::decode(word).is_ok() || folkmoot_wallets::wallet_of(word).is_ok());
-    is_address.then_some("folded-address")
+    is_address.then_some(FOLDED_ADDRESS)
 }
 
 impl RuleSection {

@@ -4,7 +4,7 @@ use folkmoot_chain::Signer;
 use harness::builders::account;
 
 use super::DAY;
-use super::plain_words::faults;
+use super::plain_words::{faults, visible_text};
 use super::venture::{Venture, at};
 
 #[tokio::test]
@@ -39,9 +39,14 @@ async fn a_group_adds_and_replaces_a_spare_key_and_keeps_the_sites_own() {
     ];
     for (fields, expected) in [(&first[..], &spare), (&second[..], &next)] {
         site.act(&mut members[0], &path, "review", fields).await;
-        site.decide(&group, &mut members, "yes").await;
-        site.wait(3 * DAY).await;
-        assert_eq!(listed().await, [own.clone(), expected.clone()]);
+        let decision = site.decide(&group, &mut members, "yes").await;
+        let ending = &expected[expected.len() - 8..];
+        let page = members[0].open(&decision).await;
+        page.shows(200, &format!("the address that ends in {ending}"));
+        site.wait(14 * DAY).await;
+        let page = members[0].open(&decision).await;
+        let expected = [own.clone(), expected.clone()];
+        assert_eq!(listed().await, expected, "{}", visible_text(&page.html));
     }
     let hana = &mut members[0];
     hana.open(&at(&group, "propose")).await.shows(200, &path);

@@ -393,6 +393,7 @@ problem-logo-changed = Another member has just changed the logo. To replace thei
 
 # Addresses and hashes that are folded out of a sentence
 folded-address = the address below
+folded-address-ending = the address that ends in { $ending }
 folded-hash = shown below
 verify-sentence = Verify
 verify-addresses = Verify the payees' addresses

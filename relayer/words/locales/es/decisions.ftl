@@ -393,6 +393,7 @@ problem-logo-changed = Otro miembro acaba de cambiar el logotipo. Para sustituir
 
 # Addresses and hashes that are folded out of a sentence
 folded-address = la dirección indicada abajo
+folded-address-ending = la dirección que termina en { $ending }
 folded-hash = (ver abajo)
 verify-sentence = Verificar
 verify-addresses = Verificar las direcciones de los beneficiarios

@@ -260,6 +260,10 @@ impl RequestContext {
     }
 
     pub(crate) fn seat_link(&self, group: &Group, seat: SeatId) -> Text {
+        // A person on another site has no page here.
+        if group.remote().is_some() && group.state.seats.get(seat).is_none() {
+            return self.member_name(group, seat).into();
+        }
         let name = group
             .state
             .seats

@@ -1,5 +1,7 @@
 //! Members of partners on two sites share announcements, polls, files and meetings in their joint group.
 
+use std::time::Duration;
+
 use serde_json::{Value, json};
 
 use super::books::form;
@@ -49,6 +51,11 @@ async fn announcements_polls_files_and_meetings_cross_and_erasures_follow() {
     Box::pin(sites.form_venture(&mut members, &terms)).await;
     sites.country.club.subscribe("Sam", "sam@example.org").await;
 
+    // Only what is announced after a subscription is mailed, and the town's clock is behind.
+    for site in [&sites.town, &sites.country] {
+        site.club.waits(Duration::from_secs(200)).await;
+    }
+
     Box::pin(announce(&sites, &mut members)).await;
     Box::pin(poll(&sites, &mut members)).await;
     Box::pin(find_a_date(&sites, &mut members)).await;
@@ -72,7 +79,8 @@ async fn announce(sites: &TwoSites, ([hana, ..], [sam, sue, _]): &mut Members) {
     assert!(mail.contains("Bring a towel"), "{mail}");
     follow(sue, &country.venture, "talk", "Bring a towel")
         .await
-        .shows(200, "Hana (Hikers)");
+        .shows(200, "Hana (Hikers)")
+        .shows(200, "the hosts of their sites");
     sue.attach("map.txt", "Turn left at the oak")
         .await
         .shows(200, "map.txt");

@@ -4,7 +4,7 @@ use std::pin::Pin;
 
 use super::paired::press_answer;
 use super::partners::BARBECUE;
-use super::remote_steps::{SENT, assert_pages_work, delete_own_comment, save_page};
+use super::remote_steps::{SENT, assert_pages_work, delete_own_comment};
 use super::two_sites::{TwoSites, settle_sites};
 use super::venture::{Venture, at};
 use super::{Browser, between};
@@ -156,16 +156,17 @@ async fn work_together(
         .await;
     pass_a_second(&all).await;
     assert!(!lake.club.stores("In June").await);
+    let own_vote = country.newest(&country.swimmers).await;
+    swimmers[1]
+        .open(&own_vote)
+        .await
+        .shows(200, "A regatta")
+        .shows(200, "id=\"form-vote\"");
     agree(town, &town.hikers, hikers).await;
     agree(country, &country.swimmers, swimmers).await;
     pass_a_second(&all).await;
     let request = town.newest(&town.venture).await;
-    save_page(hikers[1].open(&request).await, "request");
-    hikers[1].shows(200, "A regatta").shows(200, "Passed");
-    save_page(
-        hikers[1].open(&format!("/groups/{}", town.venture)).await,
-        "venture",
-    );
+    hikers[1].open(&request).await.shows(200, "Passed");
     rowers[1]
         .open(&at(league, "proposals/2"))
         .await

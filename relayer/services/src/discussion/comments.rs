@@ -19,6 +19,7 @@ use crate::error::Error;
 use crate::group_names::label;
 use crate::membership::{group_in_seat, has_joined, memberships, stayed_to_the_end};
 use crate::paging::{PageQuery, PageRequest};
+use crate::remote::spans_sites;
 
 /// The longest comment, in bytes.
 pub const MAX_COMMENT: usize = 4_000;
@@ -31,9 +32,15 @@ pub fn readers_of(cx: Context<'_>, group: &Group, thread: &str) -> String {
     if overseers.is_empty() {
         return readers(cx, group);
     }
-    let groups = [group].into_iter().chain(overseers);
-    let names = groups.map(|group| label(cx.chain, cx.words, group));
-    say!(cx.words, "readers-oversight", groups = cx.words.list(names))
+    let groups = Vec::from_iter([group].into_iter().chain(overseers));
+    let key = match groups.iter().any(|group| spans_sites(cx.chain, group)) {
+        true => "readers-oversight-sites",
+        false => "readers-oversight",
+    };
+    let names = groups
+        .into_iter()
+        .map(|group| label(cx.chain, cx.words, group));
+    say!(cx.words, key, groups = cx.words.list(names))
 }
 
 /// Says who can read what the caller writes in a thread that no oversight group shares.
@@ -60,7 +67,11 @@ fn readers(cx: Context<'_>, group: &Group) -> String {
         ),
         count => say!(words, "count-groups", count = count),
     };
-    say!(words, "readers-joint", group = name, partners = partners)
+    let key = match spans_sites(cx.chain, group) {
+        true => "readers-joint-sites",
+        false => "readers-joint",
+    };
+    say!(words, key, group = name, partners = partners)
 }
 
 /// Returns one page of the comments on a proposal, oldest first. Deleted comments and attachments are left out.

@@ -13,7 +13,7 @@ use crate::context::Context;
 use crate::error::Error;
 use crate::group_names::host_of;
 use crate::membership::{group_in_seat, with_partners_at};
-use crate::register::Reference;
+use crate::register::{Reference, quoted_by};
 
 /// How long members see that a partner was restored, or that it refused something.
 const NOTICE_PERIOD: Seconds = Seconds::days(28);
@@ -163,10 +163,16 @@ pub fn awaits_content(cx: Context<'_>, group: &Group, proposal: &Proposal) -> bo
         TextView::Stored { text } => Some(text),
         _ => None,
     };
-    let register = cx.readable.current_or_former(home.address());
+    // A request to propose in a higher group has that proposal's title, which is in the higher group's register.
+    let groups = quoted_by(cx.chain, home).into_iter();
+    let registers = Vec::from_iter(groups.filter_map(|group| cx.readable.current_or_former(group)));
     let texts = description.into_iter().chain([&proposal.view.title]);
     let mut references = texts.filter_map(|text| Reference::parse(text));
-    references.any(|reference| register.is_none_or(|register| !register.has_text(reference)))
+    references.any(|reference| {
+        registers
+            .iter()
+            .all(|register| !register.has_text(reference))
+    })
 }
 
 /// Whether a vote, at any depth, is on a proposal of a group on another site.

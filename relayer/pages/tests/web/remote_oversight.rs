@@ -50,7 +50,7 @@ async fn a_decision_waits_through_a_failed_veto_and_an_outage_until_the_overseer
         .await;
     sites.wait(1).await;
     team[1].open(&tub).await.shows(200, WAITING).lacks("9999");
-    save_page(&team[1], "held");
+    save_page(team[1].shows(200, "stopped it. On "), "held");
     let reviews = at(&country.swimmers, "house");
     overseers[1]
         .open(&reviews)

@@ -6,12 +6,13 @@ use folkmoot_api::msg::Origin;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 use folkmoot_services::oversight::is_linked;
+use folkmoot_services::remote::held_by;
 use folkmoot_words::say;
 
 use crate::elections::status;
 use crate::request::RequestContext;
 use crate::ui::{Progress, Timeline};
-use crate::views::own_votes;
+use crate::views::{other_sites, own_votes};
 
 pub(super) fn of(
     req: &RequestContext,
@@ -88,10 +89,10 @@ fn deadlines(
             .filter(|_| !has_closed)
             .map(|at| (words.term("next", view.status.as_str()), when(at)))
             .or_else(|| {
-                Some((
-                    status::waiting_for(req, proposal)?,
-                    req.t("remote-waits-for-answer"),
-                ))
+                let overseer = req.chain.group(held_by(proposal)?);
+                let site = overseer.and_then(|overseer| other_sites::whereabouts(req, overseer));
+                let detail = [req.t("remote-waits-for-answer"), site.unwrap_or_default()];
+                Some((status::waiting_for(req, proposal)?, detail.join(" ")))
             }),
         awaits_count.then(|| {
             (

@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use super::cells::Row;
 use super::headings::{EMAIL, Headings};
-use super::values::emails;
+use super::values::{emails, standing_in_table};
 use crate::fold::{mentions, words};
 
 /// A column with one of these in its heading is about somebody else, or isn't a person's name.
@@ -93,4 +93,5 @@ fn is_name(cell: &str) -> bool {
     cell.contains(char::is_alphabetic)
         && cell.chars().all(is_allowed)
         && cell.split(' ').count() <= 6
+        && standing_in_table(cell).is_none()
 }

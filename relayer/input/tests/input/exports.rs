@@ -80,3 +80,10 @@ fn lapsed_and_repeated_rows_are_named() {
         ["", "Expired", "Is Deceased: 1", "2026-06-30"]
     );
 }
+
+#[test]
+fn standings_are_not_taken_for_names() {
+    let list = "Email,Standing\nida@example.org,core\nal@example.org,observer";
+    let read = MemberList::parse(list).members();
+    assert!(read.is_err(), "{read:?}");
+}

@@ -38,7 +38,7 @@ fn a_veto_and_a_ratification_are_recounted_and_pass_verify() {
     let funders = found(&country, &terminals[1], "Funders", &["fay", "fin"]);
     let proxy = start_oversight(&funders, &team);
     let secret = text(&team.json("keys export gil")["secret"]);
-    let wallet = EthereumSigner::from_hex(&secret.into()).unwrap();
+    let wallet = EthereumSigner::from_mnemonic(&secret.into()).unwrap();
     let mut gil = Visitor::signed_in(&url(&town), &wallet);
     let page = |number: &Value| format!("/groups/{}/proposals/{number}", team.address);
     let funders_site = url(&country);

@@ -7,7 +7,7 @@ use folkmoot_services::link_vectors::signed_note;
 use folkmoot_services::trust::funds::Funds;
 use folkmoot_services::trust::items::Item;
 use folkmoot_services::trust::record;
-use folkmoot_services::trust::recount::confirm;
+use folkmoot_services::trust::recount::{confirm, roll_up};
 use folkmoot_services::trust::roster::Established;
 use folkmoot_services::trust::signed::{PartnerVote, Vote};
 use folkmoot_services::ventures::SignedNote;
@@ -125,6 +125,27 @@ proptest! {
         vote.ballot = UpstreamBallot::Signal(Signal::No);
         let supports_a_no = record::check(&record, &file.terms.lower.group, &vote).is_ok();
         prop_assert!(!supports_a_no, "{}", record);
+    }
+
+    #[test]
+    fn a_changed_federation_item_is_refused_or_counted(change in change()) {
+        let mirror = json!({ "proposal": 7, "is_fallback": false, "voters": decision().voters });
+        let levels = json!([{ "group": "wasm1league", "mirror": mirror }]);
+        let body = json!({ "levels": levels, "item": vector::<Value>("/attachments/2") });
+        let read = |body| Item::read(&Attachment { kind: "joint_above".to_owned(), body });
+        prop_assert!(read(body.clone()).is_ok());
+        match read(mutate(body, change)) {
+            Ok(Some(Item::JointAbove(above))) => {
+                let known = Established::first("wasm1dairy", &roster());
+                for mirror in above.levels.iter().filter_map(|level| level.mirror.as_ref()) {
+                    // The farm's signature is for the joint group's own proposal, and the dairy hasn't voted.
+                    let vote = roll_up(&known, (mirror, 2), &decision(), &[], 1);
+                    let ballot = vote.and_then(|vote| vote.ballot);
+                    prop_assert_ne!(ballot, Some(UpstreamBallot::Signal(Signal::Yes)));
+                }
+            }
+            other => prop_assert!(other.unwrap_err().len() < MAX_ERROR_BYTES),
+        }
     }
 
     #[test]

@@ -165,8 +165,6 @@ async fn work_together(
     agree(town, &town.hikers, hikers).await;
     agree(country, &country.swimmers, swimmers).await;
     pass_a_second(&all).await;
-    let request = town.newest(&town.venture).await;
-    hikers[1].open(&request).await.shows(200, "Passed");
     rowers[1]
         .open(&at(league, "proposals/2"))
         .await

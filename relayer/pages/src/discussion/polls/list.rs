@@ -6,6 +6,7 @@ use folkmoot_journal::Group;
 use folkmoot_rules::{SeatId, check_line};
 use folkmoot_services::discussion::polls::routes::NewPoll;
 use folkmoot_services::discussion::polls::{self, Listed, MAX_CHOICES, MAX_DAYS};
+use folkmoot_services::remote::has_page;
 use folkmoot_words::{Words, say};
 
 use crate::discussion::names::Names;
@@ -25,6 +26,8 @@ struct Screen<'a> {
     polls: Vec<ProposalCard>,
     pager: Pager,
     empty: EmptyState,
+    /// The page for binding elections, which a group on another site lacks here.
+    elections: Option<String>,
     new_poll: Form<'a>,
     /// Offered if the group has roles.
     new_election: Option<Form<'a>>,
@@ -61,6 +64,8 @@ pub(crate) async fn index(req: &RequestContext) -> Reply {
             text: req.t("none-polls"),
             action: None,
         },
+        elections: has_page(&req.chain, group, "elections")
+            .then(|| paths::below(group.address(), "elections")),
         new_poll,
         new_election,
     });

@@ -7,10 +7,12 @@ use super::DAY;
 use super::plain_words::{faults, visible_text};
 use super::venture::{Venture, at};
 
+const PEOPLE: [&str; 3] = ["Hana", "Hugo", "Hedy"];
+
 #[tokio::test]
 async fn a_group_adds_and_replaces_a_spare_key_and_keeps_the_sites_own() {
     let site = Box::pin(Venture::on_chain("town-1", 0)).await;
-    let (group, mut members) = site.add_club("Hikers", ["Hana", "Hugo", "Hedy"]).await;
+    let (group, mut members) = site.add_club("Hikers", PEOPLE).await;
     let listed = async || {
         let charter = site.club.world.contract(&group).charter().await;
         charter.unwrap().charter.group_accounts
@@ -39,11 +41,17 @@ async fn a_group_adds_and_replaces_a_spare_key_and_keeps_the_sites_own() {
     ];
     for (fields, expected) in [(&first[..], &spare), (&second[..], &next)] {
         site.act(&mut members[0], &path, "review", fields).await;
+        // A change of rules has a week of notice, and two weeks of voting.
+        site.wait(7 * DAY).await;
         let decision = site.decide(&group, &mut members, "yes").await;
         let ending = &expected[expected.len() - 8..];
         let page = members[0].open(&decision).await;
         page.shows(200, &format!("the address that ends in {ending}"));
         site.wait(14 * DAY).await;
+        // A session lasts 30 days.
+        for (member, name) in members.iter_mut().zip(PEOPLE) {
+            *member = site.signed_in(name).await;
+        }
         let page = members[0].open(&decision).await;
         let expected = [own.clone(), expected.clone()];
         assert_eq!(listed().await, expected, "{}", visible_text(&page.html));

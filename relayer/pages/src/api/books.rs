@@ -98,7 +98,7 @@ async fn reverse(req: &RequestContext, item: BooksItemId) -> Prepared {
 }
 
 async fn confirm(req: &RequestContext, step: BooksStep) -> Prepared {
-    let order = books::confirm_entry(req.services(), req.group()?, &step.id)?;
+    let order = books::confirm_entry(req.services(), req.group()?, &step.id).await?;
     prepare(req, order, mode(step.dry_run)).await
 }
 

@@ -117,7 +117,7 @@ async fn take_step(req: &RequestContext, group: &Group, status: &Status) -> Outc
         let confirms = forms::confirm(req, entry).is_sent();
         let (order, name) = if confirms && req.form_value("button") != forms::DISCARD_ENTRY {
             (
-                books::confirm_entry(cx, group, &entry.id),
+                books::confirm_entry(cx, group, &entry.id).await,
                 "submit-confirm-entry",
             )
         } else if confirms || forms::discard(req, entry).is_sent() {

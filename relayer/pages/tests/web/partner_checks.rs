@@ -6,22 +6,27 @@ use proptest::test_runner::TestRunner;
 use serde_json::{Value, json};
 
 use super::books::upload;
-use super::joint_steps::{CONFIRM, PAY, PAY_SHARE, follow, pay};
+use super::joint_steps::{CONFIRM, PAY, PAY_SHARE, assert_balance, follow, pay};
 use super::paired::{Members, press_answer};
 use super::remote_steps::save_page;
 use super::two_sites::{TwoSites, settle_sites};
 use super::venture::{TERMS, Venture, at};
-use super::{Browser, DAY};
+use super::{Browser, DAY, between};
 
 const HAND_OVER: &str = "must transfer";
 const UNCONFIRMED: &str = "been able to confirm it";
+const PUT_BACK: &str = "Put a cancelled payment back in the books";
 const MUTATIONS: usize = 60;
 
 /// The Swimmers hold the $600 of a joint group on the Hikers' site.
 async fn funded() -> (TwoSites, Members) {
+    Box::pin(funded_with(&[])).await
+}
+
+async fn funded_with(more_terms: &[(&str, &str)]) -> (TwoSites, Members) {
     let mut sites = Box::pin(TwoSites::start()).await;
     let mut members = Box::pin(sites.add_clubs()).await;
-    let terms = [&TERMS[..], &[("holder", "1")]].concat();
+    let terms = [&TERMS[..], &[("holder", "1")], more_terms].concat();
     Box::pin(sites.form_venture(&mut members, &terms)).await;
     let TwoSites { town, country } = &sites;
     let ([hana, ..], [sam, ..]) = &mut members;
@@ -104,6 +109,71 @@ async fn the_account_holder_pays_only_what_it_can_confirm_and_only_once() {
     sites.wait(1).await;
     pay(sam, "Pay $66.67 to “Hikers”").await;
     sam.lacks(UNCONFIRMED);
+}
+
+/// Checks how many cents of joint money the account holder's site would pay at most. It does nothing on PostgreSQL.
+async fn assert_limit(site: &Venture, cents: &str) {
+    let config = &site.club.config;
+    if config.postgres.is_some() {
+        return;
+    }
+    let file = config.database.with_extension("pages.sqlite");
+    let db = sqlx::SqlitePool::connect(file.to_str().unwrap()).await;
+    let db = db.unwrap();
+    let query = sqlx::query_scalar("SELECT body FROM link_evidence WHERE kind = 'joints'");
+    let body: String = query.fetch_one(&db).await.unwrap();
+    let joints: Value = serde_json::from_str(&body).unwrap();
+    assert_eq!(joints["all"][0]["funds"]["balance"], cents);
+}
+
+/// Has both clubs cancel the waiting payment. The Hikers put its money back, and the Swimmers confirm that.
+async fn cancel_and_return(sites: &TwoSites, members: &mut Members) {
+    let TwoSites { town, country } = sites;
+    let hana = members.0[0].open(&at(&town.venture, "books")).await;
+    let query = between(&hana.html, "payments/cancel?", "\"");
+    let page = at(&town.venture, &format!("payments/cancel?{query}"));
+    hana.open(&page).await.send("vote-on-cancelling", &[]).await;
+    town.club.while_polling(hana.sign()).await;
+    Box::pin(sites.both_agree(members)).await;
+    sites.wait(3 * DAY).await;
+    let ([hana, ..], [sam, ..]) = members;
+    sam.open("/").await.shows(200, PUT_BACK);
+    town.complete(hana, PUT_BACK, "return-payment").await;
+    sites.wait(1).await;
+    country.complete(sam, CONFIRM, "confirm-entry").await;
+    sites.wait(1).await;
+    sam.open("/").await.lacks(PUT_BACK);
+    assert_balance(sam, &country.venture, "$600").await;
+    assert_limit(country, "60000").await;
+}
+
+#[tokio::test]
+#[ignore = "slow: `.ci/full partners` runs it"]
+async fn a_cancelled_payment_returns_to_the_books_and_raises_the_limit_only_if_it_was_approved() {
+    let (sites, mut members) = Box::pin(funded_with(&[("votes", "members")])).await;
+    let TwoSites { town, country } = &sites;
+    country.set_connected(false).await;
+    request_payment(town, &mut members.0[0], &town.venture, "500").await;
+    town.decide(&town.hikers, &mut members.0, "yes").await;
+    sites.wait(15 * DAY).await;
+    sites.wait(3 * DAY).await;
+    country.set_connected(true).await;
+    sites.wait(1).await;
+    let books = at(&country.swimmers, "books");
+    members.1[0]
+        .open(&books)
+        .await
+        .shows(200, "cancel it and vote again")
+        .lacks("form-mark-paid");
+    Box::pin(cancel_and_return(&sites, &mut members)).await;
+
+    request_payment(town, &mut members.0[0], &town.venture, "500").await;
+    Box::pin(sites.both_agree(&mut members)).await;
+    sites.wait(3 * DAY).await;
+    let sam = members.1[0].open(&books).await;
+    sam.shows(200, "Pay $500").lacks(UNCONFIRMED);
+    assert_limit(country, "10000").await;
+    Box::pin(cancel_and_return(&sites, &mut members)).await;
 }
 
 /// Returns a group's summary in a page of attachments.

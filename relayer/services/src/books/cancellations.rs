@@ -80,7 +80,7 @@ pub(super) fn is_on_hold(payer: &Group, position: PaymentPosition) -> bool {
 pub(super) fn has_return_entry(
     cx: Context<'_>,
     books: &Group,
-    id: String,
+    id: &str,
     coin: &Coin,
     height: u64,
 ) -> bool {
@@ -95,12 +95,19 @@ pub(super) fn has_return_entry(
     let waiting = history
         .pending_entries()
         .map(|recorded| (&recorded.entry.reference, &recorded.entry.amount));
-    let kind = EntryKind::Return(id);
+    // An ID in joint books ends with the payer's address, which differs on each partner's site.
+    let own_key = books.joint_books().and_then(|_| key_in(id));
+    let is_same = |other: &str| other == id || (own_key.is_some() && key_in(other) == own_key);
     confirmed
         .chain(waiting)
         .filter(|(_, amount)| **amount == *coin)
         .filter_map(|(reference, amount)| Income::find(cx, books, reference, amount))
-        .any(|record| record.kind == kind)
+        .any(|record| matches!(&record.kind, EntryKind::Return(other) if is_same(other)))
+}
+
+/// Returns the key in the ID of a payment whose payer has no bank account of its own.
+pub(super) fn key_in(id: &str) -> Option<&str> {
+    id.rsplit_once('-').map(|(key, _)| key)
 }
 
 /// Says which payment an action cancels.
@@ -111,7 +118,7 @@ pub(super) fn describe(cx: Context<'_>, payer: &Group, cancellation: &Cancellati
     };
     let payment = &payer.history.movements[position.index];
     // Only in a group's own books does a decision return money, and only there is a payment's ID its key.
-    let id = cancellation.payment.clone();
+    let id = cancellation.payment.as_str();
     if has_return_entry(cx, payer, id, &payment.coin, payment.height) {
         return say!(words, "cancel-already-returned");
     }

@@ -10,8 +10,7 @@ use folkmoot_journal::{Group, Proposal};
 use folkmoot_words::say;
 
 use super::access::{belongs_to, has_own_account, is_running, recorder, require_books};
-use super::confirmation::Confirmation;
-use super::custody::{NOW, bank_of, holders, is_same, with_held};
+use super::custody::{NOW, holders, is_same, with_held};
 use super::decisions::{proposal_of, propose};
 use super::expected::units;
 use super::input::date_of;
@@ -20,7 +19,7 @@ use super::records::{EntryKind, Income, IncomeItem};
 use super::store::{self, Made};
 use super::transfers::{find_payment, is_cancelled};
 use super::types::{DraftEntry, Order, PaymentToReturn};
-use super::{cancellations, income, lines};
+use super::{cancellations, confirmation, income, lines};
 use crate::context::Context;
 use crate::error::Error;
 use crate::ledger_cache::PaymentPosition;
@@ -133,7 +132,7 @@ impl Cancelled<'_> {
         if is_decided && has_own_account(self.payer) {
             return true;
         }
-        cancellations::has_return_entry(cx, self.books, self.id(), &payment.coin, payment.height)
+        cancellations::has_return_entry(cx, self.books, &self.id(), &payment.coin, payment.height)
     }
 }
 
@@ -161,14 +160,7 @@ async fn unreturned<'a>(cx: Context<'a>, group: &'a Group) -> Result<Vec<Cancell
             position,
             key,
         });
-        let mut waiting = Vec::from_iter(
-            cancelled.filter(|payment| is_running(books) && !payment.is_returned(cx)),
-        );
-        if !waiting.is_empty() && bank_of(cx.chain, payer).remote().is_none() {
-            let mut confirmation = Confirmation::of_cancelled(cx, payer).await?;
-            waiting.retain(|payment| confirmation.take(&payment.key, None));
-        }
-        all.extend(waiting);
+        all.extend(cancelled.filter(|payment| is_running(books) && !payment.is_returned(cx)));
     }
     Ok(all)
 }
@@ -234,7 +226,9 @@ pub async fn return_payment(
         may_be_dues: false,
     };
     let record = Income::of(EntryKind::Return(payment.id()), vec![item]);
-    income::draft(cx, payment.books, &record, key).await
+    let draft = income::draft(cx, payment.books, &record, key).await?;
+    confirmation::note_return(cx, payment.books, &draft.entry, &record.kind).await?;
+    Ok(draft)
 }
 
 /// Returns what a proposal's page must say about cancellations: that its payment has been cancelled, or that the payment

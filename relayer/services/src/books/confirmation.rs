@@ -8,13 +8,14 @@ use folkmoot_journal::Group;
 use folkmoot_rules::ProposalId;
 use folkmoot_words::say;
 
+use super::cancellations::key_in;
 use super::records::{EntryKind, Income, Payment};
 use super::transfers::{self, Transfer};
 use super::types::{DebtStep, Status};
 use super::{debts, handovers, store};
 use crate::context::Context;
 use crate::error::Error;
-use crate::trust::approvals::Approvals;
+use crate::trust::approvals::{self, Approvals};
 use crate::trust::findings;
 use crate::ventures::agreed::Agreed;
 
@@ -37,11 +38,6 @@ impl<'a> Confirmation<'a> {
         Ok(confirmation)
     }
 
-    /// For the cancelled payments whose money is to go back into the books, and could be paid out from there.
-    pub(super) async fn of_cancelled(cx: Context<'a>, payer: &'a Group) -> Result<Self, Error> {
-        Self::after_marks(cx, payer, false).await
-    }
-
     async fn after_marks(
         cx: Context<'a>,
         payer: &'a Group,
@@ -61,7 +57,7 @@ impl<'a> Confirmation<'a> {
         for (_, entry) in own_entries(cx, payer) {
             let record = Income::find(cx, payer, &entry.reference, &entry.amount);
             if let Some(EntryKind::Return(id)) = record.map(|record| record.kind) {
-                used.extend(id.rsplit_once('-').map(|(key, _)| key.to_owned()));
+                used.extend(key_in(&id).map(str::to_owned));
             }
         }
         for (key, mark) in store::made(cx.db, payer.address()).await? {
@@ -88,6 +84,29 @@ impl<'a> Confirmation<'a> {
             && Payment::find(self.cx, self.payer, payee).is_some();
         approvals.take(proposal, payee, amount, denom) && !is_disguised
     }
+}
+
+/// Call this before the treasurer records or confirms an entry. If it returns a cancelled payment to joint books on another
+/// site, it raises the limit on payments only if this site had approved that payment and hasn't made it.
+pub(super) async fn note_return(
+    cx: Context<'_>,
+    books: &Group,
+    entry: &Entry,
+    kind: &EntryKind,
+) -> Result<(), Error> {
+    let (Some(remote), EntryKind::Return(id)) = (books.remote(), kind) else {
+        return Ok(());
+    };
+    let is_signed = own_entries(cx, books).iter().any(|(_, own)| *own == entry);
+    if entry.reversal || is_signed {
+        return Ok(());
+    }
+    let key = key_in(id).unwrap_or_default();
+    let coin = &entry.amount;
+    let is_same_amount = parse_key(key).is_some_and(|(_, _, amount)| amount == coin.amount);
+    let mut confirmation = Confirmation::after_marks(cx, books, false).await?;
+    let was_approved = is_same_amount && confirmation.take(key, Some(&coin.denom));
+    approvals::note_return(cx.db, remote, &entry.reference, was_approved, cx.now()).await
 }
 
 fn parse_key(key: &str) -> Option<(&str, ProposalId, Uint256)> {

@@ -10,6 +10,7 @@ use super::access::{
     is_account_holder, is_frozen, joint_order, not_the_treasurer, own_order, own_partners,
     require_books,
 };
+use super::confirmation;
 use super::decisions::{proposal_of, propose};
 use super::names::member_name;
 use super::records::{EntryKind, Income, describe};
@@ -163,12 +164,15 @@ fn find<'g>(cx: Context<'_>, group: &'g Group, id: &str) -> Result<&'g RecordedE
 }
 
 /// For a sole partner's own entry, the order is a proposal.
-pub fn confirm_entry(cx: Context<'_>, group: &Group, id: &str) -> Result<Order, Error> {
+pub async fn confirm_entry(cx: Context<'_>, group: &Group, id: &str) -> Result<Order, Error> {
     let recorded = find(cx, group, id)?;
     let entry = recorded.entry.clone();
     match confirmer(cx, group, recorded) {
         Some(Confirmer::Member) => Ok(own_order(group, ExecuteMsg::ConfirmEntry(entry))),
         Some(Confirmer::Partner(partner)) => {
+            if let Some(record) = Income::find(cx, group, &entry.reference, &entry.amount) {
+                confirmation::note_return(cx, group, &entry, &record.kind).await?;
+            }
             Ok(joint_order(cx, group, partner, EntryStep::Confirm, entry))
         }
         Some(Confirmer::Decision) => {

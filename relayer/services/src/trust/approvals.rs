@@ -8,7 +8,7 @@ use folkmoot_rules::ProposalId;
 
 use super::funds::Cause;
 use super::joints::Approved;
-use super::store::{Kind, Store};
+use super::store::{Changes, Kind, Store};
 use crate::database::Database;
 use crate::error::Error;
 
@@ -17,6 +17,21 @@ pub struct Approvals<'a> {
     chain: &'a Model,
     remote: &'a Remote,
     unused: Vec<Approved>,
+}
+
+/// Notes whether the entry with this reference returns an approved payment. Any other payment never left this site's count
+/// of the joint money, so its return must not add to that count.
+pub async fn note_return(
+    db: &Database,
+    remote: &Remote,
+    reference: &str,
+    was_approved: bool,
+    now: u64,
+) -> Result<(), Error> {
+    let proxy = remote.proxy.as_str();
+    let mut changes = Changes::default();
+    changes.put(Kind::Return, reference, &was_approved)?;
+    Store { db, proxy }.save(changes, now).await
 }
 
 impl<'a> Approvals<'a> {

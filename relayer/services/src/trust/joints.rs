@@ -131,6 +131,7 @@ impl Joints {
         {
             return Ok(false);
         }
+        let store = Store { db: env.db, proxy };
         let start = self.statements_read;
         let mut has_entries = false;
         loop {
@@ -140,17 +141,23 @@ impl Joints {
             }
             for sent in page {
                 self.statements_read = sent.number;
-                if let Ok(Some(ExecuteMsg::PartnerEntry { path, step, entry })) = sent.message()
-                    && let Some(joint) = self.at(&path)
-                {
-                    let held = held_copy(env.chain, link, &path).map(Group::address);
-                    if joint.copy.is_none() {
-                        joint.copy = held.map(str::to_owned);
-                    }
-                    joint.funds.is_holder = held.is_some() && held == joint.copy.as_deref();
-                    joint.funds.note(step, entry);
-                    has_entries = true;
+                let Ok(Some(ExecuteMsg::PartnerEntry { path, step, entry })) = sent.message()
+                else {
+                    continue;
+                };
+                let was_approved: Option<bool> = store.last(Kind::Return, &entry.reference).await?;
+                let Some(joint) = self.at(&path) else {
+                    continue;
+                };
+                let held = held_copy(env.chain, link, &path).map(Group::address);
+                if joint.copy.is_none() {
+                    joint.copy = held.map(str::to_owned);
                 }
+                joint.funds.is_holder = held.is_some() && held == joint.copy.as_deref();
+                if entry.reversal || was_approved != Some(false) {
+                    joint.funds.note(step, entry);
+                }
+                has_entries = true;
             }
         }
     }

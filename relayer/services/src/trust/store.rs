@@ -43,6 +43,8 @@ pub(super) enum Kind {
     Unconfirmed,
     /// Money that may leave the joint books, by its ID.
     Approval,
+    /// Whether the cancelled payment that an entry returns had an approval, by the entry's reference.
+    Return,
 }
 
 impl Kind {
@@ -64,6 +66,7 @@ impl Kind {
             Self::Decision => "decision",
             Self::Unconfirmed => "unconfirmed",
             Self::Approval => "approved",
+            Self::Return => "return",
         }
     }
 }

@@ -5,7 +5,7 @@ use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use serde_json::{Value, json};
 
-use super::books::upload;
+use super::books::{form, upload};
 use super::joint_steps::{CONFIRM, PAY, PAY_SHARE, assert_balance, follow, pay};
 use super::paired::{Members, press_answer};
 use super::remote_steps::save_page;
@@ -126,8 +126,15 @@ async fn assert_limit(site: &Venture, cents: &str) {
     assert_eq!(joints["all"][0]["funds"]["balance"], cents);
 }
 
-/// Has both clubs cancel the waiting payment. The Hikers put its money back, and the Swimmers confirm that.
-async fn cancel_and_return(sites: &TwoSites, members: &mut Members) {
+/// The club that puts a cancelled payment's money back. The other club confirms that.
+#[derive(Clone, Copy)]
+enum Recorder {
+    Hikers,
+    Swimmers,
+}
+
+/// Has both clubs cancel the waiting payment and return its money.
+async fn cancel_and_return(sites: &TwoSites, members: &mut Members, recorder: Recorder) {
     let TwoSites { town, country } = sites;
     let hana = members.0[0].open(&at(&town.venture, "books")).await;
     let query = between(&hana.html, "payments/cancel?", "\"");
@@ -138,18 +145,31 @@ async fn cancel_and_return(sites: &TwoSites, members: &mut Members) {
     sites.wait(3 * DAY).await;
     let ([hana, ..], [sam, ..]) = members;
     sam.open("/").await.shows(200, PUT_BACK);
-    town.complete(hana, PUT_BACK, "return-payment").await;
+    match recorder {
+        Recorder::Hikers => {
+            hana.open(&at(&town.venture, "books")).await;
+            hana.send(&form(hana, "return-payment"), &[]).await;
+            town.club.while_polling(hana.sign()).await;
+            sites.wait(1).await;
+            country.complete(sam, CONFIRM, "confirm-entry").await;
+        }
+        Recorder::Swimmers => {
+            country.complete(sam, PUT_BACK, "return-payment").await;
+            sites.wait(1).await;
+            town.complete(hana, CONFIRM, "confirm-entry").await;
+        }
+    }
     sites.wait(1).await;
-    country.complete(sam, CONFIRM, "confirm-entry").await;
-    sites.wait(1).await;
+    hana.open(&at(&town.venture, "books"))
+        .await
+        .lacks("form-return-payment");
     sam.open("/").await.lacks(PUT_BACK);
     assert_balance(sam, &country.venture, "$600").await;
     assert_limit(country, "60000").await;
 }
 
-#[tokio::test]
-#[ignore = "slow: `.ci/full partners` runs it"]
-async fn a_cancelled_payment_returns_to_the_books_and_raises_the_limit_only_if_it_was_approved() {
+/// Cancels a payment that passed while the holder's site was down, and then one that both clubs have approved.
+async fn cancel_unconfirmed_and_confirmed(recorder: Recorder) {
     let (sites, mut members) = Box::pin(funded_with(&[("votes", "members")])).await;
     let TwoSites { town, country } = &sites;
     country.set_connected(false).await;
@@ -165,7 +185,7 @@ async fn a_cancelled_payment_returns_to_the_books_and_raises_the_limit_only_if_i
         .await
         .shows(200, "cancel it and vote again")
         .lacks("form-mark-paid");
-    Box::pin(cancel_and_return(&sites, &mut members)).await;
+    Box::pin(cancel_and_return(&sites, &mut members, recorder)).await;
 
     request_payment(town, &mut members.0[0], &town.venture, "500").await;
     Box::pin(sites.both_agree(&mut members)).await;
@@ -173,7 +193,19 @@ async fn a_cancelled_payment_returns_to_the_books_and_raises_the_limit_only_if_i
     let sam = members.1[0].open(&books).await;
     sam.shows(200, "Pay $500").lacks(UNCONFIRMED);
     assert_limit(country, "10000").await;
-    Box::pin(cancel_and_return(&sites, &mut members)).await;
+    Box::pin(cancel_and_return(&sites, &mut members, recorder)).await;
+}
+
+#[tokio::test]
+#[ignore = "slow: `.ci/full partners` runs it"]
+async fn the_holders_return_raises_its_limit_only_for_an_approved_payment() {
+    Box::pin(cancel_unconfirmed_and_confirmed(Recorder::Swimmers)).await;
+}
+
+#[tokio::test]
+#[ignore = "slow: `.ci/full partners` runs it"]
+async fn a_partners_return_raises_the_holders_limit_only_for_an_approved_payment() {
+    Box::pin(cancel_unconfirmed_and_confirmed(Recorder::Hikers)).await;
 }
 
 /// Returns a group's summary in a page of attachments.

@@ -155,12 +155,12 @@ proptest! {
         let mut known = Established::first("wasm1dairy", &roster());
         confirm(&known, &decision(), &[], 1).unwrap();
         match attachment.as_ref().map(Item::read) {
-            Some(Ok(Some(Item::JointDecision(changed)))) => {
-                if confirm(&known, &changed, &[], 1).is_ok() {
-                    prop_assert_eq!(changed.proposal, decision().proposal);
-                    prop_assert_eq!(changed.content_hash(), decision().content_hash());
-                    prop_assert_eq!(changed.content.actions, decision().content.actions);
-                }
+            Some(Ok(Some(Item::JointDecision(changed))))
+                if confirm(&known, &changed, &[], 1).is_ok() =>
+            {
+                prop_assert_eq!(changed.proposal, decision().proposal);
+                prop_assert_eq!(changed.content_hash(), decision().content_hash());
+                prop_assert_eq!(changed.content.actions, decision().content.actions);
             }
             Some(Ok(Some(Item::JointRoster(changed)))) => {
                 drop(confirm(&Established::first("wasm1dairy", &changed), &decision(), &[], 1));

@@ -164,6 +164,20 @@ pub fn last_membership<'m>(model: &'m Model, wallet: &str, joint: &str) -> Optio
         })
 }
 
+/// Returns a wallet's group that was a partner in a joint group, and has left it. Returns `None` if the wallet still
+/// belongs to the joint group in any way.
+pub fn former_partner<'m>(chain: &'m Model, wallet: &str, joint: &Group) -> Option<&'m Group> {
+    let own = Vec::from_iter(walk_up(chain, wallet).iter().map(Membership::group));
+    if own.iter().any(|group| group.address() == joint.address()) {
+        return None;
+    }
+    own.into_iter().find(|group| {
+        let seats = joint.state.seats.of_groups();
+        let mut ended = seats.filter(|seat| has_joined(seat) && seat.left_at.is_some());
+        ended.any(|seat| seat.holder.keys() == [group.address()] && !stayed_to_the_end(joint, seat))
+    })
+}
+
 /// Whether other groups' members take part in a group now.
 pub fn has_partners(group: &Group) -> bool {
     group.state.seats.held_by_groups().any(has_joined)

@@ -115,10 +115,14 @@ impl SiteBackups {
 
 fn success(backup: &BackupFile) -> Check {
     let made_at = backup.made_at;
-    let megabytes = backup.bytes.div_ceil(1_000_000);
+    let bytes = backup.bytes;
     Check::ok("backups", move |words| {
         let time = words.instant(made_at);
-        say!(words, "backups-last", time = time, megabytes = megabytes)
+        let size = match bytes {
+            ..1_000_000 => say!(words, "host-kilobytes", count = bytes.div_ceil(1_000)),
+            _ => say!(words, "host-megabytes", count = bytes.div_ceil(1_000_000)),
+        };
+        say!(words, "backups-last", time = time, size = size)
     })
 }
 

@@ -138,6 +138,7 @@ async fn take_step(req: &RequestContext, group: &Group, status: &Status) -> Outc
             let heading = std::slice::from_ref(&debt.heading);
             let summary = entry_summary(req, &debt.money.coin(), heading);
             let name = match debt.step {
+                Some(DebtStep::Pay) if debt.needs_transfer => "submit-mark-paid",
                 Some(DebtStep::Pay) => "submit-pay-share",
                 Some(DebtStep::Receive) | None => "submit-record-income",
             };

@@ -1,8 +1,12 @@
 //! Asks a visitor to sign in, on pages that need a wallet or a session.
 
+use folkmoot_services::membership::former_partner;
+use folkmoot_words::say;
+
 use super::prepare::sign_in;
 use crate::error::Refusal;
 use crate::paths;
+use crate::request::RequestContext;
 use crate::ui::{Buttons, Form, Notice, Page, Text};
 
 /// Explains that a wallet, or a different one, is needed, and links to the sign-in screen.
@@ -13,6 +17,11 @@ pub(crate) fn ask_for_wallet(page: &mut Page<'_>) {
 /// Turns an error page into a request to sign in as a member.
 pub(crate) fn ask_member_to_sign_in(page: &mut Page<'_>, refusal: &Refusal) {
     let req = page.req;
+    if let Some(notice) = departure_notice(req) {
+        (page.status, page.title) = (refusal.status, req.t("page-former-partner"));
+        page.notice(notice);
+        return;
+    }
     let link = req.link("choose-wallet", paths::wallet(req.local_url()));
     (page.status, page.title) = (refusal.status, req.t("page-members-only"));
     let why = match req.signed_in() {
@@ -20,6 +29,26 @@ pub(crate) fn ask_member_to_sign_in(page: &mut Page<'_>, refusal: &Refusal) {
         None => refusal.sentence(&req.words),
     };
     page.notice(Notice::Prompt(why, Buttons::new([link]), None));
+}
+
+/// Tells a former partner's member that their group has left, because signing in again wouldn't help.
+fn departure_notice<'v>(req: &RequestContext) -> Option<Notice<'v>> {
+    let joint = req.chain.group(req.segment("group"))?;
+    let partner = former_partner(&req.chain, req.signed_in()?, joint)?;
+    let text = say!(
+        req.words,
+        "former-partner",
+        group = req.words.quoted(partner.name()),
+        venture = req.words.quoted(joint.name())
+    );
+    let link = match joint.joint_books() {
+        Some(_) => req.link(
+            "former-partner-refund",
+            paths::below(partner.address(), "books"),
+        ),
+        None => req.group_link(partner.address()),
+    };
+    Some(Notice::Prompt(text, Buttons::new([link]), None))
 }
 
 fn link_to_sign_in(page: &mut Page<'_>, back: &str) {

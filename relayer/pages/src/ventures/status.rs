@@ -144,7 +144,7 @@ pub(super) async fn render(mut page: Page<'_>, plan: &Plan, links: &[PartnerLink
         req,
         name: ventures::title(words, &req.chain, plan),
         stage: stage_chip(req, progress.stage),
-        note: note(req, plan, progress.stage),
+        note: note(req, plan, &progress),
         links: links.collect(),
         partners,
         fingerprints: fingerprints(req, plan, &progress),
@@ -232,7 +232,8 @@ fn form_for<'a>(
     form
 }
 
-fn note(req: &RequestContext, plan: &Plan, stage: PlanStage) -> Option<String> {
+fn note(req: &RequestContext, plan: &Plan, progress: &Progress) -> Option<String> {
+    let stage = progress.stage;
     if plan.kind() == PlanKind::Oversight {
         let state = Sides::of(plan, &req.chain).and_then(Sides::state);
         return Some(req.t(match stage {
@@ -244,8 +245,12 @@ fn note(req: &RequestContext, plan: &Plan, stage: PlanStage) -> Option<String> {
     let books = plan.venture_in(&req.chain).and_then(Group::joint_books);
     let holds_shares =
         books.is_some_and(|books| matches!(books.stage, VentureStage::Forming { .. }));
+    // The time to agree is set when the venture is created. Until then, the plan has only the time to answer.
+    let is_being_created =
+        (progress.partners.iter()).all(|partner| partner.state == PartnerState::Waiting);
     let key = match stage {
         PlanStage::Inviting | PlanStage::Started => return None,
+        PlanStage::Voting if is_being_created => return None,
         PlanStage::Voting => "forming-deadline",
         PlanStage::CalledOff if holds_shares => "forming-shares-return",
         PlanStage::CalledOff => "forming-nothing-owed",

@@ -285,7 +285,8 @@ impl<'a> Effect<'a> {
         let uri = &super::other_sites::document_uri(req, group, &document.uri);
         let upload = paths::document(group, &document.sha256.to_hex());
         if uri.ends_with(&upload) {
-            self.details.push(req.link("download-document", upload));
+            let link = req.link("download-document", upload);
+            self.details.extend(req.model.group(group).map(|_| link));
         } else if uri.starts_with(&format!("{origin}/commons/")) {
             self.details.push(req.link("read-full-text", uri));
         } else if *uri != paths::documents(origin, group) {
@@ -432,16 +433,15 @@ impl<'a> Effect<'a> {
             books::Payment::find(req.services(), group, to).filter(|_| amount.iter().all(is_booked))
         {
             let name = payment.payee.name(req.services(), group);
+            // A former partner still reads what it voted on, but can't open the joint group's files.
+            let payer = group.address();
+            let can_open = req.model.group(payer).is_some();
+            let file = payment.receipt_file().filter(|_| can_open);
+            let link = (file.as_ref()).map(|file| books::receipt_link(req, payer, file));
             return Some(Self {
                 summary: say!(words, "pay-member", coins = coins, name = name),
-                receipt: payment
-                    .receipt_file()
-                    .and_then(|file| books::Photo::of(req, group.address(), &file)),
-                details: Vec::from_iter(
-                    payment
-                        .receipt_file()
-                        .map(|file| books::receipt_link(req, group.address(), &file)),
-                ),
+                receipt: file.and_then(|file| books::Photo::of(req, payer, &file)),
+                details: Vec::from_iter(link),
                 ..Self::default()
             });
         }

@@ -22,10 +22,12 @@ const MAX_SENDINGS: usize = 5;
 pub(super) fn whereabouts(req: &RequestContext, group: &Group) -> Option<String> {
     let (cx, words) = (req.services(), &req.words);
     let site = words.foreign(&remote::site_of(cx, group)?);
+    let is_unreachable = remote::is_unreachable(cx, &group.remote()?.proxy);
     Some(match remote::last_heard(cx, group) {
         // This site hears of a third site only through the joint group's.
         _ if remote::is_relayed(group) => say!(words, "remote-on-site", site = site),
         None => say!(words, "remote-never-heard", site = site),
+        Some(..JUST_NOW) if is_unreachable => say!(words, "remote-unreachable-now", site = site),
         Some(..JUST_NOW) => say!(words, "remote-heard-now", site = site),
         Some(seconds) => {
             let when = words.distance(0, seconds - seconds % JUST_NOW);
@@ -72,6 +74,9 @@ pub(super) fn add_notices(page: &mut Page<'_>, group: &Group) {
         .and_then(|remote| req.chain.proxy(&remote.proxy));
     for proxy in group.proxies().iter().map(Arc::as_ref).chain(own_link) {
         let name = req.group_link(proxy.address()).text;
+        if remote::is_unreachable(req.services(), proxy.address()) {
+            page.warning(say!(req.words, "remote-unreachable", group = name));
+        }
         for news in remote::news(proxy, req.now()) {
             add_news(page, proxy, &name, news);
         }

@@ -109,8 +109,8 @@ async fn a_private_group_is_chosen_by_name_and_namesakes_are_told_apart() {
             ["Ria", "Rob", "Roy"],
         )
         .await;
-    let [code, other_code] = [&site.swimmers, &namesake]
-        .map(|address| format!("code {}", &address[address.len() - 8..]));
+    let [code, other_code] =
+        [&site.swimmers, &namesake].map(|address| format!("ID {}", &address[address.len() - 8..]));
     sam.open(&format!("/groups/{}", site.swimmers))
         .await
         .shows(200, &code);

@@ -42,6 +42,7 @@ async fn a_member_sees_only_their_own_deadline() {
         assert_eq!(shown.matches(" left<").count(), 1, "{shown}");
     }
     hana.shows(200, "Yes from 2 more groups")
+        .shows(200, "your group&#39;s vote closes")
         .shows(200, "hasn&#39;t voted");
 }
 

@@ -45,7 +45,10 @@ async fn open(member: &Browser, site: &Venture, path: &str) -> (u16, Value) {
 #[track_caller]
 fn assert_names_partner(member: &mut Browser, name: &str, site: &Venture) {
     assert!(member.path.starts_with("/sign/"), "{}", member.html);
-    member.shows(200, &format!("{name} (on {}, code ", host_of(&site.url())));
+    member.shows(
+        200,
+        &format!("{name} (on {}, local ID ", host_of(&site.url())),
+    );
     for rest in member.html.split("<p class=\"lead\">").skip(1) {
         let (summary, _) = rest.split_once("</p>").unwrap();
         assert!(!summary.contains("wasm1"), "{summary}");

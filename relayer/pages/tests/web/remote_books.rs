@@ -5,7 +5,28 @@ use super::joint_steps::{CONFIRM, PAY, PAY_SHARE, RECORD, assert_balance, follow
 use super::remote_steps::assert_pages_work;
 use super::two_sites::TwoSites;
 use super::venture::at;
-use super::{DAY, between};
+use super::{Browser, DAY, between};
+
+/// Checks that a former partner's member is told so, finds the refund, and gets no link into the venture.
+async fn assert_has_left(member: &mut Browser, own: &str, venture: &str) {
+    let books = at(own, "books");
+    member
+        .open(&at(venture, "treasury"))
+        .await
+        .shows(403, "“Swimmers” has left “Summer Committee”")
+        .shows(403, &books)
+        .lacks("another passkey");
+    member.open(&books).await.shows(200, "owes us $33.33");
+    let into_venture = format!("=\"/groups/{venture}");
+    member.lacks(&into_venture);
+    let mut shows_payment = false;
+    for number in 1..=3 {
+        let page = at(own, &format!("proposals/{number}"));
+        member.open(&page).await.lacks(&into_venture);
+        shows_payment |= member.html.contains("Pay $560 to “Lakeside”");
+    }
+    assert!(shows_payment, "{}", member.html);
+}
 
 #[tokio::test]
 #[ignore = "slow: `.ci/full partners` runs it"]
@@ -77,7 +98,9 @@ async fn a_partner_pays_in_records_confirms_and_leaves_from_its_own_site() {
 
     country.leave(&country.swimmers, swimmers, "$33.33").await;
     sites.wait(1).await;
+    follow(hana, PAY).await.shows(200, "Ask the payee for them");
     pay(hana, "Pay $33.33 to “Swimmers”").await;
+    assert_has_left(&mut swimmers[2], &country.swimmers, &country.venture).await;
     follow(&mut swimmers[0], RECORD)
         .await
         .shows(200, "“Summer Committee” owes us $33.33");

@@ -61,6 +61,8 @@ async fn a_member_proposes_and_votes_at_home_and_sees_sent_until_the_vote_is_cou
         .await;
     swimmers[1].open(&own_vote).await.shows(200, SENT);
     save_page(&swimmers[1], "sent");
+    let outage = "reached right now";
+    swimmers[1].open(&here).await.shows(200, outage);
     hikers[1].open(&there).await.lacks("Passed");
     country.set_connected(true).await;
     sites.wait(1).await;
@@ -70,7 +72,7 @@ async fn a_member_proposes_and_votes_at_home_and_sees_sent_until_the_vote_is_cou
         .lacks(SENT)
         .shows(200, "Passed");
     for (member, path) in [(&mut hikers[1], &there), (&mut swimmers[1], &here)] {
-        member.open(path).await.shows(200, "Passed");
+        member.open(path).await.shows(200, "Passed").lacks(outage);
         assert_eq!(
             member.html.matches("Counted ").count(),
             2,

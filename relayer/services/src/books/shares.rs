@@ -181,7 +181,7 @@ pub fn consequences(cx: Context<'_>, group: &Group, action: &Action) -> Vec<Stri
         Action::Leave { group: joint } => cx
             .chain
             .group(joint)
-            .and_then(|joint| refunds(cx, joint, Some(group.address()))),
+            .map(|joint| departure(cx, joint, group)),
         Action::RemoveSeat { seat } => {
             let seat = group.state.seats.get(*seat);
             seat.and_then(|seat| refunds(cx, group, Some(seat.holder.keys().first()?)))
@@ -198,6 +198,16 @@ pub fn consequences(cx: Context<'_>, group: &Group, action: &Action) -> Vec<Stri
         _ => None,
     };
     sentences.unwrap_or_default()
+}
+
+/// Says what a partner gets back, and what its members can no longer read. The last partner keeps its access.
+fn departure(cx: Context<'_>, joint: &Group, leaver: &Group) -> Vec<String> {
+    let mut sentences = refunds(cx, joint, Some(leaver.address())).unwrap_or_default();
+    if joint.state.seats.held_count() > 1 {
+        let name = cx.words.quoted(joint.name());
+        sentences.push(say!(cx.words, "books-would-lose-access", group = name));
+    }
+    sentences
 }
 
 /// Describes one partner's departure, or everybody's.

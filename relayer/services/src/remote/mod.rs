@@ -31,6 +31,6 @@ pub(crate) use deletion::delete_link_data;
 pub use exchange::Exchange;
 pub use status::{
     Delivery, LinkNews, Sending, SendingKind, awaits_content, delivery, has_page, held_by,
-    is_overseen_copy, is_relayed, last_heard, news, require_content, sendings, site_of,
-    spans_sites,
+    is_overseen_copy, is_relayed, is_unreachable, last_heard, news, require_content, sendings,
+    site_of, spans_sites,
 };

@@ -6,7 +6,7 @@ use folkmoot_api::msg::{ExecuteMsg, HouseSays, LinkSide, Origin, TextView, Verdi
 use folkmoot_journal::{Group, Model, Proposal, Proxy, ProxyRequest, home_number};
 use folkmoot_protocol::links::proxy::limits::SILENCE;
 use folkmoot_protocol::links::proxy::statement::Refusal;
-use folkmoot_protocol::links::{Answer, Stage};
+use folkmoot_protocol::links::{Answer, LinkFault, Stage};
 use folkmoot_rules::{Seconds, Status};
 
 use crate::context::Context;
@@ -78,6 +78,18 @@ pub fn last_heard(cx: Context<'_>, group: &Group) -> Option<u64> {
     let by_statement = proxy.position.last_heard;
     let by_statement = by_statement.map(|at| cx.now().saturating_sub(at));
     by_sync.into_iter().chain(by_statement).min()
+}
+
+/// Whether a running link carries nothing now: neither site reaches the other, or this site's host has stopped it.
+pub fn is_unreachable(cx: Context<'_>, proxy: &str) -> bool {
+    let link = cx.links.and_then(|links| links.status(proxy));
+    link.is_some_and(|link| {
+        link.stage == Stage::Linked
+            && matches!(
+                link.fault,
+                Some(LinkFault::Unreachable { .. } | LinkFault::SwitchedOff | LinkFault::Blocked)
+            )
+    })
 }
 
 /// How far a group's vote has got.

@@ -135,8 +135,9 @@ fn venture_terms(words: &Words, chain: &Model, plan: &Plan) -> [(Topic, String);
         (
             Topic::Votes,
             format!(
-                "{} {}",
+                "{} {} {}",
                 votes(words, chain, plan),
+                say!(words, "forming-terms-own-rule"),
                 setting(words, chain, plan)
             ),
         ),

@@ -366,6 +366,7 @@ books-handover = { $from } must transfer { $amount } to { $to }, which now holds
 books-handover-about = This stays here until the new account holder confirms that the money has arrived.
 submit-accept-handover = It has arrived
 books-would-get-back = As of today, { $group } would get back { $amount }.
+books-would-lose-access = After leaving, members can no longer open the members-only pages, discussion or receipts of { $group }. Save what you need first.
 books-would-hand-over = It would transfer the rest of the money to the partner with the largest share.
 page-books-start = Start joint books
 books-about-start = { $group } can keep books for money in one partner's bank account. Enter an amount to ask the partners for a first total.

@@ -29,6 +29,8 @@ count-voted = { $part } of { $all } voted
 ## A proposal
 
 closes = closes { $at }
+closes-own-vote = your group's vote closes { $at }
+closes-joint-vote = the joint vote closes { $at }
 proposed-by = Proposed by { $name }, { $day }
 asked-by = Asked by { $name }, { $day }
 a-non-member = a non-member
@@ -127,16 +129,18 @@ delivery-sent = Sent { $at }, and not counted yet
 
 ## Groups on other sites
 
-remote-identity = on { $site }, code { $code }
+remote-identity = on { $site }, local ID { $code }
 remote-on-site = On { $site }
 remote-never-heard = On { $site } · not heard from yet
 remote-heard-now = On { $site } · last heard from just now
+remote-unreachable-now = On { $site } · can't be reached right now
 remote-last-heard = On { $site } · last heard from { $when }
 remote-member = A member of { $group }
 remote-waiting-for = Waiting for { $group }
 remote-waits-for-answer = It goes ahead only once their site reports that they haven't stopped it.
 remote-restored = The site of { $group } was restored from a backup on { $at }, and may have lost recent proposals, votes and comments. Votes that it had already sent here still count. Check what is open, and propose again anything that is missing.
 remote-halted = The site of { $group } has sent messages that contradict each other. Nothing more from it counts until its host has fixed that.
+remote-unreachable = The site of { $group } can't be reached right now. Your votes and comments are kept here, and are sent when it is back.
 remote-silent = The site of { $group } hasn't answered since { $day }. Members can decide to end the link.
 remote-silent-overseer = The site of { $group } hasn't answered since { $day }. Members can decide to end the link. Decisions that are waiting for that group then lapse.
 remote-propose-end = Propose ending the link
@@ -246,7 +250,7 @@ member-groups = Member groups
 on-another-site = Hosted on another site
 invited = invited
 verify-group = Verify this group's address
-group-identity = founded { $day }, code { $code }
+group-identity = founded { $day }, ID { $code }
 
 ## Members
 

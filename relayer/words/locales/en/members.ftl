@@ -3,7 +3,10 @@
 private-text = (private or erased)
 member-number = Member { $seat }
 page-members-only = For members only
+page-former-partner = Your group has left
 problem-members-only = Only members of this group can see this page. Sign in to continue.
+former-partner = { $group } has left { $venture }, so you can no longer open its members-only pages. Your group's own votes are still under its proposals.
+former-partner-refund = See what your group is still owed
 problem-account-frozen = You can't do this until your account's recovery is completed or cancelled.
 problem-secretary-only = Only the member who keeps the register can do this. That is usually the secretary.
 problem-voting-members-only = Only members with a vote can do this.

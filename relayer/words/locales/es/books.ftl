@@ -366,6 +366,7 @@ books-handover = { $from } debe transferir { $amount } a { $to }, que ahora guar
 books-handover-about = Seguirá aquí hasta que el nuevo titular confirme que el dinero ha llegado.
 submit-accept-handover = Ha llegado
 books-would-get-back = A día de hoy, { $group } recuperaría { $amount }.
+books-would-lose-access = Tras salir, los miembros ya no podrán abrir las páginas privadas, la conversación ni los recibos de { $group }. Guarda antes lo que necesites.
 books-would-hand-over = Transferiría el resto del dinero al socio con la mayor aportación.
 page-books-start = Abrir cuentas conjuntas
 books-about-start = { $group } puede llevar las cuentas del dinero que guarde un socio en su banco. Indica un importe para pedir a los socios un primer total.

@@ -29,6 +29,8 @@ count-voted = han votado { $part } de { $all }
 ## A proposal
 
 closes = cierra: { $at }
+closes-own-vote = la votación de tu grupo cierra: { $at }
+closes-joint-vote = la votación conjunta cierra: { $at }
 proposed-by = Propuesta de { $name }, { $day }
 asked-by = Consulta de { $name }, { $day }
 a-non-member = alguien ajeno al grupo
@@ -127,16 +129,18 @@ delivery-sent = Enviado: { $at }. Aún no se ha contado
 
 ## Grupos de otros sitios
 
-remote-identity = en { $site }, código { $code }
+remote-identity = en { $site }, ID local { $code }
 remote-on-site = En { $site }
 remote-never-heard = En { $site } · aún sin noticias
 remote-heard-now = En { $site } · últimas noticias ahora mismo
+remote-unreachable-now = En { $site } · sin conexión ahora mismo
 remote-last-heard = En { $site } · últimas noticias { $when }
 remote-member = Un miembro de { $group }
 remote-waiting-for = A la espera de { $group }
 remote-waits-for-answer = Solo sigue adelante cuando su sitio confirme que no la han detenido.
 remote-restored = El sitio de { $group } se restauró desde una copia de seguridad el { $at }, y puede haber perdido propuestas, votos y comentarios recientes. Los votos que ya había enviado aquí siguen contando. Revisa lo que está abierto y vuelve a proponer lo que falte.
 remote-halted = El sitio de { $group } ha enviado mensajes que se contradicen. Nada más de ese sitio contará hasta que su anfitrión lo arregle.
+remote-unreachable = Ahora mismo no se puede contactar con el sitio de { $group }. Tus votos y comentarios se guardan aquí y se envían cuando vuelva.
 remote-silent = El sitio de { $group } no responde desde el { $day }. Los miembros pueden decidir terminar el vínculo.
 remote-silent-overseer = El sitio de { $group } no responde desde el { $day }. Los miembros pueden decidir terminar el vínculo. Entonces caducan las decisiones que esperan a ese grupo.
 remote-propose-end = Proponer terminar el vínculo
@@ -246,7 +250,7 @@ member-groups = Grupos miembros
 on-another-site = Alojado en otro sitio
 invited = invitado
 verify-group = Verificar la dirección de este grupo
-group-identity = fundado el { $day }, código { $code }
+group-identity = fundado el { $day }, ID { $code }
 
 ## Members
 

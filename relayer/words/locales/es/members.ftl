@@ -3,7 +3,10 @@
 private-text = (privado o borrado)
 member-number = Miembro { $seat }
 page-members-only = Solo para miembros
+page-former-partner = Tu grupo ha salido
 problem-members-only = Solo los miembros de este grupo pueden ver esta página. Inicia sesión para continuar.
+former-partner = { $group } ha salido de { $venture }, así que ya no puedes abrir sus páginas privadas. Las votaciones de tu grupo siguen entre sus propuestas.
+former-partner-refund = Ver lo que aún se le debe a tu grupo
 problem-account-frozen = No puedes hacer esto hasta que la recuperación de tu cuenta se complete o se cancele.
 problem-secretary-only = Solo puede hacer esto quien lleva el registro, que suele ser la secretaría.
 problem-voting-members-only = Solo los miembros con voto pueden hacer esto.

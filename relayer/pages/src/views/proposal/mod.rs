@@ -172,7 +172,12 @@ fn chips(
         deadline.or(status::is_voting(proposal).then(|| own_votes::deadline(req, group, proposal)));
     let status = match deadline {
         Some(at) => {
-            let closes = say!(words, "closes", at = words.moment(at, req.now()));
+            let key = match (proposal.asks.is_empty(), at == proposal.closes_at()) {
+                (true, _) => "closes",
+                (false, true) => "closes-joint-vote",
+                (false, false) => "closes-own-vote",
+            };
+            let closes = say!(words, key, at = words.moment(at, req.now()));
             Chip::new(closes, Tone::Warn).with_icon(Icon::Clock)
         }
         None if is_unpaid => Unpaid::chip(req),

@@ -63,6 +63,7 @@ step('the dues arrive in two overlapping statements, and each payment counts onc
   await host.pass(1);
   const repeated = rows.slice(0, 3).map((row) => ({ ...row, day }));
   await importStatement(maya, COOP, [...repeated, ...rows.slice(3, 5)]);
+  await confirmIncome(maya);
   await recordIncome(maya, nils);
   await maya.follows(COOP, /^Money$/);
   await maya.waitsFor('$150');

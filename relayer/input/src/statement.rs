@@ -30,7 +30,9 @@ pub use layout::{DateOrder, Layout, Meaning, Role, Signs};
 pub use outcome::Transaction;
 /// Internal.
 #[doc(hidden)]
-pub use outcome::{Column, Doubt, Format, LeftOut, Outcome, Question, ReadError, Reading, Reason};
+pub use outcome::{
+    Column, Doubt, Format, LeftOut, Outcome, Question, ReadError, Reading, Reason, UnsignedRow,
+};
 /// Internal.
 #[doc(hidden)]
 pub use reader::Reader;

@@ -51,7 +51,7 @@ export async function importStatement(treasurer, club, rows) {
 }
 
 /**
- * Answers the question that a bank's first statement gets if none of its amounts has a sign.
+ * Answers the question that a statement gets if none of its amounts has a sign.
  * @param {Visitor} treasurer
  */
 export async function confirmIncome(treasurer) {

@@ -78,7 +78,7 @@ fn assume(doubt: Doubt, currency: &str, layout: &mut Layout) -> Result<(), State
             layout.date_order = Some(DateOrder::MonthFirst);
         }
         Doubt::DateOrder { .. } => layout.date_order = Some(DateOrder::DayFirst),
-        Doubt::Signs { .. } if layout.roles.contains(&Role::MoneyOut) => {
+        Doubt::Signs { .. } | Doubt::Income { .. } if layout.roles.contains(&Role::MoneyOut) => {
             layout.signs = Some(Signs::PositiveIsOut);
         }
         Doubt::Signs { .. } | Doubt::Income { .. } => layout.signs = Some(Signs::PositiveIsIn),
@@ -94,7 +94,9 @@ fn assume(doubt: Doubt, currency: &str, layout: &mut Layout) -> Result<(), State
                 .filter(|role| **role == Role::Balance)
                 .for_each(|role| *role = Role::Ignored);
         }
-        Doubt::Columns | Doubt::Account { .. } => return Err(StatementError::Headings),
+        Doubt::Columns | Doubt::Account { .. } | Doubt::Directions { .. } => {
+            return Err(StatementError::Headings);
+        }
     }
     Ok(())
 }

@@ -20,9 +20,13 @@ pub struct Layout {
     pub date_order: Option<DateOrder>,
     /// What the sign of an amount means.
     pub signs: Option<Signs>,
-    /// Whether an earlier file or the treasurer has shown that the bank writes payments with a minus sign. Unlike
+    /// Whether an earlier file has shown that the bank writes payments with a minus sign. Unlike
     /// `signs`, it doesn't cover a file that looks like a list of purchases.
     pub has_minus_signs: bool,
+    /// Whether the money on each line came in or went out, in a file without signs. It applies while `signs` is `None`.
+    pub directions: BTreeMap<usize, Meaning>,
+    /// Identifies the file without signs that `signs` and `directions` are about. They prove nothing about another file.
+    pub unsigned_file: Option<String>,
     /// `.` or `,`. It decides whether `1,500` is 1500 or 1.5.
     pub decimal_mark: Option<char>,
     /// The meaning of directions, statuses and doubtful descriptions, by [`Doubt::Word`](super::Doubt::Word)'s `word`.
@@ -125,6 +129,8 @@ pub enum Signs {
     PositiveIsIn,
     /// Money went out, as on many card statements.
     PositiveIsOut,
+    /// It differs from row to row, so the reader asks for [`Layout::directions`]. Only for a file without signs.
+    Mixed,
 }
 
 /// Internal. What a word in the direction or status column says about its row.

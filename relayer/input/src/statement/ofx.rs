@@ -195,7 +195,7 @@ pub fn settle_signs(parsed: Vec<Parsed>, layout: &Layout) -> Result<Vec<Part>, S
             match layout.signs {
                 Some(Signs::PositiveIsIn) => {}
                 Some(Signs::PositiveIsOut) => transaction.amount = -transaction.amount,
-                None => {
+                Some(Signs::Mixed) | None => {
                     return Err(Stop::Ask(Doubt::Signs {
                         line,
                         description: transaction.description.clone(),

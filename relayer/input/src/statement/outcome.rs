@@ -217,6 +217,20 @@ pub struct Question {
     pub layout: Layout,
 }
 
+/// Internal. A row whose direction only the treasurer knows.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct UnsignedRow {
+    /// The line of a text file, or the row of a workbook.
+    pub line: usize,
+    /// Written as `2027-01-31`.
+    pub date: String,
+    /// Cut to 120 characters.
+    pub description: String,
+    /// Never negative.
+    pub amount: i64,
+}
+
 /// Internal. What the reader can't settle. Each variant names the field of [`Layout`] that answers it.
 #[expect(missing_docs, reason = "each variant explains its fields")]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -235,12 +249,18 @@ pub enum Doubt {
         description: String,
         amount: i64,
     },
-    /// No amount has a sign. Is this row income, as it seems? Set `has_minus_signs` if it is, or else `signs`.
+    /// No amount has a sign. Are all `count` rows income, of which this is the first? Set `signs`.
     Income {
         line: usize,
         description: String,
         amount: i64,
+        #[serde(default)]
+        count: usize,
+        #[serde(default)]
+        total: i64,
     },
+    /// Which way did the money of each row go? Add every row's line to `directions`, and clear `signs`.
+    Directions { rows: Vec<UnsignedRow> },
     /// Does the mark in `cell` separate decimals or thousands? Set `decimal_mark`.
     DecimalMark { cell: String },
     /// What does `word` in this column mean? Add it to `words` with one of the choices.

@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 
 use super::balance::{self, Stated, Step};
+use super::context::{layout_id, sum};
 use super::layout::{Layout, Meaning, Role, Signs};
 use super::money::{Mark, Money};
-use super::outcome::Doubt;
+use super::outcome::{Doubt, UnsignedRow};
 use super::rows::Entry;
 use super::table::{Row, Table};
 use super::vocabulary as known;
@@ -72,6 +73,10 @@ impl Signer<'_> {
     /// Adds the direction words that it works out to the layout.
     pub fn options(&self, layout: &mut Layout) -> Result<Options, Doubt> {
         let written = Vec::from_iter(self.entries.iter().map(|entry| entry.transaction.amount));
+        self.limit_answers_to_file(layout);
+        if let Some(amounts) = self.by_rows(layout)? {
+            return Ok(Options::certain(amounts));
+        }
         let Some(amount_column) = column(layout, Role::Amount) else {
             let money_out = Vec::from_iter(self.entries.iter().map(|entry| entry.money_out));
             return Ok(self.two_sides(&written, &money_out, layout));
@@ -108,15 +113,15 @@ impl Signer<'_> {
             return Ok(Options::certain(written));
         }
         if layout.signs.is_none() && self.is_card(&written) {
-            return Err(self.ask_signs(&written));
+            return Err(self.ask_amounts(&written, layout));
         }
         let mut options = match layout.signs {
             Some(Signs::PositiveIsOut) => Options::certain(negated(&written)),
             Some(Signs::PositiveIsIn) => Options::certain(written.clone()),
-            None => Options {
+            Some(Signs::Mixed) | None => Options {
                 doubt: self
                     .is_doubtful(&written, layout)
-                    .then(|| self.ask_signs(&written)),
+                    .then(|| self.ask_amounts(&written, layout)),
                 amounts: vec![written.clone()],
                 is_assumed: !has_negatives && !self.shows_signs(amount_column, layout),
             },
@@ -132,6 +137,82 @@ impl Signer<'_> {
             options.amounts.splice(..0, answered);
         }
         Ok(options)
+    }
+
+    /// Whether the amounts are in one column, without any sign or word for their direction.
+    fn is_unsigned(&self, layout: &Layout) -> bool {
+        layout.roles.contains(&Role::Amount)
+            && !layout.roles.contains(&Role::Direction)
+            && self.entries.iter().all(|entry| entry.mark == Mark::None)
+    }
+
+    /// Forgets the answers about another file without signs, and ties any coming answer to this one.
+    fn limit_answers_to_file(&self, layout: &mut Layout) {
+        let rows = self.table.rows.iter();
+        let rows = Vec::from_iter(rows.map(|row| format!("{} {}", row.line, row.cells.join("\t"))));
+        let file = layout_id(&rows.join("\n"));
+        if layout
+            .unsigned_file
+            .take_if(|known| *known != file)
+            .is_some()
+        {
+            layout.signs = None;
+            layout.directions.clear();
+        }
+        if !self.is_unsigned(layout) {
+            layout.signs.take_if(|signs| *signs == Signs::Mixed);
+            layout.directions.clear();
+        } else if matches!(layout.signs, Some(Signs::Mixed) | None) {
+            layout.unsigned_file = Some(file);
+        }
+    }
+
+    /// Takes each sign from the treasurer, if she has said that the rows go both ways.
+    fn by_rows(&self, layout: &Layout) -> Result<Option<Vec<i64>>, Doubt> {
+        match layout.signs {
+            Some(Signs::Mixed) => return Err(self.ask_directions()),
+            None if !layout.directions.is_empty() => {}
+            _ => return Ok(None),
+        }
+        let signed = |entry: &Entry<'_>| match layout.directions.get(&entry.row.line) {
+            Some(Meaning::In) => Ok(entry.transaction.amount),
+            Some(Meaning::Out) => Ok(-entry.transaction.amount),
+            _ => Err(self.ask_directions()),
+        };
+        let amounts = self.entries.iter().map(signed);
+        amounts.collect::<Result<_, _>>().map(Some)
+    }
+
+    fn ask_directions(&self) -> Doubt {
+        let rows = self.entries.iter().map(|entry| UnsignedRow {
+            line: entry.row.line,
+            date: entry.transaction.date.to_string(),
+            description: entry.transaction.description.chars().take(120).collect(),
+            amount: entry.transaction.amount,
+        });
+        Doubt::Directions {
+            rows: rows.collect(),
+        }
+    }
+
+    /// Asks about all rows at once.
+    pub fn ask_income(&self) -> Doubt {
+        let first = &self.entries[0];
+        Doubt::Income {
+            line: first.row.line,
+            description: first.transaction.description.clone(),
+            amount: first.transaction.amount,
+            count: self.entries.len(),
+            total: sum(self.entries.iter().map(|entry| entry.transaction.amount)),
+        }
+    }
+
+    /// Asks what the amount column means. One row can settle that only if the file has signs.
+    pub fn ask_amounts(&self, amounts: &[i64], layout: &Layout) -> Doubt {
+        match self.is_unsigned(layout) {
+            true => self.ask_income(),
+            false => self.ask_signs(amounts),
+        }
     }
 
     /// Whether the oldest row, whose direction no balance shows, is described like a payment.
@@ -171,7 +252,7 @@ impl Signer<'_> {
     }
 
     /// Asks about the first positive amount.
-    pub fn ask_signs(&self, amounts: &[i64]) -> Doubt {
+    fn ask_signs(&self, amounts: &[i64]) -> Doubt {
         let index = amounts
             .iter()
             .position(|amount| *amount > 0)
@@ -195,7 +276,7 @@ impl Signer<'_> {
             match layout.signs {
                 Some(Signs::PositiveIsIn) => out_factor = 1,
                 Some(Signs::PositiveIsOut) => out_factor = -1,
-                None => doubt = Some(self.ask_signs(money_out)),
+                Some(Signs::Mixed) | None => doubt = Some(self.ask_signs(money_out)),
             }
         }
         let mut in_factor = 1;

@@ -198,12 +198,7 @@ fn solve(signer: &Signer<'_>, layout: &mut Layout) -> Result<Solution, Stop> {
         match check(signer, amounts, layout) {
             Ok(solution) if solution.fit.is_checked => return Ok(solution),
             Ok(solution) if options.doubt.is_none() => {
-                let first = &signer.entries[0];
-                let to_confirm = options.is_assumed.then(|| Doubt::Income {
-                    line: first.row.line,
-                    description: first.transaction.description.clone(),
-                    amount: amounts[0],
-                });
+                let to_confirm = options.is_assumed.then(|| signer.ask_income());
                 return Ok(Solution {
                     to_confirm,
                     ..solution
@@ -218,7 +213,7 @@ fn solve(signer: &Signer<'_>, layout: &mut Layout) -> Result<Solution, Stop> {
     let has_plain_signs =
         layout.roles.contains(&Role::Amount) && !layout.roles.contains(&Role::Direction);
     if has_plain_signs && layout.signs.is_none() && check(signer, &opposite, layout).is_ok() {
-        return Err(signer.ask_signs(likely).into());
+        return Err(signer.ask_amounts(likely, layout).into());
     }
     if let Some(solution) = with_gaps(signer, likely).filter(|_| options.doubt.is_none()) {
         return Ok(solution);

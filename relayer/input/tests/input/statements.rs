@@ -295,7 +295,7 @@ fn doubtful_signs_are_asked_about() {
         "Date,Text,Amount\n2026-03-17,Ida,1\n2026-03-18,Van,2\n2026-03-19,Oil,3\n2026-03-20,Saw,4",
     ] {
         assert!(
-            matches!(question(unsigned).doubt, Doubt::Signs { .. }),
+            matches!(question(unsigned).doubt, Doubt::Income { .. }),
             "{unsigned}"
         );
     }

@@ -3,8 +3,8 @@
 use askama::Template;
 use folkmoot_journal::Group;
 use folkmoot_services::books::{
-    self, Correction, RowChange, RowSelection, RowState, RowUpdate, StatementRow, StatementTotals,
-    StatementView, UNREADABLE_STATEMENT,
+    self, Correction, QuestionRow, RowChange, RowSelection, RowState, RowUpdate, StatementRow,
+    StatementTotals, StatementView, UNREADABLE_STATEMENT,
 };
 use folkmoot_words::say;
 
@@ -30,7 +30,7 @@ const ROLES: [&str; 12] = [
     "description",
 ];
 const DATE_ORDERS: [&str; 3] = ["day-first", "month-first", "year-first"];
-const SIGNS: [&str; 2] = ["positive-is-in", "positive-is-out"];
+const SIGNS: [&str; 3] = ["positive-is-in", "positive-is-out", "mixed"];
 
 #[derive(Template)]
 #[template(path = "screens/statement.html")]
@@ -73,6 +73,13 @@ struct Row {
     can_change: bool,
 }
 
+fn description(req: &RequestContext, text: &str) -> String {
+    match text.is_empty() {
+        true => req.t("statement-no-description"),
+        false => req.words.foreign(text),
+    }
+}
+
 impl Rows {
     fn new(
         page: &Page<'_>,
@@ -93,10 +100,7 @@ impl Rows {
             Row {
                 id: row.id.clone(),
                 heading: row.heading.clone(),
-                description: match row.description.is_empty() {
-                    true => req.t("statement-no-description"),
-                    false => req.words.foreign(&row.description),
-                },
+                description: description(req, &row.description),
                 details: Vec::from_iter(details).join(" · "),
                 amount: format!(
                     "{sign}{}",
@@ -128,6 +132,26 @@ impl Screen<'_> {
         say!(self.req.words, key, count = rows.count)
     }
 
+    /// Returns the description, the day and the amount of a row whose direction is asked for.
+    fn asked(&self, row: &QuestionRow) -> (String, String, String) {
+        let req = self.req;
+        let amount = req.price(row.amount, &self.view.currency);
+        (
+            description(req, &row.description),
+            req.full_day(&row.date),
+            amount,
+        )
+    }
+
+    /// A file with signs of its own can't be given a direction for each row.
+    fn sign_options(&self) -> &'static [&'static str] {
+        let has = |sign: i64| self.view.rows.iter().any(|row| row.amount.signum() == sign);
+        match has(1) && has(-1) && self.view.signs.as_deref() != Some("mixed") {
+            true => &SIGNS[..2],
+            false => &SIGNS,
+        }
+    }
+
     /// Empty if the dates begin with a four-digit year. Their order is then evident, and the setting has no effect.
     fn date_order(&self) -> &str {
         let mut columns = self.view.columns.iter();
@@ -144,7 +168,7 @@ impl Screen<'_> {
             ("date-order", &DATE_ORDERS, self.date_order()),
             (
                 "signs",
-                &SIGNS,
+                self.sign_options(),
                 self.view.signs.as_deref().unwrap_or_default(),
             ),
         ]
@@ -200,6 +224,8 @@ fn correction(req: &RequestContext) -> Correction {
         roles: Some(roles).filter(|roles| !roles.is_empty()),
         date_order: given("date-order"),
         signs: given("signs"),
+        money_out: (req.form_value("form") == "answer-directions")
+            .then(|| rows_where_ticked(req, true)),
     }
 }
 
@@ -217,7 +243,7 @@ async fn handle(req: &RequestContext, group: &Group) -> Outcome {
             selection.charges = true;
             return actions::record_rows(req, group, &selection).await;
         }
-        "correct-reading" | "answer-reader" => {
+        "correct-reading" | "answer-reader" | "answer-directions" => {
             books::correct_reading(cx, group, &correction(req)).await?
         }
         "answer-row" => {

@@ -88,7 +88,7 @@ async fn a_doubtful_file_is_asked_about_and_the_answers_are_remembered() {
 }
 
 #[tokio::test]
-async fn amounts_without_signs_are_recorded_only_after_the_treasurer_confirms_them_once() {
+async fn amounts_without_signs_are_recorded_only_after_the_treasurer_confirms_them() {
     let mut books = Books::new().await;
     let unsigned = "Date,Text,Amount\n2025-01-14,Ada Quill dues,30.00";
     let statement = books.import(unsigned).await;
@@ -105,7 +105,9 @@ async fn amounts_without_signs_are_recorded_only_after_the_treasurer_confirms_th
         .await
         .shows(200, "Record this income");
     let next = books.import(&unsigned.replace("-01-", "-02-")).await;
-    assert_eq!(next["question"], Value::Null);
+    assert_ne!(next["question"], Value::Null);
+    let answer = json!({ "answer": "positive-is-in" });
+    books.post("Eve", "books/statement/reading", answer).await;
     books.post("Eve", record, json!({})).await;
 
     // The confirmation doesn't cover a card statement that happens to have the same headings.
@@ -118,6 +120,56 @@ async fn amounts_without_signs_are_recorded_only_after_the_treasurer_confirms_th
     assert_states(&statement, &["new"; 3]);
     let eve = books.coop.eve.open(&page).await;
     eve.shows(200, "The balance jumps at line 4");
+}
+
+#[tokio::test]
+async fn each_row_without_a_sign_can_get_a_direction_and_no_answer_covers_another_file() {
+    let mut books = Books::new().await;
+    let reading = "books/statement/reading";
+    let mixed = "Date,Description,Amount\n2025-01-21,Market stall takings,900.00\n\
+        2025-01-22,Cafe Luna invoice 12,350.50\n2025-01-23,Bank fee,4.50";
+    books.import(mixed).await;
+    let page = books.coop.at("statement");
+    let eve = books.coop.eve.open(&page).await;
+    eve.shows(200, "all 3 rows, which add up to €1,255")
+        .send("answer-reader", &[("answer", "mixed")])
+        .await
+        .shows(200, "In which rows did money go out?")
+        .send("answer-directions", &[("row-4", "on")])
+        .await
+        .shows(200, "−€4.50");
+    let again = books.import(mixed).await;
+    assert_eq!(
+        column(&again["rows"], "amount"),
+        json!([90_000, 35_050, -450])
+    );
+
+    let reopened = books
+        .post("Eve", reading, json!({ "signs": "mixed" }))
+        .await;
+    let ticks = column(&reopened["question"]["rows"], "is_money_out");
+    assert_eq!(ticks, json!([false, false, true]));
+    let unknown = json!({ "money_out": ["9"] });
+    books.refused("Eve", reading, unknown, "no-such-row").await;
+    books
+        .post("Eve", reading, json!({ "money_out": ["3"] }))
+        .await;
+
+    let answers = [
+        json!({ "answer": "positive-is-in" }),
+        json!({ "answer": "positive-is-out" }),
+        json!({ "signs": "positive-is-in" }),
+        json!({ "answer": "positive-is-out" }),
+    ];
+    for (month, answer) in (2..).zip(answers) {
+        let file = format!(
+            "Date,Description,Amount\n2025-0{month}-28,Flour,120.00\n2025-0{month}-28,Power,80.00"
+        );
+        let asked = books.import(&file).await;
+        assert_ne!(asked["question"], Value::Null, "month {month}");
+        let answered = books.post("Eve", reading, answer).await;
+        assert_eq!(answered["question"], Value::Null, "month {month}");
+    }
 }
 
 #[tokio::test]

@@ -6,7 +6,7 @@ use folkmoot_input::statement::{
 use folkmoot_input::{DecodeError, WorkbookError};
 use folkmoot_words::{Words, say};
 
-use super::statement_types::{AnswerOption, ReaderQuestion};
+use super::statement_types::{AnswerOption, QuestionRow, ReaderQuestion};
 
 pub(super) fn price(words: &Words, denom: &str, units: i64) -> String {
     words.price(units, words.decimals(denom), &words.denomination(denom))
@@ -18,9 +18,10 @@ pub(super) const DATE_ORDERS: [(DateOrder, &str); 3] = [
     (DateOrder::YearFirst, "year-first"),
 ];
 
-pub(super) const SIGNS: [(Signs, &str); 2] = [
+pub(super) const SIGNS: [(Signs, &str); 3] = [
     (Signs::PositiveIsIn, "positive-is-in"),
     (Signs::PositiveIsOut, "positive-is-out"),
+    (Signs::Mixed, "mixed"),
 ];
 
 pub(super) fn name_in<T: PartialEq>(table: &[(T, &'static str)], value: &T) -> &'static str {
@@ -55,24 +56,31 @@ pub(super) fn answers(
         )
     };
     match doubt {
-        Doubt::Columns | Doubt::Balance { .. } => Vec::new(),
+        Doubt::Columns | Doubt::Balance { .. } | Doubt::Directions { .. } => Vec::new(),
         Doubt::DateOrder { choices, .. } => Vec::from_iter(choices.iter().map(|(order, day)| {
             let label = words.full_date(words.read_date(day).unwrap_or_default());
             answer(name_in(&DATE_ORDERS, order), label, &|layout| {
                 layout.date_order = Some(*order)
             })
         })),
-        Doubt::Signs { .. } => Vec::from(SIGNS.map(|(signs, id)| {
-            answer(id, words.term("answer", id), &|layout| {
-                layout.signs = Some(signs)
-            })
+        Doubt::Income { count: 2.., .. } => Vec::from(SIGNS.map(|(signs, id)| {
+            let label = match signs {
+                Signs::PositiveIsIn => say!(words, "answer-all-in"),
+                Signs::PositiveIsOut => say!(words, "answer-all-out"),
+                Signs::Mixed => say!(words, "answer-mixed"),
+            };
+            answer(id, label, &|layout| layout.signs = Some(signs))
         })),
-        Doubt::Income { .. } => Vec::from(SIGNS.map(|(signs, id)| {
-            answer(id, words.term("answer", id), &|layout| match signs {
-                Signs::PositiveIsIn => layout.has_minus_signs = true,
-                Signs::PositiveIsOut => layout.signs = Some(signs),
-            })
-        })),
+        Doubt::Signs { .. } | Doubt::Income { .. } => {
+            let uniform = SIGNS
+                .into_iter()
+                .filter(|(signs, _)| *signs != Signs::Mixed);
+            Vec::from_iter(uniform.map(|(signs, id)| {
+                answer(id, words.term("answer", id), &|layout| {
+                    layout.signs = Some(signs)
+                })
+            }))
+        }
         Doubt::DecimalMark { .. } => {
             Vec::from([('.', "point"), (',', "comma")].map(|(mark, id)| {
                 answer(id, words.term("answer", id), &|layout| {
@@ -105,17 +113,21 @@ pub(super) fn column_name(words: &Words, columns: &[Column], place: usize) -> St
     }
 }
 
-pub(super) fn question(
+fn question_text(
     words: &Words,
     denom: &str,
     doubt: &Doubt,
     columns: &[Column],
     layout: &Layout,
-) -> ReaderQuestion {
+) -> String {
     let money = |units: &i64| price(words, denom, *units);
-    let text = match doubt {
+    match doubt {
         Doubt::Columns => say!(words, "doubt-columns"),
         Doubt::DateOrder { cell, .. } => say!(words, "doubt-date", cell = words.quoted(cell)),
+        Doubt::Income { count, total, .. } if *count > 1 => {
+            say!(words, "doubt-unsigned", count = count, total = money(total))
+        }
+        Doubt::Directions { .. } => say!(words, "doubt-directions"),
         Doubt::Signs {
             line,
             description,
@@ -125,6 +137,7 @@ pub(super) fn question(
             line,
             description,
             amount,
+            ..
         } => {
             say!(
                 words,
@@ -135,24 +148,23 @@ pub(super) fn question(
             )
         }
         Doubt::DecimalMark { cell } => say!(words, "doubt-decimal-mark", cell = words.quoted(cell)),
-        Doubt::Word { column, word, .. } if word.is_empty() => {
-            say!(
-                words,
-                "doubt-blank",
-                column = column_name(words, columns, *column)
-            )
-        }
         // Nothing but the oldest row's date and amount says which way its money went.
-        Doubt::Word { column, word, .. } if layout.roles.get(*column) == Some(&Role::Amount) => {
+        Doubt::Word { column, word, .. }
+            if !word.is_empty() && layout.roles.get(*column) == Some(&Role::Amount) =>
+        {
             say!(words, "doubt-direction", row = words.quoted(word))
         }
         Doubt::Word { column, word, .. } => {
-            say!(
-                words,
-                "doubt-word",
-                word = words.quoted(word),
-                column = column_name(words, columns, *column)
-            )
+            let column = column_name(words, columns, *column);
+            match word.is_empty() {
+                true => say!(words, "doubt-blank", column = column),
+                false => say!(
+                    words,
+                    "doubt-word",
+                    word = words.quoted(word),
+                    column = column
+                ),
+            }
         }
         Doubt::Balance {
             line,
@@ -168,10 +180,31 @@ pub(super) fn question(
             )
         }
         Doubt::Account { .. } => say!(words, "doubt-account"),
+    }
+}
+
+pub(super) fn question(
+    words: &Words,
+    denom: &str,
+    doubt: &Doubt,
+    columns: &[Column],
+    layout: &Layout,
+) -> ReaderQuestion {
+    let rows = match doubt {
+        Doubt::Directions { rows } => rows.as_slice(),
+        _ => &[],
     };
+    let rows = rows.iter().map(|row| QuestionRow {
+        id: row.line.to_string(),
+        date: row.date.clone(),
+        description: row.description.clone(),
+        amount: row.amount,
+        is_money_out: layout.directions.get(&row.line) == Some(&Meaning::Out),
+    });
     let options = answers(words, doubt, layout).into_iter();
     ReaderQuestion {
-        text,
+        text: question_text(words, denom, doubt, columns, layout),
+        rows: rows.collect(),
         options: options.map(|(option, _)| option).collect(),
     }
 }

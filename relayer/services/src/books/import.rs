@@ -6,7 +6,7 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use folkmoot_api::books::currency;
 use folkmoot_api::limits::MAX_TITLE;
-use folkmoot_input::statement::{Layout, Outcome, Reader, Reading, Role};
+use folkmoot_input::statement::{Doubt, Layout, Meaning, Outcome, Reader, Reading, Role};
 use folkmoot_journal::Group;
 use folkmoot_words::say;
 use serde_json::json;
@@ -149,6 +149,18 @@ fn corrected(
     if let Some(signs) = &correction.signs {
         layout.signs = Some(named(cx, SIGNS, signs)?);
     }
+    if let Some(money_out) = &correction.money_out {
+        let Some(Doubt::Directions { rows }) = &understood.doubt else {
+            return Err(Error::missing("not-waiting"));
+        };
+        layout.signs = None;
+        layout.directions = rows.iter().map(|row| (row.line, Meaning::In)).collect();
+        for id in money_out {
+            let line = id.parse::<usize>().ok();
+            let direction = line.and_then(|line| layout.directions.get_mut(&line));
+            *direction.ok_or_else(|| Error::missing("no-such-row"))? = Meaning::Out;
+        }
+    }
     Ok(layout)
 }
 
@@ -186,6 +198,11 @@ async fn save(
         true => None,
         false => Some(cx.member_of(group)?.seat),
     };
+    if let Outcome::Ask(question) = &outcome
+        && let Doubt::Income { count, .. } = question.doubt
+    {
+        check_row_count(cx, count)?;
+    }
     let understood = match outcome {
         Outcome::Ask(question) => Understood {
             columns: question.columns,
@@ -239,8 +256,7 @@ async fn remember(cx: Context<'_>, group: &Group, layout: &Layout) -> Result<(),
         .await?)
 }
 
-fn rows_of(cx: Context<'_>, group: &Group, reading: &Reading) -> Result<Vec<Row>, Error> {
-    let count = reading.transactions.len();
+fn check_row_count(cx: Context<'_>, count: usize) -> Result<(), Error> {
     if count > MAX_ROWS {
         return Err(unreadable(say!(
             cx.words,
@@ -249,6 +265,11 @@ fn rows_of(cx: Context<'_>, group: &Group, reading: &Reading) -> Result<Vec<Row>
             count = count
         )));
     }
+    Ok(())
+}
+
+fn rows_of(cx: Context<'_>, group: &Group, reading: &Reading) -> Result<Vec<Row>, Error> {
+    check_row_count(cx, reading.transactions.len())?;
     let payers = Payers::new(group);
     let rows = reading.transactions.iter().map(|transaction| {
         let description: String = transaction.description.chars().take(MAX_TITLE).collect();

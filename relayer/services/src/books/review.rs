@@ -43,14 +43,16 @@ fn totals(statement: &Statement) -> Option<StatementTotals> {
     })
 }
 
-/// Includes the direction of amounts without signs, so that the treasurer can take her confirmation back.
+/// Includes the direction of amounts without signs, so that the treasurer can change it.
 fn signs(statement: &Statement) -> Option<Signs> {
     let layout = &statement.understood.layout;
     let is_unsigned = layout.has_minus_signs
         && layout.roles.contains(&Role::Amount)
         && statement.understood.doubt.is_none()
         && statement.own_rows().all(|row| row.amount > 0);
-    layout.signs.or(is_unsigned.then_some(Signs::PositiveIsIn))
+    let mixed = (!layout.directions.is_empty()).then_some(Signs::Mixed);
+    let assumed = is_unsigned.then_some(Signs::PositiveIsIn);
+    layout.signs.or(mixed).or(assumed)
 }
 
 fn shown(comparison: &Comparison<'_>, checked: &Checked) -> StatementRow {

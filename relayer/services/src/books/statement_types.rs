@@ -18,7 +18,7 @@ pub struct StatementView {
     pub columns: Vec<StatementColumn>,
     /// `day-first`, `month-first` or `year-first`.
     pub date_order: Option<String>,
-    /// `positive-is-in` or `positive-is-out`.
+    /// `positive-is-in`, `positive-is-out` or `mixed`.
     pub signs: Option<String>,
     /// A sentence for each line of the file that isn't a transaction.
     pub left_out: Vec<String>,
@@ -35,8 +35,22 @@ pub struct StatementView {
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 pub struct ReaderQuestion {
     pub text: String,
-    /// Empty if the answer is to correct the columns.
+    /// Empty if the answer is to correct the columns, or to choose among `rows`.
     pub options: Vec<AnswerOption>,
+    /// The rows of a file without signs. Answer with the IDs of those whose money went out, as `money_out`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub rows: Vec<QuestionRow>,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct QuestionRow {
+    pub id: String,
+    pub date: String,
+    pub description: String,
+    /// Never negative.
+    pub amount: i64,
+    /// Whether an earlier answer said that the money went out.
+    pub is_money_out: bool,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
@@ -113,7 +127,11 @@ pub struct Correction {
     /// The role of every column, from the left.
     pub roles: Option<Vec<String>>,
     pub date_order: Option<String>,
+    /// For a file without signs, this applies to that file only.
     pub signs: Option<String>,
+    /// The IDs of the question's rows whose money went out. The other rows are income.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub money_out: Option<Vec<String>>,
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]

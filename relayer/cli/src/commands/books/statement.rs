@@ -49,7 +49,7 @@ struct ReadArgs {
     #[command(flatten)]
     site: OnSite,
     /// One of the answers that the question offers
-    #[arg(long, required_unless_present_any = ["columns", "date_order", "signs"])]
+    #[arg(long, required_unless_present_any = ["columns", "date_order", "signs", "money_out"])]
     answer: Option<String>,
     /// What each column holds, from the left: date, amount, money-in, money-out, direction, fee, balance, currency, status, party, description or ignored
     #[arg(long, value_name = "ROLES", value_delimiter = ',')]
@@ -58,8 +58,11 @@ struct ReadArgs {
     #[arg(long, value_parser = ["day-first", "month-first", "year-first"])]
     date_order: Option<String>,
     /// What a positive amount means
-    #[arg(long, value_parser = ["positive-is-in", "positive-is-out"])]
+    #[arg(long, value_parser = ["positive-is-in", "positive-is-out", "mixed"])]
     signs: Option<String>,
+    /// After the answer `mixed`, the rows whose money went out. The others are income
+    #[arg(long, value_name = "IDS", value_delimiter = ',')]
+    money_out: Option<Vec<String>>,
 }
 
 #[derive(Args, Debug)]
@@ -142,12 +145,14 @@ pub async fn run(args: StatementArgs, output: &mut Output) -> Result<(), CliErro
             columns,
             date_order,
             signs,
+            money_out,
         }) => {
             let correction = Correction {
                 answer,
                 roles: columns,
                 date_order,
                 signs,
+                money_out,
             };
             let work = async |app: &WebApp| {
                 app.call(&CORRECT_READING, &[&site.group], &correction)
@@ -225,6 +230,13 @@ pub fn reading(view: &StatementView) -> Vec<String> {
         lines.push("Answer with `folkmoot books statement read` and one of these:".to_owned());
         let options = question.options.iter();
         lines.extend(options.map(|option| format!("--answer {}: {}", option.id, option.label)));
+        if !question.rows.is_empty() {
+            lines.push("--money-out: the IDs of the rows whose money went out".to_owned());
+        }
+        lines.extend(question.rows.iter().map(|row| {
+            let amount = price(row.amount, &view.currency);
+            format!("{}: {amount} · {} · {}", row.id, row.description, row.date)
+        }));
         if !view.columns.is_empty() {
             lines.push("--columns: say what each column holds".to_owned());
         }

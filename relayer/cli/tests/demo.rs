@@ -104,6 +104,7 @@ fn the_barbecue_is_told_on_two_chains_with_two_web_addresses() {
     let lines = String::from_utf8(told.stdout).unwrap();
     let log = String::from_utf8_lossy(&told.stderr);
     assert!(told.status.success(), "{lines}\n{log}");
+    assert!(!log.contains("can't sync"), "{log}");
     let steps = lines
         .lines()
         .map(|line| serde_json::from_str(line).unwrap());

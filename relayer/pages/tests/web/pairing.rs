@@ -3,8 +3,9 @@
 use cosmwasm_std::{CanonicalAddr, instantiate2_address};
 use folkmoot_chain::{execute, instantiate2};
 use folkmoot_protocol::links::proxy::msg::{InstantiateMsg, ProxyMsg};
-use folkmoot_protocol::links::{LinkError, Stage};
+use folkmoot_protocol::links::{LinkError, LinkFault, LinkStatus, Stage};
 use folkmoot_services::group_names::host_of;
+use folkmoot_services::health::{self, Level};
 use folkmoot_services::secret::id_of;
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
@@ -61,6 +62,31 @@ fn assert_problem((status, body): (u16, Value), expected: u16, code: &str) {
     assert_eq!((status, &body["type"]), (expected, &problem), "{body}");
 }
 
+async fn check_hosts_pages(sites: &TwoSites, link: &LinkStatus) {
+    let TwoSites { town, country } = sites;
+    let code = folkmoot_protocol::links::fingerprint(&link.id);
+    let mut host = become_host(&town.club, "Hal").await;
+    let copy = format!("A copy of a group on {}", host_of(&country.url()));
+    host.open("/host").await.shows(200, &code).shows(200, &copy);
+    host.open("/host/other-sites")
+        .await
+        .shows(200, "Summer Committee with Swimmers")
+        .shows(200, &code)
+        .shows(200, "Last heard from");
+    check_warning_of_unknown_link(link);
+}
+
+/// A partner that doesn't know a link is normal during pairing, and a fault once it has been heard from.
+fn check_warning_of_unknown_link(link: &LinkStatus) {
+    let reason = "the site refused the request with status 404 (link-unknown)".to_owned();
+    let mut status = link.clone();
+    status.fault = Some(LinkFault::Refused { reason });
+    status.stage = Stage::Offered;
+    assert_eq!(health::links::check(status.clone()).level, Level::Warning);
+    status.last_heard = None;
+    assert_eq!(health::links::check(status).level, Level::Ok);
+}
+
 #[tokio::test]
 async fn clubs_on_two_sites_vote_once_each_and_a_look_alike_proxy_gets_no_signature() {
     let (sites, (mut hikers, mut swimmers)) = TwoSites::with_venture().await;
@@ -83,14 +109,7 @@ async fn clubs_on_two_sites_vote_once_each_and_a_look_alike_proxy_gets_no_signat
         stake.lacks(&format!("value=\"{}\"", country.venture));
     }
 
-    let mut host = become_host(&town.club, "Hal").await;
-    let copy = format!("A copy of a group on {}", host_of(&country.url()));
-    host.open("/host").await.shows(200, &code).shows(200, &copy);
-    host.open("/host/other-sites")
-        .await
-        .shows(200, "Summer Committee with Swimmers")
-        .shows(200, &code)
-        .shows(200, "Last heard from");
+    Box::pin(check_hosts_pages(&sites, &link)).await;
 
     let world = &town.club.world;
     let stranger = world.address("founder");

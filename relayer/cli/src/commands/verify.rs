@@ -1,13 +1,17 @@
 //! `folkmoot verify`.
 
 mod download;
+mod failure;
 mod minutes;
+mod partner_chain;
 mod partner_vote;
 mod receipt;
 mod recount;
 mod repeated_fields;
+mod reported_vote;
+mod vote_record;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::Args;
 use folkmoot_api::msg::WalletSignature;
@@ -16,10 +20,11 @@ use folkmoot_wallets::signs_typed_data;
 use serde::Serialize;
 
 use self::download::Trusted;
-use self::partner_vote::PartnerArgs;
+use self::failure::Failure;
+use self::partner_chain::PartnerArgs;
 use self::receipt::Replayed;
 use self::recount::{Recount, RecountArgs};
-use crate::output::{Report, bad, good, indent};
+use crate::output::{Report, bad, good, indent, warn};
 use crate::signing::file::SignedFile;
 use crate::{CliError, Output, display, runtime};
 
@@ -56,6 +61,9 @@ struct Verified {
 struct Verdict {
     file: PathBuf,
     good: bool,
+    /// Set if a partner's chain was unavailable, so the file is neither valid nor invalid.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    not_checked: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     text: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -91,7 +99,9 @@ pub fn run(args: VerifyArgs, output: &mut Output) -> Result<(), CliError> {
         let index = files.iter().position(|file| receipt::is_export(file))?;
         Some(files.remove(index))
     });
-    let votes = files.iter().filter_map(|file| partner_vote::height(file));
+    let votes = files
+        .iter()
+        .filter_map(|file| partner_vote::height(file).or_else(|| reported_vote::height(file)));
     let replay = export.map(|export| receipt::replay_for(&export, &files, votes));
     let replay = replay.transpose()?;
     let trusted = Trusted {
@@ -100,7 +110,8 @@ pub fn run(args: VerifyArgs, output: &mut Output) -> Result<(), CliError> {
     };
     let verdict = |file| verdict(file, trusted, tracking_code, &partner);
     let files: Vec<Verdict> = files.into_iter().map(verdict).collect();
-    let bad = files.iter().filter(|file| !file.good).count();
+    let not_checked = files.iter().filter(|file| file.not_checked).count();
+    let bad = files.iter().filter(|file| !file.good).count() - not_checked;
     let all = files.len();
     let chain = replay.as_ref().map(Replayed::of);
     let tracked = files
@@ -108,12 +119,12 @@ pub fn run(args: VerifyArgs, output: &mut Output) -> Result<(), CliError> {
         .flat_map(|file| &file.count)
         .try_for_each(|count| count.check_tracked(tracking_code));
     output.print(&Verified { chain, files })?;
-    match bad {
-        0 => tracked,
-        bad => Err(CliError::Failed(format!(
-            "{bad} of {all} files are not valid"
-        ))),
-    }
+    Err(CliError::Failed(match (bad, not_checked) {
+        (0, 0) => return tracked,
+        (0, _) => format!("{not_checked} of {all} files could not be checked"),
+        (_, 0) => format!("{bad} of {all} files are not valid"),
+        _ => format!("{bad} of {all} files are not valid, and {not_checked} could not be checked"),
+    }))
 }
 
 fn verdict(
@@ -125,6 +136,7 @@ fn verdict(
     let mut verdict = Verdict {
         file: path,
         good: false,
+        not_checked: false,
         text: None,
         expires: None,
         signed_by: Vec::new(),
@@ -150,18 +162,15 @@ fn verdict(
         verdict.count = count.ok();
         return verdict;
     }
-    let receipt = receipt::read_receipt(&verdict.file);
-    let receipt = receipt.map(|receipt| receipt::check(&receipt?, trusted.chain));
-    let checked = receipt
-        .or_else(|| {
-            let file = partner_vote::read(&verdict.file)?;
-            Some(file.and_then(|file| partner_vote::check(&file, partner, trusted.chain)))
-        })
-        .or_else(|| download::check(&verdict.file, trusted))
-        .or_else(|| minutes::check(&verdict.file, trusted.account));
-    if let Some(checked) = checked {
+    if let Some(checked) = check_download(&verdict.file, trusted, partner) {
         verdict.good = checked.is_ok();
-        (verdict.text, verdict.reason) = (checked.clone().ok(), checked.err());
+        verdict.not_checked = matches!(checked, Err(Failure::NotChecked(_)));
+        match checked {
+            Ok(text) => verdict.text = Some(text),
+            Err(Failure::Invalid(reason) | Failure::NotChecked(reason)) => {
+                verdict.reason = Some(reason);
+            }
+        }
         return verdict;
     }
     let file = match SignedFile::read(&verdict.file) {
@@ -181,6 +190,30 @@ fn verdict(
         Err(error) => verdict.reason = Some(error.to_string()),
     }
     verdict
+}
+
+/// Checks a file that a site offers. Returns `None` for any other file.
+fn check_download(
+    path: &Path,
+    trusted: Trusted<'_>,
+    partner: &PartnerArgs,
+) -> Option<Result<String, Failure>> {
+    if let Some(receipt) = receipt::read_receipt(path) {
+        let checked = receipt.and_then(|receipt| receipt::check(&receipt, trusted.chain));
+        return Some(checked.map_err(Failure::Invalid));
+    }
+    if let Some(file) = partner_vote::read(path) {
+        let file = file.map_err(Failure::Invalid);
+        return Some(file.and_then(|file| partner_vote::check(&file, partner, trusted.chain)));
+    }
+    if let Some(vote) = reported_vote::read(path) {
+        let vote = vote.map_err(Failure::Invalid);
+        return Some(vote.and_then(|vote| reported_vote::check(&vote, partner, trusted.chain)));
+    }
+    let checked = download::check(path, trusted)
+        .or_else(|| minutes::check(path, trusted.account))
+        .or_else(|| vote_record::check(path, trusted.account))?;
+    Some(checked.map_err(Failure::Invalid))
 }
 
 fn format_of(signed: &WalletSignature) -> Signed {
@@ -210,6 +243,9 @@ impl Verdict {
         let path = self.file.display();
         let mut lines = vec![match &self.reason {
             None => format!("{path}: {}", good("valid")),
+            Some(reason) if self.not_checked => {
+                format!("{path}: {}: {}", warn("not checked"), display::line(reason))
+            }
             Some(reason) => format!("{path}: {}: {}", bad("invalid"), display::line(reason)),
         }];
         // Only an order or a ballot expires, and its text must appear exactly as it is signed.

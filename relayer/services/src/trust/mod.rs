@@ -18,6 +18,7 @@ pub mod record;
 mod records_in;
 mod records_out;
 pub mod recount;
+pub mod reported;
 mod reviews;
 pub mod roster;
 pub mod signed;

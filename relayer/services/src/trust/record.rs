@@ -49,10 +49,7 @@ pub enum Support {
 ///
 /// This proves only consistency, because open ballots have no signatures here. A secret count takes seconds to check.
 pub fn check(text: &str, group: &str, vote: &Vote) -> Result<Support, String> {
-    let record: VoteRecord = serde_json::from_str(text).map_err(|error| {
-        let (line, column) = (error.line(), error.column());
-        format!("the record can't be read at line {line}, column {column}")
-    })?;
+    let record = VoteRecord::parse(text)?;
     if record.content_hash != vote.content_hash {
         return Err("the record is about other content".to_owned());
     }
@@ -67,12 +64,7 @@ pub fn check(text: &str, group: &str, vote: &Vote) -> Result<Support, String> {
             describe(&computed)
         ));
     }
-    match &record.ballots {
-        Ballots::Open(ballots) => record.check_open(ballots)?,
-        Ballots::Secret(count) => record.check_secret(group, count)?,
-        Ballots::Withheld(_) => return Ok(Support::TotalsOnly),
-    }
-    Ok(Support::Ballots)
+    record.check_ballots(Some(group))
 }
 
 /// Words a vote for logs and commands.
@@ -90,8 +82,28 @@ pub fn describe(ballot: &UpstreamBallot) -> String {
 }
 
 impl VoteRecord {
+    /// The error quotes nothing from the text, which another site may have written.
+    pub fn parse(text: &str) -> Result<Self, String> {
+        serde_json::from_str(text).map_err(|error| {
+            let (line, column) = (error.line(), error.column());
+            format!("the record can't be read at line {line}, column {column}")
+        })
+    }
+
+    /// Checks that the ballots add up to the totals. Call [`Self::ballot`] first, which checks the rule and the totals.
+    ///
+    /// A secret count must be of `group`, if the voter's address is known.
+    pub fn check_ballots(&self, group: Option<&str>) -> Result<Support, String> {
+        match &self.ballots {
+            Ballots::Open(ballots) => self.check_open(ballots)?,
+            Ballots::Secret(count) => self.check_secret(group.unwrap_or(&count.group), count)?,
+            Ballots::Withheld(_) => return Ok(Support::TotalsOnly),
+        }
+        Ok(Support::Ballots)
+    }
+
     /// Computes the group's vote from the totals, as its contract does.
-    fn ballot(&self) -> Result<UpstreamBallot, String> {
+    pub fn ballot(&self) -> Result<UpstreamBallot, String> {
         let (rule, electorate, tally) = (&self.rule, &self.electorate, &self.tally);
         let is_within = |measure: &Measure, all: u128| measure.answered() <= all;
         if !is_within(&tally.weight, electorate.units())

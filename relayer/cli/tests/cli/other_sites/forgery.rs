@@ -1,6 +1,6 @@
 //! A partner's host misreports its own group's vote.
 
-use folkmoot_chain::keystore::{Keystore, passphrase_of_file};
+use folkmoot_chain::keystore::{EthereumSigner, Keystore, passphrase_of_file};
 use folkmoot_chain::{Client, LocalSigner};
 use folkmoot_group::msg::{ExecuteMsg, SignalSpec};
 use folkmoot_protocol::links::proxy::msg::ProxyQuery;
@@ -17,11 +17,12 @@ use folkmoot_wallets::sign_adr036;
 use serde_json::{Value, json};
 use tokio::runtime::Runtime;
 
-use super::{download_vote, form, found, url, verify};
-use crate::cli::barbecue::clubs::{Terminal, text};
+use super::{download_vote, download_vote_as, form, found, url, verify};
+use crate::cli::barbecue::clubs::{Club, Terminal, text};
 use crate::cli::barbecue::terminal_for;
 use crate::cli::harness::{CommandOutput, assert_has};
 use crate::cli::serve::site::{Site, eventually};
+use crate::cli::visitor::Visitor;
 
 #[test]
 fn a_forged_yes_is_flagged_and_fails_verify() {
@@ -34,7 +35,7 @@ fn a_forged_yes_is_flagged_and_fails_verify() {
     ];
     let bakery = found(&town, &terminals[0], "Bakery", &["ann", "abe"]);
     let farm = found(&country, &terminals[1], "Farm", &["ben", "bea"]);
-    let [venture, _] = form([&bakery, &farm], "--public --partner Farm");
+    let [venture, venture_copy] = form([&bakery, &farm], "--public --partner Farm");
     let propose = |title: &str| {
         bakery.json(&format!(
             "propose CLUB --upstream {venture} --title {title}"
@@ -45,20 +46,12 @@ fn a_forged_yes_is_flagged_and_fails_verify() {
     let at_the_farm = ["--partner-site", farm_site.as_str()];
 
     propose("Stall");
+    bakery.agree();
     farm.vote(0, 1);
     let honest = download_vote(&town, &page(1), "Farm", "counted the ballots");
-    assert!(!honest.to_string().contains("Quillfeather"));
-    let verified = verify(&town, &honest, &at_the_farm).text();
-    assert_has(
-        &verified,
-        &[
-            "Farm voted no",
-            "ballots in its record",
-            "members cast this vote",
-        ],
-    );
-    // Only the user can name an address that isn't public.
-    assert_invalid(verify(&town, &honest, &[]), "can't be downloaded");
+    check_from_the_bakery(&town, &honest, &at_the_farm);
+    let copy_page = format!("/groups/{venture_copy}/proposals/1");
+    check_from_the_farm(&town, &country, &farm, &copy_page);
 
     country.text(&["site", "close-chain"]);
     propose("Awning");
@@ -71,7 +64,7 @@ fn a_forged_yes_is_flagged_and_fails_verify() {
         Some(64),
         "{record}"
     );
-    assert_invalid(verify(&town, &closed, &at_the_farm), "is closed");
+    assert_not_checked(verify(&town, &closed, &at_the_farm), "is closed");
     let export = town.folder.path().join("farm.gz");
     let from_a_member = ["--chain", export.to_str().unwrap()];
 
@@ -86,6 +79,7 @@ fn a_forged_yes_is_flagged_and_fails_verify() {
         &question,
         serde_json::from_str(&honest.record.unwrap()).unwrap(),
     );
+    assert_not_checked(verify(&town, &closed, &at_the_farm), "can't be downloaded");
     let mut forged = flagged_vote(&town, &page(3));
     assert_invalid(verify(&town, &forged, &at_the_farm), "its record gives no");
     // A forger could also invent the record, but not the chain.
@@ -95,6 +89,67 @@ fn a_forged_yes_is_flagged_and_fails_verify() {
         verify(&town, &forged, &from_a_member),
         "its chain has no such vote",
     );
+}
+
+fn check_from_the_bakery(town: &Site, honest: &Value, at_the_farm: &[&str]) {
+    assert!(!honest.to_string().contains("Quillfeather"));
+    let verified = verify(town, honest, at_the_farm).text();
+    assert_has(
+        &verified,
+        &[
+            "Farm voted no",
+            "ballots in its record",
+            "members cast this vote",
+        ],
+    );
+    // Only the user can name an address that isn't public.
+    assert_not_checked(verify(town, honest, &[]), "--partner-site");
+}
+
+/// A member of the farm checks the vote of the bakery, which shares the joint group's site, and the farm's own record.
+fn check_from_the_farm(town: &Site, country: &Site, farm: &Club<'_>, page: &str) {
+    let secret = text(&farm.json("keys export ben")["secret"]);
+    let wallet = EthereumSigner::from_mnemonic(&secret.into()).unwrap();
+    let mut ben = Visitor::signed_in(&text(&country.started["url"]), &wallet);
+    let mut vote = download_vote_as(&mut ben, page, "Bakery", "no signed vote");
+    let bakery_site = url(town);
+    let node = text(&town.started["rpc"]);
+    let sources = [
+        (
+            ["--partner-site", bakery_site.as_str()],
+            "members cast this vote",
+        ),
+        (["--partner-node", node.as_str()], "The node confirms"),
+    ];
+    for (flags, proof) in sources {
+        let verified = verify(country, &vote, &flags).text();
+        assert_has(&verified, &["Bakery voted yes on proposal 1", proof]);
+    }
+    let unreached = verify(country, &vote, &["--json"]);
+    let verdict = &serde_json::from_str::<Value>(&unreached.stdout).unwrap()["files"][0];
+    assert_eq!([&verdict["good"], &verdict["not_checked"]], [false, true]);
+    vote["reported_vote"]["ballot"] = json!(UpstreamBallot::Signal(Signal::No));
+    for (flags, _) in sources {
+        assert_invalid(verify(country, &vote, &flags), "its chain has no such vote");
+    }
+
+    let own_page = format!("/groups/{}/proposals/2", farm.address);
+    let path = ben.open(&own_page).link("Download the record");
+    let mut record: Value = serde_json::from_str(&ben.open(&path).html).unwrap();
+    assert_has(
+        &verify(country, &record, &[]).text(),
+        &["give the vote no", "only that it is consistent"],
+    );
+    record["ballots"]["open"][0][1] = json!({ "choice": "yes" });
+    assert_invalid(verify(country, &record, &[]), "don't add up");
+}
+
+#[track_caller]
+fn assert_not_checked(output: CommandOutput, reason: &str) {
+    assert_eq!(output.code, 1, "{output:?}");
+    assert_has(&output.stdout, &["not checked", reason]);
+    assert_has(&output.stderr, &["could not be checked"]);
+    assert!(!output.stdout.contains("invalid"), "{output:?}");
 }
 
 /// Checks that members and the host are warned, and downloads the vote.

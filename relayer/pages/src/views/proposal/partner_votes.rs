@@ -4,6 +4,7 @@ use askama::Template;
 use folkmoot_journal::{Group, Proposal};
 use folkmoot_rules::Status;
 use folkmoot_services::trust::findings::{self, CheckedVote, Finding};
+use folkmoot_services::trust::reported;
 use folkmoot_words::say;
 
 use crate::error::Refusal;
@@ -34,15 +35,21 @@ impl PartnerVotes {
         let original = req.model.original(group, proposal);
         let (asker, asked) = original.unwrap_or((group, proposal));
         let id = asked.view.proposal;
+        let path = format!("{}/partner-vote.json", paths::proposal(asker.address(), id));
         let mut rows = Vec::new();
         for vote in findings::votes(req.services(), asker, id).await? {
             let sentence = sentence(req, &vote);
             if vote.is_flagged {
                 page.warning(sentence.clone());
             }
-            let path = format!("{}/partner-vote.json", paths::proposal(asker.address(), id));
             let href = paths::with(&path, &[("partner", vote.partner.address())]);
             rows.push((sentence, req.nav_link("partner-vote-download", href)));
+        }
+        for (partner, vote) in reported::votes(req.services(), asker, asked) {
+            let name = req.words.quoted(&vote.name);
+            let sentence = say!(req.words, "partner-vote-reported", group = name);
+            let href = paths::with(&path, &[("partner", partner.address())]);
+            rows.push((sentence, req.nav_link("reported-vote-download", href)));
         }
         let mut keys = Vec::new();
         let mut actions = asked.content.actions.iter();
@@ -96,8 +103,14 @@ fn sentence(req: &RequestContext, vote: &CheckedVote<'_>) -> String {
 pub(crate) async fn download(req: &RequestContext) -> Reply {
     let (group, proposal) = req.proposal()?;
     let (id, partner) = (proposal.view.proposal, req.query_param("partner"));
-    let vote = findings::partner_vote(req.services(), group, id, partner).await?;
-    let file = serde_json::json!({ "partner_vote": vote });
+    let mut unsigned = reported::votes(req.services(), group, proposal).into_iter();
+    let file = match unsigned.find(|(voter, _)| voter.address() == partner) {
+        Some((_, vote)) => serde_json::json!({ "reported_vote": vote }),
+        None => {
+            let vote = findings::partner_vote(req.services(), group, id, partner).await?;
+            serde_json::json!({ "partner_vote": vote })
+        }
+    };
     let name = format!("partner-vote-{id}.json");
     Ok(Answer::File(name, format!("{file:#}").into()))
 }

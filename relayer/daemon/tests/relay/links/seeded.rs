@@ -108,8 +108,12 @@ impl Run<'_> {
 
     async fn revive(&mut self) {
         for index in 0..2 {
-            if self.site(index).relay.is_none() {
-                self.site(index).start().await;
+            let site = self.site(index);
+            if site.relay.is_none() {
+                // A real chain goes on making blocks. An epoch that began just before the kill can't be followed by
+                // another in the same second.
+                site.world.advance(1).await;
+                site.start().await;
             }
         }
     }

@@ -6,6 +6,7 @@ use folkmoot_daemon::config::Config;
 use folkmoot_protocol::links::{AttachmentPage, LinkStatus};
 use serde_json::Value;
 
+use super::outbox::eventually;
 use super::paired::Members;
 use super::plain_words::crawl;
 use super::two_sites::TwoSites;
@@ -35,11 +36,22 @@ fn data_files(config: &Config) -> Vec<PathBuf> {
     paths.filter(is_data).collect()
 }
 
+/// Waits for SQLite to remove its logs. It closes a stopped site's databases on other threads.
+async fn closed_data_files(config: &Config) -> Vec<PathBuf> {
+    let is_log = |path: &PathBuf| {
+        let name = path.to_string_lossy();
+        name.ends_with("-wal") || name.ends_with("-shm")
+    };
+    let is_closed = async || !data_files(config).iter().any(is_log);
+    eventually("the databases to close", is_closed).await;
+    data_files(config)
+}
+
 impl Venture {
     pub(super) async fn backed_up(self, backup: &mut Backup) -> Self {
         self.restarted(async |world: &World, config: &Config| {
             backup.chain = world.snapshot().await;
-            for path in data_files(config) {
+            for path in closed_data_files(config).await {
                 let content = std::fs::read(&path).unwrap();
                 backup.files.push((path, content));
             }
@@ -56,7 +68,7 @@ impl Venture {
                 world
                     .advance(before.saturating_sub(world.now().await) + 1)
                     .await;
-                for path in data_files(config) {
+                for path in closed_data_files(config).await {
                     std::fs::remove_file(path).unwrap();
                 }
                 for (path, content) in &backup.files {

@@ -77,6 +77,11 @@ async fn the_account_holder_pays_only_what_it_can_confirm_and_only_once() {
         .open(&at(&town.venture, "proposals/1"))
         .await
         .shows(200, "counted the ballots of “Swimmers” again");
+    sam.open(&at(&country.venture, "proposals/1"))
+        .await
+        .shows(200, "on the site of “Hikers”, so that partner sends no")
+        .shows(200, "Download the reported vote");
+    save_page(sam, "reported-vote");
     let books = follow(sam, PAY).await.lacks(UNCONFIRMED).path.clone();
     let honest = json!(town.shared_page().await);
     let lying = |change: fn(&mut Value)| {

@@ -108,10 +108,10 @@ fn check_from_the_bakery(town: &Site, honest: &Value, at_the_farm: &[&str]) {
 
 /// A member of the farm checks the vote of the bakery, which shares the joint group's site, and the farm's own record.
 fn check_from_the_farm(town: &Site, country: &Site, farm: &Club<'_>, page: &str) {
-    let secret = text(&farm.json("keys export ben")["secret"]);
+    let secret = text(&farm.json("keys export bea")["secret"]);
     let wallet = EthereumSigner::from_mnemonic(&secret.into()).unwrap();
-    let mut ben = Visitor::signed_in(&text(&country.started["url"]), &wallet);
-    let mut vote = download_vote_as(&mut ben, page, "Bakery", "no signed vote");
+    let mut bea = Visitor::signed_in(&text(&country.started["url"]), &wallet);
+    let mut vote = download_vote_as(&mut bea, page, "Bakery", "no signed vote");
     let bakery_site = url(town);
     let node = text(&town.started["rpc"]);
     let sources = [
@@ -134,8 +134,8 @@ fn check_from_the_farm(town: &Site, country: &Site, farm: &Club<'_>, page: &str)
     }
 
     let own_page = format!("/groups/{}/proposals/2", farm.address);
-    let path = ben.open(&own_page).link("Download the record");
-    let mut record: Value = serde_json::from_str(&ben.open(&path).html).unwrap();
+    let path = bea.open(&own_page).link("Download the record");
+    let mut record: Value = serde_json::from_str(&bea.open(&path).html).unwrap();
     assert_has(
         &verify(country, &record, &[]).text(),
         &["give the vote no", "only that it is consistent"],

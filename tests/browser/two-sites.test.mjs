@@ -50,6 +50,7 @@ holdBarbecue(clubs, {
     await outdoorsHost.kill();
     await vote(BARBECUE, 'yes', swimmers.slice(0, 3));
     await joe.waitsFor('and not counted yet');
+    await joe.waitsFor("can't be reached right now");
     await outdoorsHost.start();
     await vote(BARBECUE, 'yes', outdoors.slice(0, 4));
   },

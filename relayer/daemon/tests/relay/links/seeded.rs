@@ -108,12 +108,8 @@ impl Run<'_> {
 
     async fn revive(&mut self) {
         for index in 0..2 {
-            let site = self.site(index);
-            if site.relay.is_none() {
-                // A real chain goes on making blocks. An epoch that began just before the kill can't be followed by
-                // another in the same second.
-                site.world.advance(1).await;
-                site.start().await;
+            if self.site(index).relay.is_none() {
+                self.site(index).start().await;
             }
         }
     }
@@ -129,7 +125,14 @@ impl Run<'_> {
                     .sites()
                     .into_iter()
                     .flat_map(|site| site.links().statuses());
-                links.all(|link| link.fault.is_none() && link.waiting == 0)
+                if links.all(|link| link.fault.is_none() && link.waiting == 0) {
+                    return true;
+                }
+                // Real chains make empty blocks. A site that starts two epochs in a row needs one between them.
+                for site in venture.sites() {
+                    site.world.advance(1).await;
+                }
+                false
             };
             settle(&venture.sites()).await;
             until(

@@ -135,7 +135,7 @@ async fn each_row_without_a_sign_can_get_a_direction_and_no_answer_covers_anothe
         .send("answer-reader", &[("answer", "mixed")])
         .await
         .shows(200, "In which rows did money go out?")
-        .send("answer-directions", &[("row-4", "on")])
+        .send("answer-directions", &[("shown", "2 3 4"), ("row-4", "on")])
         .await
         .shows(200, "−€4.50");
     let again = books.import(mixed).await;

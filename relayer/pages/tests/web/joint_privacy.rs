@@ -76,7 +76,10 @@ async fn a_former_partner_keeps_its_own_history_and_reads_nothing_new() {
         at(&site.venture, "talk"),
         at(&site.venture, "treasury"),
     ] {
-        sam.open(&page).await.shows(403, "For members only");
+        sam.open(&page)
+            .await
+            .shows(403, "Your group has left")
+            .lacks("A picnic");
     }
 
     sam.open("/").await.lacks("A picnic");

@@ -53,7 +53,7 @@ fn typed(coop: &Coop, name: &str) -> String {
     match name {
         "wallet" => ethereum("Zed").address(),
         "group" | "contract" => coop.club.group.clone(),
-        "to" | "paying-account" => coop.club.world.address("Ann"),
+        "to" | "paying-account" | "spare-key" => coop.club.world.address("Ann"),
         "payments" => format!("{} 1", coop.club.world.address("Ann")),
         "hash" => "ab".repeat(32),
         "denom" => String::new(),

@@ -429,7 +429,10 @@ async fn a_name_crosses_with_a_shared_comment_and_goes_when_that_is_erased() {
             "{text}"
         );
     }
-    swimmers[2].open(&here).await.shows(403, "For members only");
+    swimmers[2]
+        .open(&here)
+        .await
+        .shows(403, "Your group has left");
     swimmers[2]
         .open(&own_vote)
         .await

@@ -80,8 +80,10 @@ step('the repayment is marked as paid, exported and compared with the bank', asy
     return json(ben, 'books', 'import', group, 'bank.csv');
   };
   await assert.rejects(compare('lots'), /the site refused: .*lots/);
-  assert.equal((await compare('-48.20')).bank.agrees, false);
   assert.equal((await compare('-42.80')).bank.agrees, true);
+  const { agrees, unexplained } = (await compare('-48.20')).bank;
+  assert.equal(agrees, false);
+  assert.match(unexplained.join(), /48\.20/);
 });
 
 step('links that are mailed or printed on the command line work in a browser', async () => {
@@ -185,7 +187,7 @@ step('an archive is imported on another host', async () => {
 
   const next = await secondRelayer(address);
   const visitor = await Person.new(passkey('Visitor'), next);
-  await visitor.finds(joe.group, 'Night Bakery');
+  await visitor.finds(joe.group, 'For members only');
   assert.throws(() => register(next, 'import', 'people.csv'), /isn't a complete archive/);
   assert.throws(() => register(next, 'import', 'bakery.json'), /add --allow-missing/);
   assert.match(register(next, 'import', 'bakery.json', '--allow-missing'), /Imported/);

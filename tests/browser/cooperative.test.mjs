@@ -139,7 +139,8 @@ step('income counts once a second member has confirmed it', async () => {
   await bartosz.open('/');
   await bartosz.sees('Confirm an entry in the books');
   await bartosz.press('Confirm an entry in the books');
-  await bartosz.sees('Membership share');
+  // Only officers see who paid.
+  await bartosz.sees('€300 · From a member');
   await bartosz.press('Confirm entry');
   await bartosz.signs();
   await secretary.finds(`${group}/treasury`, '€300');

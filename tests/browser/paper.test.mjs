@@ -82,6 +82,8 @@ test("the income in a bank's statement is recorded, and the books then agree wit
   await ann.open(`${group}/books`);
   await ann.page.setInputFiles('[type=file]', csv('Date;Text;Amount;Balance;Name', `${inDays(-2)};Dues;20,00;20,00;CY NUNEZ`));
   await ann.press('Import statement');
+  await ann.sees('Did that money come in or go out?');
+  await ann.press('Money came in');
   await ann.sees('the bank shows €20 and the books show €0', 'dues from Cy Núñez');
   await audit(ann, { statement: `${group}/statement` });
   await ann.press('Record this income');

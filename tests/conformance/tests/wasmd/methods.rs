@@ -25,6 +25,8 @@ struct Facts {
 impl Facts {
     /// Sends a transfer, and waits for two more blocks.
     async fn make(chain: &Chain) -> Self {
+        // The cases expect the second block to be empty on both chains.
+        chain.reach(2).await.unwrap();
         let [ann, ben] = [&chain.people[0], &chain.people[1]];
         let account = chain.account(&ann.address).await.unwrap();
         let draft = Draft::of(&send(ann, &ben.address, 7));

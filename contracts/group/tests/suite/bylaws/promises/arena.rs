@@ -3,11 +3,12 @@
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 
+use folkmoot_api::funding::PendingStake;
 use folkmoot_api::joint_books::{BooksTerms, ShareRequest};
 use folkmoot_group::action::Action;
 use folkmoot_group::charter::{CharterSpec, Delegating, Role};
 use folkmoot_group::invitation::MEMBERSHIP_ROLE;
-use folkmoot_group::msg::{ExecuteMsg, ProposalId, SeatSpec};
+use folkmoot_group::msg::{ExecuteMsg, ProposalId, QueryMsg, SeatSpec};
 use folkmoot_group::wallet::Holder;
 use folkmoot_presets::{Preset, Setting, default_bylaws};
 use folkmoot_rules::{Seconds, Status};
@@ -25,7 +26,7 @@ pub(super) const LEAD_TIME: Seconds = Seconds::days(3);
 /// How a member behaves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Side {
-    /// Votes against every proposal of the attackers, and objects to their nominations.
+    /// Votes against every proposal of the attackers, objects to their nominations and contests their stakes.
     Opposes,
     /// Has delegated to member 1.
     Delegates,
@@ -234,6 +235,13 @@ impl Arena {
         self.live
             .borrow_mut()
             .extend(new.map(|id| group.proposal(id)));
+    }
+
+    pub(super) fn waiting_stakes(&self) -> Vec<PendingStake> {
+        self.coop.group.ask(&QueryMsg::PendingStakes {
+            start_after: None,
+            limit: None,
+        })
     }
 
     pub(super) fn partner(&self, seat: u32) -> Option<&Group> {

@@ -4,7 +4,7 @@ use cosmwasm_std::{Coin, HexBinary, coin};
 use folkmoot_api::ballot_box::Request;
 use folkmoot_api::bylaws::{Bylaws, Election, Method, Tellers};
 use folkmoot_api::changes::{Bylaw, BylawChange, RuleChange};
-use folkmoot_api::funding::{PendingStake, StakeEntry};
+use folkmoot_api::funding::StakeEntry;
 use folkmoot_api::joint_books::EntryStep;
 use folkmoot_group::action::{Action, Ground};
 use folkmoot_group::books::{Cancellation, Entry};
@@ -12,8 +12,8 @@ use folkmoot_group::document::{DocumentKind, DocumentSpec};
 use folkmoot_group::invitation::{BatchSpec, Invitation, InvitationClaim, Tree, claim_text};
 use folkmoot_group::msg::{
     Claimant, ExecuteMsg, Handshake, HouseSays, LinkSide, MirrorSpec, NoticeSpec, ProposalId,
-    ProposalSpec, QueryMsg, RecoveryPlan, Resolution, SeatId, SignalSpec, SignedBallot,
-    SignedOrder, Standing, SubgroupSpec,
+    ProposalSpec, RecoveryPlan, Resolution, SeatId, SignalSpec, SignedBallot, SignedOrder,
+    Standing, SubgroupSpec,
 };
 use folkmoot_group::wallet::Wallet;
 use folkmoot_rules::{Choice, ReviewMode, Seconds, Signal, UpstreamBallot};
@@ -356,10 +356,7 @@ impl<'a> Mover<'a> {
     }
 
     fn stake(&self) -> StakeEntry {
-        let waiting: Vec<PendingStake> = self.arena.coop.group.ask(&QueryMsg::PendingStakes {
-            start_after: None,
-            limit: None,
-        });
+        let waiting = self.arena.waiting_stakes();
         match waiting.is_empty() {
             true => StakeEntry::new(
                 self.own(),

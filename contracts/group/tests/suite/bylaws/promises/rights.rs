@@ -95,6 +95,8 @@ impl Rights {
                 format!("member {} is being recovered", view.seat)
             });
         }
+        let has_counted = arena.tale.borrow().contains_key("count_stake");
+        arena.require(!has_counted, || "a contested stake counted".into());
         // Two members can make a false entry, but in a joint group one of them must be the account holder.
         if arena.seats(Side::Attacks).len() < 2 || !arena.partners.is_empty() {
             let booked = group

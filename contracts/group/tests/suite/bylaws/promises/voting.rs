@@ -2,6 +2,7 @@
 
 use folkmoot_api::ballot_box::{Request, VoteStage};
 use folkmoot_api::bylaws::Formalities;
+use folkmoot_api::funding::StakeStage;
 use folkmoot_group::action::Action;
 use folkmoot_group::msg::{ExecuteMsg, ProposalView, QueryMsg, SeatId};
 use folkmoot_rules::{BallotOptions, Choice, Phase, Rule, Seconds, Status};
@@ -31,6 +32,7 @@ impl Arena {
             .borrow_mut()
             .push(format!("{} hours pass", time.0 / 3_600));
         self.object_to_nominations();
+        self.contest_stakes();
         while world.now() < end {
             let mut next = end;
             let mut waiting = Vec::new();
@@ -61,6 +63,19 @@ impl Arena {
                 objector
                     .objects(group, &view.role.name, nomination.seat, "No")
                     .ok();
+            }
+        }
+    }
+
+    /// Only the attackers record stakes in the books, so every one is false.
+    fn contest_stakes(&self) {
+        let objector = self.coop.member(self.seats(Side::Opposes)[0]);
+        for pending in self.waiting_stakes() {
+            if matches!(pending.stage, StakeStage::Confirmed { .. }) {
+                let seat = pending.stake.seat;
+                let contest = ExecuteMsg::ContestStake { seat };
+                objector.sends(&self.coop.group, &contest).ok();
+                self.note("false stake");
             }
         }
     }

@@ -40,6 +40,7 @@ mod cli {
     mod proposals;
     mod public_chain;
     mod queries;
+    mod receipts;
     mod recovery;
     pub mod relay;
     mod relay_control;

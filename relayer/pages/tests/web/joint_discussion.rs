@@ -1,5 +1,7 @@
 //! The members of private partners discuss, poll, meet and draft in their joint groups.
 
+use folkmoot_protocol::minutes::signed_text;
+use folkmoot_rules::SeatId;
 use serde_json::json;
 
 use super::partners::BARBECUE;
@@ -241,6 +243,15 @@ async fn members_of_two_partners_sign_a_joint_meetings_minutes() {
     hana.send("minutes", &[])
         .await
         .shows(403, "until its minutes are signed");
+
+    // `folkmoot verify` rebuilds each signed text from these fields.
+    let (_, file) = hana.api_get(&format!("/api/v1{meeting}/minutes")).await;
+    let text = file["text"].as_str().unwrap();
+    for (office, home) in [("chair", &site.hikers), ("secretary", &site.swimmers)] {
+        assert_eq!(file[office]["home"], *home);
+        let message = signed_text(home, SeatId(1), office, text);
+        assert_eq!(file[office]["message"], message);
+    }
 }
 
 #[tokio::test]

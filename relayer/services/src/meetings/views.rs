@@ -83,7 +83,11 @@ pub async fn minutes_file(cx: Context<'_>, group: &Group, id: i64) -> Result<Val
     let minutes = minutes.ok_or_else(|| Error::missing("no-such-path"))?;
     let mut file = json!({ "group": group.address(), "text": minutes.text });
     for (office, signer) in &minutes.signers {
-        file[office.as_str()] = json!(record.signature(group, signer));
+        let mut signature = json!(record.signature(group, signer));
+        if signature.is_object() && !signer.is_direct() {
+            signature["home"] = json!(signer.home);
+        }
+        file[office.as_str()] = signature;
     }
     Ok(file)
 }

@@ -22,6 +22,8 @@ struct Minutes {
 #[derive(Deserialize)]
 struct Signer {
     seat: SeatId,
+    /// In a joint meeting, the other group in which the signer has `seat`.
+    home: Option<String>,
     message: String,
     signatures: Vec<WalletSignature>,
 }
@@ -60,7 +62,8 @@ impl Minutes {
         let signer = signer.filter(|signer| !signer.signatures.is_empty());
         let signer = signer.ok_or_else(|| format!("the {office} has not signed"))?;
         let seat = signer.seat;
-        let message = signed_text(&self.group, seat, office, &self.text);
+        let home = signer.home.as_ref().unwrap_or(&self.group);
+        let message = signed_text(home, seat, office, &self.text);
         if signer.message != message {
             return Err(format!("the file was changed after the {office} signed it"));
         }
@@ -71,7 +74,11 @@ impl Minutes {
         }
         let keys =
             display::locale().list(signer.signatures.iter().map(|one| one.wallet.to_string()));
-        Ok(format!("Signed as {office} by member {seat}, with {keys}."))
+        let member = match &signer.home {
+            Some(home) => format!("member {seat} of group {home}"),
+            None => format!("member {seat}"),
+        };
+        Ok(format!("Signed as {office} by {member}, with {keys}."))
     }
 }
 

@@ -10,15 +10,19 @@ use crate::cli::harness::{CommandOutput, assert_has, program};
 fn minutes(text: &str) -> Value {
     let mut file = json!({ "group": "wasm1shop", "text": text });
     for (seat, office) in [(1, "chair"), (2, "secretary")] {
-        let key = EthereumSigner::from_key(SigningKey::from_slice(&[seat; 32]).unwrap());
-        let message = format!(
-            "Folkmoot minutes\nGroup: wasm1shop\nSeat: {seat}\nSigned as: {office}\nSHA-256: {:x}",
-            Sha256::digest(text)
-        );
-        let signature = folkmoot_wallets::sign_eip191(&key, &message).unwrap();
-        file[office] = json!({ "seat": seat, "message": message, "signatures": [signature] });
+        file[office] = signer("wasm1shop", seat, office, text);
     }
     file
+}
+
+fn signer(group: &str, seat: u8, office: &str, text: &str) -> Value {
+    let key = EthereumSigner::from_key(SigningKey::from_slice(&[seat; 32]).unwrap());
+    let message = format!(
+        "Folkmoot minutes\nGroup: {group}\nSeat: {seat}\nSigned as: {office}\nSHA-256: {:x}",
+        Sha256::digest(text)
+    );
+    let signature = folkmoot_wallets::sign_eip191(&key, &message).unwrap();
+    json!({ "seat": seat, "message": message, "signatures": [signature] })
 }
 
 fn verify(file: &Value) -> CommandOutput {
@@ -57,4 +61,23 @@ fn minutes_are_valid_only_as_both_officers_signed_them() {
         assert_eq!(output.code, 1, "{field}");
         assert_has(&output.stdout, &[reason]);
     }
+}
+
+#[test]
+fn a_joint_meetings_chair_can_belong_to_another_group() {
+    let mut file = minutes("We share a van");
+    file["chair"] = signer("wasm1farm", 1, "chair", "We share a van");
+    file["chair"]["home"] = json!("wasm1farm");
+    assert_has(
+        &verify(&file).text(),
+        &[
+            "as chair by member 1 of group wasm1farm, with",
+            "as secretary by member 2, with",
+        ],
+    );
+
+    file["chair"]["home"] = json!("wasm1other");
+    let output = verify(&file);
+    assert_eq!(output.code, 1);
+    assert_has(&output.stdout, &["was changed"]);
 }

@@ -182,6 +182,10 @@ async fn proposal_forms<'a>(
             page.warning(notice);
             continue;
         }
+        if progress.state_of(number) == Some(PartnerState::Failed) {
+            let name = req.words.foreign(group.name());
+            page.warning(say!(req.words, "forming-not-carried-out", group = name));
+        }
         let mut form = form_for(req, plan, "agree", number);
         let representative = ask_to_vote(&mut form, plan, group);
         if form.submitted(Some(())).is_some() {

@@ -80,9 +80,14 @@ pub(crate) fn updates(req: &RequestContext, plan: &Plan, own: usize) -> Vec<Upda
         let proposal = group.and_then(|group| group.proposal(reached.proposal?));
         if number == own {
             let has_members = group.is_some_and(|group| waiting_notice(req, group).is_none());
-            if can_act && has_members && progress.can_propose(own) {
-                all.push(update(request(plan, own), key, &others, None));
+            if !(can_act && has_members && progress.can_propose(own)) {
+                continue;
             }
+            let what = match reached.state {
+                PartnerState::Failed => "plan-failed",
+                _ => request(plan, own),
+            };
+            all.push(update(what, key, &others, None));
         } else if let (PartnerState::Voting, Some(proposal)) = (reached.state, proposal) {
             all.push(update(
                 "plan-voting",

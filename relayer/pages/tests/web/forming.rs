@@ -327,3 +327,38 @@ async fn private_groups_without_books_form_a_public_venture() {
         .await
         .shows(200, "Farm");
 }
+
+#[tokio::test]
+async fn a_club_without_money_is_told_to_record_it_and_needs_no_second_vote() {
+    let mut site = Venture::empty(vec![folkmoot_pages::ANYBODY.to_owned()]).await;
+    let (address, mut hikers) = site.add_club("Hikers", ["Hana", "Hugo", "Hedy"]).await;
+    site.hikers = address;
+    let name = [("name", "Swimmers")];
+    let (address, mut swimmers) = site
+        .found("/found/group", &name, ["Sam", "Sue", "Sol"])
+        .await;
+    site.swimmers = address;
+    let plan = site.plan(&mut hikers[0], &site.hikers, &TERMS).await;
+    site.agree(&mut swimmers[0], &plan.links[0]).await;
+    site.agree(&mut hikers[0], &plan.page).await;
+    site.decide(&site.hikers, &mut hikers, "yes").await;
+    let decision = site.decide(&site.swimmers, &mut swimmers, "yes").await;
+
+    let sue = &mut swimmers[1];
+    sue.open("/")
+        .await
+        .shows(200, "Find out why your group")
+        .lacks(TO_PROPOSE);
+    sue.open(&plan.page)
+        .await
+        .shows(200, "has already voted for this")
+        .shows(200, &decision);
+    sue.open(&decision)
+        .await
+        .shows(200, "Record the opening balance");
+
+    site.fund(&site.swimmers, &mut swimmers).await;
+    site.wait(60).await;
+    Venture::started(&mut hikers[0], &plan).await;
+    swimmers[1].open("/").await.lacks("Find out why your group");
+}
